@@ -33,7 +33,11 @@ pub struct DialogProps {
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
     let node = use_node_ref();
-    use_effect_with((node.clone(), props.open, props.at), |(node, open, at)| {
+    // What the element was last told. On a busy machine, events arrive between a render and its effects.
+    let is_shown = use_mut_ref(|| false);
+    let told = is_shown.clone();
+    use_effect_with((node.clone(), props.open, props.at), move |(node, open, at)| {
+        told.replace(*open);
         let Some(dialog) = node.cast::<HtmlDialogElement>() else { return };
         let px = |value: Option<i32>| value.map(|px| format!("{px}px")).unwrap_or_default();
         dom::set_style(node, "left", &px(at.map(|at| at.0)));
@@ -50,11 +54,11 @@ pub fn Dialog(props: &DialogProps) -> Html {
         Callback::from(move |_: MouseEvent| onclose.emit(()))
     };
     let onclose = {
-        let (onclose, node, open) = (props.onclose.clone(), node.clone(), props.open);
+        let (onclose, node) = (props.onclose.clone(), node.clone());
         // The browser tells of a closing after it; the next dialog may be open by then.
         Callback::from(move |_: Event| {
             let is_open = node.cast::<HtmlDialogElement>().is_some_and(|dialog| dialog.open());
-            if open && !is_open {
+            if *is_shown.borrow() && !is_open {
                 onclose.emit(());
             }
         })
