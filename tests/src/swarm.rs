@@ -148,7 +148,7 @@ impl Life {
             let _ = self.engine.submit(Command::StartService { host, mode: StartMode::Normal });
         }
         self.advance(SETTLE)?;
-        let cluster = self.engine.model().cluster.iter();
+        let cluster = self.engine.model().cluster().into_iter();
         let nodes: Vec<_> = cluster.flat_map(|cluster| cluster.nodes.keys()).copied().collect();
         for node in nodes {
             let _ = self.engine.submit(Command::Cluster(Order::Resume(node)));

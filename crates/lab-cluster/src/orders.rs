@@ -9,6 +9,39 @@ use crate::policy::DrainPlan;
 use crate::port::{DiskCommand, Note, Order, Out, ShareCommand};
 use crate::running::{Running, note};
 
+impl Order {
+    /// The group that it is about.
+    pub fn group(&self) -> Option<GroupId> {
+        match self {
+            Self::AddGroup(group, _)
+            | Self::RemoveGroup(group)
+            | Self::ChangeKind(group, _)
+            | Self::Online(group)
+            | Self::Offline(group)
+            | Self::Move { group, .. }
+            | Self::CancelMove(group)
+            | Self::SetPriority(group, _)
+            | Self::SetPreferred(group, _)
+            | Self::SetPossible(group, _)
+            | Self::SetGroup(group, ..)
+            | Self::Fail { group, .. } => Some(*group),
+            Self::SetQuorum { .. }
+            | Self::SetNodeWeight(..)
+            | Self::SetDynamicQuorum(_)
+            | Self::SetLowerPriority(_)
+            | Self::SetProperty(..)
+            | Self::AddNode(_)
+            | Self::Evict(_)
+            | Self::Pause { .. }
+            | Self::Resume(_)
+            | Self::SetMigrationLimit(..)
+            | Self::ClearQuarantine(_)
+            | Self::ResumeAnd { .. }
+            | Self::Drain { .. } => None,
+        }
+    }
+}
+
 impl Running {
     pub(crate) fn on_order(&mut self, order: Order, out: &mut Vec<Out>) {
         if !self.fits(&order) {

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use lab_units::{
-    ArrayId, CsvId, Era, GroupId, HostId, LunId, Name, NetworkId, NicId, NodeId, TargetId, VmId,
+    ArrayId, ClusterId, CsvId, Era, GroupId, HostId, LunId, Name, NetworkId, NicId, NodeId, TargetId, VmId,
 };
 use lab_world::World;
 use lab_world::fault::{Struck, StruckKind};
@@ -37,7 +37,7 @@ pub(crate) fn node_names(world: &World) -> Vec<Name> {
 }
 
 fn nodes(world: &World) -> impl Iterator<Item = (NodeId, HostId)> {
-    world.cluster.iter().flat_map(|cluster| cluster.nodes.iter().map(|(node, host)| (*node, *host)))
+    world.cluster().into_iter().flat_map(|cluster| cluster.nodes.iter().map(|(node, host)| (*node, *host)))
 }
 
 /// A virtual machine.
@@ -47,7 +47,7 @@ pub(crate) fn vm(world: &World, given: &str) -> Result<VmId, ErrorRecord> {
 
 /// A role or another group of the cluster.
 pub(crate) fn group(world: &World, given: &str) -> Result<GroupId, ErrorRecord> {
-    let labels = world.cluster.iter().flat_map(|cluster| cluster.labels.iter());
+    let labels = world.cluster().into_iter().flat_map(|cluster| cluster.labels.iter());
     let all = labels.map(|(group, name)| (*group, name.clone()));
     pick("cluster group", given, all, "Add-ClusterVirtualMachineRole makes a VM highly available.")
 }
@@ -85,7 +85,7 @@ pub(crate) fn target(world: &World, given: &str) -> Result<TargetId, ErrorRecord
 
 /// The LUN below a disk of the cluster, by the disk's name.
 pub(crate) fn cluster_disk(world: &World, given: &str) -> Result<LunId, ErrorRecord> {
-    let disks = world.cluster.iter().flat_map(|cluster| cluster.disks.iter());
+    let disks = world.cluster().into_iter().flat_map(|cluster| cluster.disks.iter());
     let all = disks.map(|(lun, name)| (*lun, name.clone()));
     pick("cluster disk", given, all, "Add-ClusterDisk adds one.")
 }
@@ -97,13 +97,13 @@ pub(crate) fn witness_disk(world: &World, given: &str) -> Result<LunId, ErrorRec
 
 /// A Cluster Shared Volume, by the name of its disk.
 pub(crate) fn csv(world: &World, given: &str) -> Result<CsvId, ErrorRecord> {
-    let all = world.csvs.iter().map(|(id, csv)| (id, disk_name(world, csv.lun)));
+    let all = world.volumes().map(|(id, csv)| (id, disk_name(world, csv.lun)));
     pick("Cluster Shared Volume", given, all, "Add-ClusterSharedVolume makes one.")
 }
 
 /// The name of a disk in the cluster: `Cluster Disk 1` and so on; of another one, that of its LUN.
 pub(crate) fn disk_name(world: &World, lun: LunId) -> Name {
-    let clustered = world.cluster.as_ref().and_then(|cluster| cluster.disks.get(&lun));
+    let clustered = world.clusters.values().find_map(|cluster| cluster.disks.get(&lun));
     clustered.or_else(|| world.luns.get(lun).map(|lun| &lun.name)).cloned().unwrap_or_else(|| "?".into())
 }
 
@@ -111,7 +111,7 @@ pub(crate) fn disk_name(world: &World, lun: LunId) -> Name {
 pub(crate) fn struck(world: &World, kind: StruckKind, given: &str) -> Result<Struck, ErrorRecord> {
     match kind {
         StruckKind::Witness => {
-            let all = [(Struck::Witness, Name::from("Witness"))].into_iter();
+            let all = witnesses(world);
             pick("target of this failure", given, all, "Its target is the Witness.")
         }
         StruckKind::Array => array(world, given).map(Struck::Array),
@@ -137,8 +137,14 @@ pub(crate) fn struck_names(world: &World) -> Vec<Name> {
         .chain(networks)
         .cloned()
         .chain(adapters)
-        .chain([Name::from("Witness")])
+        .chain(witnesses(world).map(|(_, name)| name))
         .collect()
+}
+
+/// The witness of every cluster with the name a failure knows it by: `Witness`, `GUEST1/Witness`.
+fn witnesses(world: &World) -> impl Iterator<Item = (Struck, Name)> {
+    let clusters = [ClusterId::FIRST].into_iter().chain(world.clusters.ids().skip(1));
+    clusters.map(Struck::Witness).map(|witness| (witness, lab_view::record::struck(world, witness).into()))
 }
 
 /// Every network adapter with the name a failure knows it by: `N1/Heartbeat`.

@@ -2,7 +2,8 @@
 
 use lab_cluster::{Order, Property, Setting};
 use lab_session::Session;
-use lab_units::{HostId, Name, NodeId};
+use lab_units::{Name, NodeId};
+use lab_world::Focus;
 use lab_world::state::NetworkRole;
 use lab_world::{Command, Refusal, World, fault, preset::Preset};
 
@@ -29,7 +30,7 @@ pub enum Handle {
     /// A Cluster Shared Volume, by the name of its disk.
     ClusterSharedVolume(String),
     /// The same in the cluster of this host's node, where a split has left two.
-    At(HostId, Box<Handle>),
+    At(Focus, Box<Handle>),
 }
 
 pub(crate) use crate::cmdlet::open;
@@ -85,21 +86,24 @@ pub(crate) fn set_property(
     waits: bool,
 ) -> Result<(), ErrorRecord> {
     let (asked, thing) = match thing {
-        Handle::At(host, thing) => (Some(*host), &**thing),
+        Handle::At(focus, thing) => (Some(*focus), &**thing),
         thing => (None, thing),
     };
     let command = command_for(&seen(session, asked), thing, property, value)?;
     let command = addressed(session.world(), asked, command)?;
-    let before = Before::of(session.world());
+    let before = Before::of(&seen(session, asked));
     match session.submit(command.clone()) {
         Ok(()) => (),
         Err(Refusal::AlreadySo) => return Ok(()),
         Err(refusal) => return Err(ErrorRecord::from(&refusal)),
     }
     if waits
-        && matches!(command, Command::Cluster(_) | Command::ClusterAt { .. } | Command::SetNetworkRole { .. })
+        && matches!(
+            command.inner(),
+            Command::Cluster(_) | Command::ClusterAt { .. } | Command::SetNetworkRole { .. }
+        )
     {
-        before.let_it_be_stored(session);
+        before.let_it_be_stored(session, asked);
     }
     Ok(())
 }
@@ -225,7 +229,7 @@ pub(crate) fn names(session: &Session, kind: Names) -> Vec<String> {
         Names::Host => world.hosts.values().map(|host| host.name.clone()).collect(),
         Names::Node => find::node_names(world),
         Names::Vm => world.vms.values().map(|vm| vm.name.clone()).collect(),
-        Names::Role => world.cluster.iter().flat_map(|cluster| cluster.labels.values().cloned()).collect(),
+        Names::Role => world.clusters.values().flat_map(|cluster| cluster.labels.values().cloned()).collect(),
         Names::Network => world.networks.values().map(|network| network.name.clone()).collect(),
         Names::Nic => world.nics.values().map(|nic| nic.name.clone()).collect(),
         Names::Switch => world
@@ -237,7 +241,7 @@ pub(crate) fn names(session: &Session, kind: Names) -> Vec<String> {
         Names::Lun => world.luns.values().map(|lun| lun.name.clone()).collect(),
         Names::Target => world.targets.values().map(|target| target.iqn.clone()).collect(),
         Names::ClusterDisk => {
-            world.cluster.iter().flat_map(|cluster| cluster.disks.values().cloned()).collect()
+            world.clusters.values().flat_map(|cluster| cluster.disks.values().cloned()).collect()
         }
         Names::Csv => world.csvs.values().map(|csv| find::disk_name(world, csv.lun)).collect(),
         Names::Fault => fault::ALL.iter().map(|fault| fault.name.into()).collect(),

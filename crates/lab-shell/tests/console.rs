@@ -194,7 +194,7 @@ fn orders(script: &str) -> (Vec<Command>, Vec<String>) {
 
 fn group(name: &str) -> GroupId {
     let session = Session::new(Start { preset: Preset::TwoNodeCsv(Era::Ws2019), seed: 1 });
-    let cluster = session.world().cluster.as_ref().expect("the preset has a cluster");
+    let cluster = session.world().cluster().expect("the preset has a cluster");
     *cluster.labels.iter().find(|(_, label)| label.is(name)).expect("the preset has this role").0
 }
 

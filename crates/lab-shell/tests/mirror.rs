@@ -9,8 +9,8 @@ use lab_session::{Session, Start};
 use lab_shell::{Shell, mirror};
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
-    ArrayId, BitsPerSec, Bytes, CsvId, Era, GroupId, HostId, LunId, MigrationId, NetworkId, NicId, NodeId,
-    NodeSet, Pages, TargetId, VmId,
+    ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, NetworkId, NicId,
+    NodeId, NodeSet, Pages, TargetId, VmId,
 };
 use lab_world::command::{
     ArrayChange, ArrayKind, ArraySpec, Command, Edition, Feature, GuestSan, HbaSpec, HostAccess, HostSpec,
@@ -512,7 +512,7 @@ fn faults(look: &mut Looking) {
     }
     for kind in fault::ALL {
         let struck = match kind.strikes {
-            StruckKind::Witness => Struck::Witness,
+            StruckKind::Witness => Struck::Witness(ClusterId::FIRST),
             StruckKind::Array => Struck::Array(ArrayId(0)),
             StruckKind::Host => Struck::Host(HostId(1)),
             StruckKind::Vm => Struck::Vm(VmId(1)),

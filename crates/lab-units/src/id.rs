@@ -55,10 +55,19 @@ ids! {
     CsvId = "csv";
     /// A clustered role (API name: group).
     GroupId = "group";
+    /// A failover cluster, of hosts or of guests.
+    ClusterId = "cluster";
+    /// A service that clients use.
+    ServiceId = "service";
     /// A live, quick or storage migration.
     MigrationId = "move";
     /// A member of the cluster, numbered from 1 as Windows does.
     NodeId = "node";
+}
+
+impl ClusterId {
+    /// The cluster that a command or a question goes to unless it names another.
+    pub const FIRST: Self = Self(0);
 }
 
 /// A set of nodes with ids 1 to 64, the most a cluster can have (facts: membership §7).

@@ -17,8 +17,8 @@ pub use arena::Arena;
 pub use bytes::{BitsPerSec, Bytes, Pages};
 pub use era::Era;
 pub use id::{
-    ArrayId, CsvId, GroupId, HostId, LunId, MigrationId, NetworkId, NicId, NodeId, NodeSet, SwitchId,
-    TargetId, VmId,
+    ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, MigrationId, NetworkId, NicId, NodeId, NodeSet,
+    ServiceId, SwitchId, TargetId, VmId,
 };
 pub use name::Name;
 pub use shared::Shared;

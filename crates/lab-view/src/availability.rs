@@ -9,12 +9,12 @@ mod cluster;
 use lab_cluster::{GroupState, Note, StopReason};
 use lab_kernel::{Log, Record, SimDuration, SimTime};
 use lab_units::map::{Map, Set};
-use lab_units::{GroupId, HostId, Name, VmId};
+use lab_units::{ClusterId, GroupId, HostId, Name, VmId};
 use lab_world::event::VmStop;
 use lab_world::timing::DISK_TIMEOUT;
 use lab_world::{Event, World};
 
-use crate::record::host_of_or_former;
+use crate::record::{cluster_of_speaker, host_of_or_former};
 use cluster::ClusterLedger;
 pub use cluster::ClusterView;
 
@@ -191,7 +191,7 @@ pub struct Ledger {
     ended: Map<HostId, SimTime>,
     /// The last host that was shut down, and when: what still ran on it ends with it.
     off: Option<(HostId, SimTime)>,
-    cluster: ClusterLedger,
+    clusters: Map<Option<ClusterId>, ClusterLedger>,
 }
 
 /// What is known of one VM, or of the cluster.
@@ -241,7 +241,7 @@ impl Ledger {
 
     /// The cluster's own ledger at `now`; `None` before it is formed, and once it is destroyed.
     pub fn cluster(&self, world: &World, now: SimTime) -> Option<ClusterView> {
-        self.cluster.view(&world.cluster.as_ref()?.name, now)
+        self.clusters.get(&Some(world.cluster_id()))?.view(&world.cluster()?.name, now)
     }
 
     fn learn(&mut self, world: &World, time: SimTime, event: &Event) {
@@ -251,17 +251,20 @@ impl Ledger {
                     self.without_quorum.insert(*host);
                 }
                 self.ended.insert(*host, time);
-                self.cluster.left(*host, *reason, time);
-                if self.cluster.is_away() {
-                    self.nobody_is_there(*reason, time);
+                let cluster = cluster_of_speaker(world, *host);
+                let ledger = self.clusters.entry(cluster).or_default();
+                ledger.left(*host, *reason, time);
+                if ledger.is_away() {
+                    self.nobody_is_there(world, cluster, *reason, time);
                 }
                 if *reason == StopReason::Ordered {
                     self.stopped_with_node(*host, time);
                 }
             }
             Event::Cluster { host, note: Note::ViewInstalled { .. } } => {
-                self.cluster.joined(*host, time);
-                self.somebody_is_there(world, time);
+                let cluster = cluster_of_speaker(world, *host);
+                self.clusters.entry(cluster).or_default().joined(*host, time);
+                self.somebody_is_there(world, cluster, time);
             }
             Event::ServiceStarted(host) => {
                 self.without_quorum.remove(host);
@@ -301,8 +304,8 @@ impl Ledger {
                 self.froze(*vm, *host, time);
                 self.now(*vm, Cause::Storage, time);
             }
-            Event::Cluster { note: Note::NodeRemoved(node), .. } => {
-                if let Some(host) = host_of_or_former(world, *node) {
+            Event::Cluster { note: Note::NodeRemoved(node), host } => {
+                if let Some(host) = host_of_or_former(&world.about(cluster_of_speaker(world, *host)), *node) {
                     self.is_known_lost(host, time);
                 }
             }
@@ -357,19 +360,24 @@ impl Ledger {
     }
 
     /// No node is left that could notice anything.
-    fn nobody_is_there(&mut self, why: StopReason, time: SimTime) {
+    fn nobody_is_there(&mut self, world: &World, cluster: Option<ClusterId>, why: StopReason, time: SimTime) {
         let cause = if why == StopReason::QuorumLost { Cause::QuorumLost } else { Cause::NoCluster };
-        for (_, account) in &mut self.vms {
-            if matches!(account.cause(), Some(Cause::Detection | Cause::Waiting)) {
+        for (vm, account) in &mut self.vms {
+            if matches!(account.cause(), Some(Cause::Detection | Cause::Waiting))
+                && world.cluster_of_vm(*vm) == cluster
+            {
                 account.begin(cause, time);
             }
         }
     }
 
     /// The cluster is there again, and knows what ran.
-    fn somebody_is_there(&mut self, world: &World, time: SimTime) {
+    fn somebody_is_there(&mut self, world: &World, cluster: Option<ClusterId>, time: SimTime) {
         for (vm, account) in &mut self.vms {
-            if account.cause() == Some(Cause::NoCluster) && role_of(world, *vm).is_some() {
+            if account.cause() == Some(Cause::NoCluster)
+                && role_of(world, *vm).is_some()
+                && world.cluster_of_vm(*vm) == cluster
+            {
                 account.begin(Cause::Waiting, time);
             }
         }
@@ -427,7 +435,8 @@ impl Ledger {
 
     /// It is down, and somebody will notice, or nobody.
     fn unnoticed(&self, world: &World, vm: VmId) -> Cause {
-        let watched = role_of(world, vm).is_some() && !self.cluster.is_away();
+        let watched = role_of(world, vm).is_some()
+            && self.clusters.get(&world.cluster_of_vm(vm)).is_some_and(|ledger| !ledger.is_away());
         if watched { Cause::Detection } else { Cause::NoCluster }
     }
 

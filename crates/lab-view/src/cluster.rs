@@ -79,7 +79,7 @@ pub struct Arithmetic {
 
 /// The cluster, if there is one.
 pub fn cluster(world: &World) -> Option<ClusterView> {
-    let info = world.cluster.as_ref()?;
+    let info = world.cluster()?;
     let answering = world.answering();
     let service = answering.and_then(|host| world.hosts[host].service());
     let database = known(world)?;
@@ -115,7 +115,7 @@ pub fn known(world: &World) -> Option<&Database> {
 
 /// The latest database that lies on any node's disk, for when no node answers.
 fn last_known(world: &World) -> Option<&Database> {
-    let info = world.cluster.as_ref()?;
+    let info = world.cluster()?;
     let stored = info.nodes.values().filter_map(|host| world.hosts[*host].stored_database());
     stored.max_by_key(|database| database.tag)
 }
@@ -160,7 +160,7 @@ fn witness(world: &World, service: Option<&ClusterService>, database: &Database)
 }
 
 fn share_name(world: &World) -> Name {
-    world.witness_share.as_ref().map_or_else(|| "?".into(), |share| share.name.clone())
+    world.witness_share().map_or_else(|| "?".into(), |share| share.name.clone())
 }
 
 /// Why a vote is what it is, with the rule: `zeroed when it left (R2)`.

@@ -27,7 +27,7 @@ use crate::migration::{failure_sentence, reason_sentence};
 use crate::record::{entry, network_names, node_name, node_names, struck};
 use crate::text::{count, span};
 
-pub use about::{is_about, newest_about};
+pub use about::{cluster_of, is_about, newest_about};
 pub use behind::rule;
 
 /// One row of "Events".
@@ -108,7 +108,10 @@ pub fn chain(world: &World, log: &Log<Record<Event>>, id: EventId) -> Vec<Step> 
     for record in main {
         let cause = reason::reason(world, log, record);
         steps.push(step(world, log, record, Further::Not));
-        for other in further::further(&reason::Past { world, log, record }, cause) {
+        for other in further::further(
+            &reason::Past { world: &world.about(cluster_of(world, &record.event)), log, record },
+            cause,
+        ) {
             for (nth, record) in walk(world, log, other, &mut told).into_iter().enumerate() {
                 let place = if nth == 0 { Further::First } else { Further::Next };
                 steps.push(step(world, log, record, place));
@@ -139,6 +142,7 @@ fn walk<'a>(
 }
 
 fn step(world: &World, log: &Log<Record<Event>>, record: &Record<Event>, further: Further) -> Step {
+    let world = &world.about(cluster_of(world, &record.event));
     let past = reason::Past { world, log, record };
     let cause = reason::reason(world, log, record).and_then(|id| log.get(id.0 as usize));
     Step {
@@ -322,7 +326,9 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::ServiceStopped { host, reason } => {
             format!("The cluster service on {} stopped: {}.", at(host), stop_words(*reason))
         }
-        Event::Cluster { host, note } => note_sentence(world, &at(host), note),
+        Event::Cluster { host, note } => {
+            note_sentence(&world.about(cluster_of(world, event)), &at(host), note)
+        }
         Event::DiskMounted { lun: id, host } => format!("{} mounted {}.", at(host), lun(id)),
         Event::VmCreated(id) => format!("The virtual machine {} was created.", vm(id)),
         Event::VmClustered(id) => format!("{} is now highly available.", vm(id)),

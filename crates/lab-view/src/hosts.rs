@@ -199,8 +199,8 @@ fn host_view(world: &World, id: HostId, host: &Host, nics: Vec<NicView>, vms: Ve
 }
 
 fn drain(world: &World, host: &Host) -> Option<Drain> {
-    let node = host.membership.as_ref()?.node;
-    Some(crate::cluster::known(world)?.nodes.get(&node)?.drain)
+    let member = host.membership.as_ref()?;
+    Some(crate::cluster::known(&world.about(Some(member.cluster)))?.nodes.get(&member.node)?.drain)
 }
 
 /// The state of a host's cluster service, as it really is.
@@ -255,7 +255,11 @@ pub fn purpose(world: &World, id: NetworkId) -> Purpose {
         return Purpose::Storage;
     }
     let name = world.networks[id].name.as_str().to_ascii_lowercase();
-    let role = world.cluster.as_ref().and_then(|cluster| cluster.networks.get(&id)).copied();
+    let role = world
+        .clusters
+        .values()
+        .filter_map(|cluster| cluster.networks.get(&id).copied())
+        .max_by_key(|role| role.number());
     match role {
         _ if name.contains("management") => Purpose::Management,
         _ if name.contains("migration") => Purpose::Migration,

@@ -35,14 +35,14 @@ impl Placement {
                 *slot = true;
             }
         }
-        let database = world.database();
+
         let mut all = vec![None; instances.len()];
         for (id, vm) in world.vms.iter() {
             let index = id.0 as usize;
-            let owner = || world.host_of(database?.groups.get(&vm.group?)?.owner);
+            let owner = || world.owner_of(vm.group?);
             let host = instances[index].map(|(host, _)| host).or_else(owner).unwrap_or(vm.registered);
             let state = state_of(instances[index].map(|(_, state)| state), vm.saved.is_some(), moving[index]);
-            let state = in_role(state, || database?.groups.get(&vm.group?));
+            let state = in_role(state, || world.group(vm.group?));
             all[index] = Some((host, state));
         }
         Self { all }

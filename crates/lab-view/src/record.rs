@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use lab_cluster::Note;
 use lab_kernel::Record;
-use lab_units::{HostId, Name, NetworkId, NodeId};
+use lab_units::{ClusterId, HostId, Name, NetworkId, NodeId};
 use lab_world::command::{ArrayChange, GuestSan, PathPolicy};
 use lab_world::fault::Struck;
 use lab_world::{Event, World};
@@ -220,7 +220,7 @@ pub fn entry(world: &World, event: &Event) -> Entry {
             (at(host), "ServiceStopped", vec![("reason", format!("{reason:?}"))])
         }
         Event::Cluster { host, note } => {
-            let (name, fields) = note_entry(world, note);
+            let (name, fields) = note_entry(&world.about(cluster_of_speaker(world, *host)), note);
             (at(host), name, fields)
         }
         Event::DiskMounted { lun: id, host } => (at(host), "DiskMounted", vec![("lun", lun(id).to_string())]),
@@ -414,7 +414,10 @@ fn reason_name(reason: &lab_world::precopy::Reason) -> String {
 /// What a failure strikes, by name.
 pub fn struck(world: &World, struck: Struck) -> String {
     match struck {
-        Struck::Witness => "Witness".to_owned(),
+        Struck::Witness(ClusterId::FIRST) => "Witness".to_owned(),
+        Struck::Witness(id) => {
+            format!("{}/Witness", world.clusters.get(id).map_or("?", |cluster| cluster.name.as_str()))
+        }
         Struck::Array(id) => {
             world.arrays.get(id).map_or_else(|| "?".to_owned(), |array| array.name.to_string())
         }
@@ -438,8 +441,15 @@ pub(crate) fn network_names(world: &World, networks: &[NetworkId]) -> String {
 
 /// The host that is, or was until it was evicted, this node: the log still speaks of it.
 pub(crate) fn host_of_or_former(world: &World, node: NodeId) -> Option<HostId> {
-    let former = || Some(world.cluster.as_ref()?.former.get(&node)?.0);
+    let former = || Some(world.cluster()?.former.get(&node)?.0);
     world.host_of(node).or_else(former)
+}
+
+/// The cluster of which a machine is a node, or was until it was evicted.
+pub(crate) fn cluster_of_speaker(world: &World, host: HostId) -> Option<ClusterId> {
+    world
+        .cluster_of(host)
+        .or_else(|| world.find_cluster(&|cluster| cluster.former.values().any(|(was, _)| *was == host)))
 }
 
 /// The name of the host that is, or last was, this node.

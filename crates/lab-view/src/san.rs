@@ -313,7 +313,7 @@ pub fn device_path(array: &str, lun: &str) -> String {
 
 /// Disks and volumes of the cluster.
 pub fn volumes(world: &World) -> Vec<VolumeRow> {
-    let disks = world.cluster.iter().flat_map(|cluster| cluster.disks.iter());
+    let disks = world.clusters.values().flat_map(|cluster| cluster.disks.iter());
     disks.filter(|(lun, _)| world.luns.contains(**lun)).map(|(lun, name)| volume(world, *lun, name)).collect()
 }
 
@@ -338,6 +338,7 @@ fn volume(world: &World, id: LunId, name: &Name) -> VolumeRow {
 
 /// Who has the disk of a machine: it is not mounted, and its group is online all the same.
 fn owner_of_group(world: &World, id: LunId) -> Option<HostId> {
+    let world = &world.about(world.cluster_of_disk(id));
     let group = world.database()?.groups.get(&world.group_of_disk(id)?)?;
     world.host_of(group.owner).filter(|_| group.state == GroupState::Online)
 }
@@ -408,7 +409,7 @@ pub fn facts_of_lun(world: &World, id: LunId) -> Vec<(String, String)> {
     if let Some((kind, holders)) = &row.held {
         facts.push(("Reservation".to_owned(), format!("{}, held by {}", spaced(kind), list(holders))));
     }
-    let name = world.cluster.as_ref().and_then(|cluster| cluster.disks.get(&id));
+    let name = world.clusters.values().find_map(|cluster| cluster.disks.get(&id));
     let Some(name) = name else { return facts };
     let volume = volume(world, id, name);
     facts.insert(0, ("In the cluster".to_owned(), name.to_string()));

@@ -114,6 +114,7 @@ pub fn lun_view(world: &World, id: LunId) -> LunView {
 
 /// What the cluster does with a LUN.
 pub fn lun_purpose(world: &World, id: LunId) -> LunPurpose {
+    let world = world.about(world.cluster_of_disk(id));
     match world.csvs.iter().find(|(_, csv)| csv.lun == id) {
         Some((csv, volume)) => LunPurpose::Csv(csv, volume.folder.clone()),
         None if world.configured_witness() == Some(Witness::Disk(id)) => LunPurpose::Witness,
@@ -151,7 +152,7 @@ pub enum LunState {
 
 /// What a LUN is good for now.
 pub fn lun_state(world: &World, id: LunId) -> LunState {
-    let group = |csv: &lab_world::state::Csv| Some(world.database()?.groups.get(&csv.group)?.state);
+    let group = |csv: &lab_world::state::Csv| Some(world.group(csv.group)?.state);
     let idle = world.csvs.values().find(|csv| csv.lun == id && csv.coordinator.is_none());
     match (lun_health(world, id), idle) {
         ((false, _), _) => LunState::Lost,
@@ -198,7 +199,7 @@ pub fn portal_address(world: &World, array: ArrayId, network: NetworkId) -> Opti
 /// The host that coordinates a shared volume, holds the witness, or has the disk mounted.
 pub fn lun_owner(world: &World, id: LunId) -> Option<HostId> {
     let csv = world.csvs.values().find(|csv| csv.lun == id);
-    csv.and_then(|csv| csv.coordinator).or_else(|| owner(world, id))
+    csv.and_then(|csv| csv.coordinator).or_else(|| owner(&world.about(world.cluster_of_disk(id)), id))
 }
 
 fn owner(world: &World, lun: LunId) -> Option<HostId> {
@@ -210,9 +211,7 @@ fn owner(world: &World, lun: LunId) -> Option<HostId> {
 
 /// The host whose cluster service holds the witness.
 pub fn witness_owner(world: &World) -> Option<HostId> {
-    let owns =
-        |host: &lab_world::state::Host| host.service().is_some_and(lab_cluster::ClusterService::owns_witness);
-    world.hosts.iter().find(|(_, host)| owns(host)).map(|(id, _)| id)
+    world.host_of(world.witness_keeper()?)
 }
 
 /// The mode as `Get-ClusterSharedVolumeState` prints it (facts: storage §6).

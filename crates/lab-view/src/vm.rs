@@ -76,7 +76,7 @@ pub struct VmView {
 pub fn vm_state(world: &World, vm: VmId) -> VmState {
     let instance = world.vm_instance(vm).map(|(_, state)| state);
     let state = state_of(instance, world.vms[vm].saved.is_some(), world.migration_of(vm).is_some());
-    let role = || world.database()?.groups.get(&world.vms[vm].group?);
+    let role = || world.group(world.vms[vm].group?);
     in_role(state, role)
 }
 

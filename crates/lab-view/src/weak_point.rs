@@ -224,8 +224,8 @@ fn lost(ledger: &Ledger, engine: &Engine<World>, service: Service) -> SimDuratio
 
 /// Every service that is up, by kind and age.
 pub fn services_up(world: &World) -> Vec<Service> {
-    let cluster = world.cluster.iter().map(|_| Service::Cluster);
-    let groups = world.cluster.iter().flat_map(|cluster| cluster.labels.keys());
+    let cluster = world.cluster().into_iter().map(|_| Service::Cluster);
+    let groups = world.cluster().into_iter().flat_map(|cluster| cluster.labels.keys());
     let servers = groups.map(|group| Service::FileServer(*group)).filter(|server| is_server(world, *server));
     let vms = world.vms.ids().map(Service::Vm);
     cluster.chain(servers).chain(vms).filter(|service| is_up(world, *service)).collect()
@@ -251,9 +251,7 @@ fn is_up(world: &World, service: Service) -> bool {
 /// A service's name.
 pub fn service_name(world: &World, service: Service) -> Name {
     match service {
-        Service::Cluster => {
-            world.cluster.as_ref().map_or_else(|| "Cluster".into(), |cluster| cluster.name.clone())
-        }
+        Service::Cluster => world.cluster().map_or_else(|| "Cluster".into(), |cluster| cluster.name.clone()),
         Service::FileServer(group) => world.group_name(group),
         Service::Vm(vm) => world.vms.get(vm).map_or_else(|| format!("{vm}").into(), |vm| vm.name.clone()),
     }

@@ -3,7 +3,7 @@
 
 use lab_cluster::{MoveKind, Order, StartMode};
 use lab_session::Session;
-use lab_units::{GroupId, HostId, LunId, VmId};
+use lab_units::{ClusterId, GroupId, HostId, LunId, VmId};
 use lab_world::command::VmAction;
 use lab_world::fault::{self, Fault, Struck, StruckKind};
 use lab_world::{Command, Refusal, World};
@@ -207,7 +207,7 @@ fn struck(world: &World, thing: Thing, kind: StruckKind) -> Vec<(Struck, String)
         (StruckKind::Vm, Thing::Vm(id)) => Struck::Vm(id),
         (StruckKind::Array, Thing::Array(id)) => Struck::Array(id),
         (StruckKind::Network, Thing::Network(id)) => Struck::Network(id),
-        (StruckKind::Witness, Thing::Cluster) => Struck::Witness,
+        (StruckKind::Witness, Thing::Cluster) => Struck::Witness(ClusterId::FIRST),
         (StruckKind::Nic, Thing::Host(host)) => {
             let nics = world.nics.iter().filter(|(_, nic)| nic.host == host);
             return nics.map(|(id, nic)| (Struck::Nic(id), format!(": {}", nic.name))).collect();
@@ -247,6 +247,7 @@ pub fn takes_time(world: &World, command: &Command) -> Option<Thing> {
             of_lun(*lun)
         }
         Command::CreateCluster { .. } | Command::StopCluster => Some(Thing::Cluster),
+        Command::In { cluster, command } => takes_time(&world.about(Some(*cluster)), command),
         Command::AddVmRole(vm) => Some(Thing::Vm(*vm)),
         Command::Cluster(order) | Command::ClusterAt { order, .. } => ordered(world, order),
         Command::AddHost(_)
@@ -350,7 +351,7 @@ fn of_group(world: &World, group: GroupId) -> Option<Thing> {
 /// What a failure strikes, as one can select it.
 fn of_struck(world: &World, struck: Struck) -> Thing {
     match struck {
-        Struck::Witness => Thing::Cluster,
+        Struck::Witness(_) => Thing::Cluster,
         Struck::Array(id) => Thing::Array(id),
         Struck::Host(id) => Thing::Host(id),
         Struck::Vm(id) => Thing::Vm(id),

@@ -283,7 +283,7 @@ fn own_rack(world: &World) -> String {
         .filter(|(count, _)| *count > 0)
         .map(|(count, one)| lab_charts::text::counted(count, one))
         .collect();
-    match &world.cluster {
+    match world.cluster() {
         Some(cluster) => format!("{}: {}", cluster.name, built.join(", ")),
         None if built.is_empty() => "Empty rack".to_owned(),
         None => format!("A rack with {}", built.join(", ")),

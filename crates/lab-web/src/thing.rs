@@ -59,7 +59,7 @@ impl Thing {
     /// Whether there is such a thing: undo takes away what was built, whoever still points at it.
     pub fn is_in(self, world: &World) -> bool {
         match self {
-            Thing::Cluster => world.cluster.is_some(),
+            Thing::Cluster => world.cluster().is_some(),
             Thing::Host(id) => world.hosts.contains(id),
             Thing::Vm(id) => world.vms.contains(id),
             Thing::Network(id) => world.networks.contains(id),

@@ -24,26 +24,27 @@ impl World {
             return DiskReply::NoPath;
         }
         let out = |key: PrKey, action: PrOut| Command::Out { key, action };
+        let on_disk = |key: &PrKey| self.translate_key(host, *key);
         match command {
             DiskCommand::Register(key) => self.reservation_out(
                 host,
                 lun,
-                out(PrKey(0), PrOut::RegisterAndIgnore { service_key: *key, persist: false }),
+                out(PrKey(0), PrOut::RegisterAndIgnore { service_key: on_disk(key), persist: false }),
                 cx,
             ),
             DiskCommand::Unregister(key) => {
                 let action = PrOut::Register { service_key: PrKey(0), persist: false };
-                self.reservation_out(host, lun, out(*key, action), cx)
+                self.reservation_out(host, lun, out(on_disk(key), action), cx)
             }
             DiskCommand::Reserve(key, kind) => {
-                self.reservation_out(host, lun, out(*key, PrOut::Reserve((*kind).into())), cx)
+                self.reservation_out(host, lun, out(on_disk(key), PrOut::Reserve((*kind).into())), cx)
             }
             DiskCommand::Preempt { key, victim, kind } => {
-                let action = PrOut::Preempt { service_key: *victim, wanted: (*kind).into() };
-                self.reservation_out(host, lun, out(*key, action), cx)
+                let action = PrOut::Preempt { service_key: on_disk(victim), wanted: (*kind).into() };
+                self.reservation_out(host, lun, out(on_disk(key), action), cx)
             }
             DiskCommand::Release(key, kind) => {
-                self.reservation_out(host, lun, out(*key, PrOut::Release((*kind).into())), cx)
+                self.reservation_out(host, lun, out(on_disk(key), PrOut::Release((*kind).into())), cx)
             }
             DiskCommand::ReadReservation => self.read_reservation(host, lun),
             DiskCommand::Mount => self.mount(host, lun, cx),
@@ -131,7 +132,8 @@ impl World {
         };
         match self.retried(host, lun, Command::ReadReservation) {
             Reply { data: Data::Reservation { reservation, .. }, .. } => {
-                let holder = reservation.map(|shown| (shown.key, shown.kind));
+                let holder = reservation.map(|shown| (self.translate_key(host, shown.key), shown.kind));
+                let keys = keys.into_iter().map(|key| self.translate_key(host, key)).collect();
                 DiskReply::Reservation { keys, holder }
             }
             Reply { status, .. } => DiskReply::Status(status),
@@ -188,7 +190,7 @@ impl World {
     /// Every host reaches it by its client network.
     pub(crate) fn share_answer(&mut self, host: HostId, command: ShareCommand) -> ShareReply {
         let answers = self.on_client_network(host) && self.is_share_up();
-        let Some(share) = self.witness_share.as_mut().filter(|_| answers) else {
+        let Some(share) = self.witness_shares.get_mut(&self.focus.cluster).filter(|_| answers) else {
             return ShareReply::Unreachable;
         };
         match command {

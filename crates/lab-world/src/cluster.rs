@@ -7,7 +7,7 @@ use lab_cluster::{
     ClusterService, GroupKind, Input, Message, Note, Order, Out, Phase, StartMode, StopReason, Timer,
     Witness, WitnessHealth,
 };
-use lab_units::{GroupId, HostId, Name, NodeId, NodeSet};
+use lab_units::{ClusterId, GroupId, HostId, Name, NodeId, NodeSet};
 
 use crate::due::Due;
 use crate::event::{Event, VmStop};
@@ -19,24 +19,30 @@ use crate::world::{Cx, World};
 impl World {
     /// The host of a node.
     pub fn host_of(&self, node: NodeId) -> Option<HostId> {
-        self.cluster.as_ref()?.nodes.get(&node).copied()
+        self.cluster()?.nodes.get(&node).copied()
     }
 
-    /// The node that a host is.
+    /// The node that a machine is in the cluster in focus.
     pub fn node_of(&self, host: HostId) -> Option<NodeId> {
-        Some(self.hosts.get(host)?.membership.as_ref()?.node)
+        let member = self.hosts.get(host)?.membership.as_ref()?;
+        (member.cluster == self.focus.cluster).then_some(member.node)
     }
 
     /// The host of the first node that answers for the cluster: a quorate member, lowest id first, unless one is named.
     /// While every member negotiates a new view, one of them answers with what it knew: what runs goes on, and orders
     /// wait.
     pub fn answering(&self) -> Option<HostId> {
-        let nodes = &self.cluster.as_ref()?.nodes;
+        self.answering_for(self.focus.cluster)
+    }
+
+    fn answering_for(&self, cluster: ClusterId) -> Option<HostId> {
+        let nodes = &self.clusters.get(cluster)?.nodes;
+        let asked = self.focus.host.filter(|_| cluster == self.focus.cluster);
         let first = |fits: fn(&ClusterService) -> bool| {
             nodes
                 .values()
                 .copied()
-                .filter(|host| self.asked.is_none_or(|asked| asked == *host))
+                .filter(|host| asked.is_none_or(|asked| asked == *host))
                 .find(|host| !self.hangs(*host) && self.hosts[*host].service().is_some_and(fits))
         };
         first(ClusterService::is_quorate).or_else(|| first(|service| service.phase() == Phase::Regrouping))
@@ -44,7 +50,12 @@ impl World {
 
     /// The database as the node that answers knows it.
     pub fn database(&self) -> Option<&lab_cluster::Database> {
-        self.hosts[self.answering()?].service()?.database()
+        self.database_of(self.focus.cluster)
+    }
+
+    /// The same for any cluster.
+    pub fn database_of(&self, cluster: ClusterId) -> Option<&lab_cluster::Database> {
+        self.hosts[self.answering_for(cluster)?].service()?.database()
     }
 
     /// True if every member has stored what the node that answers knows, and no order, no change of votes and no
@@ -65,14 +76,13 @@ impl World {
 
     /// The node that keeps the witness for the cluster.
     pub fn witness_keeper(&self) -> Option<NodeId> {
-        let mut services = self.hosts.values().filter_map(crate::state::Host::service);
-        services.find(|service| service.owns_witness()).map(ClusterService::me)
+        self.cluster_services().find(|service| service.owns_witness()).map(ClusterService::me)
     }
 
     /// The witness that the cluster is configured with, as any node's database says.
     pub fn configured_witness(&self) -> Option<Witness> {
         let stored = || {
-            let nodes = self.cluster.as_ref()?.nodes.values();
+            let nodes = self.cluster()?.nodes.values();
             nodes.filter_map(|host| self.hosts[*host].stored_database()).max_by_key(|database| database.tag)
         };
         self.database().or_else(stored)?.witness
@@ -80,7 +90,7 @@ impl World {
 
     /// A group's name.
     pub fn group_name(&self, group: GroupId) -> Name {
-        let label = self.cluster.as_ref().and_then(|cluster| cluster.labels.get(&group));
+        let label = self.clusters.values().find_map(|cluster| cluster.labels.get(&group));
         label.cloned().unwrap_or_else(|| format!("{group}").into())
     }
 
@@ -127,7 +137,7 @@ impl World {
     }
 
     pub(crate) fn admit_stop_cluster(&self) -> Result<(), Refusal> {
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         let runs = |host: &HostId| {
             self.hosts[*host].service().is_some_and(|service| service.phase() != Phase::Leaving)
         };
@@ -135,8 +145,7 @@ impl World {
     }
 
     pub(crate) fn stop_cluster(&mut self, cx: &mut Cx<'_>) {
-        let nodes: Vec<HostId> =
-            self.cluster.iter().flat_map(|cluster| cluster.nodes.values().copied()).collect();
+        let nodes: Vec<HostId> = self.node_hosts().collect();
         for host in nodes {
             self.feed(host, Input::Stop, cx);
         }
@@ -315,6 +324,10 @@ impl World {
 
     /// The service takes an input in; its answer is carried out.
     pub(crate) fn take_in(&mut self, host: HostId, input: Input, cx: &mut Cx<'_>) {
+        self.within(self.cluster_of(host), |world| world.step_service(host, input, cx));
+    }
+
+    fn step_service(&mut self, host: HostId, input: Input, cx: &mut Cx<'_>) {
         let member = self.hosts.get_mut(host).and_then(|machine| machine.membership.as_mut());
         let Some(member) = member else { return };
         member.settled = false;
@@ -477,7 +490,7 @@ impl World {
             lun.mounted.remove(&host);
         }
         self.coordinator_gone(host, cx);
-        if let Some(share) = &mut self.witness_share {
+        for (_, share) in self.witness_shares.iter_mut() {
             share.lock = share.lock.filter(|holder| *holder != host);
         }
         if reason == StopReason::Evicted {
@@ -492,7 +505,7 @@ impl World {
             self.stop_instance(vm, host, VmStop::IsolationOver, cx);
         }
         let Some(member) = self.hosts[host].membership.take() else { return };
-        if let Some(cluster) = &mut self.cluster {
+        if let Some(cluster) = self.clusters.get_mut(member.cluster) {
             cluster.nodes.remove(&member.node);
             cluster.former.insert(member.node, (host, cx.now()));
         }
@@ -516,8 +529,7 @@ impl World {
 
     /// True while a node waits for the answer to an order.
     pub fn orders_are_open(&self) -> bool {
-        let services = self.hosts.values().filter_map(crate::state::Host::service);
-        services.flat_map(ClusterService::open_orders).next().is_some()
+        self.cluster_services().flat_map(ClusterService::open_orders).next().is_some()
     }
 
     /// Gives an order for which the lab has noted already what comes of it: a VM's role, a disk's name. It is given
@@ -533,7 +545,7 @@ impl World {
 
     fn close_orders(&mut self) {
         let Some(database) = self.database() else { return };
-        let open = self.cluster.iter().flat_map(|cluster| &cluster.open_orders);
+        let open = self.cluster().into_iter().flat_map(|cluster| &cluster.open_orders);
         let open: Vec<Order> = open.cloned().collect();
         let open = open.iter().filter(|order| !is_done(database, order, &open)).cloned().collect();
         self.info().open_orders = open;
@@ -543,10 +555,9 @@ impl World {
     fn repeat_orders(&mut self, cx: &mut Cx<'_>) {
         self.close_orders();
         let asked = |order: &Order| {
-            let services = self.hosts.values().filter_map(crate::state::Host::service);
-            services.flat_map(ClusterService::open_orders).any(|asked| asked == order)
+            self.cluster_services().flat_map(ClusterService::open_orders).any(|asked| asked == order)
         };
-        let open = self.cluster.iter().flat_map(|cluster| &cluster.open_orders);
+        let open = self.cluster().into_iter().flat_map(|cluster| &cluster.open_orders);
         let lost: Vec<Order> = open.filter(|order| !asked(order)).cloned().collect();
         lost.into_iter().for_each(|order| self.give_order(order, cx));
     }

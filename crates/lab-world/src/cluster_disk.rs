@@ -8,20 +8,20 @@ use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
 impl World {
-    /// True if the disk is in the cluster.
+    /// True if the disk is in any cluster.
     pub fn clustered(&self, lun: LunId) -> bool {
-        self.cluster.as_ref().is_some_and(|cluster| cluster.disks.contains_key(&lun))
+        self.cluster_of_disk(lun).is_some()
     }
 
     /// Refuses a disk that not every node sees, or that cannot be reserved.
     pub(crate) fn admit_shared_disk(&self, lun: LunId) -> Result<(), Refusal> {
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         self.admit_seen_by(lun, cluster.nodes.len())
     }
 
     /// Refuses a disk that the cluster cannot take: from 2012 on one node that sees it is enough (facts: storage §5).
     pub fn admit_available_disk(&self, lun: LunId) -> Result<(), Refusal> {
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         let era = cluster.nodes.values().next().map(|host| self.hosts[*host].era);
         let partly = era.is_some_and(|era| host_rules(era).takes_partly_shared_disks);
         self.admit_seen_by(lun, if partly { 1 } else { cluster.nodes.len() })
@@ -29,6 +29,7 @@ impl World {
 
     fn admit_seen_by(&self, lun: LunId, nodes: usize) -> Result<(), Refusal> {
         let disk = self.luns.get(lun).ok_or(Refusal::Gone)?;
+        self.admit_own(self.cluster_of_disk(lun))?;
         if (self.nodes_seeing(lun).len() as usize) < nodes {
             return Err(Refusal::DiskNotShared(disk.name.clone()));
         }
@@ -60,7 +61,7 @@ impl World {
     /// The group of a disk that comes to the cluster. A node that does not see it cannot own it (facts: storage §5).
     pub(crate) fn disk_group_of(&self, lun: LunId) -> Group {
         let seeing = self.nodes_seeing(lun);
-        let everyone = self.cluster.iter().all(|cluster| cluster.nodes.len() == seeing.len() as usize);
+        let everyone = self.cluster().into_iter().all(|cluster| cluster.nodes.len() == seeing.len() as usize);
         let answering = self.answering().and_then(|host| self.node_of(host));
         let owner = answering.filter(|node| seeing.contains(*node)).or_else(|| seeing.iter().next());
         let possible = if everyone { NodeSet::EMPTY } else { seeing };
@@ -68,7 +69,7 @@ impl World {
     }
 
     fn nodes_seeing(&self, lun: LunId) -> NodeSet {
-        let nodes = self.cluster.iter().flat_map(|cluster| &cluster.nodes);
+        let nodes = self.cluster().into_iter().flat_map(|cluster| &cluster.nodes);
         nodes.filter(|(_, host)| self.disk_number(**host, lun).is_some()).map(|(node, _)| *node).collect()
     }
 
@@ -80,7 +81,7 @@ impl World {
 
     /// A node that joins does not see all disks.
     pub(crate) fn misses_disks(&mut self, host: HostId, cx: &mut Cx<'_>) {
-        let clustered = self.cluster.iter().flat_map(|cluster| cluster.disks.keys().copied());
+        let clustered = self.cluster().into_iter().flat_map(|cluster| cluster.disks.keys().copied());
         let unseen: Vec<LunId> = clustered.filter(|lun| self.disk_number(host, *lun).is_none()).collect();
         if host_rules(self.hosts[host].era).takes_partly_shared_disks {
             self.change_owners(host, &unseen, NodeSet::without, cx);

@@ -3,8 +3,8 @@
 use lab_cluster::{Order, StartMode};
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
-    ArrayId, BitsPerSec, Bytes, CsvId, Era, HostId, LunId, MigrationId, Name, NetworkId, NicId, Pages,
-    TargetId, VmId,
+    ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, HostId, LunId, MigrationId, Name, NetworkId, NicId,
+    Pages, TargetId, VmId,
 };
 
 mod storage;
@@ -460,6 +460,13 @@ pub enum Command {
         host: HostId,
         /// What it is told.
         order: Order,
+    },
+    /// A command for another cluster than the first; see [`World::address`](crate::World::address).
+    In {
+        /// Which cluster.
+        cluster: ClusterId,
+        /// The command.
+        command: Box<Command>,
     },
 }
 

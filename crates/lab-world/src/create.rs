@@ -8,6 +8,7 @@ use lab_cluster::{
 };
 use lab_units::{Bytes, CsvId, Era, GroupId, HostId, LunId, Name, NetworkId, NodeId, NodeSet, Shared, VmId};
 
+use crate::Focus;
 use crate::command::{ArrayKind, Feature, SwitchKind};
 use crate::event::Event;
 use crate::refusal::{ClusterRefusal, Refusal, StorageRefusal};
@@ -20,12 +21,12 @@ const WITNESS_MIN: Bytes = Bytes::mib(512);
 
 impl World {
     pub(crate) fn admit_create_cluster(&self, name: &Name, hosts: &[HostId]) -> Result<(), Refusal> {
-        if let Some(cluster) = &self.cluster {
-            return Err(Refusal::ClusterExists(cluster.name.clone()));
-        }
         self.admit_hosts(hosts)?;
-        crate::hardware::admit_name(name, self.hosts.values().map(|host| &host.name))?;
+        self.admit_computer_name(name)?;
         for host in hosts {
+            if self.cluster_of(*host).is_some() {
+                return Err(Refusal::NodeAlready(self.host_name(*host)));
+            }
             self.admit_has_feature(*host, Feature::FailoverClustering)?;
             self.admit_remote(*host)?;
         }
@@ -59,7 +60,7 @@ impl World {
         let nodes: Map<NodeId, HostId> = (1..).map(NodeId).zip(hosts.iter().copied()).collect();
         cx.emit_as_cause(Event::ClusterCreated);
         let era = self.hosts[hosts[0]].era;
-        self.cluster = Some(ClusterInfo {
+        let cluster = self.clusters.insert(ClusterInfo {
             name,
             networks: self.network_roles(hosts),
             migration_networks: Vec::new(),
@@ -70,10 +71,12 @@ impl World {
             dependencies: Shared::default(),
             lent: Map::new(),
             volumes: Map::new(),
-            next_group: GroupId(1),
+
             csv_enabled: !lab_cluster::rules(era).csv_needs_enabling,
             open_orders: Vec::new(),
         });
+        // For the rest of this command.
+        self.focus = Focus::on(cluster);
         let disks: Vec<LunId> = if no_storage {
             Vec::new()
         } else {
@@ -82,7 +85,7 @@ impl World {
         let witness = self.typical_witness(era, hosts.len(), &disks);
         let database = Shared::from(self.first_database(era, &nodes, witness, &disks));
         for (node, host) in nodes {
-            self.hosts[host].membership = Some(Membership::new(node, database.clone()));
+            self.hosts[host].membership = Some(Membership::new(cluster, node, database.clone()));
             cx.emit(Event::NodeNumbered { host, node });
         }
         for &host in hosts {
@@ -166,14 +169,15 @@ impl World {
     }
 
     pub(crate) fn info(&mut self) -> &mut ClusterInfo {
-        self.cluster.as_mut().expect("the command was admitted because there is a cluster")
+        self.clusters
+            .get_mut(self.focus.cluster)
+            .expect("the command was admitted because there is a cluster")
     }
 
     pub(crate) fn new_group(&mut self, label: Name) -> GroupId {
-        let info = self.info();
-        let group = info.next_group;
-        info.next_group = GroupId(group.0 + 1);
-        info.labels.insert(group, label);
+        let group = self.next_group;
+        self.next_group.0 += 1;
+        self.info().labels.insert(group, label);
         group
     }
 
@@ -215,7 +219,7 @@ impl World {
     }
 
     pub(crate) fn admit_enable_csv(&self) -> Result<(), Refusal> {
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
         admit_in_cluster(era, |rules| rules.csv)?;
         if cluster.csv_enabled { Err(Refusal::AlreadySo) } else { Ok(()) }
@@ -234,7 +238,7 @@ impl World {
 
     /// True if a disk in Available Storage belongs to a role: its group has the role's name.
     pub fn serves_files(&self, lun: LunId) -> bool {
-        let of_it = self.cluster.as_ref().zip(self.disk_group(lun));
+        let of_it = self.cluster().zip(self.disk_group(lun));
         of_it.is_some_and(|(cluster, group)| cluster.labels.get(&group) != cluster.disks.get(&lun))
     }
 
@@ -259,7 +263,7 @@ impl World {
 
     /// No two groups have the same name, and the two core groups are always there (facts: roles §1).
     fn admit_role_name(&self, name: &Name) -> Result<(), Refusal> {
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         crate::hardware::admit_name(name, cluster.labels.values().chain([&"Available Storage".into()]))
     }
 
@@ -271,7 +275,7 @@ impl World {
 
     pub(crate) fn admit_csv(&self, lun: LunId) -> Result<(), Refusal> {
         let disk = self.luns.get(lun).ok_or(Refusal::Gone)?;
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;
         admit_in_cluster(database.era, |rules| rules.csv)?;
         if !cluster.csv_enabled {
@@ -294,10 +298,18 @@ impl World {
         let coordinator = self.luns[lun].mounted.first().copied();
         let folder = (1..)
             .map(|number| Name::from(format!("Volume{number}")))
-            .find(|folder| self.csvs.values().all(|csv| csv.folder != *folder))
+            .find(|folder| self.volumes().all(|(_, csv)| csv.folder != *folder))
             .expect("numbers do not run out");
-        let csv =
-            Csv { lun, group, folder, coordinator, redirected: false, maintenance: false, modes: Map::new() };
+        let csv = Csv {
+            cluster: self.focus.cluster,
+            lun,
+            group,
+            folder,
+            coordinator,
+            redirected: false,
+            maintenance: false,
+            modes: Map::new(),
+        };
         let csv = self.csvs.insert(csv);
         self.files_are_back(csv);
         cx.emit_as_cause(Event::CsvAdded(csv));
@@ -321,7 +333,7 @@ impl World {
 
     pub(crate) fn admit_vm_role(&self, vm: VmId) -> Result<(), Refusal> {
         let guest = self.vms.get(vm).ok_or(Refusal::Gone)?;
-        if self.cluster.is_none() {
+        if self.cluster().is_none() {
             return Err(Refusal::NoCluster);
         }
         let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
@@ -352,7 +364,7 @@ impl World {
 
     /// A VM may have the name of a disk, which is a resource in Windows and a group only in the lab.
     pub fn admit_vm_role_name(&self, name: &Name) -> Result<(), Refusal> {
-        let mut disks = self.cluster.iter().flat_map(|cluster| cluster.disks.values());
+        let mut disks = self.cluster().into_iter().flat_map(|cluster| cluster.disks.values());
         if disks.any(|disk| disk.is(name.as_str())) { Ok(()) } else { self.admit_role_name(name) }
     }
 
@@ -392,12 +404,15 @@ impl World {
     }
 
     pub(crate) fn admit_witness_share(&self, name: &Name) -> Result<(), Refusal> {
-        crate::hardware::admit_name(name, self.witness_share.iter().map(|share| &share.name))?;
-        if self.witness_share.is_some() { Err(Refusal::AlreadySo) } else { Ok(()) }
+        crate::hardware::admit_name(name, self.witness_share().into_iter().map(|share| &share.name))?;
+        if self.witness_share().is_some() { Err(Refusal::AlreadySo) } else { Ok(()) }
     }
 
     pub(crate) fn add_witness_share(&mut self, name: Name, cloud: bool, cx: &mut Cx<'_>) {
-        self.witness_share = Some(WitnessShare { name, cloud, up: true, lock: None, tag: Tag::default() });
+        self.witness_shares.insert(
+            self.focus.cluster,
+            WitnessShare { name, cloud, up: true, lock: None, tag: Tag::default() },
+        );
         cx.emit(Event::WitnessShareAdded { cloud });
     }
 
@@ -428,14 +443,14 @@ impl World {
             }
             Some(Witness::FileShare | Witness::Cloud) => {
                 let cloud = witness == Some(Witness::Cloud);
-                let workgroup = self.cluster.iter().flat_map(|cluster| cluster.nodes.values());
+                let workgroup = self.cluster().into_iter().flat_map(|cluster| cluster.nodes.values());
                 if !cloud && workgroup.into_iter().any(|host| !self.hosts[*host].domain) {
                     return Err(ClusterRefusal::ShareInWorkgroup.into());
                 }
                 if cloud {
                     admit_in_cluster(database.era, |rules| rules.cloud_witness)?;
                 }
-                let fits = self.witness_share.as_ref().is_some_and(|share| share.cloud == cloud);
+                let fits = self.witness_share().is_some_and(|share| share.cloud == cloud);
                 if fits { Ok(()) } else { Err(Refusal::NoWitnessShare) }
             }
             None if disk_only => Err(Refusal::NoWitness),

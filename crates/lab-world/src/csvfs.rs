@@ -14,7 +14,7 @@ use crate::world::{Cx, World};
 impl World {
     /// How `host` does its I/O to a volume; `None` if it is no running node.
     pub fn csv_mode(&self, host: HostId, csv: CsvId) -> Option<CsvMode> {
-        let volume = self.csvs.get(csv)?;
+        let volume = self.csvs.get(csv).filter(|volume| self.cluster_of(host) == Some(volume.cluster))?;
         let machine = self.hosts.get(host)?;
         let era =
             machine.service().filter(|service| service.phase() != Phase::Joining).map(|_| machine.era)?;
@@ -131,6 +131,7 @@ impl World {
             .vms
             .iter()
             .filter(|(_, vm)| matches!(vm.home, VmHome::Csv(old) if !self.csvs.contains(old)))
+            .filter(|(id, _)| self.cluster_of_vm(*id) == Some(self.csvs[csv].cluster))
             .filter(|(_, vm)| format!(r"{}\", vm.path).to_ascii_lowercase().starts_with(&root))
             .map(|(id, _)| id)
             .collect();

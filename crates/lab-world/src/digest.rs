@@ -36,9 +36,8 @@ impl World {
         digest.bool(self.shares_due);
         digest.bool(self.modes_due);
         digest.plain(&self.policy);
-        digest.plain(&self.cluster);
-        digest.plain(&self.witness_share);
-        digest.plain(&self.lost_witness);
+        self.clusters.iter().for_each(|cluster| digest.plain(&cluster));
+        digest.plain(&(self.next_group, &self.witness_shares, &self.lost_witnesses));
         digest.plain(&(&self.faults, &self.armed));
         digest.plain(&(&self.storage_cut, self.storage_changes));
         digest.plain(&self.flaps);

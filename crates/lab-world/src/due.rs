@@ -190,3 +190,34 @@ pub enum Due {
         vm: VmId,
     },
 }
+
+impl Due {
+    /// The machine whose Windows or cluster service is woken.
+    pub(crate) fn machine(&self) -> Option<HostId> {
+        match self {
+            Self::HostStarted { host, .. }
+            | Self::HostOff { host, .. }
+            | Self::StartService { host, .. }
+            | Self::ServiceTimer { host, .. }
+            | Self::Deliver { to: host, .. }
+            | Self::DiskReply { host, .. }
+            | Self::Answer { host, .. }
+            | Self::Route { host, .. }
+            | Self::React { host, .. }
+            | Self::HangLimit { host, .. }
+            | Self::IsolationOver { host, .. } => Some(*host),
+            Self::Flap { .. }
+            | Self::VmStep { .. }
+            | Self::VmStop { .. }
+            | Self::DiskLimit { .. }
+            | Self::CsvModes
+            | Self::GuestInstalled { .. }
+            | Self::Migration { .. }
+            | Self::MigrationTimeout { .. }
+            | Self::Strike(_)
+            | Self::Mirrored { .. }
+            | Self::Shares
+            | Self::Transfer { .. } => None,
+        }
+    }
+}

@@ -64,9 +64,14 @@ impl Network {
 }
 
 impl World {
+    /// Machines and clusters are computers of one domain: no two have the same name.
+    pub(crate) fn admit_computer_name(&self, name: &Name) -> Result<(), Refusal> {
+        let clusters = self.clusters.values().map(|cluster| &cluster.name);
+        admit_name(name, self.hosts.values().map(|host| &host.name).chain(clusters))
+    }
+
     pub(crate) fn admit_host(&self, spec: &HostSpec) -> Result<(), Refusal> {
-        let cluster = self.cluster.iter().map(|cluster| &cluster.name);
-        admit_name(&spec.name, self.hosts.values().map(|host| &host.name).chain(cluster))?;
+        self.admit_computer_name(&spec.name)?;
         admit_count(self.hosts.len(), MAX_HOSTS)?;
         let rules = host_rules(spec.era);
         admit_range(spec.memory, Bytes::mib(32), rules.memory, Quantity::Memory(spec.era))?;
@@ -180,8 +185,8 @@ impl World {
             npiv: false,
         });
         cx.emit(Event::NicAdded(nic));
-        if self.node_of(spec.host).is_some() {
-            self.find_networks();
+        if let Some(cluster) = self.cluster_of(spec.host) {
+            self.within(Some(cluster), Self::find_networks);
         }
         self.paths_of_changed(&[spec.host], cx);
     }

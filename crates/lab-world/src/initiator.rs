@@ -155,7 +155,7 @@ impl World {
             cx.emit(Event::DiskAppeared { host, disk, lun });
         }
         self.look_at_partitions(host);
-        self.sees_disks(host, &seen, cx);
+        self.within(self.cluster_of(host), |world| world.sees_disks(host, &seen, cx));
     }
 
     /// What a rescan finds: with MPIO every LUN once, without once for each path.

@@ -26,7 +26,7 @@ fn admit_version(machine: &Host, cluster: Era) -> Result<(), Refusal> {
 
 impl World {
     pub(crate) fn admit_add_node(&self, host: HostId, now: SimTime) -> Result<(), Refusal> {
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         let machine = self.hosts.get(host).ok_or(Refusal::Gone)?;
         if machine.membership.is_some() {
             return Err(Refusal::NodeAlready(machine.name.clone()));
@@ -58,7 +58,7 @@ impl World {
         let node = self.next_node_id(host, &stored).expect("a cluster below its limit has a number left");
         // Should the welcome be lost, this is what the node knows: a cluster in which it has no vote yet.
         stored.nodes.insert(node, lab_cluster::database::NodeEntry::NEW);
-        self.hosts[host].membership = Some(Membership::new(node, stored.into()));
+        self.hosts[host].membership = Some(Membership::new(self.focus.cluster, node, stored.into()));
         self.enter_node(node, host);
         cx.emit_as_cause(Event::NodeNumbered { host, node });
         self.misses_disks(host, cx);
@@ -68,14 +68,14 @@ impl World {
     /// A host that is not let in any more keeps the number it would have had, as if it had been a node before.
     pub(crate) fn keep_node_number(&mut self, host: HostId) {
         let node = self.database().and_then(|database| self.next_node_id(host, database));
-        if let (Some(node), Some(cluster)) = (node, &mut self.cluster) {
+        if let (Some(node), Some(cluster)) = (node, self.clusters.get_mut(self.focus.cluster)) {
             cluster.former.entry(node).or_insert((host, SimTime::ZERO));
         }
     }
 
     /// The number the host had before, else one that no node has had, as far as there are any.
     fn next_node_id(&self, host: HostId, database: &Database) -> Option<NodeId> {
-        let cluster = self.cluster.as_ref()?;
+        let cluster = self.cluster()?;
         let free = |id: &NodeId| !cluster.nodes.contains_key(id) && !database.nodes.contains_key(id);
         let own = cluster.former.iter().find(|(id, (was, _))| *was == host && free(id)).map(|(id, _)| *id);
         let ids = || (1..=NodeSet::MAX_ID).map(NodeId).filter(free);
@@ -85,7 +85,7 @@ impl World {
 
     /// The lab's names for the cluster grow by a node and the networks it brings; its clustered disks go offline.
     fn enter_node(&mut self, node: NodeId, host: HostId) {
-        let cluster = self.cluster.as_mut().expect("the command was admitted because there is a cluster");
+        let cluster = &mut self.clusters[self.focus.cluster];
         cluster.nodes.insert(node, host);
         for (_, disk) in
             self.hosts[host].disks.iter_mut().filter(|(_, disk)| cluster.disks.contains_key(&disk.lun))

@@ -23,7 +23,7 @@ impl World {
 
     /// The adapters of a host on networks that the cluster may use.
     fn adapters_of(&self, host: HostId) -> Adapters {
-        let networks = self.cluster.iter().flat_map(|cluster| &cluster.networks);
+        let networks = self.cluster_of(host).into_iter().flat_map(|cluster| &self.clusters[cluster].networks);
         let used = networks.filter(|(_, role)| **role != NetworkRole::None);
         used.filter_map(|(network, role)| Some((*network, self.adapter(host, *network, *role)?))).collect()
     }

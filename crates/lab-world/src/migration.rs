@@ -155,21 +155,22 @@ impl World {
     /// which the cluster keeps to itself, the one with the cluster's own and CSV traffic last of its kind
     /// (facts: migration §3).
     pub fn migration_networks(&self) -> Vec<NetworkId> {
-        let ticked = self.cluster.iter().flat_map(|cluster| cluster.migration_networks.iter().copied());
+        let ticked =
+            self.cluster().into_iter().flat_map(|cluster| cluster.migration_networks.iter().copied());
         let is_open = |network: &NetworkId| self.cluster_networks().any(|open| open == *network);
         let ticked: Vec<NetworkId> = ticked.filter(is_open).collect();
         if !ticked.is_empty() {
             return ticked;
         }
         let mut order: Vec<NetworkId> = self.cluster_networks().collect();
-        let role = |network: &NetworkId| self.cluster.as_ref().and_then(|known| known.networks.get(network));
+        let role = |network: &NetworkId| self.cluster().and_then(|known| known.networks.get(network));
         let alike = order.iter().take_while(|network| role(network) == order.first().and_then(role)).count();
         order[..alike].rotate_left(usize::from(alike > 0));
         order
     }
 
     pub(crate) fn admit_migration_networks(&self, networks: &[NetworkId]) -> Result<(), Refusal> {
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         for (index, id) in networks.iter().enumerate() {
             let name = || self.networks.get(*id).map_or_else(|| "?".into(), |network| network.name.clone());
             match cluster.networks.get(id) {

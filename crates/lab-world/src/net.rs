@@ -6,7 +6,7 @@
 
 use lab_cluster::{Heartbeat, Input};
 use lab_kernel::SimDuration;
-use lab_units::{BitsPerSec, HostId, NetworkId, NicId};
+use lab_units::{BitsPerSec, ClusterId, HostId, NetworkId, NicId};
 
 use crate::due::Due;
 use crate::event::Event;
@@ -65,8 +65,12 @@ impl World {
 
     /// Networks that the cluster uses, those without clients first.
     pub fn cluster_networks(&self) -> impl Iterator<Item = NetworkId> {
-        let of = |role| {
-            let networks = self.cluster.iter().flat_map(|cluster| &cluster.networks);
+        self.networks_of(self.focus.cluster)
+    }
+
+    fn networks_of(&self, cluster: ClusterId) -> impl Iterator<Item = NetworkId> {
+        let of = move |role| {
+            let networks = self.clusters.get(cluster).into_iter().flat_map(|cluster| &cluster.networks);
             networks.filter(move |(_, its)| **its == role).map(|(id, _)| *id)
         };
         [NetworkRole::ClusterOnly, NetworkRole::ClusterAndClient].into_iter().flat_map(of)
@@ -141,7 +145,7 @@ impl World {
 
     /// Refuses a network that is none of the cluster's, or the last that it uses (assumed: Windows would let it go).
     pub(crate) fn admit_network_role(&self, network: NetworkId, role: NetworkRole) -> Result<(), Refusal> {
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         let now = cluster.networks.get(&network).ok_or(Refusal::Gone)?;
         self.answering().ok_or(Refusal::ClusterNotAnswering)?;
         let is_last = self.cluster_networks().all(|used| used == network);
@@ -158,7 +162,8 @@ impl World {
         self.info().networks.insert(network, role);
         cx.emit_as_cause(Event::NetworkRoleSet { network, role });
         if role == NetworkRole::None {
-            self.routes.retain(|(_, _, on), _| *on != network);
+            let nodes: Vec<HostId> = self.node_hosts().collect();
+            self.routes.retain(|(listener, _, on), _| *on != network || !nodes.contains(listener));
         }
         self.paths_changed(cx);
         self.storage_changed(cx);
@@ -188,7 +193,8 @@ impl World {
     pub(crate) fn paths_changed(&mut self, cx: &mut Cx<'_>) {
         self.routes_changed(cx);
         self.rates_changed(cx);
-        let nodes: Vec<HostId> = self.node_hosts().collect();
+        let nodes: Vec<HostId> =
+            self.clusters.values().flat_map(|cluster| cluster.nodes.values().copied()).collect();
         nodes.into_iter().for_each(|host| self.tell_adapters(host, cx));
     }
 
@@ -201,16 +207,22 @@ impl World {
 
     /// Compares every route of the cluster with what the network carries now.
     pub(crate) fn routes_changed(&mut self, cx: &mut Cx<'_>) {
-        self.compare_routes(|_| true, cx);
+        self.compare_routes(&|_| true, cx);
     }
 
     /// The same for the routes from and to these hosts.
     fn routes_of_changed(&mut self, hosts: &[HostId], cx: &mut Cx<'_>) {
-        self.compare_routes(|host| hosts.contains(&host), cx);
+        self.compare_routes(&|host| hosts.contains(&host), cx);
     }
 
     /// There are twelve thousand routes among 64 nodes, and hosts change one by one: the others are passed over.
-    fn compare_routes(&mut self, has_changed: impl Fn(HostId) -> bool, cx: &mut Cx<'_>) {
+    fn compare_routes(&mut self, has_changed: &dyn Fn(HostId) -> bool, cx: &mut Cx<'_>) {
+        for cluster in (0..self.clusters.next_id().0).map(ClusterId) {
+            self.within(Some(cluster), |world| world.compare_routes_in_focus(has_changed, cx));
+        }
+    }
+
+    fn compare_routes_in_focus(&mut self, has_changed: &dyn Fn(HostId) -> bool, cx: &mut Cx<'_>) {
         let networks: Vec<NetworkId> = self.cluster_networks().collect();
         let nodes: Vec<(bool, Vec<End>)> = self
             .node_hosts()
@@ -225,10 +237,6 @@ impl World {
                 listener.iter().zip(speaker).for_each(|(to, from)| self.route_changed(to, from, cx));
             }
         }
-    }
-
-    fn node_hosts(&self) -> impl Iterator<Item = HostId> {
-        self.cluster.iter().flat_map(|cluster| cluster.nodes.values().copied())
     }
 
     /// What a host does at its end of a network; read once, for there are thousands of routes.
@@ -366,7 +374,7 @@ impl World {
         if heard.any(|route| route.up) {
             return None;
         }
-        let networks = self.cluster.iter().flat_map(|cluster| &cluster.networks);
+        let networks = self.cluster().into_iter().flat_map(|cluster| &cluster.networks);
         let mut closed =
             networks.filter(|(_, role)| **role == NetworkRole::None).map(|(network, _)| *network);
         closed.find(|network| self.path(host, peer, *network) && self.path(peer, host, *network))
@@ -383,7 +391,7 @@ impl World {
 
     /// A network on which `from` reaches `to` now, cluster-only networks first.
     pub(crate) fn working_network(&self, from: HostId, to: HostId) -> Option<NetworkId> {
-        self.cluster_networks().find(|network| self.path(from, to, *network))
+        self.networks_of(self.cluster_of(from)?).find(|network| self.path(from, to, *network))
     }
 }
 

@@ -21,6 +21,7 @@ impl World {
             Command::AddLun(_) => _ = self.luns.skip(),
             Command::AddTarget(_) => _ = self.targets.skip(),
             Command::AddVm(_) => _ = self.vms.skip(),
+            Command::CreateCluster { .. } if !self.clusters.is_empty() => _ = self.clusters.skip(),
             Command::AddCsv(_) => _ = self.csvs.skip(),
             Command::AddNode(host) => self.keep_node_number(*host),
             Command::AddClusterDisk(_) => self.keep_group_number(),
@@ -38,8 +39,6 @@ impl World {
     }
 
     fn keep_group_number(&mut self) {
-        if let Some(cluster) = &mut self.cluster {
-            cluster.next_group.0 += 1;
-        }
+        self.next_group.0 += u32::from(self.cluster().is_some());
     }
 }

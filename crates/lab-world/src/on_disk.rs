@@ -56,7 +56,7 @@ impl World {
     /// What the cluster is to know of a role: its virtual machines, and the disks that are theirs alone (facts: roles §1).
     pub(crate) fn kind_of_role(&self, role: GroupId) -> GroupKind {
         let known = self.database().and_then(|database| database.groups.get(&role));
-        let passed = |vm| self.cluster.as_ref().and_then(|cluster| cluster.dependencies.get(&vm));
+        let passed = |vm| self.cluster().and_then(|cluster| cluster.dependencies.get(&vm));
         let files = self.vms_of(role).find_map(|vm| self.disk_under(vm));
         let whole: Vec<LunId> = self.vms_of(role).filter_map(passed).flatten().copied().collect();
         let tenant = |vm| {
@@ -87,7 +87,7 @@ impl World {
     /// source has let go of them.
     pub(crate) fn admit_live_off_disk(&self, group: GroupId) -> Result<(), Refusal> {
         let Some(lun) = self.vms_of(group).find_map(|vm| self.disk_under(vm)) else { return Ok(()) };
-        let disk = self.cluster.as_ref().and_then(|cluster| cluster.disks.get(&lun));
+        let disk = self.cluster().and_then(|cluster| cluster.disks.get(&lun));
         let disk = disk.cloned().unwrap_or_else(|| self.luns[lun].name.clone());
         Err(StorageRefusal::MovesWithDisk { role: self.group_name(group), disk }.into())
     }

@@ -25,7 +25,7 @@ impl World {
     }
 
     pub(crate) fn admit_order(&self, _now: SimTime, order: &Order) -> Result<(), Refusal> {
-        if self.cluster.is_none() {
+        if self.cluster().is_none() {
             return Err(Refusal::NoCluster);
         }
         let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;

@@ -185,7 +185,7 @@ impl World {
 
     pub(crate) fn admit_rename_disk(&self, lun: LunId, name: &Name) -> Result<(), Refusal> {
         self.admit_refresh_disk(lun)?;
-        let cluster = self.cluster.as_ref().ok_or(Refusal::NoCluster)?;
+        let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         if cluster.disks.get(&lun) == Some(name) {
             return Err(Refusal::AlreadySo);
         }
@@ -246,7 +246,7 @@ impl World {
     /// True if the cluster does not know the VM's disks as they are (S3-34, S3-39).
     pub fn is_stale(&self, vm: VmId) -> bool {
         let guest = &self.vms[vm];
-        let known = self.cluster.as_ref().and_then(|cluster| cluster.dependencies.get(&vm));
+        let known = self.clusters.values().find_map(|cluster| cluster.dependencies.get(&vm));
         let same = |known: &Set<LunId>| {
             known.len() == guest.pass_through.len()
                 && guest.pass_through.iter().all(|disk| known.contains(&disk.lun))
@@ -260,7 +260,7 @@ impl World {
             return Err(VmFailure::StaleConfiguration);
         }
         let portable = |disk: &PassThrough| {
-            let known = self.cluster.as_ref().and_then(|cluster| cluster.volumes.get(&disk.lun));
+            let known = self.clusters.values().find_map(|cluster| cluster.volumes.get(&disk.lun));
             known
                 .is_some_and(|volumes| !volumes.lettered && volumes.count == self.luns[disk.lun].partitions())
         };

@@ -27,7 +27,7 @@ impl World {
             Struck::Host(other) => other == host,
             Struck::Nic(nic) => nics.contains(&nic),
             Struck::Vm(vm) => vms.contains(&vm),
-            Struck::Witness | Struck::Array(_) | Struck::Network(_) => false,
+            Struck::Witness(_) | Struck::Array(_) | Struck::Network(_) => false,
         });
         self.register_roles_elsewhere(host);
         self.nics.remove_of(host);
@@ -73,12 +73,11 @@ impl World {
 
     /// The cluster's VMs stay: another node has their configuration, too.
     fn register_roles_elsewhere(&mut self, host: HostId) {
-        let Some(node) = self.cluster.as_ref().and_then(|cluster| cluster.nodes.values().next().copied())
-        else {
-            return;
-        };
-        for (_, vm) in self.vms.iter_mut().filter(|(_, vm)| vm.registered == host && vm.group.is_some()) {
-            vm.registered = node;
+        let roles = self.vms.iter().filter(|(_, vm)| vm.registered == host && vm.group.is_some());
+        let node = |vm| self.clusters[self.cluster_of_vm(vm)?].nodes.values().next().copied();
+        let moved: Vec<_> = roles.filter_map(|(vm, _)| Some((vm, node(vm)?))).collect();
+        for (vm, node) in moved {
+            self.vms[vm].registered = node;
         }
     }
 }

@@ -8,8 +8,8 @@ use lab_units::map::{Map, Set};
 use lab_cluster::{Adapters, ClusterService, Database, Heartbeat, Order, Tag};
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::{
-    ArrayId, Bytes, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId, NodeId, Shared,
-    TargetId, VmId,
+    ArrayId, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId, NodeId,
+    Shared, TargetId, VmId,
 };
 
 use crate::command::{
@@ -95,6 +95,8 @@ pub enum Power {
 /// A node's cluster service and what it keeps on its own disk.
 #[derive(Clone, Debug, Hash)]
 pub struct Membership {
+    /// Its cluster.
+    pub cluster: ClusterId,
     /// The node's id.
     pub node: NodeId,
     /// The running service.
@@ -125,8 +127,9 @@ pub struct Membership {
 
 impl Membership {
     /// A new member's, before its service has started; `stored` is what its own disk knows of the cluster.
-    pub(crate) fn new(node: NodeId, stored: Shared<Database>) -> Self {
+    pub(crate) fn new(cluster: ClusterId, node: NodeId, stored: Shared<Database>) -> Self {
         Self {
+            cluster,
             node,
             service: None,
             heartbeats: [false, true].map(|across| stored.heartbeat(across)),
@@ -476,6 +479,8 @@ pub enum VmHome {
 /// A Cluster Shared Volume.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Csv {
+    /// Its cluster.
+    pub cluster: ClusterId,
     /// The LUN below it.
     pub lun: LunId,
     /// Its group.
@@ -634,8 +639,6 @@ pub struct ClusterInfo {
     pub lent: Map<LunId, GroupId>,
     /// The volumes of each clustered disk as of the last refresh of its resource.
     pub volumes: Map<LunId, DiskVolumes>,
-    /// The id the next group gets.
-    pub next_group: GroupId,
     /// Cluster Shared Volumes may be made.
     pub csv_enabled: bool,
     /// What wizards have ordered, as long as the cluster does not show it.

@@ -83,19 +83,19 @@ impl World {
     /// True of a shared volume on its way from one coordinator to the next: what is read or written waits a moment.
     pub(crate) fn is_handed_over(&self, home: VmHome) -> bool {
         let VmHome::Csv(csv) = home else { return false };
-        let Some((volume, database)) = self.csvs.get(csv).zip(self.database()) else { return false };
+        let Some(volume) = self.csvs.get(csv) else { return false };
         let pending = |disk: &Group| {
             matches!(disk.state, GroupState::OnlinePending | GroupState::OfflinePending)
                 && disk.wanted == Wanted::Online
         };
-        volume.coordinator.is_none() && database.groups.get(&volume.group).is_some_and(pending)
+        volume.coordinator.is_none() && self.group(volume.group).is_some_and(pending)
     }
 
     /// True if `host` reads and writes a CSV: over its own path, or redirected to the coordinator (2008 R2 and later).
     pub fn reaches_csv(&self, host: HostId, csv: CsvId) -> bool {
         let Some(volume) = self.csvs.get(csv) else { return false };
         let Some(coordinator) = volume.coordinator else { return false };
-        let member = self.hosts[host].service().is_some();
+        let member = self.hosts[host].service().is_some() && self.cluster_of(host) == Some(volume.cluster);
         member && (self.may_write(host, volume.lun) || self.carries_for(coordinator, host, volume.lun))
     }
 
@@ -103,7 +103,7 @@ impl World {
     /// more, even where the network still carries its I/O: its machines may run elsewhere by now (facts: quorum §5).
     pub(crate) fn carries_for(&self, coordinator: HostId, host: HostId, lun: LunId) -> bool {
         let member = |service: &ClusterService| {
-            self.node_of(host).is_some_and(|node| service.members().contains(node))
+            self.hosts[host].membership.as_ref().is_some_and(|member| service.members().contains(member.node))
         };
         coordinator != host
             && self.may_write(coordinator, lun)

@@ -81,7 +81,7 @@ impl World {
     /// Where the VM is: the host that has its memory, else the owner of its role, else the host that lists it.
     pub fn vm_place(&self, vm: VmId) -> HostId {
         let guest = &self.vms[vm];
-        let owner = || self.host_of(self.database()?.groups.get(&guest.group?)?.owner);
+        let owner = || self.owner_of(guest.group?);
         self.vm_instance(vm).map(|(host, _)| host).or_else(owner).unwrap_or(guest.registered)
     }
 

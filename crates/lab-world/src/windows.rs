@@ -150,7 +150,10 @@ impl World {
         }
         if let Some(below) = strip_prefix(&text, r"C:\ClusterStorage\") {
             let folder = below.split('\\').next().unwrap_or_default();
-            let found = self.csvs.iter().find(|(_, csv)| csv.folder.is(folder));
+            let found = self
+                .csvs
+                .iter()
+                .find(|(_, csv)| csv.folder.is(folder) && self.cluster_of(host) == Some(csv.cluster));
             return match found {
                 Some((csv, _)) if self.reaches_csv(host, csv) => Ok(VmHome::Csv(csv)),
                 Some(_) | None => Err(unreachable()),

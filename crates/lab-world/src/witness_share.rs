@@ -26,7 +26,7 @@ impl World {
             return admit_in_cluster(database.era, |rules| rules.cloud_witness);
         };
         let server = server.split('.').next().unwrap_or(server);
-        let nodes = self.cluster.iter().flat_map(|cluster| cluster.nodes.values());
+        let nodes = self.cluster().into_iter().flat_map(|cluster| cluster.nodes.values());
         match nodes.map(|host| &self.hosts[*host].name).find(|name| name.is(server)) {
             Some(name) => Err(Refusal::ShareInCluster(name.clone())),
             None => Ok(()),
@@ -36,7 +36,7 @@ impl World {
     /// True if this path means the share that is set up.
     pub fn is_witness_share(&self, path: &str) -> bool {
         let last = |path: &str| path.rsplit('\\').next().unwrap_or_default().to_lowercase();
-        self.witness_share.as_ref().is_some_and(|share| {
+        self.witness_share().is_some_and(|share| {
             let known = share.name.as_str();
             last(known) == last(path) && self.machine_serving(known) == self.machine_serving(path)
         })
@@ -44,7 +44,7 @@ impl World {
 
     /// True if the witness's share, or its blob, answers the nodes that reach it.
     pub(crate) fn is_share_up(&self) -> bool {
-        self.witness_share.as_ref().is_some_and(|share| {
+        self.witness_share().is_some_and(|share| {
             let server = self.machine_serving(share.name.as_str());
             share.up && server.is_none_or(|vm| self.serves(vm))
         })
@@ -63,8 +63,7 @@ impl World {
 
     /// A virtual machine has started or stopped: the share of the witness may have come or gone with it.
     pub(crate) fn shares_changed(&mut self, vm: VmId) {
-        let share = self.witness_share.as_ref();
-        if share.is_some_and(|share| self.machine_serving(share.name.as_str()) == Some(vm)) {
+        if self.witness_shares.values().any(|share| self.machine_serving(share.name.as_str()) == Some(vm)) {
             self.storage_changes += 1;
         }
     }

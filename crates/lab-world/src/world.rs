@@ -4,8 +4,11 @@ use lab_units::map::{Map, Set};
 
 use lab_cluster::{Order, Witness};
 use lab_kernel::{Digest, Model, SimTime};
-use lab_units::{Arena, ArrayId, CsvId, HostId, LunId, Name, NetworkId, Shared, TargetId, VmId};
+use lab_units::{
+    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, Name, NetworkId, Shared, TargetId, VmId,
+};
 
+use crate::Focus;
 use crate::command::Command;
 use crate::due::Due;
 use crate::event::Event;
@@ -53,16 +56,20 @@ pub struct World {
     pub(crate) modes_due: bool,
     /// The rule by which migrations switch.
     pub policy: Policy,
-    /// The cluster, as far as names go.
-    pub cluster: Option<ClusterInfo>,
-    /// The file share or cloud witness, if one is set up.
-    pub witness_share: Option<WitnessShare>,
+    /// The clusters, as far as names go.
+    pub clusters: Arena<ClusterId, ClusterInfo, 1>,
+    /// The number that the next group of any cluster gets.
+    pub next_group: GroupId,
+    /// How far apart the reservation keys of two clusters are. With 0 they collide.
+    pub key_stride: u64,
+    /// File shares and cloud blobs, by the cluster whose witness they are to be.
+    pub witness_shares: Map<ClusterId, WitnessShare>,
     /// The last validation report.
     pub validation: Option<ValidationReport>,
     /// Failures that are there now.
     pub faults: Set<Fault>,
-    /// The witness that does not answer while the failure lasts.
-    pub lost_witness: Option<Witness>,
+    /// The witnesses that do not answer while their failure lasts.
+    pub lost_witnesses: Map<ClusterId, Witness>,
     /// Failures that wait for a moment of a migration.
     pub armed: Vec<Armed>,
     /// Counts the changes of who reaches and who reserves which storage.
@@ -75,8 +82,8 @@ pub struct World {
     pub(crate) fabric_paths: Vec<(HostId, ArrayId, NetworkId)>,
     /// Who hears whom on which network: (listener, speaker, network).
     pub routes: Shared<Map<(HostId, HostId, NetworkId), Route>>,
-    /// The host whose node is asked about the cluster; any that answers unless somebody names one. No state of the lab.
-    pub(crate) asked: Option<HostId>,
+    /// The cluster that is spoken of.
+    pub(crate) focus: Focus,
 }
 
 impl World {
@@ -97,26 +104,25 @@ impl World {
             shares_due: false,
             modes_due: false,
             policy: Policy::hyper_v(),
-            cluster: None,
-            witness_share: None,
+            clusters: Arena::default(),
+            next_group: GroupId(1),
+            key_stride: crate::keys::STRIDE,
+            witness_shares: Map::new(),
             validation: None,
             faults: Set::new(),
-            lost_witness: None,
+            lost_witnesses: Map::new(),
             armed: Vec::new(),
             storage_changes: 0,
             storage_cut: Set::new(),
             flaps: Map::new(),
             fabric_paths: Vec::new(),
             routes: Shared::default(),
-            asked: None,
+            focus: Focus::on(ClusterId::FIRST),
         }
     }
 
     /// The same lab where the node of `host` answers for the cluster, or nobody does.
     #[must_use]
-    pub fn told_by(&self, host: HostId) -> Self {
-        Self { asked: Some(host), ..self.clone() }
-    }
 
     /// The host's name, for refusals.
     pub fn host_name(&self, host: HostId) -> Name {
@@ -131,6 +137,29 @@ impl Model for World {
     type Refusal = Refusal;
 
     fn admit(&self, now: SimTime, command: &Command) -> Result<(), Refusal> {
+        self.about(self.cluster_named_by(command)).admit_in_focus(now, command)
+    }
+
+    fn on_command(&mut self, command: Command, cx: &mut Cx<'_>) {
+        self.within(self.cluster_named_by(&command), |world| world.dispatch(command, cx));
+    }
+
+    fn on_refused(&mut self, command: &Command) {
+        self.within(self.cluster_named_by(command), |world| world.keep_numbers_of(command.inner()));
+    }
+
+    fn on_due(&mut self, due: Due, cx: &mut Cx<'_>) {
+        let cluster = due.machine().and_then(|host| self.cluster_of(host));
+        self.within(cluster, |world| world.dispatch_due(due, cx));
+    }
+
+    fn digest(&self, digest: &mut Digest) {
+        self.write_digest(digest);
+    }
+}
+
+impl World {
+    fn admit_in_focus(&self, now: SimTime, command: &Command) -> Result<(), Refusal> {
         match command {
             Command::AddHost(spec) => self.admit_host(spec),
             Command::RemoveHost(host) => self.admit_remove_host(*host),
@@ -221,10 +250,14 @@ impl Model for World {
             Command::MaintainCsv { csv, on } => self.admit_maintain(*csv, *on),
             Command::AddFileServer { lun, name } => self.admit_file_server(*lun, name),
             Command::ClusterAt { host, order } => self.told_by(*host).admit_order(now, order),
+            Command::In { command, .. } => {
+                self.admit_addressed(command)?;
+                self.admit_in_focus(now, command)
+            }
         }
     }
 
-    fn on_command(&mut self, command: Command, cx: &mut Cx<'_>) {
+    fn dispatch(&mut self, command: Command, cx: &mut Cx<'_>) {
         match command {
             Command::AddHost(spec) => self.add_host(spec, cx),
             Command::RemoveHost(host) => self.remove_host(host, cx),
@@ -326,18 +359,14 @@ impl Model for World {
             Command::MaintainCsv { csv, on } => self.maintain(csv, on, cx),
             Command::AddFileServer { lun, name } => self.add_file_server(lun, name, cx),
             Command::ClusterAt { host, order } => {
-                self.asked = Some(host);
-                self.on_command(Command::Cluster(order), cx);
-                self.asked = None;
+                self.focus.host = Some(host);
+                self.dispatch(Command::Cluster(order), cx);
             }
+            Command::In { command, .. } => self.dispatch(*command, cx),
         }
     }
 
-    fn on_refused(&mut self, command: &Command) {
-        self.keep_numbers_of(command);
-    }
-
-    fn on_due(&mut self, due: Due, cx: &mut Cx<'_>) {
+    fn dispatch_due(&mut self, due: Due, cx: &mut Cx<'_>) {
         match due {
             Due::HostStarted { host, boot } => self.host_started(host, boot, cx),
             Due::HostOff { host, boot } => self.host_off(host, boot, cx),
@@ -370,9 +399,5 @@ impl Model for World {
             Due::Shares => self.share_out(cx),
             Due::Transfer { vm } => self.transfer_due(vm, cx),
         }
-    }
-
-    fn digest(&self, digest: &mut Digest) {
-        self.write_digest(digest);
     }
 }

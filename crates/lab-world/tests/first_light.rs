@@ -2,7 +2,7 @@
 
 use lab_cluster::{MoveKind, Order, VmFailure};
 use lab_kernel::{Engine, SimDuration};
-use lab_units::{BitsPerSec, Bytes, Era, GroupId, HostId, NetworkId, NicId, NodeId, Pages, VmId};
+use lab_units::{BitsPerSec, Bytes, ClusterId, Era, GroupId, HostId, NetworkId, NicId, NodeId, Pages, VmId};
 use lab_world::command::{Command, NetworkSpec, PolicyChange, WorkloadSpec};
 use lab_world::event::{Event, VmStop};
 use lab_world::fault::{Fault, Struck};
@@ -132,7 +132,10 @@ fn q4_two_nodes_and_disk_the_node_then_the_witness_gone_the_survivor_stops() {
     submit(&mut lab, Command::CutPower(vec![HV2]));
     run(&mut lab, 60);
     assert!(lab.model().answering().is_some(), "2 of 3 votes are enough (Q2)");
-    submit(&mut lab, Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness }));
+    submit(
+        &mut lab,
+        Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness(ClusterId::FIRST) }),
+    );
     run(&mut lab, 30);
     assert!(lab.model().answering().is_none(), "1 of 3 is not");
     assert!(lab.model().running_on(SQL1).is_empty(), "the VMs end with the cluster service");

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use lab_cluster::{Note, Order, StartMode};
 use lab_kernel::{Engine, SimDuration};
-use lab_units::{Era, HostId, NetworkId, NodeId};
+use lab_units::{ClusterId, Era, HostId, NetworkId, NodeId};
 use lab_world::command::Command;
 use lab_world::event::Event;
 use lab_world::fault::{Fault, Struck};
@@ -74,7 +74,10 @@ impl Lab {
     }
 
     fn lose_witness(&mut self) -> &mut Self {
-        self.submit(Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness }));
+        self.submit(Command::Inject(Fault {
+            name: "WitnessLost",
+            struck: Struck::Witness(ClusterId::FIRST),
+        }));
         self.settle();
         self
     }
@@ -676,7 +679,7 @@ fn q66_the_backup_site_without_votes_is_lost_up() {
 #[test]
 fn q67_the_primary_site_is_lost_with_the_witness_down() {
     let mut lab = without_votes_in_the_backup_site();
-    lab.submit(Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness }));
+    lab.submit(Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness(ClusterId::FIRST) }));
     lab.submit(Command::CutPower(lab.hosts([1, 2])));
     lab.settle();
     lab.down();

@@ -2,7 +2,7 @@
 
 use lab_cluster::Order;
 use lab_kernel::Engine;
-use lab_units::{ArrayId, Era, GroupId, HostId, LunId, NetworkId, NicId, NodeId, VmId};
+use lab_units::{ArrayId, ClusterId, Era, GroupId, HostId, LunId, NetworkId, NicId, NodeId, VmId};
 use lab_world::command::{Command, Feature, HostSpec, TargetSpec};
 use lab_world::fault::{self, Fault, Struck, StruckKind};
 use lab_world::preset::{Preset, WitnessKind};
@@ -114,8 +114,12 @@ fn a_failure_strikes_only_what_is_there_and_of_its_kind() {
         Struck::Network(NetworkId(99)),
         Struck::Nic(NicId(99)),
     ];
-    let there =
-        [Struck::Array(ArrayId(0)), Struck::Host(HV1), Struck::Network(NetworkId(0)), Struck::Witness];
+    let there = [
+        Struck::Array(ArrayId(0)),
+        Struck::Host(HV1),
+        Struck::Network(NetworkId(0)),
+        Struck::Witness(ClusterId::FIRST),
+    ];
     for kind in fault::ALL {
         let is_of_kind = |struck: &Struck| match struck {
             Struck::Array(_) => kind.strikes == StruckKind::Array,
@@ -123,7 +127,7 @@ fn a_failure_strikes_only_what_is_there_and_of_its_kind() {
             Struck::Vm(_) => kind.strikes == StruckKind::Vm,
             Struck::Network(_) => kind.strikes == StruckKind::Network,
             Struck::Nic(_) => kind.strikes == StruckKind::Nic,
-            Struck::Witness => kind.strikes == StruckKind::Witness,
+            Struck::Witness(_) => kind.strikes == StruckKind::Witness,
         };
         for struck in there.into_iter().filter(|struck| !is_of_kind(struck)).chain(gone) {
             let inject = Command::Inject(Fault { name: kind.name, struck });

@@ -3,7 +3,9 @@
 use lab_cluster::{MoveKind, Order, StartMode, Witness};
 use lab_kernel::{Engine, Model, Rng, SimDuration};
 use lab_session::Start;
-use lab_units::{ArrayId, Bytes, Era, GroupId, HostId, LunId, Name, NetworkId, NicId, NodeId, Pages, VmId};
+use lab_units::{
+    ArrayId, Bytes, ClusterId, Era, GroupId, HostId, LunId, Name, NetworkId, NicId, NodeId, Pages, VmId,
+};
 use lab_world::command::{LunSpec, VmAction, VmSpec, WorkloadSpec};
 use lab_world::fault::{self, Fault, Struck, StruckKind};
 use lab_world::guest::Pattern;
@@ -32,7 +34,7 @@ pub(super) fn virtual_machines(rng: &mut Rng, engine: &Engine<World>) -> Vec<Ste
     if world.csvs.ids().next().is_none() {
         return Vec::new();
     }
-    let mut next = world.cluster.as_ref().map_or(GroupId(1), |cluster| cluster.next_group);
+    let mut next = world.next_group;
     let mut steps = Vec::new();
     for index in 0..rng.below(5) {
         let (vm, host) = (VmId(index), HostId(rng.below(world.hosts.len() as u32)));
@@ -189,7 +191,7 @@ impl Draw<'_> {
     fn fault(&mut self) -> Command {
         let kind = &fault::ALL[self.rng.below(fault::ALL.len() as u32) as usize];
         let struck = match kind.strikes {
-            StruckKind::Witness => Struck::Witness,
+            StruckKind::Witness => Struck::Witness(ClusterId::FIRST),
             StruckKind::Array => Struck::Array(lab_units::ArrayId(0)),
             StruckKind::Host => Struck::Host(self.host()),
             StruckKind::Vm => Struck::Vm(self.vm()),

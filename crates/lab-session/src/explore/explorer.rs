@@ -11,7 +11,7 @@
 //! is lost, first or last; at once: the same nodes together.
 
 use lab_kernel::Engine;
-use lab_units::{NodeId, NodeSet};
+use lab_units::{ClusterId, NodeId, NodeSet};
 use lab_world::{Refusal, World};
 
 use super::matrix::{Lost, Matrix, Run, Step};
@@ -70,8 +70,16 @@ impl Explorer {
     /// # Errors
     /// When there is no cluster, or none that answers.
     pub fn new(session: &Session) -> Result<Self, Refusal> {
-        let world = session.world();
-        if world.cluster.is_none() {
+        Self::of(session, ClusterId::FIRST)
+    }
+
+    /// The same for any cluster.
+    ///
+    /// # Errors
+    /// As [`Self::new`].
+    pub fn of(session: &Session, cluster: ClusterId) -> Result<Self, Refusal> {
+        let world = &session.world().about(Some(cluster));
+        if world.cluster().is_none() {
             return Err(Refusal::NoCluster);
         }
         let database = world.database().ok_or(Refusal::ClusterNotAnswering)?;
@@ -146,14 +154,14 @@ impl Explorer {
             return true;
         };
         if all.nodes == self.matrix.nodes {
-            let nobody = arithmetic(from.model(), lost, false);
+            let nobody = arithmetic(&from.model().about(Some(self.matrix.cluster)), lost, false);
             self.arrive(job, Some(nobody), None);
             return true;
         }
         let settle = self.matrix.settle;
         let trial = self.trial.get_or_insert_with(|| {
             *budget = budget.saturating_sub(COPY);
-            Trial::begin(from.clone(), lost, settle)
+            Trial::begin(from.clone(), self.matrix.cluster, lost, settle)
         });
         let Some(step) = trial.go_on(budget) else { return false };
         let engine = self.trial.take().filter(|_| step.alive).map(Trial::into_engine);
@@ -176,7 +184,7 @@ impl Explorer {
                 let mut run = before.run.clone();
                 run.extend(step);
                 let engine = engine.map(|engine| {
-                    let standing = standing(engine.model());
+                    let standing = standing(&engine.model().about(Some(self.matrix.cluster)));
                     (engine, standing)
                 });
                 let lost = before.lost.and(lost);

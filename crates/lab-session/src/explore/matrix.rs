@@ -1,7 +1,7 @@
 //! The answer: for every combination of losses what becomes of the cluster, and the runs that show it.
 
 use lab_kernel::SimDuration;
-use lab_units::{NodeId, NodeSet};
+use lab_units::{ClusterId, NodeId, NodeSet};
 use lab_world::World;
 
 use super::trial::{settle_time, standing};
@@ -148,6 +148,8 @@ impl Cell {
 /// Every combination of losses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Matrix {
+    /// The cluster that it is about.
+    pub cluster: ClusterId,
     /// Nodes that run, by id: those that can be lost.
     pub nodes: NodeSet,
     /// There is a witness that can be lost.
@@ -171,7 +173,16 @@ impl Matrix {
         let combinations = if exhaustive { 1_usize << count } else { count as usize + 1 };
         let cells = vec![Cell::default(); combinations << u32::from(witness)];
         let (settle, standing) = (settle_time(world), standing(world));
-        Self { nodes, witness, exhaustive, cells, finished: None, settle, standing }
+        Self {
+            cluster: world.cluster_id(),
+            nodes,
+            witness,
+            exhaustive,
+            cells,
+            finished: None,
+            settle,
+            standing,
+        }
     }
 
     /// The place of the cell for these losses.

@@ -65,7 +65,7 @@ pub fn possible_failures(engine: &Engine<World>) -> Vec<Fault> {
 
 fn targets(world: &World, kind: StruckKind) -> Vec<Struck> {
     match kind {
-        StruckKind::Witness => vec![Struck::Witness],
+        StruckKind::Witness => world.clusters.ids().map(Struck::Witness).collect(),
         StruckKind::Array => world.arrays.ids().map(Struck::Array).collect(),
         StruckKind::Host => world.hosts.ids().map(Struck::Host).collect(),
         StruckKind::Vm => world.vms.ids().map(Struck::Vm).collect(),

@@ -3,7 +3,7 @@
 
 use lab_cluster::Order;
 use lab_kernel::{Engine, SimDuration};
-use lab_units::{Era, HostId, NodeId};
+use lab_units::{ClusterId, Era, HostId, NodeId};
 use lab_world::preset::{Preset, WitnessKind};
 use lab_world::{Command, World};
 
@@ -225,7 +225,7 @@ fn count_orders(matrix: &mut Matrix, engine: &Engine<World>, so_far: Lost, settl
     let voters: Vec<u32> =
         matrix.nodes.iter().map(|node| node.0).chain(matrix.witness.then_some(W)).collect();
     for voter in voters.into_iter().map(|voter| lost(&[voter])).filter(|voter| !so_far.contains(*voter)) {
-        let mut trial = Trial::begin(engine.clone(), voter, settle);
+        let mut trial = Trial::begin(engine.clone(), ClusterId::FIRST, voter, settle);
         let step = trial.go_on(&mut u64::MAX.clone()).expect("the budget is enough");
         let now = so_far.and(voter);
         let place = matrix.place(now);

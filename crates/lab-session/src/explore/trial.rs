@@ -2,7 +2,7 @@
 
 use lab_cluster::{Database, deciding_rule};
 use lab_kernel::{Digest, Engine, SimDuration};
-use lab_units::{HostId, NodeSet};
+use lab_units::{ClusterId, HostId, NodeSet};
 use lab_world::fault::{Fault, Struck};
 use lab_world::state::Power;
 use lab_world::{Command, World};
@@ -24,13 +24,13 @@ pub fn settle_time(world: &World) -> SimDuration {
 pub fn commands(world: &World, lost: Lost) -> Vec<Command> {
     let hosts: Vec<HostId> = lost.nodes.iter().filter_map(|node| world.host_of(node)).collect();
     let power = (!hosts.is_empty()).then_some(Command::CutPower(hosts));
-    let witness = Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness });
+    let witness = Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness(world.cluster_id()) });
     power.into_iter().chain(lost.witness.then_some(witness)).collect()
 }
 
 /// Nodes whose cluster service runs.
 pub(super) fn running(world: &World) -> NodeSet {
-    let nodes = world.cluster.iter().flat_map(|cluster| cluster.nodes.iter());
+    let nodes = world.cluster().into_iter().flat_map(|cluster| cluster.nodes.iter());
     nodes.filter(|(_, host)| world.hosts[**host].service().is_some()).map(|(node, _)| *node).collect()
 }
 
@@ -39,7 +39,7 @@ pub(super) fn running(world: &World) -> NodeSet {
 pub fn standing(world: &World) -> u64 {
     let mut digest = Digest::default();
     digest.bool(world.witness_answers());
-    for (node, host) in world.cluster.iter().flat_map(|cluster| cluster.nodes.iter()) {
+    for (node, host) in world.cluster().into_iter().flat_map(|cluster| cluster.nodes.iter()) {
         let machine = &world.hosts[*host];
         digest.u32(node.0);
         digest.bool(machine.power == Power::On);
@@ -71,23 +71,25 @@ fn add_votes(database: &Database, digest: &mut Digest) {
 /// A copy in which something was just lost.
 pub(super) struct Trial {
     copy: Rehearsal,
+    cluster: ClusterId,
     /// What will be said of it if the cluster goes on, and if it does not.
     outcomes: [Step; 2],
 }
 
 impl Trial {
-    pub(super) fn begin(engine: Engine<World>, lost: Lost, settle: SimDuration) -> Self {
-        let outcomes = [true, false].map(|alive| arithmetic(engine.model(), lost, alive));
-        let commands = commands(engine.model(), lost);
+    pub(super) fn begin(engine: Engine<World>, cluster: ClusterId, lost: Lost, settle: SimDuration) -> Self {
+        let world = engine.model().about(Some(cluster));
+        let outcomes = [true, false].map(|alive| arithmetic(&world, lost, alive));
+        let commands = commands(&world, lost);
         let copy = Rehearsal::begin(engine, commands, settle);
-        Self { copy: copy.expect("what is lost was there a moment ago"), outcomes }
+        Self { copy: copy.expect("what is lost was there a moment ago"), cluster, outcomes }
     }
 
     /// Lets the copy settle; what came of it once it has.
     pub(super) fn go_on(&mut self, budget: &mut u64) -> Option<Step> {
         let is_settled = self.copy.go_on(self.copy.deadline(), budget);
         is_settled.then(|| {
-            let world = self.copy.engine().model();
+            let world = &self.copy.engine().model().about(Some(self.cluster));
             let [alive, dead] = self.outcomes;
             if is_alive(world) { Step { after: world.database().map_or(0, total), ..alive } } else { dead }
         })
@@ -100,7 +102,7 @@ impl Trial {
 
 /// A node is a member of a view it has no reason to doubt.
 fn is_alive(world: &World) -> bool {
-    world.hosts.values().any(|host| host.service().is_some_and(|service| service.is_quorate()))
+    world.cluster_services().any(|service| service.is_quorate())
 }
 
 /// The votes of those left after a loss, by the table in force before it.

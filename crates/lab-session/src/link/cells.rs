@@ -21,7 +21,11 @@ pub(super) trait Cell: Sized {
 /// Something that makes up a whole row of one of several kinds.
 pub(super) trait Row: Sized {
     /// Writes the row and answers its kind.
-    fn put_row(&self, out: &mut Writer) -> u8;
+    fn put_row(&self, out: &mut Writer) -> u8 {
+        self.put_with(Writer::row, out)
+    }
+    /// The same, where `begin` writes the kind.
+    fn put_with(&self, begin: fn(&mut Writer, u8), out: &mut Writer) -> u8;
     fn take_row(kind: u8, input: &mut Reader<'_>) -> Result<Self, Unreadable>;
 }
 

@@ -8,8 +8,8 @@ use lab_cluster::database::{Group, GroupKind, GroupState, Tenant, Wanted, Witnes
 use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, Setting, StartMode};
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
-    ArrayId, BitsPerSec, Bytes, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId, NicId,
-    NodeId, NodeSet, Pages, TargetId, VmId,
+    ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId,
+    NicId, NodeId, NodeSet, Pages, TargetId, VmId,
 };
 use lab_world::command::{
     ArrayChange, ArrayKind, ArraySpec, Command, Edition, Feature, GuestSan, HbaSpec, HostAccess, HostSpec,
@@ -109,6 +109,7 @@ rows! { Command {
     80 => SetNetworkRole { network, role };
     81 => RemoveLun(lun);
     82 => ClusterAt { host, order };
+    83 => In { cluster, command };
 } }
 
 coded! { Order {
@@ -187,7 +188,7 @@ coded! { ReservationType {
     0 => WriteExclusive; 1 => ExclusiveAccess; 2 => WriteExclusiveRegistrantsOnly; 3 => ExclusiveAccessRegistrantsOnly;
     4 => WriteExclusiveAllRegistrants; 5 => ExclusiveAccessAllRegistrants;
 } }
-coded! { Struck { 0 => Witness; 1 => Array(array); 2 => Host(host); 3 => Vm(vm); 4 => Network(network); 5 => Nic(nic); } }
+
 coded! { Moment { 0 => Setup; 1 => Pass(pass); 2 => StopAndCopy; 3 => Handover; 4 => Announcement; } }
 coded! { Profile { 0 => Boot; 1 => Idle; 2 => Database; 3 => FileCopy; 4 => VideoCall; } }
 coded! { Pattern { 0 => Uniform; 1 => Sequential; 2 => HotCold; } }
@@ -210,6 +211,7 @@ record! { Tenant { vm, memory, wanted } }
 coded! { Wanted { 0 => Online; 1 => Offline; } }
 coded! { GroupState { 0 => Online; 1 => Offline; 2 => OnlinePending; 3 => OfflinePending; 4 => Moving; 5 => Failed; } }
 
+wrapped! { ClusterId }
 wrapped! { ArrayId, BitsPerSec, Bytes, CsvId, GroupId, HostId, LunId, MigrationId, NetworkId, NicId, PrKey, Pages,
 TargetId, VmId }
 
@@ -232,6 +234,48 @@ impl Cell for Group {
         let (wanted, state, priority) = (Cell::take(input)?, Cell::take(input)?, Cell::take(input)?);
         let (preferred, possible) = (Cell::take(input)?, Cell::take(input)?);
         Ok(Self { wanted, state, priority, preferred, possible, ..new })
+    }
+}
+
+/// The command inside [`Command::In`]. It is never another `In`, so a link cannot nest them without end.
+impl Cell for Command {
+    fn put(&self, out: &mut Writer) {
+        self.put_with(|out, kind| out.number(kind.into()), out);
+    }
+
+    fn take(input: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        const IN: u8 = 83;
+        let kind = u8::try_from(input.number()?).ok().filter(|kind| *kind != IN);
+        Self::take_row(kind.ok_or(Unreadable)?, input)
+    }
+}
+
+/// The witness of the first cluster keeps the form it had when a lab had one cluster.
+impl Cell for Struck {
+    fn put(&self, out: &mut Writer) {
+        let cells: (u32, u32) = match *self {
+            Self::Witness(ClusterId::FIRST) => return out.number(0),
+            Self::Array(array) => (1, array.0),
+            Self::Host(host) => (2, host.0),
+            Self::Vm(vm) => (3, vm.0),
+            Self::Network(network) => (4, network.0),
+            Self::Nic(nic) => (5, nic.0),
+            Self::Witness(cluster) => (6, cluster.0),
+        };
+        cells.put(out);
+    }
+
+    fn take(input: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        match input.number()? {
+            0 => Ok(Self::Witness(ClusterId::FIRST)),
+            1 => Cell::take(input).map(Self::Array),
+            2 => Cell::take(input).map(Self::Host),
+            3 => Cell::take(input).map(Self::Vm),
+            4 => Cell::take(input).map(Self::Network),
+            5 => Cell::take(input).map(Self::Nic),
+            6 => Cell::take(input).map(Self::Witness),
+            _ => Err(Unreadable),
+        }
     }
 }
 

@@ -4,8 +4,8 @@ use lab_cluster::database::{Group, GroupKind, GroupState, Tenant, Wanted, Witnes
 use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, Setting, StartMode};
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
-    ArrayId, BitsPerSec, Bytes, CsvId, Era, GroupId, HostId, LunId, MigrationId, NetworkId, NicId, NodeId,
-    NodeSet, Pages, TargetId, VmId,
+    ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, NetworkId, NicId,
+    NodeId, NodeSet, Pages, TargetId, VmId,
 };
 use lab_world::command::{
     ArrayChange, ArrayKind, ArraySpec, Command, Edition, Feature, GuestSan, HbaSpec, HostAccess, HostSpec,
@@ -121,7 +121,7 @@ fn happenings() -> Vec<Command> {
         Command::SetNicBindings { nic: NicId(6), client: true, sharing: false },
     ];
     let struck = [
-        Struck::Witness,
+        Struck::Witness(ClusterId::FIRST),
         Struck::Array(ArrayId(1)),
         Struck::Host(HostId(2)),
         Struck::Vm(VmId(3)),

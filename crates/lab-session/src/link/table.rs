@@ -5,10 +5,10 @@ macro_rules! rows {
     ($type:ty { $($code:literal => $variant:ident
         $( ( $($place:ident),* ) )? $( { $($field:ident),* } )? ;)* }) => {
         impl Row for $type {
-            fn put_row(&self, out: &mut Writer) -> u8 {
+            fn put_with(&self, begin: fn(&mut Writer, u8), out: &mut Writer) -> u8 {
                 match self {
                     $(Self::$variant $( ( $($place),* ) )? $( { $($field),* } )? => {
-                        out.row($code);
+                        begin(out, $code);
                         $( $($place.put(out);)* )?
                         $( $($field.put(out);)* )?
                         $code

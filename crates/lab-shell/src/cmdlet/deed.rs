@@ -6,8 +6,7 @@ use lab_session::explore::COPY;
 use lab_session::link::Recipe;
 use lab_session::{Session, Start};
 use lab_units::{HostId, Name};
-use lab_world::state::Host;
-use lab_world::{Command, Refusal, World};
+use lab_world::{Command, Focus, Refusal, World};
 
 use super::{Invocation, side};
 use crate::error::{Category, ErrorRecord};
@@ -57,9 +56,9 @@ impl Before {
     }
 
     /// Lets time pass until it is.
-    pub(crate) fn let_it_be_stored(self, session: &mut Session) {
+    pub(crate) fn let_it_be_stored(self, session: &mut Session, asked: Option<Focus>) {
         let deadline = session.now() + REGROUP;
-        session.advance_until(deadline, |session| self.is_stored(session.world()));
+        session.advance_until(deadline, |session| self.is_stored(&side::seen(session, asked)));
     }
 }
 
@@ -89,7 +88,7 @@ impl Invocation<'_> {
 
     fn await_regroup(&mut self) -> Result<(), ErrorRecord> {
         let regroups = |world: &World| {
-            let mut services = world.hosts.values().filter_map(Host::service);
+            let mut services = world.cluster_services();
             world.answering().is_none() && services.any(|service| service.phase() == Phase::Regrouping)
         };
         let asked = self.asked;

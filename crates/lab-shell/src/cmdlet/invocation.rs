@@ -4,13 +4,14 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use lab_session::Session;
-use lab_units::{Bytes, HostId};
-use lab_world::World;
+use lab_units::{Bytes, ClusterId};
+use lab_world::{Focus, World};
 
 use super::Cmdlet;
 use crate::bind::{Bound, ErrorAction};
 use crate::error::{Ends, ErrorRecord};
 use crate::eval::{Cx, State};
+use crate::lab::Handle;
 use crate::lex::Span;
 use crate::parse::ast::ScriptBlock;
 use crate::transcript::Item;
@@ -30,7 +31,7 @@ pub struct Invocation<'i> {
     /// The lab refused a command of it.
     pub(super) refused: bool,
     /// The host whose node speaks for the cluster, where it is not the one that speaks for the others.
-    pub(super) asked: Option<HostId>,
+    pub(super) asked: Option<Focus>,
     /// The lab as that node tells of it.
     told: OnceCell<World>,
 }
@@ -87,12 +88,27 @@ impl<'i> Invocation<'i> {
     /// The lab as it is now; its cluster as the node tells of it that `-Cluster` names.
     pub fn world(&self) -> &World {
         let world = self.cx.session.world();
-        self.asked.map_or(world, |host| self.told.get_or_init(|| world.told_by(host)))
+        self.asked.map_or(world, |focus| self.told.get_or_init(|| world.focused(focus)))
     }
 
-    /// The host whose node speaks for the cluster, where `-Cluster` names one of another cluster.
-    pub(crate) fn asked(&self) -> Option<HostId> {
+    /// The cluster that is spoken to, unless it is simply the first.
+    pub(crate) fn asked(&self) -> Option<Focus> {
         self.asked
+    }
+
+    /// Speaks to this cluster from now on.
+    pub(crate) fn turn_to(&mut self, cluster: Option<ClusterId>) {
+        self.told.take();
+        self.asked = super::side::focus_on(cluster);
+    }
+
+    /// The live thing that came down the pipeline or was given as a parameter.
+    pub(super) fn handle(&self) -> Option<&Handle> {
+        let given = self.cmdlet.signature.iter().filter_map(|param| self.value(param.name));
+        self.input
+            .iter()
+            .chain(given)
+            .find_map(|value| if let Value::Object(object) = value { object.handle() } else { None })
     }
 
     /// Where the command stands in the script.
@@ -174,7 +190,7 @@ impl<'i> Invocation<'i> {
     pub fn emit(&mut self, value: impl Into<Value>) {
         let value = value.into();
         self.output.push(match self.asked {
-            Some(host) => value.told_by(host),
+            Some(focus) => value.told_by(focus),
             None => value,
         });
     }

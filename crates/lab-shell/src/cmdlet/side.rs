@@ -1,63 +1,100 @@
-//! Which cluster is spoken to. A split leaves two where somebody starts the smaller part by force; `-Cluster NODE` speaks
-//! to the one of that node.
+//! Which cluster is spoken to: the one that `-Cluster` names, else that of the piped object, else that of the entered
+//! machine, else the first. A forced start can split a cluster in two; `-Cluster NODE` speaks to that node's part.
 
 use std::borrow::Cow;
 
-use lab_cluster::ClusterService;
 use lab_session::Session;
-use lab_units::HostId;
-use lab_world::{Command, Refusal, World};
+use lab_units::{ClusterId, HostId};
+use lab_world::{Command, Focus, Refusal, World};
 
 use super::Invocation;
 use crate::bind::signature::{Param, Pipe};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
+use crate::lab::Handle;
 
-/// The lab as the node of that host tells of its cluster, else as any node does.
-pub(crate) fn seen(session: &Session, asked: Option<HostId>) -> Cow<'_, World> {
-    match asked {
-        Some(host) => Cow::Owned(session.world().told_by(host)),
-        None => Cow::Borrowed(session.world()),
-    }
+/// The lab with the cluster in focus that is spoken to.
+pub(crate) fn seen(session: &Session, asked: Option<Focus>) -> Cow<'_, World> {
+    asked.map_or(Cow::Borrowed(session.world()), |focus| Cow::Owned(session.world().focused(focus)))
 }
 
-/// The host whose node `-Cluster` names, if that one speaks for another cluster than the rest.
-pub(super) fn asked(run: &Invocation<'_>) -> Result<Option<HostId>, ErrorRecord> {
+/// How a cluster is asked for; the first one needs no asking.
+pub(super) fn focus_on(cluster: Option<ClusterId>) -> Option<Focus> {
+    cluster.filter(|cluster| *cluster != ClusterId::FIRST).map(Focus::on)
+}
+
+/// The cluster that a cmdlet speaks to.
+pub(super) fn asked(run: &Invocation<'_>) -> Result<Option<Focus>, ErrorRecord> {
     let world = run.world();
-    let (Some(given), Some(cluster)) = (given(run), &world.cluster) else { return Ok(None) };
-    if cluster.name.is(given) {
+    if world.clusters.is_empty() || !run.cmdlet.signature.iter().any(names_cluster) {
         return Ok(None);
     }
-    let node = find::node(world, given).map_err(|_| {
-        let message = format!("There is no cluster named '{given}'.");
-        let nodes = find::listed(&find::node_names(world));
-        ErrorRecord::refusal(Category::ObjectNotFound, "NameNotFound", message)
-            .hint(format!("The lab's cluster is {}, and its nodes are {nodes}.", cluster.name))
-    })?;
-    if world.answering().is_none() {
-        return Ok(None);
+    let Some(given) = given(run) else {
+        return Ok(match run.handle() {
+            Some(Handle::At(focus, _)) => Some(*focus),
+            Some(_) => None,
+            None => focus_on(run.entered().and_then(|host| world.cluster_of(host))),
+        });
+    };
+    if let Some(cluster) = world.find_cluster(&|cluster| cluster.name.is(given)) {
+        return Ok(focus_on(Some(cluster)));
     }
-    let host = world.host_of(node).filter(|host| world.told_by(*host).answering().is_some());
-    let host = host.ok_or_else(|| ErrorRecord::from(&Refusal::ClusterNotAnswering))?;
-    let first = world.answering().and_then(|first| world.hosts[first].service());
-    let is_one_of_them = first.map(ClusterService::members).is_some_and(|members| members.contains(node));
-    Ok((!is_one_of_them).then_some(host))
+    let node = find::host(world, given).ok().filter(|host| world.cluster_of(*host).is_some());
+    let host = node.ok_or_else(|| unknown(world, given))?;
+    through_node(&world.about(world.cluster_of(host)), host)
+}
+
+fn unknown(world: &World, given: &str) -> ErrorRecord {
+    let names: Vec<_> = world.clusters.values().map(|cluster| &cluster.name).collect();
+    let hint = match names[..] {
+        [only] => format!(
+            "The lab's cluster is {only}, and its nodes are {}.",
+            find::listed(&find::node_names(world))
+        ),
+        _ => format!("The lab's clusters are {}.", find::listed(&names)),
+    };
+    ErrorRecord::refusal(
+        Category::ObjectNotFound,
+        "NameNotFound",
+        format!("There is no cluster named '{given}'."),
+    )
+    .hint(hint)
+}
+
+/// The node itself is asked only if it is in another partition than the first node that answers.
+fn through_node(world: &World, host: HostId) -> Result<Option<Focus>, ErrorRecord> {
+    let cluster = world.cluster_id();
+    let Some(first) = world.answering().and_then(|first| world.hosts[first].service()) else {
+        return Ok(focus_on(Some(cluster)));
+    };
+    world.told_by(host).answering().ok_or_else(|| ErrorRecord::from(&Refusal::ClusterNotAnswering))?;
+    let is_with_first = world.node_of(host).is_some_and(|node| first.members().contains(node));
+    Ok(if is_with_first { focus_on(Some(cluster)) } else { Some(Focus { cluster, host: Some(host) }) })
+}
+
+fn names_cluster(param: &Param) -> bool {
+    param.pipe == Pipe::Type(&["Cluster"])
 }
 
 /// What names a cluster or one of its nodes: the parameters that take a cluster from the pipeline.
 fn given<'r>(run: &'r Invocation<'_>) -> Option<&'r str> {
-    let names_cluster = |param: &&Param| param.pipe == Pipe::Type(&["Cluster"]);
-    let given = run.cmdlet.signature.iter().filter(names_cluster).find_map(|param| run.text(param.name));
+    let given = run
+        .cmdlet
+        .signature
+        .iter()
+        .filter(|param| names_cluster(param))
+        .find_map(|param| run.text(param.name));
     given.filter(|given| *given != ".")
 }
 
 /// A command for the cluster of the asked node. Some go to the first cluster only, which is told.
 pub(crate) fn addressed(
     world: &World,
-    asked: Option<HostId>,
+    asked: Option<Focus>,
     command: Command,
 ) -> Result<Command, ErrorRecord> {
-    let Some(host) = asked else { return Ok(command) };
+    let world = world.about(asked.map(|focus| focus.cluster));
+    let Some(host) = asked.and_then(|focus| focus.host) else { return Ok(world.address(command)) };
     match command {
         Command::Cluster(order) => Ok(Command::ClusterAt { host, order }),
         // These name their hosts themselves.

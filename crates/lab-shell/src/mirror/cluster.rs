@@ -153,7 +153,7 @@ fn possible(world: &World, group: GroupId, nodes: NodeSet) -> Line {
 
 fn quorum(world: &World, witness: Option<Witness>, disk_only: bool) -> Line {
     let line = Line::new("Set-ClusterQuorum");
-    let share = || world.witness_share.as_ref().map_or("?", |share| share.name.as_str());
+    let share = || world.witness_share().map_or("?", |share| share.name.as_str());
     match witness {
         None => line.switch("NoWitness", true),
         Some(Witness::Disk(disk)) => {

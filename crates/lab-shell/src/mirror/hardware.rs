@@ -172,12 +172,11 @@ pub(super) fn faults_at(world: &World, at: Moment, faults: &[Fault]) -> Line {
 
 fn target(world: &World, fault: Fault) -> Name {
     match fault.struck {
-        Struck::Witness => "Witness".into(),
         Struck::Array(id) => array(world, id),
         Struck::Host(host) => world.host_name(host),
         Struck::Vm(id) => vm(world, id),
         Struck::Network(id) => network(world, id),
-        Struck::Nic(_) => lab_view::record::struck(world, fault.struck).into(),
+        Struck::Witness(_) | Struck::Nic(_) => lab_view::record::struck(world, fault.struck).into(),
     }
 }
 

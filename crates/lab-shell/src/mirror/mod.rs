@@ -7,9 +7,10 @@ mod hardware;
 mod host;
 mod words;
 
+use lab_cluster::Order;
 use lab_kernel::{SimDuration, SimTime};
 use lab_session::Start;
-use lab_units::HostId;
+use lab_units::{ClusterId, HostId};
 use lab_world::command::HostAccess;
 use lab_world::preset::Preset;
 use lab_world::{Command, World};
@@ -22,9 +23,22 @@ use crate::find;
 ///
 /// A few orders are only given by the lab itself on the way to others and have no line; they yield a comment.
 pub fn line(world: &World, command: &Command) -> String {
+    let world = &world.about(world.cluster_named_by(command));
+    let line = line_in_focus(world, command);
+    // Set-VMHost finds the cluster by its host.
+    let takes_cluster = command.inner().is_for_cluster()
+        && !matches!(command.inner(), Command::Cluster(Order::SetMigrationLimit(..)));
+    match world.cluster().filter(|_| takes_cluster && world.cluster_id() != ClusterId::FIRST) {
+        Some(cluster) => line.on_cluster(cluster.name.as_str()).done(),
+        None => line.done(),
+    }
+}
+
+fn line_in_focus(world: &World, command: &Command) -> Line {
     let of_host = |cmdlet: &str, host: HostId| Line::new(cmdlet).arg(world.host_name(host).as_str());
     let of_hosts = |cmdlet: &str, list: &[HostId]| Line::new(cmdlet).list(&hosts(world, list));
-    let line = match command {
+    match command {
+        Command::In { command, .. } => line_in_focus(world, command),
         Command::AddHost(spec) => hardware::add_host(spec),
         Command::RemoveHost(host) => of_host("Remove-LabHost", *host),
         Command::AddNetwork(spec) => hardware::add_network(spec),
@@ -176,8 +190,7 @@ pub fn line(world: &World, command: &Command) -> String {
         Command::AddWitnessShare { name, cloud } => {
             Line::new("New-LabWitnessShare").arg(name.as_str()).switch("Cloud", *cloud)
         }
-    };
-    line.done()
+    }
 }
 
 /// The line that begins a session like this one.

@@ -13,7 +13,7 @@ mod word;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lab_units::HostId;
+use lab_world::Focus;
 
 pub(crate) use member::place;
 pub use object::{Object, Property};
@@ -82,14 +82,14 @@ impl Value {
     }
 
     /// The same, with every live thing in it as the node of this host tells of it.
-    pub(crate) fn told_by(self, host: HostId) -> Value {
+    pub(crate) fn told_by(self, focus: Focus) -> Value {
         match self {
             Value::Object(mut object) => {
-                Rc::make_mut(&mut object).told_by(host);
+                Rc::make_mut(&mut object).told_by(focus);
                 Value::Object(object)
             }
             Value::List(list) => {
-                Value::list(list.items.iter().map(|item| item.clone().told_by(host)).collect())
+                Value::list(list.items.iter().map(|item| item.clone().told_by(focus)).collect())
             }
             other => other,
         }

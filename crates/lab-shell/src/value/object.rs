@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use lab_units::HostId;
+use lab_world::Focus;
 
 use super::{Value, same_name};
 use crate::lab::Handle;
@@ -80,10 +80,10 @@ impl Object {
     }
 
     /// The same, with every live thing in it as the node of this host tells of it.
-    pub(super) fn told_by(&mut self, host: HostId) {
-        self.handle = self.handle.take().map(|handle| Handle::At(host, Box::new(handle)));
+    pub(super) fn told_by(&mut self, focus: Focus) {
+        self.handle = self.handle.take().map(|handle| Handle::At(focus, Box::new(handle)));
         for property in &mut self.properties {
-            property.value = std::mem::take(&mut property.value).told_by(host);
+            property.value = std::mem::take(&mut property.value).told_by(focus);
         }
     }
 

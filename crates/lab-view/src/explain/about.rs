@@ -2,11 +2,11 @@
 
 use lab_cluster::Note;
 use lab_kernel::{Log, Record};
-use lab_units::{HostId, Name};
+use lab_units::{ClusterId, HostId, Name};
 use lab_world::{Event, World};
 
 use super::kind::Kind;
-use crate::record::{entry, host_of_or_former};
+use crate::record::{cluster_of_speaker, entry, host_of_or_former};
 
 /// The newest event that tells how a thing is. Of a host these are the events of its life and of its membership, not
 /// all that happened on it.
@@ -36,7 +36,9 @@ fn is_of_life(world: &World, event: &Event, host: HostId) -> bool {
             | Note::Barred(node)
             | Note::NodeEvicted(node)
             | Note::NodePaused { node, .. }
-            | Note::NodeDrain { node, .. } => host_of_or_former(world, *node) == Some(host),
+            | Note::NodeDrain { node, .. } => {
+                host_of_or_former(&world.about(cluster_of(world, event)), *node) == Some(host)
+            }
             Note::QuorumLost { .. }
             | Note::CannotForm { .. }
             | Note::WitnessNeeded
@@ -104,4 +106,20 @@ pub fn is_about(world: &World, event: &Event, name: &str) -> bool {
     let entry = entry(world, event);
     let in_field = |value: &str| value.split(',').any(|part| part.eq_ignore_ascii_case(name));
     entry.who.is(name) || entry.fields.iter().any(|(_, value)| in_field(value))
+}
+
+/// The cluster in which an event happened; `None` for hardware and for what belongs to no cluster.
+pub fn cluster_of(world: &World, event: &Event) -> Option<ClusterId> {
+    match Kind::of(event) {
+        Kind::Life(host) | Kind::Note(host, _) | Kind::Heard(host, ..) | Kind::Silent(host, ..) => {
+            cluster_of_speaker(world, host)
+        }
+        Kind::VmStarts(vm) | Kind::VmStuck(vm) | Kind::VmSetsOut(vm, ..) | Kind::Vm(vm) => {
+            world.cluster_of_vm(vm)
+        }
+        Kind::Migration(id) => world.cluster_of_vm(world.migrations.get(id)?.vm),
+        Kind::Mounted(lun) => world.cluster_of_disk(lun),
+        Kind::CsvResumed(csv) => Some(world.csvs.get(csv)?.cluster),
+        Kind::Other => None,
+    }
 }

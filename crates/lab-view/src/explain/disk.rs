@@ -29,7 +29,7 @@ impl<'a> Past<'a> {
             Struck::Array(id) => Some(id) == array,
             Struck::Network(network) => portal(network),
             Struck::Nic(nic) => self.world.nics.get(nic).is_some_and(|nic| nic.host == host),
-            Struck::Witness => true,
+            Struck::Witness(cluster) => cluster == self.world.cluster_id(),
             Struck::Vm(_) => false,
         };
         let last = self.newest(&|event| match event {
@@ -52,7 +52,7 @@ impl<'a> Past<'a> {
     pub(super) fn lun_of(&self, group: GroupId) -> Option<LunId> {
         let volume = self.world.csvs.values().find(|csv| csv.group == group).map(|csv| csv.lun);
         volume.or_else(|| {
-            let nodes = self.world.cluster.as_ref()?.nodes.values();
+            let nodes = self.world.cluster()?.nodes.values();
             let mut stored = nodes.filter_map(|host| self.world.hosts[*host].stored_database());
             stored.find_map(|database| database.groups.get(&group)?.kind.lun())
         })
@@ -61,7 +61,7 @@ impl<'a> Past<'a> {
     pub(super) fn group_of(&self, lun: LunId) -> Option<GroupId> {
         let volume = self.world.csvs.values().find(|csv| csv.lun == lun).map(|csv| csv.group);
         volume.or_else(|| {
-            let nodes = self.world.cluster.as_ref()?.nodes.values();
+            let nodes = self.world.cluster()?.nodes.values();
             let mut stored = nodes.filter_map(|host| self.world.hosts[*host].stored_database());
             stored.find_map(|database| {
                 database.groups.iter().find(|(_, group)| group.kind.holds(lun)).map(|(id, _)| *id)

@@ -153,7 +153,7 @@ impl Past<'_> {
 
     /// What keeps the other nodes from the disk.
     fn other_cables(&self, lun: Option<LunId>) -> Vec<EventId> {
-        let Some(cluster) = self.world.cluster.as_ref().filter(|_| lun.is_some()) else { return Vec::new() };
+        let Some(cluster) = self.world.cluster().filter(|_| lun.is_some()) else { return Vec::new() };
         cluster.nodes.values().filter_map(|host| self.trouble(*host, lun)).map(|record| record.id).collect()
     }
 

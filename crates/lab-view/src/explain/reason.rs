@@ -13,6 +13,7 @@ use lab_world::{Event, World};
 
 use super::kind::Kind;
 use super::member::has_challenged;
+use crate::explain::cluster_of;
 use crate::record::host_of_or_former;
 
 /// What is known at an event: everything before it.
@@ -26,6 +27,7 @@ pub(super) type Found<'a> = Option<&'a Record<Event>>;
 
 /// The event that this one follows from.
 pub(super) fn reason(world: &World, log: &Log<Record<Event>>, record: &Record<Event>) -> Option<EventId> {
+    let world = &world.about(cluster_of(world, &record.event));
     let past = Past { world, log, record };
     let found = match Kind::of(&record.event) {
         Kind::Note(host, note) => past.of_note(host, note),
@@ -54,8 +56,15 @@ const SAME_MESSAGE: SimDuration = SimDuration::from_secs(1);
 
 impl<'a> Past<'a> {
     pub(super) fn before(&self) -> impl Iterator<Item = &'a Record<Event>> {
-        let log = self.log;
-        (0..self.record.id.0).rev().filter_map(move |id| log.get(id as usize))
+        let (log, world) = (self.log, self.world);
+        // Node 1 of another cluster is another node.
+        let is_foreign = move |event| {
+            note_of(event).is_some() && cluster_of(world, event).is_some_and(|its| its != world.cluster_id())
+        };
+        (0..self.record.id.0)
+            .rev()
+            .filter_map(move |id| log.get(id as usize))
+            .filter(move |record| !is_foreign(&record.event))
     }
 
     pub(super) fn newest(&self, fits: &dyn Fn(&Event) -> bool) -> Found<'a> {
@@ -152,6 +161,15 @@ impl<'a> Past<'a> {
             let theirs = self.subject(&record.event);
             let other = match (own, theirs) {
                 (_, None) => false,
+                // What happens to a VM is a reason for what happens in the cluster inside it.
+                (_, Some(theirs))
+                    if self
+                        .world
+                        .cluster_of_group(theirs)
+                        .is_some_and(|its| its != self.world.cluster_id()) =>
+                {
+                    false
+                }
                 (None, Some(_)) => decided,
                 // A machine waits for its disk, and for no other machine.
                 (Some(own), Some(theirs)) => own != theirs && (self.is_role(theirs) || !self.is_role(own)),

@@ -1,7 +1,7 @@
 //! What leads on in the bar above the picture: from the first machine to its first move, and what one could break.
 
 use lab_cluster::{MoveKind, Order};
-use lab_units::{GroupId, HostId, VmId};
+use lab_units::{ClusterId, GroupId, HostId, VmId};
 use lab_view::hosts::{self, Purpose};
 use lab_view::vm::{VmState, vm_state};
 use lab_world::event::VmStop;
@@ -200,7 +200,10 @@ pub(super) fn suggestions(lab: &Lab) -> Vec<Try> {
         ),
         (
             "What happens if a host then fails too?",
-            Some((Thing::Cluster, Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness }))),
+            Some((
+                Thing::Cluster,
+                Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness(ClusterId::FIRST) }),
+            )),
         ),
     ];
     let of = |(why, what): (&'static str, Option<(Thing, Command)>)| {

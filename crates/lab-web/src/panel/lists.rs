@@ -144,7 +144,7 @@ fn Lists() -> Html {
     // Nobody can say how it is now.
     let is_known_last = use_lab_still((), |lab, ()| {
         let world = lab.session.world();
-        world.cluster.is_some() && world.answering().is_none()
+        world.cluster().is_some() && world.answering().is_none()
     });
     let at = shown.iter().position(|row| Some(row.thing) == selected);
     html! {

@@ -62,16 +62,16 @@ fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
         (no_switch, "switch", "Create a virtual switch for the VMs, with the same name on every host."),
         (unconnected, "connect", "Connect both hosts to the disks of the array."),
         (
-            world.cluster.is_none() && raw,
+            world.cluster().is_none() && raw,
             "disk",
             "Format the new disks. One host is enough, because both use the same disks.",
         ),
         (
-            world.cluster.is_none() && world.validation.is_none(),
+            world.cluster().is_none() && world.validation.is_none(),
             "validate",
             "Test the hosts, the networks and the storage before you create the cluster.",
         ),
-        (world.cluster.is_none(), "cluster", "Create the cluster. The hosts become its nodes."),
+        (world.cluster().is_none(), "cluster", "Create the cluster. The hosts become its nodes."),
         (world.csvs.is_empty(), "csv", "Add a shared volume, which every node can write to."),
         (
             world.vms.is_empty() && hosts().any(|host| local(host.vm_path.as_str())),
@@ -80,7 +80,7 @@ fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
         ),
         (world.vms.is_empty(), "vm", "Create a VM."),
         (
-            world.cluster.is_some() && world.vms.values().all(|vm| vm.group.is_none()),
+            world.cluster().is_some() && world.vms.values().all(|vm| vm.group.is_none()),
             "role",
             "Make the VM highly available. The cluster then restarts it on the other host if its host fails.",
         ),

@@ -89,7 +89,7 @@ impl Line {
 /// The lines that are not folded away.
 pub fn lines(world: &World, closed: &Set<String>) -> Vec<Line> {
     let mut out = Lines { lines: Vec::new(), closed };
-    if let Some(info) = &world.cluster {
+    if let Some(info) = world.cluster() {
         let top = out.push(Subject::Thing(Thing::Cluster), 0, None, true);
         if top.is_some() {
             let groups = cluster::known(world).into_iter().flat_map(|database| database.groups.values());
@@ -106,12 +106,11 @@ pub fn lines(world: &World, closed: &Set<String>) -> Vec<Line> {
             out.some(Folder::Networks, top, world.networks.ids().map(Thing::Network).collect());
         }
     }
-    let is_node = |host: &HostId| {
-        world.cluster.as_ref().is_some_and(|info| info.nodes.values().any(|node| node == host))
-    };
+    let is_node =
+        |host: &HostId| world.cluster().is_some_and(|info| info.nodes.values().any(|node| node == host));
     let hosts = world.hosts.ids().filter(|host| !is_node(host)).map(Thing::Host);
     let vms = world.vms.iter().filter(|(_, vm)| vm.group.is_none()).map(|(id, _)| Thing::Vm(id));
-    let is_rack = world.cluster.is_none();
+    let is_rack = world.cluster().is_none();
     let arrays = world.arrays.ids().filter(|_| is_rack).map(Thing::Array);
     let outside: Vec<Thing> = hosts.chain(vms).chain(arrays).collect();
     let apart = luns(world, |purpose| *purpose == LunPurpose::None);

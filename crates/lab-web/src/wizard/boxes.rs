@@ -189,7 +189,7 @@ pub(super) fn lun_of<'a>(world: &'a World, entries: &Entries) -> Option<(LunId, 
 pub(super) fn lun_choices(world: &World, fits: impl Fn(LunId) -> bool) -> Vec<Choice> {
     let fit = world.luns.iter().filter(|(id, _)| fits(*id));
     fit.map(|(id, lun)| {
-        let name = world.cluster.as_ref().and_then(|cluster| cluster.disks.get(&id));
+        let name = world.cluster().and_then(|cluster| cluster.disks.get(&id));
         let named =
             name.filter(|name| **name != lun.name).map(|name| format!("{name}: ")).unwrap_or_default();
         chosen(id, format!("{named}{}, {}", lun.name, crate::show::size(lun.size)))

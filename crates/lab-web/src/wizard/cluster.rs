@@ -143,7 +143,7 @@ pub(super) static CSV: Wizard = Wizard {
             "Every node can read and write the volume, under C:\\ClusterStorage. Choose a formatted disk that is empty.",
             vec![disk],
         )];
-        if world.cluster.as_ref().is_some_and(|cluster| !cluster.csv_enabled) {
+        if world.cluster().is_some_and(|cluster| !cluster.csv_enabled) {
             let notice = "In this version of Windows, shared volumes are only for the files of Hyper-V. Other files on them may be damaged.";
             let read = Field::check("read", "I have read the above notice", false);
             steps.insert(0, Step::new("Notice", notice, vec![read]));
@@ -151,7 +151,7 @@ pub(super) static CSV: Wizard = Wizard {
         steps
     },
     next: |world, entries, _| {
-        let Some(cluster) = &world.cluster else {
+        let Some(cluster) = world.cluster() else {
             return Err(Todo::Wrong("lun", (&Refusal::NoCluster).into()));
         };
         if !cluster.csv_enabled {
@@ -210,7 +210,7 @@ pub(super) static QUORUM: Wizard = Wizard {
         models.push(plain("cloud", "Nodes and a cloud witness"));
         models.extend(with("only-", "No majority: the disk alone decides,"));
         let mut fields = vec![Field::choice("model", "Who votes", models, quorum_now(world))];
-        if matches!(entries.text("model"), "share" | "cloud") && world.witness_share.is_none() {
+        if matches!(entries.text("model"), "share" | "cloud") && world.witness_share().is_none() {
             fields.push(
                 Field::text("name", "Name of the witness", "Witness")
                     .help("The lab sets it up outside the cluster."),
@@ -224,7 +224,7 @@ pub(super) static QUORUM: Wizard = Wizard {
         let witness = witness_of(entries);
         let disk_only = entries.text("model").starts_with("only-");
         let is_share = matches!(witness, Some(Witness::FileShare | Witness::Cloud));
-        if is_share && world.witness_share.is_none() {
+        if is_share && world.witness_share().is_none() {
             let cloud = witness == Some(Witness::Cloud);
             return Ok(Todo::Do("name", Command::AddWitnessShare { name: entries.name("name"), cloud }));
         }
@@ -300,7 +300,7 @@ pub(super) static MIGRATION: Wizard = Wizard {
     title: "Choose networks for live migration",
     verb: "Choose networks",
     steps: |world, _| {
-        let cluster = world.cluster.as_ref();
+        let cluster = world.cluster();
         let used =
             world.networks.iter().filter(|(id, _)| cluster.is_some_and(|its| its.networks.contains_key(id)));
         let networks: Vec<Choice> = used.map(|(id, network)| chosen(id, network.name.as_str())).collect();
@@ -327,7 +327,7 @@ pub(super) static RENAME: Wizard = Wizard {
     title: "Rename a clustered disk",
     verb: "Rename",
     steps: |world, entries| {
-        let disks = world.cluster.iter().flat_map(|cluster| cluster.disks.iter());
+        let disks = world.cluster().into_iter().flat_map(|cluster| cluster.disks.iter());
         let disks = disks.map(|(lun, name)| chosen(*lun, name.as_str())).collect();
         let own = lun_of(world, entries).map(|(_, lun)| lun.name.to_string()).unwrap_or_default();
         vec![Step::new(

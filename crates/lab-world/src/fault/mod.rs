@@ -17,7 +17,7 @@ mod witness_lost;
 
 pub use moment::{Armed, Moment};
 
-use lab_units::{ArrayId, HostId, NetworkId, NicId, VmId};
+use lab_units::{ArrayId, ClusterId, HostId, NetworkId, NicId, VmId};
 
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
@@ -25,8 +25,8 @@ use crate::world::{Cx, World};
 /// What a failure strikes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Struck {
-    /// The cluster's witness.
-    Witness,
+    /// The witness of a cluster.
+    Witness(ClusterId),
     /// An array.
     Array(ArrayId),
     /// A host.
@@ -135,7 +135,7 @@ fn nothing_to_ask(_: &World, _: Struck) -> Result<(), Refusal> {
 pub(crate) fn admit(world: &World, fault: Fault) -> Result<(), Refusal> {
     let kind = fault.kind();
     let (strikes, is_there) = match fault.struck {
-        Struck::Witness => (StruckKind::Witness, true),
+        Struck::Witness(_) => (StruckKind::Witness, true),
         Struck::Array(array) => (StruckKind::Array, world.arrays.contains(array)),
         Struck::Host(host) => (StruckKind::Host, world.hosts.contains(host)),
         Struck::Vm(vm) => (StruckKind::Vm, world.vms.contains(vm)),

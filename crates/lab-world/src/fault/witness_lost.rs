@@ -1,6 +1,7 @@
 //! The cluster's witness stops answering: the disk, the share or the blob.
 
 use lab_cluster::Witness;
+use lab_units::ClusterId;
 
 use super::{Kind, Struck, StruckKind};
 use crate::refusal::Refusal;
@@ -13,32 +14,35 @@ pub(super) const KIND: Kind = Kind {
     strikes: StruckKind::Witness,
     momentary: false,
     admit,
-    inject: |world, _, cx| {
-        world.lost_witness = world.configured_witness();
-        set(world, world.lost_witness, false, cx);
+    inject: |world, struck, cx| {
+        let Struck::Witness(cluster) = struck else { return };
+        let witness = world.about(Some(cluster)).configured_witness();
+        world.lost_witnesses.extend(witness.map(|witness| (cluster, witness)));
+        set(world, cluster, witness, false, cx);
     },
     // The cluster may have another witness by now; what was lost is what comes back.
-    clear: |world, _, cx| {
-        let lost = world.lost_witness.take();
-        set(world, lost, true, cx);
+    clear: |world, struck, cx| {
+        let Struck::Witness(cluster) = struck else { return };
+        let lost = world.lost_witnesses.remove(&cluster);
+        set(world, cluster, lost, true, cx);
     },
 };
 
 fn admit(world: &World, struck: Struck) -> Result<(), Refusal> {
     match struck {
-        Struck::Witness if world.configured_witness().is_some() => Ok(()),
-        Struck::Witness => Err(Refusal::NoWitness),
+        Struck::Witness(cluster) if world.about(Some(cluster)).configured_witness().is_some() => Ok(()),
+        Struck::Witness(_) => Err(Refusal::NoWitness),
         Struck::Array(_) | Struck::Host(_) | Struck::Vm(_) | Struck::Network(_) | Struck::Nic(_) => {
             Err(Refusal::Gone)
         }
     }
 }
 
-fn set(world: &mut World, witness: Option<Witness>, up: bool, cx: &mut Cx<'_>) {
+fn set(world: &mut World, cluster: ClusterId, witness: Option<Witness>, up: bool, cx: &mut Cx<'_>) {
     match witness {
         Some(Witness::Disk(lun)) => world.luns[lun].up = up,
         Some(Witness::FileShare | Witness::Cloud) => {
-            if let Some(share) = &mut world.witness_share {
+            if let Some(share) = world.witness_shares.get_mut(&cluster) {
                 share.up = up;
                 share.lock = share.lock.filter(|_| up);
             }

@@ -4,9 +4,11 @@ mod copy_adds_up;
 mod guard;
 mod memory_fits;
 mod one_host_per_vm;
+mod one_node_per_key;
 mod one_owner_per_disk;
 mod one_quorate_partition;
 mod one_view_per_regroup;
+mod one_witness_holder;
 mod pool_not_exceeded;
 mod roles_need_a_service;
 mod same_version_same_database;
@@ -42,9 +44,11 @@ pub static ALL: &[Invariant] = &[
     copy_adds_up::INVARIANT,
     memory_fits::INVARIANT,
     one_host_per_vm::INVARIANT,
+    one_node_per_key::INVARIANT,
     one_owner_per_disk::INVARIANT,
     one_quorate_partition::INVARIANT,
     one_view_per_regroup::INVARIANT,
+    one_witness_holder::INVARIANT,
     pool_not_exceeded::INVARIANT,
     roles_need_a_service::INVARIANT,
     same_version_same_database::INVARIANT,

@@ -8,7 +8,7 @@ use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
     name: "OneQuoratePartition",
-    about: "No two nodes lead quorate partitions that do not know of each other, unless quorum was forced or one's service hangs.",
+    about: "No two nodes of a cluster lead quorate partitions that do not know of each other, unless quorum was forced or one's service hangs.",
     rule: "facts: quorum §3",
     check,
     touched,
@@ -42,7 +42,9 @@ fn touched(world: &World, touched: &Touched) -> Result<(), String> {
 
 /// One leader beside all the others.
 fn beside(world: &World, host: HostId, service: &ClusterService) -> Result<(), String> {
-    for (other_host, other) in leaders(world) {
+    for (other_host, other) in
+        leaders(world).filter(|(other, _)| world.cluster_of(*other) == world.cluster_of(host))
+    {
         if service.members().and(other.members()).is_empty() {
             let (a, b) = (world.host_name(host), world.host_name(other_host));
             return Err(format!("{a} leads {:?} and {b} leads {:?}", service.members(), other.members()));

@@ -14,11 +14,12 @@ pub(super) const INVARIANT: Invariant = Invariant {
 
 fn check(world: &World) -> Result<(), String> {
     // One node of each view is enough: the others are compared with it.
-    let mut seen: Vec<u64> = Vec::new();
+    let mut seen = Vec::new();
     for (host, machine) in world.hosts.iter() {
         let Some(epoch) = machine.service().and_then(|service| service.view_epoch()) else { continue };
-        if !seen.contains(&epoch) {
-            seen.push(epoch);
+        let view = (world.cluster_of(host), epoch);
+        if !seen.contains(&view) {
+            seen.push(view);
             one(world, host)?;
         }
     }
@@ -35,7 +36,9 @@ fn one(world: &World, host: lab_units::HostId) -> Result<(), String> {
     if !service.members().contains(service.me()) {
         return Err(format!("{} is not among {:?}", world.host_name(host), service.members()));
     }
-    for (other_host, machine) in world.hosts.iter() {
+    for (other_host, machine) in
+        world.hosts.iter().filter(|(other, _)| world.cluster_of(*other) == world.cluster_of(host))
+    {
         let Some(other) = machine.service().filter(|other| other.view_epoch() == Some(epoch)) else {
             continue;
         };

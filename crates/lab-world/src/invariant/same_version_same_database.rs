@@ -23,7 +23,9 @@ fn touched(world: &World, touched: &Touched) -> Result<(), String> {
 fn one(world: &World, host: lab_units::HostId, groups: bool) -> Result<(), String> {
     let service = world.hosts.get(host).and_then(|machine| machine.service());
     let Some(service) = service.filter(|service| service.is_quorate()) else { return Ok(()) };
-    let leader = service.leader().and_then(|leader| world.host_of(leader));
+    let leader = service
+        .leader()
+        .and_then(|leader| world.clusters[world.cluster_of(host)?].nodes.get(&leader).copied());
     let leading = leader.and_then(|leader| world.hosts.get(leader)).and_then(|machine| machine.service());
     let Some((ours, theirs)) = service.database().zip(leading.and_then(|leading| leading.database())) else {
         return Ok(());

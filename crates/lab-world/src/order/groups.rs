@@ -5,7 +5,7 @@ use lab_units::{Era, GroupId, HostId, Name, NodeId, VmId};
 
 use crate::hardware::admit_once;
 use crate::refusal::{ClusterRefusal, Refusal};
-use crate::state::{Host, MigrationState};
+use crate::state::MigrationState;
 use crate::version::admit_in_cluster;
 use crate::world::World;
 
@@ -79,8 +79,8 @@ impl World {
     ) -> Result<(), Refusal> {
         let role = database.groups.get(&group).ok_or(Refusal::NoSuchRole)?;
         let name = self.group_name(group);
-        let planned = |host: &Host| host.service().is_some_and(|node| node.plans_move(group));
-        if role.state == GroupState::Moving || self.hosts.values().any(planned) {
+
+        if role.state == GroupState::Moving || self.cluster_services().any(|node| node.plans_move(group)) {
             return Err(Refusal::VmMoving(name));
         }
         // An offline or failed group changes its owner, too (MS-CMRP 3.1.4.2.53); only a running VM moves live.

@@ -89,7 +89,7 @@ impl fmt::Display for Refusal {
             Self::PolicyWithoutBandwidth => write!(f, "With these limits nothing could ever be sent."),
             Self::MigrationEnded => write!(f, "The migration has ended."),
             Self::NoCluster => write!(f, "There is no cluster."),
-            Self::ClusterExists(name) => write!(f, "There is a cluster already: {name}."),
+            Self::OtherCluster(name) => write!(f, "It belongs to another cluster, {name}."),
             Self::ClusterNotAnswering => {
                 write!(f, "The cluster service is not running on any node that has quorum.")
             }

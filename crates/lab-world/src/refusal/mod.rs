@@ -182,8 +182,8 @@ pub enum Refusal {
     MigrationEnded,
     /// There is no cluster yet.
     NoCluster,
-    /// There is a cluster already; the lab holds one.
-    ClusterExists(Name),
+    /// The thing belongs to this other cluster.
+    OtherCluster(Name),
     /// No node of the cluster answers.
     ClusterNotAnswering,
     /// The hosts run different versions of Windows (S1-07).
@@ -522,9 +522,11 @@ impl Refusal {
             }
             Self::MigrationEnded => words("MigrationEnded", "Nothing needs to be done.", "the lab"),
             Self::NoCluster => words("NoCluster", "Make one with New-Cluster.", "S1-43"),
-            Self::ClusterExists(_) => {
-                words("ClusterExists", "Work with it, or start from an empty lab.", "the lab")
-            }
+            Self::OtherCluster(_) => words(
+                "OtherCluster",
+                "Name that cluster with -Cluster. Two clusters never share a node or a disk.",
+                "facts: storage §5",
+            ),
             Self::ClusterNotAnswering => words(
                 "ClusterNotAnswering",
                 "Make sure the cluster service runs on enough nodes; as a last resort Start-ClusterNode -ForceQuorum.",
@@ -541,7 +543,11 @@ impl Refusal {
             Self::NotANode(_) => {
                 words("NotANode", "Name a host that was made a node by New-Cluster.", "facts: membership §6")
             }
-            Self::NodeAlready(_) => words("NodeAlready", "Nothing needs to be done.", "facts: membership §6"),
+            Self::NodeAlready(_) => words(
+                "NodeAlready",
+                "To use it in another cluster, evict it first with Remove-ClusterNode.",
+                "facts: membership §6",
+            ),
             Self::NodeUnreachable(_) => words(
                 "NodeUnreachable",
                 "Plug it into a network of the cluster, or mend that network.",

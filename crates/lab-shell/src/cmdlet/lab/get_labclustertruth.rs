@@ -7,6 +7,7 @@ use lab_world::state::Power;
 use lab_world::{Refusal, World};
 
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::cluster::CLUSTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -19,7 +20,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Shows what every node really is and believes, whether or not anyone can see it.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Node)), "Which nodes; all by default.").at(0)
+        Param::new("Name", Kind::List(&Kind::Name(Names::Node)), "Which nodes; all by default.").at(0),
+        CLUSTER,
     ],
     input: Input::None,
     changes: false,
@@ -32,7 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let world = run.world();
-    let cluster = world.cluster.as_ref().ok_or_else(|| ErrorRecord::from(&Refusal::NoCluster))?;
+    let cluster = world.cluster().ok_or_else(|| ErrorRecord::from(&Refusal::NoCluster))?;
     let mut wanted = Vec::new();
     for name in run.texts("Name") {
         wanted.push(find::node(world, &name)?);
@@ -51,7 +53,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 /// The database that counts: that of the side that runs, else the latest that lies on any disk.
 fn authority(world: &World) -> Option<&Database> {
     let stored = || {
-        let hosts = world.cluster.iter().flat_map(|cluster| cluster.nodes.values());
+        let hosts = world.cluster().into_iter().flat_map(|cluster| cluster.nodes.values());
         hosts.filter_map(|host| world.hosts[*host].stored_database()).max_by_key(|database| database.tag)
     };
     world.database().or_else(stored)

@@ -6,6 +6,7 @@ use lab_view::matrix::because;
 use lab_view::record::node_name;
 use lab_world::World;
 
+use crate::cmdlet::windows::cluster::CLUSTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::pace::Work;
@@ -16,7 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-LabQuorumMatrix",
     aliases: &[],
     synopsis: "Tries every combination of lost nodes and witness on copies of the lab, and says who survives.",
-    signature: &[],
+    signature: &[CLUSTER],
     input: Input::None,
     changes: false,
     examples: &[
@@ -33,7 +34,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let begin = |session: &Session| match Explorer::new(session) {
+    let cluster = run.world().cluster_id();
+    let begin = |session: &Session| match Explorer::of(session, cluster) {
         Ok(explorer) => Ok(Work::Quorum(Box::new(explorer))),
         Err(refusal) => Err(ErrorRecord::from(&refusal)),
     };

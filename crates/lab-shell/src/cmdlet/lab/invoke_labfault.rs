@@ -1,5 +1,6 @@
 //! `Invoke-LabFault`: brings failures about.
 
+use lab_units::ClusterId;
 use lab_world::fault::{self, Fault, Moment, Struck, StruckKind};
 use lab_world::{Command, World};
 
@@ -88,7 +89,9 @@ pub(super) fn named(world: &World, name: &str, targets: &[String]) -> Result<Vec
     let kind = find::pick("failure", name, all, "")?;
     if targets.is_empty() {
         return match kind.strikes {
-            StruckKind::Witness => Ok(vec![Fault { name: kind.name, struck: Struck::Witness }]),
+            StruckKind::Witness => {
+                Ok(vec![Fault { name: kind.name, struck: Struck::Witness(ClusterId::FIRST) }])
+            }
             StruckKind::Array | StruckKind::Host | StruckKind::Vm | StruckKind::Network | StruckKind::Nic => {
                 let message = format!("{} needs a target: {}.", kind.name, target_word(kind.strikes));
                 Err(ErrorRecord::refusal(Category::InvalidArgument, "TargetMissing", message)

@@ -8,6 +8,7 @@ use lab_world::command::VmSpec;
 
 use super::amount;
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::cluster::CLUSTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
@@ -32,6 +33,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::IntIn(0, 3_000),
             "3000 High, 2000 Medium (the default), 1000 Low, 0 No Auto Start.",
         ),
+        CLUSTER,
     ],
     input: Input::None,
     changes: true,
@@ -55,7 +57,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), ErrorRecord> {
-    let Some(csv) = run.world().csvs.values().next() else {
+    let Some((_, csv)) = run.world().volumes().next() else {
         let message = "The cluster has no shared volume for the files of the VM.";
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "NoSharedVolume", message)
             .hint("Make one with Add-ClusterSharedVolume."));
@@ -78,9 +80,7 @@ fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), ErrorR
         run.submit(Command::Cluster(Order::SetPriority(group, priority)))?;
     }
     run.submit(Command::Cluster(Order::Online(group)))?;
-    let state = move |session: &lab_session::Session| {
-        session.world().database().and_then(|database| Some(database.groups.get(&group)?.state))
-    };
+    let state = move |session: &lab_session::Session| session.world().group(group).map(|role| role.state);
     run.wait_until(STARTED, |session| {
         matches!(state(session), Some(GroupState::Online | GroupState::Failed))
     })?;

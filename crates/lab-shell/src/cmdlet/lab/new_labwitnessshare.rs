@@ -3,6 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::cluster::CLUSTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
@@ -15,6 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
         Param::new("Cloud", Kind::Switch, "A storage account in the cloud instead of a file share."),
+        CLUSTER,
     ],
     input: Input::None,
     changes: true,

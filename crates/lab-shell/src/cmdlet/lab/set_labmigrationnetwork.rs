@@ -3,6 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::cluster::CLUSTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -13,12 +14,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-LabMigrationNetwork",
     aliases: &[],
     synopsis: "Ticks the networks that live migrations may use, in order, as Live Migration Settings in the Failover Cluster Manager does; without names the cluster chooses again.",
-    signature: &[Param::new(
-        "Network",
-        Kind::List(&Kind::Name(Names::Network)),
-        "Which, the first choice first.",
-    )
-    .at(0)],
+    signature: &[
+        Param::new("Network", Kind::List(&Kind::Name(Names::Network)), "Which, the first choice first.")
+            .at(0),
+        CLUSTER,
+    ],
     input: Input::None,
     changes: true,
     examples: &[Example {

@@ -3,6 +3,7 @@
 use lab_world::{Command, World};
 
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::cluster::CLUSTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -14,10 +15,13 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Update-LabClusterDisk",
     aliases: &[],
     synopsis: "Rescans the volumes of a clustered disk, like Refresh in the storage node of Cluster Manager.",
-    signature: &[Param::new("Name", Kind::Name(Names::ClusterDisk), "The disk.")
-        .at(0)
-        .required()
-        .from_pipe(Pipe::Either)],
+    signature: &[
+        Param::new("Name", Kind::Name(Names::ClusterDisk), "The disk.")
+            .at(0)
+            .required()
+            .from_pipe(Pipe::Either),
+        CLUSTER,
+    ],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -40,7 +44,6 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 /// The paths by which the resource knows its volumes, with the number the disk has on the node that answers.
 fn volumes(world: &World, lun: lab_units::LunId) -> Vec<String> {
     let number = world.answering().and_then(|host| world.disk_number(host, lun)).unwrap_or_default();
-    let known =
-        world.cluster.as_ref().and_then(|cluster| cluster.volumes.get(&lun)).copied().unwrap_or_default();
+    let known = world.cluster().and_then(|cluster| cluster.volumes.get(&lun)).copied().unwrap_or_default();
     (1..=known.count).map(|volume| known.path(number, volume)).collect()
 }

@@ -46,6 +46,7 @@ pub(in crate::cmdlet) fn on_each_host(
     act: impl Fn(&mut Invocation<'_>, HostId) -> Result<(), ErrorRecord>,
 ) -> Result<(), ErrorRecord> {
     for host in run.hosts_or_entered(param)? {
+        run.turn_to(run.world().cluster_of(host));
         match act(run, host) {
             Err(error) if error.ends == Ends::Nothing => run.write_error(error),
             other => other?,

@@ -34,8 +34,8 @@ pub(crate) fn wizards(world: &World, thing: Thing) -> Vec<&'static str> {
     let is_role = matches!(thing, Thing::Vm(id) if world.vms.get(id).is_some_and(|vm| vm.group.is_some()));
     let fits = |name: &&&str| match **name {
         "role" => !is_role,
-        "cluster" => world.cluster.is_none(),
-        "csv" | "rename" => world.cluster.is_some(),
+        "cluster" => world.cluster().is_none(),
+        "csv" | "rename" => world.cluster().is_some(),
         _ => true,
     };
     all.iter().filter(fits).copied().collect()

@@ -8,10 +8,12 @@ use lab_world::World;
 use lab_world::timing::{ADD_EVICT_DELAY, HANG_LIMIT};
 
 use super::member::{CLUSTER, CLUSTER_NAME, database, info};
+use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::DOMAIN;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
+use crate::find;
 use crate::lab::Handle;
 use crate::value::Object;
 
@@ -20,7 +22,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-Cluster",
     aliases: &[],
     synopsis: "Shows the cluster; its settings are properties, some of which can be set.",
-    signature: &[CLUSTER_NAME, CLUSTER],
+    signature: &[
+        CLUSTER_NAME,
+        CLUSTER,
+        Param::new("Domain", Kind::Text, "Lists every cluster of this domain: lab.wolfpack."),
+    ],
     input: Input::None,
     changes: false,
     examples: &[
@@ -34,9 +40,22 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if let Some(domain) = run.text("Domain") {
+        find::pick("domain", domain, [((), DOMAIN.into())].into_iter(), "")?;
+        list(run);
+        return Ok(());
+    }
     let object = cluster_object(run.world(), database(run)?)?;
     run.emit(object);
     Ok(())
+}
+
+fn list(run: &mut Invocation<'_>) {
+    for cluster in run.world().clusters.ids().collect::<Vec<_>>() {
+        run.turn_to(Some(cluster));
+        let listed = cluster_domain(run.world()).and(super::thing::cluster(run.world()));
+        listed.into_iter().for_each(|object| run.emit(object));
+    }
 }
 
 /// The cluster with its settings.
@@ -68,14 +87,14 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
     });
     Ok(object
         .with_if(cluster_domain(world).is_some(), "Domain", cluster_domain(world))
-        .with("Id", guid(world.seed, Of::Cluster, 0))
+        .with("Id", guid(world.seed, Of::Cluster, world.cluster_id().0))
         .live(Handle::Cluster))
 }
 
 /// The domain of its nodes; a cluster of machines in a workgroup has none.
 fn cluster_domain(world: &World) -> Option<&'static str> {
-    let nodes = world.cluster.iter().flat_map(|cluster| cluster.nodes.values());
-    nodes.copied().all(|host| world.hosts[host].domain).then_some(DOMAIN)
+    let mut nodes = world.node_hosts();
+    nodes.all(|host| world.hosts[host].domain).then_some(DOMAIN)
 }
 
 fn seconds(span: SimDuration) -> i64 {

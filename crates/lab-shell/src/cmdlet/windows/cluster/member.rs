@@ -17,13 +17,13 @@ use crate::types::words;
 use crate::value::{Object, Value};
 
 /// `-Cluster`, as every cmdlet of a cluster has it.
-pub(super) const CLUSTER: Param =
-    Param::new("Cluster", Kind::Text, "The cluster's name, or the node to ask; any node by default.")
+pub(crate) const CLUSTER: Param =
+    Param::new("Cluster", Kind::Text, "The cluster's name, or the node to ask. By default the cluster of the entered machine, or else the first one.")
         .from_pipe(Pipe::Type(&["Cluster"]));
 
 /// `-Name` of the cmdlets that are about the whole cluster.
 pub(super) const CLUSTER_NAME: Param =
-    Param::new("Name", Kind::Text, "The cluster's name, or one of its nodes; the lab has one cluster.")
+    Param::new("Name", Kind::Text, "The cluster's name, or one of its nodes.")
         .at(0)
         .from_pipe(Pipe::Type(&["Cluster"]));
 
@@ -44,7 +44,7 @@ pub(super) const AVAILABLE_STORAGE: &str = "Available Storage";
 
 /// The cluster, as far as its hosts know of it without a running service.
 pub(super) fn info(world: &World) -> Result<&ClusterInfo, ErrorRecord> {
-    world.cluster.as_ref().ok_or_else(|| ErrorRecord::from(&Refusal::NoCluster))
+    world.cluster().ok_or_else(|| ErrorRecord::from(&Refusal::NoCluster))
 }
 
 /// The database as the node knows it that answers.
@@ -269,7 +269,7 @@ pub(super) fn emit_role(run: &mut Invocation<'_>, name: &str) -> Result<(), Erro
 
 /// A group's state as the node that answers knows it; `None` when none does.
 pub(super) fn group_state(world: &World, group: GroupId) -> Option<GroupState> {
-    Some(world.database()?.groups.get(&group)?.state)
+    Some(world.group(group)?.state)
 }
 
 /// The owner of a group as the node that answers knows it.

@@ -53,6 +53,7 @@ mod validation_tests;
 mod volume;
 
 use crate::cmdlet::Cmdlet;
+pub(crate) use member::CLUSTER;
 pub(crate) use resource::witness_name;
 pub(super) use start_clustergroup::bring_online;
 pub(crate) use thing::open;

@@ -14,7 +14,7 @@ pub(super) struct Interface {
 
 /// The networks of the cluster with their roles, by id.
 pub(super) fn networks(world: &World) -> Vec<(NetworkId, NetworkRole)> {
-    let roles = world.cluster.iter().flat_map(|cluster| cluster.networks.iter());
+    let roles = world.cluster().into_iter().flat_map(|cluster| cluster.networks.iter());
     roles.map(|(id, role)| (*id, *role)).collect()
 }
 

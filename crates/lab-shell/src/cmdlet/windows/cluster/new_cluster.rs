@@ -23,7 +23,7 @@ const LIMIT: SimDuration = SimDuration::from_secs(180);
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "New-Cluster",
     aliases: &[],
-    synopsis: "Makes a cluster of hosts, with every disk that all of them see.",
+    synopsis: "Makes a cluster of hosts or of guests, with every disk that all of them see.",
     signature: &[
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
         Param::new(
@@ -70,6 +70,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let no_storage = run.flag("NoStorage");
     run.submit(Command::CreateCluster { name: Name::from(name.as_str()), hosts: hosts.clone(), no_storage })?;
+    run.turn_to(run.world().cluster_of(hosts[0]));
     wait(run, LIMIT, &format!("Making {name}"), |world| is_formed(world, &hosts))?;
     let object = cluster_object(run.world(), known(run.world())?)?;
     run.emit(object);

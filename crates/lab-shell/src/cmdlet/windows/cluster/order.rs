@@ -74,7 +74,10 @@ impl Said {
                 Event::Cluster { note: Note::MoveFailed { group, to, failure }, .. }
                     if groups.contains(group) =>
                 {
-                    let (world, why) = (session.world(), failure_sentence(*failure));
+                    let (world, why) = (
+                        &session.world().about(session.world().cluster_of_group(*group)),
+                        failure_sentence(*failure),
+                    );
                     self.moved = Some(stayed(world, *group, *to, why));
                 }
                 Event::Cluster { note: Note::GroupFailed { group, failure }, .. }

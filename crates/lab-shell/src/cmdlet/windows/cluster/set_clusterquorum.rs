@@ -138,7 +138,7 @@ fn share(path: &str) -> Result<Choice, ErrorRecord> {
 
 /// A share or blob is set up when it is first named. The lab has one.
 fn set_up(run: &mut Invocation<'_>, name: Name, cloud: bool) -> Result<(), ErrorRecord> {
-    match &run.world().witness_share {
+    match run.world().witness_share() {
         Some(share) if share.cloud == cloud && run.world().is_witness_share(name.as_str()) => Ok(()),
         Some(share) => {
             let hint = format!("The lab has one share or blob for a witness: {}.", share.name);

@@ -13,7 +13,7 @@ use crate::value::{Object, Value};
 
 /// The cluster.
 pub(super) fn cluster(world: &World) -> Option<Object> {
-    let name = world.cluster.as_ref()?.name.as_str();
+    let name = world.cluster()?.name.as_str();
     Some(Object::brief("Cluster", name, Handle::Cluster))
 }
 
@@ -45,9 +45,9 @@ pub(super) fn network(name: &str) -> Object {
 
 /// All that is known of a thing; nothing when it is gone or no node answers.
 pub(crate) fn open(world: &World, thing: &Handle) -> Option<Object> {
-    if let Handle::At(host, thing) = thing {
-        let told = open(&world.told_by(*host), thing)?;
-        return match Value::from(told).told_by(*host) {
+    if let Handle::At(focus, thing) = thing {
+        let told = open(&world.focused(*focus), thing)?;
+        return match Value::from(told).told_by(*focus) {
             Value::Object(object) => Some(Object::clone(&object)),
             _ => None,
         };

@@ -35,7 +35,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             .hint("Enter a host with Enter-PSSession, or use Invoke-Command.")
     })?;
     answers(run.world(), host)?;
-    let objects = listed(run.world(), host, &path)?;
+    let objects = listed(&run.world().told_by(host), host, &path)?;
     objects.into_iter().for_each(|object| run.emit(object));
     Ok(())
 }
@@ -65,6 +65,6 @@ fn listed(world: &World, host: HostId, path: &str) -> Result<Vec<Object>, ErrorR
 fn volume(world: &World, path: &str) -> Option<CsvId> {
     let head = path.get(..ROOT.len())?;
     let below = path[ROOT.len()..].split('\\').next()?;
-    let found = world.csvs.iter().find(|(_, csv)| csv.folder.is(below));
+    let found = world.volumes().find(|(_, csv)| csv.folder.is(below));
     found.map(|(csv, _)| csv).filter(|_| head.eq_ignore_ascii_case(ROOT))
 }

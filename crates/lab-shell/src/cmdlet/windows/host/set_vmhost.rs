@@ -77,5 +77,6 @@ fn set_limit(run: &mut Invocation<'_>, host: HostId, limit: u32) -> Result<(), E
         world.node_of(host).ok_or_else(|| ErrorRecord::from(&Refusal::NotANode(world.host_name(host))))?;
     run.submit(Command::Cluster(Order::SetMigrationLimit(node, limit)))?;
     let known = |world: &lab_world::World| world.database().map(|database| database.migration_limit(node));
-    run.wait_until(SimDuration::from_secs(10), |session| known(session.world()) == Some(limit)).map(drop)
+    run.wait_until(SimDuration::from_secs(10), |session| known(&session.world().told_by(host)) == Some(limit))
+        .map(drop)
 }

@@ -35,6 +35,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if already_so(run, vm, is_up) || !run.should_process(&name) {
             continue;
         }
+        run.turn_to(run.world().cluster_of_vm(vm));
         let what = format!("The start of {name}");
         match run.world().vms[vm].group {
             // The cluster brings it online, as after a start in Hyper-V Manager.

@@ -60,6 +60,6 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// Until the cluster knows that a VM is off, it would refuse to start it and try to move it running.
 fn is_known_off(world: &World, vm: VmId) -> bool {
-    let group = world.vms[vm].group.and_then(|group| world.database()?.groups.get(&group));
+    let group = world.vms[vm].group.and_then(|group| world.group(group));
     group.is_none_or(|group| group.state != GroupState::Online || group.kind.wants_off(vm))
 }

@@ -1,0 +1,214 @@
+//! Several clusters in one lab, and which of them is spoken of.
+//!
+//! Node numbers, the database and the witness belong to one cluster. The World answers questions about them for the
+//! cluster in focus. A command, a due entry and an input to a cluster service each set the focus while they are handled;
+//! a reader gets it from [`World::about`]. Code that walks over the things of all clusters names the cluster instead.
+
+use std::borrow::Cow;
+
+use lab_cluster::{CORE_GROUP, ClusterService, Group};
+use lab_units::{ClusterId, CsvId, GroupId, HostId, LunId, VmId};
+
+use crate::command::Command;
+use crate::refusal::Refusal;
+use crate::state::{ClusterInfo, Csv, WitnessShare};
+use crate::world::World;
+
+/// The cluster that is spoken of. It is not part of the lab's state.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Focus {
+    /// The cluster.
+    pub cluster: ClusterId,
+    /// The only node that may answer for it. A forced start can leave two partitions that both run.
+    pub host: Option<HostId>,
+}
+
+impl Focus {
+    /// A cluster, through any node that answers.
+    pub const fn on(cluster: ClusterId) -> Self {
+        Self { cluster, host: None }
+    }
+}
+
+impl World {
+    /// The cluster in focus, if it exists.
+    pub fn cluster(&self) -> Option<&ClusterInfo> {
+        self.clusters.get(self.focus.cluster)
+    }
+
+    /// Its number.
+    pub fn cluster_id(&self) -> ClusterId {
+        self.focus.cluster
+    }
+
+    /// The file share or cloud blob that was set up as its witness.
+    pub fn witness_share(&self) -> Option<&WitnessShare> {
+        self.witness_shares.get(&self.focus.cluster)
+    }
+
+    /// Its Cluster Shared Volumes.
+    pub fn volumes(&self) -> impl Iterator<Item = (CsvId, &Csv)> {
+        self.csvs.iter().filter(|(_, csv)| csv.cluster == self.focus.cluster)
+    }
+
+    /// The cluster services that run on its nodes.
+    pub fn cluster_services(&self) -> impl Iterator<Item = &ClusterService> {
+        self.node_hosts().filter_map(|host| self.hosts[host].service())
+    }
+
+    /// The machines of its nodes, by node number.
+    pub fn node_hosts(&self) -> impl Iterator<Item = HostId> {
+        self.cluster().into_iter().flat_map(|cluster| cluster.nodes.values().copied())
+    }
+
+    /// The same lab with this cluster in focus; `None` leaves the focus as it is. A copy shares nearly all its state.
+    pub fn about(&self, cluster: Option<ClusterId>) -> Cow<'_, Self> {
+        match cluster.filter(|cluster| *cluster != self.focus.cluster) {
+            Some(cluster) => Cow::Owned(self.focused(Focus::on(cluster))),
+            None => Cow::Borrowed(self),
+        }
+    }
+
+    /// The same lab with this focus.
+    pub fn focused(&self, focus: Focus) -> Self {
+        Self { focus, ..self.clone() }
+    }
+
+    /// The same lab where the node of `host` answers for its cluster, or nobody does.
+    pub fn told_by(&self, host: HostId) -> Self {
+        self.focused(Focus { cluster: self.cluster_of(host).unwrap_or(self.focus.cluster), host: Some(host) })
+    }
+
+    /// Does something with this cluster in focus.
+    pub(crate) fn within(&mut self, cluster: Option<ClusterId>, act: impl FnOnce(&mut Self)) {
+        let outer = self.focus;
+        self.focus = cluster.filter(|cluster| *cluster != outer.cluster).map_or(outer, Focus::on);
+        act(self);
+        self.focus = outer;
+    }
+
+    /// The cluster of which a machine is a node.
+    pub fn cluster_of(&self, host: HostId) -> Option<ClusterId> {
+        Some(self.hosts.get(host)?.membership.as_ref()?.cluster)
+    }
+
+    /// The cluster that has a group. Group numbers are unique in the lab, except that of the core group.
+    pub fn cluster_of_group(&self, group: GroupId) -> Option<ClusterId> {
+        self.find_cluster(&|cluster| group != CORE_GROUP && cluster.labels.contains_key(&group))
+    }
+
+    /// The cluster that has a disk.
+    pub fn cluster_of_disk(&self, lun: LunId) -> Option<ClusterId> {
+        self.find_cluster(&|cluster| cluster.disks.contains_key(&lun))
+    }
+
+    /// The cluster that has a VM's role, or else the cluster of its host.
+    pub fn cluster_of_vm(&self, vm: VmId) -> Option<ClusterId> {
+        let vm = self.vms.get(vm)?;
+        vm.group.and_then(|group| self.cluster_of_group(group)).or_else(|| self.cluster_of(vm.registered))
+    }
+
+    /// The first cluster that fits.
+    pub fn find_cluster(&self, fits: &dyn Fn(&ClusterInfo) -> bool) -> Option<ClusterId> {
+        self.clusters.iter().find(|(_, cluster)| fits(cluster)).map(|(id, _)| id)
+    }
+
+    /// A group of any cluster, as the node that answers knows it.
+    pub fn group(&self, group: GroupId) -> Option<&Group> {
+        self.database_of(self.cluster_of_group(group).unwrap_or(self.focus.cluster))?.groups.get(&group)
+    }
+
+    /// The machine that owns a group of any cluster.
+    pub fn owner_of(&self, group: GroupId) -> Option<HostId> {
+        self.clusters[self.cluster_of_group(group)?].nodes.get(&self.group(group)?.owner).copied()
+    }
+
+    /// The cluster that a command names, by itself or through a thing that belongs to one.
+    pub fn cluster_named_by(&self, command: &Command) -> Option<ClusterId> {
+        match command {
+            Command::In { cluster, .. } => Some(*cluster),
+            Command::Cluster(order) => self.cluster_of_group(order.group()?),
+            Command::ClusterAt { host, .. }
+            | Command::StartService { host, .. }
+            | Command::StopService(host)
+            | Command::InitializeDisk { host, .. }
+            | Command::CreatePartition { host, .. }
+            | Command::FormatVolume { host, .. } => self.cluster_of(*host),
+            Command::AddVmRole(vm)
+            | Command::RefreshVm(vm)
+            | Command::Vm { vm, .. }
+            | Command::SetDvd { vm, .. }
+            | Command::MoveStorage { vm, .. }
+            | Command::AddPassThrough { vm, .. }
+            | Command::RemovePassThrough { vm, .. } => self.cluster_of_vm(*vm),
+            Command::AddCsv(lun)
+            | Command::RefreshDisk(lun)
+            | Command::RenameDisk { lun, .. }
+            | Command::AddFileServer { lun, .. } => self.cluster_of_disk(*lun),
+            Command::RemoveCsv(csv)
+            | Command::RedirectCsv { csv, .. }
+            | Command::MaintainCsv { csv, .. }
+            | Command::MoveCsv { csv, .. } => Some(self.csvs.get(*csv)?.cluster),
+            _ => None,
+        }
+    }
+
+    /// A command in the form that reaches the cluster in focus.
+    pub fn address(&self, command: Command) -> Command {
+        let cluster = self.focus.cluster;
+        let arrives = self.cluster_named_by(&command).unwrap_or(ClusterId::FIRST) == cluster;
+        if arrives || !command.is_for_cluster() {
+            command
+        } else {
+            Command::In { cluster, command: Box::new(command) }
+        }
+    }
+
+    /// Refuses a command for the cluster in focus that names a thing of another cluster.
+    pub(crate) fn admit_addressed(&self, command: &Command) -> Result<(), Refusal> {
+        self.cluster().filter(|_| command.is_for_cluster()).ok_or(Refusal::NoCluster)?;
+        self.admit_own(self.cluster_named_by(command))
+    }
+
+    /// Refuses a thing whose cluster is not the one in focus.
+    pub(crate) fn admit_own(&self, cluster: Option<ClusterId>) -> Result<(), Refusal> {
+        match cluster.filter(|cluster| *cluster != self.focus.cluster) {
+            Some(other) => Err(Refusal::OtherCluster(self.clusters[other].name.clone())),
+            None => Ok(()),
+        }
+    }
+}
+
+impl Command {
+    /// True if it is given to a cluster, as a cmdlet with `-Cluster` is.
+    pub fn is_for_cluster(&self) -> bool {
+        matches!(
+            self,
+            Self::Cluster(_)
+                | Self::EnableCsv
+                | Self::AddClusterDisk(_)
+                | Self::AddCsv(_)
+                | Self::MoveCsv { .. }
+                | Self::RemoveCsv(_)
+                | Self::RedirectCsv { .. }
+                | Self::MaintainCsv { .. }
+                | Self::AddVmRole(_)
+                | Self::RefreshVm(_)
+                | Self::RefreshDisk(_)
+                | Self::RenameDisk { .. }
+                | Self::AddFileServer { .. }
+                | Self::StartService { .. }
+                | Self::StopService(_)
+                | Self::StopCluster
+                | Self::AddNode(_)
+                | Self::AddWitnessShare { .. }
+                | Self::SetNetworkRole { .. }
+                | Self::SetMigrationNetworks(_)
+        )
+    }
+
+    /// The command without the cluster that it is addressed to.
+    pub fn inner(&self) -> &Self {
+        if let Self::In { command, .. } = self { command } else { self }
+    }
+}
