@@ -8,8 +8,9 @@
 use std::hash::{Hash, Hasher};
 
 use lab_units::map::{Map, Set};
-use lab_units::{Bytes, CsvId, Era, GroupId, LunId, NetworkId, NodeId, NodeSet, VmId, Votes};
+use lab_units::{Bytes, CsvId, Era, GroupId, LunId, Name, NetworkId, NodeId, NodeSet, VmId, Votes};
 
+use crate::affinity::{Affinity, RuleChange};
 use crate::groups::Groups;
 use crate::network::{InterfaceState, NetworkState};
 use crate::policy::{DrainPlan, Later, Policy, Setting};
@@ -293,6 +294,8 @@ pub struct Database {
     pub networks: Map<NetworkId, NetworkState>,
     /// All groups.
     pub groups: Groups,
+    /// Which groups keep apart or stay together.
+    pub affinity: Affinity,
 }
 
 /// One change of the database. The leader of a view makes them, every member applies them in the same order.
@@ -364,6 +367,10 @@ pub enum Change {
     Setting(GroupId, Setting, u32),
     /// How a node is drained.
     DrainPlan(NodeId, DrainPlan),
+    /// A group's anti-affinity class names.
+    Classes(GroupId, Vec<Name>),
+    /// An affinity rule.
+    Rule(Name, RuleChange),
 }
 
 impl Database {
@@ -386,6 +393,7 @@ impl Database {
             interfaces: Map::new(),
             networks: Map::new(),
             groups: Groups::default(),
+            affinity: Affinity::default(),
         };
         database.votes = database.wanted_votes(database.all_nodes(), WitnessHealth::Online);
         let owner = nodes.first().copied().unwrap_or(NodeId(1));
@@ -460,6 +468,8 @@ impl Database {
                     entry.migrations = Some(*limit);
                 }
             }
+            Change::Classes(group, names) => self.affinity.set_classes(*group, names),
+            Change::Rule(name, change) => self.affinity.change_rule(name, *change),
             Change::DynamicQuorum(dynamic) => self.dynamic_quorum = *dynamic,
             Change::LowerPriority(node) => self.lower_priority = *node,
             Change::Property(property, value) => self.properties.set(*property, *value),
@@ -563,6 +573,8 @@ impl Database {
             | Change::Paused(..)
             | Change::Drain(..)
             | Change::DrainPlan(..)
+            | Change::Classes(..)
+            | Change::Rule(..)
             | Change::Migrations(..)
             | Change::Interface(..)
             | Change::Network(..)
@@ -598,6 +610,8 @@ impl Change {
             | Self::Paused(..)
             | Self::Drain(..)
             | Self::DrainPlan(..)
+            | Self::Classes(..)
+            | Self::Rule(..)
             | Self::Migrations(..)
             | Self::Interface(..)
             | Self::Network(..)

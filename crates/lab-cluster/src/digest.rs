@@ -98,6 +98,7 @@ impl Digestible for Database {
             interfaces,
             networks,
             groups,
+            affinity,
         } = self;
         digest.u64(tag.epoch);
         digest.u64(tag.change);
@@ -108,7 +109,7 @@ impl Digestible for Database {
         digest.bool(*dynamic_quorum);
         digest.add(votes);
         digest.add(prior_votes);
-        digest.plain(&(interfaces, networks));
+        digest.plain(&(interfaces, networks, affinity));
         digest.len(groups.len());
         for (id, group) in groups.iter() {
             digest.u32(id.0);

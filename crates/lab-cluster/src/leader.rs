@@ -247,7 +247,8 @@ impl Running {
         if self.goes_home(id, came, out) {
             return;
         }
-        if self.members().contains(owner) {
+        let is_excluded = wanted == Wanted::Online && self.forbidden(id).contains(owner);
+        if self.members().contains(owner) && !is_excluded {
             let state =
                 if wanted == Wanted::Online { GroupState::OnlinePending } else { GroupState::Offline };
             if before != state && !self.stays_off(id) {
@@ -269,6 +270,9 @@ impl Running {
     pub(crate) fn place(&mut self, id: GroupId, load: &mut Load, out: &mut Vec<Out>) {
         let Some(group) = self.db.groups.get(&id) else { return };
         let Some(to) = self.rather_fresh(id, |takers| next_owner(group, takers, load)) else {
+            if self.takers().and(self.forbidden(id)).iter().any(|node| may_own(group, node)) {
+                return self.keep_offline(id, out);
+            }
             if group.state != GroupState::Failed {
                 let possible = self.members().iter().any(|node| may_own(group, node));
                 let failure = (!possible).then_some(VmFailure::NoPossibleOwner);

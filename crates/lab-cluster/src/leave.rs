@@ -62,7 +62,8 @@ impl Running {
         }
         let plan = self.plan_for(group, why);
         let to = match plan.to {
-            Some(to) => Some(to).filter(|to| self.takers().contains(*to) && may_own(group, *to)),
+            Some(to) => Some(to)
+                .filter(|to| self.takers().minus(self.forbidden(id)).contains(*to) && may_own(group, *to)),
             None => self.rather_fresh(id, |takers| next_owner(group, takers, &self.planned_load())),
         };
         match (group.state, to) {

@@ -27,6 +27,7 @@
 //! (decisions), `role`, `disks` and `migrate` (their execution), `leave`, `pulse`, [`rules`](mod@rules) (what differs
 //! by version).
 
+mod affinity;
 pub mod arbitration;
 mod batch;
 mod clique;
@@ -62,6 +63,7 @@ mod verdict;
 mod votes;
 mod witness;
 
+pub use affinity::{Affinity, AffinityRule, RuleChange, RuleType};
 pub use arbitration::{RESERVATION, key_of, node_of};
 pub use batch::Batch;
 pub use database::{

@@ -58,7 +58,7 @@ impl Running {
         let able = |node: &NodeId| takers.contains(*node) && may_own(group, *node) && *node != group.owner;
         let to = match to {
             Some(to) => Some(to).filter(able),
-            None => best_owner(group, takers, &self.load()),
+            None => self.by_affinity(id, takers, &mut |takers| best_owner(group, takers, &self.load())),
         };
         let Some(to) = to else { return note(Note::OrderIgnored, out) };
         let moving = self.leader.as_ref().is_some_and(|leader| leader.moves.contains_key(&id));

@@ -24,12 +24,15 @@ impl Order {
             | Self::SetPreferred(group, _)
             | Self::SetPossible(group, _)
             | Self::SetGroup(group, ..)
+            | Self::SetClasses(group, _)
+            | Self::MoveAlone { group, .. }
             | Self::Fail { group, .. } => Some(*group),
             Self::SetQuorum { .. }
             | Self::SetNodeWeight(..)
             | Self::SetDynamicQuorum(_)
             | Self::SetLowerPriority(_)
             | Self::SetProperty(..)
+            | Self::SetRule(..)
             | Self::AddNode(_)
             | Self::Evict(_)
             | Self::Pause { .. }
@@ -56,7 +59,10 @@ impl Running {
             Order::ChangeKind(id, kind) => self.change_kind(id, kind, out),
             Order::Online(id) => self.bring_online(id, out),
             Order::Offline(id) => self.bring_offline(id, out),
-            Order::Move { group, to, kind } => self.move_group(group, to, kind, out),
+            Order::Move { group, to, kind } => self.move_together(group, to, kind, out),
+            Order::MoveAlone { group, to, kind } => self.move_group(group, Some(to), kind, out),
+            Order::SetClasses(id, names) => self.change(Change::Classes(id, names), out),
+            Order::SetRule(name, change) => self.change(Change::Rule(name, change), out),
             Order::CancelMove(id) => self.cancel_move(id, out),
             Order::SetPriority(id, priority) => self.change(Change::Priority(id, priority), out),
             Order::SetPreferred(id, preferred) => self.change(Change::Preferred(id, preferred), out),
@@ -104,6 +110,8 @@ impl Running {
             | Order::SetPriority(id, _)
             | Order::SetPreferred(id, _)
             | Order::SetPossible(id, _)
+            | Order::SetClasses(id, _)
+            | Order::MoveAlone { group: id, .. }
             | Order::Fail { group: id, .. } => self.db.groups.contains_key(id),
             Order::SetGroup(id, setting, value) => {
                 *value <= setting.most() && self.db.groups.contains_key(id)
@@ -130,6 +138,7 @@ impl Running {
             Order::SetMigrationLimit(node, limit) => {
                 self.rules().queues_migrations && *limit > 0 && self.db.nodes.contains_key(node)
             }
+            Order::SetRule(..) => self.rules().affinity_rules,
             Order::SetDynamicQuorum(_) => self.rules().dynamic_quorum,
             Order::SetQuorum { witness, disk_only } => match witness {
                 Some(Witness::Cloud) => self.rules().cloud_witness && !disk_only,
@@ -203,7 +212,7 @@ impl Running {
         self.want_all_vms(id, out);
         let Some(group) = self.db.groups.get(&id) else { return };
         match group.state {
-            GroupState::Offline if self.members().contains(group.owner) => {
+            GroupState::Offline if self.members().minus(self.forbidden(id)).contains(group.owner) => {
                 self.change(Change::State(id, GroupState::OnlinePending), out);
             }
             // It waits for its node, and need not.

@@ -164,7 +164,9 @@ impl Running {
                 self.stays(id);
                 continue;
             };
-            let can_go = self.takers().contains(to) && may_own(group, to) && group.owner != to;
+            let can_go = self.takers().minus(self.forbidden(id)).contains(to)
+                && may_own(group, to)
+                && group.owner != to;
             match group.state {
                 GroupState::OnlinePending | GroupState::OfflinePending | GroupState::Moving => (),
                 GroupState::Online if moving => (),

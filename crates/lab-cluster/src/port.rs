@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use lab_kernel::SimDuration;
 use lab_units::scsi::{PrKey, ReservationType, ScsiStatus};
-use lab_units::{Bytes, GroupId, LunId, NetworkId, NodeId, NodeSet, VmId};
+use lab_units::{Bytes, GroupId, LunId, Name, NetworkId, NodeId, NodeSet, VmId};
 
+use crate::affinity::RuleChange;
 use crate::database::{Database, Drain, GroupState, Tag, Witness};
 use crate::message::Message;
 use crate::network::{Adapters, InterfaceState, NetworkState};
@@ -450,6 +451,19 @@ pub enum Order {
         /// Its machine; `None`: its disk.
         vm: Option<VmId>,
     },
+    /// Set the anti-affinity class names of a group.
+    SetClasses(GroupId, Vec<Name>),
+    /// Change an affinity rule.
+    SetRule(Name, RuleChange),
+    /// Move a group whatever the affinity rules say.
+    MoveAlone {
+        /// The group.
+        group: GroupId,
+        /// Where to.
+        to: NodeId,
+        /// How, for a VM.
+        kind: MoveKind,
+    },
 }
 
 /// Facts for people; the World turns them into events with ids.
@@ -580,6 +594,8 @@ pub enum Note {
     },
     /// A group failed more often than its threshold allows and is left failed (1254).
     LeftFailed(GroupId),
+    /// A group stays offline because enforced anti-affinity leaves it no node (1639).
+    AntiAffinityConflict(GroupId),
     /// A move was refused by the destination or failed; the group stays where it was (21502).
     MoveFailed {
         /// The group.

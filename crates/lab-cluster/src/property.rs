@@ -38,6 +38,8 @@ pub enum Property {
     ClusterGroupWaitDelay,
     /// Minutes until a failed file share witness is tried again.
     WitnessRestartInterval,
+    /// 1: groups that share an anti-affinity class name never run on one node (facts: roles §6).
+    ClusterEnforcedAntiAffinity,
 }
 
 /// A quarantine of this many seconds never ends by itself (facts: membership §5).
@@ -90,11 +92,12 @@ static ROWS: [Row; Property::ALL.len()] = [
     row("MaximumParallelMigrations", Era::Ws2022, (1, 1_000), |_, _| LATER[1]),
     row("ClusterGroupWaitDelay", Era::Ws2012, (0, 3_600), |_, _| LATER[2]),
     row("WitnessRestartInterval", Era::Ws2008, (5, 1_440), |_, _| LATER[3]),
+    row("ClusterEnforcedAntiAffinity", Era::Ws2012, (0, 1), |_, _| LATER[4]),
 ];
 
 /// The defaults of the last properties, which the lab did not always have: medium priority and above, one, two minutes, a
-/// quarter of an hour.
-const LATER: [u32; 4] = [2_000, 1, 120, 15];
+/// quarter of an hour, not enforced.
+const LATER: [u32; 5] = [2_000, 1, 120, 15, 0];
 
 fn missed_beats(rules: &Rules, hosts: Hardware) -> MissedBeats {
     if hosts.hyper_v { rules.missed_beats } else { rules.missed_beats_without_hyper_v }
@@ -116,7 +119,7 @@ fn seconds(span: SimDuration) -> u32 {
 
 impl Property {
     /// All of them, in the order of their numbers.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::SameSubnetDelay,
         Self::SameSubnetThreshold,
         Self::CrossSubnetDelay,
@@ -130,6 +133,7 @@ impl Property {
         Self::MaximumParallelMigrations,
         Self::ClusterGroupWaitDelay,
         Self::WitnessRestartInterval,
+        Self::ClusterEnforcedAntiAffinity,
     ];
 
     /// Those of the cluster itself.

@@ -51,6 +51,8 @@ pub struct Rules {
     pub drain: bool,
     /// Roles have priorities (facts: roles §4).
     pub priorities: bool,
+    /// Affinity rules exist (facts: roles §6).
+    pub affinity_rules: bool,
     /// The memory of the nodes decides where a VM goes (facts: roles §5); before, a start that fails is tried elsewhere.
     pub placed_by_memory: bool,
     /// When the whole cluster starts, a role waits for its node (facts: roles §5, ClusterGroupWaitDelay).
@@ -100,6 +102,7 @@ const WS2008: Rules = Rules {
     drain_on_shutdown: false,
     drain: false,
     priorities: false,
+    affinity_rules: false,
     placed_by_memory: false,
     waits_for_its_node: false,
     resiliency_period: SimDuration::ZERO,
@@ -154,7 +157,7 @@ const WS2016: Rules = Rules {
 
 const WS2019: Rules = Rules { era: Era::Ws2019, ..WS2016 };
 
-const WS2022: Rules = Rules { era: Era::Ws2022, ..WS2016 };
+const WS2022: Rules = Rules { era: Era::Ws2022, affinity_rules: true, ..WS2016 };
 
 /// The rules of a version.
 pub const fn rules(era: Era) -> &'static Rules {

@@ -2,6 +2,7 @@
 
 use lab_units::{GroupId, NodeId};
 
+use crate::affinity::RuleType;
 use crate::database::{GroupKind, GroupState};
 use crate::placement::may_own;
 use crate::port::{MoveKind, Out};
@@ -30,6 +31,9 @@ impl Running {
         let of = |node: NodeId| volumes.iter().filter(|(_, owner, _)| *owner == node).count();
         let next =
             volumes.iter().filter(|(_, _, state)| *state == GroupState::Online).find_map(|(id, owner, _)| {
+                if !self.db.affinity.tied(*id, RuleType::SameNode).is_empty() {
+                    return None;
+                }
                 let able = |node: &NodeId| may_own(&self.db.groups[id], *node) && of(*node) + 1 < of(*owner);
                 let to = self.fresh_takers(*id).iter().filter(able).min_by_key(|node| (of(*node), *node))?;
                 Some((*id, to))

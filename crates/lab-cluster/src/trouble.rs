@@ -120,7 +120,9 @@ impl Running {
         id: GroupId,
         mut owner_among: impl FnMut(NodeSet) -> Option<NodeId>,
     ) -> Option<NodeId> {
-        owner_among(self.fresh_takers(id)).or_else(|| owner_among(self.takers()))
+        [self.fresh_takers(id), self.takers()]
+            .into_iter()
+            .find_map(|takers| self.by_affinity(id, takers, &mut owner_among))
     }
 
     /// Leader: nodes that have started anew are tried again.
@@ -186,7 +188,7 @@ impl Running {
         if group.state != GroupState::Failed || group.wanted != Wanted::Online {
             return;
         }
-        if self.members().contains(group.owner) {
+        if self.members().minus(self.forbidden(id)).contains(group.owner) {
             self.change(Change::State(id, GroupState::OnlinePending), out);
         } else {
             let mut load = self.load();

@@ -128,6 +128,8 @@ impl Running {
             | Change::AddNode(_)
             | Change::Drain(..)
             | Change::DrainPlan(..)
+            | Change::Classes(..)
+            | Change::Rule(..)
             | Change::Setting(..)
             | Change::Migrations(..)
             | Change::CommitVotes => (),

@@ -133,6 +133,13 @@ fn command_for(world: &World, thing: &Handle, property: &str, value: &Value) -> 
         Handle::ClusterGroup(name) if is("Priority") => {
             Order::SetPriority(find::group(world, name)?, whole(property, value)?)
         }
+        Handle::ClusterGroup(name) if is("AntiAffinityClassNames") => {
+            let names = value.clone().into_items().into_iter().map(|item| item.to_string());
+            Order::SetClasses(
+                find::group(world, name)?,
+                names.filter(|name| !name.is_empty()).map(Name::from).collect(),
+            )
+        }
         Handle::ClusterGroup(name) if setting(property).is_some() => {
             let known = setting(property).expect("it was just found");
             Order::SetGroup(find::group(world, name)?, known, whole(property, value)?)
@@ -185,7 +192,7 @@ fn not_settable(thing: &Handle, property: &str) -> ErrorRecord {
         }
         Handle::ClusterGroup(_) => {
             let settings = Setting::ALL.map(Setting::name);
-            ("ClusterGroup", ["Priority"].into_iter().chain(settings).collect())
+            ("ClusterGroup", ["Priority", "AntiAffinityClassNames"].into_iter().chain(settings).collect())
         }
         Handle::ClusterNetwork(_) => ("ClusterNetwork", vec!["Role"]),
         Handle::ClusterResource(_) => ("ClusterResource", vec!["Name, of a disk"]),

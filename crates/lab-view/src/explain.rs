@@ -627,6 +627,10 @@ fn note_sentence(world: &World, host: &Name, note: &Note) -> String {
             Some(failure) => format!("{} failed: {}", group(*id), failure_sentence(*failure)),
             None => format!("{} failed.", group(*id)),
         },
+        Note::AntiAffinityConflict(id) => format!(
+            "{} stays offline: every node that could take it runs a role that it must avoid.",
+            group(*id)
+        ),
         Note::LeftFailed(id) => {
             format!("{} failed on every node that may run it, so the cluster leaves it failed.", group(*id))
         }

@@ -526,6 +526,7 @@ fn note_entry(world: &World, note: &Note) -> (&'static str, Vec<(&'static str, S
             let why = failure.map_or_else(|| "-".to_owned(), |failure| format!("{failure:?}"));
             ("GroupFailed", vec![("group", group(id)), ("failure", why)])
         }
+        Note::AntiAffinityConflict(id) => ("AntiAffinityConflict", vec![("group", group(id))]),
         Note::LeftFailed(id) => ("LeftFailed", vec![("group", group(id))]),
         Note::MoveFailed { group: id, to, failure } => {
             ("MoveFailed", vec![("group", group(id)), ("to", node(to)), ("failure", format!("{failure:?}"))])

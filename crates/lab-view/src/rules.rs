@@ -249,6 +249,11 @@ pub const ALL: &[Rule] = &[
         "“Failover behavior on clusters of three or more nodes” (KB 299631), SupportArticles-docs",
     ),
     rule(
+        "roles §6",
+        "Roles that share an anti-affinity class name are kept on different nodes if possible. If that is enforced, or an affinity rule asks for it, the second role stays offline instead.",
+        "“Cluster affinity”, windowsserverdocs; Win32 Failover Cluster API property pages",
+    ),
+    rule(
         "roles §8",
         "From 2016 on a VM whose disk does not answer for a minute stands still (Paused-Critical), and goes on when the disk is back; before, and with a disk that is passed through, it crashes.",
         RESILIENCY,

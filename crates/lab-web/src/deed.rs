@@ -325,6 +325,7 @@ fn ordered(world: &World, order: &Order) -> Option<Thing> {
         | Order::Offline(group)
         | Order::Move { group, .. }
         | Order::CancelMove(group)
+        | Order::MoveAlone { group, .. }
         | Order::Fail { group, .. }
         | Order::RemoveGroup(group)
         | Order::ChangeKind(group, _)
@@ -338,7 +339,9 @@ fn ordered(world: &World, order: &Order) -> Option<Thing> {
         | Order::SetLowerPriority(_)
         | Order::SetProperty(..)
         | Order::SetMigrationLimit(..)
-        | Order::SetGroup(..) => None,
+        | Order::SetGroup(..)
+        | Order::SetClasses(..)
+        | Order::SetRule(..) => None,
     }
 }
 

@@ -612,6 +612,9 @@ fn is_done(database: &lab_cluster::Database, order: &Order, open: &[Order]) -> b
         | Order::ResumeAnd { .. }
         | Order::Drain { .. }
         | Order::SetGroup(..)
+        | Order::SetClasses(..)
+        | Order::SetRule(..)
+        | Order::MoveAlone { .. }
         | Order::Fail { .. }
         | Order::SetMigrationLimit(..)
         | Order::ClearQuarantine(_) => true,

@@ -216,6 +216,7 @@ fn note_filing(note: &Note) -> Filing {
         Note::WitnessFailed(Witness::Cloud) => file(1658, Error, CLUSTER),
         Note::ReservationLost(_) => file(1038, Error, CLUSTER),
         Note::GroupFailed { .. } => file(1069, Error, CLUSTER),
+        Note::AntiAffinityConflict(_) => file(1639, Warning, CLUSTER),
         Note::LeftFailed(_) => file(1254, Error, CLUSTER),
         Note::MoveFailed { .. } => file(21502, Error, HA),
         Note::NodeIsolated(_) => file(1673, Warning, CLUSTER),

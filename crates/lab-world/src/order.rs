@@ -1,12 +1,13 @@
 //! Which orders the cluster takes: asked before one is given, and when a button is drawn.
 
+mod affinity;
 mod groups;
 mod nodes;
 
 use lab_cluster::database::Group;
 use lab_cluster::{Database, GroupKind, Order, Property};
 use lab_kernel::SimTime;
-use lab_units::{Era, GroupId, NodeId};
+use lab_units::{Era, GroupId, Name, NodeId};
 
 use crate::hardware::admit_range;
 use crate::refusal::{Quantity, Refusal};
@@ -33,12 +34,21 @@ impl World {
         match order {
             Order::Online(group) => self.admit_online(role(group)?, *group),
             Order::Offline(group) => self.admit_role_offline(role(group)?, *group),
-            Order::Move { group, to, kind } => self.admit_move(database, *group, *to, *kind),
+            Order::Move { group, to, kind } => {
+                self.admit_move(database, *group, *to, *kind)?;
+                to.map_or(Ok(()), |to| self.admit_affinity(database, *group, to))
+            }
+            Order::MoveAlone { group, to, kind } => {
+                admit_in_cluster(database.era, |rules| rules.affinity_rules)?;
+                self.admit_move(database, *group, Some(*to), *kind)
+            }
+            Order::SetClasses(_, names) if !names.iter().all(Name::is_usable) => Err(Refusal::NameUnusable),
+            Order::SetRule(name, change) => affinity::admit_rule(database, name, *change),
             Order::CancelMove(group) => match self.vms_of(*group).find_map(|vm| self.migration_of(vm)) {
                 Some(_) => Ok(()),
                 None => Err(Refusal::MigrationEnded),
             },
-            Order::SetPriority(group, _) => self.admit_setting(role(group)?),
+            Order::SetPriority(group, _) | Order::SetClasses(group, _) => self.admit_setting(role(group)?),
             Order::SetPreferred(group, nodes) => {
                 role(group)?;
                 self.admit_owners(database, nodes)

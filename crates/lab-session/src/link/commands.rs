@@ -5,7 +5,7 @@
 //! missing when the lab's own types change.
 
 use lab_cluster::database::{Group, GroupKind, GroupState, Tenant, Wanted, Witness};
-use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, Setting, StartMode};
+use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, RuleChange, RuleType, Setting, StartMode};
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
     ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId,
@@ -138,6 +138,9 @@ coded! { Order {
     22 => Fail { group, vm };
     23 => Drain { node, plan };
     24 => ResumeAnd { node, failback };
+    25 => SetClasses(group, names);
+    26 => SetRule(name, change);
+    27 => MoveAlone { group, to, kind };
 } }
 
 coded! { Preset {
@@ -196,6 +199,8 @@ coded! { Transport { 0 => TcpIp; 1 => Compression; 2 => Smb; } }
 coded! { StartMode { 0 => Normal; 1 => ForceQuorum; 2 => PreventQuorum; } }
 coded! { MoveKind { 0 => Live; 1 => Quick; 2 => ShutDown; 3 => TurnOff; } }
 coded! { Setting { 0 => FailoverThreshold; 1 => FailoverPeriod; 2 => AutoFailbackType; } }
+coded! { RuleType { 0 => SameNode; 1 => DifferentNode; } }
+coded! { RuleChange { 0 => Create(kind); 1 => Delete; 2 => Enable(on); 3 => Add(group); 4 => Remove(group); } }
 coded! { Failback { 0 => Immediate; 1 => Policy; } }
 coded! { NetworkRole { 0 => None; 1 => ClusterOnly; 2 => ClusterAndClient; } }
 coded! { Property {
@@ -203,6 +208,7 @@ coded! { Property {
     4 => ResiliencyLevel; 5 => ResiliencyDefaultPeriod; 6 => QuarantineThreshold; 7 => QuarantineDuration;
     8 => ShutdownTimeoutInMinutes; 9 => MoveTypeThreshold; 10 => MaximumParallelMigrations;
     11 => ClusterGroupWaitDelay; 12 => WitnessRestartInterval;
+    13 => ClusterEnforcedAntiAffinity;
 } }
 coded! { Witness { 0 => Disk(lun); 1 => FileShare; 2 => Cloud; } }
 // 3 to 5 were groups that only wizards ordered: no link has them.

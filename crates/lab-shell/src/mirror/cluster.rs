@@ -1,6 +1,6 @@
 //! Lines of Windows' cmdlets that work on the cluster.
 
-use lab_cluster::{Failback, MoveKind, Order, Property, StartMode, Witness};
+use lab_cluster::{Failback, MoveKind, Order, Property, RuleChange, StartMode, Witness};
 use lab_units::{CsvId, Era, GroupId, HostId, Name, NodeId, NodeSet};
 use lab_world::World;
 
@@ -45,6 +45,18 @@ pub(super) fn order(world: &World, order: &Order) -> Line {
         },
         Order::Offline(group) => on_group("Stop-ClusterGroup", *group),
         Order::Move { group, to, kind } => move_line(world, *group, *to, *kind),
+        Order::MoveAlone { group, to, kind } => {
+            move_line(world, *group, Some(*to), *kind).switch("IgnoreAffinityRule", true)
+        }
+        Order::SetClasses(group, names) => {
+            let names: Vec<String> = names.iter().map(|name| super::quoted(name.as_str())).collect();
+            let group = word(world.group_name(*group).as_str());
+            Line::whole(format!(
+                "(Get-ClusterGroup {group}).AntiAffinityClassNames = @({})",
+                names.join(", ")
+            ))
+        }
+        Order::SetRule(name, change) => rule(world, name, *change),
         Order::CancelMove(group) => on_group("Move-ClusterVirtualMachineRole", *group).switch("Cancel", true),
         Order::SetPriority(group, priority) => Line::whole(format!(
             "(Get-ClusterGroup {}).Priority = {priority}",
@@ -110,6 +122,18 @@ pub(super) fn order(world: &World, order: &Order) -> Line {
         Order::AddGroup(..) | Order::RemoveGroup(_) | Order::ChangeKind(..) | Order::AddNode(_) => {
             Line::whole("# The lab gives this order by itself; no line does.".to_string())
         }
+    }
+}
+
+fn rule(world: &World, name: &Name, change: RuleChange) -> Line {
+    let line = |cmdlet| Line::new(cmdlet).name("Name", name.as_str());
+    let with = |cmdlet, group| line(cmdlet).name("Groups", world.group_name(group).as_str());
+    match change {
+        RuleChange::Create(kind) => line("New-ClusterAffinityRule").raw("RuleType", format!("{kind:?}")),
+        RuleChange::Delete => line("Remove-ClusterAffinityRule"),
+        RuleChange::Enable(on) => line("Set-ClusterAffinityRule").raw("Enabled", u32::from(on)),
+        RuleChange::Add(group) => with("Add-ClusterGroupToAffinityRule", group),
+        RuleChange::Remove(group) => with("Remove-ClusterGroupFromAffinityRule", group),
     }
 }
 

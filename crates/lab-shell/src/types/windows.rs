@@ -8,6 +8,11 @@ const STATE: Column = Column { title: "State", property: "State", show: Show::St
 const UNREAD: &str = "Nothing in the lab reads or writes it.";
 
 pub(super) const ALL: &[Type] = &[
+    table(
+        "ClusterAffinityRule",
+        "an affinity rule",
+        &[same("Name"), same("RuleType"), same("Groups"), same("Enabled")],
+    ),
     table("ClusterTest", "a validation test", &[same("Category"), same("DisplayName")]),
     table(
         "ClusterTestReport",
@@ -39,7 +44,6 @@ pub(super) const ALL: &[Type] = &[
             ],
             "No rule of the lab reads it.",
         ),
-        (&["ClusterEnforcedAntiAffinity"], "Groups that keep apart from each other are not modelled yet."),
         (
             &["ClusterLogLevel", "ClusterLogSize", "BackupInProgress", "DumpPolicy"],
             "The log is always whole, and nothing is backed up.",
@@ -69,7 +73,6 @@ pub(super) const ALL: &[Type] = &[
             (&["DrainTarget"], "Show-LabWhy tells where a drained role went."),
         ]),
     table("ClusterGroup", "a cluster group", &[same("Name"), same("OwnerNode"), same("State")]).gaps(&[
-        (&["AntiAffinityClassNames"], "Groups that keep apart from each other are not modelled yet."),
         (
             &["FailbackWindowStart", "FailbackWindowEnd"],
             "The lab has no time of day: a role fails back at once or not at all.",

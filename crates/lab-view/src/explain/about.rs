@@ -62,6 +62,7 @@ fn is_of_life(world: &World, event: &Event, host: HostId) -> bool {
             | Note::GroupState { .. }
             | Note::GroupFailed { .. }
             | Note::LeftFailed(..)
+            | Note::AntiAffinityConflict(_)
             | Note::MoveFailed { .. }
             | Note::OrderIgnored
             | Note::Leaving(..)

@@ -119,6 +119,7 @@ pub fn rule(event: &Event) -> Option<&'static str> {
 
 fn note_rule(note: &Note) -> Option<&'static str> {
     match note {
+        Note::AntiAffinityConflict(_) => Some("facts: roles §6"),
         Note::NodeRemoved(_) => Some("facts: membership §4 — 1135"),
         Note::NodeEvicted(_) => Some("facts: membership §6 — 1011"),
         Note::QuorumLost { .. } => Some("facts: quorum R1, §6 — more than half of the votes"),

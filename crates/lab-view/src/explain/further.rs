@@ -25,6 +25,7 @@ pub(super) fn further(past: &Past<'_>, reason: Option<EventId>) -> Vec<EventId> 
             Note::ViewInstalled { .. } => past.won(host),
             Note::GroupFailed { failure: Some(_), .. }
             | Note::NodeJoined(..)
+            | Note::AntiAffinityConflict(_)
             | Note::NodeRemoved(..)
             | Note::NodeEvicted(..)
             | Note::NodeIsolated(..)

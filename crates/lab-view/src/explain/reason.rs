@@ -120,7 +120,7 @@ impl<'a> Past<'a> {
                 self.gone(*group, *from).or_else(|| self.still_silent(host, *from))
             }
             Note::GroupState { group, state } => self.of_state(host, *group, *state),
-            Note::GroupFailed { group, failure: None | Some(VmFailure::NoPossibleOwner) } => {
+            Note::AntiAffinityConflict(group) | Note::GroupFailed { group, failure: None | Some(VmFailure::NoPossibleOwner) } => {
                 self.owner(*group).and_then(|owner| self.gone(*group, owner))
             }
             Note::GroupFailed { group, failure: Some(_) } => self.of_failure(*group),

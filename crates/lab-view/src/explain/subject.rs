@@ -55,7 +55,8 @@ fn group_in(note: &Note) -> Option<GroupId> {
         | Note::DrainMoveFailed { group, .. }
         | Note::VmMonitored(group)
         | Note::AwaitsNode { group, .. }
-        | Note::LeftFailed(group) => Some(*group),
+        | Note::LeftFailed(group)
+        | Note::AntiAffinityConflict(group) => Some(*group),
         Note::NodeJoined(..)
         | Note::NodeRemoved(..)
         | Note::NodeEvicted(..)

@@ -153,6 +153,7 @@ impl fmt::Display for Refusal {
             Self::FaultActive => write!(f, "This failure is already active."),
             Self::FaultNotActive => write!(f, "This failure is not active."),
             Self::Storage(refusal) => write!(f, "{refusal}"),
+            Self::Affinity(refusal) => refusal.fmt(f),
             Self::Host(refusal) => write!(f, "{refusal}"),
             Self::Cluster(refusal) => write!(f, "{refusal}"),
             Self::LunUnreachable { lun, host } => write!(f, "{host} has no path to the LUN {lun}."),

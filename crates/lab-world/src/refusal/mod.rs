@@ -321,8 +321,11 @@ pub enum Refusal {
     Host(HostRefusal),
     /// What the cluster refuses to do to itself.
     Cluster(ClusterRefusal),
+    /// What affinity refuses.
+    Affinity(AffinityRefusal),
 }
 
+mod affinity;
 mod fact;
 mod feature;
 mod host;
@@ -330,6 +333,7 @@ mod membership;
 mod quantity;
 mod storage;
 
+pub use affinity::AffinityRefusal;
 pub use host::HostRefusal;
 pub use membership::ClusterRefusal;
 pub use quantity::Quantity;
@@ -667,6 +671,7 @@ impl Refusal {
             }
             Self::Storage(refusal) => refusal.words(),
             Self::Host(refusal) => refusal.words(),
+            Self::Affinity(refusal) => refusal.words(),
             Self::Cluster(refusal) => refusal.words(),
             Self::LunUnreachable { .. } => {
                 words("LunUnreachable", "Grant the LUN to the host and connect its target.", "S1-34, S1-35")

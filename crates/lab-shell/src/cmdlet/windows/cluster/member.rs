@@ -254,7 +254,11 @@ pub(super) fn group_object(world: &World, database: &Database, row: &Row) -> Obj
         .with_if(lab_cluster::rules(database.era).priorities, "Priority", priority);
     let settings = Setting::ALL.map(|known| (known.name(), i64::from(policy.get(known))));
     let object = settings.into_iter().fold(object, |object, (name, value)| object.with(name, value));
-    object.with("Id", guid(world.seed, Of::Group, number)).live(Handle::ClusterGroup(row.name.to_string()))
+    let classes = row.groups.iter().flat_map(|id| database.affinity.classes(*id));
+    object
+        .with("AntiAffinityClassNames", classes.map(Name::to_string).collect::<Vec<_>>())
+        .with("Id", guid(world.seed, Of::Group, number))
+        .live(Handle::ClusterGroup(row.name.to_string()))
 }
 
 /// Shows the role of a group as it is now.

@@ -5,6 +5,7 @@ mod add_clusterfileserverrole;
 mod add_clusternode;
 mod add_clustersharedvolume;
 mod add_clustervirtualmachinerole;
+mod affinity_rule;
 mod clear_clusterdiskreservation;
 mod get_cluster;
 mod get_clusteravailabledisk;
@@ -25,6 +26,7 @@ mod move_clustersharedvolume;
 mod move_clustervirtualmachinerole;
 mod network;
 mod new_cluster;
+mod new_clusteravailabilityset;
 mod order;
 mod owners;
 mod parameter;
@@ -65,6 +67,14 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &add_clusternode::CMDLET,
     &add_clustersharedvolume::CMDLET,
     &add_clustervirtualmachinerole::CMDLET,
+    &affinity_rule::ADD_GROUP,
+    &affinity_rule::ADD_VOLUME,
+    &affinity_rule::GET,
+    &affinity_rule::NEW,
+    &affinity_rule::REMOVE,
+    &affinity_rule::REMOVE_GROUP,
+    &affinity_rule::REMOVE_VOLUME,
+    &affinity_rule::SET,
     &clear_clusterdiskreservation::CMDLET,
     &get_cluster::CMDLET,
     &get_clusteravailabledisk::CMDLET,
@@ -77,15 +87,16 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &get_clusterquorum::CMDLET,
     &get_clusterresource::CMDLET,
     &get_clusterresourcedependency::CMDLET,
-    &parameter::GET_TYPE,
-    &parameter::GET,
-    &parameter::SET,
     &get_clustersharedvolume::CMDLET,
     &get_clustersharedvolumestate::CMDLET,
     &move_clustergroup::CMDLET,
     &move_clustersharedvolume::CMDLET,
     &move_clustervirtualmachinerole::CMDLET,
     &new_cluster::CMDLET,
+    &new_clusteravailabilityset::CMDLET,
+    &parameter::GET,
+    &parameter::GET_TYPE,
+    &parameter::SET,
     &remove_clusternode::CMDLET,
     &remove_clustersharedvolume::CMDLET,
     &resume_clusternode::CMDLET,

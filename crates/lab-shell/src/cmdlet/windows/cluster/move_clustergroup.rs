@@ -19,12 +19,19 @@ use crate::lab::Names;
 pub(super) const TO: Param =
     Param::new("Node", Kind::Name(Names::Node), "Where to; the cluster chooses by default.").at(1);
 
+/// `-IgnoreAffinityRule` of the same cmdlets.
+pub(super) const ALONE: Param = Param::new(
+    "IgnoreAffinityRule",
+    Kind::Switch,
+    "With -Node: moves it even against an affinity rule (2022).",
+);
+
 /// `Move-ClusterGroup`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Move-ClusterGroup",
     aliases: &[],
     synopsis: "Moves a role or core group to another node; a virtual machine is saved meanwhile.",
-    signature: &[ROLE, TO, WAIT, CLUSTER],
+    signature: &[ROLE, TO, WAIT, ALONE, CLUSTER],
     input: Input::Each,
     changes: true,
     examples: &[
@@ -64,31 +71,44 @@ pub(super) fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), 
     if to.is_none() {
         groups.iter().try_for_each(|group| check_destination(run, &name, *group))?;
     }
+    let alone = to.filter(|_| run.takes(ALONE.name) && run.flag(ALONE.name));
     let from: Vec<(_, Option<NodeId>)> =
         groups.iter().map(|group| (*group, group_owner(run.world(), *group))).collect();
     give(
         run,
         &format!("Moving {name}"),
         &groups,
-        |group| Order::Move { group, to, kind },
+        |group| alone.map_or(Order::Move { group, to, kind }, |to| Order::MoveAlone { group, to, kind }),
         |world, group| {
             let before = from.iter().find(|(known, _)| *known == group).and_then(|(_, owner)| *owner);
             group_owner(world, group) != before && group_state(world, group).is_some_and(is_settled)
         },
     )?;
+    if alone.is_some() {
+        run.warn(format!("The affinity rules were ignored for this move of {name}."));
+    }
     emit_role(run, &name)
 }
 
 /// The cluster ignores a move that no node can take, so the console would wait in vain. An exported script does not wait.
 pub(super) fn check_destination(run: &Invocation<'_>, name: &str, group: GroupId) -> Result<(), ErrorRecord> {
     let database = database(run)?;
+    let is_allowed = |node: &NodeId| database.conflict(group, *node).is_none();
     let Some(group) = database.groups.get(&group).filter(|_| run.waits()) else { return Ok(()) };
     let may_own = |node: &NodeId| group.possible.is_empty() || group.possible.contains(*node);
-    let mut owners = database.nodes.keys().copied().filter(may_own);
-    if owners.any(|node| node != group.owner && node_state(run.world(), node) == NodeStatus::Up) {
+    let owners = database.nodes.keys().copied().filter(may_own);
+    let up: Vec<NodeId> = owners
+        .filter(|node| *node != group.owner && node_state(run.world(), *node) == NodeStatus::Up)
+        .collect();
+    if up.iter().any(is_allowed) {
         return Ok(());
     }
-    let message = format!("{name} was not moved: no other possible owner is up.");
+    let why = if up.is_empty() {
+        "no other possible owner is up"
+    } else {
+        "every other node runs a role that it must avoid"
+    };
+    let message = format!("{name} was not moved: {why}.");
     Err(ErrorRecord::refusal(Category::InvalidOperation, "MoveFailed", message)
         .hint("Start or resume another node, or change the possible owners with Set-ClusterOwnerNode."))
 }

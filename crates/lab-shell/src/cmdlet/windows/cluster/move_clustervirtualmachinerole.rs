@@ -25,6 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         ),
         Param::new("Cancel", Kind::Switch, "Cancels the live migration under way; the VM stays where it is."),
         WAIT,
+        super::move_clustergroup::ALONE,
         CLUSTER,
     ],
     input: Input::Each,

@@ -85,6 +85,15 @@ impl Said {
                 {
                     self.failed = Some(broken(session.world(), *group, failure.map(failure_sentence)));
                 }
+                Event::Cluster { note: Note::AntiAffinityConflict(group), .. } if groups.contains(group) => {
+                    let message = lab_view::explain::sentence(session.world(), &record.event);
+                    let error = ErrorRecord::refusal(Category::InvalidOperation, "AffinityConflict", message);
+                    self.moved = Some(
+                        error
+                            .hint("Start another node, or stop the other role.")
+                            .rule("facts: roles §6, 1639"),
+                    );
+                }
                 _ => (),
             }
         }

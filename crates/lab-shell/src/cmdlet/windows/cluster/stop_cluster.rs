@@ -35,6 +35,6 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     run.submit(Command::StopCluster)?;
     wait_as_told(run, LIMIT, &format!("Stopping {name}"), |world: &World| {
-        world.hosts.values().all(|host| host.service().is_none())
+        world.cluster_services().next().is_none()
     })
 }

@@ -1,0 +1,196 @@
+//! The cmdlets of affinity rules (2022 and later; facts: roles §6).
+
+use lab_cluster::{AffinityRule, Order, RuleChange, RuleType};
+use lab_units::GroupId;
+use lab_world::{Command, World};
+
+use super::member::{CLUSTER, database};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::named;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::find;
+use crate::lab::Names;
+use crate::value::Object;
+
+const NAME: Param = Param::new("Name", Kind::Text, "The rule.").at(0).required().from_pipe(Pipe::Property);
+const GROUPS: Param =
+    Param::new("Groups", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(1).required();
+const VOLUMES: Param =
+    Param::new("ClusterSharedVolumes", Kind::List(&Kind::Name(Names::Csv)), "The volumes.").at(1).required();
+const TYPES: Kind = Kind::Choice(&["SameFaultDomain", "SameNode", "DifferentFaultDomain", "DifferentNode"]);
+
+/// `New-ClusterAffinityRule`.
+pub(super) const NEW: Cmdlet = Cmdlet {
+    name: "New-ClusterAffinityRule",
+    aliases: &[],
+    synopsis: "Creates a rule that keeps roles on the same node or on different nodes.",
+    signature: &[NAME, Param::new("RuleType", TYPES, "What it asks of its roles.").at(1).required(), CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule Apart -RuleType DifferentNode",
+        output: "@@",
+    }],
+    run: create,
+};
+
+/// `Get-ClusterAffinityRule`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-ClusterAffinityRule",
+    aliases: &[],
+    synopsis: "Lists the affinity rules.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        CLUSTER,
+    ],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nGet-ClusterAffinityRule",
+        output: "@@",
+    }],
+    run: list,
+};
+
+/// `Set-ClusterAffinityRule`.
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-ClusterAffinityRule",
+    aliases: &[],
+    synopsis: "Switches an affinity rule on or off.",
+    signature: &[NAME, Param::new("Enabled", Kind::IntIn(0, 1), "1 for on, 0 for off.").required(), CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nSet-ClusterAffinityRule R1 -Enabled 0\nGet-ClusterAffinityRule",
+        output: "@@",
+    }],
+    run: |run| change(run, RuleChange::Enable(run.flag("Enabled"))).map(drop),
+};
+
+/// `Remove-ClusterAffinityRule`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-ClusterAffinityRule",
+    aliases: &[],
+    synopsis: "Deletes an affinity rule.",
+    signature: &[NAME, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nRemove-ClusterAffinityRule R1\n@(Get-ClusterAffinityRule).Count",
+        output: "@@",
+    }],
+    run: |run| change(run, RuleChange::Delete).map(drop),
+};
+
+/// `Add-ClusterGroupToAffinityRule`.
+pub(super) const ADD_GROUP: Cmdlet = Cmdlet {
+    name: "Add-ClusterGroupToAffinityRule",
+    aliases: &[],
+    synopsis: "Adds roles to an affinity rule. It applies from their next move or failover on.",
+    signature: &[NAME, GROUPS, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterGroupToAffinityRule R1 -Groups SQL1, SQL2\nGet-ClusterAffinityRule",
+        output: "@@",
+    }],
+    run: |run| change_members(run, &GROUPS, RuleChange::Add),
+};
+
+/// `Remove-ClusterGroupFromAffinityRule`.
+pub(super) const REMOVE_GROUP: Cmdlet = Cmdlet {
+    name: "Remove-ClusterGroupFromAffinityRule",
+    aliases: &[],
+    synopsis: "Removes roles from an affinity rule.",
+    signature: &[NAME, GROUPS, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterGroupToAffinityRule R1 -Groups SQL1, SQL2\nRemove-ClusterGroupFromAffinityRule R1 -Groups SQL1\nGet-ClusterAffinityRule",
+        output: "@@",
+    }],
+    run: |run| change_members(run, &GROUPS, RuleChange::Remove),
+};
+
+/// `Add-ClusterSharedVolumeToAffinityRule`.
+pub(super) const ADD_VOLUME: Cmdlet = Cmdlet {
+    name: "Add-ClusterSharedVolumeToAffinityRule",
+    aliases: &[],
+    synopsis: "Adds shared volumes to an affinity rule, which then applies to their coordinator node.",
+    signature: &[NAME, VOLUMES, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterSharedVolumeToAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nGet-ClusterAffinityRule",
+        output: "@@",
+    }],
+    run: |run| change_members(run, &VOLUMES, RuleChange::Add),
+};
+
+/// `Remove-ClusterSharedVolumeFromAffinityRule`.
+pub(super) const REMOVE_VOLUME: Cmdlet = Cmdlet {
+    name: "Remove-ClusterSharedVolumeFromAffinityRule",
+    aliases: &[],
+    synopsis: "Removes shared volumes from an affinity rule.",
+    signature: &[NAME, VOLUMES, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterSharedVolumeToAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nRemove-ClusterSharedVolumeFromAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nGet-ClusterAffinityRule",
+        output: "@@",
+    }],
+    run: |run| change_members(run, &VOLUMES, RuleChange::Remove),
+};
+
+fn change(run: &mut Invocation<'_>, change: RuleChange) -> Result<bool, ErrorRecord> {
+    let name = run.word("Name");
+    run.carry_out(&name, Command::Cluster(Order::SetRule(name.as_str().into(), change)))
+}
+
+fn change_members(
+    run: &mut Invocation<'_>,
+    param: &Param,
+    how: fn(GroupId) -> RuleChange,
+) -> Result<(), ErrorRecord> {
+    let groups: Result<Vec<_>, _> =
+        run.texts(param.name).iter().map(|name| find::group(run.world(), name)).collect();
+    groups?.into_iter().try_for_each(|group| change(run, how(group)).map(drop))
+}
+
+fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let kind = match run.text("RuleType") {
+        Some("SameNode") => RuleType::SameNode,
+        Some("DifferentNode") => RuleType::DifferentNode,
+        _ => {
+            return Err(ErrorRecord::refusal(
+                Category::InvalidArgument,
+                "NoFaultDomains",
+                "The lab has no sites and fault domains.",
+            )
+            .hint("Use SameNode or DifferentNode."));
+        }
+    };
+    if change(run, RuleChange::Create(kind))? {
+        let rule =
+            AffinityRule { name: run.word("Name").into(), kind, groups: Default::default(), enabled: true };
+        run.emit(object(run.world(), &rule));
+    }
+    Ok(())
+}
+
+fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let rules = database(run)?.affinity.rules.iter();
+    let all: Vec<_> = rules.map(|rule| (rule.name.clone(), object(run.world(), rule))).collect();
+    named(run, "Name", "affinity rule", &all)?.into_iter().for_each(|rule| run.emit(rule));
+    Ok(())
+}
+
+fn object(world: &World, rule: &AffinityRule) -> Object {
+    let groups: Vec<String> = rule.groups.iter().map(|group| world.group_name(*group).to_string()).collect();
+    Object::new("ClusterAffinityRule")
+        .with("Name", rule.name.as_str())
+        .with("RuleType", format!("{:?}", rule.kind))
+        .with("Groups", groups)
+        .with("Enabled", u32::from(rule.enabled))
+}

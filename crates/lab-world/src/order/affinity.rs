@@ -1,0 +1,41 @@
+//! Orders about class names and affinity rules (facts: roles §6).
+
+use lab_cluster::{CORE_GROUP, Database, RuleChange, RuleType};
+use lab_units::{GroupId, Name, NodeId};
+
+use crate::hardware::admit_name;
+use crate::refusal::{AffinityRefusal, Refusal};
+use crate::version::admit_in_cluster;
+use crate::world::World;
+
+impl World {
+    /// Refuses a move against a rule, for the group or for one that moves with it. That enforced class names refuse a
+    /// move too is assumed.
+    pub(super) fn admit_affinity(
+        &self,
+        database: &Database,
+        group: GroupId,
+        to: NodeId,
+    ) -> Result<(), Refusal> {
+        let mut moving = [group].into_iter().chain(database.affinity.tied(group, RuleType::SameNode));
+        let Some((role, other)) = moving.find_map(|role| Some((role, database.conflict(role, to)?))) else {
+            return Ok(());
+        };
+        let node = self.host_name(self.host_of(to).ok_or(Refusal::Gone)?);
+        Err(AffinityRefusal::AffinityConflict(self.group_name(role), self.group_name(other), node).into())
+    }
+}
+
+pub(super) fn admit_rule(database: &Database, name: &Name, change: RuleChange) -> Result<(), Refusal> {
+    admit_in_cluster(database.era, |rules| rules.affinity_rules)?;
+    match change {
+        RuleChange::Create(_) => admit_name(name, database.affinity.rules.iter().map(|rule| &rule.name)),
+        _ if database.affinity.rule(name).is_none() => {
+            Err(AffinityRefusal::NoSuchAffinityRule(name.clone()).into())
+        }
+        RuleChange::Add(group) if group == CORE_GROUP || !database.groups.contains_key(&group) => {
+            Err(Refusal::NoSuchRole)
+        }
+        RuleChange::Delete | RuleChange::Enable(_) | RuleChange::Add(_) | RuleChange::Remove(_) => Ok(()),
+    }
+}
