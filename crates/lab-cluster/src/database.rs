@@ -134,6 +134,8 @@ pub enum GroupKind {
         /// The VMs.
         vms: Vec<Tenant>,
     },
+    /// A service, with its disk if it has one.
+    Service(Option<LunId>),
 }
 
 /// A virtual machine in a group with disks.
@@ -153,6 +155,7 @@ impl GroupKind {
         let (whole, mounted) = match self {
             Self::Disk(lun) | Self::Csv(_, lun) => (&[][..], Some(*lun)),
             Self::WithDisks { files, whole, .. } => (&whole[..], *files),
+            Self::Service(disk) => (&[][..], *disk),
             Self::Core | Self::Vm(..) => (&[][..], None),
         };
         whole.iter().copied().chain(mounted)
@@ -178,7 +181,7 @@ impl GroupKind {
         let (one, more) = match self {
             Self::Vm(vm, _) => (Some(*vm), &[][..]),
             Self::WithDisks { vms, .. } => (None, &vms[..]),
-            Self::Core | Self::Disk(_) | Self::Csv(..) => (None, &[][..]),
+            Self::Core | Self::Service(_) | Self::Disk(_) | Self::Csv(..) => (None, &[][..]),
         };
         one.into_iter().chain(more.iter().map(|tenant| tenant.vm))
     }
@@ -188,7 +191,7 @@ impl GroupKind {
         match self {
             Self::Vm(_, memory) => *memory,
             Self::WithDisks { vms, .. } => vms.iter().map(|tenant| tenant.memory).sum(),
-            Self::Core | Self::Disk(_) | Self::Csv(..) => Bytes::ZERO,
+            Self::Core | Self::Service(_) | Self::Disk(_) | Self::Csv(..) => Bytes::ZERO,
         }
     }
 

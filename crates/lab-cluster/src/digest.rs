@@ -45,6 +45,7 @@ impl Digestible for Running {
             leader,
             local,
             lodgers,
+            services,
             memory,
             queued,
             everyone: _, // follows from the database
@@ -74,7 +75,7 @@ impl Digestible for Running {
         digest.add(db.as_ref());
         digest.plain(&(me, reach, departed, view, regroup, unsettled));
         digest.plain(&(forced, prevented, leaving, refused, witness, blind, told, leader));
-        digest.plain(&(local, lodgers, memory, queued, disks, registered, unfenced, incoming));
+        digest.plain(&(local, lodgers, services, memory, queued, disks, registered, unfenced, incoming));
         digest.plain(&(waiting, orders, batch, batch_after, defending, serial, stopped));
         digest.plain(&(terms, ripe, kept, barred, networks, troubles));
     }
@@ -152,6 +153,7 @@ impl Digestible for GroupKind {
     fn write(&self, digest: &mut Digest) {
         match self {
             Self::Core => digest.u8(0),
+            Self::Service(disk) => digest.plain(&(6_u8, disk)),
             Self::Disk(lun) => {
                 digest.u8(1);
                 digest.u32(lun.0);

@@ -100,7 +100,7 @@ impl Running {
 
     /// One of its disks is lost, and with it the whole group.
     fn lose_disk(&mut self, id: GroupId, out: &mut Vec<Out>) {
-        self.turn_off_lodgers(id, out);
+        self.turn_off_users(id, out);
         let luns = self.drop_disks(id, out);
         self.is_broken(id, Some(VmFailure::NoStorage), out);
         luns.into_iter().for_each(|lun| self.is_fenced(lun, out));
@@ -218,6 +218,7 @@ impl Running {
         let runs = self.local.get(&id) == Some(&Local::Running);
         match self.kind_of(id) {
             Some(GroupKind::Disk(_) | GroupKind::Csv(..)) => (),
+            Some(GroupKind::Service(_)) => self.terminate_service(id, out),
             Some(GroupKind::WithDisks { .. }) if !runs => (),
             Some(GroupKind::WithDisks { .. } | GroupKind::Vm(..) | GroupKind::Core) | None => return,
         }

@@ -282,7 +282,8 @@ impl Running {
             return;
         };
         load.add(group, to);
-        let auto = !self.rules().priorities || group.priority > 0 || !group.kind.is_role();
+        let auto =
+            !self.rules().priorities || group.priority > 0 || !(group.kind.is_role() || self.is_service(id));
         let online = group.wanted == Wanted::Online && auto;
         let state = if online { GroupState::OnlinePending } else { GroupState::Offline };
         self.change(Change::Owner { group: id, to, state }, out);

@@ -43,7 +43,7 @@ impl GroupKind {
     pub fn tenants(&self) -> &[Tenant] {
         match self {
             Self::WithDisks { vms, .. } => vms,
-            Self::Core | Self::Disk(_) | Self::Csv(..) | Self::Vm(..) => &[],
+            Self::Core | Self::Service(_) | Self::Disk(_) | Self::Csv(..) | Self::Vm(..) => &[],
         }
     }
 
@@ -88,6 +88,10 @@ impl Running {
 
     /// What is here of a group that shall be online: the rest of it is started.
     pub(crate) fn complete(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        if self.start_service(id, out) {
+            self.local.insert(id, Local::Starting);
+            return;
+        }
         let Some(kind @ GroupKind::WithDisks { .. }) = self.kind_of(id) else {
             return self.say(id, GroupState::Online, out);
         };
@@ -134,8 +138,9 @@ impl Running {
         }
     }
 
-    /// The disks are gone from here, and every VM with them.
-    pub(crate) fn turn_off_lodgers(&mut self, id: GroupId, out: &mut Vec<Out>) {
+    /// The disks are gone from here, and every VM or service with them.
+    pub(crate) fn turn_off_users(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        self.terminate_service(id, out);
         for tenant in self.kind_of(id).iter().flat_map(|kind| kind.tenants()) {
             self.lodgers.remove(&tenant.vm);
             out.push(Out::Vm { vm: tenant.vm, order: VmOrder::TurnOff });

@@ -139,9 +139,11 @@ impl Running {
         // Who coordinates a volume is the cluster's own choice.
         let is_called = |group: &Group| match group.kind {
             GroupKind::Csv(..) => false,
-            GroupKind::Core | GroupKind::Disk(_) | GroupKind::Vm(..) | GroupKind::WithDisks { .. } => {
-                failback == Failback::Immediate || group.policy.goes_back()
-            }
+            GroupKind::Core
+            | GroupKind::Disk(_)
+            | GroupKind::Service(_)
+            | GroupKind::Vm(..)
+            | GroupKind::WithDisks { .. } => failback == Failback::Immediate || group.policy.goes_back(),
         };
         let back = drained.filter(|(_, group)| is_called(group));
         let back: Vec<(GroupId, NodeId)> = back.map(|(id, _)| (*id, node)).collect();

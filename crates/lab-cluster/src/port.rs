@@ -12,6 +12,7 @@ use crate::message::Message;
 use crate::network::{Adapters, InterfaceState, NetworkState};
 use crate::policy::{DrainPlan, Failback, Setting};
 use crate::property::Property;
+use crate::service_role::{ServiceOrder, ServiceReport};
 
 /// How the service is started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -78,6 +79,13 @@ pub enum Input {
     Order(Order),
     /// The hypervisor of this host has this much memory for VMs of the cluster: what other VMs do not take.
     Memory(Bytes),
+    /// The service manager of this machine reports.
+    Service {
+        /// The group of the service.
+        group: GroupId,
+        /// What happened.
+        report: ServiceReport,
+    },
 }
 
 /// Everything a node can do.
@@ -112,6 +120,13 @@ pub enum Out {
     Note(Note),
     /// The service process ends, and with it everything it hosted.
     Stopped(StopReason),
+    /// Gives an order to the service manager of this machine.
+    Service {
+        /// The group of the service.
+        group: GroupId,
+        /// The order.
+        order: ServiceOrder,
+    },
 }
 
 /// Timers the service sets for itself. Each carries what makes a stale one recognisable.
@@ -351,6 +366,12 @@ pub enum VmFailure {
     NoPossibleOwner,
     /// The hosts are in no domain: they do not trust each other with a running VM.
     Workgroup,
+    /// A LUN is not unmasked for the VM's other set of Fibre Channel addresses.
+    AddressSet,
+    /// The process of a service ended.
+    ServiceCrashed,
+    /// Clients cannot reach the node of a service.
+    NoClients,
 }
 
 /// How a VM is moved.

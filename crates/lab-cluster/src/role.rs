@@ -16,6 +16,7 @@ use crate::message::{Message, Request};
 use crate::port::{MoveKind, Out, VmFailure, VmOrder, VmReport};
 use crate::rules::rules;
 use crate::running::{Derived, Running};
+use crate::service_role::ServiceOrder;
 
 /// What a node does with a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -136,7 +137,7 @@ fn put(set: &mut Set<GroupId>, id: GroupId, belongs: bool) {
 pub(crate) fn rank(db: &Database, group: &Group) -> u32 {
     match group.kind {
         GroupKind::Core | GroupKind::Disk(_) | GroupKind::Csv(..) => 3,
-        GroupKind::Vm(..) | GroupKind::WithDisks { .. } => match group.priority {
+        GroupKind::Vm(..) | GroupKind::Service(_) | GroupKind::WithDisks { .. } => match group.priority {
             _ if !rules(db.era).priorities => 1,
             3_000.. => 2,
             2_000.. => 1,
@@ -180,6 +181,8 @@ impl Running {
             (GroupState::OfflinePending, Some(Local::Running | Local::Partial)) => {
                 self.take_down(id, None, MoveKind::Quick, out)
             }
+            // A disk that is online has just been given a service.
+            (GroupState::Online, Some(Local::Running)) => _ = self.start_service(id, out),
             (GroupState::OfflinePending, None) => {
                 self.queued.remove(&id);
                 self.say(id, GroupState::Offline, out);
@@ -235,7 +238,9 @@ impl Running {
                 self.local.insert(id, Local::Starting);
                 out.push(Out::Vm { vm, order: VmOrder::Start });
             }
-            GroupKind::Disk(_) | GroupKind::Csv(..) | GroupKind::WithDisks { .. } => self.take_disks(id, out),
+            GroupKind::Disk(_) | GroupKind::Csv(..) | GroupKind::Service(_) | GroupKind::WithDisks { .. } => {
+                self.take_disks(id, out)
+            }
             GroupKind::Core => (),
         }
     }
@@ -257,6 +262,7 @@ impl Running {
         match group.kind {
             GroupKind::WithDisks { .. } => self.stop_lodgers(id, order, out),
             GroupKind::Vm(vm, _) => out.push(Out::Vm { vm, order }),
+            GroupKind::Service(_) => out.push(Out::Service { group: id, order: ServiceOrder::Stop }),
             GroupKind::Disk(lun) | GroupKind::Csv(_, lun) => self.dismount(lun, out),
             GroupKind::Core => (),
         }
@@ -334,7 +340,7 @@ impl Running {
         if let Some(GroupKind::Vm(vm, _)) = self.kind_of(id) {
             return out.push(Out::Vm { vm, order: VmOrder::TurnOff });
         }
-        self.turn_off_lodgers(id, out);
+        self.turn_off_users(id, out);
         self.give_up_disks(id, out);
     }
 
@@ -343,6 +349,7 @@ impl Running {
         self.queued.remove(&id);
         self.local.remove(&id);
         self.incoming.remove(&id);
+        self.terminate_service(id, out);
         self.let_go_of_unknown_disks(out);
     }
 
@@ -359,7 +366,13 @@ impl Running {
                 [tenant] => Some(tenant.vm),
                 _ => None,
             },
-            Some(GroupKind::Core | GroupKind::Disk(_) | GroupKind::Csv(..) | GroupKind::WithDisks { .. })
+            Some(
+                GroupKind::Core
+                | GroupKind::Service(_)
+                | GroupKind::Disk(_)
+                | GroupKind::Csv(..)
+                | GroupKind::WithDisks { .. },
+            )
             | None => None,
         }
     }

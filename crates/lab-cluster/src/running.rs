@@ -51,6 +51,8 @@ pub(crate) struct Running {
     pub(crate) local: Map<GroupId, Local>,
     /// VMs with disks of their group, as far as they are here.
     pub(crate) lodgers: Map<VmId, Lodger>,
+    /// Groups whose service was started here.
+    pub(crate) services: Set<GroupId>,
     /// What the hypervisor has for VMs of the cluster, if it has said so.
     pub(crate) memory: Option<Bytes>,
     /// Groups ordered online here that wait for more important ones.
@@ -129,6 +131,7 @@ impl Running {
             leader: None,
             local: Map::new(),
             lodgers: Map::new(),
+            services: Set::new(),
             memory: None,
             queued: Set::new(),
             pending,
@@ -172,6 +175,7 @@ impl Running {
             Input::Disk { lun, command, reply } => self.on_disk(lun, &command, reply, out),
             Input::Share(reply) => self.on_share(reply, out),
             Input::Vm { vm, report } => self.on_vm(vm, report, out),
+            Input::Service { group, report } => self.on_service(group, report, out),
             Input::Order(order) => self.take_order(order, out),
             Input::Memory(memory) => self.has_memory(memory, out),
             // Answered by ClusterService, which knows the routes.

@@ -74,6 +74,7 @@ impl ClusterService {
             | Input::Share(_)
             | Input::Vm { .. }
             | Input::Memory(_)
+            | Input::Service { .. }
             | Input::Order(_) => {
                 if let Some(running) = &mut self.running {
                     running.on(input, out);

@@ -148,8 +148,8 @@ impl Running {
         match vm {
             _ if !runs => note(Note::OrderIgnored, out),
             Some(vm) => out.push(Out::Vm { vm, order: VmOrder::Fail }),
-            None if has_disk => {
-                self.turn_off_lodgers(id, out);
+            None if has_disk || self.is_service(id) => {
+                self.turn_off_users(id, out);
                 self.give_up_disks(id, out);
                 self.is_broken(id, Some(VmFailure::Simulated), out);
             }

@@ -81,6 +81,11 @@ impl<M: Model> Cx<'_, M> {
         self.cause
     }
 
+    /// How many events the log holds.
+    pub fn events(&self) -> usize {
+        self.log.len()
+    }
+
     /// Asks to be woken after `span`; what then happens counts as caused by the present cause.
     pub fn after(&mut self, span: SimDuration, due: M::Due) -> Ticket {
         self.at(self.now + span, due)

@@ -124,6 +124,11 @@ where
     ids.into_iter().for_each(|id| change(&mut things[id]));
 }
 
+fn each_host(world: &mut World, change: impl Fn(&mut lab_world::state::Host)) {
+    let ids: Vec<_> = world.hosts.ids().collect();
+    ids.into_iter().for_each(|id| change(&mut world.hosts[id]));
+}
+
 #[test]
 fn every_kind_of_sabotage_is_found_by_the_real_invariants() {
     let kinds: [(&str, Sabotage); 4] = [
@@ -132,10 +137,10 @@ fn every_kind_of_sabotage_is_found_by_the_real_invariants() {
             each(&mut world.luns, |lun| lun.mounted = hosts.clone());
         }),
         ("PoolNotExceeded", |world| each(&mut world.arrays, |array| array.pool = Bytes(1))),
-        ("MemoryFits", |world| each(&mut world.hosts, |host| host.memory = Bytes(1))),
+        ("MemoryFits", |world| each_host(world, |host| host.memory = Bytes(1))),
         ("OneHostPerVm", |world| {
             let running: Vec<_> = world.hosts.values().map(|host| host.instances.clone()).collect();
-            each(&mut world.hosts, |host| {
+            each_host(world, |host| {
                 for (vm, instance) in running.iter().flat_map(|running| running.iter()) {
                     host.instances.insert(*vm, *instance);
                 }

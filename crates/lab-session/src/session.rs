@@ -342,7 +342,7 @@ impl Session {
 
     /// The larger the lab, the fewer copies of it.
     fn fit_checkpoints(&mut self) {
-        let hosts = self.world().hosts.len().max(1);
+        let hosts = self.world().hosts.with_guests().len().max(1);
         self.timeline.limit_checkpoints((HOSTS_IN_CHECKPOINTS / hosts).clamp(CHECKPOINTS.0, CHECKPOINTS.1));
     }
 }

@@ -112,18 +112,12 @@ const COMMANDS: &[Absent] = &[
     absent(&["Restart-VM"], "Stop-VM and Start-VM do the same."),
     absent(&["Set-VM", "Set-VMMemory"], "New-VM sets the memory of a VM, and it cannot be changed later."),
     absent(
-        &["New-VHD", "Get-VHD", "Resize-VHD"],
-        "New-VM -NewVHDPath makes a disk; Get-VMHardDiskDrive lists them.",
+        &["New-NlbCluster", "Add-NlbClusterNode", "Get-NlbCluster", "Get-NlbClusterNode"],
+        "New-LabService -ComputerName balances a service over several machines; Get-LabService shows it.",
     ),
     absent(
-        &[
-            "Get-VMNetworkAdapter",
-            "Add-VMNetworkAdapter",
-            "Set-VMNetworkAdapter",
-            "Connect-VMNetworkAdapter",
-            "Set-VMNetworkAdapterVlan",
-        ],
-        "A VM has one adapter; New-VM -SwitchName connects it.",
+        &["Set-VMNetworkAdapter", "Remove-VMNetworkAdapter", "Set-VMNetworkAdapterVlan"],
+        "An adapter of a VM has only a name and a switch; Connect-VMNetworkAdapter changes the switch.",
     ),
     // Storage and network.
     absent(&["New-Volume"], "Initialize-Disk, New-Partition and Format-Volume do the same."),
@@ -165,7 +159,7 @@ const COMMANDS: &[Absent] = &[
     ),
     absent(
         &["Add-ClusterVMMonitoredItem", "Get-ClusterVMMonitoredItem"],
-        "Guests of the lab have no services.",
+        "The host cluster of the lab does not watch services inside its VMs.",
     ),
     absent(
         &["Get-ClusterFaultDomain", "New-ClusterFaultDomain", "Set-ClusterFaultDomain"],
@@ -188,9 +182,14 @@ const PARAMETERS: &[WithoutParam] = &[
         "Portals ask for no secret; give it to Connect-IscsiTarget.",
     ),
     without(
-        "Add-VMHardDiskDrive",
-        &["SupportPersistentReservations"],
-        "Guests cannot share a disk file; Connect-LabGuestDisk gives them a LUN.",
+        "Add-ClusterGenericServiceRole",
+        &["StaticAddress"],
+        "A role of the lab has no address of its own.",
+    ),
+    without(
+        "New-ClusterAvailabilitySet",
+        &["UpdateDomains", "FaultDomains"],
+        "The lab has no fault domains; each node counts as one.",
     ),
     without(
         "Start-ClusterNode",

@@ -3,10 +3,12 @@
 use std::fmt::Display;
 
 use lab_units::{
-    ArrayId, ClusterId, CsvId, Era, GroupId, HostId, LunId, Name, NetworkId, NicId, NodeId, TargetId, VmId,
+    ArrayId, ClusterId, CsvId, Era, GroupId, HostId, LunId, Name, NetworkId, NicId, NodeId, ServiceId,
+    TargetId, VmId,
 };
-use lab_world::World;
 use lab_world::fault::{Struck, StruckKind};
+use lab_world::refusal::GuestRefusal;
+use lab_world::{Refusal, World};
 
 use crate::error::{Category, ErrorRecord};
 use crate::suggest::nearest;
@@ -14,10 +16,13 @@ use crate::suggest::nearest;
 /// Names listed in an error before it says "and others".
 const MOST_LISTED: usize = 8;
 
-/// A machine in the rack.
+/// A host or a guest.
 pub(crate) fn host(world: &World, given: &str) -> Result<HostId, ErrorRecord> {
-    let all = world.hosts.iter().map(|(id, host)| (id, host.name.clone()));
-    pick("host", given, all, "New-LabHost makes one.")
+    let all = world.hosts.with_guests().iter().map(|(id, host)| (id, host.name.clone()));
+    pick("host", given, all, "New-LabHost makes one.").map_err(|error| match vm(world, given) {
+        Ok(vm) => ErrorRecord::from(&Refusal::from(GuestRefusal::NoGuest(world.vms[vm].name.clone()))),
+        Err(_) => error,
+    })
 }
 
 /// Machines in the rack, in the order given.
@@ -50,6 +55,11 @@ pub(crate) fn group(world: &World, given: &str) -> Result<GroupId, ErrorRecord> 
     let labels = world.cluster().into_iter().flat_map(|cluster| cluster.labels.iter());
     let all = labels.map(|(group, name)| (*group, name.clone()));
     pick("cluster group", given, all, "Add-ClusterVirtualMachineRole makes a VM highly available.")
+}
+
+/// A service, if one has this name.
+pub(crate) fn service(world: &World, given: &str) -> Option<ServiceId> {
+    world.services.ids().find(|id| world.services[*id].spec.name.is(given))
 }
 
 /// A network.
@@ -126,7 +136,7 @@ pub(crate) fn struck(world: &World, kind: StruckKind, given: &str) -> Result<Str
 
 /// Everything that a failure can strike, by name.
 pub(crate) fn struck_names(world: &World) -> Vec<Name> {
-    let hosts = world.hosts.values().map(|host| &host.name);
+    let hosts = world.hosts.with_guests().values().map(|host| &host.name);
     let arrays = world.arrays.values().map(|array| &array.name);
     let vms = world.vms.values().map(|vm| &vm.name);
     let networks = world.networks.values().map(|network| &network.name);

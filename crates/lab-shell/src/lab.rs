@@ -233,7 +233,7 @@ pub(crate) fn names(session: &Session, kind: Names) -> Vec<String> {
     let world = session.world();
     let listed: Vec<Name> = match kind {
         Names::Cmdlet => Vec::new(),
-        Names::Host => world.hosts.values().map(|host| host.name.clone()).collect(),
+        Names::Host => world.hosts.with_guests().values().map(|host| host.name.clone()).collect(),
         Names::Node => find::node_names(world),
         Names::Vm => world.vms.values().map(|vm| vm.name.clone()).collect(),
         Names::Role => world.clusters.values().flat_map(|cluster| cluster.labels.values().cloned()).collect(),
@@ -241,6 +241,7 @@ pub(crate) fn names(session: &Session, kind: Names) -> Vec<String> {
         Names::Nic => world.nics.values().map(|nic| nic.name.clone()).collect(),
         Names::Switch => world
             .hosts
+            .with_guests()
             .values()
             .flat_map(|host| host.switches.iter().map(|switch| switch.name.clone()))
             .collect(),

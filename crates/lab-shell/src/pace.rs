@@ -47,6 +47,8 @@ pub(crate) enum Work {
     WeakPoints(Box<Search>),
     /// Losses are tried on copies.
     Quorum(Box<Explorer>),
+    /// The same blows against every service.
+    Contrast(Box<lab_view::service::contrast::Contrast>),
 }
 
 impl Work {
@@ -60,6 +62,7 @@ impl Work {
             }
             Self::WeakPoints(search) => search.advance(budget),
             Self::Quorum(explorer) => explorer.advance(budget),
+            Self::Contrast(contrast) => contrast.advance(budget),
         }
     }
 
@@ -73,6 +76,7 @@ impl Work {
                 u32::try_from(done as u64 * 1_000 / (all as u64).max(1)).unwrap_or(1_000)
             }
             Self::Quorum(explorer) => explorer.progress_permille(),
+            Self::Contrast(contrast) => contrast.progress_permille(),
         }
     }
 }

@@ -510,7 +510,8 @@ fn faults(look: &mut Looking) {
         look.give(Command::InjectAt { at, faults: vec![crash, dark] });
         look.give(Command::InjectAt { at, faults: vec![dark] });
     }
-    for kind in fault::ALL {
+    // A service crashes only in a guest. Its line is checked with the scenarios, like the other commands for guests.
+    for kind in fault::ALL.iter().filter(|kind| kind.name != "ServiceCrash") {
         let struck = match kind.strikes {
             StruckKind::Witness => Struck::Witness(ClusterId::FIRST),
             StruckKind::Array => Struck::Array(ArrayId(0)),

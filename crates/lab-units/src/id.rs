@@ -35,7 +35,7 @@ macro_rules! ids {
 }
 
 ids! {
-    /// A machine in the rack.
+    /// A machine: a host in the rack, or the guest of a VM.
     HostId = "host";
     /// A switch or subnet that NICs plug into.
     NetworkId = "net";

@@ -4,6 +4,7 @@ mod about;
 mod behind;
 mod disk;
 mod further;
+pub(crate) mod guest;
 mod kind;
 mod member;
 mod reason;
@@ -29,6 +30,7 @@ use crate::text::{count, span};
 
 pub use about::{cluster_of, is_about, newest_about};
 pub use behind::rule;
+pub(crate) use subject::group_in;
 
 /// One row of "Events".
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -121,6 +123,11 @@ pub fn chain(world: &World, log: &Log<Record<Event>>, id: EventId) -> Vec<Step> 
     steps
 }
 
+/// What started the chain of causes behind an event.
+pub(crate) fn origin<'a>(world: &World, log: &'a Log<Record<Event>>, id: EventId) -> Option<&'a Event> {
+    walk(world, log, id, &mut Set::new()).pop().filter(|first| first.id != id).map(|first| &first.event)
+}
+
 /// From an event back until nothing came before, or what did is told already.
 fn walk<'a>(
     world: &World,
@@ -174,6 +181,8 @@ pub fn sentence(world: &World, event: &Event) -> String {
         world.migrations.get(*id).map_or_else(|| "?".into(), |migration| vm(&migration.vm))
     };
     match event {
+        Event::Guest(machine, event) => guest::of_guest(world, *machine, event).1,
+        Event::Service(id, event) => guest::of_service(world, *id, *event).1,
         Event::HostAdded(host) => format!("{} was added to the rack.", at(host)),
         Event::HostRemoved(_) => "A host was removed from the rack.".to_owned(),
         Event::NetworkAdded(id) => format!("The network {} was created.", net(id)),
@@ -195,6 +204,9 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::TargetAdded(_) => "An iSCSI target was created.".to_owned(),
         Event::StopError(host) => format!("{} halted with a stop error: its cluster service hung.", at(host)),
         Event::PowerCut(host) => format!("The power of {} was cut.", at(host)),
+        Event::HostStarting(host) if world.vm_of(*host).is_some() => {
+            format!("Windows boots in {}.", at(host))
+        }
         Event::HostStarting(host) => format!("{} was switched on.", at(host)),
         Event::HostStarted(host) => format!("Windows runs on {}.", at(host)),
         Event::HostShuttingDown(host) => format!("{} shuts down.", at(host)),
@@ -447,6 +459,9 @@ pub fn sentence(world: &World, event: &Event) -> String {
         Event::GuestSanSet { vm: id, change } => match change {
             GuestSan::Hba(fabric) => format!("{} got its own port on {}.", vm(id), net(fabric)),
             GuestSan::Grant(disk) => format!("{} was granted access to the LUN {}.", vm(id), lun(disk)),
+            GuestSan::GrantSetA(disk) => {
+                format!("Address set A of {} was granted access to the LUN {}.", vm(id), lun(disk))
+            }
             GuestSan::Connect { lun: disk, over } => {
                 format!("The guest of {} is connected to {} over {over}.", vm(id), lun(disk))
             }

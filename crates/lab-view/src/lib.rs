@@ -14,6 +14,7 @@ pub mod record;
 pub mod roles;
 pub mod rules;
 pub mod san;
+pub mod service;
 pub mod storage;
 pub mod text;
 pub mod vm;

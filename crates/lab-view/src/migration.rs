@@ -377,7 +377,7 @@ pub const fn failure_sentence(failure: VmFailure) -> &'static str {
     match failure {
         VmFailure::NoMemory => "the destination does not have enough free memory (0x800705AA).",
         VmFailure::NoStorage => "the VM's files cannot be reached from there.",
-        VmFailure::NoSwitch => "the virtual switch it is connected to does not exist there (21502).",
+        VmFailure::NoSwitch => "the virtual switch it is connected to does not exist there (21159).",
         VmFailure::Processor => {
             "the processors of the two hosts differ. Processor compatibility helps if both are from the same manufacturer."
         }
@@ -403,6 +403,11 @@ pub const fn failure_sentence(failure: VmFailure) -> &'static str {
         VmFailure::LocalMedia => "a DVD or ISO of one host is attached (0xC03A0014). Remove it first.",
         VmFailure::Cancelled => "it was cancelled.",
         VmFailure::NoPossibleOwner => "no node that is up is one of its possible owners (0x000013DA).",
+        VmFailure::AddressSet => {
+            "a LUN is unmasked only for address set A of its virtual Fibre Channel adapter; the destination needs set B."
+        }
+        VmFailure::ServiceCrashed => "its process crashed.",
+        VmFailure::NoClients => "clients cannot reach that node.",
         VmFailure::Workgroup => {
             "the hosts are in no domain: live migration in a workgroup came with Windows Server 2025."
         }

@@ -51,6 +51,8 @@ pub fn entry(world: &World, event: &Event) -> Entry {
         world.migrations.get(*id).map_or_else(|| ("?".into(), lab()), |m| (vm(&m.vm), at(&m.from)))
     };
     let (who, name, fields): (Name, &'static str, Vec<(&'static str, String)>) = match event {
+        Event::Guest(machine, event) => return crate::explain::guest::of_guest(world, *machine, event).0,
+        Event::Service(id, event) => return crate::explain::guest::of_service(world, *id, *event).0,
         Event::HostAdded(host) => (lab(), "HostAdded", vec![("host", at(host).to_string())]),
         Event::HostRemoved(host) => (lab(), "HostRemoved", vec![("host", host.to_string())]),
         Event::NetworkAdded(id) => (lab(), "NetworkAdded", vec![("network", net(id).to_string())]),
@@ -374,6 +376,7 @@ pub fn entry(world: &World, event: &Event) -> Entry {
             let (key, value) = match change {
                 GuestSan::Hba(fabric) => ("hba", net(fabric).to_string()),
                 GuestSan::Grant(disk) => ("grant", lun(disk).to_string()),
+                GuestSan::GrantSetA(disk) => ("grant-set-a", lun(disk).to_string()),
                 GuestSan::Connect { lun: disk, .. } => ("connect", lun(disk).to_string()),
             };
             (lab(), "GuestSanSet", vec![("vm", vm(id).to_string()), (key, value)])

@@ -284,6 +284,31 @@ pub const ALL: &[Rule] = &[
         POWERSHELL,
     ),
     rule("powershell §3", "The cmdlets answer and refuse as those of Windows do.", POWERSHELL),
+    rule(
+        "guest-clusters §1",
+        "A host cluster restarts VMs. Only a cluster inside the VMs keeps a service up through a guest crash, a restart for patches or a failure of the application.",
+        S0,
+    ),
+    rule(
+        "guest-clusters §2",
+        "Heartbeats between guests on different hosts need an external virtual switch. On clustered 2012 hosts the performance filter must be unbound too.",
+        "“Guest cluster nodes in Hyper-V may not be able to create or join” (KB 2872325), SupportArticles-docs",
+    ),
+    rule(
+        "guest-clusters §4",
+        "Guests share a VHDX from 2012 R2 on and a VHD Set from 2016 on. The file lies on a Cluster Shared Volume or an SMB 3.0 share, and only a VHD Set can be resized while in use.",
+        "“Create Hyper-V VHD Set files”, windowsserverdocs; J. Savill, Mastering Windows Server 2016 Hyper-V, chapter 4",
+    ),
+    rule(
+        "guest-clusters §5",
+        "A guest sends no heartbeats while its VM is paused. If the pause is longer than the guest cluster waits, the member is removed. Raise SameSubnetThreshold in the guest cluster to about 20.",
+        "“Using Guest Clustering for High Availability” (dn440540), TechNet",
+    ),
+    rule(
+        "guest-clusters §7",
+        "Network Load Balancing has up to 32 members without shared storage. It spreads the clients of a lost member over the others within 10 seconds.",
+        "“Network Load Balancing”, windowsserverdocs",
+    ),
     rule("S0-02", "When a host fails without warning, its VMs stop with it.", S0),
     rule("S0-23", "A virtual Fibre Channel port needs a host adapter that can lend its ports (NPIV).", S0),
     rule("S0-24", "A VM has at most four virtual host bus adapters.", S0),
@@ -434,7 +459,7 @@ pub fn anchor(citation: &str) -> String {
     let named = citation.strip_prefix("facts: ").unwrap_or(citation);
     let mut words = words(named);
     let first = words.next().unwrap_or_default();
-    let name = if first.contains('-') {
+    let name = if first.starts_with('S') {
         first.to_owned()
     } else {
         let number = words.next().unwrap_or_default();

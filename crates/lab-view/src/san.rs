@@ -179,7 +179,7 @@ pub fn arrays(world: &World) -> Vec<ArrayRow> {
 
 fn array(world: &World, id: ArrayId) -> ArrayRow {
     let array = &world.arrays[id];
-    let own = |lun: &LunId| world.luns[*lun].array == id;
+    let own = |lun: &LunId| world.luns[*lun].array == id && world.vhd_of(*lun).is_none();
     let name = |lun: &LunId| world.luns[*lun].name.clone();
     let portal =
         |network| Some((world.networks.get(network)?.name.clone(), portal_address(world, id, network)?));
@@ -232,9 +232,10 @@ fn lun_row(world: &World, id: LunId) -> LunRow {
     }
 }
 
-/// The storage of all hosts.
+/// The storage of all machines, except the nodes of other clusters.
 pub fn hosts(world: &World) -> Vec<HostRow> {
-    world.hosts.ids().map(|id| host(world, id)).collect()
+    let is_elsewhere = |id: &HostId| world.cluster_of(*id).is_some_and(|its| its != world.cluster_id());
+    world.hosts.with_guests().ids().filter(|id| !is_elsewhere(id)).map(|id| host(world, id)).collect()
 }
 
 fn host(world: &World, id: HostId) -> HostRow {
@@ -313,7 +314,7 @@ pub fn device_path(array: &str, lun: &str) -> String {
 
 /// Disks and volumes of the cluster.
 pub fn volumes(world: &World) -> Vec<VolumeRow> {
-    let disks = world.clusters.values().flat_map(|cluster| cluster.disks.iter());
+    let disks = world.cluster().into_iter().flat_map(|cluster| cluster.disks.iter());
     disks.filter(|(lun, _)| world.luns.contains(**lun)).map(|(lun, name)| volume(world, *lun, name)).collect()
 }
 

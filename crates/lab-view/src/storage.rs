@@ -55,6 +55,8 @@ pub enum LunPurpose {
     None,
     /// In Available Storage.
     Available,
+    /// It holds the data of a clustered service.
+    Service,
     /// The quorum witness.
     Witness,
     /// A Cluster Shared Volume with this folder.
@@ -67,6 +69,7 @@ impl LunPurpose {
         match self {
             Self::None => "not in the cluster",
             Self::Available => "Available Storage",
+            Self::Service => "disk of a service",
             Self::Witness => "Disk Witness in Quorum",
             Self::Csv(..) => "Cluster Shared Volume",
         }
@@ -106,7 +109,7 @@ pub fn lun_view(world: &World, id: LunId) -> LunView {
         owner: lun_owner(world, id),
         purpose: lun_purpose(world, id),
         up,
-        reached_by: world.hosts.ids().filter(|host| world.reaches_lun(*host, id)).collect(),
+        reached_by: world.hosts.with_guests().ids().filter(|host| world.reaches_lun(*host, id)).collect(),
         damaged,
         state: lun_state(world, id),
     }
@@ -118,6 +121,7 @@ pub fn lun_purpose(world: &World, id: LunId) -> LunPurpose {
     match world.csvs.iter().find(|(_, csv)| csv.lun == id) {
         Some((csv, volume)) => LunPurpose::Csv(csv, volume.folder.clone()),
         None if world.configured_witness() == Some(Witness::Disk(id)) => LunPurpose::Witness,
+        None if world.has_service(id) => LunPurpose::Service,
         None if world.clustered(id) => LunPurpose::Available,
         None => LunPurpose::None,
     }
@@ -169,7 +173,7 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
             | None => LunState::Paused,
         },
         ((true, false), None) if !redirected(world, id).is_empty() => LunState::Redirected,
-        ((true, false), None) if world.hosts.ids().any(|host| world.reaches_lun(host, id)) => {
+        ((true, false), None) if world.hosts.with_guests().ids().any(|host| world.reaches_lun(host, id)) => {
             LunState::Online
         }
         ((true, false), None) => LunState::Unreached,

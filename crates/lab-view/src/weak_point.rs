@@ -5,11 +5,10 @@
 //! clustered file server while its role is not online; these two are looked at once a second. A pair is listed where it
 //! does more than its parts: it takes a service down that neither does alone, or keeps one down that comes back alone.
 
-use lab_cluster::{GroupKind, GroupState};
 use lab_kernel::{Engine, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::{COPY, Rehearsal, possible_failures};
-use lab_units::{GroupId, Name, VmId};
+use lab_units::{ClusterId, Name, ServiceId, VmId};
 use lab_world::fault::Fault;
 use lab_world::{Command, World};
 
@@ -22,10 +21,10 @@ const LOOK: SimDuration = SimDuration::from_secs(1);
 /// What someone works with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Service {
-    /// The cluster itself: some node answers for it.
-    Cluster,
-    /// A clustered file server.
-    FileServer(GroupId),
+    /// A cluster itself: some node answers for it.
+    Cluster(ClusterId),
+    /// A service that answers all its clients.
+    Application(ServiceId),
     /// A virtual machine that runs.
     Vm(VmId),
 }
@@ -202,7 +201,7 @@ impl Trial {
             self.next += LOOK;
             for (service, seen) in services.iter().zip(&mut self.seen) {
                 let is_looked_at = match service {
-                    Service::Cluster | Service::FileServer(_) => true,
+                    Service::Cluster(_) | Service::Application(_) => true,
                     Service::Vm(_) => false,
                 };
                 if is_looked_at && !is_up(self.copy.engine().model(), *service) {
@@ -218,32 +217,22 @@ impl Trial {
 fn lost(ledger: &Ledger, engine: &Engine<World>, service: Service) -> SimDuration {
     match service {
         Service::Vm(vm) => ledger.lost(vm, engine.now()),
-        Service::Cluster | Service::FileServer(_) => SimDuration::ZERO,
+        Service::Cluster(_) | Service::Application(_) => SimDuration::ZERO,
     }
 }
 
 /// Every service that is up, by kind and age.
 pub fn services_up(world: &World) -> Vec<Service> {
-    let cluster = world.cluster().into_iter().map(|_| Service::Cluster);
-    let groups = world.cluster().into_iter().flat_map(|cluster| cluster.labels.keys());
-    let servers = groups.map(|group| Service::FileServer(*group)).filter(|server| is_server(world, *server));
+    let cluster = world.clusters.ids().map(Service::Cluster);
+    let servers = world.services.ids().map(Service::Application);
     let vms = world.vms.ids().map(Service::Vm);
     cluster.chain(servers).chain(vms).filter(|service| is_up(world, *service)).collect()
 }
 
-fn is_server(world: &World, service: Service) -> bool {
-    let Service::FileServer(group) = service else { return false };
-    let group = world.database().and_then(|database| database.groups.get(&group));
-    group.is_some_and(|group| matches!(group.kind, GroupKind::Disk(lun) if world.serves_files(lun)))
-}
-
 fn is_up(world: &World, service: Service) -> bool {
     match service {
-        Service::Cluster => world.answering().is_some(),
-        Service::FileServer(group) => {
-            let group = world.database().and_then(|database| database.groups.get(&group));
-            group.is_some_and(|group| group.state == GroupState::Online)
-        }
+        Service::Cluster(cluster) => world.database_of(cluster).is_some(),
+        Service::Application(id) => world.services[id].outage.is_none(),
         Service::Vm(vm) => !world.running_on(vm).is_empty(),
     }
 }
@@ -251,8 +240,8 @@ fn is_up(world: &World, service: Service) -> bool {
 /// A service's name.
 pub fn service_name(world: &World, service: Service) -> Name {
     match service {
-        Service::Cluster => world.cluster().map_or_else(|| "Cluster".into(), |cluster| cluster.name.clone()),
-        Service::FileServer(group) => world.group_name(group),
+        Service::Cluster(id) => world.clusters[id].name.clone(),
+        Service::Application(id) => world.services[id].spec.name.clone(),
         Service::Vm(vm) => world.vms.get(vm).map_or_else(|| format!("{vm}").into(), |vm| vm.name.clone()),
     }
 }

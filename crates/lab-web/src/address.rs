@@ -13,6 +13,10 @@ pub enum Wish {
     Break,
     /// Everything open, no task.
     Free,
+    /// A running guest cluster to break.
+    Guests,
+    /// Host HA, a guest cluster and load balancing side by side.
+    Designs,
     /// A full room: so many hosts.
     Room(u32),
     /// A shared run; the whole fragment without `#`.
@@ -20,6 +24,11 @@ pub enum Wish {
 }
 
 impl Wish {
+    /// Whether the lab suggests things to break, and says what came of them.
+    pub fn is_for_breaking(&self) -> bool {
+        matches!(self, Wish::Break | Wish::Guests)
+    }
+
     /// Reads a fragment, with or without `#`.
     pub fn of(fragment: &str) -> Wish {
         let fragment = fragment.trim_start_matches('#');
@@ -28,6 +37,8 @@ impl Wish {
             "build" => Wish::Build,
             "break" => Wish::Break,
             "free" => Wish::Free,
+            "guests" => Wish::Guests,
+            "designs" => Wish::Designs,
             "hosts-16" => Wish::Room(16),
             "hosts-64" => Wish::Room(64),
             link if is_link(link) => Wish::Link(link.to_owned()),
@@ -44,6 +55,8 @@ impl Wish {
             Wish::Build => "build".into(),
             Wish::Break => "break".into(),
             Wish::Free => "free".into(),
+            Wish::Guests => "guests".into(),
+            Wish::Designs => "designs".into(),
             Wish::Room(nodes) => format!("hosts-{nodes}"),
             Wish::Link(link) => link.clone(),
         }

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::events::EventListener;
+use lab_units::ServiceId;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
@@ -13,9 +14,8 @@ use crate::dialogs::Above;
 use crate::frame::{Bar, Frame, Tabs};
 use crate::keys::{self, Press};
 use crate::lab::{Lab, use_lab};
-use crate::panel::details::Selected;
-use crate::panel::tree::ClusterTree;
-use crate::panel::{self, Place};
+use crate::panel::fetched::Fetched;
+use crate::panel::{self, Piece, Place};
 use crate::parts;
 use crate::pump::{Pump, next_speed};
 use crate::share::Branches;
@@ -83,8 +83,14 @@ impl Page {
     fn greet(&self) {
         let (wish, subject) = self.lab.read(|l| (l.wish.clone(), l.subject));
         self.desk.write(|d| {
-            d.selected = subject.map(|vm| Thing::Vm(vm).key());
-            d.centre = if wish == Wish::Watch { "migration".into() } else { "datacenter".into() };
+            let service = (wish == Wish::Guests).then_some(Thing::Service(ServiceId(0)));
+            d.selected = subject.map(Thing::Vm).or(service).map(Thing::key);
+            d.centre = match wish {
+                Wish::Watch => "migration",
+                Wish::Designs => "services",
+                _ => "datacenter",
+            }
+            .into();
             d.dialogue = None;
             (d.done, d.hints) = (None, true);
         });
@@ -282,9 +288,9 @@ fn Whole(props: &AppProps) -> Html {
     };
     let frame = Frame {
         bar: html! { <TopBar page={page.clone()} /> },
-        tree: html! { <ClusterTree /> },
+        tree: html! { <Fetched piece={Piece::Tree} /> },
         centre: html! { <PanelTabs place={Place::Centre} label="Picture" /> },
-        side: html! { <Selected /> },
+        side: html! { <Fetched piece={Piece::Details} /> },
         dock: html! { <PanelTabs place={Place::Dock} label="Dock" /> },
         above: html! { <Above /> },
         folded,

@@ -3,9 +3,11 @@
 
 use lab_cluster::{MoveKind, Order, StartMode};
 use lab_session::Session;
-use lab_units::{ClusterId, GroupId, HostId, LunId, VmId};
+use lab_units::{GroupId, HostId, LunId, VmId};
+use lab_view::service::contrast::Blow;
 use lab_world::command::VmAction;
 use lab_world::fault::{self, Fault, Struck, StruckKind};
+use lab_world::service::Service;
 use lab_world::{Command, Refusal, World};
 
 use crate::thing::Thing;
@@ -69,8 +71,10 @@ pub fn deeds(world: &World, thing: Thing) -> Vec<Deed> {
     if !thing.is_in(world) {
         return Vec::new();
     }
+    let world = &*thing.in_focus(world);
     let mut deeds = match thing {
-        Thing::Cluster => Vec::new(),
+        Thing::Cluster(_) => Vec::new(),
+        Thing::Service(service) => of_service(world, &world.services[service]),
         Thing::Host(host) => of_host(world, host),
         Thing::Vm(vm) => of_vm(world, vm),
         Thing::Network(network) => {
@@ -89,7 +93,43 @@ pub fn deeds(world: &World, thing: Thing) -> Vec<Deed> {
             breaks(format!("Cut power of {}", world.host_name(host)), Command::CutPower(vec![host]))
         }));
     }
+    addressed(world, deeds)
+}
+
+/// The same deeds, told to the cluster in focus.
+pub(crate) fn addressed(world: &World, deeds: Vec<Deed>) -> Vec<Deed> {
+    deeds.into_iter().map(|deed| Deed { command: world.address(deed.command), ..deed }).collect()
+}
+
+/// Its role starts, stops and moves; failures strike the VM in which it is active.
+fn of_service(world: &World, service: &Service) -> Vec<Deed> {
+    let (name, mut deeds) = (&service.spec.name, Vec::new());
+    if let Some(group) = service.group {
+        deeds.push(does(format!("Start {name}"), Command::Cluster(Order::Online(group))));
+        deeds.push(does(format!("Stop {name}"), Command::Cluster(Order::Offline(group))).instead());
+        for host in world.node_hosts().filter(|host| Some(*host) != world.owner_of(group)) {
+            let order = Order::Move { group, to: world.node_of(host), kind: MoveKind::Quick };
+            deeds.push(does(format!("Move {name} to {}", world.host_name(host)), Command::Cluster(order)));
+        }
+    }
+    let blows = [Blow::PowerCut, Blow::GuestCrash, Blow::PatchRestart, Blow::ServiceCrash];
+    deeds.extend(blows.into_iter().filter_map(|blow| strike(world, service, blow)));
     deeds
+}
+
+/// A blow against the VM in which a service is active, or was last.
+pub(crate) fn strike(world: &World, service: &Service, blow: Blow) -> Option<Deed> {
+    let owner = service.group.and_then(|group| world.owner_of(group));
+    let guest = world.serving(service).pop().or(owner).or_else(|| world.members_of(service).pop())?;
+    let (vm, host) = (world.host_name(guest), world.host_name(world.host_under(guest)));
+    let label = match blow {
+        Blow::GuestCrash => format!("Crash Windows in {vm}"),
+        Blow::PatchRestart => format!("Patch and restart {vm}"),
+        Blow::PowerCut => format!("Cut power of {host}"),
+        Blow::Drain => format!("Drain {host}"),
+        Blow::ServiceCrash => format!("Crash {} in {vm}", service.spec.name),
+    };
+    Some(breaks(label, blow.against(world, guest)?))
 }
 
 fn of_host(world: &World, host: HostId) -> Vec<Deed> {
@@ -148,6 +188,7 @@ fn of_vm(world: &World, id: VmId) -> Vec<Deed> {
     } else {
         moves.into_iter().chain(run).collect()
     };
+    deeds.extend(vm.guest.map(|guest| breaks(format!("Patch and restart {name}"), Command::Restart(guest))));
     deeds.push(breaks(format!("Turn {name} off"), Command::Vm { vm: id, action: VmAction::TurnOff }));
     deeds
 }
@@ -197,6 +238,8 @@ fn failures(world: &World, thing: Thing) -> Vec<Deed> {
     };
     // Pulling the plug has a button of its own.
     let others = fault::ALL.iter().filter(|kind| kind.name != HAS_ITS_BUTTON);
+    let has_guest = matches!(thing, Thing::Vm(vm) if world.vms[vm].guest.is_some());
+    let others = others.filter(|kind| has_guest || kind.name != "ServiceCrash");
     others.flat_map(of_kind).flatten().collect()
 }
 
@@ -207,7 +250,7 @@ fn struck(world: &World, thing: Thing, kind: StruckKind) -> Vec<(Struck, String)
         (StruckKind::Vm, Thing::Vm(id)) => Struck::Vm(id),
         (StruckKind::Array, Thing::Array(id)) => Struck::Array(id),
         (StruckKind::Network, Thing::Network(id)) => Struck::Network(id),
-        (StruckKind::Witness, Thing::Cluster) => Struck::Witness(ClusterId::FIRST),
+        (StruckKind::Witness, Thing::Cluster(id)) => Struck::Witness(id),
         (StruckKind::Nic, Thing::Host(host)) => {
             let nics = world.nics.iter().filter(|(_, nic)| nic.host == host);
             return nics.map(|(id, nic)| (Struck::Nic(id), format!(": {}", nic.name))).collect();
@@ -227,6 +270,7 @@ fn struck(world: &World, thing: Thing, kind: StruckKind) -> Vec<(Struck, String)
 
 /// Where one sees what a command does once time passes; nothing for what is done at once.
 pub fn takes_time(world: &World, command: &Command) -> Option<Thing> {
+    let world = &*world.about(world.cluster_named_by(command));
     let of_lun = |lun: LunId| world.luns.get(lun).map(|_| Thing::Lun(lun));
     match command {
         Command::CutPower(hosts) | Command::ShutDown(hosts) | Command::PowerOn(hosts) => {
@@ -246,12 +290,15 @@ pub fn takes_time(world: &World, command: &Command) -> Option<Thing> {
         Command::AddClusterDisk(lun) | Command::AddCsv(lun) | Command::AddFileServer { lun, .. } => {
             of_lun(*lun)
         }
-        Command::CreateCluster { .. } | Command::StopCluster => Some(Thing::Cluster),
+        Command::CreateCluster { hosts, .. } => world.cluster_of(*hosts.first()?).map(Thing::Cluster),
+        Command::StopCluster => Some(Thing::Cluster(world.cluster_id())),
+        Command::AddService(_) => world.services.ids().next_back().map(Thing::Service),
         Command::In { cluster, command } => takes_time(&world.about(Some(*cluster)), command),
         Command::AddVmRole(vm) => Some(Thing::Vm(*vm)),
         Command::Cluster(order) | Command::ClusterAt { order, .. } => ordered(world, order),
         Command::AddHost(_)
         | Command::RemoveHost(_)
+        | Command::Guest(_)
         | Command::AddNetwork(_)
         | Command::AddNic(_)
         | Command::AddArray(_)
@@ -331,7 +378,7 @@ fn ordered(world: &World, order: &Order) -> Option<Thing> {
         | Order::ChangeKind(group, _)
         | Order::AddGroup(group, _) => of_group(world, *group),
         Order::SetQuorum { .. } | Order::SetNodeWeight(..) | Order::SetDynamicQuorum(_) => {
-            Some(Thing::Cluster)
+            Some(Thing::Cluster(world.cluster_id()))
         }
         Order::SetPriority(..)
         | Order::SetPreferred(..)
@@ -348,18 +395,19 @@ fn ordered(world: &World, order: &Order) -> Option<Thing> {
 /// What one sees of a group: its machine, or its disk.
 fn of_group(world: &World, group: GroupId) -> Option<Thing> {
     let disk = || world.database()?.groups.get(&group)?.kind.lun();
-    world.vms_of(group).next().map(Thing::Vm).or_else(|| disk().map(Thing::Lun))
+    let service = world.service_of(group).map(|(id, _)| Thing::Service(id));
+    world.vms_of(group).next().map(Thing::Vm).or(service).or_else(|| disk().map(Thing::Lun))
 }
 
 /// What a failure strikes, as one can select it.
 fn of_struck(world: &World, struck: Struck) -> Thing {
     match struck {
-        Struck::Witness(_) => Thing::Cluster,
+        Struck::Witness(id) => Thing::Cluster(id),
         Struck::Array(id) => Thing::Array(id),
         Struck::Host(id) => Thing::Host(id),
         Struck::Vm(id) => Thing::Vm(id),
         Struck::Network(id) => Thing::Network(id),
-        Struck::Nic(id) => world.nics.get(id).map_or(Thing::Cluster, |nic| Thing::Host(nic.host)),
+        Struck::Nic(id) => world.nics.get(id).map_or(Thing::FIRST_CLUSTER, |nic| Thing::Host(nic.host)),
     }
 }
 
@@ -427,7 +475,7 @@ mod tests {
             .collect();
         assert!(built.len() >= 4 && built.iter().all(|thing| thing.is_in(session.world())), "{built:?}");
         while session.undo().is_some() {}
-        for thing in built.into_iter().chain([Thing::Cluster, Thing::Vm(VmId(0))]) {
+        for thing in built.into_iter().chain([Thing::FIRST_CLUSTER, Thing::Vm(VmId(0))]) {
             assert_eq!(offers(&session, thing), [], "{thing:?}");
             assert!(crate::show::details::details(&session, thing).is_none(), "{thing:?}");
         }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lab_kernel::SimDuration;
 use lab_session::explore::{self, Explorer, Matrix, Run};
 use lab_session::{Entry, Start};
+use lab_units::ClusterId;
 
 use lab_world::Command;
 
@@ -59,8 +60,11 @@ impl MatrixNow {
 
 impl Lab {
     /// The matrix as it is now.
-    pub fn matrix_now(&self) -> MatrixNow {
+    pub fn matrix_now(&self, cluster: ClusterId) -> MatrixNow {
         let Exploration { explorer, matrix, .. } = &self.exploration;
+        if matrix.as_ref().is_some_and(|matrix| matrix.cluster != cluster) {
+            return MatrixNow { matrix: None, permille: None, is_stale: false, played: None };
+        }
         MatrixNow {
             matrix: matrix.clone(),
             permille: explorer.as_ref().map(Explorer::progress_permille),
@@ -73,8 +77,8 @@ impl Lab {
     ///
     /// # Errors
     /// When there is no cluster that answers.
-    pub fn begin_matrix(&mut self) -> Result<(), Reason> {
-        let explorer = Explorer::new(&self.session).map_err(|refusal| reason(&refusal))?;
+    pub fn begin_matrix(&mut self, cluster: ClusterId) -> Result<(), Reason> {
+        let explorer = Explorer::of(&self.session, cluster).map_err(|refusal| reason(&refusal))?;
         let matrix = Some(Rc::new(explorer.matrix().clone()));
         self.exploration =
             Exploration { explorer: Some(explorer), matrix, start: Some(self.session.start()), played: None };
@@ -118,7 +122,8 @@ impl Lab {
         self.is_running = false;
         let before = self.session.played();
         for step in run {
-            for command in explore::commands(self.session.world(), step.lost) {
+            let commands = explore::commands(&self.about(matrix.cluster), step.lost);
+            for command in commands {
                 self.submit(command)?;
             }
             self.session.advance_by(matrix.settle);
@@ -146,7 +151,7 @@ impl Lab {
     /// The cluster is as it was when the matrix was begun.
     fn still_fits(&self, matrix: &Matrix) -> bool {
         let is_same_lab = self.exploration.start == Some(self.session.start());
-        is_same_lab && matrix.standing == explore::standing(self.session.world())
+        is_same_lab && matrix.standing == explore::standing(&self.about(matrix.cluster))
     }
 
     /// The run played last, while the journal ends with it.
@@ -180,8 +185,8 @@ mod tests {
     /// Two nodes and a witness disk, static votes; the matrix is done.
     fn lab() -> Lab {
         let mut lab = Lab::open(&Wish::Free).expect("a free lab opens");
-        assert!(lab.matrix_now().is_due(true), "the first one needs no asking");
-        lab.begin_matrix().unwrap_or_else(|reason| panic!("{reason:?}"));
+        assert!(lab.matrix_now(ClusterId::FIRST).is_due(true), "the first one needs no asking");
+        lab.begin_matrix(ClusterId::FIRST).unwrap_or_else(|reason| panic!("{reason:?}"));
         let mut explorer = lab.exploration.explorer.take().expect("it was just begun");
         assert!(explorer.advance(u64::MAX));
         lab.exploration.matrix = Some(Rc::new(explorer.matrix().clone()));
@@ -209,13 +214,13 @@ mod tests {
         let lines = typed(&lab);
         assert!(lines.iter().any(|line| line.starts_with("Stop-LabHost HV1 -TurnOff")), "{lines:?}");
         assert!(lines.iter().any(|line| line.starts_with("Wait-Lab 45s")), "{lines:?}");
-        let now = lab.matrix_now();
+        let now = lab.matrix_now(ClusterId::FIRST);
         assert!(now.is_stale && now.played.is_some() && !now.is_due(false), "it stays in sight");
         lab.take_back();
         let taken = typed(&lab).iter().filter(|line| line.starts_with("Taken back: ")).count();
         assert_eq!(taken, 2, "the console says that its lines no longer count");
         assert_eq!(lab.session.digest(), before);
-        assert!(!lab.matrix_now().is_stale);
+        assert!(!lab.matrix_now(ClusterId::FIRST).is_stale);
     }
 
     #[test]
@@ -235,7 +240,7 @@ mod tests {
         lab.play(&run).unwrap_or_else(|reason| panic!("{reason:?}"));
         lab.session.undo();
         lab.submit(Command::CutPower(vec![lab_units::HostId(1)])).expect("it has power");
-        assert_eq!(lab.matrix_now().played, None);
+        assert_eq!(lab.matrix_now(ClusterId::FIRST).played, None);
     }
 
     #[test]
@@ -246,6 +251,8 @@ mod tests {
         lab.session.advance_by(SimDuration::from_secs(60));
         assert_eq!(lab.play(&run).err().map(|reason| reason.fact.to_string()).as_deref(), Some(CHANGED));
         assert_eq!(lab.session.played(), 1);
-        assert!(lab.matrix_now().is_due(false) && !lab.matrix_now().is_due(true));
+        assert!(
+            lab.matrix_now(ClusterId::FIRST).is_due(false) && !lab.matrix_now(ClusterId::FIRST).is_due(true)
+        );
     }
 }

@@ -6,13 +6,14 @@ use std::rc::Rc;
 use lab_cluster::{MoveKind, Order};
 use lab_kernel::{Advance, EventId, SimDuration};
 use lab_session::{Session, Start};
-use lab_units::{Era, VmId};
+use lab_units::{ClusterId, Era, VmId};
 use lab_world::event::{LAB, Level};
-use lab_world::preset::{Preset, WitnessKind};
+use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::{Command, Event, Refusal, World};
 use yew::prelude::*;
 
 use crate::address::Wish;
+use crate::browser::Slices;
 use crate::console::Console;
 use crate::deed::takes_time;
 use crate::desk::PauseOn;
@@ -51,6 +52,8 @@ pub struct Lab {
     pub subject: Option<VmId>,
     /// The quorum matrix, as far as it was asked for.
     pub exploration: Exploration,
+    /// What each failure costs the services.
+    pub(crate) contrast: Option<crate::contrast::Tested>,
     /// The branch that was last chosen to compare with; see [`Lab::rival`].
     pub(crate) rival: Option<Rc<Rival>>,
     /// When time stops by itself.
@@ -74,12 +77,25 @@ pub type Stamp = (u64, u64);
 pub type Given = (u64, usize);
 
 impl Lab {
+    /// The lab with one cluster in focus.
+    pub fn about(&self, cluster: ClusterId) -> std::borrow::Cow<'_, World> {
+        self.session.world().about(Some(cluster))
+    }
+
     /// What the lab begins with that a wish asks for; `None` for the front page, and for a link, which says so itself.
     pub fn start(wish: &Wish) -> Option<Start> {
         let preset = match wish {
             Wish::Front | Wish::Link(_) => return None,
             Wish::Watch | Wish::Break | Wish::Free => Preset::TwoNodeCsv(VERSION.get()),
             Wish::Build => Preset::Empty,
+            Wish::Guests => Preset::GuestCluster {
+                hosts: 3,
+                nodes: 2,
+                storage: GuestStorage::SharedVhdx,
+                witness: WitnessKind::Disk,
+                era: Era::Ws2012R2,
+            },
+            Wish::Designs => Preset::ThreeDesigns(Era::Ws2012R2),
             Wish::Room(nodes) => {
                 let vms = if *nodes > 16 { 8_000 } else { 200 };
                 Preset::Datacenter { nodes: *nodes, luns: 64, vms, era: Era::Ws2022 }
@@ -94,7 +110,7 @@ impl Lab {
         if *wish == Wish::Watch {
             lab.begin_a_move();
         }
-        lab.is_running = matches!(wish, Wish::Watch | Wish::Break);
+        lab.is_running = matches!(wish, Wish::Watch | Wish::Break | Wish::Guests);
         Some(lab)
     }
 
@@ -110,7 +126,13 @@ impl Lab {
         match wish {
             Wish::Build => BUILD.iter().for_each(|step| console.note(step)),
             Wish::Link(_) => console.note(SHARED),
-            Wish::Front | Wish::Watch | Wish::Break | Wish::Free | Wish::Room(_) => (),
+            Wish::Front
+            | Wish::Watch
+            | Wish::Break
+            | Wish::Free
+            | Wish::Guests
+            | Wish::Designs
+            | Wish::Room(_) => (),
         }
         Lab {
             session,
@@ -121,6 +143,7 @@ impl Lab {
             subject: None,
             exploration: Exploration::default(),
             rival: None,
+            contrast: None,
             pause_on: PauseOn::Nothing,
             surprise: None,
             serial: LABS.replace(LABS.get() + 1),
@@ -264,6 +287,8 @@ impl Lab {
     pub fn scenario(&self) -> String {
         match self.session.start().preset {
             Preset::Empty => own_rack(self.session.world()),
+            Preset::GuestCluster { era, .. } => format!("Guest cluster · {era}"),
+            Preset::ThreeDesigns(era) => format!("Three designs · {era}"),
             Preset::TwoNodeCsv(era) => format!("Two nodes, one CSV · {era}"),
             Preset::Cluster { nodes, witness, era } => {
                 format!("{nodes} nodes, {} · {era}", witness_words(witness))
@@ -346,4 +371,14 @@ where
         store.subscribe(check)
     });
     now
+}
+
+/// Goes on while there is something to compute.
+#[hook]
+pub fn use_slices(lab: &Store<Lab>, is_working: bool, go_on: fn(&mut Lab) -> bool) {
+    use_effect_with((lab.clone(), is_working), move |(lab, is_working)| {
+        let lab = lab.clone();
+        let slices = is_working.then(|| Slices::new(move || lab.write(go_on)));
+        move || drop(slices)
+    });
 }

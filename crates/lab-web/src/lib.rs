@@ -5,6 +5,7 @@ pub mod app;
 pub mod autosave;
 pub mod browser;
 pub mod console;
+mod contrast;
 mod crash;
 pub mod deed;
 pub mod desk;
@@ -74,10 +75,12 @@ fn obey(page: &Rc<RefCell<Option<Page>>>) {
     match &wish {
         Wish::Link(link) => follow(page.clone(), wish.clone(), Here::paused(link)),
         Wish::Room(_) => fill(page.clone(), wish),
-        Wish::Front | Wish::Watch | Wish::Build | Wish::Break | Wish::Free => match Lab::open(&wish) {
-            Some(lab) => enter(page, lab),
-            None => rest(page),
-        },
+        Wish::Front | Wish::Watch | Wish::Build | Wish::Break | Wish::Free | Wish::Guests | Wish::Designs => {
+            match Lab::open(&wish) {
+                Some(lab) => enter(page, lab),
+                None => rest(page),
+            }
+        }
     }
 }
 

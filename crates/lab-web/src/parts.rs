@@ -58,9 +58,9 @@ thread_local! {
     static PANELS: RefCell<[Option<Rc<dyn Panels>>; 2]> = const { RefCell::new([None, None]) };
 }
 
-/// The picture is a small part of its own: most labs show it first, and it need not wait for the panels.
+/// Picture, tree and details are a small part of their own: most labs show them first, and they need not wait for the panels.
 fn is_picture(piece: Piece) -> bool {
-    piece == Piece::Datacenter
+    matches!(piece, Piece::Datacenter | Piece::Tree | Piece::Details)
 }
 
 /// What draws a piece that does not come with the page.

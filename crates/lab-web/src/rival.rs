@@ -8,6 +8,7 @@ use lab_session::{BranchError, Entry, Session};
 use lab_shell::mirror;
 use lab_units::MigrationId;
 use lab_view::migration::{self, MigrationView};
+use lab_world::service::Service;
 use lab_world::state::{Migration, MigrationState};
 use lab_world::{Command, World};
 
@@ -34,7 +35,7 @@ pub struct Beside {
     pub view: MigrationView,
 }
 
-/// A copy is played on this long at most, so that the migrations under way there come to an end.
+/// A copy is played on this long at most, so that the migrations and failovers under way there come to an end.
 const LONGEST: SimDuration = SimDuration::from_secs(3_600);
 /// Due entries handled meanwhile, at most.
 const MOST_STEPS: u64 = 400_000;
@@ -64,8 +65,12 @@ impl Lab {
         let (steps, goal) = (self.session.steps().max(session.steps()) + MOST_STEPS, end + LONGEST);
         let is_over = move |session: &Session| {
             let is_moving = |migration: &Migration| migration.state == MigrationState::Running;
-            let rests = || !session.world().migrations.values().any(is_moving);
-            !session.is_rewound() && (rests() || session.steps() > steps)
+            let is_recovering =
+                |service: &Service| service.outage.is_some_and(|outage| outage.cause.passes());
+            let world = session.world();
+            let is_calm =
+                || !world.migrations.values().any(is_moving) && !world.services.values().any(is_recovering);
+            !session.is_rewound() && (is_calm() || session.steps() > steps)
         };
         let arrive = |lab: &mut Lab, session: Session| {
             lab.rival = Some(Rc::new(Rival { branch: name, end: session.fork() }));
@@ -183,6 +188,6 @@ impl Lab {
     }
 }
 
-fn not_so(error: &BranchError) -> Reason {
+pub(crate) fn not_so(error: &BranchError) -> Reason {
     Reason { fact: error.to_string().into(), remedy: "".into() }
 }

@@ -1,6 +1,6 @@
 //! The thing one points at: the same key in the tree, the diagram, the details.
 
-use lab_units::{ArrayId, HostId, LunId, NetworkId, VmId};
+use lab_units::{ArrayId, ClusterId, HostId, LunId, NetworkId, ServiceId, VmId};
 use lab_world::World;
 use yew::{AttrValue, hook};
 
@@ -11,8 +11,8 @@ use crate::store::use_store;
 /// A selectable thing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Thing {
-    /// The cluster as a whole.
-    Cluster,
+    /// A cluster of hosts or of guests.
+    Cluster(ClusterId),
     /// A host.
     Host(HostId),
     /// A VM.
@@ -23,13 +23,20 @@ pub enum Thing {
     Array(ArrayId),
     /// A LUN.
     Lun(LunId),
+    /// A service that clients use.
+    Service(ServiceId),
 }
 
 impl Thing {
+    /// The only cluster of most labs.
+    pub const FIRST_CLUSTER: Thing = Thing::Cluster(ClusterId::FIRST);
+
     /// The key widgets carry.
     pub fn key(self) -> AttrValue {
         let (kind, number) = match self {
-            Thing::Cluster => return "cluster".into(),
+            Thing::Cluster(ClusterId::FIRST) => return "cluster".into(),
+            Thing::Cluster(id) => ("cluster", id.0),
+            Thing::Service(id) => ("service", id.0),
             Thing::Host(id) => ("host", id.0),
             Thing::Vm(id) => ("vm", id.0),
             Thing::Network(id) => ("net", id.0),
@@ -42,11 +49,13 @@ impl Thing {
     /// The thing behind a key; `None` for folders and for what is no key.
     pub fn of(key: &str) -> Option<Thing> {
         if key == "cluster" {
-            return Some(Thing::Cluster);
+            return Some(Thing::FIRST_CLUSTER);
         }
         let (kind, number) = key.split_once('-')?;
         let number = number.parse().ok()?;
         match kind {
+            "cluster" => Some(Thing::Cluster(ClusterId(number))),
+            "service" => Some(Thing::Service(ServiceId(number))),
             "host" => Some(Thing::Host(HostId(number))),
             "vm" => Some(Thing::Vm(VmId(number))),
             "net" => Some(Thing::Network(NetworkId(number))),
@@ -59,13 +68,31 @@ impl Thing {
     /// Whether there is such a thing: undo takes away what was built, whoever still points at it.
     pub fn is_in(self, world: &World) -> bool {
         match self {
-            Thing::Cluster => world.cluster().is_some(),
+            Thing::Cluster(id) => world.clusters.contains(id),
+            Thing::Service(id) => world.services.contains(id),
             Thing::Host(id) => world.hosts.contains(id),
             Thing::Vm(id) => world.vms.contains(id),
             Thing::Network(id) => world.networks.contains(id),
             Thing::Array(id) => world.arrays.contains(id),
             Thing::Lun(id) => world.luns.contains(id),
         }
+    }
+
+    /// The cluster that it belongs to. A VM belongs to the hosts' cluster, its guest to the guest cluster.
+    pub fn cluster(self, world: &World) -> Option<ClusterId> {
+        match self {
+            Thing::Cluster(id) => Some(id).filter(|_| self.is_in(world)),
+            Thing::Host(id) => world.cluster_of(id),
+            Thing::Vm(id) => world.cluster_of_vm(id),
+            Thing::Lun(id) => world.cluster_of_disk(id),
+            Thing::Service(id) => world.cluster_of_group(world.services.get(id)?.group?),
+            Thing::Network(_) | Thing::Array(_) => None,
+        }
+    }
+
+    /// The lab with that cluster in focus.
+    pub fn in_focus(self, world: &World) -> std::borrow::Cow<'_, World> {
+        world.about(self.cluster(world))
     }
 }
 
@@ -76,6 +103,15 @@ pub fn use_selected() -> Option<Thing> {
     use_lab_still(selected, |lab, thing| thing.filter(|thing| thing.is_in(lab.session.world())))
 }
 
+/// The cluster that the reader looks at: that of the selected thing, or else the first.
+#[hook]
+pub fn use_cluster() -> ClusterId {
+    let selected = use_selected();
+    use_lab_still(selected, |lab, thing| {
+        thing.and_then(|it| it.cluster(lab.session.world())).unwrap_or(ClusterId::FIRST)
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -83,7 +119,7 @@ mod tests {
     #[test]
     fn keys_lead_back_to_their_things() {
         let things = [
-            Thing::Cluster,
+            Thing::FIRST_CLUSTER,
             Thing::Host(HostId(3)),
             Thing::Vm(VmId(0)),
             Thing::Network(NetworkId(7)),

@@ -419,7 +419,7 @@ async fn quorum_panel(nodes: u32) -> (Element, Store<Lab>) {
     let lab = Store::new(lab);
     let root = show("quorum", &lab).await;
     until("every order has been tried", || {
-        all(&root, ".vote-cell") > 0 && lab.read(|lab| lab.matrix_now().permille.is_none())
+        all(&root, ".vote-cell") > 0 && lab.read(|lab| lab.matrix_now(ClusterId::FIRST).permille.is_none())
     })
     .await;
     settle().await;

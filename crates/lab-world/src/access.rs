@@ -49,6 +49,7 @@ impl World {
     /// Up to 2012 R2 nodes are in the domain (facts: validation §5); later they may all be in a workgroup (facts: versions,
     /// workgroup cluster).
     pub(crate) fn admit_domains(&self, hosts: &[HostId]) -> Result<(), Refusal> {
+        self.admit_one_level(hosts)?;
         let Some(outside) = hosts.iter().map(|host| &self.hosts[*host]).find(|host| !host.domain) else {
             return Ok(());
         };

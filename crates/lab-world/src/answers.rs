@@ -190,12 +190,15 @@ impl World {
     /// Every host reaches it by its client network.
     pub(crate) fn share_answer(&mut self, host: HostId, command: ShareCommand) -> ShareReply {
         let answers = self.on_client_network(host) && self.is_share_up();
+        // The server breaks the lock of a client that does not answer; assumed.
+        let is_stale =
+            self.witness_share().and_then(|share| share.lock).is_some_and(|holder| self.is_paused(holder));
         let Some(share) = self.witness_shares.get_mut(&self.focus.cluster).filter(|_| answers) else {
             return ShareReply::Unreachable;
         };
         match command {
             ShareCommand::Claim => match share.lock {
-                Some(holder) if holder != host => ShareReply::Denied,
+                Some(holder) if holder != host && !is_stale => ShareReply::Denied,
                 Some(_) | None => {
                     share.lock = Some(host);
                     ShareReply::Granted(share.tag)
@@ -217,10 +220,10 @@ impl World {
 
     /// True if the host has power and an enabled NIC on some network that is not down.
     fn on_client_network(&self, host: HostId) -> bool {
-        self.hosts[host].power != Power::Off
-            && self
-                .nics
-                .values()
-                .any(|nic| nic.host == host && nic.enabled && self.networks[nic.network].carries_addresses())
+        let leads_out = |id| {
+            let nic = &self.nics[id];
+            nic.enabled && self.uplink(id).is_some() && self.networks[nic.network].carries_addresses()
+        };
+        self.hosts[host].power != Power::Off && self.nics.ids_of(host).any(leads_out)
     }
 }

@@ -7,6 +7,7 @@ use lab_cluster::{
     ClusterService, GroupKind, Input, Message, Note, Order, Out, Phase, StartMode, StopReason, Timer,
     Witness, WitnessHealth,
 };
+use lab_kernel::SimDuration;
 use lab_units::{ClusterId, GroupId, HostId, Name, NodeId, NodeSet};
 
 use crate::due::Due;
@@ -365,6 +366,7 @@ impl World {
                 | Note::GroupFailed { group, .. }
                 | Note::MoveFailed { group, .. },
             ) => Some(*group),
+            Out::Service { group, .. } => Some(*group),
             Out::Vm { vm, .. } => self.vms.get(*vm)?.group,
             Out::Note(_)
             | Out::Send { .. }
@@ -394,6 +396,7 @@ impl World {
                 let input = Box::new(Input::Share(self.share_answer(host, command)));
                 cx.after(timing::STORAGE_ANSWER, Due::Answer { host, run, input });
             }
+            Out::Service { group, order } => self.service_order(host, group, order, cx),
             Out::Vm { vm, order } => self.vm_order(host, vm, order, cx),
             Out::After(span, timer) => {
                 cx.after(span, Due::ServiceTimer { host, run, timer });
@@ -421,7 +424,11 @@ impl World {
     fn send(&mut self, host: HostId, to: NodeId, message: Arc<Message>, cx: &mut Cx<'_>) {
         let (Some(receiver), Some(from)) = (self.host_of(to), self.node_of(host)) else { return };
         let Some(network) = self.working_network(host, receiver) else { return };
-        let latency = self.networks[network].latency;
+        // A virtual switch hands packets to its guests one after the other. This also keeps the instants of a regroup short.
+        let queued = self
+            .vm_of(receiver)
+            .map_or(SimDuration::ZERO, |_| SimDuration::from_nanos(100 * u64::from(to.0)));
+        let latency = self.networks[network].latency + queued;
         cx.after(latency, Due::Deliver { to: receiver, from, message, sender: host });
     }
 
@@ -433,12 +440,13 @@ impl World {
         sender: HostId,
         cx: &mut Cx<'_>,
     ) {
-        if !self.hosts.contains(sender) || self.working_network(sender, to).is_none() {
+        if self.needs_not_hear(to, from, &message)
+            || !self.hosts.contains(sender)
+            || self.working_network(sender, to).is_none()
+        {
             return;
         }
-        if self.needs_not_hear(to, from, &message) {
-            return;
-        }
+
         let message = Arc::unwrap_or_clone(message);
         if matches!(message, Message::Welcome(_)) {
             self.welcomed(to, from, message, cx);

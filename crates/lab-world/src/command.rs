@@ -468,6 +468,10 @@ pub enum Command {
         /// The command.
         command: Box<Command>,
     },
+    /// Sets up a guest, its networks or its shared disks.
+    Guest(crate::guest_os::GuestCommand),
+    /// Installs a service, in a cluster or on machines of its own.
+    AddService(crate::service::ServiceSpec),
 }
 
 /// A change of whose member a machine is (S2-14 to S2-16).

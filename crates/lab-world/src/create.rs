@@ -105,6 +105,9 @@ impl World {
                 })
             })
         };
+        let access = |id| {
+            hosts.iter().filter_map(|host| self.access_adapter(*host)).any(|nic| self.nics[nic].network == id)
+        };
         let named = |name: &Name| {
             let name = name.as_str().to_ascii_lowercase();
             ["public", "management", "client"].iter().any(|word| name.contains(word))
@@ -115,7 +118,9 @@ impl World {
             .filter(|(id, network)| seen(*id) && network.fabric.is_none())
             .map(|(id, network)| match () {
                 () if storage(id) => (id, NetworkRole::None),
-                () if switched(id) || named(&network.name) => (id, NetworkRole::ClusterAndClient),
+                () if switched(id) || access(id) || named(&network.name) => {
+                    (id, NetworkRole::ClusterAndClient)
+                }
                 () => (id, NetworkRole::ClusterOnly),
             })
             .collect()
@@ -183,7 +188,7 @@ impl World {
 
     /// Gives a disk its name in the cluster, and takes it offline in every host's Disk Management.
     pub(crate) fn name_disk(&mut self, lun: LunId) -> Name {
-        for (_, host) in self.hosts.iter_mut() {
+        for (_, host) in self.hosts.edit().iter_mut() {
             for (_, disk) in host.disks.iter_mut().filter(|(_, disk)| disk.lun == lun) {
                 disk.online = false;
             }
@@ -231,18 +236,17 @@ impl World {
     }
 
     /// The group of a disk in Available Storage.
-    fn disk_group(&self, lun: LunId) -> Option<GroupId> {
+    pub(crate) fn disk_group(&self, lun: LunId) -> Option<GroupId> {
         let groups = &self.database()?.groups;
         groups.iter().find(|(_, group)| group.kind == GroupKind::Disk(lun)).map(|(id, _)| *id)
     }
 
-    /// True if a disk in Available Storage belongs to a role: its group has the role's name.
-    pub fn serves_files(&self, lun: LunId) -> bool {
-        let of_it = self.cluster().zip(self.disk_group(lun));
-        of_it.is_some_and(|(cluster, group)| cluster.labels.get(&group) != cluster.disks.get(&lun))
+    /// True if a service has its data on this disk.
+    pub fn has_service(&self, lun: LunId) -> bool {
+        self.services.values().any(|service| service.spec.storage == Some(lun))
     }
 
-    pub(crate) fn admit_file_server(&self, lun: LunId, name: &Name) -> Result<(), Refusal> {
+    pub(crate) fn admit_disk_for_service(&self, lun: LunId) -> Result<(), Refusal> {
         let disk = self.luns.get(lun).ok_or(Refusal::Gone)?;
         let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
         if self.csvs.values().any(|csv| csv.lun == lun) {
@@ -251,26 +255,19 @@ impl World {
             let refusal = if only { StorageRefusal::CsvForHyperV } else { StorageRefusal::CsvForScaleOut };
             return Err(refusal(disk.name.clone()).into());
         }
-        if self.disk_group(lun).is_none() || self.serves_files(lun) {
+        if self.disk_group(lun).is_none() || self.has_service(lun) {
             return Err(Refusal::DiskNotAvailable(disk.name.clone()));
         }
         if disk.volume().is_none() {
             return Err(Refusal::DiskNotFormatted(disk.name.clone()));
         }
-        self.admit_role_name(name)?;
-        crate::hardware::admit_name(name, self.hosts.values().map(|host| &host.name))
+        Ok(())
     }
 
     /// No two groups have the same name, and the two core groups are always there (facts: roles §1).
-    fn admit_role_name(&self, name: &Name) -> Result<(), Refusal> {
+    pub(crate) fn admit_role_name(&self, name: &Name) -> Result<(), Refusal> {
         let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
         crate::hardware::admit_name(name, cluster.labels.values().chain([&"Available Storage".into()]))
-    }
-
-    pub(crate) fn add_file_server(&mut self, lun: LunId, name: Name, cx: &mut Cx<'_>) {
-        let group = self.disk_group(lun).expect("the disk was admitted as one in Available Storage");
-        self.info().labels.insert(group, name);
-        cx.emit_as_cause(Event::FileServerAdded(lun));
     }
 
     pub(crate) fn admit_csv(&self, lun: LunId) -> Result<(), Refusal> {
@@ -287,7 +284,7 @@ impl World {
         if self.csvs.values().any(|csv| csv.lun == lun) {
             return Err(Refusal::DiskIsCsv(disk.name.clone()));
         }
-        if self.disk_group(lun).is_none() || self.serves_files(lun) {
+        if self.disk_group(lun).is_none() || self.has_service(lun) {
             return Err(Refusal::DiskNotAvailable(disk.name.clone()));
         }
         if disk.volume().is_some() { Ok(()) } else { Err(Refusal::DiskNotFormatted(disk.name.clone())) }
@@ -435,6 +432,9 @@ impl World {
                 }
                 if disk.volume().is_none() {
                     return Err(Refusal::DiskNotFormatted(disk.name.clone()));
+                }
+                if self.has_service(lun) {
+                    return Err(Refusal::DiskNotAvailable(disk.name.clone()));
                 }
                 match self.vms.values().find(|vm| vm.home == VmHome::Lun(lun)) {
                     Some(vm) => Err(Refusal::DiskInUse { disk: disk.name.clone(), vm: vm.name.clone() }),

@@ -51,7 +51,7 @@ impl World {
     /// Tells of every node whose way to a volume is another than before (5121, 5136, 5142).
     pub(crate) fn tell_csv_modes(&mut self, cx: &mut Cx<'_>) {
         self.modes_due = false;
-        let hosts: Vec<HostId> = self.hosts.ids().collect();
+        let hosts: Vec<HostId> = self.hosts.with_guests().ids().collect();
         let volumes: Vec<CsvId> = self.csvs.ids().collect();
         for csv in volumes {
             for &host in &hosts {

@@ -9,7 +9,7 @@ use crate::world::World;
 impl World {
     pub(crate) fn write_digest(&self, digest: &mut Digest) {
         digest.u64(self.seed);
-        for (id, host) in self.hosts.iter() {
+        for (id, host) in self.hosts.with_guests().iter() {
             digest.plain(&(id, host));
         }
         for (id, network) in self.networks.iter() {
@@ -31,6 +31,8 @@ impl World {
             digest.plain(&(id, csv));
         }
         self.digest_vms(digest);
+        self.services.iter().for_each(|service| digest.plain(&service));
+        digest.plain(&self.vhds);
         self.digest_migrations(digest);
         digest.plain(&self.transfers);
         digest.bool(self.shares_due);
@@ -50,7 +52,7 @@ impl World {
             digest.plain(&(id, &vm.name, vm.memory, vm.home, &vm.path, vm.vhd, &vm.switch, &vm.pass_through));
             digest.plain(&(vm.disk_load, vm.disk_rate));
             digest.plain(&vm.moving);
-            digest.plain(&(&vm.hbas, &vm.san));
+            digest.plain(&(&vm.hbas, &vm.san, vm.uses_set_b, vm.guest));
             digest.plain(&(vm.registered, vm.runs, &vm.saved, vm.dvd, vm.compatible, vm.group, vm.work));
             vm.writer.write(digest);
         }

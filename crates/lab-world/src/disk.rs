@@ -75,7 +75,7 @@ impl World {
 
     /// NTFS belongs to one host at a time: a second one that mounts it read-write damages it (S1-38).
     fn wrote_volume(&mut self, host: HostId, lun: LunId, cx: &mut Cx<'_>) {
-        let others_online = self.hosts.iter().any(|(other, machine)| {
+        let others_online = self.hosts.with_guests().iter().any(|(other, machine)| {
             other != host && machine.disks.values().any(|disk| disk.lun == lun && disk.online)
         });
         let Some(volume) = self.luns[lun].volume_mut() else { return };
@@ -168,8 +168,11 @@ impl World {
         let has_it =
             |machine: &crate::state::Host| machine.disks.values().any(|disk| disk.lun == id && disk.online);
         let formatted = self.luns[id].volume().is_some();
-        let mounted =
-            self.hosts.iter().filter(|(other, machine)| *other == host || (formatted && has_it(machine)));
+        let mounted = self
+            .hosts
+            .with_guests()
+            .iter()
+            .filter(|(other, machine)| *other == host || (formatted && has_it(machine)));
         let writers: Set<HostId> = mounted.map(|(other, _)| other).collect();
         let lun = &mut self.luns[id];
         let size = lun.size;

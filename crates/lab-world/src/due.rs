@@ -6,7 +6,7 @@ use crate::event::VmStop;
 use crate::fault::Fault;
 use lab_cluster::{DiskCommand, DiskReply, Input, Message, StartMode, Timer, VmReport};
 use lab_kernel::SimTime;
-use lab_units::{HostId, LunId, MigrationId, NodeId, VmId};
+use lab_units::{HostId, LunId, MigrationId, NodeId, ServiceId, VmId};
 
 /// One entry of the calendar.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -189,6 +189,17 @@ pub enum Due {
         /// Of which VM.
         vm: VmId,
     },
+    /// A service has finished starting or stopping on a machine.
+    Service {
+        /// Which.
+        service: ServiceId,
+        /// Where.
+        host: HostId,
+        /// Of which start or stop.
+        step: u32,
+    },
+    /// Load balancers look which of their members have been silent for too long.
+    Converge,
 }
 
 impl Due {
@@ -204,6 +215,7 @@ impl Due {
             | Self::Answer { host, .. }
             | Self::Route { host, .. }
             | Self::React { host, .. }
+            | Self::Service { host, .. }
             | Self::HangLimit { host, .. }
             | Self::IsolationOver { host, .. } => Some(*host),
             Self::Flap { .. }
@@ -217,6 +229,7 @@ impl Due {
             | Self::Strike(_)
             | Self::Mirrored { .. }
             | Self::Shares
+            | Self::Converge
             | Self::Transfer { .. } => None,
         }
     }

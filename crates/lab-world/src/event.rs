@@ -5,7 +5,7 @@ use lab_kernel::SimDuration;
 use lab_units::scsi::ScsiStatus;
 use lab_units::{
     ArrayId, BitsPerSec, Bytes, CsvId, GroupId, HostId, LunId, MigrationId, Name, NetworkId, NicId, NodeId,
-    TargetId, VmId,
+    ServiceId, TargetId, VmId,
 };
 
 use crate::command::{ArrayChange, Feature, GuestSan, HostAccess, PathPolicy, ScsiAction};
@@ -607,6 +607,10 @@ pub enum Event {
     CsvFailed(CsvId),
     /// A disk became a clustered file server.
     FileServerAdded(LunId),
+    /// Something happened to a guest, or on a host for its guests.
+    Guest(HostId, crate::guest_os::GuestEvent),
+    /// Something happened to a service.
+    Service(ServiceId, crate::service::ServiceEvent),
 }
 
 /// Why a VM stopped.

@@ -42,7 +42,7 @@ impl Network {
 impl World {
     /// Refuses an adapter, or a port of an array, on a network of the other kind.
     pub(crate) fn admit_wire(&self, network: NetworkId, fibre: bool) -> Result<&Network, Refusal> {
-        let wire = self.networks.get(network).ok_or(Refusal::Gone)?;
+        let wire = self.networks.get(network).filter(|wire| !wire.is_virtual).ok_or(Refusal::Gone)?;
         match (wire.fabric.is_some(), fibre) {
             (true, false) => Err(StorageRefusal::IsFabric(wire.name.clone()).into()),
             (false, true) => Err(StorageRefusal::NoFabric(wire.name.clone()).into()),
@@ -58,15 +58,13 @@ impl World {
                 .iter()
                 .any(|zone| zone.members.ports.contains(&nic) && zone.members.arrays.contains(&array)),
         };
-        let mut ports = self
-            .adapters(host, network)
-            .filter(|(id, nic)| nic.enabled && zoned(*id) && self.sends(*id) && self.receives(*id));
+        let mut ports = self.adapters(host, network).filter(|(id, _)| zoned(*id) && self.is_wired(*id));
         ports.next().map(|(id, _)| id)
     }
 
     /// The adapters of `host` on `network`, enabled or not.
     pub(crate) fn adapters(&self, host: HostId, network: NetworkId) -> impl Iterator<Item = (NicId, &Nic)> {
-        self.nics.iter().filter(move |(_, nic)| nic.host == host && nic.network == network)
+        self.nics.ids_of(host).map(|id| (id, &self.nics[id])).filter(move |(_, nic)| nic.network == network)
     }
 
     pub(crate) fn admit_fabric(&self, name: &Name, bandwidth: BitsPerSec) -> Result<(), Refusal> {
@@ -102,6 +100,8 @@ impl World {
             client: false,
             sharing: false,
             npiv: spec.npiv,
+            switch: None,
+            filter: false,
         });
         cx.emit(Event::NicAdded(nic));
     }
@@ -179,7 +179,7 @@ impl World {
         {
             let open =
                 |host: &HostId| self.reaches_array(*host, array) && self.portal_answers(*host, array, fabric);
-            now.extend(self.hosts.ids().filter(open).map(|host| (host, array, fabric)));
+            now.extend(self.hosts.with_guests().ids().filter(open).map(|host| (host, array, fabric)));
         }
         if now == self.fabric_paths {
             return;

@@ -17,6 +17,7 @@ impl World {
     /// True if this LUN is a share.
     pub fn is_share(&self, lun: LunId) -> bool {
         self.luns.get(lun).is_some_and(|lun| self.arrays[lun.array].kind == ArrayKind::Smb)
+            && self.vhd_of(lun).is_none()
     }
 
     /// True if a VM's files lie on a share.

@@ -4,6 +4,8 @@ use lab_cluster::{Drain, InterfaceState, NetworkState, Note, StopReason, Witness
 use lab_kernel::SimDuration;
 
 use crate::event::{Event, VmStop};
+use crate::guest_os::GuestEvent;
+use crate::service::ServiceEvent;
 use crate::state::{CsvMode, RedirectCause};
 
 /// How bad an event is, in the words of the event viewer.
@@ -111,6 +113,9 @@ impl Event {
             | Self::HostAccessSet { .. }
             | Self::LunRemoved(_)
             | Self::TargetRemoved(_) => lab(Information),
+            Self::Guest(_, GuestEvent::Halted) | Self::Service(_, ServiceEvent::Failed(..)) => lab(Error),
+            Self::Service(_, ServiceEvent::Down(_) | ServiceEvent::Dropped(_)) => lab(Warning),
+            Self::Guest(..) | Self::Service(..) => lab(Information),
             Self::NetworkRoleSet { .. } => unnumbered(Information, CLUSTER),
             Self::PowerCut(_)
             | Self::StopError(_)

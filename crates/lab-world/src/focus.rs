@@ -204,7 +204,7 @@ impl Command {
                 | Self::AddWitnessShare { .. }
                 | Self::SetNetworkRole { .. }
                 | Self::SetMigrationNetworks(_)
-        )
+        ) || matches!(self, Self::AddService(spec) if spec.machines.is_empty())
     }
 
     /// The command without the cluster that it is addressed to.

@@ -7,7 +7,7 @@
 use lab_cluster::VmFailure;
 use lab_units::{ArrayId, HostId, LunId, Name, NetworkId, VmId};
 
-use crate::command::{ArrayKind, Feature, GuestSan, SwitchKind};
+use crate::command::{ArrayKind, Feature, GuestSan};
 use crate::event::Event;
 use crate::refusal::{Refusal, StorageRefusal};
 use crate::state::GuestPath;
@@ -28,9 +28,7 @@ impl World {
                 if self.vm_instance(id).is_some() || vm.saved.is_some() {
                     return Err(Refusal::VmNotOff(vm.name.clone()));
                 }
-                if vm.hbas.contains(fabric) {
-                    return Err(Refusal::AlreadySo);
-                }
+
                 if vm.hbas.len() >= MAX_HBAS {
                     return Err(StorageRefusal::TooManyHbas(vm.name.clone()).into());
                 }
@@ -38,9 +36,13 @@ impl World {
                 let lends = self.lends_port(self.vm_place(id), *fabric);
                 if lends { Ok(()) } else { Err(StorageRefusal::NoNpiv(name()).into()) }
             }
-            GuestSan::Grant(lun) => {
-                let lun = self.luns.get(*lun).ok_or(Refusal::Gone)?;
-                if lun.guests.contains(&id) { Err(Refusal::AlreadySo) } else { Ok(()) }
+            GuestSan::GrantSetA(_) if vm.hbas.is_empty() => {
+                Err(StorageRefusal::NotOnFabric(vm.name.clone()).into())
+            }
+            GuestSan::Grant(lun) | GuestSan::GrantSetA(lun) => {
+                let lun = self.admit_array_lun(*lun)?;
+                let same_sets = lun.only_set_a.contains(&id) == matches!(change, GuestSan::GrantSetA(_));
+                if lun.guests.contains(&id) && same_sets { Err(Refusal::AlreadySo) } else { Ok(()) }
             }
             GuestSan::Connect { lun, over } => {
                 let array = self.luns.get(*lun).ok_or(Refusal::Gone)?.array;
@@ -62,12 +64,38 @@ impl World {
     pub(crate) fn set_guest_san(&mut self, vm: VmId, change: GuestSan, cx: &mut Cx<'_>) {
         match &change {
             GuestSan::Hba(fabric) => self.vms[vm].hbas.push(*fabric),
-            GuestSan::Grant(lun) => drop(self.luns[*lun].guests.insert(vm)),
+            GuestSan::Grant(lun) => {
+                self.luns[*lun].guests.insert(vm);
+                self.luns[*lun].only_set_a.remove(&vm);
+            }
+            GuestSan::GrantSetA(lun) => {
+                self.luns[*lun].guests.insert(vm);
+                self.luns[*lun].only_set_a.insert(vm);
+            }
             GuestSan::Connect { lun, over } => {
                 self.vms[vm].san.push(GuestPath { lun: *lun, over: over.clone(), told: true })
             }
         }
         cx.emit_as_cause(Event::GuestSanSet { vm, change });
+        self.storage_changes += 1;
+    }
+
+    /// True if a LUN is unmasked for the addresses that a VM uses now.
+    pub(crate) fn is_granted_to_vm(&self, vm: VmId, lun: LunId) -> bool {
+        let lun = &self.luns[lun];
+        lun.guests.contains(&vm) && !(self.vms[vm].uses_set_b && lun.only_set_a.contains(&vm))
+    }
+
+    /// The destination of a live migration logs in with the VM's other address set, and must find every LUN there.
+    pub(crate) fn next_address_set_ready(&self, vm: VmId) -> Result<(), VmFailure> {
+        let misses = !self.vms[vm].uses_set_b && self.luns.values().any(|lun| lun.only_set_a.contains(&vm));
+        if misses { Err(VmFailure::AddressSet) } else { Ok(()) }
+    }
+
+    /// True if a guest speaks to the array through a port of its VM on this fabric.
+    pub(crate) fn has_virtual_port(&self, machine: HostId, array: ArrayId, fabric: NetworkId) -> bool {
+        let port = |vm| self.virtual_port(vm, self.host_under(machine), array, &self.networks[fabric].name);
+        self.vm_of(machine).and_then(port).is_some()
     }
 
     /// True if an HBA of `host` lends ports on the fabric to its VMs.
@@ -105,7 +133,7 @@ impl World {
             ArrayKind::Smb => None,
         };
         unit.up
-            && unit.guests.contains(&vm)
+            && self.is_granted_to_vm(vm, lun)
             && storage.serves()
             && !self.storage_cut.contains(&host)
             && network.is_some_and(|network| {
@@ -126,11 +154,7 @@ impl World {
 
     /// The network behind an external virtual switch of `host`.
     fn switched_network(&self, host: HostId, switch: &Name) -> Option<NetworkId> {
-        let kind = self.hosts[host].switches.iter().find(|known| known.name == *switch)?.kind;
-        match kind {
-            SwitchKind::External(nic) => self.nics.get(nic).filter(|nic| nic.enabled).map(|nic| nic.network),
-            SwitchKind::Internal | SwitchKind::Private => None,
-        }
+        self.nics.get(self.behind_switch(host, switch)?).filter(|nic| nic.enabled).map(|nic| nic.network)
     }
 
     /// Tells of every way of a running guest that was lost or is back.

@@ -10,7 +10,7 @@ use crate::command::{ArrayKind, ArraySpec, HostSpec, LunSpec, NetworkSpec, NicSp
 use crate::event::Event;
 use crate::fault::Fault;
 use crate::net::admit_address;
-use crate::refusal::{HostRefusal, Quantity, Refusal, StorageRefusal};
+use crate::refusal::{GuestRefusal, HostRefusal, Quantity, Refusal, StorageRefusal};
 use crate::scsi::{Abilities, LogicalUnit};
 use crate::state::{Array, Host, Lun, Network, Nic, Power, Target};
 use crate::transport::Transport;
@@ -19,7 +19,7 @@ use crate::world::{Cx, World};
 /// More would be no lab any more; every table of the page is made for these (product: numbers to meet).
 const MAX_HOSTS: usize = 64;
 pub(crate) const MAX_NETWORKS: usize = 64;
-const MAX_LUNS: usize = 256;
+pub(crate) const MAX_LUNS: usize = 256;
 
 /// `Err(Refusal::NameUnusable)` or `NameTaken` unless `name` can be given to a new thing among `taken`.
 pub(crate) fn admit_name<'a>(name: &Name, mut taken: impl Iterator<Item = &'a Name>) -> Result<(), Refusal> {
@@ -59,29 +59,24 @@ impl Network {
     /// One that is whole and without latency.
     pub(crate) fn new(name: Name, bandwidth: BitsPerSec) -> Self {
         let (subnet, latency, cuts) = (Name::from(""), SimDuration::ZERO, Set::new());
-        Self { name, subnet, bandwidth, latency, loss_permille: 0, down: false, cuts, fabric: None }
+        Self {
+            name,
+            subnet,
+            bandwidth,
+            latency,
+            loss_permille: 0,
+            down: false,
+            cuts,
+            fabric: None,
+            is_virtual: false,
+        }
     }
 }
 
-impl World {
-    /// Machines and clusters are computers of one domain: no two have the same name.
-    pub(crate) fn admit_computer_name(&self, name: &Name) -> Result<(), Refusal> {
-        let clusters = self.clusters.values().map(|cluster| &cluster.name);
-        admit_name(name, self.hosts.values().map(|host| &host.name).chain(clusters))
-    }
-
-    pub(crate) fn admit_host(&self, spec: &HostSpec) -> Result<(), Refusal> {
-        self.admit_computer_name(&spec.name)?;
-        admit_count(self.hosts.len(), MAX_HOSTS)?;
-        let rules = host_rules(spec.era);
-        admit_range(spec.memory, Bytes::mib(32), rules.memory, Quantity::Memory(spec.era))?;
-        admit_range(spec.cores, 1, rules.processors, Quantity::Cores(spec.era))?;
-        let fits = !rules.only_64_bit || crate::processor::abilities(spec.processor.as_str()).wide;
-        if fits { Ok(()) } else { Err(HostRefusal::Only64Bit(spec.era).into()) }
-    }
-
-    pub(crate) fn add_host(&mut self, spec: HostSpec, cx: &mut Cx<'_>) {
-        let host = self.hosts.insert(Host {
+impl Host {
+    /// Installed, joined to the domain and running.
+    pub(crate) fn new(spec: HostSpec) -> Self {
+        Self {
             name: spec.name,
             era: spec.era,
             edition: spec.edition,
@@ -109,7 +104,56 @@ impl World {
             path_policy: PathPolicy::default(),
             restarting: false,
             skeletons_until: SimTime::ZERO,
-        });
+            guest: None,
+        }
+    }
+}
+
+impl Lun {
+    /// Blank, and masked for everyone.
+    pub(crate) fn new(spec: LunSpec) -> Self {
+        Self {
+            name: spec.name,
+            array: spec.array,
+            size: spec.size,
+            thin: spec.thin,
+            alua: spec.alua,
+            up: true,
+            granted: Set::new(),
+            guests: Set::new(),
+            unit: LogicalUnit::new(if spec.persistent_reservation {
+                Abilities::FULL
+            } else {
+                Abilities::NO_RESERVATIONS
+            }),
+            allocated: if spec.thin { Bytes::ZERO } else { spec.size },
+            table: None,
+            database: None,
+            mounted: Set::new(),
+            only_set_a: Set::new(),
+        }
+    }
+}
+
+impl World {
+    /// Machines and clusters are computers of one domain: no two have the same name.
+    pub(crate) fn admit_computer_name(&self, name: &Name) -> Result<(), Refusal> {
+        let clusters = self.clusters.values().map(|cluster| &cluster.name);
+        admit_name(name, self.hosts.with_guests().values().map(|host| &host.name).chain(clusters))
+    }
+
+    pub(crate) fn admit_host(&self, spec: &HostSpec) -> Result<(), Refusal> {
+        self.admit_computer_name(&spec.name)?;
+        admit_count(self.hosts.len(), MAX_HOSTS)?;
+        let rules = host_rules(spec.era);
+        admit_range(spec.memory, Bytes::mib(32), rules.memory, Quantity::Memory(spec.era))?;
+        admit_range(spec.cores, 1, rules.processors, Quantity::Cores(spec.era))?;
+        let fits = !rules.only_64_bit || crate::processor::abilities(spec.processor.as_str()).wide;
+        if fits { Ok(()) } else { Err(HostRefusal::Only64Bit(spec.era).into()) }
+    }
+
+    pub(crate) fn add_host(&mut self, spec: HostSpec, cx: &mut Cx<'_>) {
+        let host = self.hosts.edit().insert(Host::new(spec));
         cx.emit(Event::HostAdded(host));
     }
 
@@ -167,6 +211,7 @@ impl World {
         name: &Name,
         address: Option<&Name>,
     ) -> Result<(), Refusal> {
+        self.admit_physical(host)?;
         self.hosts.get(host).ok_or(Refusal::Gone)?;
         admit_name(name, self.nics.values().filter(|nic| nic.host == host).map(|nic| &nic.name))?;
         address.map_or(Ok(()), |address| admit_name(address, self.nics.values().map(|nic| &nic.address)))
@@ -183,16 +228,23 @@ impl World {
             client: spec.client,
             sharing: spec.sharing,
             npiv: false,
+            switch: None,
+            filter: true,
         });
         cx.emit(Event::NicAdded(nic));
-        if let Some(cluster) = self.cluster_of(spec.host) {
+        self.adapters_changed(spec.host, cx);
+    }
+
+    /// A machine has an adapter on a network that its cluster may not know yet.
+    pub(crate) fn adapters_changed(&mut self, host: HostId, cx: &mut Cx<'_>) {
+        if let Some(cluster) = self.cluster_of(host) {
             self.within(Some(cluster), Self::find_networks);
         }
-        self.paths_of_changed(&[spec.host], cx);
+        self.paths_of_changed(&[host], cx);
     }
 
     /// The next address of a subnet that nobody has, from .11 on: `10.0.1.0/24` gives `10.0.1.11`.
-    fn free_address(&self, network: lab_units::NetworkId) -> Name {
+    pub(crate) fn free_address(&self, network: lab_units::NetworkId) -> Name {
         let subnet = self.networks[network].subnet.as_str();
         let stem =
             subnet.split('/').next().and_then(|base| base.rsplit_once('.')).map_or(subnet, |(stem, _)| stem);
@@ -241,30 +293,12 @@ impl World {
     }
 
     pub(crate) fn add_lun(&mut self, spec: LunSpec, cx: &mut Cx<'_>) {
-        let lun = self.luns.insert(Lun {
-            name: spec.name,
-            array: spec.array,
-            size: spec.size,
-            thin: spec.thin,
-            alua: spec.alua,
-            up: true,
-            granted: Set::new(),
-            guests: Set::new(),
-            unit: LogicalUnit::new(if spec.persistent_reservation {
-                Abilities::FULL
-            } else {
-                Abilities::NO_RESERVATIONS
-            }),
-            allocated: if spec.thin { Bytes::ZERO } else { spec.size },
-            table: None,
-            database: None,
-            mounted: Set::new(),
-        });
+        let lun = self.luns.insert(Lun::new(spec));
         cx.emit(Event::LunAdded(lun));
     }
 
     pub(crate) fn admit_grant(&self, lun: LunId, hosts: &[HostId]) -> Result<(), Refusal> {
-        let lun = self.luns.get(lun).ok_or(Refusal::Gone)?;
+        let lun = self.admit_array_lun(lun)?;
         self.admit_hosts(hosts)?;
         if hosts.iter().all(|host| lun.granted.contains(host)) { Err(Refusal::AlreadySo) } else { Ok(()) }
     }
@@ -278,7 +312,7 @@ impl World {
     }
 
     pub(crate) fn admit_revoke(&self, lun: LunId, hosts: &[HostId]) -> Result<(), Refusal> {
-        let lun = self.luns.get(lun).ok_or(Refusal::Gone)?;
+        let lun = self.admit_array_lun(lun)?;
         self.admit_hosts(hosts)?;
         if hosts.iter().any(|host| lun.granted.contains(host)) { Ok(()) } else { Err(Refusal::AlreadySo) }
     }
@@ -295,7 +329,7 @@ impl World {
 
     /// Nobody may see it, no target offers it, and no VM uses it.
     pub(crate) fn admit_remove_lun(&self, id: LunId) -> Result<(), Refusal> {
-        let unit = self.luns.get(id).ok_or(Refusal::Gone)?;
+        let unit = self.admit_array_lun(id)?;
         let lun = unit.name.clone();
         let is_witness = self.configured_witness() == Some(Witness::Disk(id));
         let offered = self.targets.values().any(|target| target.luns.contains(&id));
@@ -311,7 +345,7 @@ impl World {
 
     /// Its blocks go back to the pool, and it leaves the list of every host that has kept it.
     pub(crate) fn remove_lun(&mut self, lun: LunId, cx: &mut Cx<'_>) {
-        for (_, host) in self.hosts.iter_mut() {
+        for (_, host) in self.hosts.edit().iter_mut() {
             if host.disks.values().any(|disk| disk.lun == lun) {
                 host.disks.retain(|_, disk| disk.lun != lun);
             }
@@ -327,7 +361,7 @@ impl World {
         }
         self.admit_licence(spec.array)?;
         for lun in &spec.luns {
-            let lun = self.luns.get(*lun).ok_or(Refusal::Gone)?;
+            let lun = self.admit_array_lun(*lun)?;
             if lun.array != spec.array {
                 return Err(Refusal::LunOfOtherArray(lun.name.clone()));
             }
@@ -353,7 +387,7 @@ impl World {
 
     pub(crate) fn admit_remove_target(&self, target: TargetId) -> Result<(), Refusal> {
         let offer = self.targets.get(target).ok_or(Refusal::Gone)?;
-        match self.hosts.values().find(|host| host.sessions.contains_key(&target)) {
+        match self.hosts.with_guests().values().find(|host| host.sessions.contains_key(&target)) {
             Some(_) => Err(StorageRefusal::TargetInUse(offer.iqn.clone()).into()),
             None => Ok(()),
         }
@@ -399,7 +433,9 @@ impl World {
         let machine = self.hosts.get(host).ok_or(Refusal::Gone)?;
         let name = || machine.name.clone();
         match machine.power {
+            _ if self.is_paused(host) => Err(GuestRefusal::GuestPaused(name()).into()),
             Power::On => Ok(machine),
+            Power::Off if machine.guest.is_some() => Err(GuestRefusal::GuestOff(name()).into()),
             Power::Off => Err(Refusal::HostNotRunning(name())),
             Power::Starting => Err(HostRefusal::Starting(name()).into()),
             Power::ShuttingDown => Err(HostRefusal::ShuttingDown(name()).into()),

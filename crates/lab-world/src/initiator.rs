@@ -68,7 +68,11 @@ impl World {
             return Err(StorageRefusal::WrongSecret(offer.iqn.clone()).into());
         }
         // S2-26: without the tick for concurrent connections the second node cannot join.
-        let taken = self.hosts.iter().any(|(other, its)| other != host && its.sessions.contains_key(&target));
+        let taken = self
+            .hosts
+            .with_guests()
+            .iter()
+            .any(|(other, its)| other != host && its.sessions.contains_key(&target));
         if taken && !offer.multiple { Err(Refusal::TargetBusy(offer.iqn.clone())) } else { Ok(offer) }
     }
 
@@ -128,7 +132,7 @@ impl World {
     }
 
     /// Disks behind a session that is gone are gone, too.
-    fn forget_disks(&mut self, host: HostId) {
+    pub(crate) fn forget_disks(&mut self, host: HostId) {
         let gone: Vec<u32> = self.hosts[host]
             .disks
             .iter()
@@ -162,7 +166,11 @@ impl World {
     fn offered(&self, host: HostId) -> Vec<(LunId, Option<NetworkId>)> {
         let mut found = Vec::new();
         for (lun, unit) in self.luns.iter() {
-            let granted = unit.up && unit.granted.contains(&host) && self.reaches_array(host, unit.array);
+            if self.vhd_of(lun).is_some() {
+                found.extend(self.is_granted(host, lun).then_some((lun, None)));
+                continue;
+            }
+            let granted = unit.up && self.is_granted(host, lun) && self.reaches_array(host, unit.array);
             let array = &self.arrays[unit.array];
             // A share is no disk.
             if array.kind == ArrayKind::Smb {
@@ -183,6 +191,7 @@ impl World {
     /// True if a disk is still behind a session, or needs none.
     fn is_offered(&self, host: HostId, disk: &Disk) -> bool {
         match self.arrays[self.luns[disk.lun].array].kind {
+            _ if self.vhd_of(disk.lun).is_some() => self.is_granted(host, disk.lun),
             ArrayKind::Iscsi => self
                 .sessions_to(host, disk.lun)
                 .any(|network| disk.portal.is_none_or(|portal| portal == network)),

@@ -52,7 +52,7 @@ impl World {
                 // Its disks may come back before the cluster says that it may go on.
                 let instance = self.hosts[host].instances.get_mut(&vm).expect("its state was just read");
                 (instance.state, instance.waiting) = (InstanceState::Isolated, None);
-                cx.emit(Event::VmCritical { vm, host, critical: true });
+                cx.emit(Event::VmCritical { vm, host, critical: true }); self.follow_vm(vm, cx);
             }
             Some(_) | None => self.stop_instance(vm, host, VmStop::ServiceEnded, cx),
         }
@@ -116,6 +116,7 @@ impl World {
         self.vms[vm].writer.stand_until(cx.now());
         self.set_instance(vm, host, InstanceState::Running);
         cx.emit(Event::VmCritical { vm, host, critical: false });
+        self.follow_vm(vm, cx);
         self.storage_changed(cx);
     }
 }

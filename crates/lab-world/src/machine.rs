@@ -31,10 +31,10 @@ impl World {
     fn adapter(&self, host: HostId, network: NetworkId, role: NetworkRole) -> Option<Adapter> {
         self.nics.of(host).find(|nic| nic.network == network)?;
         let open = self.nic_on(host, network);
-        let passes = |nic| self.sends(nic) && self.receives(nic);
+
         Some(Adapter {
             enabled: open.is_some(),
-            works: open.is_some_and(passes) && !self.networks[network].down,
+            works: open.is_some_and(|nic| self.has_link(nic)),
             clients: role == NetworkRole::ClusterAndClient,
         })
     }

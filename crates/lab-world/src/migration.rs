@@ -318,6 +318,7 @@ impl World {
                 let (vm, from) = (migration.vm, migration.from);
                 cx.emit_as_cause(Event::SwitchDecided { migration: id, reason });
                 self.set_instance(vm, from, InstanceState::Blackout);
+                self.follow_vm(vm, cx);
                 self.moment_came(Moment::StopAndCopy, cx);
                 // The cap on the rate is lifted for the last copy.
                 self.rates_changed(cx);
@@ -355,6 +356,7 @@ impl World {
         migration.ended = Some(at);
         let (vm, from, to) = (migration.vm, migration.from, migration.to);
         self.vms[vm].registered = to;
+        self.vms[vm].uses_set_b ^= true;
         if self.follows_its_files(vm, to).is_some() {
             self.change_over(vm, cx);
         }
@@ -389,6 +391,7 @@ impl World {
         {
             self.vms[vm].writer.stand_until(cx.now());
             self.set_instance(vm, from, InstanceState::Running);
+            self.follow_vm(vm, cx);
         }
         self.unreserve(vm, to);
         if self.follows_its_files(vm, to).is_some() {

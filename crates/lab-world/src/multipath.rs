@@ -71,7 +71,7 @@ impl World {
     pub fn portal_answers(&self, host: HostId, array: ArrayId, network: NetworkId) -> bool {
         self.arrays[array].portals().any(|portal| portal == network)
             && !self.networks[network].down
-            && self.port_to(host, array, network).is_some()
+            && (self.port_to(host, array, network).is_some() || self.has_virtual_port(host, array, network))
     }
 
     /// The portals over which `host` is logged in where `lun` is offered, in the array's order; on fabrics those that
@@ -82,8 +82,9 @@ impl World {
         let fibre = self.arrays[array].kind == ArrayKind::FibreChannel;
         let over = move |network: &NetworkId| {
             if fibre {
-                let seen = self.luns[lun].granted.contains(&host);
-                return seen && self.adapters(host, *network).next().is_some();
+                let is_virtual = self.vm_of(host).is_some_and(|vm| self.vms[vm].hbas.contains(network));
+                return self.is_granted(host, lun)
+                    && (is_virtual || self.adapters(host, *network).next().is_some());
             }
             let has = |target: &TargetId| self.targets[*target].luns.contains(&lun);
             machine.sessions.iter().any(|(target, session)| session.contains_key(network) && has(target))
@@ -224,6 +225,7 @@ impl World {
         self.tell_guest_paths(cx);
         let changed: Vec<(HostId, TargetId, NetworkId, bool)> = self
             .hosts
+            .with_guests()
             .iter()
             .flat_map(|(host, machine)| machine.sessions.iter().map(move |entry| (host, entry)))
             .filter(|(_, (_, session))| session.len() > 1)
@@ -252,7 +254,7 @@ impl World {
             None => self.reaches_lun(host, disk.lun),
             Some(portal) => {
                 unit.up
-                    && unit.granted.contains(&host)
+                    && self.is_granted(host, disk.lun)
                     && self.reaches_array(host, unit.array)
                     && self.portal_answers(host, unit.array, portal)
             }

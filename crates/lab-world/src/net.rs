@@ -6,13 +6,14 @@
 
 use lab_cluster::{Heartbeat, Input};
 use lab_kernel::SimDuration;
-use lab_units::{BitsPerSec, ClusterId, HostId, NetworkId, NicId};
+use lab_units::{BitsPerSec, ClusterId, HostId, Name, NetworkId, NicId};
 
 use crate::due::Due;
 use crate::event::Event;
+use crate::guest_os::Port;
 use crate::refusal::{ClusterRefusal, Quantity, Refusal};
 use crate::route::{Loss, Route};
-use crate::state::{Network, NetworkRole, Power};
+use crate::state::NetworkRole;
 use crate::timing;
 use crate::world::{Cx, World};
 
@@ -26,17 +27,9 @@ struct End {
     /// How it beats and listens, within its subnet and across subnets.
     heartbeats: [Option<Heartbeat>; 2],
     subnet: Option<u32>,
-    /// What it sends leaves it.
-    sends: bool,
-    /// What is sent to it reaches it.
-    receives: bool,
-}
-
-impl Network {
-    /// True if what leaves the one comes to the other.
-    fn carries(&self, from: HostId, to: HostId) -> bool {
-        !self.down && self.fabric.is_none() && !self.cuts.contains(&(from, to))
-    }
+    port: Option<Port>,
+    /// It stands still, and sends no beats.
+    paused: bool,
 }
 
 impl World {
@@ -47,13 +40,8 @@ impl World {
 
     /// True if what `from` sends on `network` arrives at `to`.
     pub fn path(&self, from: HostId, to: HostId, network: NetworkId) -> bool {
-        let has_power = |host| self.hosts.get(host).is_some_and(|host| host.power != Power::Off);
-        let Some(net) = self.networks.get(network) else { return false };
-        net.carries(from, to)
-            && has_power(from)
-            && has_power(to)
-            && self.nic_on(from, network).is_some_and(|nic| self.sends(nic))
-            && self.nic_on(to, network).is_some_and(|nic| self.receives(nic))
+        let ports = self.port(from, network).zip(self.port(to, network));
+        ports.is_some_and(|(from, to)| from.reaches(to, &self.networks[network]))
     }
 
     /// What is left of a link's rate for data.
@@ -174,9 +162,8 @@ impl World {
     pub(crate) fn find_networks(&mut self) {
         let nodes: Vec<HostId> = self.node_hosts().collect();
         for (network, role) in self.network_roles(&nodes) {
-            let name = self.networks[network].name.as_str().to_ascii_lowercase();
-            let is_for_storage = ["iscsi", "storage"].iter().any(|word| name.contains(word));
-            let role = if is_for_storage { NetworkRole::None } else { role };
+            let role =
+                if is_named_for_storage(&self.networks[network].name) { NetworkRole::None } else { role };
             self.info().networks.entry(network).or_insert(role);
         }
     }
@@ -198,9 +185,15 @@ impl World {
         nodes.into_iter().for_each(|host| self.tell_adapters(host, cx));
     }
 
-    /// The same where it was something of these hosts.
+    /// The same where it was something of these machines, and so of the guests on them.
     pub(crate) fn paths_of_changed(&mut self, hosts: &[HostId], cx: &mut Cx<'_>) {
-        self.routes_of_changed(hosts, cx);
+        let guests = self
+            .hosts
+            .with_guests()
+            .ids()
+            .filter(|machine| !hosts.contains(machine) && hosts.contains(&self.host_under(*machine)));
+        let hosts: Vec<HostId> = hosts.iter().copied().chain(guests).collect();
+        self.routes_of_changed(&hosts, cx);
         self.rates_changed(cx);
         hosts.iter().for_each(|host| self.tell_adapters(*host, cx));
     }
@@ -223,6 +216,9 @@ impl World {
     }
 
     fn compare_routes_in_focus(&mut self, has_changed: &dyn Fn(HostId) -> bool, cx: &mut Cx<'_>) {
+        if !self.node_hosts().any(has_changed) {
+            return;
+        }
         let networks: Vec<NetworkId> = self.cluster_networks().collect();
         let nodes: Vec<(bool, Vec<End>)> = self
             .node_hosts()
@@ -241,15 +237,13 @@ impl World {
 
     /// What a host does at its end of a network; read once, for there are thousands of routes.
     fn end(&self, host: HostId, network: NetworkId) -> End {
-        let nic = self.nic_on(host, network);
-        let open = nic.filter(|_| self.hosts[host].power != Power::Off);
         End {
             host,
             network,
             heartbeats: [false, true].map(|across| self.heartbeat(host, across)),
             subnet: self.subnet(host, network),
-            sends: open.is_some_and(|nic| self.sends(nic)),
-            receives: open.is_some_and(|nic| self.receives(nic)),
+            port: self.port(host, network),
+            paused: self.is_paused(host),
         }
     }
 
@@ -258,7 +252,8 @@ impl World {
         let across = is_across(listener.subnet, speaker.subnet);
         let Some(bears) = listener.heartbeats[usize::from(across)] else { return self.hush(key, cx) };
         let network = &self.networks[listener.network];
-        let carries = speaker.sends && listener.receives && network.carries(speaker.host, listener.host);
+        let carries = !speaker.paused
+            && speaker.port.zip(listener.port).is_some_and(|(from, to)| from.reaches(to, network));
         let beats = speaker.heartbeats[usize::from(across)].filter(|_| carries);
         let (delay, window) = (beats.map(|beats| beats.delay), bears.window());
         let (latency, loss) = (network.latency, self.loss(key));
@@ -393,6 +388,11 @@ impl World {
     pub(crate) fn working_network(&self, from: HostId, to: HostId) -> Option<NetworkId> {
         self.networks_of(self.cluster_of(from)?).find(|network| self.path(from, to, *network))
     }
+}
+
+pub(crate) fn is_named_for_storage(network: &Name) -> bool {
+    let name = network.as_str().to_ascii_lowercase();
+    ["iscsi", "storage"].iter().any(|word| name.contains(word))
 }
 
 fn is_across(a: Option<u32>, b: Option<u32>) -> bool {

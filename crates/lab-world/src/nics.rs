@@ -6,7 +6,7 @@ use lab_units::{Arena, HostId, NetworkId, NicId, Shared};
 
 use crate::state::Nic;
 
-/// All NICs. One stays in the host and on the network for which it was made.
+/// All NICs. One stays in the machine for which it was made.
 #[derive(Clone, Debug, Default)]
 pub struct Nics {
     all: Arena<NicId, Nic>,
@@ -40,8 +40,12 @@ impl Nics {
 
     /// Those of a host.
     pub(crate) fn of(&self, host: HostId) -> impl Iterator<Item = &Nic> {
-        let ids = self.of_host.get(host.0 as usize);
-        ids.into_iter().flatten().filter_map(|id| self.all.get(*id))
+        self.ids_of(host).map(|id| &self.all[id])
+    }
+
+    /// Their numbers.
+    pub fn ids_of(&self, host: HostId) -> impl Iterator<Item = NicId> {
+        self.of_host.get(host.0 as usize).into_iter().flatten().copied()
     }
 
     /// One of them, to change whether it is enabled and bound.

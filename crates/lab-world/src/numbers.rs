@@ -8,15 +8,18 @@ use lab_cluster::{MoveKind, Order};
 use lab_units::GroupId;
 
 use crate::command::Command;
+use crate::guest_os::GuestCommand;
 use crate::world::World;
 
 impl World {
     /// Leaves unused the numbers that a refused command would have given.
     pub(crate) fn keep_numbers_of(&mut self, command: &Command) {
         match command {
-            Command::AddHost(_) => _ = self.hosts.skip(),
+            Command::AddHost(_) | Command::Guest(GuestCommand::Deploy(..)) => _ = self.hosts.edit().skip(),
             Command::AddNetwork(_) | Command::AddFabric { .. } => _ = self.networks.skip(),
-            Command::AddNic(_) | Command::AddHba(_) => _ = self.nics.skip(),
+            Command::AddNic(_) | Command::AddHba(_) | Command::Guest(GuestCommand::AddAdapter { .. }) => {
+                _ = self.nics.skip()
+            }
             Command::AddArray(_) => _ = self.arrays.skip(),
             Command::AddLun(_) => _ = self.luns.skip(),
             Command::AddTarget(_) => _ = self.targets.skip(),

@@ -31,7 +31,7 @@ impl World {
         let kind = group.and_then(|group| self.database()?.groups.get(&group)).map(|group| &group.kind);
         match kind {
             Some(GroupKind::Disk(_) | GroupKind::WithDisks { .. }) => Ok(()),
-            Some(GroupKind::Core | GroupKind::Csv(..) | GroupKind::Vm(..)) | None => {
+            Some(GroupKind::Core | GroupKind::Service(_) | GroupKind::Csv(..) | GroupKind::Vm(..)) | None => {
                 Err(Refusal::VmNotOnClusterStorage(self.vms[vm].name.clone()))
             }
         }

@@ -20,7 +20,7 @@ impl World {
     fn admit_setting(&self, group: &Group) -> Result<(), Refusal> {
         match group.kind {
             GroupKind::Core | GroupKind::Vm(..) | GroupKind::WithDisks { .. } => Ok(()),
-            GroupKind::Disk(lun) if self.serves_files(lun) => Ok(()),
+            GroupKind::Service(_) => Ok(()),
             GroupKind::Disk(_) | GroupKind::Csv(..) => Err(Refusal::NoSuchRole),
         }
     }

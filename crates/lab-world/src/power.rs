@@ -9,6 +9,7 @@ use crate::refusal::{HostRefusal, Refusal};
 use crate::state::Power;
 use crate::timing;
 use crate::world::{Cx, World};
+use lab_kernel::{Model, SimTime};
 
 impl World {
     pub(crate) fn admit_cut_power(&self, hosts: &[HostId]) -> Result<(), Refusal> {
@@ -30,6 +31,9 @@ impl World {
     pub(crate) fn admit_power_on(&self, hosts: &[HostId]) -> Result<(), Refusal> {
         self.admit_hosts(hosts)?;
         hosts.iter().try_for_each(|host| match self.admit_running(*host) {
+            Err(Refusal::Guest(_)) => {
+                self.vm_of(*host).map_or(Ok(()), |vm| self.admit(SimTime::ZERO, &self.start_of(vm)))
+            }
             Ok(running) => Err(Refusal::HostAlreadyOn(running.name.clone())),
             Err(Refusal::HostNotRunning(_)) => Ok(()),
             Err(under_way) => Err(under_way),
@@ -38,6 +42,7 @@ impl World {
 
     pub(crate) fn cut_power(&mut self, hosts: &[HostId], cx: &mut Cx<'_>) {
         self.halt(hosts, Event::PowerCut, cx);
+        hosts.iter().for_each(|host| self.stop_vm_of(*host, VmStop::TurnedOff, cx));
     }
 
     /// All at one instant: every host is dark before the first consequence is drawn.
@@ -60,7 +65,8 @@ impl World {
         machine.power = Power::Starting;
         let boot = machine.boot;
         cx.emit_as_cause(Event::HostStarting(host));
-        cx.after(timing::HOST_START, Due::HostStarted { host, boot });
+        let takes = if machine.guest.is_some() { timing::GUEST_BOOT } else { timing::HOST_START };
+        cx.after(takes, Due::HostStarted { host, boot });
     }
 
     pub(crate) fn host_started(&mut self, host: HostId, boot: u32, cx: &mut Cx<'_>) {
@@ -72,6 +78,7 @@ impl World {
         self.restore_sessions(host, cx);
         self.paths_of_changed(&[host], cx);
         self.storage_changed(cx);
+        self.start_own_services(host, cx);
         if joins {
             self.start_service(host, StartMode::Normal, cx);
         }
@@ -116,12 +123,15 @@ impl World {
         self.storage_changed(cx);
         if restarting {
             self.power_on(host, cx);
+        } else {
+            self.stop_vm_of(host, VmStop::ShutDown, cx);
         }
     }
 
     /// What only lived in the host's memory is gone: VMs, the cluster service, mounted volumes.
     fn lose_everything(&mut self, host: HostId, why: VmStop, cx: &mut Cx<'_>) {
         self.hosts[host].boot += 1;
+        self.end_pause(host, cx);
         if self.hosts[host].service().is_some() {
             self.service_gone(host, StopReason::Killed, cx);
         }

@@ -28,16 +28,16 @@ impl World {
         self.admit_service(host).map(|_| ())
     }
 
-    /// True if the cluster service of this host hangs.
+    /// True if the cluster service of this machine hangs, or stands still with its VM.
     pub(crate) fn hangs(&self, host: HostId) -> bool {
-        self.suffers(fault::NODE_HUNG, Struck::Host(host))
+        self.suffers(fault::NODE_HUNG, Struck::Host(host)) || self.is_paused(host)
     }
 
     /// True if what the service of this host believes may be out of date because it hangs, is slow, or was: it has not
     /// taken in all it was told, or its witness was taken while it did not defend it.
     pub fn is_behind(&self, host: HostId) -> bool {
         let Some(member) = self.hosts[host].membership.as_ref().filter(|member| member.late) else {
-            return false;
+            return self.is_paused(host);
         };
         let service = member.service.as_ref();
         let witness = service.and_then(ClusterService::database).and_then(|database| database.witness);

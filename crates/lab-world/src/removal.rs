@@ -5,7 +5,7 @@ use lab_units::HostId;
 
 use crate::event::Event;
 use crate::fault::{Fault, Struck};
-use crate::refusal::Refusal;
+use crate::refusal::{GuestRefusal, Refusal};
 use crate::state::{Migration, Power, Vm};
 use crate::world::{Cx, World};
 
@@ -14,6 +14,12 @@ impl World {
         let machine = self.hosts.get(host).ok_or(Refusal::Gone)?;
         if machine.membership.is_some() {
             return Err(Refusal::HostInCluster(machine.name.clone()));
+        }
+        self.admit_physical(host)?;
+        let has_guest =
+            self.vms.values().any(|vm| vm.registered == host && vm.group.is_none() && vm.guest.is_some());
+        if has_guest || self.services.values().any(|service| service.spec.machines.contains(&host)) {
+            return Err(GuestRefusal::HostInUse(machine.name.clone()).into());
         }
         if machine.power == Power::Off { Ok(()) } else { Err(Refusal::HostNotOff(machine.name.clone())) }
     }
@@ -39,7 +45,7 @@ impl World {
             self.vms.remove(vm);
         }
         self.forget_ports();
-        self.hosts.remove(host);
+        self.hosts.edit().remove(host);
         cx.emit(Event::HostRemoved(host));
     }
 

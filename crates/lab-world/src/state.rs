@@ -20,7 +20,7 @@ use crate::precopy::{Pass, Policy, Precopy, Reason};
 use crate::processor::Processor;
 use crate::scsi::LogicalUnit;
 
-/// A machine in the rack.
+/// A machine that runs Windows: a host in the rack, or a guest.
 #[derive(Clone, Debug, Hash)]
 pub struct Host {
     /// Its name.
@@ -77,6 +77,8 @@ pub struct Host {
     pub restarting: bool,
     /// Until then its Hyper-V is busy with skeletons for arriving VMs, which it makes one after the other.
     pub skeletons_until: SimTime,
+    /// Its VM, if it is a guest.
+    pub guest: Option<crate::guest_os::Guest>,
 }
 
 /// Whether a host runs.
@@ -244,6 +246,8 @@ pub struct Network {
     pub cuts: Set<(HostId, HostId)>,
     /// The zones, where it is a Fibre Channel fabric; `None`: a network with addresses.
     pub fabric: Option<Vec<Zone>>,
+    /// It stands for private or internal virtual switches, and has no wire between hosts.
+    pub is_virtual: bool,
 }
 
 /// Ports of a fabric that may speak to each other: those of hosts and VMs to those of arrays.
@@ -274,6 +278,10 @@ pub struct Nic {
     pub sharing: bool,
     /// A host bus adapter that lends ports of its own to VMs (NPIV).
     pub npiv: bool,
+    /// The virtual switch of a guest's adapter.
+    pub switch: Option<Name>,
+    /// The cluster's performance filter is bound.
+    pub filter: bool,
 }
 
 /// A storage array.
@@ -327,6 +335,8 @@ pub struct Lun {
     pub granted: Set<HostId>,
     /// The VMs that may see it as machines of their own on the SAN.
     pub guests: Set<VmId>,
+    /// Those of them that are unmasked with their address set A alone.
+    pub only_set_a: Set<VmId>,
     /// Keys, reservation and unit attentions.
     pub unit: LogicalUnit,
     /// Bytes taken from the pool.
@@ -404,6 +414,10 @@ pub struct Vm {
     pub pass_through: Vec<PassThrough>,
     /// The fabrics on which it has a port of its own.
     pub hbas: Vec<NetworkId>,
+    /// Its ports use their address set B; each live migration changes the set (facts: guest-clusters §3.1).
+    pub uses_set_b: bool,
+    /// Windows inside it, if that is simulated.
+    pub guest: Option<HostId>,
     /// What its guest reaches over the SAN by itself.
     pub san: Vec<GuestPath>,
     /// What its guest wants to read and write.

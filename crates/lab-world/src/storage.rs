@@ -16,16 +16,26 @@ impl World {
         let (Some(machine), Some(storage)) = (self.hosts.get(host), self.arrays.get(array)) else {
             return false;
         };
-        let wired =
-            storage.is_direct() || storage.portals().any(|network| self.portal_answers(host, array, network));
-        storage.serves() && wired && machine.power != Power::Off && !self.storage_cut.contains(&host)
+        let wired = storage.is_direct() && machine.guest.is_none()
+            || storage.portals().any(|network| self.portal_answers(host, array, network));
+        storage.serves()
+            && wired
+            && machine.power != Power::Off
+            && !self.storage_cut.contains(&host)
+            && !self.storage_cut.contains(&self.host_under(host))
     }
 
     /// True if a command of `host` arrives at `lun` now.
     pub fn reaches_lun(&self, host: HostId, lun: LunId) -> bool {
         let Some(unit) = self.luns.get(lun) else { return false };
+        if let Some(vhd) = self.vhd_of(lun) {
+            let asks = self.is_granted(host, lun)
+                && self.hosts[host].power != Power::Off
+                && !self.storage_cut.contains(&host);
+            return unit.up && asks && self.may_open(self.host_under(host), vhd.home);
+        }
         unit.up
-            && unit.granted.contains(&host)
+            && self.is_granted(host, lun)
             && self.reaches_array(host, unit.array)
             && match self.arrays[unit.array].kind {
                 ArrayKind::Iscsi => self.session_works(host, lun),
@@ -34,6 +44,12 @@ impl World {
                 }
                 ArrayKind::Smb => self.opens_shares(host, lun),
             }
+    }
+
+    /// True if a LUN is unmasked for a machine; for a guest also by the name of its VM.
+    pub fn is_granted(&self, host: HostId, lun: LunId) -> bool {
+        self.luns[lun].granted.contains(&host)
+            || self.vm_of(host).is_some_and(|vm| self.is_granted_to_vm(vm, lun))
     }
 
     /// One SCSI command over the host's path; `None` if no path answers.

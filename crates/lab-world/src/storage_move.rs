@@ -13,7 +13,7 @@ use lab_units::{Bytes, HostId, Name, NetworkId, VmId};
 use crate::command::Feature;
 use crate::due::Due;
 use crate::event::Event;
-use crate::refusal::{Refusal, admitted};
+use crate::refusal::{GuestRefusal, Refusal, admitted};
 use crate::state::{Instance, InstanceState, Purpose, VmHome};
 use crate::timing;
 use crate::version::admit_on_host;
@@ -45,6 +45,9 @@ impl World {
         }
         if vm.moving.is_some() || self.migration_of(id).is_some() || self.transfers.contains_key(&id) {
             return Err(Refusal::VmMoving(vm.name.clone()));
+        }
+        if self.vhds_of(id).next().is_some() {
+            return Err(GuestRefusal::VhdStays(vm.name.clone()).into());
         }
         let home = self.home_of(to.unwrap_or(from), path)?;
         match to {

@@ -58,3 +58,10 @@ pub const TCP_TIMEOUT: SimDuration = SimDuration::from_secs(20);
 /// IP and TCP; 38 bytes of preamble, header, check sequence and gap). Lies within the 111–122 MiB/s measured on
 /// 1 Gbit/s (facts: migration §4, PVE).
 pub const LINK_PAYLOAD: (u64, u64) = (1_460, 1_538);
+
+/// A guest from the start of its VM to a running Windows. Assumed.
+pub const GUEST_BOOT: SimDuration = SimDuration::from_secs(30);
+/// A service stops. Assumed.
+pub const SERVICE_STOP: SimDuration = SimDuration::from_secs(1);
+/// Load balancing spreads the clients of a silent member over the others “within 10 s” (facts: guest-clusters §7).
+pub const CONVERGENCE: SimDuration = SimDuration::from_secs(10);

@@ -114,6 +114,8 @@ impl World {
             vhd: spec.vhd,
             pass_through: Vec::new(),
             hbas: Vec::new(),
+            uses_set_b: false,
+            guest: None,
             san: Vec::new(),
             disk_load: lab_units::BitsPerSec(0),
             disk_rate: lab_units::BitsPerSec(0),
@@ -215,7 +217,11 @@ impl World {
                 needed: vm.memory,
             }),
             Err(VmFailure::NoSwitch) => {
-                let switch = vm.switch.clone().unwrap_or_else(|| "?".into());
+                let switch = self
+                    .switches_of(id)
+                    .find(|name| !host.has_switch(name.as_str()))
+                    .cloned()
+                    .unwrap_or_else(|| "?".into());
                 Err(Refusal::NoSuchSwitch { switch, host: host.name.clone() })
             }
             Err(VmFailure::NotBootable) => Err(StorageRefusal::NotBootable(vm.name.clone()).into()),
@@ -264,9 +270,13 @@ impl World {
         }
         self.disks_ready(vm, host)?;
         self.guest_san_ready(vm, host)?;
-        match &guest.switch {
-            Some(name) if !machine.has_switch(name.as_str()) => Err(VmFailure::NoSwitch),
-            Some(_) | None => Ok(()),
+        if self.vhds_of(vm).any(|vhd| !self.may_open(host, vhd.home)) {
+            return Err(VmFailure::NoStorage);
+        }
+        if self.switches_of(vm).all(|name| machine.has_switch(name.as_str())) {
+            Ok(())
+        } else {
+            Err(VmFailure::NoSwitch)
         }
     }
 
@@ -320,11 +330,14 @@ impl World {
         self.hosts[host].instances.get(&vm).map(|instance| instance.run)
     }
 
-    /// Told to stop, it has stopped a little later, unless it ended before; started anew meanwhile, it is not meant.
-    fn stop_later(&self, vm: VmId, host: HostId, why: VmStop, cx: &mut Cx<'_>) {
+    /// Schedules the stop. It has no effect if the VM has ended or been restarted by then.
+    fn stop_later(&mut self, vm: VmId, host: HostId, why: VmStop, cx: &mut Cx<'_>) {
         let (boot, run) = (self.hosts[host].boot, self.run_of(vm, host));
         let takes = if why == VmStop::ShutDown { timing::GUEST_SHUTDOWN } else { timing::VM_TURN_OFF };
         cx.after(takes, Due::VmStop { vm, host, boot, run, why });
+        if why == VmStop::ShutDown {
+            self.ask_guest_to_shut_down(vm, cx);
+        }
     }
 
     fn is_in(&self, vm: VmId, host: HostId, state: InstanceState) -> bool {
@@ -356,10 +369,12 @@ impl World {
         let (memory, restored) = (guest.memory, guest.saved.is_some());
         guest.registered = host;
         guest.runs += 1;
+        guest.uses_set_b &= restored;
         let instance = Instance { state: InstanceState::Starting, memory, waiting: None, run: guest.runs };
         self.hosts[host].instances.insert(vm, instance);
         self.memory_changed(vm, host, cx);
         cx.emit_as_cause(Event::VmStarting { vm, host, restored });
+        self.follow_vm(vm, cx);
         if restored {
             self.begin_transfer(vm, host, Purpose::Restore, cx)
         } else {
@@ -376,6 +391,7 @@ impl World {
     fn save_instance(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
         self.set_instance(vm, host, InstanceState::Saving);
         cx.emit_as_cause(Event::VmSaving(vm));
+        self.follow_vm(vm, cx);
         self.begin_transfer(vm, host, Purpose::Save, cx);
     }
 
@@ -405,6 +421,7 @@ impl World {
         if !self.trusted(source, target) {
             return Err(VmFailure::Workgroup);
         }
+        self.next_address_set_ready(vm)?;
         if self.vms[vm].dvd { Err(VmFailure::LocalMedia) } else { self.disks_movable(vm) }
     }
 
@@ -499,6 +516,7 @@ impl World {
         self.set_instance(vm, host, InstanceState::Running);
         cx.emit_as_cause(Event::VmStarted { vm, host, restored });
         self.disks_in_use(vm, host, cx);
+        self.follow_vm(vm, cx);
     }
 
     pub(crate) fn set_instance(&mut self, vm: VmId, host: HostId, state: InstanceState) {
@@ -522,6 +540,7 @@ impl World {
         }
         let outer = cx.cause();
         cx.emit_as_cause(Event::VmStopped { vm, host, why });
+        self.follow_vm(vm, cx);
         match why {
             VmStop::Saved => self.report(vm, host, VmReport::Saved, cx),
             VmStop::TurnedOff | VmStop::ShutDown | VmStop::IsolationOver => {

@@ -43,6 +43,8 @@ impl World {
     }
 
     fn disks_changed(&mut self, concerns: impl Fn(&Vm) -> bool, cx: &mut Cx<'_>) {
+        // Guests reach their shared virtual disks through their hosts.
+        self.storage_changes += u64::from(!self.vhds.is_empty());
         let changed: Vec<(HostId, VmId, bool)> = self
             .hosts
             .iter()
@@ -91,6 +93,7 @@ impl World {
             instance.state = InstanceState::Running;
             self.vms[vm].writer.stand_until(cx.now());
             cx.emit_as_cause(Event::VmCritical { vm, host, critical: false });
+            self.follow_vm(vm, cx);
         }
     }
 
@@ -110,6 +113,7 @@ impl World {
         self.catch_up(vm, cx);
         self.set_instance(vm, host, InstanceState::Critical);
         cx.emit_as_cause(Event::VmCritical { vm, host, critical: true });
+        self.follow_vm(vm, cx);
         cx.after(timing::CRITICAL_LIMIT, Due::DiskLimit { vm, host, since });
     }
 

@@ -53,6 +53,7 @@ impl World {
             return Err(Refusal::FeatureInstalled(feature));
         }
         match feature {
+            Feature::HyperV if machine.guest.is_some() => self.admit_physical(host),
             Feature::FailoverClustering if !machine.edition.clusters(machine.era) => {
                 Err(Refusal::EditionLacksFeature { edition: machine.edition.title(), era: machine.era })
             }

@@ -5,7 +5,8 @@ use lab_units::map::{Map, Set};
 use lab_cluster::{Order, Witness};
 use lab_kernel::{Digest, Model, SimTime};
 use lab_units::{
-    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, Name, NetworkId, Shared, TargetId, VmId,
+    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, Name, NetworkId, ServiceId, Shared, TargetId,
+    VmId,
 };
 
 use crate::Focus;
@@ -13,13 +14,14 @@ use crate::command::Command;
 use crate::due::Due;
 use crate::event::Event;
 use crate::fault::{Armed, Fault};
+use crate::guest_os::Vhd;
 use crate::nics::Nics;
 use crate::precopy::Policy;
 use crate::refusal::Refusal;
 use crate::route::Route;
+use crate::service::{Service, ServiceSpec};
 use crate::state::{
-    Array, ClusterInfo, Csv, Host, Lun, Migrations, Network, Target, Transfer, ValidationReport, Vm,
-    WitnessShare,
+    Array, ClusterInfo, Csv, Lun, Migrations, Network, Target, Transfer, ValidationReport, Vm, WitnessShare,
 };
 
 /// What a handler may do to the engine.
@@ -31,7 +33,7 @@ pub struct World {
     /// The seed of the run; every stream is drawn from it under its own name.
     pub seed: u64,
     /// Machines.
-    pub hosts: Arena<HostId, Host, 1>,
+    pub hosts: crate::Machines,
     /// Switches with their subnets.
     pub networks: Arena<NetworkId, Network>,
     /// Network adapters.
@@ -46,6 +48,10 @@ pub struct World {
     pub vms: Arena<VmId, Vm>,
     /// Cluster Shared Volumes.
     pub csvs: Arena<CsvId, Csv>,
+    /// Virtual disks for guests to share.
+    pub vhds: Shared<Vec<Vhd>>,
+    /// Services that clients use.
+    pub services: Arena<ServiceId, Service, 1>,
     /// Live migrations, running and ended.
     pub migrations: Migrations,
     /// VMs that are being saved or restored.
@@ -91,7 +97,9 @@ impl World {
     pub fn new(seed: u64) -> Self {
         Self {
             seed,
-            hosts: Arena::default(),
+            hosts: crate::Machines::default(),
+            vhds: Shared::default(),
+            services: Arena::default(),
             networks: Arena::default(),
             nics: Nics::default(),
             arrays: Arena::default(),
@@ -121,9 +129,6 @@ impl World {
         }
     }
 
-    /// The same lab where the node of `host` answers for the cluster, or nobody does.
-    #[must_use]
-
     /// The host's name, for refusals.
     pub fn host_name(&self, host: HostId) -> Name {
         self.hosts.get(host).map_or_else(|| "?".into(), |host| host.name.clone())
@@ -142,6 +147,7 @@ impl Model for World {
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_>) {
         self.within(self.cluster_named_by(&command), |world| world.dispatch(command, cx));
+        self.watch_services(cx);
     }
 
     fn on_refused(&mut self, command: &Command) {
@@ -149,8 +155,14 @@ impl Model for World {
     }
 
     fn on_due(&mut self, due: Due, cx: &mut Cx<'_>) {
+        let Some(due) = self.hold_while_paused(due) else { return };
         let cluster = due.machine().and_then(|host| self.cluster_of(host));
+        let (is_message, events) = (matches!(due, Due::Deliver { .. }), cx.events());
         self.within(cluster, |world| world.dispatch_due(due, cx));
+        // A regroup is thousands of messages. One that changes anything for a service leaves an event.
+        if !is_message || cx.events() > events {
+            self.watch_services(cx);
+        }
     }
 
     fn digest(&self, digest: &mut Digest) {
@@ -248,7 +260,11 @@ impl World {
             Command::RemoveLun(lun) => self.admit_remove_lun(*lun),
             Command::SetAccess { host, change } => self.admit_access(*host, *change),
             Command::MaintainCsv { csv, on } => self.admit_maintain(*csv, *on),
-            Command::AddFileServer { lun, name } => self.admit_file_server(*lun, name),
+            Command::AddFileServer { lun, name } => {
+                self.admit_new_service(&ServiceSpec::file_server(name.clone(), *lun))
+            }
+            Command::AddService(spec) => self.admit_new_service(spec),
+            Command::Guest(command) => self.admit_guest_command(command),
             Command::ClusterAt { host, order } => self.told_by(*host).admit_order(now, order),
             Command::In { command, .. } => {
                 self.admit_addressed(command)?;
@@ -269,7 +285,7 @@ impl World {
             Command::AddTarget(spec) => self.add_target(spec, cx),
             Command::CutPower(hosts) => self.cut_power(&hosts, cx),
             Command::ShutDown(hosts) => hosts.into_iter().for_each(|host| self.shut_down(host, false, cx)),
-            Command::PowerOn(hosts) => hosts.into_iter().for_each(|host| self.power_on(host, cx)),
+            Command::PowerOn(hosts) => hosts.into_iter().for_each(|host| self.switch_on(host, cx)),
             Command::Restart(host) => self.shut_down(host, true, cx),
             Command::CutNetwork { network, between } => self.cut_network(network, between, cx),
             Command::MendNetwork(network) => self.mend_network(network, cx),
@@ -357,7 +373,12 @@ impl World {
             Command::RemoveLun(lun) => self.remove_lun(lun, cx),
             Command::SetAccess { host, change } => self.set_access(host, change, cx),
             Command::MaintainCsv { csv, on } => self.maintain(csv, on, cx),
-            Command::AddFileServer { lun, name } => self.add_file_server(lun, name, cx),
+            Command::AddFileServer { lun, name } => {
+                cx.emit_as_cause(Event::FileServerAdded(lun));
+                self.add_service(ServiceSpec::file_server(name, lun), cx);
+            }
+            Command::AddService(spec) => self.add_service(spec, cx),
+            Command::Guest(command) => self.on_guest_command(command, cx),
             Command::ClusterAt { host, order } => {
                 self.focus.host = Some(host);
                 self.dispatch(Command::Cluster(order), cx);
@@ -396,6 +417,9 @@ impl World {
             }
             Due::Strike(faults) => self.strike(faults, cx),
             Due::Mirrored { vm } => self.mirrored(vm, cx),
+            Due::Service { service, host, step } => self.service_stepped(service, host, step, cx),
+            // Services are watched after every entry.
+            Due::Converge => (),
             Due::Shares => self.share_out(cx),
             Due::Transfer { vm } => self.transfer_due(vm, cx),
         }

@@ -39,6 +39,14 @@ pub struct HostRules {
     pub refs_in_clusters: bool,
     /// A VM that loses its disks stands still instead of crashing (facts: membership §5).
     pub storage_resiliency: bool,
+    /// Virtual disks may be VHDX files (facts: storage §8).
+    pub vhdx: bool,
+    /// Guests may share a VHDX file (facts: guest-clusters §3).
+    pub shared_vhdx: bool,
+    /// It knows VHD Sets, as a host and as a guest (facts: guest-clusters §3).
+    pub vhd_sets: bool,
+    /// The cluster's performance filter swallows the heartbeats of guest clusters (facts: guest-clusters §2).
+    pub filter_swallows_heartbeats: bool,
 }
 
 const TB: u64 = 1_024;
@@ -63,6 +71,10 @@ const WS2008: HostRules = HostRules {
     compresses_migrations: false,
     refs_in_clusters: false,
     storage_resiliency: false,
+    vhdx: false,
+    shared_vhdx: false,
+    vhd_sets: false,
+    filter_swallows_heartbeats: false,
 };
 
 const WS2008R2: HostRules =
@@ -80,6 +92,8 @@ const WS2012: HostRules = HostRules {
     compares_steppings: false,
     clusters_running_vms: true,
     redirects_blocks: true,
+    vhdx: true,
+    filter_swallows_heartbeats: true,
     ..WS2008R2
 };
 
@@ -88,6 +102,8 @@ const WS2012R2: HostRules = HostRules {
     takes_next_version: true,
     compresses_migrations: true,
     refs_in_clusters: true,
+    shared_vhdx: true,
+    filter_swallows_heartbeats: false,
     ..WS2012
 };
 
@@ -98,6 +114,7 @@ const WS2016: HostRules = HostRules {
     memory: Bytes::gib(24 * TB),
     workgroup_clusters: true,
     storage_resiliency: true,
+    vhd_sets: true,
     ..WS2012R2
 };
 

@@ -411,6 +411,7 @@ impl Rack {
                 self.later(self.latency, Due::ShareCommand { node: id, incarnation, command })
             }
             Out::Vm { vm, order } => hypervisor::order(self, id, vm, order),
+            Out::Service { .. } => unreachable!("services are tested through the World"),
             Out::After(span, timer) => self.timer(id, span, timer),
             Out::Note(note) => self.notes.push((self.now, id, note)),
             Out::Stopped(reason) => self.on_stopped(id, reason),

@@ -6,6 +6,7 @@
 
 use lab_cluster::database::{Group, GroupKind, GroupState, Tenant, Wanted, Witness};
 use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, RuleChange, RuleType, Setting, StartMode};
+use lab_kernel::SimDuration;
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
     ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId,
@@ -18,7 +19,9 @@ use lab_world::command::{
 };
 use lab_world::fault::{self, Fault, Moment, Struck};
 use lab_world::guest::{Pattern, Profile};
-use lab_world::preset::{Preset, WitnessKind};
+use lab_world::guest_os::GuestCommand;
+use lab_world::preset::{GuestStorage, Preset, WitnessKind};
+use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
 
@@ -110,6 +113,8 @@ rows! { Command {
     81 => RemoveLun(lun);
     82 => ClusterAt { host, order };
     83 => In { cluster, command };
+    84 => Guest(command);
+    85 => AddService(spec);
 } }
 
 coded! { Order {
@@ -143,11 +148,25 @@ coded! { Order {
     27 => MoveAlone { group, to, kind };
 } }
 
+coded! { GuestCommand {
+    0 => Deploy(vm, era);
+    1 => AddAdapter { vm, name, switch };
+    2 => Connect(nic, switch);
+    3 => BindFilter(nic, bound);
+    4 => CreateVhd(host, path, size);
+    5 => ConvertVhd(host, from, to);
+    6 => ResizeVhd(host, path, size);
+    7 => ShareVhd(vm, path);
+    8 => DetachVhd(vm, path);
+} }
+
 coded! { Preset {
     0 => Empty;
     1 => TwoNodeCsv(era);
     2 => Cluster { nodes, witness, era };
     3 => Datacenter { nodes, luns, vms, era };
+    4 => GuestCluster { hosts, nodes, storage, witness, era };
+    5 => ThreeDesigns(era);
 } }
 
 record! { HostSpec { name, era, edition, processor, stepping, cores, memory } }
@@ -163,6 +182,7 @@ record! { SwitchSpec { host, name, kind } }
 record! { VmSpec { host, name, memory, path, vhd, switch } }
 record! { WorkloadSpec { resident, working_set, per_second, pattern } }
 record! { PolicyChange { stop_rule, max_passes, downtime_limit_nanos, max_bandwidth } }
+record! { ServiceSpec { name, kind, startup, storage, machines } }
 record! { DrainPlan { to, force } }
 
 coded! { WitnessKind { 0 => None; 1 => Disk; 2 => FileShare; 3 => Cloud; 4 => DiskOnly; } }
@@ -176,7 +196,7 @@ coded! { PathPolicy {
     0 => RoundRobin; 1 => FailOverOnly; 2 => RoundRobinWithSubset; 3 => LeastQueueDepth; 4 => WeightedPaths(network);
     5 => LeastBlocks;
 } }
-coded! { GuestSan { 0 => Hba(fabric); 1 => Grant(lun); 2 => Connect { lun, over }; } }
+coded! { GuestSan { 0 => Hba(fabric); 1 => Grant(lun); 2 => Connect { lun, over }; 3 => GrantSetA(lun); } }
 coded! { Licence { 0 => None; 1 => Valid; 2 => Expired; } }
 coded! { Feature { 0 => HyperV; 1 => FailoverClustering; 2 => MultipathIo; 3 => Hotfixes; } }
 coded! { HostAccess { 0 => Workgroup; 1 => Domain; 2 => Remote(on); } }
@@ -201,6 +221,8 @@ coded! { MoveKind { 0 => Live; 1 => Quick; 2 => ShutDown; 3 => TurnOff; } }
 coded! { Setting { 0 => FailoverThreshold; 1 => FailoverPeriod; 2 => AutoFailbackType; } }
 coded! { RuleType { 0 => SameNode; 1 => DifferentNode; } }
 coded! { RuleChange { 0 => Create(kind); 1 => Delete; 2 => Enable(on); 3 => Add(group); 4 => Remove(group); } }
+coded! { ServiceKind { 0 => Generic; 1 => FileServer; 2 => Database; } }
+coded! { GuestStorage { 0 => Iscsi; 1 => FibreChannel; 2 => Smb; 3 => SharedVhdx; 4 => VhdSet; } }
 coded! { Failback { 0 => Immediate; 1 => Policy; } }
 coded! { NetworkRole { 0 => None; 1 => ClusterOnly; 2 => ClusterAndClient; } }
 coded! { Property {
@@ -212,7 +234,7 @@ coded! { Property {
 } }
 coded! { Witness { 0 => Disk(lun); 1 => FileShare; 2 => Cloud; } }
 // 3 to 5 were groups that only wizards ordered: no link has them.
-coded! { GroupKind { 0 => Core; 1 => Disk(lun); 2 => Csv(csv, lun); 6 => Vm(vm, memory); 7 => WithDisks { files, whole, vms }; } }
+coded! { GroupKind { 0 => Core; 1 => Disk(lun); 2 => Csv(csv, lun); 6 => Vm(vm, memory); 7 => WithDisks { files, whole, vms }; 8 => Service(disk); } }
 record! { Tenant { vm, memory, wanted } }
 coded! { Wanted { 0 => Online; 1 => Offline; } }
 coded! { GroupState { 0 => Online; 1 => Offline; 2 => OnlinePending; 3 => OfflinePending; 4 => Moving; 5 => Failed; } }
@@ -282,6 +304,16 @@ impl Cell for Struck {
             6 => Cell::take(input).map(Self::Witness),
             _ => Err(Unreadable),
         }
+    }
+}
+
+impl Cell for SimDuration {
+    fn put(&self, out: &mut Writer) {
+        out.number(self.as_nanos());
+    }
+
+    fn take(input: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        input.number().map(Self::from_nanos)
     }
 }
 

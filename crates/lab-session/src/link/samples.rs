@@ -1,11 +1,11 @@
 //! One of every kind of command, for the tests of the wire tables.
 
 use lab_cluster::database::{Group, GroupKind, GroupState, Tenant, Wanted, Witness};
-use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, Setting, StartMode};
+use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, RuleChange, RuleType, Setting, StartMode};
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
-    ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, NetworkId, NicId,
-    NodeId, NodeSet, Pages, TargetId, VmId,
+    ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId,
+    NicId, NodeId, NodeSet, Pages, TargetId, VmId,
 };
 use lab_world::command::{
     ArrayChange, ArrayKind, ArraySpec, Command, Edition, Feature, GuestSan, HbaSpec, HostAccess, HostSpec,
@@ -14,6 +14,8 @@ use lab_world::command::{
 };
 use lab_world::fault::{self, Fault, Moment, Struck};
 use lab_world::guest::{Pattern, Profile};
+use lab_world::guest_os::GuestCommand;
+use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
 
@@ -22,7 +24,33 @@ pub(super) fn commands() -> Vec<Command> {
     let mut all = hardware();
     all.extend(happenings());
     all.extend(windows());
+    all.extend(guests());
     all.extend(orders().into_iter().map(Command::Cluster));
+    all
+}
+
+fn guests() -> Vec<Command> {
+    let (vm, host, nic, path) =
+        (VmId(3), HostId(1), NicId(9), || Name::from(r"C:\ClusterStorage\Volume1\Data.vhdx"));
+    let of_guests = [
+        GuestCommand::Deploy(vm, Era::Ws2016),
+        GuestCommand::AddAdapter { vm, name: "Heartbeat".into(), switch: "Inside".into() },
+        GuestCommand::Connect(nic, "Inside".into()),
+        GuestCommand::BindFilter(nic, false),
+        GuestCommand::CreateVhd(host, path(), Bytes::gib(1)),
+        GuestCommand::ConvertVhd(host, path(), "Data.vhds".into()),
+        GuestCommand::ResizeVhd(host, path(), Bytes::gib(2)),
+        GuestCommand::ShareVhd(vm, path()),
+        GuestCommand::DetachVhd(vm, path()),
+    ];
+    let mut all = of_guests.map(Command::Guest).to_vec();
+    let service = |kind| ServiceSpec {
+        machines: vec![host],
+        ..ServiceSpec::clustered("APP1".into(), kind, Some(LunId(2)))
+    };
+    all.extend(ServiceKind::ALL.map(service).map(Command::AddService));
+    all.push(Command::In { cluster: ClusterId(2), command: Box::new(Command::StopCluster) });
+    all.push(Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness(ClusterId(1)) }));
     all
 }
 
@@ -103,6 +131,7 @@ fn fabrics() -> Vec<Command> {
         Command::SetZone { fabric, name, members: ZoneMembers::default() },
         change(GuestSan::Hba(fabric)),
         change(GuestSan::Grant(LunId(1))),
+        change(GuestSan::GrantSetA(LunId(1))),
         change(GuestSan::Connect { lun: LunId(1), over: "FabricA".into() }),
     ]
 }
@@ -305,6 +334,8 @@ fn orders() -> Vec<Order> {
         Order::Resume(node),
         Order::SetMigrationLimit(node, 4),
         Order::ClearQuarantine(node),
+        Order::SetClasses(group, vec!["SQL".into(), "DC".into()]),
+        Order::MoveAlone { group, to: node, kind: MoveKind::Live },
         Order::Move { group, to: Some(node), kind: MoveKind::ShutDown },
         Order::Move { group, to: Some(node), kind: MoveKind::TurnOff },
         Order::Fail { group, vm: Some(VmId(3)) },
@@ -315,10 +346,20 @@ fn orders() -> Vec<Order> {
     ];
     all.extend(Setting::ALL.map(|setting| Order::SetGroup(group, setting, setting.most())));
     all.extend(Property::ALL.map(|property| Order::SetProperty(property, property.bounds().1)));
+    let changes = [
+        RuleChange::Create(RuleType::SameNode),
+        RuleChange::Create(RuleType::DifferentNode),
+        RuleChange::Delete,
+        RuleChange::Enable(true),
+        RuleChange::Add(group),
+        RuleChange::Remove(group),
+    ];
+    all.extend(changes.map(|change| Order::SetRule("Apart".into(), change)));
     let witnesses = [None, Some(Witness::Disk(LunId(3))), Some(Witness::FileShare), Some(Witness::Cloud)];
     all.extend(witnesses.map(|witness| Order::SetQuorum { witness, disk_only: witness.is_none() }));
     let kinds = [
         GroupKind::Core,
+        GroupKind::Service(Some(LunId(1))),
         GroupKind::Disk(LunId(1)),
         GroupKind::Csv(CsvId(1), LunId(2)),
         GroupKind::Vm(VmId(3), Bytes::gib(4)),

@@ -49,6 +49,9 @@ pub(super) fn guest_san(world: &World, id: VmId, change: &GuestSan) -> Line {
         GuestSan::Grant(id) => {
             Line::new("Grant-LabLun").arg(lun(world, *id).as_str()).name("ToVM", guest.as_str())
         }
+        GuestSan::GrantSetA(lun) => {
+            guest_san(world, id, &GuestSan::Grant(*lun)).switch("OnlyAddressSetA", true)
+        }
         GuestSan::Connect { lun: id, over } => Line::new("Connect-LabGuestDisk")
             .arg(guest.as_str())
             .name("Lun", lun(world, *id).as_str())

@@ -213,7 +213,7 @@ pub(super) fn vm_action(world: &World, id: VmId, action: VmAction) -> Line {
 }
 
 /// The host whose Hyper-V lists a VM.
-fn host_of(world: &World, id: VmId) -> String {
+pub(super) fn host_of(world: &World, id: VmId) -> String {
     lab_view::vm::vm(world, id).map_or_else(|| "?".to_string(), |vm| world.host_name(vm.host).to_string())
 }
 

@@ -3,6 +3,7 @@
 
 mod cluster;
 mod fabric;
+mod guest;
 mod hardware;
 mod host;
 mod words;
@@ -39,6 +40,8 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
     let of_hosts = |cmdlet: &str, list: &[HostId]| Line::new(cmdlet).list(&hosts(world, list));
     match command {
         Command::In { command, .. } => line_in_focus(world, command),
+        Command::Guest(command) => guest::guest(world, command),
+        Command::AddService(spec) => guest::service(world, spec),
         Command::AddHost(spec) => hardware::add_host(spec),
         Command::RemoveHost(host) => of_host("Remove-LabHost", *host),
         Command::AddNetwork(spec) => hardware::add_network(spec),
@@ -198,6 +201,14 @@ pub fn start(start: &Start) -> String {
     let line = Line::new("Use-LabPreset");
     let line = match start.preset {
         Preset::Empty => line.arg("empty"),
+        Preset::ThreeDesigns(era) => line.arg("three-designs").raw("Era", era.short()),
+        Preset::GuestCluster { hosts, nodes, storage, witness, era } => line
+            .arg("guest-cluster")
+            .raw("Hosts", hosts)
+            .raw("Nodes", nodes)
+            .raw("Storage", storage.name())
+            .raw("Witness", witness.name())
+            .raw("Era", era.short()),
         Preset::TwoNodeCsv(era) => line.arg("two-node-csv").raw("Era", era.short()),
         Preset::Cluster { nodes, witness, era } => {
             line.arg("cluster").raw("Nodes", nodes).raw("Witness", witness.name()).raw("Era", era.short())

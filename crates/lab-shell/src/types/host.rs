@@ -6,6 +6,12 @@ const UNREAD: &str = "Nothing in the lab reads or writes it.";
 
 pub(super) const ALL: &[Type] = &[
     table(
+        "VMNetworkAdapter",
+        "a network adapter of a VM",
+        &[same("Name"), same("VMName"), same("SwitchName"), same("IPAddresses")],
+    ),
+    plain("VirtualHardDisk", "a virtual disk"),
+    table(
         "VMSwitch",
         "a virtual switch",
         &[same("Name"), same("SwitchType"), same("NetAdapterInterfaceDescription")],
@@ -138,5 +144,9 @@ pub(super) const ALL: &[Type] = &[
         (&["SupportPersistentReservations"], "Guests share LUNs, not disk files."),
         (&["PoolName"], UNREAD),
     ]),
-    plain("VMFibreChannelHba", "a virtual Fibre Channel adapter"),
+    table(
+        "VMFibreChannelHba",
+        "a virtual Fibre Channel adapter",
+        &[same("VMName"), same("SanName"), same("WorldWidePortNameSetA"), same("WorldWidePortNameSetB")],
+    ),
 ];

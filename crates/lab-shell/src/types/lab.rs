@@ -33,6 +33,16 @@ pub(super) const ALL: &[Type] = &[
         "an answer to a SCSI command",
         &[same("Status"), same("Sense"), same("Keys"), same("Holder"), same("Type"), same("Generation")],
     ),
+    table(
+        "LabService",
+        "a service",
+        &[same("Name"), same("Design"), same("State"), same("RunsOn"), same("LostSeconds"), same("Causes")],
+    ),
+    table(
+        "LabContrast",
+        "the cost of a failure",
+        &[same("Failure"), same("Service"), same("Seconds"), same("Clients"), same("Back"), same("Causes")],
+    ),
     table("LabInvariant", "an invariant", &[same("Name"), same("State"), same("About")]),
     table(
         "LabLun",

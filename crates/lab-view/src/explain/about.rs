@@ -80,6 +80,7 @@ fn is_of_life(world: &World, event: &Event, host: HostId) -> bool {
         | Kind::Migration(_)
         | Kind::Mounted(_)
         | Kind::CsvResumed(_)
+        | Kind::Service(..)
         | Kind::Other => false,
     }
 }
@@ -121,6 +122,7 @@ pub fn cluster_of(world: &World, event: &Event) -> Option<ClusterId> {
         Kind::Migration(id) => world.cluster_of_vm(world.migrations.get(id)?.vm),
         Kind::Mounted(lun) => world.cluster_of_disk(lun),
         Kind::CsvResumed(csv) => Some(world.csvs.get(csv)?.cluster),
+        Kind::Service(id, _) => world.cluster_of_group(world.services[id].group?),
         Kind::Other => None,
     }
 }

@@ -3,6 +3,8 @@
 use lab_cluster::Note;
 use lab_world::Event;
 use lab_world::event::VmStop;
+use lab_world::guest_os::GuestEvent;
+use lab_world::service::ServiceEvent;
 
 /// The rule behind an event, where one decides it.
 pub fn rule(event: &Event) -> Option<&'static str> {
@@ -24,6 +26,10 @@ pub fn rule(event: &Event) -> Option<&'static str> {
         Event::CsvRemoved { .. } => Some("facts: storage §6"),
         Event::ArraySet { .. } => Some("S2-22, S2-24, S2-27"),
         Event::PoolExhausted { .. } => Some("S3-16, S3-59 — a thin LUN promises more than the pool has"),
+        Event::Guest(_, GuestEvent::Paused | GuestEvent::Resumed(_)) => Some("facts: guest-clusters §5"),
+        Event::Guest(_, GuestEvent::Halted) => Some("facts: guest-clusters §1"),
+        Event::Service(_, ServiceEvent::Dropped(_)) => Some("facts: guest-clusters §7"),
+        Event::Guest(..) | Event::Service(..) => None,
         Event::VmRefreshed(_) => Some("S3-37"),
         Event::DiskRefreshed(_) => Some("S3-42, S3-44"),
         Event::GuestInstalled { .. } => Some("S3-41, S3-43"),

@@ -25,7 +25,7 @@ impl<'a> Past<'a> {
             None => true,
         };
         let at = |struck| match struck {
-            Struck::Host(id) => id == host,
+            Struck::Host(id) => id == host || id == self.world.host_under(host),
             Struck::Array(id) => Some(id) == array,
             Struck::Network(network) => portal(network),
             Struck::Nic(nic) => self.world.nics.get(nic).is_some_and(|nic| nic.host == host),

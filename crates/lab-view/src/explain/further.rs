@@ -68,6 +68,7 @@ pub(super) fn further(past: &Past<'_>, reason: Option<EventId>) -> Vec<EventId> 
         | Kind::Migration(_)
         | Kind::Mounted(_)
         | Kind::CsvResumed(_)
+        | Kind::Service(..)
         | Kind::Other => Vec::new(),
     };
     all.retain(|id| Some(*id) != reason);

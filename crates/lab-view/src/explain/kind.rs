@@ -1,8 +1,9 @@
 //! What an event tells of. Every event is named in this one list; who explains looks at its kind.
 
 use lab_cluster::Note;
-use lab_units::{CsvId, HostId, LunId, MigrationId, NetworkId, VmId};
+use lab_units::{CsvId, HostId, LunId, MigrationId, NetworkId, ServiceId, VmId};
 use lab_world::Event;
+use lab_world::service::ServiceEvent;
 
 /// What an event tells of, as far as an explanation asks.
 pub(super) enum Kind<'a> {
@@ -28,6 +29,8 @@ pub(super) enum Kind<'a> {
     Mounted(LunId),
     /// A shared volume goes on.
     CsvResumed(CsvId),
+    /// Something happened to a service.
+    Service(ServiceId, ServiceEvent),
     /// What is built, set, broken or noticed beside these: its cause is what was being handled.
     Other,
 }
@@ -36,7 +39,9 @@ impl<'a> Kind<'a> {
     pub(super) fn of(event: &'a Event) -> Kind<'a> {
         match event {
             Event::Cluster { host, note } => Kind::Note(*host, note),
-            Event::PowerCut(host)
+            Event::Service(id, event) => Kind::Service(*id, *event),
+            Event::Guest(host, _)
+            | Event::PowerCut(host)
             | Event::StopError(host)
             | Event::HostStarting(host)
             | Event::HostStarted(host)

@@ -9,6 +9,7 @@
 use lab_cluster::{InterfaceState, Note, VmFailure};
 use lab_kernel::{EventId, Log, Record, SimDuration, SimTime};
 use lab_units::{HostId, NodeId};
+use lab_world::service::ServiceEvent;
 use lab_world::{Event, World};
 
 use super::kind::Kind;
@@ -34,6 +35,9 @@ pub(super) fn reason(world: &World, log: &Log<Record<Event>>, record: &Record<Ev
         Kind::Heard(host, peer, network) => past.of_route_up(host, peer, network),
         Kind::VmStarts(vm) => past.of_start(vm),
         Kind::VmSetsOut(vm, from, _) => past.of_move(world.vms.get(vm).and_then(|vm| vm.group), from),
+        Kind::Service(id, ServiceEvent::Starting(_)) => {
+            world.services[id].group.and_then(|group| past.decided(group))
+        }
         Kind::Mounted(lun) => past.group_of(lun).and_then(|group| past.decided(group)),
         Kind::CsvResumed(csv) => world.csvs.get(csv).and_then(|volume| past.decided(volume.group)),
         Kind::Life(_)
@@ -41,6 +45,7 @@ pub(super) fn reason(world: &World, log: &Log<Record<Event>>, record: &Record<Ev
         | Kind::VmStuck(_)
         | Kind::Vm(_)
         | Kind::Migration(_)
+        | Kind::Service(..)
         | Kind::Other => None,
     };
     found.map(|found| found.id).or_else(|| past.handled())

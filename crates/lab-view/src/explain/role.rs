@@ -4,6 +4,7 @@ use lab_cluster::{Drain, GroupState, Note};
 use lab_units::{GroupId, HostId, NodeId, VmId};
 use lab_world::Event;
 use lab_world::event::VmStop;
+use lab_world::service::ServiceEvent;
 
 use super::reason::{Found, Past, note_of};
 use crate::record::host_of_or_former;
@@ -49,6 +50,7 @@ impl<'a> Past<'a> {
                 let lun = self.lun_of(group);
                 let done = self.newest(&|event| match event {
                     Event::VmStarted { .. }
+                    | Event::Service(_, ServiceEvent::Started(_))
                     | Event::MigrationCompleted { .. }
                     | Event::MigrationFailed { .. } => self.subject(event) == Some(group),
                     Event::DiskMounted { lun: mounted, .. } => Some(*mounted) == lun,
@@ -140,7 +142,11 @@ impl<'a> Past<'a> {
             let owner = host_of_or_former(self.world, self.owner(group)?)?;
             self.trouble(owner, Some(lun))
         };
-        if self.is_role(group) { vm.or_else(disk) } else { disk() }
+        let failed = |event: &Event| {
+            matches!(event, Event::Service(_, ServiceEvent::Failed(..))) && self.subject(event) == Some(group)
+        };
+        let service = || self.newest(&failed).filter(|record| self.is_recent(record));
+        if self.is_role(group) { vm } else { service() }.or_else(disk)
     }
 
     pub(super) fn of_drain(&self, node: NodeId, drain: Drain) -> Found<'a> {

@@ -3,6 +3,7 @@
 use lab_cluster::Note;
 use lab_units::{GroupId, NodeId, VmId};
 use lab_world::Event;
+use lab_world::service::ServiceEvent;
 
 use super::kind::Kind;
 use super::reason::Past;
@@ -13,13 +14,17 @@ impl<'a> Past<'a> {
         let lun = self.lun_of(group);
         let last = self.newest(&|event| match event {
             Event::Cluster { note: Note::GroupOwner { group: id, .. }, .. } => *id == group,
-            Event::VmStarting { .. } => self.subject(event) == Some(group),
+            Event::VmStarting { .. } | Event::Service(_, ServiceEvent::Starting(_)) => {
+                self.subject(event) == Some(group)
+            }
             Event::DiskMounted { lun: mounted, .. } => Some(*mounted) == lun,
             _ => false,
         });
         match &last?.event {
             Event::Cluster { note: Note::GroupOwner { to, .. }, .. } => Some(*to),
-            Event::VmStarting { host, .. } | Event::DiskMounted { host, .. } => self.world.node_of(*host),
+            Event::VmStarting { host, .. }
+            | Event::Service(_, ServiceEvent::Starting(host))
+            | Event::DiskMounted { host, .. } => self.world.node_of(*host),
             _ => None,
         }
     }
@@ -34,6 +39,7 @@ impl<'a> Past<'a> {
         match Kind::of(event) {
             Kind::Note(_, note) => group_in(note),
             Kind::VmStarts(vm) | Kind::VmStuck(vm) | Kind::VmSetsOut(vm, ..) | Kind::Vm(vm) => of(vm),
+            Kind::Service(id, _) => self.world.services[id].group,
             Kind::Migration(id) => of(self.world.migrations.get(id)?.vm),
             Kind::Life(_)
             | Kind::Heard(..)
@@ -46,7 +52,7 @@ impl<'a> Past<'a> {
 }
 
 /// The group that a note names.
-fn group_in(note: &Note) -> Option<GroupId> {
+pub(crate) fn group_in(note: &Note) -> Option<GroupId> {
     match note {
         Note::GroupOwner { group, .. }
         | Note::GroupState { group, .. }

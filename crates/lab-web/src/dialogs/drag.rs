@@ -184,7 +184,7 @@ fn new_label() -> Option<HtmlElement> {
 /// The order to move a VM there; `None` if it is no role of a cluster.
 fn order(page: &Page, vm: VmId, host: HostId) -> Option<Command> {
     page.lab.read(|lab| {
-        let world = lab.session.world();
+        let world = Thing::Vm(vm).in_focus(lab.session.world());
         let group = world.vms.get(vm)?.group?;
         let to = Some(world.node_of(host)?);
         Some(Command::Cluster(Order::Move { group, to, kind: MoveKind::Live }))

@@ -1,5 +1,6 @@
 //! What the dialogs say: the keys, the link to this run, why an event happened.
 
+use lab_kernel::EventId;
 use lab_view::explain::{Further, Step};
 use lab_view::rules::cited;
 use lab_view::text::clock;
@@ -28,11 +29,12 @@ pub(crate) fn Inner() -> Html {
     let dialogue = use_store((), |d: &Desk, ()| d.dialogue.clone());
     let letters = use_store((), |d: &Desk, ()| d.letters);
     let steps = use_lab(dialogue.clone(), steps);
+    let summary = crate::lab::use_lab_still(dialogue.clone(), summary);
     match &dialogue {
         None => Html::default(),
         Some(Dialogue::Help) => help(&desk, letters),
         Some(Dialogue::Share(link, branches)) => share(link, *branches),
-        Some(Dialogue::Why(_)) => why(&steps),
+        Some(Dialogue::Why(_)) => why(&steps, summary),
         Some(Dialogue::Wizard(ask)) => html! { <WizardView ask={*ask} /> },
         Some(Dialogue::Palette(begun)) => html! { <Palette begun={*begun} /> },
         Some(Dialogue::Menu(key, _)) => html! { <Menu thing={key.clone()} /> },
@@ -48,6 +50,12 @@ pub(crate) fn Inner() -> Html {
 fn steps(lab: &Lab, dialogue: &Option<Dialogue>) -> Vec<Step> {
     let asked = dialogue.as_ref().and_then(Dialogue::explained);
     asked.map(|serial| chain(&lab.session, serial)).unwrap_or_default()
+}
+
+/// The whole story in one sentence, if the event is part of a service's outage.
+fn summary(lab: &Lab, dialogue: &Option<Dialogue>) -> Option<String> {
+    let (session, event) = (&lab.session, EventId(dialogue.as_ref()?.explained()?.try_into().ok()?));
+    lab_view::service::summary(session.world(), session.log(), event, session.now())
 }
 
 fn help(desk: &Store<Desk>, letters: bool) -> Html {
@@ -77,7 +85,7 @@ fn help(desk: &Store<Desk>, letters: bool) -> Html {
     }
 }
 
-fn why(steps: &[Step]) -> Html {
+fn why(steps: &[Step], summary: Option<String>) -> Html {
     if steps.is_empty() {
         return html! { <p>{ "This event belongs to a branch that is not open." }</p> };
     }
@@ -86,7 +94,9 @@ fn why(steps: &[Step]) -> Html {
     let first = steps.iter().skip(2).rfind(|step| step.further == Further::Not);
     html! {
         <>
-        if let Some(first) = first { <p class="first-cause"><strong>{ "It began with this: " }</strong>{ &first.event.sentence }</p> }
+        if let Some(summary) = summary {
+            <p class="first-cause">{ summary }</p>
+        } else if let Some(first) = first { <p class="first-cause"><strong>{ "It began with this: " }</strong>{ &first.event.sentence }</p> }
         <ol class="chain">
             { for steps.iter().enumerate().map(|(i, step)| {
                 let (mark, _) = level(step.event.level);

@@ -46,7 +46,7 @@ fn unanswered(session: &Session) -> Option<(usize, String)> {
     let Command::Cluster(Order::Move { group, .. } | Order::Offline(group)) = &*last.command else {
         return None;
     };
-    let owner = world.host_of(world.database()?.groups.get(group)?.owner)?;
+    let owner = world.owner_of(*group).or_else(|| world.host_of(world.group(*group)?.owner))?;
     let words = format!(
         "The command has no effect yet: {} is on {}, which does not answer.",
         world.group_name(*group),

@@ -153,6 +153,12 @@ fn things(lab: &Lab, wanted: &[String]) -> Vec<Offer> {
     for (id, vm) in world.vms.iter() {
         add(&vm.name, "VM", Thing::Vm(id));
     }
+    for (id, cluster) in world.clusters.iter() {
+        add(&cluster.name, "cluster", Thing::Cluster(id));
+    }
+    for (id, service) in world.services.iter() {
+        add(&service.spec.name, "service", Thing::Service(id));
+    }
     for (id, network) in world.networks.iter() {
         add(&network.name, "network", Thing::Network(id));
     }

@@ -2,8 +2,10 @@
 
 use lab_charts::text::duration;
 use lab_kernel::{SimDuration, SimTime};
-use lab_units::HostId;
+use lab_session::Session;
+use lab_units::{HostId, ServiceId};
 use lab_view::availability::{AvailabilityView, Cause, availability};
+use lab_view::service::Downtime;
 use lab_view::text::listed;
 use lab_view::vm::{VmState, vm_state};
 use lab_view::{cluster, storage};
@@ -56,6 +58,12 @@ pub(super) fn aftermath(lab: &Lab) -> Option<String> {
     if now <= since {
         return None;
     }
+    // The clients of a service do not care which of its VMs runs.
+    let services: Vec<String> =
+        world.services.ids().filter_map(|id| of_service(session, id, since)).collect();
+    if !services.is_empty() {
+        return Some(services.join(" "));
+    }
     let views = availability(world, session.log(), now);
     let hits: Vec<Hit> = views.iter().filter_map(|view| Hit::since(world, view, since)).collect();
     let mut told: Vec<String> = turned_off(&views, since).into_iter().collect();
@@ -84,6 +92,15 @@ pub(super) fn aftermath(lab: &Lab) -> Option<String> {
         ));
     }
     Some(told.join(" "))
+}
+
+/// The last outage of a service, unless it was over by then.
+fn of_service(session: &Session, service: ServiceId, since: SimTime) -> Option<String> {
+    let last = Downtime::read(service, session.log(), 0, session.now())
+        .gaps
+        .pop()
+        .filter(|gap| gap.until > since)?;
+    lab_view::service::summary(session.world(), session.log(), last.event, session.now())
 }
 
 /// The VMs that were stopped on request, which is no downtime.

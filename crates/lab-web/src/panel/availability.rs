@@ -7,6 +7,7 @@ use lab_charts::Spec;
 use lab_charts::chart::availability::MOST_DRAWN;
 use lab_charts::text::duration;
 use lab_kernel::SimTime;
+use lab_units::ClusterId;
 use lab_view::availability::{AvailabilityView, Cause, Ledger, Span};
 use lab_view::text::clock;
 use yew::prelude::*;
@@ -36,24 +37,25 @@ const WIDTH: u64 = 1_000;
 const NARROWEST: u64 = 4;
 
 /// What has to change for the strips to be drawn anew; while time passes, four times a second.
-fn shape(lab: &Lab, (): &()) -> (String, usize, u64, u64) {
+pub(super) fn shape(lab: &Lab, (): &()) -> (String, usize, u64, u64) {
     let still = if lab.is_running { (0, 0) } else { (lab.session.log().len(), lab.session.now().as_nanos()) };
     (lab.branch(), still.0, still.1, beat(lab.is_running, 4.0))
 }
 
 /// The ledger of the branch that the one on show is compared with, read once, and its name.
 #[hook]
-fn use_rival() -> Rc<Option<(String, Told)>> {
+fn use_rival(cluster: ClusterId) -> Rc<Option<(String, Told)>> {
     let store = use_context::<Store<Lab>>().expect("the page provides the lab");
     let end = use_lab((), |lab, ()| {
         let rival = lab.rival()?;
         Some((lab.stamp().0, rival.branch.clone(), rival.end.now(), rival.end.log().len()))
     });
-    use_memo(end, move |_| {
+    use_memo((end, cluster), move |_| {
         store.read(|lab| {
             let rival = lab.rival()?;
             let end = &rival.end;
-            let told = Told::read(&mut Ledger::default(), end.model(), end.log(), end.now());
+            let told =
+                Told::read(&mut Ledger::default(), &end.model().about(Some(cluster)), end.log(), end.now());
             Some((rival.branch.clone(), told))
         })
     })
@@ -62,21 +64,22 @@ fn use_rival() -> Rc<Option<(String, Told)>> {
 #[component]
 fn Availability() -> Html {
     let store = use_context::<Store<Lab>>().expect("the page provides the lab");
+    let (cluster, which) = super::which::use_which();
     let shape = use_lab((), shape);
     let ledger = use_mut_ref(Ledger::default);
     let only_lost = use_state_eq(|| false);
     let branch = shape.0.clone();
-    let told = use_memo(shape, move |_| {
+    let told = use_memo((shape, cluster), move |_| {
         store.read(|lab| {
             let session = &lab.session;
-            Told::read(&mut ledger.borrow_mut(), session.world(), session.log(), session.now())
+            Told::read(&mut ledger.borrow_mut(), &lab.about(cluster), session.log(), session.now())
         })
     });
-    let rival = use_rival();
+    let rival = use_rival(cluster);
     let all = &told.vms;
     if all.is_empty() {
         return html! {
-            <div class="card empty"><h2>{ "No VM has started yet" }</h2><p>{ "Availability is measured from the first start of a VM." }</p></div>
+            <div class="card empty">{ for which }<h2>{ "No VM has started yet" }</h2><p>{ "Availability is measured from the first start of a VM." }</p></div>
         };
     }
     let other = (*rival).as_ref().map(|(name, told)| (name.as_str(), told));
@@ -98,9 +101,11 @@ fn Availability() -> Html {
         if with_strips { ("of-ledger with-strips", STRIP_ROW_PX) } else { ("of-ledger", ROW_PX) };
     html! {
         <section class="card ledger">
+            { for which }
             { heading(&spec, &format!("From {} to {}.", clock(first), clock(told.now))) }
             <Chart {spec} />
             { causes(&told) }
+            <super::services::ThisRun {cluster} />
             <div class="ledger-tools">
                 <h3>{ "Every VM" }</h3>
                 <label class="check"><input type="checkbox" checked={*only_lost} onchange={ontoggle} />{ "Only VMs with downtime" }</label>

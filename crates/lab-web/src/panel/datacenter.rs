@@ -24,12 +24,16 @@ pub const PANEL: Panel = Panel {
     view: || html! { <Fetched key="datacenter" piece={Piece::Datacenter} /> },
 };
 
-/// Draws the panel; see [`crate::parts`].
+/// Draws the panel, and the tree and the details beside it; see [`crate::parts`].
 pub(crate) struct Picture;
 
 impl Panels for Picture {
-    fn view(&self, _: Piece) -> Html {
-        html! { <Datacenter /> }
+    fn view(&self, piece: Piece) -> Html {
+        match piece {
+            Piece::Tree => html! { <super::tree::ClusterTree /> },
+            Piece::Details => html! { <super::details::Selected /> },
+            _ => html! { <Datacenter /> },
+        }
     }
 }
 

@@ -1,5 +1,7 @@
 //! Events in the dock; each opens its chain of causes.
 
+use lab_session::Session;
+use lab_units::ClusterId;
 use yew::prelude::*;
 
 use super::{Panel, Place};
@@ -18,17 +20,49 @@ pub const PANEL: Panel = Panel {
     view: || html! { <Events /> },
 };
 
+/// Where the events of one cluster are in the log.
+fn places_of(session: &Session, cluster: ClusterId) -> Vec<usize> {
+    let its = session
+        .log()
+        .iter()
+        .filter(|it| lab_view::explain::cluster_of(session.world(), &it.event) == Some(cluster));
+    its.map(|record| record.id.0 as usize).collect()
+}
+
 #[component]
 fn Events() -> Html {
     let store = use_context::<Store<Lab>>().expect("the page provides the lab");
     let desk = use_context::<Store<Desk>>().expect("the page provides the desk");
     // Nothing of these changes while time merely passes, and another branch or lab has another stamp.
     let shape = use_lab((), |lab, ()| (lab.session.log().len(), lab.stamp()));
-    let count = shape.0;
-    let row = use_memo(shape, move |_| {
-        Callback::from(move |index| store.read(|lab| events::row(&lab.session, index)))
+    let (cluster, which) = super::which::use_which();
+    let only = use_state_eq(|| false);
+    let filter = (*only && which.is_some()).then_some(cluster);
+    let places =
+        use_memo((shape, filter), |_| filter.map(|id| store.read(|lab| places_of(&lab.session, id))));
+    let count = (*places).as_ref().map_or(shape.0, Vec::len);
+    let row = use_memo((shape, filter), move |_| {
+        Callback::from(move |index: usize| {
+            let at = match &*places {
+                Some(places) => *places.get(index)?,
+                None => index,
+            };
+            store.read(|lab| events::row(&lab.session, at))
+        })
     });
     let selected = use_store((), |desk: &Desk, ()| desk.dialogue.as_ref().and_then(Dialogue::explained));
     let onwhy = Callback::from(move |serial| desk.write(|d| d.dialogue = Some(Dialogue::Why(serial))));
-    html! { <EventList {count} row={(*row).clone()} {selected} {onwhy} /> }
+    let selected = selected.filter(|_| filter.is_none());
+    let list = html! { <EventList {count} row={(*row).clone()} {selected} {onwhy} /> };
+    let Some(which) = which else { return list };
+    let onchange = Callback::from(move |_: Event| only.set(!*only));
+    html! {
+        <div class="events-of">
+            <div class="row-tools">
+                { which }
+                <label class="check"><input type="checkbox" checked={filter.is_some()} {onchange} />{ "Only its events" }</label>
+            </div>
+            { list }
+        </div>
+    }
 }

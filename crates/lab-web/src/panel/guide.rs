@@ -3,6 +3,7 @@
 use lab_cluster::{MoveKind, Order};
 use lab_units::{ClusterId, GroupId, HostId, VmId};
 use lab_view::hosts::{self, Purpose};
+use lab_view::service::contrast::Blow;
 use lab_view::vm::{VmState, vm_state};
 use lab_world::event::VmStop;
 use lab_world::fault::{Fault, Struck};
@@ -175,6 +176,9 @@ pub(super) type Try = (&'static str, Thing, Deed, Option<Reason>);
 
 /// What to begin with in a lab that is there to be broken.
 pub(super) fn suggestions(lab: &Lab) -> Vec<Try> {
+    if lab.wish == Wish::Guests {
+        return against_guests(lab);
+    }
     if lab.wish != Wish::Break {
         return Vec::new();
     }
@@ -201,7 +205,7 @@ pub(super) fn suggestions(lab: &Lab) -> Vec<Try> {
         (
             "What happens if a host then fails too?",
             Some((
-                Thing::Cluster,
+                Thing::FIRST_CLUSTER,
                 Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness(ClusterId::FIRST) }),
             )),
         ),
@@ -210,6 +214,24 @@ pub(super) fn suggestions(lab: &Lab) -> Vec<Try> {
         let (thing, command) = what?;
         let deed = deeds(world, thing).into_iter().find(|deed| deed.command == command)?;
         Some((why, thing, deed, lab.session.admit(&command).err().map(|refusal| reason(&refusal))))
+    };
+    all.into_iter().filter_map(of).collect()
+}
+
+/// The failures that a guest cluster is built for.
+fn against_guests(lab: &Lab) -> Vec<Try> {
+    let world = lab.session.world();
+    let all = [
+        ("Does the service wait for its VM?", Blow::PowerCut),
+        ("Can the host cluster help with this?", Blow::GuestCrash),
+        ("Do patches cost downtime?", Blow::PatchRestart),
+        ("Who restarts the application?", Blow::ServiceCrash),
+    ];
+    let of = |(why, blow)| {
+        let (id, service) = world.services.iter().next()?;
+        let deed = crate::deed::strike(world, service, blow)?;
+        let refused = lab.refusal(&deed.command);
+        Some((why, Thing::Service(id), deed, refused))
     };
     all.into_iter().filter_map(of).collect()
 }

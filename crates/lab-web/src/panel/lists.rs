@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lab_units::{HostId, ServiceId};
 use lab_view::cluster;
 use lab_view::roles::{self, RoleView};
 use lab_world::World;
@@ -45,23 +46,46 @@ const NODES: [&str; 4] = ["Name", "Status", "Assigned vote", "Current vote"];
 
 fn role(world: &World, view: &RoleView) -> Row {
     let owner = view.owner.map(|host| world.host_name(host).to_string()).unwrap_or_default();
+    let inside = world.vms[view.vm].guest.and_then(|guest| world.cluster_of(guest));
+    let inside = inside.map(|id| format!(" (in {})", world.clusters[id].name)).unwrap_or_default();
     Row {
         thing: Thing::Vm(view.vm),
-        name: view.name.to_string(),
+        name: format!("{}{inside}", view.name),
         state: (vm_mark(view.vm_state).0, view.status),
         more: [owner, roles::priority_word(view.priority).to_owned()],
     }
 }
 
-fn rows(lab: &Lab, nodes: bool) -> Vec<Row> {
-    let world = lab.session.world();
+/// The row of a service, if it is a role of the cluster in focus.
+fn service(world: &World, id: ServiceId) -> Option<Row> {
+    let service = &world.services[id];
+    let role = cluster::known(world)?.groups.get(&service.group?)?;
+    Some(Row {
+        thing: Thing::Service(id),
+        name: service.spec.name.to_string(),
+        state: crate::show::service_mark(service),
+        more: [with_host(world, world.host_of(role.owner)?), roles::priority_word(role.priority).to_owned()],
+    })
+}
+
+/// `N1` for a host, `G1 on N1` for a guest.
+fn with_host(world: &World, machine: HostId) -> String {
+    let name = world.host_name(machine);
+    match world.vm_of(machine) {
+        Some(_) => format!("{name} on {}", world.host_name(world.host_under(machine))),
+        None => name.to_string(),
+    }
+}
+
+fn rows(world: &World, nodes: bool) -> Vec<Row> {
     if !nodes {
-        return roles::roles(world).iter().map(|view| role(world, view)).collect();
+        let services = world.services.ids().filter_map(|id| service(world, id));
+        return roles::roles(world).iter().map(|view| role(world, view)).chain(services).collect();
     }
     let all = cluster::cluster(world).map(|cluster| cluster.nodes).unwrap_or_default();
     let row = |node: &cluster::NodeRow| Row {
         thing: Thing::Host(node.host),
-        name: node.name.to_string(),
+        name: with_host(world, node.host),
         state: member_mark(node),
         more: [node.assigned.to_string(), node.current.to_string()],
     };
@@ -100,13 +124,14 @@ fn Lists() -> Html {
     let desk = use_context::<Store<Desk>>().expect("the page provides the desk");
     let (nodes, words, column) =
         (use_state_eq(|| false), use_state_eq(String::new), use_state_eq(|| 0_usize));
+    let (cluster, which) = super::which::use_which();
     let shape = use_lab((), |lab, ()| {
         let (serial, changes) = lab.stamp();
         (serial, if lab.is_running { 0 } else { changes }, beat(lab.is_running, LOOKS), lab.session.played())
     });
     let shown: Rc<Vec<Row>> =
-        use_memo((shape, *nodes, (*words).clone(), *column), move |(_, nodes, words, column)| {
-            chosen(store.read(|lab| rows(lab, *nodes)), words, *column)
+        use_memo(((shape, cluster), *nodes, (*words).clone(), *column), move |(_, nodes, words, column)| {
+            chosen(store.read(|lab| rows(&lab.about(cluster), *nodes)), words, *column)
         });
     let selected = use_selected();
     let columns: &'static [&'static str] = if *nodes { &NODES } else { &ROLES };
@@ -142,14 +167,15 @@ fn Lists() -> Html {
         Callback::from(move |index: usize| cells(&shown[index], &desk))
     };
     // Nobody can say how it is now.
-    let is_known_last = use_lab_still((), |lab, ()| {
-        let world = lab.session.world();
+    let is_known_last = use_lab_still(cluster, |lab, id| {
+        let world = lab.about(*id);
         world.cluster().is_some() && world.answering().is_none()
     });
     let at = shown.iter().position(|row| Some(row.thing) == selected);
     html! {
         <section class="card lists">
             <div class="form-row">
+                { for which }
                 <label>{ "List" }<select class="field" onchange={onlist}>
                     <option value="roles" selected={!*nodes}>{ "Roles" }</option>
                     <option value="nodes" selected={*nodes}>{ "Nodes" }</option>
@@ -197,7 +223,7 @@ mod tests {
 
     fn names(words: &str, column: usize) -> Vec<String> {
         let lab = Lab::open(&Wish::Room(16)).expect("is a lab");
-        chosen(rows(&lab, false), words, column).into_iter().map(|row| row.name).collect()
+        chosen(rows(lab.session.world(), false), words, column).into_iter().map(|row| row.name).collect()
     }
 
     #[test]

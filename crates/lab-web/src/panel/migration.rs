@@ -41,7 +41,12 @@ pub const PANEL: Panel = Panel {
 fn selected_vm(selected: &Option<AttrValue>) -> Option<VmId> {
     match selected.as_deref().and_then(Thing::of)? {
         Thing::Vm(vm) => Some(vm),
-        Thing::Cluster | Thing::Host(_) | Thing::Network(_) | Thing::Array(_) | Thing::Lun(_) => None,
+        Thing::Cluster(_)
+        | Thing::Service(_)
+        | Thing::Host(_)
+        | Thing::Network(_)
+        | Thing::Array(_)
+        | Thing::Lun(_) => None,
     }
 }
 

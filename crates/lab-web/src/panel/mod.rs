@@ -12,10 +12,12 @@ pub mod lists;
 pub mod migration;
 pub(crate) mod offers;
 pub mod quorum;
+pub mod services;
 pub mod storage;
 pub mod timeline;
 mod toolbar;
 pub mod tree;
+mod which;
 
 use lab_units::MigrationId;
 use yew::{Html, html};
@@ -59,8 +61,15 @@ pub const FIRST: &[Panel] = &[datacenter::PANEL, migration::PANEL, console::PANE
 
 /// Panels that are fetched when one of them is first opened; their tabs follow the others. Only [`LaterPanels`] draws
 /// them, so that nothing else holds on to their code.
-pub const LATER: &[Panel] =
-    &[events::PANEL, lists::PANEL, storage::PANEL, quorum::PANEL, availability::PANEL, timeline::PANEL];
+pub const LATER: &[Panel] = &[
+    events::PANEL,
+    lists::PANEL,
+    storage::PANEL,
+    quorum::PANEL,
+    availability::PANEL,
+    services::PANEL,
+    timeline::PANEL,
+];
 
 /// What the page knows of [`LATER`] before it is fetched.
 const LATER_TABS: [(Tab, Place); LATER.len()] = {
@@ -80,6 +89,10 @@ pub enum Piece {
     Panel(&'static str),
     /// The picture of the datacenter; [`datacenter::Picture`] draws it.
     Datacenter,
+    /// The tree at the left.
+    Tree,
+    /// The selected thing at the right.
+    Details,
     /// The datacenter, drawn for many hosts and VMs.
     Room,
     /// The form that changes one thing about a migration and does it again.
@@ -115,7 +128,7 @@ impl Panels for LaterPanels {
                 .find(|panel| panel.tab.name == name)
                 .map(|panel| (panel.view)())
                 .unwrap_or_default(),
-            Piece::Datacenter => Html::default(),
+            Piece::Datacenter | Piece::Tree | Piece::Details => Html::default(),
             Piece::Room => html! { <datacenter::room::LargeRoom /> },
             Piece::Offers(thing) => html! { <offers::Offers {thing} /> },
             Piece::Toolbar => html! { <toolbar::Toolbar /> },

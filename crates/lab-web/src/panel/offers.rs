@@ -6,6 +6,7 @@ mod fix;
 #[cfg(test)]
 mod tests;
 
+use lab_units::HostId;
 use lab_view::san;
 use lab_world::World;
 use yew::prelude::*;
@@ -34,7 +35,7 @@ struct Offer {
 }
 
 fn offers(lab: &Lab, thing: &Thing) -> Vec<Offer> {
-    let world = lab.session.world();
+    let world = &*thing.in_focus(lab.session.world());
     let offer = |deed: Deed| {
         let refusal = lab.session.admit(&deed.command).err();
         let refused = refusal.map(|refusal| (reason(&refusal), fix(world, &refusal, &deed.command, *thing)));
@@ -50,12 +51,20 @@ pub(crate) fn more_deeds(world: &World, thing: Thing) -> Vec<Deed> {
     deeds(world, thing)
 }
 
+fn warnings(world: &World, members: &[HostId]) -> Vec<(String, String)> {
+    lab_view::service::traps(world, members).into_iter().map(|trap| ("Warning".to_owned(), trap)).collect()
+}
+
 fn facts(lab: &Lab, thing: &Thing) -> Vec<(String, String)> {
     let world: &World = lab.session.world();
     match thing {
         Thing::Lun(lun) => san::facts_of_lun(world, *lun),
         Thing::Array(array) => san::facts_of_array(world, *array),
-        Thing::Cluster | Thing::Host(_) | Thing::Vm(_) | Thing::Network(_) => Vec::new(),
+        Thing::Cluster(id) => warnings(world, &lab.about(*id).node_hosts().collect::<Vec<_>>()),
+        Thing::Service(id) => {
+            warnings(world, &world.services.get(*id).map(|it| world.members_of(it)).unwrap_or_default())
+        }
+        Thing::Host(_) | Thing::Vm(_) | Thing::Network(_) => Vec::new(),
     }
 }
 

@@ -24,7 +24,8 @@ pub const PANEL: Panel = Panel {
 
 #[component]
 fn Quorum() -> Html {
-    let Some(view) = use_lab((), |lab, ()| cluster::cluster(lab.session.world())) else {
+    let (cluster, which) = super::which::use_which();
+    let Some(view) = use_lab(cluster, |lab, id| cluster::cluster(&lab.about(*id))) else {
         return html! {
             <div class="card empty">
                 <h2>{ "There is no cluster yet" }</h2>
@@ -47,6 +48,7 @@ fn Quorum() -> Html {
     };
     html! {
         <div class="stack">
+            { for which }
             <section class={classes!("verdict", mark.class())} aria-label="Quorum now">
                 <p><strong>{ term("quorum verdict", heading, meant.says) }{ ": " }</strong>{ sentence }</p>
                 if let Some(votes) = &view.votes {

@@ -5,6 +5,7 @@ mod hosts;
 mod loads;
 mod over_time;
 
+use lab_units::ClusterId;
 use lab_view::san::{self, VolumeRow};
 use lab_world::Event;
 use yew::prelude::*;
@@ -41,8 +42,8 @@ struct View {
     had_loads: bool,
 }
 
-fn view(lab: &Lab) -> View {
-    let world = lab.session.world();
+fn view(lab: &Lab, cluster: ClusterId) -> View {
+    let world = &*lab.about(cluster);
     View {
         beside: lab.rival().map(|rival| loads::Beside {
             here: lab.branch(),
@@ -86,10 +87,12 @@ impl Selection {
 fn Storage() -> Html {
     let desk = use_context::<Store<Desk>>().expect("the page provides the desk");
     let rival = use_lab((), |lab, ()| lab.rival().map(|rival| rival.branch.clone()));
-    let view = use_lab_still(rival, |lab, _| view(lab));
+    let (cluster, which) = super::which::use_which();
+    let view = use_lab_still((rival, cluster), |lab, (_, cluster)| view(lab, *cluster));
     let selected = use_store((), |desk: &Desk, ()| desk.selected.clone());
     let selection = Selection { desk: desk.clone(), selected };
-    let ask = |name| named(name).map(|wizard| ask_button(&desk, wizard.about(None)));
+    let about = Some(Thing::Cluster(cluster));
+    let ask = |name| named(name).map(|wizard| ask_button(&desk, wizard.about(about)));
     if view.arrays.is_empty() {
         return html! {
             <div class="card empty">
@@ -101,6 +104,7 @@ fn Storage() -> Html {
     }
     html! {
         <div class="stack">
+            { for which }
             <section class="card" aria-labelledby="st-volumes">
                 <h2 id="st-volumes">{ "Disks and volumes of the cluster" }</h2>
                 <p class="sub">{ "One node owns each disk. All nodes can write to a shared volume, either directly or through its owner." }</p>

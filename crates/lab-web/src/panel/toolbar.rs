@@ -10,7 +10,6 @@ use yew::prelude::*;
 use super::aftermath::aftermath;
 use super::guide;
 use super::offers::ask_button;
-use crate::address::Wish;
 use crate::desk::{Desk, Dialogue};
 use crate::lab::{Lab, use_lab, use_lab_still};
 use crate::show::room::{is_large, room};
@@ -102,7 +101,7 @@ fn about(world: &World, name: &str, selected: Option<Thing>) -> Option<Thing> {
     selected.filter(|thing| match thing {
         Thing::Lun(lun) => name != "disk" || world.luns.get(*lun).is_some_and(|lun| lun.volume().is_none()),
         Thing::Host(_) => false,
-        Thing::Cluster | Thing::Vm(_) | Thing::Network(_) | Thing::Array(_) => true,
+        Thing::Cluster(_) | Thing::Service(_) | Thing::Vm(_) | Thing::Network(_) | Thing::Array(_) => true,
     })
 }
 
@@ -149,7 +148,7 @@ pub(super) fn Toolbar() -> Html {
     // It is read from the log, which may be long: not with every frame.
     let after = use_lab_still(is_running, |lab, _| guide::after(lab));
     let tries = use_lab_still((), |lab, ()| guide::suggestions(lab));
-    let came = use_lab_still((), |lab, ()| (lab.wish == Wish::Break).then(|| aftermath(lab)).flatten());
+    let came = use_lab_still((), |lab, ()| lab.wish.is_for_breaking().then(|| aftermath(lab)).flatten());
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let next = use_lab_still(selected, |lab, selected| {
         step(lab, &()).map(|(name, why)| (name, why, about(lab.session.world(), name, *selected)))
@@ -201,6 +200,7 @@ fn primary(desk: &Store<Desk>, ask: crate::desk::Ask) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::address::Wish;
     use crate::wizard::tests::{empty, play};
 
     #[test]

@@ -4,6 +4,8 @@ use lab_cluster::Drain;
 use lab_session::Session;
 use lab_view::storage::LunState;
 use lab_view::{cluster, hosts, storage, vm};
+use lab_world::World;
+use lab_world::service::Service;
 
 use super::topology::lun_mark;
 use super::{capital, host_mark, size, vm_mark};
@@ -29,7 +31,13 @@ pub struct Details {
 pub fn details(session: &Session, thing: Thing) -> Option<Details> {
     let world = session.world();
     match thing {
-        Thing::Cluster => cluster::cluster(world).map(of_cluster),
+        Thing::Cluster(id) => {
+            cluster::cluster(&world.about(Some(id))).map(|view| of_cluster(view, world.is_guest_cluster(id)))
+        }
+        Thing::Service(id) => world.services.get(id).map(|service| of_service(world, service)),
+        Thing::Host(id) if world.vm_of(id).is_some() => {
+            hosts::host(world, id).map(|view| of_guest(world, view))
+        }
         Thing::Host(id) => hosts::host(world, id).map(of_host),
         Thing::Vm(id) => vm::vm(world, id).map(|view| of_vm(session, view)),
         Thing::Network(id) => hosts::networks(world).into_iter().find(|n| n.id == id).map(of_network),
@@ -38,7 +46,25 @@ pub fn details(session: &Session, thing: Thing) -> Option<Details> {
     }
 }
 
-fn of_cluster(view: cluster::ClusterView) -> Details {
+fn of_service(world: &World, service: &Service) -> Details {
+    let (mark, state) = super::service_mark(service);
+    let mut properties = vec![("Design", lab_view::service::design(world, service).to_owned())];
+    let runs_on = lab_view::service::runs_on(world, service).join(", ");
+    properties.push(("Runs on", if runs_on.is_empty() { "nothing".into() } else { runs_on }));
+    properties.extend(service.spec.storage.map(|lun| ("Data", world.luns[lun].name.to_string())));
+    properties.push(("Starts in", lab_charts::text::duration(service.spec.startup.as_nanos())));
+    Details { kind: "Service", name: service.spec.name.to_string(), mark, state: capital(state), properties }
+}
+
+fn of_guest(world: &World, view: hosts::HostView) -> Details {
+    let host = world.host_name(world.host_under(view.id)).to_string();
+    let mut details = Details { kind: "Windows in a VM", ..of_host(view) };
+    details.properties.retain(|(name, _)| !["Processor", "Free", "VMs"].contains(name));
+    details.properties.push(("Host", host));
+    details
+}
+
+fn of_cluster(view: cluster::ClusterView, of_guests: bool) -> Details {
     let (mark, state) = if view.quorate { (Mark::Ok, "Quorate") } else { (Mark::Bad, "No quorum") };
     let mut properties = vec![("Nodes", view.nodes.len().to_string())];
     if let Some(witness) = &view.witness {
@@ -47,7 +73,8 @@ fn of_cluster(view: cluster::ClusterView) -> Details {
     if let Some(votes) = &view.votes {
         properties.push(("Votes", votes.sentence.clone()));
     }
-    Details { kind: "Failover cluster", name: view.name.to_string(), mark, state: state.into(), properties }
+    let kind = if of_guests { "Guest cluster" } else { "Failover cluster" };
+    Details { kind, name: view.name.to_string(), mark, state: state.into(), properties }
 }
 
 fn of_host(view: hosts::HostView) -> Details {
@@ -85,6 +112,8 @@ fn of_vm(session: &Session, view: vm::VmView) -> Details {
         ("Files", view.path.to_string()),
         ("Clustered", if view.clustered { "yes" } else { "no" }.into()),
     ];
+    let inside = world.vms[view.id].guest.and_then(|guest| world.cluster_of(guest));
+    properties.extend(inside.map(|cluster| ("Node of", world.clusters[cluster].name.to_string())));
     if view.dvd {
         properties.push(("DVD", "attached".into()));
     }
@@ -137,5 +166,8 @@ fn of_lun(session: &Session, view: storage::LunView) -> Details {
         let ways = ways.iter().map(|(host, mode)| format!("{}: {}", name(host), storage::mode_words(*mode)));
         properties.push(("Redirected", ways.collect::<Vec<_>>().join("; ")));
     }
-    Details { kind: "Disk", name: view.name.to_string(), mark, state: capital(state), properties }
+    let file = session.world().vhd_of(view.id);
+    properties.extend(file.map(|vhd| ("File", vhd.path.to_string())));
+    let kind = if file.is_some() { "Shared virtual disk" } else { "Disk" };
+    Details { kind, name: view.name.to_string(), mark, state: capital(state), properties }
 }

@@ -3,6 +3,7 @@
 use lab_charts::chart::availability::{self as chart, Availability, Row, Strip};
 use lab_charts::{Ink, Spec};
 use lab_kernel::{Log, Record, SimTime};
+use lab_units::ClusterId;
 use lab_view::availability::{AvailabilityView, Cause, ClusterView, Ledger, Span};
 use lab_world::{Event, World};
 
@@ -21,7 +22,17 @@ impl Told {
     /// Reads what was added to the log and says what the ledger says then.
     pub fn read(ledger: &mut Ledger, world: &World, log: &Log<Record<Event>>, now: SimTime) -> Told {
         ledger.catch_up(world, log);
-        Told { vms: ledger.views(world, now), cluster: ledger.cluster(world, now), now }
+        let mut vms = ledger.views(world, now);
+        // Those of a guest cluster are its nodes. VMs outside every cluster are listed with the first.
+        let inside = |vm| world.cluster_of(world.vms.get(vm)?.guest?);
+        let cluster = world.cluster_id();
+        if world.clusters.len() > 1 {
+            vms.retain(|it| {
+                inside(it.vm) == Some(cluster)
+                    || world.cluster_of_vm(it.vm).unwrap_or(ClusterId::FIRST) == cluster
+            });
+        }
+        Told { vms, cluster: ledger.cluster(world, now), now }
     }
 
     /// When the first VM ran.

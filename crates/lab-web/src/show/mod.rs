@@ -3,6 +3,7 @@
 pub mod details;
 pub mod events;
 pub mod glossary;
+pub mod guests;
 pub mod ledger;
 pub mod microscope;
 pub mod quorum;
@@ -12,10 +13,13 @@ mod tests;
 pub mod topology;
 pub mod tree;
 
-use lab_units::Bytes;
+use lab_units::{Bytes, ClusterId};
 use lab_view::cluster::NodeRow;
 use lab_view::hosts::{NodeState, NodeStatus};
 use lab_view::vm::VmState;
+use lab_world::World;
+use lab_world::service::Outage;
+use lab_world::service::{OutageCause, Service};
 use lab_world::state::Power;
 
 use crate::widget::status::Mark;
@@ -66,6 +70,23 @@ pub fn member_mark(node: &NodeRow) -> (Mark, &'static str) {
         NodeStatus::Up | NodeStatus::Paused if node.silent => (Mark::Bad, "service ended, not yet noticed"),
         status => node_mark(status),
     }
+}
+
+/// A service's state as mark and word.
+pub fn service_mark(service: &Service) -> (Mark, &'static str) {
+    match service.outage {
+        None => (Mark::Ok, "running"),
+        Some(Outage { percent: ..100, .. }) => (Mark::Warn, "partly down"),
+        Some(Outage { cause: OutageCause::Offline, .. }) => (Mark::Off, "offline"),
+        Some(Outage { cause: OutageCause::Starting, .. }) => (Mark::Moving, "starting"),
+        Some(Outage { cause: OutageCause::Stopping, .. }) => (Mark::Moving, "stopping"),
+        Some(_) => (Mark::Bad, "down"),
+    }
+}
+
+/// A cluster's state as mark and word.
+pub fn cluster_mark(world: &World, cluster: ClusterId) -> (Mark, &'static str) {
+    if world.database_of(cluster).is_some() { (Mark::Ok, "quorate") } else { (Mark::Bad, "no quorum") }
 }
 
 /// With a capital letter at its beginning.

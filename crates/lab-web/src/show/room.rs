@@ -9,7 +9,7 @@ use lab_world::World;
 use lab_world::state::Power;
 
 use super::topology::rail_kind;
-use super::{host_mark, size, vm_mark};
+use super::{host_mark, vm_mark};
 use crate::thing::Thing;
 use crate::widget::room::{Move, OpenHost, Room, Strip, Tile};
 use crate::widget::status::Mark;
@@ -19,12 +19,19 @@ use crate::widget::topology::{Chip, Link};
 pub const MOST_HOSTS: usize = 8;
 /// More VMs than this are counted instead of drawn.
 const MOST_VMS: usize = 96;
+/// Every guest has its place in a band, so a host with more than this would be too tall.
+const MOST_GUESTS: usize = 12;
 /// More moves than this are counted instead of named.
 const MOST_MOVES: usize = 12;
 
 /// Whether a picture of every single VM would be too full.
 pub fn is_large(world: &World) -> bool {
-    world.hosts.len() > MOST_HOSTS || world.vms.len() > MOST_VMS
+    let guests_on = |host| {
+        world.hosts.with_guests().ids().filter(|it| *it != host && world.host_under(*it) == host).count()
+    };
+    world.hosts.len() > MOST_HOSTS
+        || world.vms.len() > MOST_VMS
+        || world.hosts.ids().any(|host| guests_on(host) > MOST_GUESTS)
 }
 
 /// The room, with the VMs of the host that is selected, or that has the VM that is.
@@ -52,11 +59,7 @@ pub fn room(world: &World, selected: Option<&str>) -> Room {
             name: host.name.to_string().into(),
             mark,
             state: state.into(),
-            note: if mark == Mark::Ok {
-                format!("{} free", size(host.free_memory())).into()
-            } else {
-                state.into()
-            },
+            note: if mark == Mark::Ok { super::guests::host_note(world, id).into() } else { state.into() },
             counts: counts[id.0 as usize],
             nics: std::mem::take(&mut nics[id.0 as usize]),
         }
@@ -70,6 +73,7 @@ pub fn room(world: &World, selected: Option<&str>) -> Room {
         to: world.host_name(migration.to).to_string().into(),
     });
     Room {
+        bands: super::guests::bands(world),
         rails: world.networks.ids().map(|id| rail(world, id)).collect(),
         hosts,
         arrays: world.arrays.ids().map(|id| array(world, id)).collect(),
@@ -118,18 +122,11 @@ fn open_host(world: &World, places: &Placement, selected: Option<&str>) -> Optio
     let id = match Thing::of(selected?)? {
         Thing::Host(host) => host,
         Thing::Vm(vm) => places.get(vm)?.0,
-        Thing::Cluster | Thing::Network(_) | Thing::Array(_) | Thing::Lun(_) => return None,
-    };
-    let chip = |(vm, _, state): (VmId, HostId, VmState)| {
-        let (mark, state) = vm_mark(state);
-        Chip {
-            key: Thing::Vm(vm).key(),
-            name: world.vms[vm].name.to_string().into(),
-            note: if mark == Mark::Ok { "".into() } else { state.into() },
-            mark,
-            state: state.into(),
+        Thing::Cluster(_) | Thing::Service(_) | Thing::Network(_) | Thing::Array(_) | Thing::Lun(_) => {
+            return None;
         }
     };
+    let chip = |(vm, _, state): (VmId, HostId, VmState)| super::guests::vm_chip(world, vm, state);
     let vms = places.iter().filter(|(_, host, _)| *host == id).map(chip).collect();
     Some(OpenHost { key: Thing::Host(id).key(), name: world.hosts.get(id)?.name.to_string().into(), vms })
 }

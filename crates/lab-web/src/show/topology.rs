@@ -9,7 +9,7 @@ use lab_world::World;
 use lab_world::command::ArrayKind;
 use lab_world::state::{Migration, Power};
 
-use super::{host_mark, size, vm_mark};
+use super::{host_mark, size};
 use crate::thing::Thing;
 use crate::widget::status::Mark;
 use crate::widget::topology::{
@@ -21,11 +21,13 @@ pub fn topology(world: &World, now: SimTime) -> Topology {
     let networks = hosts::networks(world);
     let rail_of = |id: NetworkId| networks.iter().position(|n| n.id == id);
     let hosts = hosts::hosts(world);
+    let bands = super::guests::bands(world);
     Topology {
         rails: networks.iter().map(rail).collect(),
         arrays: storage::arrays(world).iter().map(|a| array_box(world, a, &hosts, &rail_of)).collect(),
         moves: moves(world, now, &hosts, &rail_of),
-        hosts: hosts.iter().map(|h| host_box(h, &networks, &rail_of)).collect(),
+        hosts: hosts.iter().map(|h| host_box(world, h, &networks, &rail_of)).collect(),
+        bands,
     }
 }
 
@@ -51,6 +53,7 @@ pub fn rail_kind(purpose: Purpose) -> RailKind {
 }
 
 fn host_box(
+    world: &World,
     host: &HostView,
     networks: &[NetworkView],
     rail_of: &impl Fn(NetworkId) -> Option<usize>,
@@ -71,23 +74,16 @@ fn host_box(
         chip: Chip {
             key: Thing::Host(host.id).key(),
             name: host.name.to_string().into(),
-            note: if mark == Mark::Ok { format!("{} free", size(host.free)).into() } else { state.into() },
+            note: if mark == Mark::Ok {
+                super::guests::host_note(world, host.id).into()
+            } else {
+                state.into()
+            },
             mark,
             state: state.into(),
         },
-        vms: host.vms.iter().map(vm_chip).collect(),
+        vms: host.vms.iter().map(|vm| super::guests::vm_chip(world, vm.id, vm.state)).collect(),
         nics: host.nics.iter().filter_map(nic).collect(),
-    }
-}
-
-fn vm_chip(vm: &hosts::VmChip) -> Chip {
-    let (mark, state) = vm_mark(vm.state);
-    Chip {
-        key: Thing::Vm(vm.id).key(),
-        name: vm.name.to_string().into(),
-        note: if mark == Mark::Ok { "".into() } else { state.into() },
-        mark,
-        state: state.into(),
     }
 }
 

@@ -1,13 +1,14 @@
 //! The cluster manager's tree: which lines there are, cheaply, and what the lines in sight say.
 
 use lab_charts::text::grouped;
-use lab_units::HostId;
 use lab_units::map::Set;
+use lab_units::{ClusterId, LunId};
 use lab_view::cluster::ClusterView;
 use lab_view::storage::{self, LunPurpose};
 use lab_view::vm::vm_state;
 use lab_view::{cluster, hosts};
 use lab_world::World;
+use lab_world::state::NetworkRole;
 use yew::AttrValue;
 
 use super::topology::lun_mark;
@@ -37,6 +38,8 @@ pub enum Folder {
     Networks,
     /// What the cluster does not have.
     Outside,
+    /// Services that no cluster runs.
+    Services,
 }
 
 impl Folder {
@@ -51,6 +54,7 @@ impl Folder {
             Self::Luns => "folder-luns",
             Self::Networks => "folder-networks",
             Self::Outside => "folder-outside",
+            Self::Services => "folder-services",
         }
     }
 }
@@ -73,14 +77,17 @@ pub struct Line {
     parent: Option<usize>,
     open: Option<bool>,
     /// A node below "Nodes" shows its votes, a host outside its memory.
-    in_cluster: bool,
+    cluster: Option<ClusterId>,
 }
 
 impl Line {
     /// The key of its row.
     pub fn key(&self) -> AttrValue {
         match self.subject {
-            Subject::Folder(folder, _) => folder.key().into(),
+            Subject::Folder(folder, _) => match self.cluster {
+                None | Some(ClusterId::FIRST) => folder.key().into(),
+                Some(cluster) => format!("{}-{}", folder.key(), cluster.0).into(),
+            },
             Subject::Thing(thing) => thing.key(),
         }
     }
@@ -88,105 +95,144 @@ impl Line {
 
 /// The lines that are not folded away.
 pub fn lines(world: &World, closed: &Set<String>) -> Vec<Line> {
-    let mut out = Lines { lines: Vec::new(), closed };
-    if let Some(info) = world.cluster() {
-        let top = out.push(Subject::Thing(Thing::Cluster), 0, None, true);
-        if top.is_some() {
-            let groups = cluster::known(world).into_iter().flat_map(|database| database.groups.values());
-            let vms = groups.flat_map(|group| group.kind.vms());
-            let vms = vms.filter(|vm| world.vms.contains(*vm)).map(Thing::Vm);
-            out.folder(Folder::Roles, top, true, vms.collect());
-            out.folder(
-                Folder::Nodes,
-                top,
-                true,
-                info.nodes.values().map(|host| Thing::Host(*host)).collect(),
-            );
-            out.storage(world, top);
-            out.some(Folder::Networks, top, world.networks.ids().map(Thing::Network).collect());
-        }
-    }
-    let is_node =
-        |host: &HostId| world.cluster().is_some_and(|info| info.nodes.values().any(|node| node == host));
-    let hosts = world.hosts.ids().filter(|host| !is_node(host)).map(Thing::Host);
-    let vms = world.vms.iter().filter(|(_, vm)| vm.group.is_none()).map(|(id, _)| Thing::Vm(id));
-    let is_rack = world.cluster().is_none();
-    let arrays = world.arrays.ids().filter(|_| is_rack).map(Thing::Array);
-    let outside: Vec<Thing> = hosts.chain(vms).chain(arrays).collect();
-    let apart = luns(world, |purpose| *purpose == LunPurpose::None);
-    if !outside.is_empty() || !apart.is_empty() || (is_rack && !world.networks.is_empty()) {
-        let at = out.lines.len();
-        out.folder(Folder::Outside, None, false, outside);
-        if out.lines[at].open == Some(true) {
-            out.some(Folder::Luns, Some(at), apart);
-            let networks = world.networks.ids().filter(|_| is_rack);
-            out.some(Folder::Networks, Some(at), networks.map(Thing::Network).collect());
-        }
-    }
+    let mut out = Lines { world, lines: Vec::new(), closed };
+    out.clusters_on(None, None);
+    let alone = world.services.iter().filter(|(_, service)| service.group.is_none());
+    out.some(Folder::Services, None, alone.map(|(id, _)| Thing::Service(id)).collect());
+    out.outside();
     out.lines
 }
 
-fn luns(world: &World, fits: fn(&LunPurpose) -> bool) -> Vec<Thing> {
-    world.luns.ids().filter(|lun| fits(&storage::lun_purpose(world, *lun))).map(Thing::Lun).collect()
-}
-
 struct Lines<'a> {
+    world: &'a World,
     lines: Vec<Line>,
     closed: &'a Set<String>,
 }
 
 impl Lines<'_> {
-    /// Adds a line; answers its position if what belongs to it is to be seen.
-    fn push(
-        &mut self,
-        subject: Subject,
-        depth: u8,
-        parent: Option<usize>,
-        in_cluster: bool,
-    ) -> Option<usize> {
-        let mut line = Line { subject, depth, parent, open: None, in_cluster };
-        if matches!(subject, Subject::Folder(..) | Subject::Thing(Thing::Cluster)) {
+    /// Adds a line; returns its place if what belongs under it is shown.
+    fn push(&mut self, subject: Subject, parent: Option<usize>) -> Option<usize> {
+        let above = parent.map(|at| self.lines[at]);
+        let own = if let Subject::Thing(Thing::Cluster(id)) = subject { Some(id) } else { None };
+        let (depth, cluster) =
+            (above.map_or(0, |line| line.depth + 1), own.or(above.and_then(|line| line.cluster)));
+        let mut line = Line { subject, depth, parent, open: None, cluster };
+        if matches!(subject, Subject::Folder(..) | Subject::Thing(Thing::Cluster(_))) {
             line.open = Some(!self.closed.contains(line.key().as_str()));
         }
         self.lines.push(line);
         (line.open == Some(true)).then_some(self.lines.len() - 1)
     }
 
-    fn folder(&mut self, folder: Folder, parent: Option<usize>, in_cluster: bool, things: Vec<Thing>) {
-        let depth = parent.map_or(0, |at| self.lines[at].depth + 1);
-        let subject = Subject::Folder(folder, things.len());
-        let Some(at) = self.push(subject, depth, parent, in_cluster) else { return };
+    fn folder(&mut self, folder: Folder, parent: Option<usize>, things: Vec<Thing>) -> Option<usize> {
+        let at = self.push(Subject::Folder(folder, things.len()), parent)?;
         for thing in things {
-            self.push(Subject::Thing(thing), depth + 1, Some(at), in_cluster);
+            self.push(Subject::Thing(thing), Some(at));
         }
+        Some(at)
     }
 
-    /// Disks, pools and shared volumes, as Cluster Manager sorts them.
-    fn storage(&mut self, world: &World, top: Option<usize>) {
-        let Some(at) = self.push(Subject::Folder(Folder::Storage, 0), 1, top, true) else { return };
-        let is_disk = |purpose: &LunPurpose| !matches!(purpose, LunPurpose::None | LunPurpose::Csv(..));
-        self.some(Folder::Disks, Some(at), luns(world, is_disk));
-        self.some(Folder::Pools, Some(at), world.arrays.ids().map(Thing::Array).collect());
-        self.some(Folder::Volumes, Some(at), luns(world, |purpose| matches!(purpose, LunPurpose::Csv(..))));
-    }
-
-    /// A folder, if there is anything in it.
+    /// A folder that is left out while it is empty.
     fn some(&mut self, folder: Folder, parent: Option<usize>, things: Vec<Thing>) {
         if !things.is_empty() {
-            self.folder(folder, parent, true, things);
+            self.folder(folder, parent, things);
         }
+    }
+
+    /// The guest clusters on a cluster of hosts, or the clusters that run on none.
+    fn clusters_on(&mut self, under: Option<ClusterId>, parent: Option<usize>) {
+        let world = self.world;
+        for id in world.clusters.ids().filter(|id| world.cluster_under(*id) == under) {
+            if let Some(top) = self.push(Subject::Thing(Thing::Cluster(id)), parent) {
+                self.cluster(id, Some(top));
+            }
+        }
+    }
+
+    fn cluster(&mut self, id: ClusterId, top: Option<usize>) {
+        let world = self.world.about(Some(id));
+        let groups = cluster::known(&world).into_iter().flat_map(|database| database.groups.values());
+        let vms =
+            groups.flat_map(|group| group.kind.vms()).filter(|vm| world.vms.contains(*vm)).map(Thing::Vm);
+        let services = world.services.ids().map(Thing::Service).filter(|it| it.cluster(&world) == Some(id));
+        self.clusters_on(Some(id), top);
+        self.folder(Folder::Roles, top, services.chain(vms).collect());
+        self.folder(Folder::Nodes, top, world.node_hosts().map(Thing::Host).collect());
+        self.storage(id, top);
+        self.some(Folder::Networks, top, self.networks(Some(id)));
+    }
+
+    /// A guest cluster is one level deeper, and goes without the folder "Storage".
+    fn storage(&mut self, id: ClusterId, top: Option<usize>) {
+        let world = self.world;
+        let at = if world.is_guest_cluster(id) {
+            top
+        } else {
+            self.push(Subject::Folder(Folder::Storage, 0), top)
+        };
+        if at.is_some() {
+            self.some(Folder::Disks, at, self.luns(Some(id), false));
+            self.some(
+                Folder::Pools,
+                at,
+                world.arrays.ids().filter(|_| id == ClusterId::FIRST).map(Thing::Array).collect(),
+            );
+            self.some(Folder::Volumes, at, self.luns(Some(id), true));
+        }
+    }
+
+    fn outside(&mut self) {
+        let world = self.world;
+        let hosts =
+            world.hosts.ids().filter(|host| world.about(world.cluster_of(*host)).node_of(*host).is_none());
+        let vms = world.vms.iter().filter(|(_, vm)| vm.group.is_none()).map(|(id, _)| Thing::Vm(id));
+        let arrays = world.arrays.ids().filter(|_| world.cluster().is_none()).map(Thing::Array);
+        let things: Vec<Thing> = hosts.map(Thing::Host).chain(vms).chain(arrays).collect();
+        let (luns, networks) = (self.luns(None, false), self.networks(None));
+        if things.len() + luns.len() + networks.len() > 0
+            && let Some(at) = self.folder(Folder::Outside, None, things)
+        {
+            self.some(Folder::Luns, Some(at), luns);
+            self.some(Folder::Networks, Some(at), networks);
+        }
+    }
+
+    fn luns(&self, cluster: Option<ClusterId>, is_csv: bool) -> Vec<Thing> {
+        let world = self.world;
+        let fits = |lun: &LunId| {
+            world.cluster_of_disk(*lun) == cluster && world.csvs.values().any(|csv| csv.lun == *lun) == is_csv
+        };
+        world.luns.ids().filter(fits).map(Thing::Lun).collect()
+    }
+
+    /// A network has one line: under the first cluster that sends heartbeats over it, or else under the first cluster.
+    fn networks(&self, cluster: Option<ClusterId>) -> Vec<Thing> {
+        let world = self.world;
+        let home = |id| {
+            world.find_cluster(&|info| info.networks.get(&id).is_some_and(|role| *role != NetworkRole::None))
+        };
+        world
+            .networks
+            .ids()
+            .filter(|id| home(*id).or(world.clusters.ids().next()) == cluster)
+            .map(Thing::Network)
+            .collect()
     }
 }
 
 /// What these lines say.
 pub fn rows(world: &World, lines: &[Line]) -> Vec<TreeRow> {
     // Votes and states of all nodes are costly; scrolling over VMs needs none of them.
-    let needs_it = |line: &Line| match line.subject {
-        Subject::Folder(folder, _) => matches!(folder, Folder::Nodes | Folder::Outside),
-        Subject::Thing(thing) => matches!(thing, Thing::Cluster | Thing::Host(_)) && line.in_cluster,
+    let needs_it = |line: &Line| {
+        matches!(line.subject, Subject::Folder(Folder::Nodes, _) | Subject::Thing(Thing::Host(_)))
     };
-    let cluster = lines.iter().any(needs_it).then(|| cluster::cluster(world)).flatten();
-    lines.iter().filter_map(|line| row(world, cluster.as_ref(), line)).collect()
+    let mut rows = Vec::new();
+    for lines in lines.chunk_by(|a, b| a.cluster == b.cluster) {
+        let world = world.about(lines[0].cluster);
+        let cluster = lines.iter().any(needs_it).then(|| cluster::cluster(&world)).flatten();
+        rows.extend(lines.iter().filter_map(|line| row(&world, cluster.as_ref(), line)));
+    }
+    rows
 }
 
 fn row(world: &World, cluster: Option<&ClusterView>, line: &Line) -> Option<TreeRow> {
@@ -196,13 +242,14 @@ fn row(world: &World, cluster: Option<&ClusterView>, line: &Line) -> Option<Tree
             (label.to_owned(), note, None)
         }
         Subject::Thing(thing) => {
-            let (label, note, state) = words(world, cluster, line.in_cluster, thing)?;
+            let (label, note, state) = words(world, cluster, line.cluster.is_some(), thing)?;
             (label, note, Some(state))
         }
     };
     Some(TreeRow {
         key: line.key(),
         depth: line.depth,
+        is_guest: line.cluster.is_some_and(|id| world.is_guest_cluster(id)),
         label: label.into(),
         note: note.into(),
         mark: state.map(|s| s.0),
@@ -236,7 +283,8 @@ fn folder_words(
         Folder::Volumes => ("Cluster Shared Volumes", count.to_string()),
         Folder::Luns => ("LUNs", count.to_string()),
         Folder::Networks => ("Networks", count.to_string()),
-        Folder::Outside if cluster.is_some() => ("Outside the cluster", String::new()),
+        Folder::Services => ("Services", count.to_string()),
+        Folder::Outside if world.cluster().is_some() => ("Outside the cluster", String::new()),
         Folder::Outside => ("Rack", String::new()),
     }
 }
@@ -245,10 +293,19 @@ type Words = (String, String, (Mark, &'static str));
 
 fn words(world: &World, cluster: Option<&ClusterView>, in_cluster: bool, thing: Thing) -> Option<Words> {
     Some(match thing {
-        Thing::Cluster => {
-            let cluster = cluster?;
-            let state = if cluster.quorate { (Mark::Ok, "quorate") } else { (Mark::Bad, "no quorum") };
-            (cluster.name.to_string(), String::new(), state)
+        Thing::Cluster(id) => {
+            let note = if world.is_guest_cluster(id) { "guest cluster" } else { "" };
+            (world.clusters.get(id)?.name.to_string(), note.to_owned(), super::cluster_mark(world, id))
+        }
+        Thing::Service(id) => {
+            let service = world.services.get(id)?;
+            let (mark, state) = super::service_mark(service);
+            let note = match &lab_view::service::runs_on(world, service)[..] {
+                _ if mark != Mark::Ok => state.to_owned(),
+                [one] => one.clone(),
+                all => format!("{} members", all.len()),
+            };
+            (service.spec.name.to_string(), note, (mark, state))
         }
         Thing::Vm(id) => {
             let vm = world.vms.get(id)?;
@@ -293,7 +350,10 @@ fn words(world: &World, cluster: Option<&ClusterView>, in_cluster: bool, thing: 
             let note = match (storage::lun_purpose(world, id), owner) {
                 (LunPurpose::None, _) => size(lun.size),
                 (LunPurpose::Witness, Some(owner)) => format!("{owner}, witness"),
-                (LunPurpose::Witness | LunPurpose::Csv(..) | LunPurpose::Available, owner) => {
+                (
+                    LunPurpose::Witness | LunPurpose::Csv(..) | LunPurpose::Available | LunPurpose::Service,
+                    owner,
+                ) => {
                     let user = world.user_of(id).map(|vm| world.vms[vm].name.to_string());
                     owner.or(user).unwrap_or_else(|| "nobody".to_owned())
                 }

@@ -97,6 +97,8 @@ pub struct Room {
     pub rails: Vec<(Chip, RailKind)>,
     /// Hosts.
     pub hosts: Vec<Tile>,
+    /// Guest clusters and load-balanced services.
+    pub bands: Vec<crate::widget::topology::Band>,
     /// Storage.
     pub arrays: Vec<Chip>,
     /// The newest migrations under way.
@@ -127,7 +129,13 @@ impl Room {
         let hosts = self.hosts.iter().map(|tile| &tile.key);
         let vms = self.open.iter().flat_map(|open| open.vms.iter().map(|chip| &chip.key));
         let arrays = self.arrays.iter().map(|chip| &chip.key);
-        rails.chain(hosts).chain(vms).chain(arrays).cloned().collect()
+        rails
+            .chain(self.bands.iter().map(|band| &band.chip.key))
+            .chain(hosts)
+            .chain(vms)
+            .chain(arrays)
+            .cloned()
+            .collect()
     }
 
     /// Draws it.
@@ -142,6 +150,7 @@ impl Room {
                 <p class="sub">{ self.sentence() }{ " Choose a host to see its VMs." }</p>
                 <div role="listbox" aria-label="Datacenter" class="room-list" onkeydown={walk}>
                     <div key="rails" class="room-rails" role="presentation">{ for self.rails.iter().map(|(chip, kind)| draw.rail(chip, *kind)) }</div>
+                    <div key="bands" class="room-arrays room-bands" role="presentation">{ for self.bands.iter().map(|band| draw.chip(&band.chip, &format!("of {} VMs", band.members.len()))) }</div>
                     <div key="hosts" class="room-hosts" role="presentation">{ for self.hosts.iter().map(|tile| draw.tile(tile, self.open.as_ref())) }</div>
                     { for self.open.iter().map(|open| draw.open(open)) }
                     <div key="arrays" class="room-arrays" role="presentation">{ for self.arrays.iter().map(|chip| draw.chip(chip, "storage")) }</div>

@@ -13,6 +13,8 @@ pub struct TreeRow {
     pub key: AttrValue,
     /// 0 for a heading at the root.
     pub depth: u8,
+    /// It belongs to a guest cluster.
+    pub is_guest: bool,
     /// Its name.
     pub label: AttrValue,
     /// Quiet words at the right: owner, size, count.
@@ -81,7 +83,7 @@ fn item(props: &Tree, row: &TreeRow, index: usize, is_stop: bool) -> Html {
     };
     let folder = row.open.is_some().then_some("is-folder");
     html! {
-        <li key={row.key.to_string()} role="treeitem" id={row_id(&row.key)} class={classes!("tree-row", format!("depth-{}", row.depth), folder)}
+        <li key={row.key.to_string()} role="treeitem" id={row_id(&row.key)} class={classes!("tree-row", format!("depth-{}", row.depth), folder, row.is_guest.then_some("is-guest"))}
             aria-level={(row.depth + 1).to_string()} aria-posinset={(props.first + index + 1).to_string()} aria-setsize={props.count.to_string()} aria-selected={is_selected.to_string()}
             aria-expanded={row.open.map(|open| open.to_string())}
             tabindex={if is_stop { "0" } else { "-1" }} {onclick} {onkeydown}>

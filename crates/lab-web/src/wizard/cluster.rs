@@ -10,6 +10,9 @@ use super::entries::free_name;
 use super::rack::{chosen, hosts_field};
 use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
 
+/// Those that change a cluster which exists.
+pub(super) static FOR_ONE: [&Wizard; 5] = [&CSV, &QUORUM, &FILE_SERVER, &MIGRATION, &RENAME];
+
 /// The tests that come before a cluster.
 pub(super) static VALIDATE: Wizard = Wizard {
     name: "validate",
@@ -64,7 +67,14 @@ pub(super) static CREATE: Wizard = Wizard {
                     Field::text(
                         "name",
                         "Name of the cluster",
-                        free_name("CLUSTER", world.hosts.values().map(|host| &host.name)),
+                        free_name(
+                            "CLUSTER",
+                            world
+                                .hosts
+                                .values()
+                                .map(|host| &host.name)
+                                .chain(world.clusters.values().map(|it| &it.name)),
+                        ),
                     ),
                     Field::check("storage", "Add the disks that all nodes see", true),
                 ],
@@ -117,6 +127,7 @@ fn no_failure(world: &World) -> Result<(), Todo> {
 
 /// Every node is in, the witness is held, and nothing is on its way.
 fn is_formed(world: &World, hosts: &[HostId]) -> bool {
+    let world = world.about(hosts.first().and_then(|host| world.cluster_of(*host)));
     let services = || hosts.iter().filter_map(|host| world.hosts.get(*host)?.service());
     let settled = |group: &Group| {
         !matches!(group.state, GroupState::OnlinePending | GroupState::OfflinePending | GroupState::Moving)
@@ -177,9 +188,9 @@ pub(super) static CSV: Wizard = Wizard {
         if !world.clustered(lun) {
             return Ok(Todo::Do("lun", Command::AddClusterDisk(lun)));
         }
-        let online = world.group_of_disk(lun).is_some_and(|group| {
-            world.database().is_some_and(|database| database.groups[&group].state == GroupState::Online)
-        });
+        let online = world
+            .group_of_disk(lun)
+            .is_some_and(|group| world.group(group).is_some_and(|group| group.state == GroupState::Online));
         Ok(if online {
             Todo::Do("lun", Command::AddCsv(lun))
         } else {
@@ -233,7 +244,7 @@ pub(super) static QUORUM: Wizard = Wizard {
             return Err(Todo::Wrong("model", Problem::new(fact, "Choose another setting to change it.")));
         }
         let command = Command::Cluster(Order::SetQuorum { witness, disk_only });
-        if !done.contains(&command) {
+        if !done.iter().any(|given| *given.inner() == command) {
             return Ok(Todo::Do("model", command));
         }
         let is_set = world.database().is_some_and(|database| {

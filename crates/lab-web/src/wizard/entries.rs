@@ -20,7 +20,7 @@ pub(crate) fn settle(wizard: &Wizard, world: &World, given: &Entries) -> (Vec<St
     let mut entries = Entries::about(given.about);
     // What stands in one field decides about the fields after it, and their defaults.
     loop {
-        let steps = (wizard.steps)(world, &entries);
+        let steps = (wizard.steps)(&wizard.in_focus(world, given), &entries);
         let mut fields = steps.iter().flat_map(|step| &step.fields);
         match fields.find(|field| entries.answer(field.name).is_none()) {
             Some(field) => entries.answers.push((field.name, fitting(field, given.answer(field.name)))),

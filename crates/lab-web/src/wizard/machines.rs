@@ -170,7 +170,7 @@ pub(super) static VM: Wizard = Wizard {
         let none = ("".to_owned(), "Not connected".to_owned());
         let folders = folders(world, host);
         let shared = is_shared(entries.text("path"));
-        let is_node = entries.number("host").is_some_and(|id| world.node_of(HostId(id)).is_some());
+        let is_node = entries.number("host").is_some_and(|id| world.cluster_of(HostId(id)).is_some());
         vec![
             Step::new(
                 "The VM",
@@ -270,8 +270,7 @@ fn start(world: &World, entries: &Entries, done: &[Command], id: VmId, vm: &Vm) 
         return Ok(Todo::Wait("the VM is running"));
     }
     // The cluster hears of a new role a moment later.
-    let known =
-        vm.group.is_none_or(|group| world.database().is_some_and(|db| db.groups.contains_key(&group)));
+    let known = vm.group.is_none_or(|group| world.group(group).is_some());
     Ok(if known { Todo::Do("start", command) } else { Todo::Wait("the cluster knows the role") })
 }
 

@@ -13,6 +13,7 @@ mod cluster;
 mod disks;
 mod entries;
 mod field;
+mod guests;
 mod machines;
 mod rack;
 mod rehearsal;
@@ -106,7 +107,7 @@ pub(crate) enum Todo {
 pub(crate) type Next = Result<Todo, Todo>;
 
 /// Every wizard, in the order in which a cluster is built.
-pub(crate) static ALL: [&Wizard; 23] = [
+pub(crate) static ALL: [&Wizard; 25] = [
     &rack::NETWORK,
     &rack::HOST,
     &rack::NIC,
@@ -128,6 +129,8 @@ pub(crate) static ALL: [&Wizard; 23] = [
     &machines::ATTACH,
     &cluster::MIGRATION,
     &cluster::FILE_SERVER,
+    &guests::CLUSTER,
+    &guests::BALANCED,
     &rack::FABRIC,
     &rack::ZONE,
 ];
@@ -140,7 +143,19 @@ pub(crate) fn named(name: &str) -> Option<&'static Wizard> {
 impl Wizard {
     /// What is to be done after what was done.
     pub(crate) fn todo(&self, world: &World, entries: &Entries, done: &[Command]) -> Todo {
-        (self.next)(world, entries, done).unwrap_or_else(|wrong| wrong)
+        let world = self.in_focus(world, entries);
+        match (self.next)(&world, entries, done).unwrap_or_else(|wrong| wrong) {
+            Todo::Do(field, command) if world.cluster_named_by(&command).is_none() => {
+                Todo::Do(field, world.address(command))
+            }
+            other => other,
+        }
+    }
+
+    /// A wizard that changes a cluster changes the one that it was opened on.
+    fn in_focus<'a>(&self, world: &'a World, entries: &Entries) -> std::borrow::Cow<'a, World> {
+        let is_for_one = cluster::FOR_ONE.iter().any(|wizard| wizard.name == self.name);
+        world.about(entries.about.filter(|_| is_for_one).and_then(|thing| thing.cluster(world)))
     }
 
     /// Why it would be of no use now whatever is answered: nothing can be chosen where something must be, or its first

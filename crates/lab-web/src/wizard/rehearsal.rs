@@ -8,8 +8,8 @@ use lab_world::{Command, World};
 
 use super::{Entries, Todo, Wizard};
 
-/// No wizard gives more commands than this: 64 hosts, each with eight adapters and its own.
-pub(super) const MOST_COMMANDS: usize = 640;
+/// No wizard gives more commands than this: the largest guest cluster on the largest cluster of hosts.
+pub(super) const MOST_COMMANDS: usize = 2_048;
 /// What is waited for has happened by then, or will not.
 pub(super) const LONGEST_WAIT: SimDuration = SimDuration::from_secs(600);
 /// Due entries handled while a rehearsal waits, at most.

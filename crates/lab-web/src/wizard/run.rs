@@ -90,6 +90,9 @@ fn pass_time(lab: &mut Lab) -> bool {
 
 /// What was made: the thing one wants to look at next.
 pub(super) fn made(world: &World, done: &[Command]) -> Option<Thing> {
+    if done.iter().any(|command| matches!(command.inner(), Command::AddService(_))) {
+        return world.services.ids().next_back().map(Thing::Service);
+    }
     let name = |of: fn(&Command) -> Option<&Name>| done.iter().find_map(of);
     let host = name(|command| if let Command::AddHost(spec) = command { Some(&spec.name) } else { None });
     let network =
@@ -111,5 +114,5 @@ pub(super) fn made(world: &World, done: &[Command]) -> Option<Thing> {
         })
         .or_else(|| world.luns.iter().find(|(_, it)| Some(&it.name) == lun).map(|(id, _)| Thing::Lun(id)))
         .or_else(|| world.vms.iter().find(|(_, it)| Some(&it.name) == vm).map(|(id, _)| Thing::Vm(id)))
-        .or_else(|| cluster.then_some(Thing::Cluster))
+        .or_else(|| world.clusters.ids().next_back().filter(|_| cluster).map(Thing::Cluster))
 }

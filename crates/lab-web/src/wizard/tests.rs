@@ -2,9 +2,9 @@
 
 use lab_kernel::SimDuration;
 use lab_session::{Session, Start};
-use lab_units::{HostId, LunId, VmId};
+use lab_units::{ClusterId, Era, HostId, LunId, VmId};
 use lab_world::Command;
-use lab_world::preset::Preset;
+use lab_world::preset::{Preset, WitnessKind};
 use lab_world::state::InstanceState;
 
 use super::rehearsal::rehearse;
@@ -195,7 +195,8 @@ fn a_rehearsal_changes_nothing() {
 fn every_wizard_opens_in_every_world() {
     let presets = [Preset::Empty, Preset::TwoNodeCsv(lab_units::Era::Ws2008R2)];
     for session in presets.map(|preset| Session::new(Start { preset, seed: 1 })) {
-        let things = [None, Some(Thing::Cluster), Some(Thing::Host(HostId(9))), Some(Thing::Lun(LunId(0)))];
+        let things =
+            [None, Some(Thing::FIRST_CLUSTER), Some(Thing::Host(HostId(9))), Some(Thing::Lun(LunId(0)))];
         for (wizard, about) in ALL.iter().flat_map(|wizard| things.map(|about| (wizard, about))) {
             let (steps, entries) = settle(wizard, session.world(), &Entries::about(about));
             assert!(!steps.is_empty(), "{}", wizard.name);
@@ -227,5 +228,58 @@ fn a_choice_that_has_gone_is_replaced_and_everything_else_stays() {
 fn names_are_unique() {
     for wizard in ALL {
         assert_eq!(ALL.iter().filter(|other| other.name == wizard.name).count(), 1, "{}", wizard.name);
+    }
+}
+
+fn hosts(era: Era) -> Session {
+    Session::new(Start { preset: Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, era }, seed: 1 })
+}
+
+#[test]
+fn s0_36_a_guest_cluster_on_shared_vhdx_is_deployed_without_touching_the_san() {
+    let mut session = hosts(Era::Ws2012R2);
+    for _ in 0..2 {
+        let done = play(&mut session, "guest-cluster", None, &[("second", "true")]);
+        assert!(!done.iter().any(|it| matches!(it, Command::AddLun(_) | Command::GrantLun { .. })));
+    }
+    play(&mut session, "balanced", Some(Thing::Cluster(ClusterId(1))), &[("count", "3")]);
+    let world = session.world();
+    let places: Vec<_> =
+        world.services.values().map(|it| lab_view::service::runs_on(world, it).join(" ")).collect();
+    assert_eq!(places, ["G2", "GB2", "WEB1 WEB2 WEB3"]);
+}
+
+#[test]
+fn s0_21_s0_22_s0_27_the_choice_of_storage_comes_with_its_caution() {
+    let (session, wizard) = (hosts(Era::Ws2012), named("guest-cluster").expect("it is in the list"));
+    let help = |kind: &str| {
+        settle(wizard, session.world(), &Entries::default().with("storage", kind.into())).0[2].fields[0].help
+    };
+    assert!(help("0").contains("vendor's support statement"));
+    assert!(help("2").contains("no Receive Side Scaling") && help("2").contains("several virtual adapters"));
+}
+
+#[test]
+fn a_wizard_changes_the_cluster_that_it_was_opened_on() {
+    let mut session = hosts(Era::Ws2022);
+    play(&mut session, "guest-cluster", None, &[]);
+    play(&mut session, "quorum", Some(Thing::Cluster(ClusterId(1))), &[("model", "share")]);
+    let witness = |id| session.world().about(Some(ClusterId(id))).configured_witness();
+    assert_eq!(
+        [0, 1].map(witness),
+        [lab_cluster::Witness::Disk(LunId(1)), lab_cluster::Witness::FileShare].map(Some)
+    );
+}
+
+#[test]
+fn the_guest_cluster_wizard_says_what_is_wrong_beside_its_field() {
+    let mut session = hosts(Era::Ws2012R2);
+    assert_eq!(
+        said(&session, "guest-cluster", &[("count", "65")]),
+        Some(("count", "'65' is not a number from 2 to 64.".into()))
+    );
+    play(&mut session, "guest-cluster", None, &[("count", "16")]);
+    for (field, answer) in [("prefix", "G"), ("name", "GUEST1")] {
+        assert_eq!(said(&session, "guest-cluster", &[(field, answer)]).map(|(at, _)| at), Some(field));
     }
 }

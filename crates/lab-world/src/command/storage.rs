@@ -138,6 +138,8 @@ pub enum GuestSan {
     Hba(NetworkId),
     /// A LUN is unmasked for it.
     Grant(LunId),
+    /// The same for its address set A alone, which is all that the fabric shows before the first live migration.
+    GrantSetA(LunId),
     /// Its guest connects to a LUN.
     Connect {
         /// Which.

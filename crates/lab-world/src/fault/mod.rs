@@ -12,6 +12,7 @@ mod node_slow;
 mod path_lost;
 mod pool_full;
 mod power_lost;
+mod service_crash;
 mod service_killed;
 mod witness_lost;
 
@@ -101,6 +102,7 @@ pub static ALL: &[Kind] = &[
     pool_full::KIND,
     service_killed::KIND,
     witness_lost::KIND,
+    service_crash::KIND,
 ];
 
 /// A cluster service that hangs.

@@ -5,6 +5,7 @@ mod guard;
 mod memory_fits;
 mod one_host_per_vm;
 mod one_node_per_key;
+mod one_node_per_service;
 mod one_owner_per_disk;
 mod one_quorate_partition;
 mod one_view_per_regroup;
@@ -45,6 +46,7 @@ pub static ALL: &[Invariant] = &[
     memory_fits::INVARIANT,
     one_host_per_vm::INVARIANT,
     one_node_per_key::INVARIANT,
+    one_node_per_service::INVARIANT,
     one_owner_per_disk::INVARIANT,
     one_quorate_partition::INVARIANT,
     one_view_per_regroup::INVARIANT,
@@ -59,7 +61,7 @@ pub static ALL: &[Invariant] = &[
 
 /// Whoever forces quorum while another partition runs risks two owners (facts: quorum §6, KB258078).
 fn is_forced(world: &World) -> bool {
-    world.hosts.values().filter_map(|host| host.service()).any(|service| service.is_forced())
+    world.hosts.with_guests().values().filter_map(|host| host.service()).any(|service| service.is_forced())
 }
 
 /// A property that does not hold.

@@ -24,7 +24,7 @@ fn leads(world: &World, host: HostId, service: &ClusterService) -> bool {
 }
 
 fn leaders(world: &World) -> impl Iterator<Item = (HostId, &ClusterService)> {
-    let services = world.hosts.iter().filter_map(|(id, host)| Some((id, host.service()?)));
+    let services = world.hosts.with_guests().iter().filter_map(|(id, host)| Some((id, host.service()?)));
     services.filter(|(host, service)| leads(world, *host, service))
 }
 

@@ -15,7 +15,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
 fn check(world: &World) -> Result<(), String> {
     // One node of each view is enough: the others are compared with it.
     let mut seen = Vec::new();
-    for (host, machine) in world.hosts.iter() {
+    for (host, machine) in world.hosts.with_guests().iter() {
         let Some(epoch) = machine.service().and_then(|service| service.view_epoch()) else { continue };
         let view = (world.cluster_of(host), epoch);
         if !seen.contains(&view) {
@@ -36,8 +36,11 @@ fn one(world: &World, host: lab_units::HostId) -> Result<(), String> {
     if !service.members().contains(service.me()) {
         return Err(format!("{} is not among {:?}", world.host_name(host), service.members()));
     }
-    for (other_host, machine) in
-        world.hosts.iter().filter(|(other, _)| world.cluster_of(*other) == world.cluster_of(host))
+    for (other_host, machine) in world
+        .hosts
+        .with_guests()
+        .iter()
+        .filter(|(other, _)| world.cluster_of(*other) == world.cluster_of(host))
     {
         let Some(other) = machine.service().filter(|other| other.view_epoch() == Some(epoch)) else {
             continue;

@@ -13,7 +13,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
 
 /// Every member against its leader, as far as votes and nodes go; the groups of one member after the other.
 fn check(world: &World) -> Result<(), String> {
-    world.hosts.ids().try_for_each(|host| one(world, host, true))
+    world.hosts.with_guests().ids().try_for_each(|host| one(world, host, true))
 }
 
 fn touched(world: &World, touched: &Touched) -> Result<(), String> {

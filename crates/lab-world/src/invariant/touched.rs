@@ -3,6 +3,7 @@
 use lab_units::{HostId, LunId, MigrationId, VmId};
 
 use crate::event::Event;
+use crate::service::ServiceEvent;
 use crate::world::World;
 
 /// The things to look at after an event.
@@ -41,7 +42,9 @@ impl Touched {
                     ..nothing
                 }
             }
-            Event::Cluster { host, .. } => Self { view: Some(*host), ..nothing },
+            Event::Cluster { host, .. }
+            | Event::Guest(host, _)
+            | Event::Service(_, ServiceEvent::Started(host)) => Self { view: Some(*host), ..nothing },
             Event::ServiceStarted(host) | Event::ServiceStopped { host, .. } => {
                 Self { view: Some(*host), host: Some(*host), ..nothing }
             }
@@ -142,6 +145,7 @@ impl Touched {
             | Event::HostAccessSet { .. }
             | Event::CsvMaintained { .. }
             | Event::CsvFailed(_)
+            | Event::Service(..)
             | Event::FileServerAdded(_) => nothing,
         }
     }

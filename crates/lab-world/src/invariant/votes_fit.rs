@@ -12,7 +12,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World) -> Result<(), String> {
-    world.hosts.ids().try_for_each(|host| one(world, host))
+    world.hosts.with_guests().ids().try_for_each(|host| one(world, host))
 }
 
 fn touched(world: &World, touched: &Touched) -> Result<(), String> {

@@ -1,8 +1,10 @@
 //! A preset on its way: the largest takes seconds, so it is built in slices.
 
-use lab_kernel::{Engine, SimTime};
+use lab_kernel::{Engine, SimDuration, SimTime};
 
+use super::Next;
 use super::Step;
+use crate::preset::Tier;
 use crate::world::World;
 
 /// A world that is being built.
@@ -10,14 +12,20 @@ pub struct Building {
     engine: Engine<World>,
     steps: std::vec::IntoIter<Step>,
     all: usize,
+    /// Steps taken so far.
+    done: usize,
+    /// The tiers still to set up, and how many commands the first of them has given.
+    tiers: (Vec<Tier>, usize),
     /// The end of the wait under way.
     waits: Option<SimTime>,
 }
 
 impl Building {
-    pub(super) fn new(steps: Vec<Step>, seed: u64) -> Self {
-        let (all, steps) = (steps.len(), steps.into_iter());
-        Self { engine: Engine::new(World::new(seed)), steps, all, waits: None }
+    pub(super) fn new(steps: Vec<Step>, tiers: Vec<Tier>, seed: u64) -> Self {
+        // A tier takes about eight steps for each VM.
+        let later: usize = tiers.iter().map(|tier| 30 + 8 * tier.count as usize).sum();
+        let (all, steps) = (steps.len() + later, steps.into_iter());
+        Self { engine: Engine::new(World::new(seed)), steps, all, done: 0, tiers: (tiers, 0), waits: None }
     }
 
     /// Goes on for about `budget` commands and due entries; answers whether all is done. It may stop in the middle of
@@ -31,7 +39,7 @@ impl Building {
                 self.waits = self.engine.step_to(until).then_some(until);
                 continue;
             }
-            match self.steps.next() {
+            match self.next_step() {
                 Some(Step::Do(command)) => {
                     if let Err(refusal) = self.engine.submit(command) {
                         panic!("a step of the preset was refused: {refusal}");
@@ -44,9 +52,34 @@ impl Building {
         false
     }
 
+    fn next_step(&mut self) -> Option<Step> {
+        let (tiers, given) = &mut self.tiers;
+        if self.steps.len() == 0 {
+            let wait = || vec![Step::Wait(SimDuration::from_secs(5))];
+            let steps = match tiers.first()?.next(self.engine.model(), *given) {
+                Next::Do(commands) => {
+                    *given += commands.len();
+                    commands.into_iter().map(Step::Do).collect()
+                }
+                Next::Wait(what) => {
+                    assert!(self.done < 10 * self.all, "a preset waits in vain until {what}");
+                    wait()
+                }
+                Next::Done => {
+                    tiers.remove(0);
+                    *given = 0;
+                    wait()
+                }
+            };
+            self.steps = steps.into_iter();
+        }
+        self.done += 1;
+        self.steps.next()
+    }
+
     /// The share of the steps that are done, in thousandths.
     pub fn permille(&self) -> u32 {
-        let done = self.all - self.steps.len();
+        let done = self.done.min(self.all);
         u32::try_from(done * 1_000 / self.all.max(1)).unwrap_or(1_000)
     }
 

@@ -4,7 +4,9 @@
 mod building;
 mod cluster;
 mod datacenter;
+mod guests;
 mod parts;
+mod tier;
 mod two_node_csv;
 
 use lab_kernel::{Engine, SimDuration};
@@ -14,6 +16,8 @@ use crate::command::Command;
 use crate::world::World;
 
 pub use building::Building;
+pub use parts::format_commands;
+pub use tier::{Clustering, GuestStorage, Next, Tier};
 
 /// A named world with its parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,6 +46,21 @@ pub enum Preset {
         /// The version of Windows.
         era: Era,
     },
+    /// A guest cluster with one service, on a cluster of hosts.
+    GuestCluster {
+        /// The hosts, `N1` and up.
+        hosts: u32,
+        /// The guest cluster's nodes, `G1` and up.
+        nodes: u32,
+        /// Its shared storage.
+        storage: GuestStorage,
+        /// Its witness.
+        witness: WitnessKind,
+        /// The version of Windows on hosts and guests.
+        era: Era,
+    },
+    /// Host HA, a guest cluster and load balancing side by side (seed document 000).
+    ThreeDesigns(Era),
 }
 
 /// Most Cluster Shared Volumes of the preset `datacenter`; a size to learn with, no rule of any version.
@@ -124,6 +143,12 @@ pub enum PresetError {
         /// The version.
         era: Era,
     },
+    /// The version does not offer guests this storage.
+    Storage(GuestStorage, Era),
+    /// A disk witness was asked for beside an SMB share.
+    NoWitnessDisk,
+    /// A guest cluster of one VM was asked for.
+    OneGuest,
 }
 
 impl std::fmt::Display for PresetError {
@@ -138,6 +163,15 @@ impl std::fmt::Display for PresetError {
             Self::Room { what, asked, limit } => {
                 write!(f, "This preset has 1 to {limit} {what}, not {asked}; choose another number.")
             }
+            Self::Storage(storage, era) => write!(
+                f,
+                "{era} cannot give guests {} storage; choose another kind or a later version.",
+                storage.name()
+            ),
+            Self::NoWitnessDisk => f.write_str(
+                "An SMB share gives the guests no witness disk; choose a file share or cloud witness.",
+            ),
+            Self::OneGuest => f.write_str("A guest cluster needs at least two VMs; choose a larger number."),
             Self::NoCsv { era } => {
                 write!(
                     f,
@@ -157,7 +191,8 @@ impl std::fmt::Display for PresetError {
 
 impl Preset {
     /// Names of the presets, as `Use-LabPreset` takes them.
-    pub const NAMES: [&'static str; 4] = ["empty", "two-node-csv", "cluster", "datacenter"];
+    pub const NAMES: [&'static str; 6] =
+        ["empty", "two-node-csv", "cluster", "datacenter", "guest-cluster", "three-designs"];
 
     /// Whether it can be built.
     ///
@@ -166,7 +201,20 @@ impl Preset {
     pub fn check(&self) -> Result<(), PresetError> {
         match *self {
             Self::Empty => Ok(()),
-            Self::TwoNodeCsv(era) => check_csv(era),
+            Self::TwoNodeCsv(era) | Self::ThreeDesigns(era) => check_csv(era),
+            Self::GuestCluster { hosts, nodes, storage, witness, era } => {
+                check_csv(era)?;
+                check_nodes(hosts, era)?;
+                Self::Cluster { nodes, witness, era }.check()?;
+                match (storage, witness) {
+                    _ if nodes < 2 => Err(PresetError::OneGuest),
+                    _ if !storage.is_in(era) => Err(PresetError::Storage(storage, era)),
+                    (GuestStorage::Smb, WitnessKind::Disk | WitnessKind::DiskOnly) => {
+                        Err(PresetError::NoWitnessDisk)
+                    }
+                    _ => Ok(()),
+                }
+            }
             Self::Cluster { nodes, witness, era } => {
                 check_nodes(nodes, era)?;
                 let is_known = witness != WitnessKind::Cloud || lab_cluster::rules(era).cloud_witness;
@@ -181,10 +229,23 @@ impl Preset {
         }
     }
 
+    /// The services that are set up after its steps.
+    pub fn tiers(&self) -> Vec<Tier> {
+        match *self {
+            Self::GuestCluster { hosts, nodes, storage, witness, era } => {
+                vec![guests::guest_cluster(hosts, nodes, storage, witness, era)]
+            }
+            Self::ThreeDesigns(era) => guests::three_designs(era),
+            Self::Empty | Self::TwoNodeCsv(_) | Self::Cluster { .. } | Self::Datacenter { .. } => Vec::new(),
+        }
+    }
+
     /// Its steps.
     pub fn steps(&self) -> Vec<Step> {
         match *self {
             Self::Empty => Vec::new(),
+            Self::GuestCluster { hosts, era, .. } => cluster::steps(hosts, WitnessKind::Disk, era),
+            Self::ThreeDesigns(era) => cluster::steps(guests::HOSTS_OF_DESIGNS, WitnessKind::Disk, era),
             Self::TwoNodeCsv(era) => two_node_csv::steps(era),
             Self::Cluster { nodes, witness, era } => cluster::steps(nodes, witness, era),
             Self::Datacenter { nodes, luns, vms, era } => datacenter::steps(nodes, luns, vms, era),
@@ -203,7 +264,7 @@ impl Preset {
 
     /// The same, to be done in slices.
     pub fn begin(&self, seed: u64) -> Building {
-        Building::new(self.steps(), seed)
+        Building::new(self.steps(), self.tiers(), seed)
     }
 }
 

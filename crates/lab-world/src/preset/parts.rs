@@ -47,12 +47,15 @@ pub(super) fn switch(host: HostId, adapters: usize, place: u32) -> Command {
 
 /// On the first host only (S1-36, S1-38).
 pub(super) fn format_disk(disk: u32, letter: Option<char>, label: Name) -> [Step; 4] {
-    let host = HostId(0);
+    format_commands(HostId(0), disk, letter, label).map(Step::Do)
+}
+
+/// From a raw disk to a volume.
+pub fn format_commands(host: HostId, disk: u32, letter: Option<char>, label: Name) -> [Command; 4] {
     [
         Command::SetDiskOnline { host, disk, online: true },
         Command::InitializeDisk { host, disk, gpt: true },
         Command::CreatePartition { host, disk, letter },
         Command::FormatVolume { host, disk, label, full: false },
     ]
-    .map(Step::Do)
 }

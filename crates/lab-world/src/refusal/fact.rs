@@ -96,7 +96,7 @@ impl fmt::Display for Refusal {
             Self::MixedVersions => write!(f, "The hosts run different versions of Windows Server."),
             Self::TooManyNodes { era, limit } => write!(f, "A cluster of {era} has at most {limit} nodes."),
             Self::NotANode(host) => write!(f, "{host} is not a node of the cluster."),
-            Self::NodeAlready(host) => write!(f, "{host} is a node of the cluster already."),
+            Self::NodeAlready(host) => write!(f, "{host} is already a node of a cluster."),
             Self::NodeUnreachable(host) => {
                 write!(f, "The cluster reaches {host} on none of its networks.")
             }
@@ -154,6 +154,7 @@ impl fmt::Display for Refusal {
             Self::FaultNotActive => write!(f, "This failure is not active."),
             Self::Storage(refusal) => write!(f, "{refusal}"),
             Self::Affinity(refusal) => refusal.fmt(f),
+            Self::Guest(refusal) => refusal.fmt(f),
             Self::Host(refusal) => write!(f, "{refusal}"),
             Self::Cluster(refusal) => write!(f, "{refusal}"),
             Self::LunUnreachable { lun, host } => write!(f, "{host} has no path to the LUN {lun}."),

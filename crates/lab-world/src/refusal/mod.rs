@@ -321,6 +321,8 @@ pub enum Refusal {
     Host(HostRefusal),
     /// What the cluster refuses to do to itself.
     Cluster(ClusterRefusal),
+    /// What guests, their shared disks and their services refuse.
+    Guest(GuestRefusal),
     /// What affinity refuses.
     Affinity(AffinityRefusal),
 }
@@ -328,12 +330,14 @@ pub enum Refusal {
 mod affinity;
 mod fact;
 mod feature;
+mod guest;
 mod host;
 mod membership;
 mod quantity;
 mod storage;
 
 pub use affinity::AffinityRefusal;
+pub use guest::GuestRefusal;
 pub use host::HostRefusal;
 pub use membership::ClusterRefusal;
 pub use quantity::Quantity;
@@ -671,6 +675,7 @@ impl Refusal {
             }
             Self::Storage(refusal) => refusal.words(),
             Self::Host(refusal) => refusal.words(),
+            Self::Guest(refusal) => refusal.words(),
             Self::Affinity(refusal) => refusal.words(),
             Self::Cluster(refusal) => refusal.words(),
             Self::LunUnreachable { .. } => {

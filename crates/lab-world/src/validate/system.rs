@@ -14,10 +14,16 @@ pub(super) fn hyper_v(world: &World, hosts: &[HostId]) -> Verdict {
     let missing = hosts
         .iter()
         .map(|host| &world.hosts[*host])
-        .filter(|host| !host.features.contains(&Feature::HyperV))
+        .filter(|host| host.guest.is_none() && !host.features.contains(&Feature::HyperV))
         .map(|host| format!("The Hyper-V role is not installed on {}, or waits for a restart.", host.name))
         .collect();
-    Verdict::unless(missing, Outcome::Warning, "The Hyper-V role is installed on every node.")
+    let are_guests = hosts.iter().all(|host| world.vm_of(*host).is_some());
+    let fine = if are_guests {
+        "The nodes are guests and need no Hyper-V role."
+    } else {
+        "The Hyper-V role is installed on every node."
+    };
+    Verdict::unless(missing, Outcome::Warning, fine)
 }
 
 /// S1-33: live migration needs the same virtual network name on every node.

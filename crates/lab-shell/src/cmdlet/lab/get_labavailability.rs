@@ -19,7 +19,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[Param::new(
         "Name",
         Kind::List(&Kind::Name(Names::Vm)),
-        "Which VMs; all that ever ran by default.",
+        "Which VMs or services; all VMs that ever ran by default.",
     )
     .at(0)
     .alias(&["VMName", "VM"])
@@ -37,9 +37,13 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names = run.texts("Name");
     let mut chosen: Vec<VmId> = Vec::new();
     for name in &names {
-        match find::vm(run.world(), name) {
-            Ok(vm) => chosen.push(vm),
-            Err(error) => run.write_error(error),
+        match (find::vm(run.world(), name), find::service(run.world(), name)) {
+            (Ok(vm), _) => chosen.push(vm),
+            (Err(_), Some(id)) => {
+                let service = super::get_labservice::object(run.session(), id);
+                run.emit(service);
+            }
+            (Err(error), None) => run.write_error(error),
         }
     }
     let session = run.session();

@@ -18,6 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Since", Kind::Duration, "Only from this moment on, counted from the start of the run."),
         Param::new("About", Kind::Text, "Only what names this thing."),
         Param::new("Newest", Kind::IntIn(1, 1_000_000), "Only so many, the newest."),
+        crate::cmdlet::windows::cluster::CLUSTER,
     ],
     input: Input::None,
     changes: false,
@@ -32,6 +33,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let since = run.duration("Since").and_then(span).map_or(SimTime::ZERO, |span| SimTime::ZERO + span);
     let about = run.text("About").map(str::to_string);
     let newest = run.int("Newest").and_then(|count| usize::try_from(count).ok()).unwrap_or(usize::MAX);
+    let cluster = run.value("Cluster").map(|_| run.world().cluster_id());
     let mut looked_at = 0;
     let session = run.session();
     let world = session.world();
@@ -43,6 +45,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .take_while(|record| record.time >= since)
         .inspect(|_| looked_at += 1)
         .filter(|record| fits(&record.event))
+        .filter(|record| cluster.is_none() || lab_view::explain::cluster_of(world, &record.event) == cluster)
         .take(newest)
         .map(|record| object(&view(world, record)))
         .collect();

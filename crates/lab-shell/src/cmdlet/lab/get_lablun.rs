@@ -30,8 +30,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let arrays = lab_view::storage::arrays(run.world());
-    let all: Vec<_> =
-        arrays.into_iter().flat_map(|array| array.luns).map(|lun| (lun.name.clone(), lun)).collect();
+    let all: Vec<_> = arrays
+        .into_iter()
+        .flat_map(|array| array.luns)
+        .filter(|lun| run.world().vhd_of(lun.id).is_none())
+        .map(|lun| (lun.name.clone(), lun))
+        .collect();
     for lun in named(run, "Name", "LUN", &all)? {
         let world = run.world();
         let reached: Vec<String> =

@@ -30,9 +30,13 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let names = run.texts("Name");
     let mut chosen: Vec<VmId> = Vec::new();
     for name in &names {
-        match find::vm(run.world(), name) {
-            Ok(vm) => chosen.push(vm),
-            Err(error) => run.write_error(error),
+        match (find::vm(run.world(), name), find::service(run.world(), name)) {
+            (Ok(vm), _) => chosen.push(vm),
+            (Err(_), Some(id)) => {
+                let service = super::get_labservice::object(run.session(), id);
+                run.emit(service);
+            }
+            (Err(error), None) => run.write_error(error),
         }
     }
     if names.is_empty() {

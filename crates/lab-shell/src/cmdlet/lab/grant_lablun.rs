@@ -22,6 +22,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             .from_pipe(Pipe::Either),
         Param::new("To", Kind::List(&Kind::Name(Names::Host)), "The hosts.").at(1),
         Param::new("ToVM", Kind::List(&Kind::Name(Names::Vm)), "VMs that reach the LUN by themselves."),
+        Param::new(
+            "OnlyAddressSetA",
+            Kind::Switch,
+            "With -ToVM: leaves out address set B of virtual Fibre Channel, as people do by mistake.",
+        ),
     ],
     input: Input::Each,
     changes: true,
@@ -43,7 +48,9 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
         for guest in &guests {
             let vm = find::vm(run.world(), guest)?;
-            run.carry_out(&name, Command::SetGuestSan { vm, change: GuestSan::Grant(lun) })?;
+            let change =
+                if run.flag("OnlyAddressSetA") { GuestSan::GrantSetA(lun) } else { GuestSan::Grant(lun) };
+            run.carry_out(&name, Command::SetGuestSan { vm, change })?;
         }
     }
     Ok(())

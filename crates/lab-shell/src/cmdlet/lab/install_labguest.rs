@@ -1,6 +1,7 @@
 //! `Install-LabGuest`: a system from the medium in the drive.
 
 use lab_world::Command;
+use lab_world::guest_os::GuestCommand;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -12,7 +13,7 @@ use crate::lab::Names;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Install-LabGuest",
     aliases: &[],
-    synopsis: "Installs a system in a running VM from the medium in its drive. It takes a quarter of an hour.",
+    synopsis: "Installs a system in a running VM from the medium in its drive. It takes a quarter of an hour. With -Era it deploys Windows Server at once, and the VM becomes a machine that you can enter and cluster.",
     signature: &[
         Param::new("VM", Kind::Name(Names::Vm), "Which VM.")
             .at(0)
@@ -20,6 +21,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             .alias(&["Name"])
             .from_pipe(Pipe::Either),
         Param::new("FullFormat", Kind::Switch, "Formats the disk block by block, which uses up a thin LUN."),
+        Param::new(
+            "Era",
+            Kind::Text,
+            "The version of Windows Server to deploy from a template, 2008R2 to 2022.",
+        ),
     ],
     input: Input::Each,
     changes: true,
@@ -33,6 +39,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.text("VM").unwrap_or_default().to_string();
     let vm = find::vm(run.world(), &name)?;
+    if let Some(era) = run.text("Era").map(find::era).transpose()? {
+        return run.carry_out(&name, Command::Guest(GuestCommand::Deploy(vm, era))).map(drop);
+    }
     let full = run.flag("FullFormat");
     run.carry_out(&name, Command::InstallGuest { vm, full }).map(drop)
 }

@@ -3,6 +3,7 @@
 mod add_labhba;
 mod add_labnic;
 mod clear_labfault;
+mod compare_labservice;
 mod connect_labarray;
 mod connect_labguestdisk;
 mod disable_labnetwork;
@@ -25,6 +26,7 @@ mod get_labmigration;
 mod get_labpath;
 mod get_labquorummatrix;
 mod get_labroletruth;
+mod get_labservice;
 mod get_labvmdiskload;
 mod get_labzone;
 mod grant_lablun;
@@ -41,6 +43,7 @@ mod new_labiscsitarget;
 mod new_lablun;
 mod new_labnetwork;
 mod new_labrole;
+mod new_labservice;
 mod new_labwitnessshare;
 mod new_labzone;
 mod redo_lab;
@@ -85,6 +88,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &add_labhba::CMDLET,
     &add_labnic::CMDLET,
     &clear_labfault::CMDLET,
+    &compare_labservice::CMDLET,
     &connect_labarray::CMDLET,
     &connect_labguestdisk::CMDLET,
     &disable_labnetwork::CMDLET,
@@ -107,6 +111,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &get_labpath::CMDLET,
     &get_labquorummatrix::CMDLET,
     &get_labroletruth::CMDLET,
+    &get_labservice::CMDLET,
     &get_labvmdiskload::CMDLET,
     &get_labzone::CMDLET,
     &grant_lablun::CMDLET,
@@ -123,6 +128,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &new_lablun::CMDLET,
     &new_labnetwork::CMDLET,
     &new_labrole::CMDLET,
+    &new_labservice::CMDLET,
     &new_labwitnessshare::CMDLET,
     &new_labzone::CMDLET,
     &redo_lab::CMDLET,
@@ -156,7 +162,8 @@ pub(super) const ALL: &[&Cmdlet] = &[
 pub use find_labweakpoint::row as weak_point;
 
 /// Those that work on copies of the lab for long, though they change nothing.
-const TRIES: [&str; 2] = [find_labweakpoint::CMDLET.name, get_labquorummatrix::CMDLET.name];
+const TRIES: [&str; 3] =
+    [compare_labservice::CMDLET.name, find_labweakpoint::CMDLET.name, get_labquorummatrix::CMDLET.name];
 
 /// Whether a cmdlet may keep its caller waiting: time passes in the lab, or in copies of it.
 pub(crate) fn takes_long(cmdlet: &Cmdlet) -> bool {
@@ -219,4 +226,9 @@ fn set_nics_enabled(run: &mut Invocation<'_>, enabled: bool) -> Result<(), Error
         }
     }
     Ok(())
+}
+
+/// Seconds to the millisecond, for a table.
+fn rounded_seconds(span: SimDuration) -> f64 {
+    SimDuration::from_millis(span.as_millis()).as_secs_f64()
 }

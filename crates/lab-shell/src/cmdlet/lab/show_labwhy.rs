@@ -38,6 +38,9 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let id = event(run, &given)?;
     let session = run.session();
     let steps = chain(session.world(), session.log(), id);
+    if let Some(summary) = lab_view::service::summary(session.world(), session.log(), id, session.now()) {
+        run.host(summary);
+    }
     run.charge(steps.len() * 8)?;
     for step in steps {
         let sentence = match step.further {

@@ -2,7 +2,7 @@
 
 use lab_session::Start;
 use lab_units::Era;
-use lab_world::preset::{Preset, WitnessKind};
+use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 
 use super::amount;
 use crate::bind::signature::{Kind, Param};
@@ -13,24 +13,44 @@ use crate::lab::Names;
 
 /// What seed document 001 was written for.
 const TWO_NODE_ERA: Era = Era::Ws2008R2;
+/// What seed document 000 was written for.
+const GUEST_ERA: Era = Era::Ws2012R2;
 
 /// `Use-LabPreset`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Use-LabPreset",
     aliases: &[],
-    synopsis: "Starts from a named world: empty, two-node-csv, a formed cluster of any size, or a datacenter full of VMs.",
+    synopsis: "Starts from a named world: empty, two-node-csv, a formed cluster of any size, a datacenter full of VMs, a guest cluster, or three designs for one service.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Preset), "empty, two-node-csv, cluster or datacenter.")
-            .at(0)
-            .required(),
-        Param::new("Nodes", Kind::IntIn(1, 64), "cluster and datacenter: how many nodes; 2 by default."),
+        Param::new(
+            "Name",
+            Kind::Name(Names::Preset),
+            "empty, two-node-csv, cluster, datacenter, guest-cluster or three-designs.",
+        )
+        .at(0)
+        .required(),
+        Param::new(
+            "Nodes",
+            Kind::IntIn(1, 64),
+            "cluster, datacenter and guest-cluster: how many nodes; 2 by default.",
+        ),
         Param::new(
             "Witness",
             Kind::Choice(&["None", "Disk", "FileShare", "Cloud", "DiskOnly"]),
-            "cluster: its witness; a disk by default.",
+            "cluster and guest-cluster: its witness; a disk by default.",
         ),
         Param::new("Luns", Kind::IntIn(1, 64), "datacenter: how many volumes; 2 by default."),
         Param::new("VMs", Kind::IntIn(1, 8_000), "datacenter: how many running VMs; 20 by default."),
+        Param::new(
+            "Hosts",
+            Kind::IntIn(1, 64),
+            "guest-cluster: how many hosts; by default one more than nodes, at most 8.",
+        ),
+        Param::new(
+            "Storage",
+            Kind::Choice(&["iSCSI", "FibreChannel", "SMB", "SharedVHDX", "VHDSet"]),
+            "guest-cluster: its shared storage; by default the newest kind of the version.",
+        ),
         Param::new("Era", Kind::Text, "The version of Windows, 2008R2 to 2022."),
         Param::new("Seed", Kind::Int, "The seed of all random streams; the present lab's by default."),
     ],
@@ -67,24 +87,38 @@ fn chosen(run: &Invocation<'_>) -> Result<Preset, ErrorRecord> {
     let known: &[&str] = match name {
         "cluster" => &["Nodes", "Witness", "Era"],
         "datacenter" => &["Nodes", "Luns", "VMs", "Era"],
-        "two-node-csv" => &["Era"],
+        "guest-cluster" => &["Hosts", "Nodes", "Storage", "Witness", "Era"],
+        "two-node-csv" | "three-designs" => &["Era"],
         _ => &[],
     };
-    let all = ["Nodes", "Witness", "Luns", "VMs", "Era"].into_iter();
+    let all = ["Nodes", "Witness", "Luns", "VMs", "Hosts", "Storage", "Era"].into_iter();
     if let Some(param) = all.filter(|param| run.value(param).is_some()).find(|param| !known.contains(param)) {
         return Err(superfluous(name, param));
     }
     let nodes = amount(run, "Nodes").unwrap_or(2);
+    let witness = WitnessKind::ALL.into_iter().find(|known| run.text("Witness") == Some(known.name()));
     match name {
-        "cluster" => {
-            let kind = run.text("Witness").unwrap_or("Disk");
-            let witness = WitnessKind::ALL.into_iter().find(|known| known.name() == kind);
-            Ok(Preset::Cluster {
+        "cluster" => Ok(Preset::Cluster {
+            nodes,
+            witness: witness.unwrap_or(WitnessKind::Disk),
+            era: era.unwrap_or(Era::Ws2019),
+        }),
+        "guest-cluster" => {
+            let storage =
+                GuestStorage::ALL.into_iter().find(|known| run.text("Storage") == Some(known.name()));
+            let era =
+                era.unwrap_or(if storage == Some(GuestStorage::VhdSet) { Era::Ws2016 } else { GUEST_ERA });
+            let storage = storage.unwrap_or(GuestStorage::usual(era));
+            let hosts = amount(run, "Hosts").unwrap_or(8.min(nodes + 1));
+            Ok(Preset::GuestCluster {
+                hosts,
                 nodes,
-                witness: witness.unwrap_or(WitnessKind::None),
-                era: era.unwrap_or(Era::Ws2019),
+                storage,
+                witness: witness.unwrap_or(storage.usual_witness()),
+                era,
             })
         }
+        "three-designs" => Ok(Preset::ThreeDesigns(era.unwrap_or(GUEST_ERA))),
         "datacenter" => Ok(Preset::Datacenter {
             nodes,
             luns: amount(run, "Luns").unwrap_or(2),

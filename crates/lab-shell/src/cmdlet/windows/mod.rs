@@ -3,7 +3,7 @@
 pub(crate) mod cluster;
 mod guid;
 mod host;
-mod place;
+pub(super) mod place;
 
 pub(super) use cluster::ALL as CLUSTER;
 pub(crate) use cluster::witness_name;

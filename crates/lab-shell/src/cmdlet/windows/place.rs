@@ -45,8 +45,9 @@ pub(in crate::cmdlet) fn on_each_host(
     param: &str,
     act: impl Fn(&mut Invocation<'_>, HostId) -> Result<(), ErrorRecord>,
 ) -> Result<(), ErrorRecord> {
+    let asked = run.world().cluster_id();
     for host in run.hosts_or_entered(param)? {
-        run.turn_to(run.world().cluster_of(host));
+        run.turn_to(run.world().cluster_of(host).or(Some(asked)));
         match act(run, host) {
             Err(error) if error.ends == Ends::Nothing => run.write_error(error),
             other => other?,

@@ -22,9 +22,21 @@ const POLICIES: [PathPolicy; 5] = [
 /// The wizards that are opened on this thing.
 pub(crate) fn wizards(world: &World, thing: Thing) -> Vec<&'static str> {
     let all: &[&'static str] = match thing {
-        Thing::Cluster => {
-            &["csv", "quorum", "role", "vm", "rename", "folders", "migration", "file-server", "validate"]
-        }
+        Thing::Cluster(id) if world.is_guest_cluster(id) => &["quorum", "rename", "file-server"],
+        Thing::Host(id) if world.vm_of(id).is_some() => &[],
+        Thing::Service(_) => &["guest-cluster", "balanced"],
+        Thing::Cluster(_) => &[
+            "csv",
+            "quorum",
+            "role",
+            "vm",
+            "rename",
+            "folders",
+            "migration",
+            "file-server",
+            "guest-cluster",
+            "validate",
+        ],
         Thing::Host(_) => &["nic", "features", "switch", "connect", "disk", "folders", "vm", "cluster"],
         Thing::Vm(_) => &["role", "attach"],
         Thing::Network(_) => &["nic", "zone"],
@@ -34,7 +46,7 @@ pub(crate) fn wizards(world: &World, thing: Thing) -> Vec<&'static str> {
     let is_role = matches!(thing, Thing::Vm(id) if world.vms.get(id).is_some_and(|vm| vm.group.is_some()));
     let fits = |name: &&&str| match **name {
         "role" => !is_role,
-        "cluster" => world.cluster().is_none(),
+        "cluster" => thing.cluster(world).is_none(),
         "csv" | "rename" => world.cluster().is_some(),
         _ => true,
     };
@@ -43,14 +55,16 @@ pub(crate) fn wizards(world: &World, thing: Thing) -> Vec<&'static str> {
 
 /// What can be done to the thing at once.
 pub(super) fn deeds(world: &World, thing: Thing) -> Vec<Deed> {
-    match thing {
-        Thing::Cluster => of_cluster(world),
+    let world = &*thing.in_focus(world);
+    let deeds = match thing {
+        Thing::Cluster(_) => of_cluster(world),
         Thing::Host(host) => of_host(world, host),
         Thing::Vm(vm) => of_vm(world, vm),
-        Thing::Network(_) => Vec::new(),
+        Thing::Network(_) | Thing::Service(_) => Vec::new(),
         Thing::Array(array) => of_array(world, array),
         Thing::Lun(lun) => of_lun(world, lun),
-    }
+    };
+    crate::deed::addressed(world, deeds)
 }
 
 fn of_cluster(world: &World) -> Vec<Deed> {
@@ -103,7 +117,7 @@ fn of_host(world: &World, id: HostId) -> Vec<Deed> {
             )
         }));
     }
-    if host.power == Power::Off {
+    if host.power == Power::Off && host.guest.is_none() {
         deeds.push(does(format!("Take {name} out of the rack"), Command::RemoveHost(id)));
     }
     deeds
@@ -197,7 +211,7 @@ fn of_lun(world: &World, id: LunId) -> Vec<Deed> {
         deeds.push(does("Bring it online", Command::Cluster(Order::Online(group))));
     }
     let owner = entry.and_then(|entry| world.host_of(entry.owner));
-    let nodes = world.hosts.ids().filter_map(|host| Some((host, world.node_of(host)?)));
+    let nodes = world.node_hosts().filter_map(|host| Some((host, world.node_of(host)?)));
     deeds.extend(nodes.filter(|(host, _)| Some(*host) != owner).map(|(host, node)| {
         let label = format!("Move its ownership to {}", world.host_name(host));
         let order = Order::Move { group, to: Some(node), kind: MoveKind::Quick };

@@ -21,7 +21,8 @@ pub(super) enum Fix {
 
 /// What would help against a refusal of a command given on a thing; nothing if only words can.
 pub(super) fn fix(world: &World, refusal: &Refusal, command: &Command, thing: Thing) -> Option<Fix> {
-    deed(world, refusal, command, thing).map(Fix::Do).or_else(|| {
+    let addressed = |deed: Deed| Fix::Do(Deed { command: world.address(deed.command), ..deed });
+    deed(world, refusal, command.inner(), thing).map(addressed).or_else(|| {
         let wizard = named(wizard(refusal)?)?;
         Some(Fix::Ask(wizard.about(Some(thing))))
     })
@@ -73,7 +74,7 @@ fn lun_of(command: &Command) -> Option<LunId> {
 }
 
 fn host_named(world: &World, name: &str) -> Option<HostId> {
-    world.hosts.iter().find(|(_, host)| host.name.is(name)).map(|(id, _)| id)
+    world.hosts.with_guests().iter().find(|(_, host)| host.name.is(name)).map(|(id, _)| id)
 }
 
 /// The wizard that gets a refusal out of the way.

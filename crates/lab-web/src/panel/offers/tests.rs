@@ -102,8 +102,11 @@ fn every_deed_is_taken_or_refused_with_words() {
     let world = session.world();
     let hosts = world.hosts.ids().map(Thing::Host);
     let luns = world.luns.ids().map(Thing::Lun);
-    let things =
-        hosts.chain(luns).chain([Thing::Cluster, Thing::Vm(VmId(0)), Thing::Array(lab_units::ArrayId(0))]);
+    let things = hosts.chain(luns).chain([
+        Thing::FIRST_CLUSTER,
+        Thing::Vm(VmId(0)),
+        Thing::Array(lab_units::ArrayId(0)),
+    ]);
     for thing in things {
         let all = deeds(world, thing);
         assert!(!all.is_empty(), "{thing:?}");

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use lab_session::explore::Run;
+use lab_units::ClusterId;
 use yew::prelude::*;
 
-use crate::browser::Slices;
 use crate::desk::Desk;
 use crate::dom;
 use crate::explore::MatrixNow;
@@ -25,12 +25,13 @@ const ROOM_FOR_16: u32 = 860;
 struct Hands {
     lab: Store<Lab>,
     desk: Store<Desk>,
+    cluster: ClusterId,
 }
 
 impl Hands {
     /// A button's work that may be refused.
     fn doing(&self, deed: impl Fn(&mut Lab) -> Result<(), Reason> + 'static) -> Callback<()> {
-        let Hands { lab, desk } = self.clone();
+        let Hands { lab, desk, .. } = self.clone();
         Callback::from(move |()| {
             if let Err(reason) = lab.write(&deed) {
                 desk.write(|d| d.refuse(&reason));
@@ -46,33 +47,38 @@ impl Hands {
 /// The card.
 #[component]
 pub fn WhatIf() -> Html {
+    let cluster = crate::thing::use_cluster();
     let hands = Hands {
+        cluster,
         lab: use_context().expect("the page provides the lab"),
         desk: use_context().expect("the page provides the desk"),
     };
-    let now = use_lab((), |lab, ()| lab.matrix_now());
-    let is_answering = use_lab((), |lab, ()| lab.session.world().database().is_some());
+    let now = use_lab(cluster, |lab, id| lab.matrix_now(*id));
+    let is_answering = use_lab(cluster, |lab, id| lab.session.world().database_of(*id).is_some());
     let is_running = use_lab((), |lab, ()| lab.is_running);
     let (ways, looked_at) = (use_state_eq(|| Ways::Any), use_state_eq(|| 1_usize));
     let frame = use_node_ref();
     let (width, _) = dom::use_size(&frame);
-    use_slices(&hands.lab, now.permille.is_some());
-    use_effect_with((is_answering && now.is_due(is_running), hands.lab.clone()), |(is_due, lab)| {
-        if *is_due {
-            // It was looked at a moment ago; if the cluster is gone since, the next look says so.
-            let _ = lab.write(Lab::begin_matrix);
-        }
-    });
+    crate::lab::use_slices(&hands.lab, now.permille.is_some(), Lab::go_on_with_matrix);
+    use_effect_with(
+        (is_answering && now.is_due(is_running), hands.lab.clone(), cluster),
+        |(is_due, lab, cluster)| {
+            if *is_due {
+                // It was looked at a moment ago; if the cluster is gone since, the next look says so.
+                let _ = lab.write(|lab| lab.begin_matrix(*cluster));
+            }
+        },
+    );
     let bits = if width < ROOM_FOR_16 { 3 } else { 4 };
     let view = use_memo((now.matrix.clone(), *ways, bits), |(matrix, ways, bits)| {
         let matrix = matrix.as_ref()?;
-        Some(Rc::new(hands.lab.read(|lab| quorum::grid(lab.session.world(), matrix, *ways, *bits))))
+        Some(Rc::new(hands.lab.read(|lab| quorum::grid(&lab.about(cluster), matrix, *ways, *bits))))
     });
     let (Some(matrix), Some(view)) = (&now.matrix, view.as_ref()) else {
         return html! { <section class="card what-if" ref={frame}>{ title() }<p class="sub">{ NOT_YET }</p></section> };
     };
     let place = (*looked_at).min(view.cells.len() - 1);
-    let detail = hands.lab.read(|lab| quorum::detail(lab.session.world(), matrix, place, *ways));
+    let detail = hands.lab.read(|lab| quorum::detail(&lab.about(cluster), matrix, place, *ways));
     let onlook = Callback::from(move |place| looked_at.set(place));
     html! {
         <section class="card what-if" ref={frame}>
@@ -96,16 +102,6 @@ const HOW_TO_READ_COUNTS: &str = "Each cell shows what happens if this many node
 
 fn title() -> Html {
     html! { <h2>{ "Which failures the cluster survives" }</h2> }
-}
-
-/// Goes on while there is something to compute.
-#[hook]
-fn use_slices(lab: &Store<Lab>, is_working: bool) {
-    use_effect_with((lab.clone(), is_working), |(lab, is_working)| {
-        let lab = lab.clone();
-        let slices = is_working.then(|| Slices::new(move || lab.write(Lab::go_on_with_matrix)));
-        move || drop(slices)
-    });
 }
 
 fn switch(ways: &UseStateHandle<Ways>) -> Html {
@@ -142,7 +138,7 @@ fn notice(hands: &Hands, now: &MatrixNow, is_answering: bool) -> Html {
         };
     }
     if let Some(played) = &now.played {
-        let words = hands.lab.read(|lab| quorum::ended(lab.session.world(), &played.run));
+        let words = hands.lab.read(|lab| quorum::ended(&lab.about(hands.cluster), &played.run));
         let lives = played.run.last().is_none_or(|step| step.alive);
         let back = Action::text(
             "Take it back",
@@ -172,7 +168,8 @@ fn notice(hands: &Hands, now: &MatrixNow, is_answering: bool) -> Html {
 }
 
 fn again(hands: &Hands) -> Action {
-    Action::text("Compute from here", hands.doing(Lab::begin_matrix))
+    let cluster = hands.cluster;
+    Action::text("Compute from here", hands.doing(move |lab| lab.begin_matrix(cluster)))
 }
 
 fn summary(now: &MatrixNow) -> Html {

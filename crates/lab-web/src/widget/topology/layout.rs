@@ -3,6 +3,7 @@
 use lab_charts::metrics;
 
 use super::view::{Link, MovePhase, RailKind, Topology};
+use crate::widget::topology::{Chip, HostBox};
 
 /// Size of all text in the diagram.
 pub(super) const FONT_PX: u32 = 13;
@@ -12,6 +13,9 @@ const PAD: i32 = 12;
 const HEAD: i32 = 40;
 const RAIL_PITCH: i32 = 26;
 const HOST_GAP: i32 = 16;
+const BAND_GAP: i32 = 14;
+/// Between the outline of a band and its VMs.
+pub(super) const BAND_PAD: i32 = 4;
 /// Air at the right, for the outline of what is selected.
 pub(super) const EDGE: i32 = 4;
 const HOST_LEAST: i32 = 104;
@@ -58,7 +62,9 @@ pub(super) struct Drop {
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub(super) struct BoxPlace {
     pub(super) place: Place,
-    pub(super) slots: Vec<Place>,
+    pub(super) slots: Vec<Option<Place>>,
+    /// Where the next one would lie.
+    free: Option<Place>,
     /// Chips that have no slot.
     pub(super) hidden: usize,
     pub(super) drops: Vec<Drop>,
@@ -73,6 +79,8 @@ pub(super) struct Layout {
     pub(super) gutter: i32,
     pub(super) rail_y: Vec<i32>,
     pub(super) hosts: Vec<BoxPlace>,
+    /// The rows of each band, from the left edge to the last host.
+    pub(super) bands: Vec<Place>,
     pub(super) arrays: Vec<BoxPlace>,
     /// Fibre paths: corner points and whether the path lives.
     pub(super) fibres: Vec<(Vec<At>, bool)>,
@@ -98,8 +106,11 @@ impl Layout {
         }
         let hosts_y = if upper.is_empty() { 8 } else { 16 + upper.len() as i32 * RAIL_PITCH + 6 };
         let columns = if host_width >= TWO_COLUMNS { 2 } else { 1 };
-        let most = view.hosts.iter().map(|h| h.vms.len()).max().unwrap_or(0);
-        let height = box_height(most.max(3 * columns), columns);
+        let bands =
+            bands(view, Place { x: 0, y: hosts_y + HEAD, width: first_x + hosts_width, height: 0 }, columns);
+        let most = view.hosts.iter().map(|host| in_band(view, host, None)).max().unwrap_or(0);
+        let least_rows = if bands.is_empty() { 3 } else { 1 };
+        let height = taken_by(&bands) + box_height(most.max(least_rows * columns), columns);
         let hosts_bottom = hosts_y + height;
         for (i, rail) in lower.iter().enumerate() {
             rail_y[*rail] = hosts_bottom + RAIL_PITCH + i as i32 * RAIL_PITCH;
@@ -107,7 +118,11 @@ impl Layout {
         let hosts = (0..view.hosts.len()).map(|i| {
             let x = first_x + i as i32 * (host_width + HOST_GAP);
             let place = Place { x, y: hosts_y, width: host_width, height };
-            host_box(view, i, place, columns, &rail_y, &lower)
+            let host = &view.hosts[i];
+            BoxPlace {
+                drops: drops(host, place, &rail_y, &lower),
+                ..host_box(view, host, place, columns, &bands)
+            }
         });
         let hosts: Vec<BoxPlace> = hosts.collect();
         let arrays_y = hosts_bottom + RAIL_PITCH * (lower.len() as i32 + 1);
@@ -115,15 +130,15 @@ impl Layout {
         let arrays = array_boxes(view, band, &rail_y);
         let fibres = fibres(view, &hosts, &arrays);
         let arrays_bottom = arrays.iter().map(|a| a.place.bottom()).max().unwrap_or(hosts_bottom);
-        Layout { width, height: arrays_bottom + 2, gutter, rail_y, hosts, arrays, fibres }
+        Layout { width, height: arrays_bottom + 2, gutter, rail_y, hosts, bands, arrays, fibres }
     }
 
     /// The corners of the way a moving VM takes, from slot to slot along its network.
     pub(super) fn way(&self, view: &Topology, index: usize) -> Option<Vec<At>> {
         let going = view.moves.get(index)?;
         let from_slot = view.hosts.get(going.from)?.vms.iter().position(|vm| vm.key == going.vm)?;
-        let from = self.hosts.get(going.from)?.slots.get(from_slot)?.middle();
-        let to = self.landing(view, going.to)?.middle();
+        let from = (*self.hosts.get(going.from)?.slots.get(from_slot)?)?.middle();
+        let to = self.landing(going.to)?.middle();
         let drop_x = |host: usize, else_x: i32| {
             let drops = &self.hosts[host].drops;
             drops.iter().find(|d| Some(d.rail) == going.rail).map_or(else_x, |d| d.x)
@@ -134,9 +149,8 @@ impl Layout {
     }
 
     /// The slot a VM lands in: the first free one, or the last.
-    pub(super) fn landing(&self, view: &Topology, host: usize) -> Option<Place> {
-        let slots = &self.hosts.get(host)?.slots;
-        slots.get(view.hosts.get(host)?.vms.len()).or(slots.last()).copied()
+    pub(super) fn landing(&self, host: usize) -> Option<Place> {
+        self.hosts.get(host)?.free
     }
 }
 
@@ -189,6 +203,7 @@ fn rails(view: &Topology, storage: bool) -> Vec<usize> {
 /// Room for the names of the networks; on a phone they are cut so that two hosts still fit beside each other.
 fn gutter(view: &Topology, width: u32) -> i32 {
     let names = view.rails.iter().map(|rail| metrics::width(&rail.name, FONT_PX));
+    let names = names.chain(view.bands.iter().map(|band| metrics::width(&band.chip.name, FONT_PX) + 24));
     let most = if width < 520 { 92 } else { 168 };
     names.max().map_or(0, |widest| (widest as i32 + 16).clamp(48, most))
 }
@@ -210,19 +225,55 @@ fn slots(inside: Place, count: usize, columns: usize) -> Vec<Place> {
     (0..count as i32).map(place).collect()
 }
 
-fn host_box(
-    view: &Topology,
-    host: usize,
-    place: Place,
-    columns: usize,
-    rail_y: &[i32],
-    lower: &[usize],
-) -> BoxPlace {
-    let vms = view.hosts[host].vms.len();
-    let capacity = ((place.height - HEAD) / (CHIP + GAP)) as usize * columns;
-    // The last slot becomes the line with the number of those that have none.
-    let hidden = if vms > capacity { vms - capacity + 1 } else { 0 };
-    let nics = &view.hosts[host].nics;
+fn band_of(view: &Topology, vm: &Chip) -> Option<usize> {
+    view.bands.iter().position(|band| band.members.contains(&vm.key))
+}
+
+/// How many VMs of a host are in this band, or in none.
+fn in_band(view: &Topology, host: &HostBox, band: Option<usize>) -> usize {
+    host.vms.iter().filter(|vm| band_of(view, vm) == band).count()
+}
+
+/// The bands lie below each other, each as tall as its fullest host needs.
+fn bands(view: &Topology, mut next: Place, columns: usize) -> Vec<Place> {
+    let place = |band| {
+        let most = view.hosts.iter().map(|host| in_band(view, host, Some(band))).max().unwrap_or(1);
+        let place = Place { height: most.div_ceil(columns) as i32 * (CHIP + GAP) - GAP, ..next };
+        next.y = place.bottom() + BAND_GAP;
+        place
+    };
+    (0..view.bands.len()).map(place).collect()
+}
+
+fn taken_by(bands: &[Place]) -> i32 {
+    bands.iter().map(|band| band.height + BAND_GAP).sum()
+}
+
+/// A host with its VMs: members in their bands, the others below.
+fn host_box(view: &Topology, host: &HostBox, place: Place, columns: usize, bands: &[Place]) -> BoxPlace {
+    let slots_from = |y, count| slots(Place { y: y - HEAD, ..place }, count, columns);
+    let mut of_band: Vec<_> =
+        bands.iter().map(|band| slots_from(band.y, host.vms.len()).into_iter()).collect();
+    let below = place.y + HEAD + taken_by(bands);
+    let mut others = slots_from(below, ((place.bottom() - below) / (CHIP + GAP)) as usize * columns);
+    let count = in_band(view, host, None);
+    let free = others.get(count).or(others.last()).copied();
+    let hidden = hide_surplus(&mut others, count);
+    let mut others = others.into_iter();
+    let slot = |vm| band_of(view, vm).map_or(&mut others, |band| &mut of_band[band]).next();
+    BoxPlace { place, slots: host.vms.iter().map(slot).collect(), free, hidden, drops: Vec::new() }
+}
+
+/// How many chips get no slot. If there are any, the last slot gives way to the line with their number.
+fn hide_surplus(slots: &mut Vec<Place>, chips: usize) -> usize {
+    if chips > slots.len() {
+        slots.pop();
+    }
+    chips.saturating_sub(slots.len())
+}
+
+fn drops(host: &HostBox, place: Place, rail_y: &[i32], lower: &[usize]) -> Vec<Drop> {
+    let nics = &host.nics;
     let drops = |is_lower: bool| {
         let side: Vec<_> = nics.iter().filter(|n| lower.contains(&n.rail) == is_lower).collect();
         let count = side.len() as i32;
@@ -237,8 +288,7 @@ fn host_box(
         };
         side.iter().enumerate().map(drop).collect::<Vec<_>>()
     };
-    let drops = [drops(false), drops(true)].concat();
-    BoxPlace { place, slots: slots(place, capacity, columns), hidden, drops }
+    [drops(false), drops(true)].concat()
 }
 
 fn array_boxes(view: &Topology, band: Place, rail_y: &[i32]) -> Vec<BoxPlace> {
@@ -258,10 +308,12 @@ fn array_boxes(view: &Topology, band: Place, rail_y: &[i32]) -> Vec<BoxPlace> {
             box_y: place.y,
             link: nic.link,
         };
+        let mut slots = slots(place, array.luns.len().min(MOST_CHIPS), columns);
         BoxPlace {
             place,
-            slots: slots(place, array.luns.len().min(MOST_CHIPS), columns),
-            hidden: array.luns.len().saturating_sub(MOST_CHIPS),
+            hidden: hide_surplus(&mut slots, array.luns.len()),
+            slots: slots.into_iter().map(Some).collect(),
+            free: None,
             drops: array.nics.iter().enumerate().map(drop).collect(),
         }
     };

@@ -8,7 +8,7 @@ mod tests;
 mod view;
 
 use layout::{At, BoxPlace, Drop, EDGE, Layout, Place, along, fit, glide, text_width, whole};
-pub use view::{ArrayBox, Chip, Fibre, HostBox, Link, Move, MovePhase, Nic, Rail, RailKind, Topology};
+pub use view::{ArrayBox, Band, Chip, Fibre, HostBox, Link, Move, MovePhase, Nic, Rail, RailKind, Topology};
 use yew::prelude::*;
 
 use super::status::Mark;
@@ -48,6 +48,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 { for layout.fibres.iter().map(|(way, is_up)| line(way, "net-storage", *is_up)) }
                 { for (0..props.view.rails.len()).map(|i| draw.rail(i)) }
                 { for (0..props.view.hosts.len()).map(|i| draw.host(i)) }
+                { for (0..props.view.bands.len()).map(|i| draw.band(i)) }
                 { for (0..props.view.arrays.len()).map(|i| draw.array(i)) }
                 { for (0..props.view.moves.len()).map(|i| draw.moving(i)) }
             </svg>
@@ -63,7 +64,7 @@ fn order(view: &Topology) -> Vec<AttrValue> {
     };
     let hosts = view.hosts.iter().flat_map(|h| with(&h.chip, &h.vms));
     let arrays = view.arrays.iter().flat_map(|a| with(&a.chip, &a.luns));
-    rails.chain(hosts).chain(arrays).collect()
+    rails.chain(hosts).chain(view.bands.iter().map(|band| band.chip.key.clone())).chain(arrays).collect()
 }
 
 struct Draw<'a> {
@@ -129,6 +130,25 @@ impl Draw<'_> {
         }
     }
 
+    /// Only its name takes the pointer, so the VMs and hosts under it stay within reach.
+    fn band(&self, index: usize) -> Html {
+        let Band { chip, members } = &self.props.view.bands[index];
+        let Place { y, width, height, .. } = self.layout.bands[index];
+        let outline =
+            Place { x: 1, y: y - layout::BAND_PAD, width: width - 8, height: height + 2 * layout::BAND_PAD };
+        let spoken = format!("{}, {} of {} VMs, {}", chip.name, chip.note, members.len(), chip.state);
+        let gutter = self.layout.gutter;
+        let inner = html! {
+            <>
+                { rect(outline, 9) }
+                <rect class="d-hit" x="0" y={y.to_string()} width={gutter.to_string()} height={height.to_string()} />
+                { mark((9, y + 8), chip.mark) }
+                <text class="d-name" x="27" y={(y + 19).to_string()}>{ fit(&chip.name, gutter - 32) }</text>
+            </>
+        };
+        self.option(&chip.key, spoken, classes!("d-band", chip.mark.class()), inner)
+    }
+
     fn array(&self, index: usize) -> Html {
         let array = &self.props.view.arrays[index];
         let place = &self.layout.arrays[index];
@@ -160,9 +180,8 @@ impl Draw<'_> {
     }
 
     fn chips(&self, chips: &[Chip], place: &BoxPlace, spoken: impl Fn(&Chip) -> String) -> Vec<Html> {
-        let shown = if place.hidden > 0 { place.slots.len().saturating_sub(1) } else { place.slots.len() };
-        let pairs = chips.iter().zip(&place.slots).take(shown);
-        pairs.map(|(chip, slot)| self.chip(chip, *slot, spoken(chip))).collect()
+        let pairs = chips.iter().zip(&place.slots);
+        pairs.filter_map(|(chip, slot)| Some(self.chip(chip, (*slot)?, spoken(chip)))).collect()
     }
 
     fn chip(&self, chip: &Chip, slot: Place, spoken: String) -> Html {
@@ -189,7 +208,7 @@ impl Draw<'_> {
     fn moving(&self, index: usize) -> Html {
         let going = &self.props.view.moves[index];
         let (Some(way), Some(landing)) =
-            (self.layout.way(&self.props.view, index), self.layout.landing(&self.props.view, going.to))
+            (self.layout.way(&self.props.view, index), self.layout.landing(going.to))
         else {
             return Html::default();
         };

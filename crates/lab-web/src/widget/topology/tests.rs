@@ -24,6 +24,7 @@ fn datacenter(hosts: usize, vms: usize) -> Topology {
         nics: nics(),
     };
     Topology {
+        bands: Vec::new(),
         rails: vec![
             rail("Client", RailKind::Client),
             rail("Heartbeat", RailKind::Heartbeat),
@@ -71,7 +72,7 @@ fn chips_stay_inside_their_host() {
         for width in [358, 1600] {
             for host in Layout::new(&datacenter(2, vms), width).hosts {
                 let (x, y) = (host.place.x + host.place.width, host.place.y + host.place.height);
-                assert!(host.slots.iter().all(|s| s.x + s.width < x && s.y + s.height < y));
+                assert!(host.slots.iter().flatten().all(|s| s.x + s.width < x && s.y + s.height < y));
                 assert!(host.slots.len() + host.hidden >= vms);
             }
         }

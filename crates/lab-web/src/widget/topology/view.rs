@@ -11,6 +11,8 @@ pub struct Topology {
     pub rails: Vec<Rail>,
     /// Hosts from left to right.
     pub hosts: Vec<HostBox>,
+    /// VMs that belong together across hosts.
+    pub bands: Vec<Band>,
     /// Storage below the hosts.
     pub arrays: Vec<ArrayBox>,
     /// Live migrations under way.
@@ -73,6 +75,15 @@ pub struct Chip {
     pub mark: Mark,
     /// The word for the state.
     pub state: AttrValue,
+}
+
+/// A guest cluster or a load-balanced service: a band across the hosts, around its VMs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Band {
+    /// Its name and state; the note says what it is.
+    pub chip: Chip,
+    /// The keys of its VMs.
+    pub members: Vec<AttrValue>,
 }
 
 /// A host.

@@ -2,7 +2,7 @@
 
 use lab_world::Command;
 
-use super::member::{CLUSTER, database, emit_role};
+use super::member::{CLUSTER, database};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -32,8 +32,5 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     database(run)?;
     let lun = find::cluster_disk(run.world(), &run.word("Storage"))?;
     let name = run.word("Name");
-    if run.carry_out(&name, Command::AddFileServer { lun, name: name.as_str().into() })? {
-        emit_role(run, &name)?;
-    }
-    Ok(())
+    super::add_service_role(run, &name, Command::AddFileServer { lun, name: name.as_str().into() })
 }

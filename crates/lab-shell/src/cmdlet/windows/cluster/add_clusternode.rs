@@ -55,7 +55,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// After an eviction the next node waits (facts: membership §6, AddEvictDelay).
 fn await_eviction(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    let refused = run.session().admit(&Command::AddNode(host));
+    let command = run.world().address(Command::AddNode(host));
+    let refused = run.session().admit(&command);
     match refused {
         Err(Refusal::Cluster(ClusterRefusal::AfterEviction(left))) if run.waits() => {
             let then = run.session().now() + left;

@@ -30,7 +30,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule Apart -RuleType DifferentNode",
-        output: "@@",
+        output: "Name  RuleType      Groups Enabled\n----  --------      ------ -------\nApart DifferentNode {}           1",
     }],
     run: create,
 };
@@ -48,7 +48,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nGet-ClusterAffinityRule",
-        output: "@@",
+        output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {}           1",
     }],
     run: list,
 };
@@ -63,7 +63,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nSet-ClusterAffinityRule R1 -Enabled 0\nGet-ClusterAffinityRule",
-        output: "@@",
+        output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {}           0",
     }],
     run: |run| change(run, RuleChange::Enable(run.flag("Enabled"))).map(drop),
 };
@@ -78,7 +78,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nRemove-ClusterAffinityRule R1\n@(Get-ClusterAffinityRule).Count",
-        output: "@@",
+        output: "0",
     }],
     run: |run| change(run, RuleChange::Delete).map(drop),
 };
@@ -93,7 +93,7 @@ pub(super) const ADD_GROUP: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterGroupToAffinityRule R1 -Groups SQL1, SQL2\nGet-ClusterAffinityRule",
-        output: "@@",
+        output: "Name RuleType Groups       Enabled\n---- -------- ------       -------\nR1   SameNode {SQL1, SQL2}       1",
     }],
     run: |run| change_members(run, &GROUPS, RuleChange::Add),
 };
@@ -108,7 +108,7 @@ pub(super) const REMOVE_GROUP: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterGroupToAffinityRule R1 -Groups SQL1, SQL2\nRemove-ClusterGroupFromAffinityRule R1 -Groups SQL1\nGet-ClusterAffinityRule",
-        output: "@@",
+        output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {SQL2}       1",
     }],
     run: |run| change_members(run, &GROUPS, RuleChange::Remove),
 };
@@ -123,7 +123,7 @@ pub(super) const ADD_VOLUME: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterSharedVolumeToAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nGet-ClusterAffinityRule",
-        output: "@@",
+        output: "Name RuleType Groups           Enabled\n---- -------- ------           -------\nR1   SameNode {Cluster Disk 1}       1",
     }],
     run: |run| change_members(run, &VOLUMES, RuleChange::Add),
 };
@@ -138,7 +138,7 @@ pub(super) const REMOVE_VOLUME: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterSharedVolumeToAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nRemove-ClusterSharedVolumeFromAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nGet-ClusterAffinityRule",
-        output: "@@",
+        output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {}           1",
     }],
     run: |run| change_members(run, &VOLUMES, RuleChange::Remove),
 };

@@ -43,7 +43,7 @@ fn needs(world: &World, resource: &Resource) -> Vec<String> {
             let vm = resource.name.as_str().trim_start_matches("Virtual Machine ");
             vec![format!("Virtual Machine Configuration {vm}")]
         }
-        "Virtual Machine Configuration" => {
+        "Generic Service" | "File Server" | "Virtual Machine Configuration" => {
             let role = world.database().and_then(|database| database.groups.get(&resource.group));
             let disks = role.into_iter().flat_map(|role| role.kind.luns());
             disks.map(|lun| find::disk_name(world, lun).to_string()).collect()

@@ -3,6 +3,7 @@
 use lab_cluster::{Database, Drain, Group, GroupKind, GroupState, Policy, Setting, Wanted};
 use lab_units::{Era, GroupId, HostId, Name, NodeId};
 use lab_view::hosts::NodeStatus;
+use lab_world::service::ServiceKind;
 use lab_world::state::ClusterInfo;
 use lab_world::{Refusal, World};
 
@@ -160,7 +161,7 @@ pub(super) fn rows(world: &World, database: &Database) -> Vec<Row> {
     let available: Vec<(GroupId, &Group)> = database
         .groups
         .iter()
-        .filter(|(_, group)| matches!(group.kind, GroupKind::Disk(lun) if !world.serves_files(lun)))
+        .filter(|(_, group)| matches!(group.kind, GroupKind::Disk(_)))
         .map(|(id, group)| (*id, group))
         .collect();
     rows.push(Row {
@@ -181,11 +182,19 @@ fn row(world: &World, id: GroupId, group: &Group) -> Option<Row> {
     let kind = match group.kind {
         GroupKind::Core => "Cluster",
         GroupKind::Vm(..) | GroupKind::WithDisks { .. } => "VirtualMachine",
-        GroupKind::Disk(lun) if world.serves_files(lun) => "FileServer",
+        GroupKind::Service(_) => service_types(world, id).0,
         GroupKind::Disk(_) | GroupKind::Csv(..) => return None,
     };
     let state = role_state(group);
     Some(Row { name: world.group_name(id), groups: vec![id], owner: Some(group.owner), state, kind })
+}
+
+/// The types of the group and of the resource of a service.
+pub(super) fn service_types(world: &World, group: GroupId) -> (&'static str, &'static str) {
+    match world.service_of(group).map(|(_, service)| service.spec.kind) {
+        Some(ServiceKind::FileServer) => ("FileServer", "File Server"),
+        Some(ServiceKind::Generic | ServiceKind::Database) | None => ("GenericService", "Generic Service"),
+    }
 }
 
 /// A group's state; some of its machines may be off while its disk is online (facts: roles §1, PartialOnline).
@@ -221,8 +230,7 @@ pub(super) fn find_row(world: &World, database: &Database, given: &str) -> Resul
     if let Some((id, group)) = named {
         let (groups, owner) = (vec![*id], Some(group.owner));
         let state = lab_view::roles::state_word(group.state);
-        let serves = matches!(group.kind, GroupKind::Disk(lun) if world.serves_files(lun));
-        let kind = if serves { "FileServer" } else { "AvailableStorage" };
+        let kind = "AvailableStorage";
         return Ok(Row { name: world.group_name(*id), groups, owner, state, kind });
     }
     let mut rows = rows(world, database);
@@ -230,6 +238,12 @@ pub(super) fn find_row(world: &World, database: &Database, given: &str) -> Resul
     let lodger = world.vms.values().find(|vm| vm.name.is(given)).and_then(|vm| vm.group);
     if let Some(at) = lodger.and_then(|group| rows.iter().position(|row| row.groups == [group])) {
         return Ok(rows.swap_remove(at));
+    }
+    let has_it = |cluster: &ClusterInfo| cluster.labels.values().any(|label| label.is(given));
+    if let Some(other) = world.find_cluster(&has_it).filter(|other| *other != world.cluster_id()) {
+        let other = &world.clusters[other].name;
+        return Err(find::unknown("role", given, &[], "")
+            .hint(format!("It is a role of {other}: add -Cluster {other}.")));
     }
     let all = rows.iter().enumerate().map(|(at, row)| (at, row.name.clone()));
     let at = find::pick("role", given, all, "Add-ClusterVirtualMachineRole makes a VM highly available.")?;
@@ -245,7 +259,7 @@ pub(super) fn group_object(world: &World, database: &Database, row: &Row) -> Obj
     let number = row.groups.first().map_or(0, |id| id.0 + 1);
     let object = Object::new("ClusterGroup")
         .with("Cluster", thing::cluster(world))
-        .with("IsCoreGroup", !matches!(row.kind, "VirtualMachine" | "FileServer"))
+        .with("IsCoreGroup", matches!(row.kind, "Cluster" | "AvailableStorage"))
         .with("OwnerNode", row.owner.map(|node| thing::node(world, node)))
         .with("State", words::GROUP_STATE.value(row.state))
         .with("Name", row.name.as_str())

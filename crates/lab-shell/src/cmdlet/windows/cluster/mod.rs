@@ -2,6 +2,7 @@
 
 mod add_clusterdisk;
 mod add_clusterfileserverrole;
+mod add_clustergenericservicerole;
 mod add_clusternode;
 mod add_clustersharedvolume;
 mod add_clustervirtualmachinerole;
@@ -55,6 +56,7 @@ mod validation_tests;
 mod volume;
 
 use crate::cmdlet::Cmdlet;
+pub(crate) use add_clustergenericservicerole::add_service_role;
 pub(crate) use member::CLUSTER;
 pub(crate) use resource::witness_name;
 pub(super) use start_clustergroup::bring_online;
@@ -64,6 +66,7 @@ pub(crate) use thing::open;
 pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &add_clusterdisk::CMDLET,
     &add_clusterfileserverrole::CMDLET,
+    &add_clustergenericservicerole::CMDLET,
     &add_clusternode::CMDLET,
     &add_clustersharedvolume::CMDLET,
     &add_clustervirtualmachinerole::CMDLET,

@@ -24,7 +24,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAvailabilitySet Database -Group SQL1, SQL2\n(Get-ClusterGroup SQL2).AntiAffinityClassNames",
-        output: "@@",
+        output: "Database",
     }],
     run,
 };

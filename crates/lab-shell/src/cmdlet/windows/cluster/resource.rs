@@ -74,8 +74,13 @@ pub(super) fn resources(world: &World, database: &Database) -> Vec<Resource> {
                     made("Cluster IP Address".into(), "IP Address", own.clone()),
                     made("Cluster Name".into(), "Network Name", own),
                 ],
-                GroupKind::Disk(lun) if world.serves_files(lun) => {
-                    vec![made(disk_name(world, lun), "Physical Disk", own)]
+                GroupKind::Service(disk) => {
+                    let service =
+                        made(own.to_string(), super::member::service_types(world, *id).1, own.clone());
+                    disk.map(|lun| made(disk_name(world, lun), "Physical Disk", own))
+                        .into_iter()
+                        .chain([service])
+                        .collect()
                 }
                 GroupKind::Disk(lun) => {
                     vec![made(disk_name(world, lun), "Physical Disk", AVAILABLE_STORAGE.into())]
@@ -157,7 +162,11 @@ pub(super) fn find_resource(
             group: *id,
             in_maintenance: world.csvs.get(csv).is_some_and(|csv| csv.maintenance),
         }),
-        GroupKind::Core | GroupKind::Disk(_) | GroupKind::Vm(..) | GroupKind::WithDisks { .. } => None,
+        GroupKind::Core
+        | GroupKind::Disk(_)
+        | GroupKind::Service(_)
+        | GroupKind::Vm(..)
+        | GroupKind::WithDisks { .. } => None,
     });
     all.extend(volumes);
     let names = all.iter().enumerate().map(|(at, resource)| (at, resource.name.clone()));

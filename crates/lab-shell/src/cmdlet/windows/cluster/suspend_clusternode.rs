@@ -67,6 +67,9 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 let drained =
                     |world: &World| entry(world, node).is_none_or(|entry| entry.drain != Drain::InProgress);
                 wait(run, DRAIN_LIMIT, &format!("Draining {name}"), drained)?;
+                if entry(run.world(), node).is_some_and(|entry| entry.drain == Drain::Failed) {
+                    run.warn(format!("The drain of {name} failed: some roles are still on it."));
+                }
             }
             emit_node(run, node);
         }

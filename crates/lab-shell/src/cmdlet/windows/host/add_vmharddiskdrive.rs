@@ -1,14 +1,15 @@
-//! `Add-VMHardDiskDrive`: passes a disk of the host through to a VM.
+//! `Add-VMHardDiskDrive`: passes a disk of the host through to a VM, or attaches a shared virtual disk.
 
-use lab_units::VmId;
+use lab_units::{Name, VmId};
 use lab_world::Command;
+use lab_world::guest_os::GuestCommand;
 
 use super::set_disk::disk_number;
 use super::vm::chosen;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 
 /// `-VMName` of the cmdlets that work on a VM's disks.
@@ -21,18 +22,28 @@ pub(super) const VM: Param =
 
 /// `-DiskNumber` of a disk that is passed through.
 pub(super) const DISK: Param =
-    Param::new("DiskNumber", Kind::IntIn(0, u32::MAX as i64), "The disk's number on the VM's host.")
-        .required();
+    Param::new("DiskNumber", Kind::IntIn(0, u32::MAX as i64), "The disk's number on the VM's host.");
+
+/// `-Path` of a shared virtual disk.
+pub(super) const PATH: Param =
+    Param::new("Path", Kind::Text, "A shared virtual disk, in place of -DiskNumber.");
 
 /// `Add-VMHardDiskDrive`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Add-VMHardDiskDrive",
     aliases: &[],
-    synopsis: "Passes a disk of the host through to a VM. It must be offline there; the VM boots only from virtual IDE.",
+    synopsis: "Passes a disk of the host through to a VM. It must be offline there; the VM boots only from virtual IDE. With -Path it attaches a virtual disk that several VMs share.",
     signature: &[
         VM,
-        Param::new("ControllerType", Kind::Choice(&["IDE", "SCSI"]), "IDE by default."),
+        Param::new(
+            "ControllerType",
+            Kind::Choice(&["IDE", "SCSI"]),
+            "IDE by default; SCSI for a shared disk.",
+        ),
         DISK,
+        PATH,
+        Param::new("SupportPersistentReservations", Kind::Switch, "Shares the virtual disk among VMs.")
+            .alias(&["ShareVirtualDisk"]),
         COMPUTER,
     ],
     input: Input::Each,
@@ -45,9 +56,44 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if let Some(path) = path(run)? {
+        return share(run, &path);
+    }
     let disk = disk_number(run, "DiskNumber");
     let ide = run.text("ControllerType") != Some("SCSI");
     on_each(run, |vm| Command::AddPassThrough { vm, disk, ide })
+}
+
+/// The path, if that is how the disk is named.
+pub(super) fn path(run: &Invocation<'_>) -> Result<Option<Name>, ErrorRecord> {
+    if run.value("Path").is_some() == run.value("DiskNumber").is_some() {
+        return Err(ErrorRecord::mistake(
+            Category::InvalidArgument,
+            "AmbiguousParameterSet",
+            "Give either -DiskNumber or -Path.",
+        ));
+    }
+    Ok(run.text("Path").map(Name::from))
+}
+
+fn share(run: &mut Invocation<'_>, path: &Name) -> Result<(), ErrorRecord> {
+    let refuse =
+        |id, message, hint| Err(ErrorRecord::refusal(Category::InvalidArgument, id, message).hint(hint));
+    if !run.flag("SupportPersistentReservations") {
+        return refuse(
+            "NotShared",
+            "The lab attaches further virtual disks only as shared disks.",
+            "Add -SupportPersistentReservations.",
+        );
+    }
+    if run.text("ControllerType") == Some("IDE") {
+        return refuse(
+            "SharedOnIde",
+            "A shared virtual disk needs the virtual SCSI controller.",
+            "Give -ControllerType SCSI.",
+        );
+    }
+    on_each(run, |vm| Command::Guest(GuestCommand::ShareVhd(vm, path.clone())))
 }
 
 /// Gives a command for each VM that was named.

@@ -15,11 +15,15 @@ pub(super) const CLIENT: (&str, &str) = ("ms_msclient", "Client for Microsoft Ne
 /// The server side.
 pub(super) const SHARING: (&str, &str) = ("ms_server", "File and Printer Sharing for Microsoft Networks");
 
+/// On 2012 hosts it swallows the heartbeats of guest clusters (KB 2872325).
+pub(super) const FILTER: (&str, &str) =
+    ("ms_netftflt", "Microsoft Failover Cluster Virtual Adapter Performance Filter");
+
 /// `-ComponentID`.
 pub(super) const COMPONENT: Param = Param::new(
     "ComponentID",
-    Kind::Choice(&["ms_msclient", "ms_server"]),
-    "Client or server for Microsoft networks.",
+    Kind::Choice(&["ms_msclient", "ms_server", "ms_netftflt"]),
+    "Client or server for Microsoft networks, or the performance filter of a 2012 cluster node.",
 )
 .from_pipe(Pipe::Property);
 
@@ -57,7 +61,8 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let component = run.text("ComponentID").map(str::to_string);
     for nic in named(run, "Name", "network adapter of this host", &own(run.world(), host))? {
         let adapter = &run.world().nics[nic];
-        let rows = [(CLIENT, adapter.client), (SHARING, adapter.sharing)];
+        let filter = run.world().has_filter(host).then_some((FILTER, adapter.filter));
+        let rows = [(CLIENT, adapter.client), (SHARING, adapter.sharing)].into_iter().chain(filter);
         let name = adapter.name.to_string();
         for ((id, shown), enabled) in rows {
             if component.as_deref().is_none_or(|wanted| wanted == id) {

@@ -34,6 +34,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 .with("SanName", world.networks[*fabric].name.as_str())
                 .with("WorldWidePortNameSetA", first)
                 .with("WorldWidePortNameSetB", second)
+                .with("ActiveSet", if world.vms[vm].uses_set_b { "B" } else { "A" })
         });
         let objects: Vec<Object> = ports.collect();
         objects.into_iter().for_each(|object| run.emit(object));

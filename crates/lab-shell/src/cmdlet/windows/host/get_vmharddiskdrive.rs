@@ -15,7 +15,7 @@ use crate::value::Object;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-VMHardDiskDrive",
     aliases: &[],
-    synopsis: "Lists the disks of a VM: its virtual disk and those passed through to it.",
+    synopsis: "Lists the disks of a VM: its virtual disks and those passed through to it.",
     signature: &[VM, COMPUTER],
     input: Input::Each,
     changes: false,
@@ -48,6 +48,7 @@ fn drives(world: &World, id: VmId) -> Vec<Object> {
             .with("ControllerType", words::CONTROLLER_TYPE.value(if ide { "IDE" } else { "SCSI" }))
             .with("ControllerNumber", number)
             .with("ControllerLocation", location)
+            .with("SupportPersistentReservations", false)
     };
     let virtual_disk = vm.vhd.map(|_| {
         let path = format!(r"{}\{}.vhd", vm.path, vm.name);
@@ -60,5 +61,12 @@ fn drives(world: &World, id: VmId) -> Vec<Object> {
             .with("DiskNumber", number)
             .with("Path", format!("Disk {shown} {}", world.luns[disk.lun].size))
     });
-    virtual_disk.into_iter().chain(passed).collect()
+    let own: Vec<Object> = virtual_disk.into_iter().chain(passed).collect();
+    let shared = world.vhds_of(id).map(|vhd| {
+        drive(false)
+            .with("DiskNumber", None::<u32>)
+            .with("Path", vhd.path.as_str())
+            .with("SupportPersistentReservations", true)
+    });
+    own.into_iter().chain(shared).collect()
 }

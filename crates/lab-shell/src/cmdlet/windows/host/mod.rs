@@ -1,7 +1,9 @@
 //! What an administrator does on one host: features, virtual switches and machines, initiator, disks, adapters.
 
 mod iscsi;
+mod vhd;
 mod vm;
+mod vmnetworkadapter;
 
 mod add_computer;
 mod add_vmfibrechannelhba;
@@ -83,10 +85,19 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &restart_computer::CMDLET,
     &set_disk::CMDLET,
     &set_netadapterbinding::CMDLET,
+    &set_netadapterbinding::DISABLE,
+    &set_netadapterbinding::ENABLE,
     &set_vmdvddrive::CMDLET,
     &set_vmhost::CMDLET,
     &set_vmprocessor::CMDLET,
     &start_vm::CMDLET,
     &stop_vm::CMDLET,
     &update_hoststoragecache::CMDLET,
+    &vhd::CONVERT,
+    &vhd::GET,
+    &vhd::NEW,
+    &vhd::RESIZE,
+    &vmnetworkadapter::ADD,
+    &vmnetworkadapter::CONNECT,
+    &vmnetworkadapter::GET,
 ];

@@ -1,8 +1,9 @@
 //! `Remove-VMHardDiskDrive`: takes a passed-through disk from a VM.
 
 use lab_world::Command;
+use lab_world::guest_os::GuestCommand;
 
-use super::add_vmharddiskdrive::{DISK, VM, on_each};
+use super::add_vmharddiskdrive::{DISK, PATH, VM, on_each, path};
 use super::set_disk::disk_number;
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -12,8 +13,8 @@ use crate::error::ErrorRecord;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Remove-VMHardDiskDrive",
     aliases: &[],
-    synopsis: "Takes a disk that was passed through from a VM that is off.",
-    signature: &[VM, DISK, COMPUTER],
+    synopsis: "Takes a disk that was passed through from a VM that is off, or detaches a shared virtual disk.",
+    signature: &[VM, DISK, PATH, COMPUTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -24,6 +25,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if let Some(path) = path(run)? {
+        return on_each(run, |vm| Command::Guest(GuestCommand::DetachVhd(vm, path.clone())));
+    }
     let disk = disk_number(run, "DiskNumber");
     on_each(run, |vm| Command::RemovePassThrough { vm, disk })
 }

@@ -3,13 +3,20 @@
 
 use lab_units::HostId;
 use lab_world::Command;
+use lab_world::guest_os::GuestCommand;
 
-use super::get_netadapterbinding::{CLIENT, COMPONENT, own};
+use super::get_netadapterbinding::{CLIENT, COMPONENT, FILTER, own};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, named, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
+
+const ADAPTERS: Param =
+    Param::new("Name", Kind::List(&Kind::Name(Names::Nic)), "The adapters; wildcards are allowed.")
+        .at(0)
+        .required()
+        .from_pipe(Pipe::Either);
 
 /// `Set-NetAdapterBinding`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -17,10 +24,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Ticks or clears Client or File Sharing for Microsoft Networks on network adapters.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Nic)), "The adapters; wildcards are allowed.")
-            .at(0)
-            .required()
-            .from_pipe(Pipe::Either),
+        ADAPTERS,
         COMPONENT.required(),
         Param::new("Enabled", Kind::Bool, "Ticked or not.").required(),
         CIM,
@@ -34,21 +38,54 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     run,
 };
 
+/// `Enable-NetAdapterBinding`.
+pub(super) const ENABLE: Cmdlet = Cmdlet {
+    name: "Enable-NetAdapterBinding",
+    aliases: &[],
+    synopsis: "Ticks a binding of network adapters.",
+    signature: &[ADAPTERS, COMPONENT.required(), CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Era 2012 -Seed 1\nEnter-PSSession N1\nEnable-NetAdapterBinding Public -ComponentID ms_netftflt\n(Get-NetAdapterBinding Public -ComponentID ms_netftflt).Enabled",
+        output: "True",
+    }],
+    run: |run| on_each_host(run, "CimSession", |run, host| set(run, host, true)),
+};
+
+/// `Disable-NetAdapterBinding`.
+pub(super) const DISABLE: Cmdlet = Cmdlet {
+    name: "Disable-NetAdapterBinding",
+    aliases: &[],
+    synopsis: "Clears a binding of network adapters.",
+    signature: &[ADAPTERS, COMPONENT.required(), CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Era 2012 -Seed 1\nEnter-PSSession N1\nDisable-NetAdapterBinding Public -ComponentID ms_netftflt\n(Get-NetAdapterBinding Public -ComponentID ms_netftflt).Enabled",
+        output: "False",
+    }],
+    run: |run| on_each_host(run, "CimSession", |run, host| set(run, host, false)),
+};
+
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "CimSession", set)
+    on_each_host(run, "CimSession", |run, host| set(run, host, run.flag("Enabled")))
 }
 
-fn set(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+fn set(run: &mut Invocation<'_>, host: HostId, enabled: bool) -> Result<(), ErrorRecord> {
     let is_client = run.text("ComponentID") == Some(CLIENT.0);
-    let enabled = run.flag("Enabled");
+    let is_filter = run.text("ComponentID") == Some(FILTER.0);
     for nic in named(run, "Name", "network adapter of this host", &own(run.world(), host))? {
         let adapter = &run.world().nics[nic];
         let (mut client, mut sharing) = (adapter.client, adapter.sharing);
         *(if is_client { &mut client } else { &mut sharing }) = enabled;
         let target = format!("{} of {}", adapter.name, run.world().host_name(host));
-        if run.should_process(&target) {
-            run.submit(Command::SetNicBindings { nic, client, sharing })?;
-        }
+        let command = if is_filter {
+            Command::Guest(GuestCommand::BindFilter(nic, enabled))
+        } else {
+            Command::SetNicBindings { nic, client, sharing }
+        };
+        run.carry_out(&target, command)?;
     }
     Ok(())
 }

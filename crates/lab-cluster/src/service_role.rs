@@ -1,0 +1,71 @@
+//! A clustered service on the node that owns it: its disk comes online first, and goes offline last.
+
+use lab_units::GroupId;
+
+use crate::database::GroupKind;
+use crate::port::{Out, VmFailure};
+use crate::role::Local;
+use crate::running::Running;
+
+/// Orders to the service manager of this machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ServiceOrder {
+    /// Start the service.
+    Start,
+    /// Stop it in order.
+    Stop,
+    /// End its process at once; there is no answer.
+    Terminate,
+}
+
+/// What the service manager reports.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ServiceReport {
+    /// It runs.
+    Started,
+    /// It has stopped, as ordered.
+    Stopped,
+    /// It could not start, or ended by itself.
+    Failed(VmFailure),
+}
+
+impl Running {
+    pub(crate) fn is_service(&self, id: GroupId) -> bool {
+        self.db.groups.get(&id).is_some_and(|group| matches!(group.kind, GroupKind::Service(_)))
+    }
+
+    /// Starts the service of a group; false if there is none, or it was started already.
+    pub(crate) fn start_service(&mut self, group: GroupId, out: &mut Vec<Out>) -> bool {
+        let starts = self.is_service(group) && self.services.insert(group);
+        if starts {
+            out.push(Out::Service { group, order: ServiceOrder::Start });
+        }
+        starts
+    }
+
+    pub(crate) fn terminate_service(&mut self, group: GroupId, out: &mut Vec<Out>) {
+        if self.services.remove(&group) {
+            out.push(Out::Service { group, order: ServiceOrder::Terminate });
+        }
+    }
+
+    pub(crate) fn on_service(&mut self, id: GroupId, report: ServiceReport, out: &mut Vec<Out>) {
+        match (report, self.local.get(&id)) {
+            (ServiceReport::Started, Some(Local::Starting)) => self.is_up(id, out),
+            (ServiceReport::Stopped, Some(Local::Stopping(_))) => {
+                self.services.remove(&id);
+                match self.kind_of(id).and_then(|kind| kind.lun()) {
+                    Some(lun) => self.dismount(lun, out),
+                    None => self.is_down(id, out),
+                }
+            }
+            (ServiceReport::Failed(failure), Some(Local::Starting | Local::Running)) => {
+                self.services.remove(&id);
+                self.give_up_disks(id, out);
+                self.is_broken(id, Some(failure), out);
+            }
+            // The report was overtaken by a later order.
+            _ => (),
+        }
+    }
+}

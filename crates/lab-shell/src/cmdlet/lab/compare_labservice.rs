@@ -1,0 +1,61 @@
+//! `Compare-LabService`: the same blows against every service.
+
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::pace::Work;
+use crate::value::Object;
+use lab_session::Session;
+use lab_units::ServiceId;
+use lab_view::service::contrast::{Contrast, Trial};
+use lab_view::service::{Downtime, design};
+use lab_world::World;
+
+/// `Compare-LabService`.
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Compare-LabService",
+    aliases: &[],
+    synopsis: "Tries five failures against every service that runs in a guest, each on a copy of the lab, and shows the downtime by cause.",
+    signature: &[],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset three-designs -Seed 1\nCompare-LabService | Where-Object Failure -eq 'Guest crash'",
+        output: "Failure     Service   Seconds Clients Back Causes\n-------     -------   ------- ------- ---- ------\nGuest crash SINGLE       34.5 100 %   True VM or host down 2.5 s, Windows restart 30 s, service start 2 s\nGuest crash CLUSTERED   11.21 100 %   True detection 9.2 s, service start 2 s\nGuest crash BALANCED       10 50 %    True detection 10 s",
+    }],
+    run,
+};
+
+fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let begin = |session: &Session| Ok(Work::Contrast(Box::new(Contrast::new(session))));
+    let tell = |world: &World, work: &Work| match work {
+        Work::Contrast(contrast) => contrast.finished().iter().flat_map(|trial| rows(world, trial)).collect(),
+        _ => Vec::new(),
+    };
+    let rows = run.try_out(&begin, &tell)?;
+    if rows.is_empty() {
+        return Err(ErrorRecord::refusal(
+            Category::InvalidOperation,
+            "NoService",
+            "No service is running in a guest.",
+        )
+        .hint("Start with Use-LabPreset three-designs."));
+    }
+    rows.into_iter().for_each(|row| run.emit(row));
+    Ok(())
+}
+
+fn rows(world: &World, trial: &Trial) -> Vec<Object> {
+    let was_tried = trial.refused.is_none();
+    let row = |(id, cost): &(ServiceId, Downtime)| {
+        let service = &world.services[*id];
+        Object::new("LabContrast")
+            .with("Failure", trial.blow.title())
+            .with("Service", service.spec.name.as_str())
+            .with("Design", design(world, service))
+            .with("Seconds", was_tried.then(|| super::rounded_seconds(cost.lost())))
+            .with("Clients", was_tried.then(|| format!("{} %", cost.percent())))
+            .with("Back", was_tried.then_some(!cost.is_open))
+            .with("Causes", trial.refused.as_ref().map_or_else(|| cost.causes_text(), ToString::to_string))
+    };
+    trial.costs.iter().map(row).collect()
+}

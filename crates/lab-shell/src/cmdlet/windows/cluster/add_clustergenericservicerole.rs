@@ -1,0 +1,59 @@
+//! `Add-ClusterGenericServiceRole`: any Windows service as a clustered role.
+
+use lab_cluster::GroupKind;
+use lab_kernel::SimDuration;
+use lab_world::service::{ServiceKind, ServiceSpec};
+use lab_world::{Command, World};
+
+use super::member::{CLUSTER, emit_role, is_settled};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::wait;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::lab::Names;
+
+/// `Add-ClusterGenericServiceRole`.
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Add-ClusterGenericServiceRole",
+    aliases: &[],
+    synopsis: "Makes a Windows service highly available. In the lab every node has a service of any name.",
+    signature: &[
+        Param::new("ServiceName", Kind::Text, "The service.").required(),
+        Param::new("Name", Kind::Text, "The role's name; that of the service by default.").at(0),
+        Param::new("Storage", Kind::Name(Names::ClusterDisk), "A disk of Available Storage for its data."),
+        CLUSTER,
+    ],
+    input: Input::None,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset guest-cluster -Seed 1\nAdd-ClusterGenericServiceRole -ServiceName Spooler -Name PRINT1 -Cluster GUEST1",
+        output: "Name   OwnerNode State\n----   --------- -----\nPRINT1 G1        Online",
+    }],
+    run,
+};
+
+fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let name = run.text("Name").map_or_else(|| run.word("ServiceName"), str::to_owned);
+    let disk = run.text("Storage").map(|disk| find::cluster_disk(run.world(), disk)).transpose()?;
+    let spec = ServiceSpec::clustered(name.as_str().into(), ServiceKind::Generic, disk);
+    add_service_role(run, &name, Command::AddService(spec))
+}
+
+/// Gives the command that adds a service to the cluster, waits for its role and shows it.
+pub(crate) fn add_service_role(
+    run: &mut Invocation<'_>,
+    name: &str,
+    command: Command,
+) -> Result<(), ErrorRecord> {
+    let id = run.world().services.next_id();
+    if !run.carry_out(name, command)? {
+        return Ok(());
+    }
+    let is_there = |world: &World| {
+        let role = world.services[id].group.and_then(|group| world.group(group));
+        role.is_some_and(|role| matches!(role.kind, GroupKind::Service(_)) && is_settled(role.state))
+    };
+    wait(run, SimDuration::from_secs(30), &format!("Adding {name}"), is_there)?;
+    emit_role(run, name)
+}

@@ -1,0 +1,76 @@
+//! Lines for guests, their shared disks and their services.
+
+use lab_units::{HostId, Name, NicId, VmId};
+use lab_world::World;
+use lab_world::guest_os::GuestCommand;
+use lab_world::service::{ServiceKind, ServiceSpec};
+
+use super::hardware::{lun, vm};
+use super::host::host_of;
+use super::words::{Line, duration, hosts, size};
+
+pub(super) fn guest(world: &World, command: &GuestCommand) -> Line {
+    let of_vm = |cmdlet, id: VmId| {
+        Line::new(cmdlet).arg(vm(world, id).as_str()).name("ComputerName", host_of(world, id))
+    };
+    let of_file = |cmdlet, host: &HostId, path: &Name| {
+        Line::new(cmdlet).arg(path.as_str()).name("ComputerName", world.host_name(*host).as_str())
+    };
+    let adapter = |nic: &NicId| {
+        world.nics.get(*nic).map_or((HostId(u32::MAX), "?"), |nic| (nic.host, nic.name.as_str()))
+    };
+    match command {
+        GuestCommand::Deploy(id, era) => {
+            Line::new("Install-LabGuest").arg(vm(world, *id).as_str()).raw("Era", era.short())
+        }
+        GuestCommand::AddAdapter { vm, name, switch } => {
+            of_vm("Add-VMNetworkAdapter", *vm).name("Name", name.as_str()).name("SwitchName", switch.as_str())
+        }
+        GuestCommand::Connect(nic, switch) => {
+            let (machine, name) = adapter(nic);
+            let id = world.vm_of(machine).unwrap_or(VmId(u32::MAX));
+            of_vm("Connect-VMNetworkAdapter", id).name("Name", name).name("SwitchName", switch.as_str())
+        }
+        GuestCommand::BindFilter(nic, bound) => {
+            let (host, name) = adapter(nic);
+            let cmdlet = if *bound { "Enable-NetAdapterBinding" } else { "Disable-NetAdapterBinding" };
+            Line::new(cmdlet)
+                .arg(name)
+                .raw("ComponentID", "ms_netftflt")
+                .name("CimSession", world.host_name(host).as_str())
+        }
+        GuestCommand::CreateVhd(host, path, bytes) => {
+            of_file("New-VHD", host, path).raw("SizeBytes", size(*bytes))
+        }
+        GuestCommand::ConvertVhd(host, from, to) => of_file("Convert-VHD", host, from)
+            .name("DestinationPath", to.as_str())
+            .switch("DeleteSource", true),
+        GuestCommand::ResizeVhd(host, path, bytes) => {
+            of_file("Resize-VHD", host, path).raw("SizeBytes", size(*bytes))
+        }
+        GuestCommand::ShareVhd(id, path) => of_vm("Add-VMHardDiskDrive", *id)
+            .name("Path", path.as_str())
+            .switch("SupportPersistentReservations", true),
+        GuestCommand::DetachVhd(id, path) => of_vm("Remove-VMHardDiskDrive", *id).name("Path", path.as_str()),
+    }
+}
+
+/// Windows' own cmdlet where it can say all of it.
+pub(super) fn service(world: &World, spec: &ServiceSpec) -> Line {
+    let share = spec.storage.filter(|id| world.is_share(*id));
+    let is_plain = share.is_none()
+        && *spec == ServiceSpec::clustered(spec.name.clone(), ServiceKind::Generic, spec.storage);
+    let line = match is_plain {
+        true => Line::new("Add-ClusterGenericServiceRole").name("ServiceName", spec.name.as_str()),
+        false => Line::new("New-LabService")
+            .arg(spec.name.as_str())
+            .raw("Kind", spec.kind.name())
+            .raw("StartupTime", duration(spec.startup.as_nanos())),
+    };
+    match (share, spec.storage) {
+        (Some(share), _) => line.name("Share", lun(world, share).as_str()),
+        (None, Some(disk)) => line.name("Storage", crate::find::disk_name(world, disk).as_str()),
+        (None, None) if spec.machines.is_empty() => line,
+        (None, None) => line.names("ComputerName", &hosts(world, &spec.machines)),
+    }
+}

@@ -1,0 +1,234 @@
+//! Services as their clients see them: where they run, when they were away, and why.
+
+pub mod contrast;
+
+use lab_kernel::{EventId, Log, Record, SimDuration, SimTime};
+use lab_units::map::Set;
+use lab_units::{HostId, Name, ServiceId};
+use lab_world::service::{Outage, OutageCause, Service, ServiceEvent};
+use lab_world::{Event, World};
+
+use crate::text::{listed, span};
+
+/// How a service is kept available.
+pub fn design(world: &World, service: &Service) -> &'static str {
+    let vm = world.members_of(service).first().and_then(|machine| world.vm_of(*machine));
+    match (service.spec.machines.len(), vm) {
+        (0, Some(_)) => "Guest cluster",
+        (0, None) => "Host cluster",
+        (1, Some(vm)) if world.vms[vm].group.is_some() => "Host HA",
+        (1, _) => "Single machine",
+        _ => "Load balancing",
+    }
+}
+
+/// The names of the machines on which a service answers.
+pub fn runs_on(world: &World, service: &Service) -> Vec<String> {
+    world.serving(service).into_iter().map(|machine| world.host_name(machine).to_string()).collect()
+}
+
+/// A cause as a label.
+pub const fn cause_word(cause: OutageCause) -> &'static str {
+    match cause {
+        OutageCause::Paused => "VM paused",
+        OutageCause::Detection => "detection",
+        OutageCause::MachineOff => "VM or host down",
+        OutageCause::Reboot => "Windows restart",
+        OutageCause::Stopping => "service stop",
+        OutageCause::Starting => "service start",
+        OutageCause::Failed => "service failed",
+        OutageCause::CutOff => "no network or storage",
+        OutageCause::NoCluster => "no cluster node",
+        OutageCause::Offline => "taken offline",
+    }
+}
+
+/// A cause as the end of a sentence about the service.
+pub const fn cause_clause(cause: OutageCause) -> &'static str {
+    match cause {
+        OutageCause::Paused => "its VM is paused",
+        OutageCause::Detection => "a member is gone, and the others have not confirmed that yet",
+        OutageCause::MachineOff => "its VM or host is down",
+        OutageCause::Reboot => "Windows is shutting down or booting",
+        OutageCause::Stopping => "it is stopping in order to move",
+        OutageCause::Starting => "it is starting",
+        OutageCause::Failed => "it has failed",
+        OutageCause::CutOff => "it has lost its network or its storage",
+        OutageCause::NoCluster => "no node of its cluster can run it",
+        OutageCause::Offline => "it was taken offline",
+    }
+}
+
+/// A stretch of time in which clients got no answer, for one reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Gap {
+    /// Why, and for how many.
+    pub outage: Outage,
+    /// Since when.
+    pub from: SimTime,
+    /// Until when, or until now.
+    pub until: SimTime,
+    /// The event with which it began.
+    pub event: EventId,
+}
+
+/// When a service was away.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Downtime {
+    /// The gaps in order. Time offline on order is among them, but is not lost.
+    pub gaps: Vec<Gap>,
+    /// The last gap lasts.
+    pub is_open: bool,
+    /// The event by which the service last came up, and when it first did.
+    pub up: Option<(EventId, SimTime)>,
+}
+
+/// A cause that took less is a message on its way between two nodes, and not worth a word.
+const NOTABLE: SimDuration = SimDuration::from_millis(20);
+
+impl Downtime {
+    /// Reads the log from this place on.
+    pub fn read(service: ServiceId, log: &Log<Record<Event>>, from: usize, now: SimTime) -> Self {
+        let mut read = Self::default();
+        for record in log.iter_from(from) {
+            let outage = match record.event {
+                Event::Service(id, ServiceEvent::Down(outage)) if id == service => Some(outage),
+                Event::Service(id, ServiceEvent::Up) if id == service => None,
+                _ => continue,
+            };
+            if let Some(last) = read.gaps.last_mut().filter(|_| read.is_open) {
+                last.until = record.time;
+            }
+            read.is_open = outage.is_some();
+            match outage {
+                Some(outage) => {
+                    read.gaps.push(Gap { outage, from: record.time, until: now, event: record.id })
+                }
+                None => read.up = Some((record.id, read.up.map_or(record.time, |(_, first)| first))),
+            }
+        }
+        read
+    }
+
+    /// The time of the gaps whose cause fits.
+    pub fn of(&self, fits: impl Fn(OutageCause) -> bool) -> SimDuration {
+        self.gaps
+            .iter()
+            .filter(|gap| fits(gap.outage.cause))
+            .fold(SimDuration::ZERO, |sum, gap| sum + gap.until.since(gap.from))
+    }
+
+    /// The time in which some clients got no answer.
+    pub fn lost(&self) -> SimDuration {
+        self.of(|cause| cause != OutageCause::Offline)
+    }
+
+    /// The most clients that were affected at once, in percent.
+    pub fn percent(&self) -> u32 {
+        self.gaps.iter().map(|gap| gap.outage.percent).max().unwrap_or(0)
+    }
+
+    /// The causes in the order in which they first came, each with its time.
+    pub fn causes(&self) -> Vec<(OutageCause, SimDuration)> {
+        let mut causes: Vec<(OutageCause, SimDuration)> = Vec::new();
+        for cause in self.gaps.iter().map(|gap| gap.outage.cause) {
+            let time = self.of(|other| other == cause);
+            if time >= NOTABLE && !causes.contains(&(cause, time)) {
+                causes.push((cause, time));
+            }
+        }
+        causes
+    }
+
+    /// `detection 9.2 s, service start 2 s`.
+    pub fn causes_text(&self) -> String {
+        let parts: Vec<String> = self
+            .causes()
+            .into_iter()
+            .map(|(cause, time)| format!("{} {}", cause_word(cause), span(time)))
+            .collect();
+        parts.join(", ")
+    }
+
+    /// The one outage that was under way at this moment, or had just ended.
+    fn around(&self, time: SimTime) -> Option<Self> {
+        let mut outages = self.gaps.chunk_by(|gap, next| gap.until == next.from);
+        let is_open = |gaps: &[Gap]| self.is_open && gaps.last() == self.gaps.last();
+        let gaps =
+            outages.rfind(|gaps| gaps.iter().any(|gap| gap.from <= time && time <= gap.until + NOTABLE))?;
+        Some(Self { gaps: gaps.to_vec(), is_open: is_open(gaps), up: None })
+    }
+}
+
+/// For an event of a service's outage: what began it, how long it took and why, in one sentence.
+pub fn summary(world: &World, log: &Log<Record<Event>>, id: EventId, now: SimTime) -> Option<String> {
+    let record = log.get(id.0 as usize)?;
+    let service = match &record.event {
+        Event::Service(service, _) => *service,
+        Event::Cluster { note, .. } => world.service_of(crate::explain::group_in(note)?)?.0,
+        _ => return None,
+    };
+    let outage = Downtime::read(service, log, 0, now).around(record.time)?;
+    let (first, last) = (outage.gaps.first()?, outage.gaps.last()?);
+    let (name, time) = (&world.services[service].spec.name, span(last.until.since(first.from)));
+    let started = log
+        .iter_from(last.event.0 as usize)
+        .take_while(|record| record.time <= last.until)
+        .find_map(|record| match record.event {
+            Event::Service(id, ServiceEvent::Started(host)) if id == service => {
+                Some(format!(" on {}", world.host_name(host)))
+            }
+            _ => None,
+        });
+    let outcome = match (outage.is_open, outage.percent()) {
+        (true, _) => down_sentence(name, last.outage),
+        (false, 100) => {
+            format!("{name} was back{} after {time} ({}).", started.unwrap_or_default(), outage.causes_text())
+        }
+        (false, percent) => {
+            format!("{name} did not answer {percent} % of its clients for {time} ({}).", outage.causes_text())
+        }
+    };
+    let origin =
+        crate::explain::origin(world, log, first.event).map(|event| crate::explain::sentence(world, event));
+    Some(
+        origin
+            .map_or_else(|| outcome.clone(), |origin| format!("{}; {outcome}", origin.trim_end_matches('.'))),
+    )
+}
+
+pub(crate) fn down_sentence(name: &Name, Outage { cause, percent }: Outage) -> String {
+    let whom = if percent < 100 { format!(" {percent} % of its clients") } else { String::new() };
+    format!("{name} does not answer{whom}: {}.", cause_clause(cause))
+}
+
+/// What would defeat the guests that are there to stand in for each other (facts: guest-clusters §1, §2).
+pub fn traps(world: &World, members: &[HostId]) -> Vec<String> {
+    let guests: Vec<HostId> =
+        members.iter().copied().filter(|member| world.vm_of(*member).is_some()).collect();
+    let [first, _, ..] = guests[..] else { return Vec::new() };
+    let mut traps = Vec::new();
+    let host = world.host_under(first);
+    if guests.iter().all(|guest| world.host_under(*guest) == host) {
+        traps.push(format!(
+            "All members are on {}. If that host fails, they fail together.",
+            world.host_name(host)
+        ));
+    }
+    if world.cluster_of(first).is_none() {
+        return traps;
+    }
+    let adapters = || guests.iter().flat_map(|guest| world.nics.ids_of(*guest));
+    let local = adapters().map(|nic| &world.nics[nic]).find(|nic| world.networks[nic.network].is_virtual);
+    traps.extend(local.and_then(|nic| nic.switch.as_ref()).map(|switch| {
+        format!("The virtual switch {switch} is not external. It carries no heartbeats between hosts.")
+    }));
+    let filtering =
+        adapters().filter_map(|nic| world.uplink(nic)).filter(|nic| world.swallows_heartbeats(*nic));
+    let filtering: Set<HostId> = filtering.map(|nic| world.nics[nic].host).collect();
+    if !filtering.is_empty() {
+        let hosts = listed(filtering.iter().map(|host| world.host_name(*host).to_string()).collect());
+        traps.push(format!("The performance filter on {hosts} swallows heartbeats between hosts. Unbind it with Disable-NetAdapterBinding -ComponentID ms_netftflt."));
+    }
+    traps
+}

@@ -1,0 +1,136 @@
+//! The VMs of one service on a cluster of hosts, as a plan that yields its commands one after the other.
+//!
+//! Presets and the page's wizards follow the same plan. Links name things by number, so the order of the commands is
+//! fixed for ever; a new command goes last.
+
+mod stages;
+
+use lab_cluster::host_rules;
+use lab_units::{Era, HostId, Name};
+
+use super::WitnessKind;
+use crate::command::Command;
+use crate::service::ServiceKind;
+use crate::world::World;
+
+/// Where a guest cluster keeps its shared data (facts: guest-clusters §3).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum GuestStorage {
+    /// LUNs over iSCSI in the guests.
+    Iscsi,
+    /// LUNs over virtual Fibre Channel.
+    FibreChannel,
+    /// An SMB 3.0 share.
+    Smb,
+    /// Shared VHDX files.
+    SharedVhdx,
+    /// VHD Sets.
+    VhdSet,
+}
+
+impl GuestStorage {
+    /// All of them, the oldest first.
+    pub const ALL: [Self; 5] = [Self::Iscsi, Self::FibreChannel, Self::Smb, Self::SharedVhdx, Self::VhdSet];
+
+    /// The name that the console takes.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Iscsi => "iSCSI",
+            Self::FibreChannel => "FibreChannel",
+            Self::Smb => "SMB",
+            Self::SharedVhdx => "SharedVHDX",
+            Self::VhdSet => "VHDSet",
+        }
+    }
+
+    /// True if hosts of this version offer it.
+    pub fn is_in(self, era: Era) -> bool {
+        let rules = host_rules(era);
+        match self {
+            Self::Iscsi => true,
+            Self::FibreChannel | Self::Smb => rules.smb_and_storage_migration,
+            Self::SharedVhdx => rules.shared_vhdx,
+            Self::VhdSet => rules.vhd_sets,
+        }
+    }
+
+    /// The one that needs the least engineering in this version.
+    pub fn usual(era: Era) -> Self {
+        [Self::VhdSet, Self::SharedVhdx].into_iter().find(|storage| storage.is_in(era)).unwrap_or(Self::Iscsi)
+    }
+
+    /// The usual witness beside it: a share gives the guests no disk.
+    pub fn usual_witness(self) -> WitnessKind {
+        if self == Self::Smb { WitnessKind::FileShare } else { WitnessKind::Disk }
+    }
+}
+
+/// What makes a tier a guest cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Clustering {
+    /// The cluster's name.
+    pub name: Name,
+    /// Its shared storage.
+    pub storage: GuestStorage,
+    /// Its witness.
+    pub witness: WitnessKind,
+    /// How many heartbeat networks it gets beside the guest access network.
+    pub heartbeats: u32,
+}
+
+/// The VMs of one service.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tier {
+    /// The service's name.
+    pub service: Name,
+    /// What it does.
+    pub kind: ServiceKind,
+    /// The VMs' names begin with this and end with a number.
+    pub prefix: Name,
+    /// How many VMs.
+    pub count: u32,
+    /// The guests' version of Windows.
+    pub era: Era,
+    /// The hosts that get the VMs, in turn.
+    pub hosts: Vec<HostId>,
+    /// The folder of their files.
+    pub folder: Name,
+    /// The virtual switch of the guest access network.
+    pub switch: Name,
+    /// The VMs share an anti-affinity class name: an availability set (S0-13).
+    pub apart: bool,
+    /// Without it each VM runs the service, and several are load-balanced.
+    pub clustering: Option<Clustering>,
+}
+
+/// What comes next in a plan.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Next {
+    /// These commands.
+    Do(Vec<Command>),
+    /// Time must pass until this is so.
+    Wait(&'static str),
+    /// Nothing: the service runs.
+    Done,
+}
+
+impl Tier {
+    /// What comes after so many commands. The World has the cluster of the hosts in focus.
+    pub fn next(&self, world: &World, mut done: usize) -> Next {
+        let site = stages::Site::new(self, world);
+        for (condition, stage) in stages::ALL {
+            if done == 0
+                && let Some(awaited) = condition(&site)
+            {
+                return Next::Wait(awaited);
+            }
+            let mut commands = Vec::new();
+            stage(&site, &mut commands);
+            match done.checked_sub(commands.len()) {
+                Some(later) => done = later,
+                None => return Next::Do(commands.split_off(done)),
+            }
+        }
+        Next::Done
+    }
+}

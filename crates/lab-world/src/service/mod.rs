@@ -1,0 +1,200 @@
+//! Services that clients use: on one machine, in a failover cluster, or load-balanced (facts: guest-clusters §1, §7).
+
+mod outage;
+mod process;
+
+pub use outage::{Outage, OutageCause};
+pub use process::ProcessState;
+
+use lab_cluster::{Group, GroupKind, Order, VmFailure};
+use lab_kernel::{SimDuration, SimTime};
+use lab_units::map::Map;
+use lab_units::{GroupId, HostId, LunId, Name, NodeId, ServiceId};
+
+use crate::event::Event;
+use crate::hardware::admit_name;
+use crate::refusal::{GuestRefusal, Refusal};
+use crate::version::admit_on_host;
+use crate::world::{Cx, World};
+
+/// Members of a load-balanced tier (facts: guest-clusters §7).
+const MAX_MEMBERS: usize = 32;
+/// A slower resource would run into its PendingTimeout (facts: roles §2), which the lab does not model.
+const SLOWEST_START: SimDuration = SimDuration::from_secs(180);
+
+/// What a service does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ServiceKind {
+    /// Any Windows service.
+    Generic,
+    /// A file server.
+    FileServer,
+    /// A database like SQL Server, which recovers its log before it answers.
+    Database,
+}
+
+impl ServiceKind {
+    /// All of them.
+    pub const ALL: [Self; 3] = [Self::Generic, Self::FileServer, Self::Database];
+
+    /// The name that the console takes.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Generic => "Generic",
+            Self::FileServer => "FileServer",
+            Self::Database => "Database",
+        }
+    }
+
+    /// How long it takes to start unless that is set. Assumed.
+    pub const fn startup(self) -> SimDuration {
+        SimDuration::from_secs(match self {
+            Self::Generic => 2,
+            Self::FileServer => 3,
+            Self::Database => 20,
+        })
+    }
+}
+
+/// A service to install.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ServiceSpec {
+    /// The name that clients use.
+    pub name: Name,
+    /// What it does.
+    pub kind: ServiceKind,
+    /// How long it takes to start.
+    pub startup: SimDuration,
+    /// Where its data lies: a disk in Available Storage, or a share.
+    pub storage: Option<LunId>,
+    /// The machines that each run a copy; several are load-balanced. With none it is a role of the cluster.
+    pub machines: Vec<HostId>,
+}
+
+impl ServiceSpec {
+    /// A clustered service that starts as fast as its kind does.
+    pub fn clustered(name: Name, kind: ServiceKind, storage: Option<LunId>) -> Self {
+        Self { name, kind, startup: kind.startup(), storage, machines: Vec::new() }
+    }
+
+    pub(crate) fn file_server(name: Name, disk: LunId) -> Self {
+        Self::clustered(name, ServiceKind::FileServer, Some(disk))
+    }
+}
+
+/// A service.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Service {
+    /// How it was installed.
+    pub spec: ServiceSpec,
+    /// Its role, if it is clustered.
+    pub group: Option<GroupId>,
+    /// Its process on each machine that has one.
+    pub processes: Map<HostId, ProcessState>,
+    /// What its clients notice now.
+    pub outage: Option<Outage>,
+    /// The members that load balancing sends clients to, and since when each has been silent.
+    rotation: Map<HostId, Option<SimTime>>,
+    /// Counts starts and stops; the end of an earlier one is dropped.
+    steps: u32,
+}
+
+/// What happened to a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ServiceEvent {
+    /// It was installed.
+    Added,
+    /// Its process starts on a machine.
+    Starting(HostId),
+    /// It runs there.
+    Started(HostId),
+    /// It was stopped there.
+    Stopped(HostId),
+    /// It failed there.
+    Failed(HostId, VmFailure),
+    /// Load balancing gave up a silent member.
+    Dropped(HostId),
+    /// Clients get no answer, or now for another reason.
+    Down(Outage),
+    /// All clients get answers.
+    Up,
+}
+
+impl World {
+    /// The service of a role.
+    pub fn service_of(&self, group: GroupId) -> Option<(ServiceId, &Service)> {
+        self.services.iter().find(|(_, service)| service.group == Some(group))
+    }
+
+    /// The machines on which a service may run.
+    pub fn members_of(&self, service: &Service) -> Vec<HostId> {
+        match service.group.and_then(|group| self.cluster_of_group(group)) {
+            Some(cluster) => self.clusters[cluster].nodes.values().copied().collect(),
+            None => service.spec.machines.clone(),
+        }
+    }
+
+    pub(crate) fn admit_new_service(&self, spec: &ServiceSpec) -> Result<(), Refusal> {
+        match (spec.machines.len(), spec.storage) {
+            (0, _) => self.admit_service_role(spec)?,
+            (_, Some(_)) => return Err(GuestRefusal::StorageNeedsCluster.into()),
+            (1..=MAX_MEMBERS, None) => self.admit_hosts(&spec.machines)?,
+            (_, None) => return Err(GuestRefusal::TooManyMembers.into()),
+        }
+        if spec.startup > SLOWEST_START {
+            return Err(GuestRefusal::StartTooSlow.into());
+        }
+        spec.machines.iter().try_for_each(|machine| self.admit_running(*machine).map(drop))?;
+        admit_name(&spec.name, self.services.values().map(|service| &service.spec.name))?;
+        self.admit_computer_name(&spec.name)
+    }
+
+    fn admit_service_role(&self, spec: &ServiceSpec) -> Result<(), Refusal> {
+        self.cluster().ok_or(Refusal::NoCluster)?;
+        let era = self.database().ok_or(Refusal::ClusterNotAnswering)?.era;
+        match spec.storage {
+            Some(share) if self.is_share(share) && spec.kind != ServiceKind::FileServer => {
+                admit_on_host(era, |rules| rules.smb_and_storage_migration)?;
+                if let Some(host) = self.node_hosts().find(|host| !self.is_granted(*host, share)) {
+                    return Err(Refusal::LunUnreachable {
+                        lun: self.luns[share].name.clone(),
+                        host: self.host_name(host),
+                    });
+                }
+            }
+            Some(disk) => self.admit_disk_for_service(disk)?,
+            None => (),
+        }
+        self.admit_role_name(&spec.name)
+    }
+
+    pub(crate) fn add_service(&mut self, spec: ServiceSpec, cx: &mut Cx<'_>) {
+        let (name, machines) = (spec.name.clone(), spec.machines.clone());
+        let disk = spec.storage.and_then(|lun| Some((lun, self.disk_group(lun)?)));
+        let outage = Some(Outage::whole(OutageCause::Starting));
+        let id = self.services.insert(Service {
+            spec,
+            group: None,
+            processes: Map::new(),
+            outage,
+            rotation: Map::new(),
+            steps: 0,
+        });
+        cx.emit_as_cause(Event::Service(id, ServiceEvent::Added));
+        if !machines.is_empty() {
+            return machines.into_iter().for_each(|machine| self.start_process(id, machine, cx));
+        }
+        let order = match disk {
+            Some((lun, group)) => {
+                self.info().labels.insert(group, name);
+                Order::ChangeKind(group, GroupKind::Service(Some(lun)))
+            }
+            None => Order::AddGroup(
+                self.new_group(name),
+                Box::new(Group::new(GroupKind::Service(None), NodeId(1))),
+            ),
+        };
+        self.services[id].group = order.group();
+        self.give_wizards_order(order, cx);
+    }
+}

@@ -1,0 +1,171 @@
+//! Whether the clients of a service get answers, and if not, why. Only the lab knows this.
+
+use lab_cluster::{GroupState, Wanted};
+use lab_units::{GroupId, HostId, ServiceId};
+
+use super::{ProcessState, Service, ServiceEvent};
+use crate::due::Due;
+use crate::event::Event;
+use crate::state::Power;
+use crate::timing;
+use crate::world::{Cx, World};
+
+/// Clients get no answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Outage {
+    /// Why.
+    pub cause: OutageCause,
+    /// How many of them, in percent; less than all only with load balancing.
+    pub percent: u32,
+}
+
+impl Outage {
+    pub(super) const fn whole(cause: OutageCause) -> Self {
+        Self { cause, percent: 100 }
+    }
+}
+
+/// Why clients get no answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum OutageCause {
+    /// Its VM stands still.
+    Paused,
+    /// The cluster or load balancing has not confirmed the failure yet.
+    Detection,
+    /// The machine is off.
+    MachineOff,
+    /// Windows shuts down or boots.
+    Reboot,
+    /// It stops in order to move.
+    Stopping,
+    /// It starts.
+    Starting,
+    /// It has failed and was not restarted.
+    Failed,
+    /// It runs, but without its clients' network or its storage.
+    CutOff,
+    /// No node of its cluster can run it.
+    NoCluster,
+    /// An administrator took it offline.
+    Offline,
+}
+
+impl OutageCause {
+    /// Whether it usually ends without an administrator.
+    pub const fn passes(self) -> bool {
+        !matches!(self, Self::Failed | Self::CutOff | Self::NoCluster | Self::Offline)
+    }
+}
+
+impl World {
+    /// Runs after every command and due entry, so that no change of power, network or storage has to know of services.
+    pub(crate) fn watch_services(&mut self, cx: &mut Cx<'_>) {
+        let cause = cx.cause();
+        for id in self.service_ids() {
+            cx.set_cause(cause);
+            self.end_lost_processes(id, cx);
+            self.balance(id, cx);
+            let outage = self.outage(&self.services[id]);
+            if outage != self.services[id].outage {
+                self.services[id].outage = outage;
+                cx.emit(Event::Service(id, outage.map_or(ServiceEvent::Up, ServiceEvent::Down)));
+            }
+        }
+    }
+
+    /// The machines on which a service answers its clients.
+    pub fn serving(&self, service: &Service) -> Vec<HostId> {
+        service.processes.keys().copied().filter(|host| self.outage_on(service, *host).is_none()).collect()
+    }
+
+    fn outage(&self, service: &Service) -> Option<Outage> {
+        match (service.group, service.rotation.len()) {
+            (Some(group), _) => self.outage_of_role(service, group).map(Outage::whole),
+            (None, 0) => self.outage_on(service, *service.spec.machines.first()?).map(Outage::whole),
+            (None, members) => {
+                let mut causes = service.rotation.iter().filter_map(|(host, silent)| match silent {
+                    Some(_) if !self.is_paused(*host) => Some(OutageCause::Detection),
+                    Some(_) | None => self.outage_on(service, *host),
+                });
+                let cause = causes.next()?;
+                Some(Outage { cause, percent: ((1 + causes.count()) * 100 / members) as u32 })
+            }
+        }
+    }
+
+    /// Why the service does not answer on this machine.
+    fn outage_on(&self, service: &Service, host: HostId) -> Option<OutageCause> {
+        let is_connected =
+            || self.has_clients(host) && service.spec.storage.is_none_or(|lun| self.may_write(host, lun));
+        Some(match (service.processes.get(&host), self.hosts[host].power) {
+            _ if self.is_paused(host) => OutageCause::Paused,
+            (Some(ProcessState::Running), _) if is_connected() => return None,
+            (Some(ProcessState::Running), _) => OutageCause::CutOff,
+            (Some(ProcessState::Starting(_)), _) => OutageCause::Starting,
+            (Some(ProcessState::Stopping(_)), _) => OutageCause::Stopping,
+            (None, Power::Off) => OutageCause::MachineOff,
+            (None, Power::Starting | Power::ShuttingDown) => OutageCause::Reboot,
+            (None, Power::On) => OutageCause::Failed,
+        })
+    }
+
+    fn outage_of_role(&self, service: &Service, group: GroupId) -> Option<OutageCause> {
+        if service.processes.keys().any(|host| self.outage_on(service, *host).is_none()) {
+            return None;
+        }
+        let Some((role, owner)) = self.group(group).zip(self.owner_of(group)) else {
+            return Some(self.outage_without_cluster(service));
+        };
+        Some(match role.state {
+            _ if service.steps == 0 => OutageCause::Starting,
+            _ if role.wanted == Wanted::Offline => OutageCause::Offline,
+            _ if service.processes.contains_key(&owner) => self.outage_on(service, owner)?,
+            _ if role.state != GroupState::Failed && self.hosts[owner].service().is_none() => {
+                OutageCause::Detection
+            }
+            GroupState::Online | GroupState::Moving | GroupState::Failed => OutageCause::Failed,
+            GroupState::OnlinePending => OutageCause::Starting,
+            GroupState::OfflinePending => OutageCause::Stopping,
+            GroupState::Offline => OutageCause::NoCluster,
+        })
+    }
+
+    /// No node answers: the member that is closest to running says why.
+    fn outage_without_cluster(&self, service: &Service) -> OutageCause {
+        let causes: Vec<_> =
+            self.members_of(service).into_iter().filter_map(|host| self.outage_on(service, host)).collect();
+        let of_machines = [OutageCause::Reboot, OutageCause::Paused, OutageCause::MachineOff];
+        let all_away = causes.iter().all(|cause| of_machines.contains(cause));
+        of_machines
+            .into_iter()
+            .find(|cause| all_away && causes.contains(cause))
+            .unwrap_or(OutageCause::NoCluster)
+    }
+
+    /// Network Load Balancing watches the machines, not the service: a member whose service has failed keeps its clients.
+    /// That a member joins only once its service runs is assumed.
+    fn balance(&mut self, id: ServiceId, cx: &mut Cx<'_>) {
+        if self.services[id].spec.machines.len() < 2 {
+            return;
+        }
+        for host in self.services[id].spec.machines.clone() {
+            let power = self.hosts[host].power;
+            let beats = power == Power::On && !self.is_paused(host) && self.has_clients(host);
+            let serves = self.outage_on(&self.services[id], host).is_none();
+            let rotation = &mut self.services[id].rotation;
+            match rotation.get(&host).copied() {
+                Some(_) if power == Power::ShuttingDown => _ = rotation.remove(&host),
+                known if serves || beats && known.is_some() => _ = rotation.insert(host, None),
+                Some(None) => {
+                    rotation.insert(host, Some(cx.now()));
+                    cx.after(timing::CONVERGENCE, Due::Converge);
+                }
+                Some(Some(since)) if cx.now().since(since) >= timing::CONVERGENCE => {
+                    rotation.remove(&host);
+                    cx.emit_as_cause(Event::Service(id, ServiceEvent::Dropped(host)));
+                }
+                Some(Some(_)) | None => (),
+            }
+        }
+    }
+}

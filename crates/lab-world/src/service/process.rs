@@ -1,0 +1,157 @@
+//! The process of a service on one machine: it starts, stops and fails.
+
+use lab_cluster::{Input, ServiceOrder, ServiceReport, VmFailure};
+use lab_kernel::SimDuration;
+use lab_units::{GroupId, HostId, ServiceId};
+
+use super::{Service, ServiceEvent};
+use crate::due::Due;
+use crate::event::Event;
+use crate::state::Power;
+use crate::timing;
+use crate::world::{Cx, World};
+
+/// What the process of a service does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ProcessState {
+    /// It starts; the number tells this start from an earlier one.
+    Starting(u32),
+    /// It runs.
+    Running,
+    /// It stops.
+    Stopping(u32),
+}
+
+impl World {
+    /// An order of the cluster service to the service manager of its machine.
+    pub(crate) fn service_order(
+        &mut self,
+        host: HostId,
+        group: GroupId,
+        order: ServiceOrder,
+        cx: &mut Cx<'_>,
+    ) {
+        let Some((id, _)) = self.service_of(group) else { return };
+        match order {
+            ServiceOrder::Start => self.start_process(id, host, cx),
+            ServiceOrder::Stop => self.begin_step(id, host, ProcessState::Stopping, timing::SERVICE_STOP, cx),
+            ServiceOrder::Terminate => {
+                self.services[id].processes.remove(&host);
+                cx.emit(Event::Service(id, ServiceEvent::Stopped(host)));
+            }
+        }
+    }
+
+    /// Windows has booted, and starts the services that no cluster manages.
+    pub(crate) fn start_own_services(&mut self, host: HostId, cx: &mut Cx<'_>) {
+        for id in self.service_ids() {
+            if self.services[id].spec.machines.contains(&host) {
+                self.start_process(id, host, cx);
+            }
+        }
+    }
+
+    pub(super) fn start_process(&mut self, id: ServiceId, host: HostId, cx: &mut Cx<'_>) {
+        let service = &self.services[id];
+        // A role's first start is part of its installation, which takes no time in the lab.
+        let takes = if service.steps == 0 && service.group.is_some() {
+            SimDuration::ZERO
+        } else {
+            service.spec.startup
+        };
+        let outer = cx.cause();
+        cx.emit_as_cause(Event::Service(id, ServiceEvent::Starting(host)));
+        self.begin_step(id, host, ProcessState::Starting, takes, cx);
+        cx.set_cause(outer);
+    }
+
+    fn begin_step(
+        &mut self,
+        id: ServiceId,
+        host: HostId,
+        state: fn(u32) -> ProcessState,
+        takes: SimDuration,
+        cx: &mut Cx<'_>,
+    ) {
+        let service = &mut self.services[id];
+        service.steps += 1;
+        service.processes.insert(host, state(service.steps));
+        cx.after(takes, Due::Service { service: id, host, step: service.steps });
+    }
+
+    pub(crate) fn service_stepped(&mut self, id: ServiceId, host: HostId, step: u32, cx: &mut Cx<'_>) {
+        let state = self.services[id].processes.get(&host).copied();
+        if state == Some(ProcessState::Stopping(step)) {
+            self.report_process(id, host, ServiceReport::Stopped, cx);
+        } else if state == Some(ProcessState::Starting(step)) {
+            let failure = self.failed_dependency(&self.services[id], host);
+            self.report_process(id, host, failure.map_or(ServiceReport::Started, ServiceReport::Failed), cx);
+        }
+    }
+
+    /// The process is as the report says, and its cluster is told.
+    pub(crate) fn report_process(
+        &mut self,
+        id: ServiceId,
+        host: HostId,
+        report: ServiceReport,
+        cx: &mut Cx<'_>,
+    ) {
+        let service = &mut self.services[id];
+        service.processes.remove(&host);
+        let event = match report {
+            ServiceReport::Started => {
+                service.processes.insert(host, ProcessState::Running);
+                ServiceEvent::Started(host)
+            }
+            ServiceReport::Stopped => ServiceEvent::Stopped(host),
+            ServiceReport::Failed(failure) => ServiceEvent::Failed(host, failure),
+        };
+        cx.emit_as_cause(Event::Service(id, event));
+        if let Some(group) = service.group {
+            self.feed(host, Input::Service { group, report }, cx);
+        }
+    }
+
+    /// What a clustered service lacks on a node: its address or its share. The cluster service looks after disks itself.
+    fn failed_dependency(&self, service: &Service, host: HostId) -> Option<VmFailure> {
+        service.group?;
+        let lacks_share =
+            service.spec.storage.is_some_and(|lun| self.is_share(lun) && !self.reaches_lun(host, lun));
+        if lacks_share {
+            Some(VmFailure::NoStorage)
+        } else {
+            (!self.has_clients(host)).then_some(VmFailure::NoClients)
+        }
+    }
+
+    /// False for a guest whose access network does not work.
+    pub(super) fn has_clients(&self, host: HostId) -> bool {
+        self.access_adapter(host).is_none_or(|nic| self.has_link(nic))
+    }
+
+    /// A process ends with its Windows or its cluster service, and fails without what it depends on.
+    pub(super) fn end_lost_processes(&mut self, id: ServiceId, cx: &mut Cx<'_>) {
+        for (host, state) in self.services[id].processes.clone() {
+            let (service, machine) = (&self.services[id], &self.hosts[host]);
+            let lives = if service.group.is_some() {
+                machine.service().is_some()
+            } else {
+                machine.power == Power::On
+            };
+            if !lives {
+                self.services[id].processes.remove(&host);
+            } else if state == ProcessState::Running
+                && !self.is_paused(host)
+                && let Some(failure) = self.failed_dependency(service, host)
+            {
+                self.report_process(id, host, ServiceReport::Failed(failure), cx);
+            }
+        }
+    }
+
+    /// Services are never removed.
+    pub(super) fn service_ids(&self) -> impl Iterator<Item = ServiceId> + use<> {
+        (0..self.services.next_id().0).map(ServiceId)
+    }
+}
