@@ -13,6 +13,7 @@ mod every_browser;
 mod first_light;
 mod first_steps;
 mod front_page;
+mod guests;
 mod large;
 mod memory;
 mod offline;

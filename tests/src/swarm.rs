@@ -5,6 +5,8 @@
 //! still fails for the same reason, and handed over as the text of a scenario.
 
 mod draw;
+pub mod exhaustive;
+mod neighbour;
 mod shrink;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -13,7 +15,7 @@ use lab_cluster::{Order, StartMode};
 use lab_kernel::{Engine, Rng, SimDuration};
 use lab_session::Start;
 use lab_shell::mirror;
-use lab_units::HostId;
+use lab_units::{ClusterId, HostId};
 use lab_world::invariant::Watch;
 use lab_world::state::Power;
 use lab_world::{Command, World};
@@ -28,6 +30,8 @@ pub struct Campaign {
     pub start: Start,
     /// What happens.
     pub steps: Vec<Step>,
+    /// Changes the lab before the first step, as no command can: a seeded bug.
+    pub tamper: Option<fn(&mut World)>,
     /// How long it goes on after the last command, before everything is repaired.
     pub tail: SimDuration,
 }
@@ -59,6 +63,19 @@ pub struct Sizes {
     pub least: u32,
     /// The most nodes.
     pub most: u32,
+    /// What else the lab has.
+    pub shape: Shape,
+}
+
+/// The clusters of a lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shape {
+    /// One cluster of hosts.
+    Hosts,
+    /// A guest cluster of that size on three hosts.
+    Guests,
+    /// Two of the hosts form a second cluster on the same array.
+    Neighbours,
 }
 
 /// Long enough to start, to join, to elect, and for every vote to settle.
@@ -75,9 +92,17 @@ const SHUTDOWN: SimDuration = SimDuration::from_secs(20 * 60);
 /// # Errors
 /// The report: what broke, the seed, and the shortened campaign as a scenario.
 pub fn run(seed: u64, sizes: Sizes) -> Result<Lived, String> {
+    run_tampered(seed, sizes, None)
+}
+
+/// The same with a seeded bug.
+///
+/// # Errors
+/// The report.
+pub fn run_tampered(seed: u64, sizes: Sizes, tamper: Option<fn(&mut World)>) -> Result<Lived, String> {
     let mut campaign =
-        Campaign { start: draw::start(seed, sizes), steps: Vec::new(), tail: SimDuration::ZERO };
-    let outcome = guarded(|| live(&mut campaign, seed));
+        Campaign { start: draw::start(seed, sizes), tamper, steps: Vec::new(), tail: SimDuration::ZERO };
+    let outcome = guarded(|| live(&mut campaign, seed, sizes.shape));
     outcome.map_err(|failure| report(seed, &campaign, &failure))
 }
 
@@ -89,8 +114,22 @@ struct Life {
 }
 
 impl Life {
-    fn begin(start: Start) -> Self {
-        let engine = start.preset.start(start.seed);
+    fn begin(campaign: &Campaign) -> Self {
+        let Start { preset, seed } = campaign.start;
+        let Some(tamper) = campaign.tamper else { return Self::of(preset.start(seed)) };
+        let mut world = World::new(seed);
+        tamper(&mut world);
+        let mut engine = Engine::new(world);
+        for step in preset.steps() {
+            match step {
+                lab_world::preset::Step::Do(command) => engine.submit(command).expect("presets are tested"),
+                lab_world::preset::Step::Wait(span) => _ = engine.advance_to(engine.now() + span, u64::MAX),
+            }
+        }
+        Self::of(engine)
+    }
+
+    fn of(engine: Engine<World>) -> Self {
         let watch = Watch::new(&engine);
         Self { engine, watch, commands: 0 }
     }
@@ -122,12 +161,46 @@ impl Life {
             // What is in order already is refused.
             let _ = self.engine.submit(command);
         }
+        // Hosts come first, so the guests have somewhere to run.
+        let clusters: Vec<ClusterId> = self.engine.model().clusters.ids().collect();
+        clusters.into_iter().try_for_each(|cluster| self.repair_cluster(cluster))?;
+        self.repair_services()
+    }
+
+    /// Every clustered service comes online when it is told to.
+    fn repair_services(&mut self) -> Result<(), Failure> {
+        let roles: Vec<_> =
+            self.engine.model().services.iter().filter_map(|(id, it)| Some((id, it.group?))).collect();
+        for (id, group) in roles {
+            self.step(SimDuration::ZERO, Command::Cluster(Order::Online(group)))?;
+            self.advance(SETTLE)?;
+            if let Some(outage) = self.engine.model().services[id].outage {
+                return Err(Failure {
+                    what: "the repaired service answers".into(),
+                    by: format!("{outage:?}"),
+                });
+            }
+        }
+        Ok(())
+    }
+
+    /// Brings the volumes and VMs online that guests need.
+    fn start_guests(&mut self, hosts: ClusterId) -> Result<(), Failure> {
+        let groups: Vec<_> = self.engine.model().clusters[hosts].labels.keys().copied().collect();
+        groups.into_iter().try_for_each(|group| self.step(SETTLE, Command::Cluster(Order::Online(group))))
+    }
+
+    fn repair_cluster(&mut self, cluster: ClusterId) -> Result<(), Failure> {
+        if let Some(hosts) = self.engine.model().cluster_under(cluster) {
+            self.start_guests(hosts)?;
+        }
+        let nodes = self.engine.model().clusters[cluster].nodes.clone();
         // Whoever is on its way out is let go first.
         self.advance(SETTLE)?;
-        if self.engine.model().hosts.values().any(|host| host.power == Power::ShuttingDown) {
+        if self.engine.model().hosts.with_guests().values().any(|host| host.power == Power::ShuttingDown) {
             self.advance(SHUTDOWN)?;
         }
-        let hosts: Vec<HostId> = self.engine.model().hosts.ids().collect();
+        let hosts: Vec<HostId> = nodes.values().copied().collect();
         // Twice: a host may wait for another one before it can shut down.
         for host in hosts.iter().chain(&hosts) {
             let _ = self.engine.submit(Command::PowerOn(vec![*host]));
@@ -144,32 +217,39 @@ impl Life {
             let _ = self.engine.submit(Command::StopService(host));
         }
         self.advance(SETTLE)?;
-        for host in hosts {
+        for &host in &hosts {
             let _ = self.engine.submit(Command::StartService { host, mode: StartMode::Normal });
         }
         self.advance(SETTLE)?;
-        let cluster = self.engine.model().cluster().into_iter();
-        let nodes: Vec<_> = cluster.flat_map(|cluster| cluster.nodes.keys()).copied().collect();
-        for node in nodes {
-            let _ = self.engine.submit(Command::Cluster(Order::Resume(node)));
+        for &node in nodes.keys() {
+            let resume =
+                self.engine.model().about(Some(cluster)).address(Command::Cluster(Order::Resume(node)));
+            let _ = self.engine.submit(resume);
         }
         self.advance(SETTLE * 3)?;
-        if whole(self.engine.model()).is_err() {
+        if whole(self.engine.model(), &hosts).is_err() {
             self.advance(QUARANTINE)?;
         }
-        whole(self.engine.model()).map_err(|by| Failure { what: "the repaired cluster is whole".into(), by })
+        whole(self.engine.model(), &hosts)
+            .map_err(|by| Failure { what: "the repaired cluster is whole".into(), by })
     }
 }
 
 /// Draws each command when its time has come, and writes it down.
-fn live(campaign: &mut Campaign, seed: u64) -> Result<Lived, Failure> {
+fn live(campaign: &mut Campaign, seed: u64, shape: Shape) -> Result<Lived, Failure> {
     let mut rng = Rng::stream(seed, "swarm");
-    let mut life = Life::begin(campaign.start);
+    let mut life = Life::begin(campaign);
     let (begun, before) = (life.engine.now(), life.engine.steps());
-    for (wait, command) in draw::virtual_machines(&mut rng, &life.engine) {
+    let first = match shape {
+        Shape::Hosts => draw::virtual_machines(&mut rng, &life.engine),
+        Shape::Guests => Vec::new(),
+        Shape::Neighbours => neighbour::steps(life.engine.model()),
+    };
+    for (wait, command) in first {
         campaign.steps.push((wait, command.clone()));
         life.step(wait, command)?;
     }
+    assert_eq!(life.engine.model().clusters.len() > 1, shape != Shape::Hosts, "the lab has its clusters");
     // A stream of its own: the campaigns of old seeds stay what they were.
     let mut spare = Rng::stream(seed, "swarm/spare");
     for _ in 0..10 + rng.below(30) {
@@ -192,7 +272,7 @@ fn live(campaign: &mut Campaign, seed: u64) -> Result<Lived, Failure> {
 /// Runs a campaign that is written down.
 fn replay(campaign: &Campaign) -> Result<(), Failure> {
     guarded(|| {
-        let mut life = Life::begin(campaign.start);
+        let mut life = Life::begin(campaign);
         for (wait, command) in &campaign.steps {
             life.step(*wait, command.clone())?;
         }
@@ -201,9 +281,9 @@ fn replay(campaign: &Campaign) -> Result<(), Failure> {
     })
 }
 
-fn whole(world: &World) -> Result<(), String> {
+fn whole(world: &World, hosts: &[HostId]) -> Result<(), String> {
     let mut epochs = Vec::new();
-    for (_, host) in world.hosts.iter().filter(|(_, host)| host.membership.is_some()) {
+    for host in hosts.iter().map(|host| &world.hosts[*host]) {
         let service = host.service().ok_or_else(|| format!("{} runs no cluster service", host.name))?;
         if !service.is_quorate() {
             return Err(format!("{} is {:?}, not a member", host.name, service.phase()));

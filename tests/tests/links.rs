@@ -11,7 +11,7 @@ use lab_kernel::SimTime;
 use lab_session::{Session, Start, link};
 use lab_shell::{Shell, scenario};
 use lab_world::World;
-use lab_world::preset::{Preset, WitnessKind};
+use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 
 struct Kept {
     title: String,
@@ -88,17 +88,28 @@ fn a_run_whose_commands_are_refused_is_told_all_the_same() {
 #[test]
 fn the_things_of_a_preset_keep_their_numbers() {
     use lab_units::Era::{Ws2008R2, Ws2012R2, Ws2022};
+    let guests = |storage| Preset::GuestCluster {
+        hosts: 2,
+        nodes: 2,
+        storage,
+        witness: WitnessKind::Disk,
+        era: Ws2012R2,
+    };
     let presets = [
         ("two-node-csv", Preset::TwoNodeCsv(Ws2008R2)),
         ("cluster", Preset::Cluster { nodes: 3, witness: WitnessKind::Disk, era: Ws2012R2 }),
         ("cluster", Preset::Cluster { nodes: 2, witness: WitnessKind::FileShare, era: Ws2022 }),
         ("datacenter", Preset::Datacenter { nodes: 2, luns: 2, vms: 3, era: Ws2022 }),
+        ("guest-cluster", guests(GuestStorage::Iscsi)),
+        ("guest-cluster", guests(GuestStorage::FibreChannel)),
+        ("three-designs", Preset::ThreeDesigns(Ws2022)),
     ];
     let text = fs::read_to_string(folder().join("numbers.txt")).expect("the numbers are kept");
     let mut kept = text.split("\n\n");
     for (name, preset) in presets {
         let now = numbers(Session::new(Start { preset, seed: 1 }).world());
         let kept = kept.next().unwrap_or_default();
+
         let is_there = |line: &&str| !line.starts_with('#') && !now.iter().any(|one| one == line);
         let gone: Vec<&str> = kept.lines().filter(is_there).collect();
         assert!(kept.starts_with(&format!("# {name}")) && gone.is_empty(), "{gone:#?}\n{}", now.join("\n"));
@@ -108,7 +119,13 @@ fn the_things_of_a_preset_keep_their_numbers() {
 /// Every thing that a command can name, by its kind, its number and its name.
 fn numbers(world: &World) -> Vec<String> {
     let mut all = Vec::new();
-    all.extend(world.hosts.iter().map(|(id, host)| format!("host {} {}", id.0, host.name)));
+    all.extend(
+        world
+            .services
+            .iter()
+            .map(|(id, it)| format!("service {} {} {:?}", id.0, it.spec.name, it.group.map(|group| group.0))),
+    );
+    all.extend(world.hosts.with_guests().iter().map(|(id, host)| format!("host {} {}", id.0, host.name)));
     all.extend(world.networks.iter().map(|(id, network)| format!("network {} {}", id.0, network.name)));
     let nic_host = |id| world.host_name(world.nics[id].host);
     all.extend(world.nics.iter().map(|(id, nic)| format!("nic {} {} {}", id.0, nic_host(id), nic.name)));

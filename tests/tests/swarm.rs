@@ -1,22 +1,27 @@
 //! Random campaigns through the whole lab (goal R2).
 //!
 //! `SWARM_SEED=7 cargo test -p lab-tests --test swarm` runs one campaign alone, `SWARM_RUNS=100000` many, from
-//! `SWARM_FROM` on; `SWARM_SIZE` (`small`, `any`, `large`) chooses the clusters. Each run says how many years its
+//! `SWARM_FROM` on; `SWARM_SIZE` (`small`, `any`, `large`, `guests`, `neighbours`) chooses the clusters. Each run says how many years its
 //! clusters lived per hour of one core.
 
 use std::io::Write as _;
 
 use lab_kernel::SimDuration;
+use lab_session::Start;
 use lab_tests::clock::computed_ms;
-use lab_tests::swarm::{Sizes, run};
+use lab_tests::swarm::{Shape, Sizes, exhaustive, run, run_tampered};
+use lab_units::Era;
+use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 
-const SMALL: Sizes = Sizes { least: 3, most: 8 };
-const ANY: Sizes = Sizes { least: 2, most: 16 };
-const LARGE: Sizes = Sizes { least: 64, most: 64 };
+const SMALL: Sizes = Sizes { least: 3, most: 8, shape: Shape::Hosts };
+const ANY: Sizes = Sizes { least: 2, most: 16, shape: Shape::Hosts };
+const GUESTS: Sizes = Sizes { least: 2, most: 5, shape: Shape::Guests };
+const NEIGHBOURS: Sizes = Sizes { least: 4, most: 6, shape: Shape::Neighbours };
+const LARGE: Sizes = Sizes { least: 64, most: 64, shape: Shape::Hosts };
 /// Campaigns that fail as it is, by size, seed and what breaks, each with its `// WRONG: reason`; printed each time.
 const KNOWN: [(&str, u64, &str); 0] = [];
 /// Campaigns that failed once, by size and seed; run each time.
-const MENDED: [(&str, u64); 7] = [
+const MENDED: [(&str, u64); 8] = [
     // A leader that hangs, or is slow, is behind: no second quorate partition.
     ("small", 337),
     ("small", 1_046),
@@ -28,6 +33,8 @@ const MENDED: [(&str, u64); 7] = [
     // A node let in before it had knocked in vain went on ignoring whoever wanted to join.
     ("small", 6_088),
     ("any", 1_265),
+    // A saved member woke up as the leader of a view that had long been replaced.
+    ("guests", 470),
 ];
 const SECONDS_OF_A_YEAR: f64 = 365.25 * 86_400.0;
 
@@ -44,6 +51,42 @@ fn two_to_sixteen_nodes() {
 #[test]
 fn sixty_four_nodes() {
     campaigns("large", "64 nodes", LARGE, 1);
+}
+
+#[test]
+fn guest_clusters() {
+    campaigns("guests", "2 to 5 guests on 3 hosts", GUESTS, 60);
+}
+
+#[test]
+fn two_clusters_on_one_array() {
+    campaigns("neighbours", "two clusters on one array", NEIGHBOURS, 30);
+}
+
+#[test]
+fn keys_that_collide_between_two_clusters_are_found() {
+    let report = (1..=10_000)
+        .find_map(|seed| run_tampered(seed, NEIGHBOURS, Some(|world| world.key_stride = 0)).err());
+    assert!(
+        report.as_ref().is_some_and(|report| report.contains("OneNodePerKey does not hold")),
+        "{report:?}"
+    );
+}
+
+/// `MODEL_DEEPER=1` looks one move deeper.
+#[test]
+fn every_short_sequence_of_failures_against_a_guest_cluster() {
+    let depth = 2 + usize::from(std::env::var_os("MODEL_DEEPER").is_some());
+    for (storage, witness, era) in [
+        (GuestStorage::SharedVhdx, WitnessKind::Disk, Era::Ws2012R2),
+        (GuestStorage::Smb, WitnessKind::FileShare, Era::Ws2022),
+    ] {
+        let preset = Preset::GuestCluster { hosts: 3, nodes: 2, storage, witness, era };
+        let count =
+            exhaustive::explore(Start { preset, seed: 1 }, depth).unwrap_or_else(|report| panic!("{report}"));
+        assert!(count > 400, "{count}");
+        let _ = writeln!(std::io::stderr(), "model check: 2 guests, {era}: {count} sequences, depth {depth}");
+    }
 }
 
 fn campaigns(size: &str, nodes: &str, sizes: Sizes, usual: u64) {

@@ -9,18 +9,23 @@ use lab_units::{
 use lab_world::command::{LunSpec, VmAction, VmSpec, WorkloadSpec};
 use lab_world::fault::{self, Fault, Struck, StruckKind};
 use lab_world::guest::Pattern;
-use lab_world::preset::{Preset, WitnessKind};
+use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::{Command, World};
 
-use super::{Sizes, Step};
+use super::{Shape, Sizes, Step};
 
 pub(super) fn start(seed: u64, sizes: Sizes) -> Start {
     let mut rng = Rng::stream(seed, "swarm/start");
     loop {
-        let preset = Preset::Cluster {
-            nodes: sizes.least + rng.below(sizes.most - sizes.least + 1),
-            witness: WitnessKind::ALL[rng.below(WitnessKind::ALL.len() as u32) as usize],
-            era: Era::ALL[rng.below(Era::ALL.len() as u32) as usize],
+        let nodes = sizes.least + rng.below(sizes.most - sizes.least + 1);
+        let witness = WitnessKind::ALL[rng.below(WitnessKind::ALL.len() as u32) as usize];
+        let era = Era::ALL[rng.below(Era::ALL.len() as u32) as usize];
+        let preset = match sizes.shape {
+            Shape::Hosts | Shape::Neighbours => Preset::Cluster { nodes, witness, era },
+            Shape::Guests => {
+                let storage = GuestStorage::ALL[rng.below(GuestStorage::ALL.len() as u32) as usize];
+                Preset::GuestCluster { hosts: 3, nodes, storage, witness, era }
+            }
         };
         if preset.check().is_ok() {
             return Start { preset, seed };
@@ -89,16 +94,19 @@ pub(super) fn spare_disk(rng: &mut Rng, world: &World) -> Command {
         1 | 2 => Command::Rescan(host),
         3 => Command::RevokeLun { lun, hosts: world.hosts.ids().collect() },
         4 => Command::RemoveLun(lun),
-        5 => Command::AddPassThrough { vm: drawn.vm(), disk, ide: false },
+        // A guest must be able to start again in the end, which a forgotten disk prevents.
+        5 if world.services.is_empty() => Command::AddPassThrough { vm: drawn.vm(), disk, ide: false },
         _ => Command::RemovePassThrough { vm: drawn.vm(), disk },
     }
 }
 
 /// A command that is admitted, if one is found soon.
 pub(super) fn command(rng: &mut Rng, engine: &Engine<World>) -> Command {
-    let mut drawn = Draw { rng, world: engine.model() };
+    let clusters = engine.model().clusters.len() as u32;
+    let world = &*engine.model().about((clusters > 1).then(|| ClusterId(rng.below(clusters))));
+    let mut drawn = Draw { rng, world };
     for _ in 0..20 {
-        let command = drawn.any();
+        let command = world.address(drawn.any());
         if engine.model().admit(engine.now(), &command).is_ok() {
             return command;
         }
@@ -148,11 +156,12 @@ impl Draw<'_> {
     }
 
     fn host(&mut self) -> HostId {
-        HostId(self.rng.below(self.world.hosts.len() as u32))
+        let nodes: Vec<HostId> = self.world.node_hosts().collect();
+        self.pick(&nodes).expect("a cluster has a node")
     }
 
     fn node(&mut self) -> NodeId {
-        NodeId(1 + self.rng.below(self.world.hosts.len() as u32))
+        NodeId(1 + self.rng.below(self.world.node_hosts().count() as u32))
     }
 
     fn network(&mut self) -> NetworkId {
@@ -165,7 +174,7 @@ impl Draw<'_> {
             return vec![one];
         }
         let half = |_: &HostId| self.rng.below(2) == 0;
-        let some: Vec<HostId> = self.world.hosts.ids().filter(half).collect();
+        let some: Vec<HostId> = self.world.node_hosts().filter(half).collect();
         if some.is_empty() { vec![one] } else { some }
     }
 
@@ -178,7 +187,7 @@ impl Draw<'_> {
         let (mut these, mut those) = (Vec::new(), Vec::new());
         let single = self.rng.below(3) == 0;
         let alone = self.host();
-        for host in self.world.hosts.ids() {
+        for host in self.world.node_hosts() {
             let first = if single { host == alone } else { self.rng.below(2) == 0 };
             if first { these.push(host) } else { those.push(host) }
         }
@@ -189,10 +198,14 @@ impl Draw<'_> {
     }
 
     fn fault(&mut self) -> Command {
-        let kind = &fault::ALL[self.rng.below(fault::ALL.len() as u32) as usize];
+        // The last one needs a service. Without it, the seeds in `MENDED` still draw the campaigns that failed.
+        let kinds = fault::ALL.len() - usize::from(self.world.services.is_empty());
+        let kind = &fault::ALL[self.rng.below(kinds as u32) as usize];
         let struck = match kind.strikes {
-            StruckKind::Witness => Struck::Witness(ClusterId::FIRST),
-            StruckKind::Array => Struck::Array(lab_units::ArrayId(0)),
+            StruckKind::Witness => Struck::Witness(self.world.cluster_id()),
+            StruckKind::Array => Struck::Array(
+                self.world.arrays.ids().nth(self.world.cluster_id().0 as usize).unwrap_or(ArrayId(0)),
+            ),
             StruckKind::Host => Struck::Host(self.host()),
             StruckKind::Vm => Struck::Vm(self.vm()),
             StruckKind::Network => Struck::Network(self.network()),

@@ -45,7 +45,7 @@ fn without(campaign: &Campaign, from: usize, count: usize) -> Campaign {
         None => tail += gap,
     }
     steps.drain(from..to);
-    Campaign { start: campaign.start, steps, tail }
+    Campaign { steps, tail, ..*campaign }
 }
 
 #[cfg(test)]
@@ -58,8 +58,12 @@ mod tests {
     #[test]
     fn steps_that_stay_keep_their_times() {
         let steps = (1..=3).map(|n| (SimDuration::from_secs(n), Command::StopCluster)).collect();
-        let campaign =
-            Campaign { start: Start { preset: Preset::Empty, seed: 0 }, steps, tail: SimDuration::ZERO };
+        let campaign = Campaign {
+            start: Start { preset: Preset::Empty, seed: 0 },
+            steps,
+            tamper: None,
+            tail: SimDuration::ZERO,
+        };
         let left = without(&campaign, 0, 2);
         assert_eq!(left.steps, [(SimDuration::from_secs(6), Command::StopCluster)]);
     }

@@ -80,7 +80,7 @@ fn the_console_says_why_it_lacks_something_of_windows() {
             }
         }
     }
-    assert!(wrong.is_empty() && lines("!").count() > 20, "{}", wrong.join("\n"));
+    assert!(wrong.is_empty() && lines("!").count() > 15, "{}", wrong.join("\n"));
 }
 
 /// Whether the error for a property that is not modelled tells why.

@@ -15,6 +15,7 @@ const WORLDS: [(&str, &str); 3] = [
 const FRAMES: u32 = 120;
 
 fn main() {
+    in_browser(measure_guests);
     for (name, preset) in WORLDS {
         in_browser(|tab| measure(tab, name, preset));
     }
@@ -25,13 +26,27 @@ struct World<'a> {
     name: &'static str,
 }
 
-fn measure(tab: &Tab, name: &'static str, preset: &str) {
+fn open<'a>(tab: &'a Tab, name: &'static str) -> World<'a> {
     tab.resize(1920, 1080);
     tab.wait_for_lab();
     tab.css("#free").click();
     tab.wait_until("the lab is there", |tab| tab.has("tab", "Timeline"));
     tab.script(TOOLS, &[]);
-    let world = World { tab, name };
+    World { tab, name }
+}
+
+fn measure_guests(tab: &Tab) {
+    let world = open(tab, "8 hosts, 64 guests");
+    world.line("Use-LabPreset guest-cluster -Nodes 64 -Hosts 8", "built");
+    world.frames("running at 10x", "bench.speed(10)", "null", true);
+    world.line("Stop-LabHost N2 -TurnOff", "cut");
+    world.frames("a host has failed, at 10x", "bench.speed(10)", "null", true);
+    world.line("Wait-Lab 20s", "waited");
+    world.frames("its eight guests join again, at 10x", "bench.speed(10)", "null", true);
+}
+
+fn measure(tab: &Tab, name: &'static str, preset: &str) {
+    let world = open(tab, name);
     let built = world.build(preset);
     world.say("the world is built", "ms", built);
     world.idle();

@@ -1,0 +1,65 @@
+//! Guest clusters: built by the wizard, broken, explained, and compared with other designs.
+
+use lab_tests::browser::in_browser;
+
+use crate::steps::{escape, type_line, wait_for_parts};
+
+#[test]
+fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
+    in_browser(|tab| {
+        tab.wait_for_lab();
+        tab.css("#free").click();
+        wait_for_parts(tab);
+        tab.find("tab", "Services").click();
+        tab.wait_for_text("There is no service yet");
+        tab.css("#centre").find("button", "Create a guest cluster…").click();
+        for step in ["VMs", "Cluster", "Storage", "Service", "Summary"] {
+            tab.wait_until(step, |tab| tab.css(".wizard-steps [aria-current]").text() == step);
+            tab.css("#wizard-go").click();
+        }
+        tab.wait_for_text("Done: Create a guest cluster: APP1.");
+        tab.find("button", "Cut power of HV2").click();
+        type_line(tab, "Wait-Lab 15s");
+        tab.wait_for_text("Running on G1");
+        tab.find("button", "Why was APP1 down?").click();
+        let first = tab.css(".dialog-body p").text();
+        assert!(first.starts_with("The power of HV2 was cut; APP1 was back on G1 after 1"), "{first}");
+        escape(tab);
+        tab.find("tab", "Quorum").click();
+        tab.wait_for_text("2 of 3 votes are present, 2 are needed: G1");
+        tab.find("tab", "Lists").click();
+        tab.wait_for_text("G1 on HV1");
+    });
+}
+
+#[test]
+fn one_click_opens_a_guest_cluster_to_break() {
+    in_browser(|tab| {
+        tab.wait_for_lab();
+        tab.css("#guests").click();
+        wait_for_parts(tab);
+        tab.find("option", "GUEST1, guest cluster of 2 VMs, quorate");
+        tab.find("button", "Try: patch and restart G2").click();
+        tab.wait_for_text("APP1 was back on G1 after 3 s");
+        tab.find("button", "Pause").click();
+        tab.find("tab", "Events").click();
+        tab.find("checkbox", "Only its events").click();
+        tab.must_be_accessible();
+    });
+}
+
+#[test]
+fn two_failures_are_played_against_three_designs_and_compared() {
+    in_browser(|tab| {
+        tab.wait_for_lab();
+        tab.find("link", "host HA, guest cluster and load balancing").click();
+        tab.wait_for_text("Tested on copies");
+        tab.find("button", "Guest crash").click();
+        tab.find("button", "Host power cut").click();
+        tab.find("button", "Compare with Guest crash").click();
+        tab.wait_until("the other branch is played to its end", |tab| {
+            tab.css("#this-run").text().contains("34.5")
+        });
+        tab.must_be_accessible();
+    });
+}

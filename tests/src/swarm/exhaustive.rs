@@ -1,0 +1,75 @@
+//! Every short sequence of failures against a guest cluster on its hosts.
+//!
+//! `lab-cluster/tests/model` does this for the cluster service alone. Guests add what only the World has: a node that
+//! stands still, moves to another host, or is restarted by another cluster. Every invariant holds at every instant, and
+//! after each sequence the repaired clusters are whole and the service answers.
+
+use lab_cluster::{MoveKind, Order};
+use lab_kernel::{Engine, Model, SimDuration};
+use lab_session::Start;
+use lab_units::ClusterId;
+use lab_view::service::contrast::Blow;
+use lab_world::fault::{Fault, Struck};
+use lab_world::{Command, World};
+
+use super::{Campaign, Life, guarded, scenario};
+
+/// The next move falls before the last one is noticed, into the regroup, or into the calm after it.
+const GAPS: [u64; 3] = [2, 7, 90];
+
+const GUESTS: ClusterId = ClusterId(1);
+
+/// Tries every sequence of up to `depth` moves; how many there were.
+///
+/// # Errors
+/// The first sequence that fails, as a scenario.
+pub fn explore(start: Start, depth: usize) -> Result<u64, String> {
+    let mut campaign = Campaign { start, steps: Vec::new(), tamper: None, tail: SimDuration::ZERO };
+    let engine = start.preset.start(start.seed);
+    guarded(|| descend(&engine, &mut campaign, depth))
+        .map_err(|failure| format!("{}\n{}", failure.by, scenario(&campaign, &failure)))
+}
+
+/// After a failure, the campaign holds the moves that led to it.
+fn descend(engine: &Engine<World>, campaign: &mut Campaign, depth: usize) -> Result<u64, super::Failure> {
+    let mut end = Life::of(engine.clone());
+    end.advance(super::SETTLE)?;
+    end.repair()?;
+    let gaps: &[u64] = match campaign.steps.len() {
+        done if done == depth => &[],
+        0 => &[0],
+        _ => &GAPS,
+    };
+    let mut sequences = 1;
+    for gap in gaps.iter().copied().map(SimDuration::from_secs) {
+        let mut later = Life::of(engine.clone());
+        later.advance(gap)?;
+        for command in moves(&later.engine) {
+            campaign.steps.push((gap, command.clone()));
+            let mut next = Life::of(later.engine.clone());
+            next.step(SimDuration::ZERO, command)?;
+            sequences += descend(&next.engine, campaign, depth)?;
+            campaign.steps.pop();
+        }
+    }
+    Ok(sequences)
+}
+
+/// All that can happen now.
+fn moves(engine: &Engine<World>) -> Vec<Command> {
+    let world = engine.model();
+    let mut moves = vec![Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness(GUESTS) })];
+    for vm in world.vms.values() {
+        let Some((guest, group)) = vm.guest.zip(vm.group) else { continue };
+        moves.extend(Blow::ALL.into_iter().filter_map(|blow| blow.against(world, guest)));
+        moves.push(Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Quick }));
+    }
+    moves.extend(
+        world.clusters[GUESTS]
+            .networks
+            .keys()
+            .map(|network| Command::CutNetwork { network: *network, between: None }),
+    );
+    moves.retain(|command| world.admit(engine.now(), command).is_ok());
+    moves
+}
