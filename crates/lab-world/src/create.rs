@@ -402,7 +402,27 @@ impl World {
 
     pub(crate) fn admit_witness_share(&self, name: &Name) -> Result<(), Refusal> {
         crate::hardware::admit_name(name, self.witness_share().into_iter().map(|share| &share.name))?;
-        if self.witness_share().is_some() { Err(Refusal::AlreadySo) } else { Ok(()) }
+        if self.witness_share().is_some() && self.may_use_share() { Err(Refusal::AlreadySo) } else { Ok(()) }
+    }
+
+    /// Whether the share or blob may be the witness now. If not, another can take its place.
+    pub fn may_use_share(&self) -> bool {
+        self.database().is_none_or(|it| matches!(it.witness, Some(Witness::FileShare | Witness::Cloud)))
+    }
+
+    /// Whether a share or blob of this name could replace the present one.
+    ///
+    /// # Errors
+    /// When the name cannot be used, or this version has no such witness.
+    pub fn admit_share_name(&self, name: &Name, cloud: bool) -> Result<(), Refusal> {
+        let mut after = self.clone();
+        crate::hardware::admit_name(name, self.witness_share().into_iter().map(|share| &share.name))?;
+        after.witness_shares.insert(
+            self.focus.cluster,
+            WitnessShare { name: name.clone(), cloud, up: true, lock: None, tag: Tag::default() },
+        );
+        let witness = if cloud { Witness::Cloud } else { Witness::FileShare };
+        after.admit_quorum(self.database().ok_or(Refusal::ClusterNotAnswering)?, Some(witness), false)
     }
 
     pub(crate) fn add_witness_share(&mut self, name: Name, cloud: bool, cx: &mut Cx<'_>) {

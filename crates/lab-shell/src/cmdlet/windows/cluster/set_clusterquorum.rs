@@ -3,7 +3,7 @@
 use lab_cluster::{Order, Witness};
 use lab_kernel::SimDuration;
 use lab_units::Name;
-use lab_world::{Command, Refusal};
+use lab_world::Command;
 
 use super::get_clusterquorum::quorum_object;
 use super::member::{CLUSTER, database, info};
@@ -80,12 +80,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         admitted.map_err(|refusal| ErrorRecord::from(&refusal))?;
         set_up(run, name, server.is_none())?;
     }
-    run.submit(Command::Cluster(Order::SetQuorum { witness, disk_only }))?;
-    wait(run, LIMIT, "The new quorum model", |world| {
-        world.database().is_some_and(|database| {
-            (database.witness, database.disk_only) == (witness, disk_only) && database.prior_votes.is_none()
-        })
-    })?;
+    set(run, witness, disk_only)?;
     let object = quorum_object(run.world(), database(run)?)?;
     run.emit(object);
     Ok(())
@@ -136,14 +131,25 @@ fn share(path: &str) -> Result<Choice, ErrorRecord> {
     }
 }
 
-/// A share or blob is set up when it is first named. The lab has one.
+/// A share or blob is set up when it is first named. A cluster has one, so it gives up the old one first.
 fn set_up(run: &mut Invocation<'_>, name: Name, cloud: bool) -> Result<(), ErrorRecord> {
     match run.world().witness_share() {
-        Some(share) if share.cloud == cloud && run.world().is_witness_share(name.as_str()) => Ok(()),
-        Some(share) => {
-            let hint = format!("The lab has one share or blob for a witness: {}.", share.name);
-            Err(ErrorRecord::from(&Refusal::NoWitnessShare).hint(hint))
+        Some(share) if share.cloud == cloud && run.world().is_witness_share(name.as_str()) => return Ok(()),
+        Some(_) if run.world().may_use_share() => {
+            run.world().admit_share_name(&name, cloud).map_err(|refusal| ErrorRecord::from(&refusal))?;
+            set(run, None, false)?;
         }
-        None => run.submit(Command::AddWitnessShare { name, cloud }),
+        Some(_) | None => (),
     }
+    run.submit(Command::AddWitnessShare { name, cloud })
+}
+
+fn set(run: &mut Invocation<'_>, witness: Option<Witness>, disk_only: bool) -> Result<(), ErrorRecord> {
+    run.submit(Command::Cluster(Order::SetQuorum { witness, disk_only }))?;
+    wait(run, LIMIT, "The new quorum model", |world| {
+        world.database().is_some_and(|database| {
+            (database.witness, database.disk_only) == (witness, disk_only) && database.prior_votes.is_none()
+        })
+    })?;
+    Ok(())
 }
