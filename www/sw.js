@@ -19,7 +19,9 @@ const EXTRAS = [
   "fonts/red-hat-mono-400.woff2",
   "style.css",
   "docs/docs.css",
+  "docs/lessons.html",
   "docs/rules.html",
+  "docs/scripts/sql1.lesson.md",
   "docs/scripts/s1-two-node-csv.ps1",
 ];
 // A connection that hangs never fails. After this time the kept answer is given.

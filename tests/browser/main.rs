@@ -15,6 +15,7 @@ mod first_steps;
 mod front_page;
 mod guests;
 mod large;
+mod lessons;
 mod memory;
 mod offline;
 mod page;

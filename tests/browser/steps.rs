@@ -114,3 +114,11 @@ pub(crate) fn stored(tab: &Tab, name: &str) -> String {
     let script = "return localStorage.getItem(document.documentElement.dataset.keys + arguments[0])";
     tab.script(script, &[name.into()]).as_str().unwrap_or_default().to_owned()
 }
+
+/// Takes the open lesson to its end with all the help that it offers; the text of its summary.
+pub(crate) fn finish_lesson(tab: &Tab) -> String {
+    tab.css("#lesson");
+    tab.wait_for("the lesson is done", |tab| {
+        tab.script(include_str!("lessons.js"), &[]).as_str().map(str::to_owned)
+    })
+}

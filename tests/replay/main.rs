@@ -2,4 +2,5 @@
 //! (`cargo test`, and `wasm-pack test --node` in `cargo xtask test wasm`) and compares with one kept number.
 
 mod kernel;
+mod lessons;
 mod scenarios;

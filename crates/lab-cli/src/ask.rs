@@ -21,6 +21,8 @@ wolfpack - the failover-cluster lab without a browser
                                               lists those that take a service down
   wolfpack sweep FILE.ps1 --seeds A..B [--shard I/N] [--json]
                                               runs a script under each seed, one line for each
+  wolfpack lesson test [FILE.lesson.md ...]   plays every variant of each lesson unsolved, solved and by its
+                                              wrong ways; without a file, the whole course
   wolfpack --help | --version
 
   -          in place of a file: standard input
@@ -45,6 +47,7 @@ pub(crate) enum Ask {
     Run { file: Input, seed: u64, json: bool },
     Link { file: Input, seed: u64 },
     Open(Source),
+    TestLessons(Vec<Input>),
     Explore { file: Input, seed: u64, pairs: bool, json: bool },
     Sweep { file: Input, seeds: Seeds, json: bool },
 }
@@ -80,6 +83,7 @@ const RUN: &str = "run FILE.ps1 [--seed N] [--json]";
 const LINK: &str = "link FILE.ps1 [--seed N]";
 const OPEN: &str = "open LINK | FILE";
 const EXPLORE: &str = "explore FILE.ps1 [--pairs] [--seed N] [--json]";
+const TEST: &str = "lesson test [FILE.lesson.md ...]";
 const SWEEP: &str = "sweep FILE.ps1 --seeds A..B [--shard I/N] [--json]";
 
 /// Reads the words after the program's name.
@@ -99,6 +103,7 @@ pub(crate) fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Ask, Tr
         "open" => OPEN,
         "explore" => EXPLORE,
         "sweep" => SWEEP,
+        "lesson" => return of_lessons(&mut parser),
         other => return Err(usage(format!("there is no command '{other}'; `wolfpack --help` lists them"))),
     };
     let Some(given) = Given::read(&mut parser, form)? else { return Ok(Ask::Help) };
@@ -116,10 +121,23 @@ pub(crate) fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Ask, Tr
     })
 }
 
+/// Reads the words after `lesson`.
+fn of_lessons(parser: &mut Parser) -> Result<Ask, Trouble> {
+    let form = match parser.next()? {
+        Some(Arg::Value(word)) if word == "test" => TEST,
+        Some(Arg::Long("help") | Arg::Short('h')) => return Ok(Ask::Help),
+        _ => return Err(usage(format!("say what to do with lessons: wolfpack {TEST}"))),
+    };
+    let Some(given) = Given::read(parser, form)? else { return Ok(Ask::Help) };
+    Ok(Ask::TestLessons(given.file.into_iter().chain(given.more).map(Input::of).collect()))
+}
+
 /// What stands after the command.
 #[derive(Default)]
 struct Given {
     file: Option<OsString>,
+    /// The files after the first.
+    more: Vec<OsString>,
     json: bool,
     pairs: bool,
     seed: Option<u64>,
@@ -136,6 +154,7 @@ impl Given {
             match arg {
                 Arg::Long("help") | Arg::Short('h') => return Ok(None),
                 Arg::Value(word) if given.file.is_none() => given.file = Some(word),
+                Arg::Value(word) if form.contains("...") => given.more.push(word),
                 Arg::Value(word) => {
                     let word = word.to_string_lossy();
                     return Err(usage(format!("'{word}' is one word too many: wolfpack {form}")));

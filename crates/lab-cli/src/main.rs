@@ -1,4 +1,4 @@
-//! The lab without a browser: `wolfpack run`, `link`, `open`, `explore` and `sweep`.
+//! The lab without a browser: `wolfpack run`, `link`, `open`, `explore`, `sweep` and `lesson`.
 //!
 //! What a script says goes to standard output, what went wrong to standard error; [`ask::HELP`] says what the exit codes
 //! mean.
@@ -6,6 +6,7 @@
 mod ask;
 mod explore;
 mod input;
+mod lesson;
 mod link;
 mod run;
 mod say;
@@ -34,6 +35,7 @@ fn carry_out(ask: Ask) -> Result<(), Trouble> {
         Ask::Link { file, seed } => link::link(&file.read()?, seed),
         Ask::Explore { file, seed, pairs, json } => explore::explore(&file.read()?, seed, pairs, json),
         Ask::Sweep { file, seeds, json } => sweep::sweep(&file.read()?, seeds, json),
+        Ask::TestLessons(files) => lesson::test(&files),
         Ask::Open(source) => link::open(&source),
     }
 }

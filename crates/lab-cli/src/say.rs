@@ -22,6 +22,8 @@ pub(crate) enum Trouble {
     },
     /// A link cannot be made or opened.
     Link(LinkError),
+    /// A mistake in this lesson file.
+    Lesson(String, lab_lessons::LessonError),
     /// Standard output cannot be written.
     Output(io::Error),
     /// Nobody reads standard output any more: they have read enough, and the work is over.
@@ -36,6 +38,9 @@ impl fmt::Display for Trouble {
             Self::Usage(what) => writeln!(f, "wolfpack: {what}"),
             Self::File(file, why) => writeln!(f, "wolfpack: {file} cannot be read: {why}"),
             Self::Script { file, error } => f.write_str(&at(file, error)),
+            Self::Lesson(file, error) => {
+                writeln!(f, "{file}:{}: {}: {}", error.line, error.field, error.message)
+            }
             Self::Link(error) => writeln!(f, "wolfpack: {error}"),
             Self::Output(error) => writeln!(f, "wolfpack: the output cannot be written: {error}"),
             Self::Unread | Self::Said => Ok(()),

@@ -166,6 +166,11 @@ impl<M: Model> Engine<M> {
         self.steps
     }
 
+    /// Marks all events so far as preparation, which readers of the log may leave out.
+    pub fn seal(&mut self) {
+        self.log.seal();
+    }
+
     /// When something is due next. What is due at the end of time never comes: whatever repeats itself would come there
     /// again and again, and no instant would follow.
     pub fn next_due(&self) -> Option<SimTime> {

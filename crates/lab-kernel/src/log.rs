@@ -9,11 +9,12 @@ const SEGMENT: usize = 256;
 pub struct Log<T> {
     full: Vec<Arc<[T]>>,
     tail: Vec<T>,
+    sealed: usize,
 }
 
 impl<T> Default for Log<T> {
     fn default() -> Self {
-        Self { full: Vec::new(), tail: Vec::new() }
+        Self { full: Vec::new(), tail: Vec::new(), sealed: 0 }
     }
 }
 
@@ -24,6 +25,15 @@ impl<T> Log<T> {
         if self.tail.len() == SEGMENT {
             self.full.push(std::mem::take(&mut self.tail).into());
         }
+    }
+
+    /// How many entries there were when the run was [sealed](crate::Engine::seal); none if it never was.
+    pub fn sealed(&self) -> usize {
+        self.sealed
+    }
+
+    pub(crate) fn seal(&mut self) {
+        self.sealed = self.len();
     }
 
     /// Number of entries.

@@ -38,6 +38,7 @@ pub struct Session {
     again_to: Option<SimTime>,
     /// Revisions of the sessions this one took the place of.
     earlier_revisions: u64,
+    is_frozen: bool,
 }
 
 impl Session {
@@ -52,9 +53,29 @@ impl Session {
     /// A lab that has just been built by somebody else: `engine` is its start as [`Preset::begin`] builds it.
     pub fn of(start: Start, engine: Engine<World>) -> Self {
         let timeline = Timeline::new(engine);
-        let mut session = Self { start, timeline, guarded: None, again_to: None, earlier_revisions: 0 };
+        let mut session =
+            Self { start, timeline, guarded: None, again_to: None, earlier_revisions: 0, is_frozen: false };
         session.fit_checkpoints();
         session
+    }
+
+    /// A run that begins with this moment. How the lab came to be so is in no journal, and cannot be undone.
+    #[must_use]
+    pub fn frozen(&self) -> Self {
+        let mut engine = self.fork();
+        engine.seal();
+        Self { is_frozen: true, ..Self::of(self.start, engine) }
+    }
+
+    /// Whether its start is [`Self::frozen`], so that [`Self::start`] and the journal do not describe it.
+    pub fn is_frozen(&self) -> bool {
+        self.is_frozen
+    }
+
+    /// The same lab before its first command, without any history.
+    #[must_use]
+    pub fn at_origin(&self) -> Self {
+        Self { is_frozen: self.is_frozen, ..Self::of(self.start, self.timeline.replayed(&[], self.origin())) }
     }
 
     /// Shows another lab from now on; the revision goes on counting, so that everyone who looks at it notices.

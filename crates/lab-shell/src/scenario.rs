@@ -39,9 +39,13 @@ pub(crate) fn has_at_its_head(script: &str, beginning: &str) -> bool {
 /// The script of the present branch, all of it; it ends at the moment that is shown. Commands that today's rules refuse
 /// are comments in it.
 pub fn write(session: &Session) -> String {
-    let mut played = Session::new(session.start());
-    let mut lines =
-        vec![HEAD.to_string(), "$LabWaitPreference = 'None'".to_string(), mirror::start(&session.start())];
+    let mut played = session.at_origin();
+    let start = if session.is_frozen() {
+        "# The start of the lesson is not shown.".to_owned()
+    } else {
+        mirror::start(&session.start())
+    };
+    let mut lines = vec![HEAD.to_string(), "$LabWaitPreference = 'None'".to_string(), start];
     for Entry { time, command } in session.journal() {
         wait(&mut played, *time, &mut lines);
         let line = mirror::line(played.world(), command);

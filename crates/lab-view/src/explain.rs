@@ -123,6 +123,11 @@ pub fn chain(world: &World, log: &Log<Record<Event>>, id: EventId) -> Vec<Step> 
     steps
 }
 
+/// Whether an event belongs to the hidden start of a lesson. Only what Windows would have logged stays as evidence.
+pub fn is_hidden(log: &Log<Record<Event>>, record: &Record<Event>) -> bool {
+    (record.id.0 as usize) < log.sealed() && record.event.filing().id.is_none()
+}
+
 /// What started the chain of causes behind an event.
 pub(crate) fn origin<'a>(world: &World, log: &'a Log<Record<Event>>, id: EventId) -> Option<&'a Event> {
     walk(world, log, id, &mut Set::new()).pop().filter(|first| first.id != id).map(|first| &first.event)
@@ -138,7 +143,7 @@ fn walk<'a>(
     let mut way = Vec::new();
     let mut next = Some(id);
     while let Some(record) = next.and_then(|id| log.get(id.0 as usize)) {
-        if !told.insert(record.id) {
+        if is_hidden(log, record) || !told.insert(record.id) {
             break;
         }
         way.push(record);

@@ -430,6 +430,29 @@ fn rule(migration: &Migration, stage: Stage) -> &'static str {
     }
 }
 
+/// The memory of a migration that is over, as it was after the first pass. Only the latest is kept.
+pub fn kept_cells(world: &World, id: MigrationId) -> Vec<Cell> {
+    world.first_pass.iter().filter(|(of, _)| *of == id).flat_map(|(_, cells)| cells.iter().copied()).collect()
+}
+
+/// What to do about a failure, where its sentence does not say so already.
+pub const fn cure(failure: VmFailure) -> &'static str {
+    match failure {
+        VmFailure::NoMemory => "Shut down a VM on that host, or choose another host.",
+        VmFailure::NoStorage => "Check the path from that host to the storage.",
+        VmFailure::NoSwitch => "Create a switch of the same name on that host.",
+        VmFailure::NoNetwork | VmFailure::PeerLost => "Repair the host or the network, then try again.",
+        VmFailure::PortBlocked => "Open the port with Set-LabHost -MigrationPort Open.",
+        VmFailure::Registration => "Use the same system drive letter on every node.",
+        VmFailure::NoMicrosoftClient => "Turn both on for that adapter on each host.",
+        VmFailure::NoPossibleOwner => "Add a possible owner with Set-ClusterOwnerNode.",
+        VmFailure::AddressSet => "Grant the LUN to both address sets.",
+        VmFailure::Workgroup => "Use a quick migration.",
+        VmFailure::NotConverging => "Use a faster network, or wait until the VM is less busy.",
+        _ => "",
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use lab_cluster::{MoveKind, Order};

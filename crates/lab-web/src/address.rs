@@ -17,18 +17,24 @@ pub enum Wish {
     Guests,
     /// Host HA, a guest cluster and load balancing side by side.
     Designs,
+    /// A lesson of the course: its name, and after a slash its variant.
+    Lesson(String),
+    /// A page without a lab.
+    Sheet(Sheet),
     /// A full room: so many hosts.
     Room(u32),
     /// A shared run; the whole fragment without `#`.
     Link(String),
 }
 
-impl Wish {
-    /// Whether the lab suggests things to break, and says what came of them.
-    pub fn is_for_breaking(&self) -> bool {
-        matches!(self, Wish::Break | Wish::Guests)
-    }
+/// The pages without a lab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sheet {
+    /// The list of lessons.
+    Course,
+}
 
+impl Wish {
     /// Reads a fragment, with or without `#`.
     pub fn of(fragment: &str) -> Wish {
         let fragment = fragment.trim_start_matches('#');
@@ -41,6 +47,8 @@ impl Wish {
             "designs" => Wish::Designs,
             "hosts-16" => Wish::Room(16),
             "hosts-64" => Wish::Room(64),
+            "learn" => Wish::Sheet(Sheet::Course),
+            name if name.starts_with("lesson-") => Wish::Lesson(name["lesson-".len()..].to_owned()),
             link if is_link(link) => Wish::Link(link.to_owned()),
             // A place on the front page.
             _ => Wish::Front,
@@ -55,6 +63,8 @@ impl Wish {
             Wish::Build => "build".into(),
             Wish::Break => "break".into(),
             Wish::Free => "free".into(),
+            Wish::Sheet(Sheet::Course) => "learn".into(),
+            Wish::Lesson(name) => format!("lesson-{name}"),
             Wish::Guests => "guests".into(),
             Wish::Designs => "designs".into(),
             Wish::Room(nodes) => format!("hosts-{nodes}"),

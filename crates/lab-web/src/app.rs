@@ -93,6 +93,10 @@ impl Page {
             .into();
             d.dialogue = None;
             (d.done, d.hints) = (None, true);
+            match self.lab.read(|l| l.lesson.clone()) {
+                Some(lesson) => d.show_only(&lesson.panels()),
+                None => d.show_all(),
+            }
         });
         let pause_on = self.desk.read(|d| d.pause_on);
         self.lab.write(|l| l.pause_on = pause_on);
@@ -179,7 +183,12 @@ impl Page {
     /// The whole address of this run; if there is none, the page says why.
     pub(crate) async fn link(&self, branches: Branches) -> Option<String> {
         let links = parts::links().await.map_err(Reason::from);
-        let fragment = links.and_then(|links| self.lab.read(|l| links.fragment(&l.session, branches)));
+        let fragment = links.and_then(|links| {
+            self.lab.read(|l| match &l.lesson {
+                Some(lesson) => lesson.link(&l.session),
+                None => links.fragment(&l.session, branches),
+            })
+        });
         let fragment = fragment.inspect_err(|reason| self.desk.write(|d| d.refuse(reason))).ok()?;
         Some(address::of_fragment(&fragment))
     }
@@ -286,7 +295,10 @@ fn Whole(props: &AppProps) -> Html {
         let desk = page.desk.clone();
         Callback::from(move |part| desk.write(|d| d.phone = part))
     };
+    let is_simple = use_store((), |d: &Desk, ()| d.simple.is_some());
     let frame = Frame {
+        is_simple,
+        lesson: page.lab.read(|l| l.lesson.clone()).map(|lesson| lesson.view()),
         bar: html! { <TopBar page={page.clone()} /> },
         tree: html! { <Fetched piece={Piece::Tree} /> },
         centre: html! { <PanelTabs place={Place::Centre} label="Picture" /> },
@@ -389,7 +401,13 @@ fn PanelTabs(props: &PanelTabsProps) -> Html {
             Place::Centre => d.centre.clone(),
             Place::Dock => d.dock.clone(),
         };
-        (wanted, panel::tabs(*place, &d.spots))
+        let all = panel::tabs(*place, &d.spots);
+        let few: Vec<_> = all
+            .iter()
+            .copied()
+            .filter(|tab| d.simple.as_ref().is_some_and(|it| it.panels.contains(&tab.name)))
+            .collect();
+        (wanted, if few.is_empty() { all } else { few })
     });
     // A panel that was moved or put away leaves its place to the first one.
     let open = tabs.iter().find(|tab| tab.name == wanted).or(tabs.first()).map_or("", |tab| tab.name);

@@ -164,6 +164,24 @@ impl Console {
     }
 }
 
+impl Console {
+    /// Shows a script that ran elsewhere, and what it said.
+    pub(crate) fn report(&mut self, script: &str, said: impl Iterator<Item = Said>) {
+        self.mirror(script);
+        said.for_each(|block| self.say(block.kind, &block.text));
+    }
+
+    /// The errors since the last command.
+    pub fn last_error(&self) -> String {
+        let since = self
+            .lines
+            .iter()
+            .rev()
+            .take_while(|line| !matches!(line.kind, LineKind::Input | LineKind::Mirror));
+        since.filter(|line| line.kind == LineKind::Error).map(|line| line.text.as_str()).collect()
+    }
+}
+
 /// Fetches the shell for the console of the present lab, unless it is there or on its way.
 pub fn wake(store: &Store<Lab>) {
     if !store.write(|lab| lab.console.is_to_be_fetched()) {

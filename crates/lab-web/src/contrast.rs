@@ -102,7 +102,7 @@ mod tests {
     fn every_played_failure_costs_what_the_table_says_and_keeps_its_branch() {
         let mut lab = Lab::open(&Wish::Designs).expect("it is a lab");
         lab.begin_contrast();
-        while lab.go_on_with_contrast() {}
+        while !lab.contrast.as_mut().expect("it was begun").table.advance(SLICE) {}
         let (trials, from) =
             (lab.contrast().expect("it is there").table.finished().to_vec(), lab.session.log().len());
         assert_eq!(trials.len(), 5);

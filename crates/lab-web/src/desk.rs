@@ -180,6 +180,15 @@ const SIZE_LIMITS: (u32, u32) = (120, 720);
 /// Where a panel's tab stands; `None` if it is put away.
 pub type Spot = (&'static str, Option<Place>);
 
+/// A layout that shows only some panels. More are added when the reader asks for them.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Simple {
+    /// The panels, and `tree` and `details` if those are open.
+    pub panels: Vec<&'static str>,
+    /// The parts that the reader had folded; they are what is stored.
+    folded: Set<Part>,
+}
+
 /// The arrangement of the page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Desk {
@@ -217,6 +226,8 @@ pub struct Desk {
     pub done: Option<(AttrValue, Given)>,
     /// What could be done next is proposed.
     pub hints: bool,
+    /// The few panels of a lesson, in place of the reader's own layout.
+    pub simple: Option<Simple>,
     /// Open dialog.
     pub dialogue: Option<Dialogue>,
     next_toast: u32,
@@ -241,6 +252,7 @@ impl Default for Desk {
             toasts: Vec::new(),
             done: None,
             hints: true,
+            simple: None,
             dialogue: None,
             next_toast: 0,
         }
@@ -248,6 +260,34 @@ impl Default for Desk {
 }
 
 impl Desk {
+    /// Shows only these panels; of those in one place, the first is open.
+    pub fn show_only(&mut self, panels: &[&'static str]) {
+        self.show_all();
+        let folded =
+            std::mem::replace(&mut self.folded, [Part::Tree, Part::Side, Part::Dock].into_iter().collect());
+        self.simple = Some(Simple { panels: panels.to_vec(), folded });
+        self.open_all(panels);
+    }
+
+    /// Opens these panels, the first on top.
+    pub fn open_all(&mut self, panels: &[&'static str]) {
+        for name in panels.iter().rev() {
+            match *name {
+                "tree" => _ = self.folded.remove(&Part::Tree),
+                "details" => _ = self.folded.remove(&Part::Side),
+                panel => self.open(panel),
+            }
+        }
+        self.phone = Part::Centre;
+    }
+
+    /// Returns to the reader's own layout.
+    pub fn show_all(&mut self) {
+        if let Some(simple) = self.simple.take() {
+            self.folded = simple.folded;
+        }
+    }
+
     /// The desk as it was left, or a new one.
     pub fn load() -> Desk {
         keep::load(KEPT_AS).map(|kept| Desk::read(&kept)).unwrap_or_default()
@@ -270,6 +310,9 @@ impl Desk {
     /// Selects a thing that was pressed: on a phone its details come up.
     pub fn show(&mut self, key: AttrValue) {
         self.selected = Some(key);
+        if self.simple.is_some() {
+            self.folded.remove(&Part::Side);
+        }
         if crate::dom::is_phone() {
             self.phone = Part::Side;
         }
@@ -306,6 +349,9 @@ impl Desk {
             Some(Place::Centre) | None => (Part::Centre, &mut self.centre),
         };
         *open = name.to_owned();
+        if let Some(simple) = self.simple.as_mut().filter(|it| !it.panels.contains(&name)) {
+            simple.panels.push(name);
+        }
         self.folded.remove(&part);
         self.phone = part;
     }
@@ -359,7 +405,8 @@ impl Desk {
 
     /// What is kept: `name=value`, one per line.
     fn kept(&self) -> String {
-        let folded: Vec<&str> = self.folded.iter().map(|p| p.name()).collect();
+        let folded: Vec<&str> =
+            self.simple.as_ref().map_or(&self.folded, |it| &it.folded).iter().map(|p| p.name()).collect();
         let spot = |(name, place): &Spot| format!("{name}:{}", place.map_or("away", Place::name));
         let spots: Vec<String> = self.spots.iter().map(spot).collect();
         let size = |size: &Option<u32>| size.map(|px| px.to_string()).unwrap_or_default();

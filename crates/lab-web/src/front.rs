@@ -13,6 +13,9 @@ const KEPT: &str = "Up to five runs stay here until the browser deletes them; Sa
 /// WebKit holds the storage of a frame from another site in memory only (WebKit bug 168631).
 const KEPT_IN_FRAME: &str = "The lab is inside another page, so the browser may delete these runs when you close it. To keep a run, open it and press Export.";
 
+/// The name under which the finished lessons are kept, one on each line.
+pub(crate) const COURSE: &str = "course";
+
 /// Shows a message at the top; an empty one removes it.
 pub(crate) fn say(text: &str) {
     dom::set_text("boot-message", text);
@@ -20,8 +23,8 @@ pub(crate) fn say(text: &str) {
 }
 
 /// Shows that a run is being opened, in place of the entries: a click on one would replace the run.
-pub(crate) fn say_opening() {
-    say("Opening the run…");
+pub(crate) fn say_busy(text: &str) {
+    say(text);
     dom::set_attribute("boot-message", "class", "boot-message busy");
 }
 
@@ -36,6 +39,10 @@ pub(crate) fn take_click(wish: &Wish) -> bool {
 /// Offers the last run beside the first button, and all runs below the entries.
 pub(crate) fn offer_runs() {
     let runs = autosave::kept_runs();
+    if crate::keep::load(COURSE).is_some_and(|done| !done.is_empty()) {
+        dom::set_text("learn-words", "Continue the course");
+        dom::set_attribute("start-course", "href", "#learn");
+    }
     for id in ["last-run", "kept"] {
         dom::show(id, !runs.is_empty());
     }

@@ -52,6 +52,8 @@ pub struct Lab {
     pub subject: Option<VmId>,
     /// The quorum matrix, as far as it was asked for.
     pub exploration: Exploration,
+    /// The lesson that is taken in it.
+    pub lesson: Option<Rc<dyn crate::parts::Taking>>,
     /// What each failure costs the services.
     pub(crate) contrast: Option<crate::contrast::Tested>,
     /// The branch that was last chosen to compare with; see [`Lab::rival`].
@@ -66,7 +68,7 @@ pub struct Lab {
 
 thread_local! {
     /// The version of the ready-made labs, until the page is loaded again.
-    pub(crate) static VERSION: Cell<Era> = const { Cell::new(Era::Ws2008R2) };
+    pub(crate) static VERSION: Cell<Era> = const { Cell::new(Era::Ws2022) };
     static LABS: Cell<u64> = const { Cell::new(0) };
 }
 
@@ -85,7 +87,7 @@ impl Lab {
     /// What the lab begins with that a wish asks for; `None` for the front page, and for a link, which says so itself.
     pub fn start(wish: &Wish) -> Option<Start> {
         let preset = match wish {
-            Wish::Front | Wish::Link(_) => return None,
+            Wish::Front | Wish::Link(_) | Wish::Lesson(_) | Wish::Sheet(_) => return None,
             Wish::Watch | Wish::Break | Wish::Free => Preset::TwoNodeCsv(VERSION.get()),
             Wish::Build => Preset::Empty,
             Wish::Guests => Preset::GuestCluster {
@@ -125,8 +127,11 @@ impl Lab {
         let mut console = Console::new();
         match wish {
             Wish::Build => BUILD.iter().for_each(|step| console.note(step)),
-            Wish::Link(_) => console.note(SHARED),
-            Wish::Front
+            Wish::Link(_) if !session.is_frozen() => console.note(SHARED),
+            Wish::Link(_)
+            | Wish::Lesson(_)
+            | Wish::Sheet(_)
+            | Wish::Front
             | Wish::Watch
             | Wish::Break
             | Wish::Free
@@ -143,6 +148,7 @@ impl Lab {
             subject: None,
             exploration: Exploration::default(),
             rival: None,
+            lesson: None,
             contrast: None,
             pause_on: PauseOn::Nothing,
             surprise: None,
@@ -285,6 +291,9 @@ impl Lab {
 
     /// What is simulated, in a few words.
     pub fn scenario(&self) -> String {
+        if let Some(lesson) = &self.lesson {
+            return lesson.title();
+        }
         match self.session.start().preset {
             Preset::Empty => own_rack(self.session.world()),
             Preset::GuestCluster { era, .. } => format!("Guest cluster · {era}"),

@@ -24,6 +24,7 @@ pub mod parts;
 pub mod prompt;
 pub mod pump;
 pub mod rival;
+mod school;
 pub mod share;
 pub mod show;
 pub mod store;
@@ -74,6 +75,7 @@ fn obey(page: &Rc<RefCell<Option<Page>>>) {
     }
     match &wish {
         Wish::Link(link) => follow(page.clone(), wish.clone(), Here::paused(link)),
+        Wish::Lesson(_) | Wish::Sheet(_) => go_to_school(page.clone(), wish, None),
         Wish::Room(_) => fill(page.clone(), wish),
         Wish::Front | Wish::Watch | Wish::Build | Wish::Break | Wish::Free | Wish::Guests | Wish::Designs => {
             match Lab::open(&wish) {
@@ -115,8 +117,11 @@ fn rest(page: &Rc<RefCell<Option<Page>>>) {
 
 /// Opens the run of a link, once what reads links is here and unless the address has changed meanwhile.
 fn follow(page: Rc<RefCell<Option<Page>>>, wish: Wish, run: Here) {
+    if run.link.starts_with('x') {
+        return go_to_school(page, wish, Some(run.link));
+    }
     rest(&page);
-    front::say_opening();
+    front::say_busy("Opening the run…");
     crash::note_run("", &format!("#{}", run.link));
     yew::platform::spawn_local(async move {
         let playing = parts::links().await.map_err(Reason::from).and_then(|links| links.open(&run.link));
@@ -129,7 +134,30 @@ fn follow(page: Rc<RefCell<Option<Page>>>, wish: Wish, run: Here) {
                 enter(&page, lab);
                 tell(&page, news);
             }),
-            Err(reason) => cannot_open(&reason),
+            Err(reason) => cannot_open("run", &reason),
+        }
+    });
+}
+
+/// Opens a lesson, or one of the pages around the lessons, once that part is here.
+fn go_to_school(page: Rc<RefCell<Option<Page>>>, wish: Wish, link: Option<String>) {
+    rest(&page);
+    front::say_busy("Loading the lesson…");
+    yew::platform::spawn_local(async move {
+        let school = parts::school().await.map_err(Reason::from);
+        match (school, &wish) {
+            _ if address::wish() != wish => (),
+            (Ok(school), Wish::Sheet(sheet)) => {
+                show_only("sheet");
+                school.show(*sheet);
+            }
+            (school, _) => match school.and_then(|school| school.open(&wish, link.as_deref())) {
+                Ok((lab, news)) => {
+                    enter(&page, lab);
+                    tell(&page, &news);
+                }
+                Err(reason) => cannot_open("lesson", &reason),
+            },
         }
     });
 }
@@ -145,10 +173,10 @@ fn tell(page: &Rc<RefCell<Option<Page>>>, news: &[String]) {
 
 /// Says why, on the front page. The link is no longer the address: it can be followed again, and the way back leads to
 /// what was there before.
-fn cannot_open(reason: &Reason) {
+fn cannot_open(what: &str, reason: &Reason) {
     here::forget(&address::wish());
     address::forget();
-    front::say(&format!("This run cannot be opened. {} {}", reason.fact, reason.remedy));
+    front::say(&format!("This {what} cannot be opened. {} {}", reason.fact, reason.remedy));
 }
 
 fn mount(page: &Rc<RefCell<Option<Page>>>, lab: Lab) {
@@ -159,10 +187,13 @@ fn mount(page: &Rc<RefCell<Option<Page>>>, lab: Lab) {
     yew::Renderer::<App>::with_root_and_props(root, AppProps { page: new }).render();
 }
 
+fn show_only(shown: &str) {
+    ["front", "lab", "sheet"].into_iter().for_each(|id| dom::show(id, id == shown));
+}
+
 /// Shows either the lab or the front page.
 fn show_lab(is_shown: bool) {
-    dom::show("front", !is_shown);
-    dom::show("lab", is_shown);
+    show_only(if is_shown { "lab" } else { "front" });
     if is_shown {
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
         front::say("");

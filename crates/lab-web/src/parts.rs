@@ -7,9 +7,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use lab_session::Session;
 use lab_world::invariant::{ALL, Guard};
 
+use crate::address::Wish;
 use crate::dom;
+use crate::lab::Lab;
 use crate::panel::datacenter::Picture;
 use crate::panel::{LaterPanels, Panels, Piece};
 use crate::prompt::{Prompt, Talk};
@@ -27,6 +30,43 @@ impl From<Missing> for Reason {
             remedy: "Check the connection and try again, or reload the page if the site was updated.".into(),
         }
     }
+}
+
+/// Opens lessons, and draws the pages around them.
+pub trait School {
+    /// The lab of a lesson link, or else of the lesson that is wished for; and what has changed since the link was made.
+    ///
+    /// # Errors
+    /// What is wrong with the link or the lesson.
+    fn open(&self, wish: &Wish, link: Option<&str>) -> Result<(Lab, Vec<String>), Reason>;
+    /// Draws a page.
+    fn show(&self, sheet: crate::address::Sheet);
+}
+
+/// A lesson that is being taken.
+pub trait Taking {
+    /// Its title.
+    fn title(&self) -> String;
+    /// The panels that it has opened.
+    fn panels(&self) -> Vec<&'static str>;
+    /// Grows with each answer and step.
+    fn revision(&self) -> u32;
+    /// The link that holds the lesson and this attempt.
+    ///
+    /// # Errors
+    /// When the run is too large.
+    fn link(&self, session: &Session) -> Result<String, Reason>;
+    /// Draws it.
+    fn view(self: Rc<Self>) -> yew::Html;
+}
+
+/// The lessons.
+///
+/// # Errors
+/// The part could not be fetched.
+pub async fn school() -> Result<Box<dyn School>, Missing> {
+    dress().await;
+    cut::school().await
 }
 
 /// A new shell.
@@ -124,6 +164,11 @@ mod cut {
         Ok(super::shell_here())
     }
 
+    #[wasm_split_helpers::wasm_split(school, fallible)]
+    pub(super) fn school() -> Result<Box<dyn super::School>, Missing> {
+        Ok(Box::new(crate::school::Lessons))
+    }
+
     #[wasm_split_helpers::wasm_split(guard, fallible)]
     pub(super) fn guard() -> Result<Guard, Missing> {
         Ok(super::guard_here())
@@ -152,6 +197,10 @@ mod cut {
 
     pub(super) async fn shell() -> Result<Box<dyn Prompt>, Missing> {
         Ok(super::shell_here())
+    }
+
+    pub(super) async fn school() -> Result<Box<dyn super::School>, Missing> {
+        Ok(Box::new(crate::school::Lessons))
     }
 
     pub(super) async fn guard() -> Result<Guard, Missing> {

@@ -75,7 +75,7 @@ impl Prompt for Talk {
     }
 }
 
-fn said(item: &Item) -> Said {
+pub(crate) fn said(item: &Item) -> Said {
     Said { kind: kind_of(item), text: item.lines().join("\n") }
 }
 

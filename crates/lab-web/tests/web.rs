@@ -248,6 +248,7 @@ async fn tree_walks_by_arrow_keys_and_has_one_tab_stop() {
         mark: None,
         state: "".into(),
         open,
+        is_guest: false,
         parent: (depth > 0).then_some(0),
     };
     let root = mount::<Drawn>(DrawnProps {
@@ -419,7 +420,8 @@ async fn quorum_panel(nodes: u32) -> (Element, Store<Lab>) {
     let lab = Store::new(lab);
     let root = show("quorum", &lab).await;
     until("every order has been tried", || {
-        all(&root, ".vote-cell") > 0 && lab.read(|lab| lab.matrix_now(ClusterId::FIRST).permille.is_none())
+        all(&root, ".vote-cell") > 0
+            && lab.read(|lab| lab.matrix_now(lab_units::ClusterId::FIRST).permille.is_none())
     })
     .await;
     settle().await;

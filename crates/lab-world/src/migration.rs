@@ -15,6 +15,9 @@ use crate::state::{InstanceState, Migration, MigrationState, NetworkRole, Power}
 use crate::timing;
 use crate::world::{Cx, World};
 
+/// Cells of the picture that is kept of a first pass.
+const KEPT_CELLS: u32 = 128;
+
 impl World {
     /// The migration of a VM that is under way.
     pub fn migration_of(&self, vm: VmId) -> Option<MigrationId> {
@@ -334,6 +337,9 @@ impl World {
     fn pass_ended(&mut self, id: MigrationId, pass: Pass, cx: &mut Cx<'_>) {
         let (number, sent, dirtied) = (pass.number, pass.bytes, pass.dirtied.0);
         self.migrations[id].passes.push(pass);
+        if let Some(copy) = self.migrations[id].copy.as_ref().filter(|_| number == 1) {
+            self.first_pass = Some((id, copy.cells(KEPT_CELLS).into()));
+        }
         cx.emit(Event::PassEnded { migration: id, pass: number, sent, dirtied });
     }
 

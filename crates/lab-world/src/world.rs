@@ -5,8 +5,8 @@ use lab_units::map::{Map, Set};
 use lab_cluster::{Order, Witness};
 use lab_kernel::{Digest, Model, SimTime};
 use lab_units::{
-    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, Name, NetworkId, ServiceId, Shared, TargetId,
-    VmId,
+    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, MigrationId, Name, NetworkId, ServiceId,
+    Shared, TargetId, VmId,
 };
 
 use crate::Focus;
@@ -50,6 +50,8 @@ pub struct World {
     pub csvs: Arena<CsvId, Csv>,
     /// Virtual disks for guests to share.
     pub vhds: Shared<Vec<Vhd>>,
+    /// The memory of the migration that last ended its first pass, as it was then. It is kept only to be shown.
+    pub first_pass: Option<(MigrationId, Shared<Vec<crate::precopy::Cell>>)>,
     /// Services that clients use.
     pub services: Arena<ServiceId, Service, 1>,
     /// Live migrations, running and ended.
@@ -99,6 +101,7 @@ impl World {
             seed,
             hosts: crate::Machines::default(),
             vhds: Shared::default(),
+            first_pass: None,
             services: Arena::default(),
             networks: Arena::default(),
             nics: Nics::default(),

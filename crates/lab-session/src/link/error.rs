@@ -26,6 +26,12 @@ pub enum LinkError {
     TooLarge(Limit),
     /// The link names a start that cannot be built.
     Start(PresetError),
+    /// The run has a hidden start.
+    Frozen,
+    /// A run was expected, and the link holds a lesson.
+    Lesson,
+    /// A lesson was expected, and the link holds a run.
+    NoLesson,
 }
 
 /// The part of a link where the damage shows.
@@ -56,6 +62,8 @@ pub enum Limit {
     Bytes,
     /// The number of commands.
     Commands,
+    /// The work of playing the run of a lesson.
+    Work,
 }
 
 impl fmt::Display for LinkError {
@@ -83,6 +91,9 @@ impl fmt::Display for LinkError {
             Self::TooLarge(limit) => {
                 write!(f, "The run is too large for a link: {limit}. Save it as a script.")
             }
+            Self::Frozen => write!(f, "This run belongs to a lesson. Press Share for its link."),
+            Self::Lesson => write!(f, "This link holds a lesson. Open it in a browser."),
+            Self::NoLesson => write!(f, "This link holds a run without a lesson."),
             Self::Start(error) => write!(f, "The link's start cannot be built. {error}"),
         }
     }
@@ -108,6 +119,7 @@ impl fmt::Display for Limit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Text => write!(f, "its text is longer than {} characters", super::MAX_TEXT),
+            Self::Work => write!(f, "it takes too long to play"),
             Self::Bytes => write!(f, "unpacked it has more than {} bytes", super::MAX_BYTES),
             Self::Commands => write!(f, "it has more than {} commands", super::MAX_COMMANDS),
         }

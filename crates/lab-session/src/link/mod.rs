@@ -14,6 +14,7 @@ mod ending;
 mod error;
 mod frame;
 mod history;
+pub mod lesson;
 mod pack;
 mod playing;
 #[cfg(test)]
@@ -45,7 +46,9 @@ pub const MAX_COMMANDS: usize = 100_000;
 const RUN: char = 'r';
 /// The kind that holds a run with its other branches and what was taken back.
 const HISTORY: char = 'h';
-const KINDS: [char; 2] = [RUN, HISTORY];
+/// The kind that holds a lesson and an attempt at it.
+const LESSON: char = 'x';
+const KINDS: [char; 3] = [RUN, HISTORY, LESSON];
 const VERSION: u32 = 1;
 
 /// What a link says, before any of it is carried out.
@@ -81,6 +84,9 @@ pub struct Opened {
 /// # Errors
 /// When there is more in the run than links may hold.
 pub fn encode(session: &Session) -> Result<String, LinkError> {
+    if session.is_frozen() {
+        return Err(LinkError::Frozen);
+    }
     Recipe::of(session).encode()
 }
 
@@ -89,6 +95,9 @@ pub fn encode(session: &Session) -> Result<String, LinkError> {
 /// # Errors
 /// When there is more in the run than links may hold.
 pub fn keep(session: &Session) -> Result<String, LinkError> {
+    if session.is_frozen() {
+        return Err(LinkError::Frozen);
+    }
     let aside = &session.timeline.aside;
     let aside = (*aside != Aside::default()).then(|| aside.clone());
     // To know the end of a run that was wound back it would have to be played, each time that it is kept.
@@ -108,6 +117,7 @@ pub fn decode(text: &str) -> Result<Recipe, LinkError> {
     let read = match frame.kind {
         RUN => wire::read,
         HISTORY => history::read,
+        LESSON => return Err(LinkError::Lesson),
         kind => return Err(LinkError::UnknownKind(kind)),
     };
     if frame.version != VERSION {

@@ -30,6 +30,11 @@ impl Playing {
         Self { recipe, stage: Stage::Building(Box::new(building)) }
     }
 
+    /// Plays the commands on this lab, in place of the start that the link names.
+    pub(super) fn on(start: Session, recipe: Recipe) -> Self {
+        Self { recipe, stage: Stage::Giving(Box::new(start), 0) }
+    }
+
     /// Goes on for about `budget` commands and due entries; the answer is the run, once it is there.
     pub fn go_on(&mut self, budget: u64) -> Option<Opened> {
         let mut left = budget;

@@ -185,6 +185,11 @@ impl Invocation<'_> {
         begin: &dyn Fn() -> Work,
         finish: &dyn Fn(&mut Self, Work),
     ) -> Result<(), ErrorRecord> {
+        if self.session().is_frozen() {
+            let refusal =
+                ErrorRecord::refusal(Category::InvalidOperation, "InLesson", "A lesson keeps its own lab.");
+            return Err(refusal.hint("Open Free lab from the front page to start another one."));
+        }
         let now = self.session().now();
         let mut build = |run: &mut Self| {
             let mut work = run.cx().take_work().unwrap_or_else(begin);

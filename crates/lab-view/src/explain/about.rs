@@ -11,7 +11,9 @@ use crate::record::{cluster_of_speaker, entry, host_of_or_former};
 /// The newest event that tells how a thing is. Of a host these are the events of its life and of its membership, not
 /// all that happened on it.
 pub fn newest_about<'a>(world: &World, log: &'a Log<Record<Event>>, name: &str) -> Option<&'a Record<Event>> {
-    let newest = |fits: &dyn Fn(&Event) -> bool| log.iter().rev().find(|record| fits(&record.event));
+    let newest = |fits: &dyn Fn(&Event) -> bool| {
+        log.iter().rev().find(|record| fits(&record.event) && !super::is_hidden(log, record))
+    };
     let host = world.hosts.iter().find(|(_, host)| host.name.is(name)).map(|(id, _)| id);
     let disk = world.csvs.values().find(|csv| csv.folder.is(name)).map(|csv| world.group_name(csv.group));
     let about = |event: &Event| {

@@ -25,8 +25,10 @@ const GAVE_WAY: &str = "This browser has no more room: the oldest run that was k
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct State {
     /// Which lab it is, and what its run began with.
-    run: (u64, Start),
+    run: (u64, Option<Start>),
     commands: usize,
+    /// Grows with each answer and step of a lesson.
+    progress: u32,
     /// The speed, and whether time runs.
     pace: (u32, bool),
     revision: u64,
@@ -35,8 +37,9 @@ struct State {
 impl State {
     fn of(lab: &Lab) -> State {
         State {
-            run: (lab.stamp().0, lab.session.start()),
+            run: (lab.stamp().0, lab.lesson.is_none().then(|| lab.session.start())),
             commands: lab.session.journal().len(),
+            progress: progress(lab),
             pace: (lab.speed_permille, lab.is_running),
             revision: lab.session.revision(),
         }
@@ -107,6 +110,12 @@ impl Keeper {
 
     /// The whole run; only the open branch if one link cannot hold them all.
     fn link(&self, lab: &Lab) -> Option<String> {
+        if let Some(lesson) = &lab.lesson {
+            let link = lesson
+                .link(&lab.session)
+                .inspect_err(|why| self.page.desk.write(|desk| desk.say_unkept(&why.fact)));
+            return Some(link.ok()?.trim_start_matches('#').to_owned());
+        }
         let link = link::keep(&lab.session).or_else(|error| {
             let branch = link::encode(&lab.session);
             let rest = if branch.is_ok() { "Only the open branch is kept." } else { "It is no longer kept." };
@@ -121,11 +130,18 @@ impl Keeper {
 fn is_untouched(lab: &Lab) -> bool {
     let session = &lab.session;
     let is_empty = session.journal().is_empty() && session.to_redo().is_none();
-    is_empty && session.branches().len() == 1
+    is_empty && session.branches().len() == 1 && progress(lab) == 0
+}
+
+fn progress(lab: &Lab) -> u32 {
+    lab.lesson.as_ref().map_or(0, |lesson| lesson.revision())
 }
 
 /// What a run is and how far it is. The last command tells runs of one lab apart.
 fn title(lab: &Lab) -> String {
+    if let Some(lesson) = &lab.lesson {
+        return lesson.title();
+    }
     let session = &lab.session;
     let count = lab_charts::text::counted(session.journal().len(), "command");
     let mut title = format!("{}, {}, {count}", lab.scenario(), clock(session.now()));

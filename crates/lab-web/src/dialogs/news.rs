@@ -1,13 +1,14 @@
 //! Says when something that was asked for has failed. The event log says it too, but may not be in sight.
 
-use lab_cluster::{Note, Order};
+use lab_cluster::Order;
 use lab_session::Session;
 use lab_view::explain::{self, EventView};
-use lab_world::{Command, Event, World};
+use lab_world::Command;
 use yew::prelude::*;
 
 use crate::desk::Desk;
 use crate::lab::{Lab, use_lab_still};
+use crate::show::events::{cure, is_failure};
 use crate::store::Store;
 use crate::widget::status::Mark;
 
@@ -32,9 +33,12 @@ pub(crate) fn News() -> Html {
     use_effect_with(end, move |(run, len)| {
         let (before, seen) = known.replace((*run, *len));
         let from = if before == *run { seen } else { *len };
-        if let Some(event) = lab.read(|lab| failure(&lab.session, from)) {
+        // In a lesson the result card says it, and the lesson asks about it.
+        if let Some(event) = lab.read(|lab| failure(&lab.session, from).filter(|_| lab.lesson.is_none())) {
             let serial = u64::from(event.id.0);
-            desk.write(|d| d.toast_about(Mark::Warn, event.sentence, "", Some(serial)));
+            let cure =
+                lab.read(|lab| lab.session.event(event.id).map_or("", |it| cure(&lab.session, &it.event)));
+            desk.write(|d| d.toast_about(Mark::Warn, event.sentence, cure, Some(serial)));
         }
     });
     Html::default()
@@ -62,20 +66,6 @@ fn failure(session: &Session, from: usize) -> Option<EventView> {
     let new = (from..log.len()).rev().filter_map(|at| log.get(at));
     let found = new.into_iter().find(|record| is_failure(session.world(), &record.event))?;
     Some(explain::view(session.world(), found))
-}
-
-/// Somebody asked for it, and it did not happen.
-fn is_failure(world: &World, event: &Event) -> bool {
-    match event {
-        Event::VmStartFailed { .. } | Event::StorageMoveFailed(_) => true,
-        Event::Cluster { note: Note::MoveFailed { .. } | Note::OrderIgnored, .. } => true,
-        // The cluster says it of its own VMs.
-        Event::MigrationFailed { migration, .. } => {
-            let vm = world.migrations.get(*migration).and_then(|migration| world.vms.get(migration.vm));
-            vm.is_some_and(|vm| vm.group.is_none())
-        }
-        _ => false,
-    }
 }
 
 #[cfg(test)]

@@ -14,11 +14,12 @@ use crate::widget::action::Reason;
 use crate::wizard;
 
 /// Worlds one can begin with: words and the fragment of the address.
-const WORLDS: [(&str, &str); 8] = [
+const WORLDS: [(&str, &str); 9] = [
     ("Open: watch a VM move", "watch"),
     ("Open: an empty rack to build in", "build"),
     ("Open: a healthy cluster to break", "break"),
     ("Open: two nodes, no task", "free"),
+    ("Open: the course, with every lesson and exercise", "learn"),
     ("Open: a guest cluster to break", "guests"),
     ("Open: host HA, guest cluster and load balancing compared", "designs"),
     ("Open: 16 hosts, 64 LUNs, 200 VMs", "hosts-16"),

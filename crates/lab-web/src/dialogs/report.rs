@@ -87,7 +87,7 @@ fn escaped(words: &str) -> String {
 /// Every event up to now.
 pub(super) fn events(lab: &Lab) -> Series {
     let (world, log) = (lab.session.world(), lab.session.log());
-    let rows = log.iter().map(|record| {
+    let rows = log.iter().filter(|record| !explain::is_hidden(log, record)).map(|record| {
         let event = explain::view(world, record);
         vec![
             Value::Number(event.time.as_nanos()),

@@ -26,6 +26,10 @@ pub struct Frame {
     pub dock: Html,
     /// Notices and dialogs.
     pub above: Html,
+    /// The lesson beside the lab.
+    pub lesson: Option<Html>,
+    /// Only a few panels are shown, so the bar leaves out what a newcomer does not need.
+    pub is_simple: bool,
     /// Folded parts.
     pub folded: lab_units::map::Set<Part>,
     /// The part a phone shows.
@@ -71,6 +75,8 @@ impl Frame {
         };
         let root = classes!(
             "lab",
+            self.lesson.is_some().then_some("has-lesson"),
+            self.is_simple.then_some("is-simple"),
             (!has(Part::Tree)).then_some("no-tree"),
             (!has(Part::Side)).then_some("no-side"),
             (!has(Part::Dock)).then_some("no-dock")
@@ -79,6 +85,7 @@ impl Frame {
             <div class={root} ref={self.root.clone()}>
                 { self.bar.clone() }
                 <main class="parts">
+                    { for self.lesson.clone() }
                     { for SIZES.iter().zip(self.sizes).filter(|((part, _), _)| has(*part)).map(|((part, _), px)| self.edge(*part, px)) }
                     <nav class={class(Part::Tree)} aria-label="Cluster manager">{ self.tree.clone() }</nav>
                     <section class={class(Part::Centre)} id="centre" tabindex="-1" aria-label="Picture">{ self.centre.clone() }</section>
@@ -132,7 +139,7 @@ impl Frame {
             let (width, height) = whole.map_or((0.0, 0.0), |lab| (lab.width(), lab.height()));
             let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
             let px = match part {
-                Part::Tree => x,
+                Part::Tree => x - crate::dom::by_id("lesson").map_or(0.0, |it| it.offset_width().into()),
                 Part::Side => width - x,
                 Part::Dock | Part::Centre => height - y,
             };

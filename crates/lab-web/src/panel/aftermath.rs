@@ -1,17 +1,21 @@
 //! What came of the last command: which VMs stopped, for how long, and what took the time.
 
 use lab_charts::text::duration;
+use lab_cluster::Note;
 use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::{HostId, ServiceId};
-use lab_view::availability::{AvailabilityView, Cause, availability};
+use lab_view::availability::{AvailabilityView, Cause, Ledger};
 use lab_view::service::Downtime;
 use lab_view::text::listed;
 use lab_view::vm::{VmState, vm_state};
 use lab_view::{cluster, storage};
-use lab_world::{Command, World};
+use lab_world::service::ServiceEvent;
+use lab_world::{Command, Event, World};
 
+use super::result::Outcome;
 use crate::lab::Lab;
+use crate::widget::status::Mark;
 
 /// A VM whose users were cut off since then.
 struct Hit {
@@ -49,49 +53,111 @@ impl Hit {
     }
 }
 
-/// The answer so far; nothing before anything was done and time has passed.
-pub(super) fn aftermath(lab: &Lab) -> Option<String> {
+/// The answer so far; nothing before anything was done.
+pub(super) fn aftermath(lab: &Lab, ledger: &mut Ledger) -> Option<Outcome> {
     let session = &lab.session;
-    let last = session.journal()[..session.played()].last()?;
-    let since = last.time;
-    let (world, now) = (session.world(), session.now());
-    if now <= since {
-        return None;
+    let (world, last) = (session.world(), session.journal()[..session.played()].last()?);
+    let (since, log) = (last.time, session.log());
+    let news = || {
+        log.iter().rev().take_while(|it| it.time >= since && it.id.0 as usize >= session.events_at_origin())
+    };
+    let plain = |mark, text: String| Some(Outcome { mark, text, event: None, deadline: None });
+    if let Some(failed) = crate::show::events::failure_of_last(session) {
+        return Some(Outcome { event: Some(failed.0), ..plain(Mark::Warn, failed.1)? });
     }
+    if crate::deed::takes_time(world, &last.command).is_none() {
+        let own = news().find(|record| record.time == since && record.cause.is_none());
+        return plain(
+            Mark::Ok,
+            own.map_or_else(
+                || "The setting was changed.".to_owned(),
+                |it| lab_view::explain::sentence(world, &it.event),
+            ),
+        );
+    }
+    if session.now() <= since && !lab.is_running {
+        return plain(Mark::Moving, "Nothing more happens until you press Run.".to_owned());
+    }
+    if let Some(moving) = world.migrations.values().rev().take(MOST_NAMED).find(|it| it.ended.is_none()) {
+        return plain(
+            Mark::Moving,
+            format!(
+                "{} keeps running while its memory is copied to {}.",
+                world.vms[moving.vm].name,
+                world.host_name(moving.to)
+            ),
+        );
+    }
+    ledger.catch_up(world, log);
+    let (mark, text) = downtime(session, &ledger.views(world, session.now()), since)
+        .unwrap_or_else(|| (Mark::Ok, unharmed(world, &last.command)));
+    let tells = |event: &Event| match event {
+        Event::Service(_, ServiceEvent::Up | ServiceEvent::Down(_)) => 2,
+        Event::VmStarted { .. }
+        | Event::VmStopped { .. }
+        | Event::VmCritical { .. }
+        | Event::MigrationCompleted { .. } => 1,
+        _ => 0,
+    };
+    let event = news().max_by_key(|record| (tells(&record.event), record.id)).map(|record| record.id);
+    Some(Outcome { mark, text, event, deadline: end_of_waiting(session).filter(|_| mark == Mark::Bad) })
+}
+
+/// When the cluster gives up the node that it isolated last.
+fn end_of_waiting(session: &Session) -> Option<SimTime> {
+    let database = session.world().database().filter(|database| !database.isolated().is_empty())?;
+    let began = session
+        .log()
+        .iter()
+        .rev()
+        .find(|it| matches!(it.event, Event::Cluster { note: Note::NodeIsolated(_), .. }))?;
+    Some(began.time + database.resiliency_period()).filter(|end| *end > session.now())
+}
+
+/// More VMs than this are counted.
+const MOST_NAMED: usize = 5;
+
+fn few(names: &[String]) -> String {
+    if names.len() > MOST_NAMED { format!("{} VMs", names.len()) } else { listed(names.to_vec()) }
+}
+
+/// Who was away since then, for how long and why; nothing if nobody was.
+fn downtime(session: &Session, views: &[AvailabilityView], since: SimTime) -> Option<(Mark, String)> {
+    let world = session.world();
+    let mark = |is_down| if is_down { Mark::Bad } else { Mark::Ok };
     // The clients of a service do not care which of its VMs runs.
     let services: Vec<String> =
         world.services.ids().filter_map(|id| of_service(session, id, since)).collect();
     if !services.is_empty() {
-        return Some(services.join(" "));
+        return Some((mark(world.services.values().any(|it| it.outage.is_some())), services.join(" ")));
     }
-    let views = availability(world, session.log(), now);
     let hits: Vec<Hit> = views.iter().filter_map(|view| Hit::since(world, view, since)).collect();
-    let mut told: Vec<String> = turned_off(&views, since).into_iter().collect();
+    let mut told: Vec<String> = turned_off(views, since).into_iter().collect();
     if hits.is_empty() && told.is_empty() {
-        return Some(unharmed(world, &last.command));
+        return None;
     }
     for cause in Cause::OF_VMS {
         let down = hits.iter().filter(|hit| hit.down == Some(cause));
         let names: Vec<String> = down.map(|hit| hit.name.clone()).collect();
         if !names.is_empty() {
-            told.push(format!("{} {} down. {}", listed(names.clone()), is(&names), so_far(world, cause)));
+            told.push(format!("{} {} down. {}", few(&names), is(&names), so_far(world, cause)));
         }
     }
-    for host in world.hosts.ids() {
-        let back: Vec<&Hit> = hits.iter().filter(|hit| hit.down.is_none() && hit.host == host).collect();
-        let Some(longest) = back.iter().max_by_key(|hit| hit.lost()) else { continue };
+    let back: Vec<&Hit> = hits.iter().filter(|hit| hit.down.is_none()).collect();
+    if let Some(longest) = back.iter().max_by_key(|hit| hit.lost()) {
+        let together = back.iter().all(|hit| hit.host == longest.host);
         let names: Vec<String> = back.iter().map(|hit| hit.name.clone()).collect();
         let parts = longest.took.iter().map(|(cause, time)| part(*cause, *time)).collect();
         told.push(format!(
-            "{} {} running on {} after {} of downtime: {}.",
-            listed(names.clone()),
+            "{} {} running {} after {} of downtime: {}.",
+            few(&names),
             is(&names),
-            world.host_name(host),
+            if together { format!("on {}", world.host_name(longest.host)) } else { "again".to_owned() },
             duration(longest.lost().as_nanos()),
             listed(parts),
         ));
     }
-    Some(told.join(" "))
+    Some((mark(hits.iter().any(|hit| hit.down.is_some())), told.join(" ")))
 }
 
 /// The last outage of a service, unless it was over by then.
@@ -109,13 +175,16 @@ fn turned_off(views: &[AvailabilityView], since: SimTime) -> Option<String> {
         view.spans.last().is_some_and(|it| it.cause == Cause::Ordered && it.from >= since)
     };
     let names: Vec<String> = views.iter().filter(is_off).map(|view| view.name.to_string()).collect();
-    (!names.is_empty()).then(|| format!("You stopped {}.", listed(names)))
+    (!names.is_empty()).then(|| format!("You stopped {}.", few(&names)))
 }
 
 /// What keeps the VMs running.
 fn unharmed(world: &World, command: &Command) -> String {
+    if world.cluster().is_none() {
+        return "No VM has stopped.".to_owned();
+    }
     let nodes = world.hosts.ids().filter(|host| world.node_of(*host).is_some()).count();
-    let up = world.hosts.values().filter(|host| host.service().is_some_and(|its| its.is_quorate())).count();
+    let up = world.cluster_services().filter(|its| its.is_quorate()).count();
     let mut told = vec![format!("No VM has stopped. The cluster is running on {up} of {nodes} nodes.")];
     if up == nodes && matches!(command, Command::CutNetwork { .. }) {
         told.push("Heartbeats use every cluster network, and one is enough.".to_owned());
@@ -139,8 +208,8 @@ fn so_far(world: &World, cause: Cause) -> String {
     let period = world.database().map(|database| database.resiliency_period()).unwrap_or_default();
     match cause {
         Cause::Detection => "The cluster has not confirmed the failure yet.".to_owned(),
-        Cause::Waiting if !period.is_zero() => format!(
-            "The cluster has noticed. It gives a lost node up to {} to come back before another node takes over. Choose a higher speed to shorten the wait.",
+        Cause::Waiting if world.database().is_some_and(|it| !it.isolated().is_empty()) => format!(
+            "The cluster has noticed. It gives a lost node up to {} to come back before another node takes over.",
             duration(period.as_nanos())
         ),
         Cause::Waiting => "The cluster has noticed, but no other node can take over yet.".to_owned(),
@@ -177,7 +246,7 @@ mod tests {
             lab.session.submit(command.clone()).expect("it can be done");
             lab.session.advance_by(SimDuration::from_secs(seconds));
         }
-        aftermath(&lab).expect("something was done")
+        aftermath(&lab, &mut Ledger::default()).map(|it| it.text).expect("something was done")
     }
 
     #[test]
@@ -207,14 +276,14 @@ mod tests {
     fn the_question_who_restarts_the_vms_is_answered_on_the_spot() {
         let mut lab = Lab::open(&Wish::Break).expect("it is a lab");
         lab.session.advance_by(SimDuration::from_secs(10));
-        assert_eq!(aftermath(&lab), None, "nothing was done");
+        assert_eq!(aftermath(&lab, &mut Ledger::default()).map(|it| it.text), None, "nothing was done");
         lab.submit(Command::CutPower(vec![HostId(0)])).unwrap_or_else(|reason| panic!("{reason:?}"));
-        assert_eq!(aftermath(&lab), None, "no time has passed");
+        assert_eq!(aftermath(&lab, &mut Ledger::default()).map(|it| it.text), None, "no time has passed");
         lab.session.advance_by(SimDuration::from_secs(1));
-        let words = aftermath(&lab).expect("a host is lost");
+        let words = aftermath(&lab, &mut Ledger::default()).map(|it| it.text).expect("a host is lost");
         assert!(words.ends_with("down. The cluster has not confirmed the failure yet."), "{words}");
         lab.session.advance_by(SimDuration::from_secs(120));
-        let words = aftermath(&lab).expect("a host is lost");
+        let words = aftermath(&lab, &mut Ledger::default()).map(|it| it.text).expect("a host is lost");
         assert!(words.contains("running on HV2 after"), "{words}");
         assert!(words.contains("to detect and confirm the failure"), "{words}");
     }

@@ -38,7 +38,7 @@ impl Panels for Picture {
 }
 
 /// The picture; `None` if it is too large for this one.
-fn picture(lab: &Lab, (): &()) -> Option<Rc<Topology>> {
+fn picture(lab: &Lab, _beat: &u64) -> Option<Rc<Topology>> {
     let (world, now) = (lab.session.world(), lab.session.now());
     (!is_large(world)).then(|| Rc::new(topology(world, now)))
 }
@@ -46,7 +46,16 @@ fn picture(lab: &Lab, (): &()) -> Option<Rc<Topology>> {
 #[component]
 fn Datacenter() -> Html {
     let desk = use_context::<Store<Desk>>().expect("the page provides the desk");
-    let view = use_lab_still((), picture);
+    // Memory arrives between events too.
+    let beat = use_lab((), |lab, ()| {
+        let is_copying =
+            lab.session.world().migrations.values().next_back().is_some_and(|it| it.ended.is_none());
+        crate::pump::beat(lab.is_running && is_copying, 8.0)
+    });
+    let view = use_lab_still(beat, picture);
+    let has_toolbar = use_store((), |desk: &Desk, ()| {
+        desk.simple.as_ref().is_none_or(|simple| simple.panels.contains(&"details"))
+    });
     let is_running = use_lab((), |lab, ()| lab.is_running);
     let selected = use_store((), |desk: &Desk, ()| desk.selected.clone());
     let onselect = Callback::from(move |key: AttrValue| desk.write(|d| d.show(key.clone())));
@@ -55,6 +64,7 @@ fn Datacenter() -> Html {
             <div class="stack">
                 <Fetched key="bar" piece={Piece::Toolbar} />
                 <Fetched key="room" piece={Piece::Room} />
+                <super::result::ResultCard key="result" />
             </div>
         };
     };
@@ -72,8 +82,9 @@ fn Datacenter() -> Html {
     }
     html! {
         <div class="stack">
-            <Fetched piece={Piece::Toolbar} />
+            if has_toolbar { <Fetched piece={Piece::Toolbar} /> }
             <div class="card"><Diagram view={(*view).clone()} {selected} {onselect} {is_running} /></div>
+            <super::result::ResultCard />
         </div>
     }
 }

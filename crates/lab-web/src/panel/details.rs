@@ -13,7 +13,7 @@ use crate::store::Store;
 use crate::thing::{Thing, use_selected};
 use crate::widget::action::{Action, Reason, Weight};
 use crate::widget::icon::Icon;
-use crate::widget::status::status;
+use crate::widget::status::{Mark, status};
 use crate::widget::term::term;
 
 /// Offers shown without unfolding: the usual ones stand first.
@@ -21,6 +21,12 @@ const MOST_IN_SIGHT: usize = 8;
 
 fn offers(lab: &Lab, thing: &Option<Thing>) -> Vec<Offer> {
     thing.map(|thing| deed::offers(&lab.session, thing)).unwrap_or_default()
+}
+
+/// How the last command failed, if it was about this thing.
+fn failed(lab: &Lab, thing: &Option<Thing>) -> Option<String> {
+    deed::takes_time(lab.session.world(), lab.session.to_undo()?).filter(|about| Some(*about) == *thing)?;
+    Some(crate::show::events::failure_of_last(&lab.session)?.1)
 }
 
 fn look(lab: &Lab, thing: &Option<Thing>) -> Option<Details> {
@@ -36,6 +42,7 @@ pub fn Selected() -> Html {
     let thing = use_selected().or(Some(Thing::FIRST_CLUSTER));
     let view = use_lab_still(thing, look);
     let offers = use_lab_still(thing, offers);
+    let failed = use_lab_still(thing, failed);
     let waiting = use_lab((), |lab, ()| lab.waiting());
     let Some(view) = view else {
         return html! { <p class="empty">{ "Select a host, a VM, a network or a disk to see its state and its actions." }</p> };
@@ -53,6 +60,7 @@ pub fn Selected() -> Html {
                 { for view.properties.iter().map(|(name, value)| html! { <><dt>{ property(name) }</dt><dd>{ breakable(value) }</dd></> }) }
             </dl>
             { buttons("Do", &doing, &lab, &desk) }
+            if let Some(failed) = failed { <p class="status-line failed-here">{ crate::widget::status::dot(Mark::Warn) }{ failed }</p> }
             { buttons("Break something", &breaking, &lab, &desk) }
             { for thing.map(|thing| html! { <Fetched piece={Piece::Offers(thing)} /> }) }
             if !waiting.is_empty() { { time_rests(&lab, thing.is_some_and(|thing| waiting.contains(&thing))) } }

@@ -20,13 +20,12 @@ pub const PANEL: Panel = Panel {
     view: || html! { <Events /> },
 };
 
-/// Where the events of one cluster are in the log.
-fn places_of(session: &Session, cluster: ClusterId) -> Vec<usize> {
-    let its = session
-        .log()
-        .iter()
-        .filter(|it| lab_view::explain::cluster_of(session.world(), &it.event) == Some(cluster));
-    its.map(|record| record.id.0 as usize).collect()
+/// Where the events are in the log that belong to this cluster and are not hidden; nothing if that is all of them.
+fn places_of(session: &Session, cluster: Option<ClusterId>) -> Option<Vec<usize>> {
+    use lab_view::explain::{cluster_of, is_hidden};
+    let shown = session.log().iter().filter(|it| !is_hidden(session.log(), it));
+    let its = shown.filter(|it| cluster.is_none() || cluster_of(session.world(), &it.event) == cluster);
+    (cluster.is_some() || session.is_frozen()).then(|| its.map(|record| record.id.0 as usize).collect())
 }
 
 #[component]
@@ -38,8 +37,7 @@ fn Events() -> Html {
     let (cluster, which) = super::which::use_which();
     let only = use_state_eq(|| false);
     let filter = (*only && which.is_some()).then_some(cluster);
-    let places =
-        use_memo((shape, filter), |_| filter.map(|id| store.read(|lab| places_of(&lab.session, id))));
+    let places = use_memo((shape, filter), |_| store.read(|lab| places_of(&lab.session, filter)));
     let count = (*places).as_ref().map_or(shape.0, Vec::len);
     let row = use_memo((shape, filter), move |_| {
         Callback::from(move |index: usize| {
@@ -52,7 +50,7 @@ fn Events() -> Html {
     });
     let selected = use_store((), |desk: &Desk, ()| desk.dialogue.as_ref().and_then(Dialogue::explained));
     let onwhy = Callback::from(move |serial| desk.write(|d| d.dialogue = Some(Dialogue::Why(serial))));
-    let selected = selected.filter(|_| filter.is_none());
+    let selected = selected.filter(|_| count == shape.0);
     let list = html! { <EventList {count} row={(*row).clone()} {selected} {onwhy} /> };
     let Some(which) = which else { return list };
     let onchange = Callback::from(move |_: Event| only.set(!*only));

@@ -12,7 +12,6 @@ use lab_world::state::MigrationState;
 use lab_world::{Command, Event, World};
 use yew::prelude::*;
 
-use super::aftermath::aftermath;
 use crate::address::Wish;
 use crate::deed::{Deed, deeds};
 use crate::desk::Desk;
@@ -51,7 +50,7 @@ enum News {
 
 /// What comes after the last wizard; nothing in a lab that was not begun with an empty rack.
 pub(super) fn after(lab: &Lab) -> Option<After> {
-    if lab.session.start().preset != Preset::Empty {
+    if lab.session.start().preset != Preset::Empty || lab.lesson.is_some() {
         return None;
     }
     let world = lab.session.world();
@@ -82,8 +81,9 @@ fn news(lab: &Lab, id: VmId, group: GroupId, done: usize) -> Option<News> {
             ));
         }
         VmState::Off if stops(lab, id).next().is_some_and(is_loss) => {
-            let so_far = aftermath(lab).unwrap_or_default();
-            return Some(News::Told(format!("The host of {name} has lost power. {so_far}")));
+            return Some(News::Told(format!(
+                "The host of {name} has lost power. The card below the diagram shows what the cluster does."
+            )));
         }
         VmState::Off | VmState::Saved | VmState::Failed => {
             let start = does(format!("Start {name} now"), Command::Cluster(Order::Online(group)));
@@ -243,12 +243,7 @@ fn storage_nic(world: &World, network: lab_units::NetworkId) -> Option<Command> 
 }
 
 /// Draws them, and a way to be rid of them.
-pub(super) fn suggestions_html(
-    tries: &[Try],
-    came: Option<String>,
-    lab: &Store<Lab>,
-    desk: &Store<Desk>,
-) -> Html {
+pub(super) fn suggestions_html(tries: &[Try], lab: &Store<Lab>, desk: &Store<Desk>) -> Html {
     html! {
         <div class="tries" role="group" aria-label="Things to break">
             <p><strong>{ "Break something: " }</strong>{ "press a button and watch. Undo reverses it." }</p>
@@ -270,19 +265,9 @@ pub(super) fn suggestions_html(
                     }
                 }) }
             </ul>
-            if let Some(came) = came {
-                <div class="tries-answer">
-                    <p role="status"><strong>{ "After your last action: " }</strong>{ came }</p>
-                    { show_events(desk) }
-                </div>
-            }
+
         </div>
     }
-}
-
-fn show_events(desk: &Store<Desk>) -> Html {
-    let desk = desk.clone();
-    Action::text("See why in Events", Callback::from(move |()| desk.write(|d| d.open("events")))).html()
 }
 
 fn lower(words: &str) -> String {

@@ -60,7 +60,7 @@ fn chosen(lab: &Lab, selected: &Option<AttrValue>) -> Option<MigrationView> {
 
 fn memory(lab: &Lab, selected: &Option<AttrValue>) -> Option<Memory> {
     let view = chosen(lab, selected)?;
-    microscope::memory(&migration::cells(lab.session.world(), view.id, CELLS), view.memory)
+    microscope::memory_of(lab.session.world(), &view, CELLS)
 }
 
 #[component]
@@ -158,7 +158,7 @@ fn figures(view: &MigrationView) -> Vec<(&'static str, String)> {
     figures
 }
 
-/// Memory while there is a copy to look at; once it is over the passes take its place.
+/// The memory as it is while the copy runs, and afterwards as it was after the first pass.
 fn grid(memory: Option<Memory>, view: &MigrationView, theme_serial: u32) -> Html {
     let Some(Memory { cells, cell_bytes, total_bytes, arrived_bytes, again_bytes }) = memory else {
         return Html::default();
@@ -166,7 +166,7 @@ fn grid(memory: Option<Memory>, view: &MigrationView, theme_serial: u32) -> Html
     html! {
         <section class="card">
             <h2>{ format!("Memory of {}, from {} to {}", view.name, view.from, view.to) }</h2>
-            <p class="sub">{ "Blue memory has arrived. If the VM changes it, it turns orange and is sent again." }</p>
+            <p class="sub">if !view.stage.is_running() { { "As it was after the first pass. " } }{ "Blue memory has arrived. If the VM changes it, it turns orange and is sent again." }</p>
             <MemoryGrid {cells} {cell_bytes} {total_bytes} {arrived_bytes} {again_bytes} {theme_serial} />
         </section>
     }

@@ -12,6 +12,7 @@ pub mod lists;
 pub mod migration;
 pub(crate) mod offers;
 pub mod quorum;
+mod result;
 pub mod services;
 pub mod storage;
 pub mod timeline;
@@ -115,12 +116,21 @@ pub enum Piece {
 pub trait Panels {
     /// The piece; nothing if there is no panel of its name.
     fn view(&self, piece: Piece) -> Html;
+
+    /// The wizard with this title, if this part has it.
+    fn wizard(&self, _title: &str) -> Option<crate::desk::Ask> {
+        None
+    }
 }
 
 /// The panels of [`LATER`], and the pieces of others.
 pub(crate) struct LaterPanels;
 
 impl Panels for LaterPanels {
+    fn wizard(&self, title: &str) -> Option<crate::desk::Ask> {
+        Some(crate::wizard::ALL.iter().find(|it| it.title == title)?.about(None))
+    }
+
     fn view(&self, piece: Piece) -> Html {
         match piece {
             Piece::Panel(name) => LATER

@@ -7,7 +7,6 @@ use lab_world::preset::Preset;
 use lab_world::state::Host;
 use yew::prelude::*;
 
-use super::aftermath::aftermath;
 use super::guide;
 use super::offers::ask_button;
 use crate::desk::{Desk, Dialogue};
@@ -88,7 +87,7 @@ fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
 
 /// The steps up to the one that comes next are done; nothing in a lab that was not begun with an empty rack.
 fn way(lab: &Lab, (): &()) -> Option<(usize, Vec<&'static str>)> {
-    let begun_empty = lab.session.start().preset == Preset::Empty;
+    let begun_empty = lab.session.start().preset == Preset::Empty && lab.lesson.is_none();
     let steps = steps(lab.session.world());
     let done = steps.iter().position(|(is_next, ..)| *is_next).unwrap_or(steps.len());
     let titles = steps.iter().filter_map(|(_, name, _)| named(name)).map(|wizard| wizard.title);
@@ -108,7 +107,7 @@ fn about(world: &World, name: &str, selected: Option<Thing>) -> Option<Thing> {
 /// The next step, with how much of it is done where it takes several.
 fn step(lab: &Lab, (): &()) -> Option<(&'static str, String)> {
     let world = lab.session.world();
-    let (name, why) = next_step(world)?;
+    let (name, why) = next_step(world).filter(|_| lab.lesson.is_none())?;
     let (done, all) = match name {
         "network" => (world.networks.len(), 4),
         "host" => (world.hosts.len(), 2),
@@ -148,7 +147,7 @@ pub(super) fn Toolbar() -> Html {
     // It is read from the log, which may be long: not with every frame.
     let after = use_lab_still(is_running, |lab, _| guide::after(lab));
     let tries = use_lab_still((), |lab, ()| guide::suggestions(lab));
-    let came = use_lab_still((), |lab, ()| lab.wish.is_for_breaking().then(|| aftermath(lab)).flatten());
+
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let next = use_lab_still(selected, |lab, selected| {
         step(lab, &()).map(|(name, why)| (name, why, about(lab.session.world(), name, *selected)))
@@ -170,7 +169,7 @@ pub(super) fn Toolbar() -> Html {
             } else if is_hinting && way.is_some() {
                 { guide::after_html(after, &lab, &desk) }
             } else if is_hinting && !tries.is_empty() {
-                { guide::suggestions_html(&tries, came, &lab, &desk) }
+                { guide::suggestions_html(&tries, &lab, &desk) }
             }
             { for standing.map(|words| html! { <p class="quiet">{ words }</p> }) }
             <button type="button" id="builder-all" class="button" popovertarget="builder-list">{ "Add or change…" }</button>

@@ -1,10 +1,12 @@
 //! The event list and the chain of causes.
 
+use lab_cluster::Note;
 use lab_kernel::EventId;
 use lab_session::Session;
 use lab_view::explain::{self, EventView, Step};
 use lab_view::text::clock;
 use lab_world::event::Level;
+use lab_world::{Command, Event, World};
 
 use crate::widget::event_list::EventRow;
 use crate::widget::status::Mark;
@@ -41,4 +43,49 @@ pub fn level(level: Level) -> (Mark, &'static str) {
         Level::Error => (Mark::Bad, "Error"),
         Level::Critical => (Mark::Bad, "Critical"),
     }
+}
+
+/// Somebody asked for it, and it did not happen.
+pub fn is_failure(world: &World, event: &Event) -> bool {
+    match event {
+        Event::VmStartFailed { .. } | Event::StorageMoveFailed(_) => true,
+        Event::Cluster { note: Note::MoveFailed { .. } | Note::OrderIgnored, .. } => true,
+        // The cluster says it of its own VMs.
+        Event::MigrationFailed { migration, .. } => {
+            let vm = world.migrations.get(*migration).and_then(|migration| world.vms.get(migration.vm));
+            vm.is_some_and(|vm| vm.group.is_none())
+        }
+        _ => false,
+    }
+}
+
+/// What to do about such a failure. A lesson leaves that to its hints.
+pub fn cure(session: &Session, event: &Event) -> &'static str {
+    match event {
+        _ if session.is_frozen() => "",
+        Event::VmStartFailed { failure, .. }
+        | Event::MigrationFailed { failure, .. }
+        | Event::Cluster { note: Note::MoveFailed { failure, .. }, .. } => {
+            lab_view::migration::cure(*failure)
+        }
+        _ => "",
+    }
+}
+
+/// How the last command failed, with the cure, if it asked for a start or a move.
+pub fn failure_of_last(session: &Session) -> Option<(EventId, String)> {
+    let last = session.journal()[..session.played()].last().filter(|it| {
+        matches!(it.command.inner(), Command::Cluster(_) | Command::Vm { .. } | Command::MoveStorage { .. })
+    })?;
+    let mut news = session.log().iter().rev().take_while(|record| record.time >= last.time);
+    let found = news.find(|it| {
+        is_failure(session.world(), &it.event)
+            || matches!(it.event, Event::MigrationStarted { .. } | Event::VmStarted { .. })
+    })?;
+    is_failure(session.world(), &found.event).then(|| {
+        (
+            found.id,
+            format!("{} {}", explain::sentence(session.world(), &found.event), cure(session, &found.event)),
+        )
+    })
 }

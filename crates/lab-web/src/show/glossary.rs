@@ -20,6 +20,14 @@ macro_rules! terms {
 }
 
 terms! {
+    VM = "VM", "Virtual machine: a whole computer that runs as a program on a host. It has its own memory and its own disks.";
+    CLUSTER = "Cluster", "Several servers that watch each other and take over each other's work.";
+    ARRAY = "Array", "A box of disks that several hosts can use.";
+    SWITCH = "Virtual switch", "Connects the VMs of a host to each other and, if it is external, to a real network.";
+    GUEST_CLUSTER = "Guest cluster", "A cluster whose nodes are VMs. It protects a service inside them.";
+    BALANCING = "Load balancing", "Several VMs run the same service at once and share its clients.";
+    ANTI_AFFINITY = "Anti-affinity", "A rule that keeps certain VMs on different hosts.";
+    PREFERRED = "Preferred owner", "A node that the cluster tries first for a role.";
     HOST = "Host", "A physical server that runs VMs.";
     NODE = "Node", "A host that is a member of the cluster.";
     ROLE = "Role", "A VM or service that the cluster keeps running, together with the disks and addresses it needs.";

@@ -219,3 +219,16 @@ pub fn verdict(view: &MigrationView) -> (Mark, &'static str) {
         Stage::Failed(_) => (Mark::Bad, "Not moved:"),
     }
 }
+
+/// The memory of a migration: now, or after its first pass once it is over.
+pub fn memory_of(world: &World, view: &MigrationView, cells: u32) -> Option<Memory> {
+    use lab_view::migration as of;
+    memory(
+        &if view.stage.is_running() {
+            of::cells(world, view.id, cells)
+        } else {
+            of::kept_cells(world, view.id)
+        },
+        view.memory,
+    )
+}

@@ -109,12 +109,12 @@ fn cut_power_marks_the_host_lost_and_offers_to_switch_it_on() {
 
 #[test]
 fn every_failure_of_the_catalogue_is_offered_somewhere() {
-    let session = two_nodes();
-    let all: Vec<_> = rows(session.world(), &Set::new())
-        .iter()
-        .filter_map(|row| Thing::of(&row.key))
-        .flat_map(|thing| deeds(session.world(), thing))
-        .collect();
+    let guests = crate::lab::Lab::open(&crate::address::Wish::Guests).expect("it is a lab").session;
+    let mut all = Vec::new();
+    for session in [two_nodes(), guests] {
+        let things = rows(session.world(), &Set::new()).into_iter().filter_map(|row| Thing::of(&row.key));
+        all.extend(things.flat_map(|thing| deeds(session.world(), thing)));
+    }
     let listed = |kind: &&lab_world::fault::Kind| kind.name != crate::deed::HAS_ITS_BUTTON;
     assert!(all.iter().any(|deed| deed.label.starts_with("Cut power of")));
     for kind in lab_world::fault::ALL.iter().filter(listed) {

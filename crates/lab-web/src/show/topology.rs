@@ -7,13 +7,13 @@ use lab_view::migration::{self, Stage};
 use lab_view::storage::{self, ArrayView, LunState, LunView};
 use lab_world::World;
 use lab_world::command::ArrayKind;
-use lab_world::state::{Migration, Power};
+use lab_world::state::{InstanceState, Migration, Power};
 
 use super::{host_mark, size};
 use crate::thing::Thing;
 use crate::widget::status::Mark;
 use crate::widget::topology::{
-    ArrayBox, Chip, Fibre, HostBox, Link, Move, MovePhase, Nic, Rail, RailKind, Topology,
+    ArrayBox, Chip, Fibre, HostBox, Link, MemoryCopy, Move, MovePhase, Nic, Rail, RailKind, Topology,
 };
 
 /// The whole picture at a moment.
@@ -25,6 +25,7 @@ pub fn topology(world: &World, now: SimTime) -> Topology {
     Topology {
         rails: networks.iter().map(rail).collect(),
         arrays: storage::arrays(world).iter().map(|a| array_box(world, a, &hosts, &rail_of)).collect(),
+        copy: copy(world, now, &hosts),
         moves: moves(world, now, &hosts, &rail_of),
         hosts: hosts.iter().map(|h| host_box(world, h, &networks, &rail_of)).collect(),
         bands,
@@ -155,7 +156,7 @@ fn moves(
         let view = migration::migration(world, id, now)?;
         let phase = match view.stage {
             Stage::Setup | Stage::Copying => MovePhase::Copying,
-            Stage::Blackout => MovePhase::Blackout(blackout_share(&view)),
+            Stage::Blackout => MovePhase::Blackout,
             Stage::Completed | Stage::Failed(_) => return None,
         };
         Some(Move {
@@ -169,9 +170,25 @@ fn moves(
     world.migrations.iter().rev().filter(|(_, state)| state.ended.is_none()).filter_map(going).collect()
 }
 
-/// Thousandths of the blackout that are over, as far as the pages still to send tell.
-fn blackout_share(view: &migration::MigrationView) -> u16 {
-    let Some(pass) = view.passes.last().filter(|pass| pass.blackout) else { return 0 };
-    let share = pass.sent.0.saturating_mul(1_000) / pass.to_send.0.max(1);
-    u16::try_from(share.min(1_000)).unwrap_or(1_000)
+/// Cells of the memory inside the diagram.
+const CELLS: u32 = 128;
+
+/// The latest live migration: while it runs, and afterwards as long as its VM runs where it arrived.
+fn copy(world: &World, now: SimTime, hosts: &[HostView]) -> Option<MemoryCopy> {
+    let (id, state) = world.migrations.iter().next_back()?;
+    let view = migration::migration(world, id, now)?;
+    let has_arrived = view.stage == Stage::Completed
+        && world.vm_instance(view.vm) == Some((state.to, InstanceState::Running));
+    let memory = super::microscope::memory_of(world, &view, CELLS)
+        .filter(|_| has_arrived || view.stage.is_running())?;
+    let when =
+        if has_arrived { " after pass 1".to_owned() } else { format!(", pass {}", state.passes.len() + 1) };
+    let position = |id| hosts.iter().position(|host| host.id == id);
+    Some(MemoryCopy {
+        vm: Thing::Vm(view.vm).key(),
+        hosts: (position(state.from)?, position(state.to)?),
+        cells: memory.cells,
+        caption: format!("Memory of {}{when}", view.name),
+        has_arrived,
+    })
 }

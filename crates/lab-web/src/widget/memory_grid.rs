@@ -23,10 +23,10 @@ pub enum Cell {
 }
 
 /// The states of the legend, in the order of painting: what was written again lies over what had arrived.
-const CELLS: [Cell; 4] = [Cell::Untouched, Cell::Arrived, Cell::Again(100), Cell::Sending];
+pub(super) const CELLS: [Cell; 4] = [Cell::Untouched, Cell::Arrived, Cell::Again(100), Cell::Sending];
 
 impl Cell {
-    fn class(self) -> &'static str {
+    pub(super) fn class(self) -> &'static str {
         match self {
             Cell::Untouched => "cell-untouched",
             Cell::Arrived => "cell-arrived",
@@ -36,7 +36,7 @@ impl Cell {
     }
 
     /// How much of a cell is painted in the colour of `state`, from below, in percent.
-    fn share_of(self, state: Cell) -> Option<u8> {
+    pub(super) fn share_of(self, state: Cell) -> Option<u8> {
         match (self, state) {
             (Cell::Untouched, Cell::Untouched)
             | (Cell::Arrived, Cell::Arrived)

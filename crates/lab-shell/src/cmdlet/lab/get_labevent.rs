@@ -44,7 +44,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .rev()
         .take_while(|record| record.time >= since)
         .inspect(|_| looked_at += 1)
-        .filter(|record| fits(&record.event))
+        .filter(|record| fits(&record.event) && !lab_view::explain::is_hidden(session.log(), record))
         .filter(|record| cluster.is_none() || lab_view::explain::cluster_of(world, &record.event) == cluster)
         .take(newest)
         .map(|record| object(&view(world, record)))

@@ -2,7 +2,7 @@
 
 use lab_charts::metrics;
 
-use super::view::{Link, MovePhase, RailKind, Topology};
+use super::view::{Link, RailKind, Topology};
 use crate::widget::topology::{Chip, HostBox};
 
 /// Size of all text in the diagram.
@@ -13,6 +13,8 @@ const PAD: i32 = 12;
 const HEAD: i32 = 40;
 const RAIL_PITCH: i32 = 26;
 const HOST_GAP: i32 = 16;
+/// Height of the memory of a moving VM, with its caption.
+const MEMORY: i32 = 72;
 const BAND_GAP: i32 = 14;
 /// Between the outline of a band and its VMs.
 pub(super) const BAND_PAD: i32 = 4;
@@ -111,6 +113,17 @@ impl Layout {
         let most = view.hosts.iter().map(|host| in_band(view, host, None)).max().unwrap_or(0);
         let least_rows = if bands.is_empty() { 3 } else { 1 };
         let height = taken_by(&bands) + box_height(most.max(least_rows * columns), columns);
+        // The memory takes the place of the last two rows if they are empty, so that nothing shifts.
+        let needed = taken_by(&bands)
+            + box_height(
+                view.copy.as_ref().map_or(0, |it| {
+                    in_band(view, &view.hosts[it.hosts.1], None) + usize::from(!it.has_arrived)
+                }),
+                columns,
+            )
+            + MEMORY;
+        let rows_height = height;
+        let height = if view.copy.is_some() { height.max(needed) } else { height };
         let hosts_bottom = hosts_y + height;
         for (i, rail) in lower.iter().enumerate() {
             rail_y[*rail] = hosts_bottom + RAIL_PITCH + i as i32 * RAIL_PITCH;
@@ -120,8 +133,9 @@ impl Layout {
             let place = Place { x, y: hosts_y, width: host_width, height };
             let host = &view.hosts[i];
             BoxPlace {
+                place,
                 drops: drops(host, place, &rail_y, &lower),
-                ..host_box(view, host, place, columns, &bands)
+                ..host_box(view, host, Place { height: rows_height, ..place }, columns, &bands)
             }
         });
         let hosts: Vec<BoxPlace> = hosts.collect();
@@ -152,22 +166,17 @@ impl Layout {
     pub(super) fn landing(&self, host: usize) -> Option<Place> {
         self.hosts.get(host)?.free
     }
-}
 
-/// The point `permille` of the way along a line of straight pieces.
-pub(super) fn along(way: &[At], permille: u16) -> At {
-    let length = |pair: &[At]| i64::from((pair[1].0 - pair[0].0).abs() + (pair[1].1 - pair[0].1).abs());
-    let all: i64 = way.windows(2).map(length).sum();
-    let mut left = all * i64::from(permille.min(1_000)) / 1_000;
-    for pair in way.windows(2) {
-        let piece = length(pair);
-        if left <= piece {
-            let part = |a: i32, b: i32| a + (i64::from(b - a) * left / piece.max(1)) as i32;
-            return (part(pair[0].0, pair[1].0), part(pair[0].1, pair[1].1));
+    /// Where the memory of an arriving VM lies in a host.
+    pub(super) fn memory(&self, host: usize) -> Place {
+        let Place { x, width, .. } = self.hosts[host].place;
+        Place {
+            x: x + PAD,
+            y: self.hosts[host].place.bottom() - MEMORY - GAP,
+            width: width - 2 * PAD,
+            height: MEMORY - 4,
         }
-        left -= piece;
     }
-    way.last().copied().unwrap_or_default()
 }
 
 /// `text` cut to a width in pixels, with an ellipsis.
@@ -332,12 +341,4 @@ fn fibres(view: &Topology, hosts: &[BoxPlace], arrays: &[BoxPlace]) -> Vec<(Vec<
         }
     }
     out
-}
-
-/// Thousandths of the blackout that are over; 0 while the VM still runs at home.
-pub(super) fn glide(phase: MovePhase) -> u16 {
-    match phase {
-        MovePhase::Copying => 0,
-        MovePhase::Blackout(permille) => permille,
-    }
 }

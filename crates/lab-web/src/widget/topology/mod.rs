@@ -3,12 +3,15 @@
 //! To a screen reader and a keyboard it is one list with a moving tab stop.
 
 mod layout;
+mod memory;
 #[cfg(test)]
 mod tests;
 mod view;
 
-use layout::{At, BoxPlace, Drop, EDGE, Layout, Place, along, fit, glide, text_width, whole};
-pub use view::{ArrayBox, Band, Chip, Fibre, HostBox, Link, Move, MovePhase, Nic, Rail, RailKind, Topology};
+use layout::{At, BoxPlace, Drop, EDGE, Layout, Place, fit, text_width, whole};
+pub use view::{
+    ArrayBox, Band, Chip, Fibre, HostBox, Link, MemoryCopy, Move, MovePhase, Nic, Rail, RailKind, Topology,
+};
 use yew::prelude::*;
 
 use super::status::Mark;
@@ -39,6 +42,13 @@ pub fn Diagram(props: &DiagramProps) -> Html {
     }
     let layout = Layout::new(&props.view, width);
     let order = order(&props.view);
+    if let Some((from, to)) = props.view.copy.as_ref().map(|copy| copy.hosts) {
+        dom::set_style(
+            &frame,
+            "--came-from",
+            &format!("{}px", layout.hosts[from].place.x - layout.hosts[to].place.x),
+        );
+    }
     let stop = props.selected.clone().filter(|key| order.contains(key)).or_else(|| order.first().cloned());
     let draw = Draw { props, layout: &layout, order: &order, stop };
     html! {
@@ -48,8 +58,11 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 { for layout.fibres.iter().map(|(way, is_up)| line(way, "net-storage", *is_up)) }
                 { for (0..props.view.rails.len()).map(|i| draw.rail(i)) }
                 { for (0..props.view.hosts.len()).map(|i| draw.host(i)) }
+                // Above all hosts, so that a VM that crosses over stays in sight.
+                { for (0..props.view.hosts.len()).map(|i| draw.vms(i)) }
                 { for (0..props.view.bands.len()).map(|i| draw.band(i)) }
                 { for (0..props.view.arrays.len()).map(|i| draw.array(i)) }
+                { for props.view.copy.iter().map(|copy| memory::draw(copy, layout.memory(copy.hosts.1))) }
                 { for (0..props.view.moves.len()).map(|i| draw.moving(i)) }
             </svg>
         </div>
@@ -125,9 +138,14 @@ impl Draw<'_> {
             <>
                 { self.boxed(&host.chip, place, spoken, "d-host") }
                 { for place.drops.iter().map(|drop| self.drop(drop)) }
-                { for self.chips(&host.vms, place, |chip| format!("{}, VM on {}, {}", chip.name, host.chip.name, chip.state)) }
-            </>
+                </>
         }
+    }
+
+    fn vms(&self, index: usize) -> Html {
+        let host = &self.props.view.hosts[index];
+        let spoken = |chip: &Chip| format!("{}, VM on {}, {}", chip.name, host.chip.name, chip.state);
+        self.chips(&host.vms, &self.layout.hosts[index], spoken).into_iter().collect()
     }
 
     /// Only its name takes the pointer, so the VMs and hosts under it stay within reach.
@@ -185,9 +203,15 @@ impl Draw<'_> {
     }
 
     fn chip(&self, chip: &Chip, slot: Place, spoken: String) -> Html {
-        // In the blackout the VM is on neither host: its chip glides and leaves an outline behind.
-        let glides = self.props.view.moves.iter().any(|m| m.vm == chip.key && m.phase != MovePhase::Copying);
-        let class = classes!("d-chip", chip.mark.class(), glides.then_some("is-away"));
+        // In the blackout the VM is on neither host: its chip is an outline, and crosses over afterwards.
+        let has_arrived = self.props.view.copy.as_ref().is_some_and(|it| it.has_arrived && it.vm == chip.key);
+        let is_away = self.props.view.moves.iter().any(|m| m.vm == chip.key && m.phase != MovePhase::Copying);
+        let class = classes!(
+            "d-chip",
+            chip.mark.class(),
+            is_away.then_some("is-away"),
+            has_arrived.then_some("has-arrived")
+        );
         self.option(&chip.key, spoken, class, chip_inner(chip, slot))
     }
 
@@ -212,8 +236,6 @@ impl Draw<'_> {
         else {
             return Html::default();
         };
-        let chip = self.props.view.hosts[going.from].vms.iter().find(|vm| vm.key == going.vm);
-        let glides = going.phase != MovePhase::Copying;
         let words = if landing.width < 136 { "reserved" } else { "memory reserved" };
         html! {
             <g class="d-move net-migration" aria-hidden="true">
@@ -221,10 +243,8 @@ impl Draw<'_> {
                     { rect(landing, 6) }
                     <text class="d-note" x={(landing.x + 12).to_string()} y={(landing.y + 19).to_string()}>{ words }</text>
                 </g>
-                if !glides { { line(&way[2..4], "d-flow", true) } }
-                if let Some(chip) = chip.filter(|_| glides) {
-                    <g class="d-chip d-glide is-moving">{ chip_inner(chip, around(along(&way, glide(going.phase)), landing)) }</g>
-                }
+                { line(&way[2..4], "d-flow", true) }
+
             </g>
         }
     }
@@ -244,10 +264,6 @@ fn chip_inner(chip: &Chip, slot: Place) -> Html {
             }
         </>
     }
-}
-
-fn around((x, y): At, like: Place) -> Place {
-    Place { x: x - like.width / 2, y: y - like.height / 2, ..like }
 }
 
 fn rect(place: Place, radius: u32) -> Html {

@@ -1,4 +1,4 @@
-use super::layout::{At, Layout, along, fit};
+use super::layout::{Layout, fit};
 use super::view::{ArrayBox, Chip, Fibre, HostBox, Link, Move, MovePhase, Nic, Rail, RailKind, Topology};
 use crate::widget::status::Mark;
 
@@ -25,6 +25,7 @@ fn datacenter(hosts: usize, vms: usize) -> Topology {
     };
     Topology {
         bands: Vec::new(),
+        copy: None,
         rails: vec![
             rail("Client", RailKind::Client),
             rail("Heartbeat", RailKind::Heartbeat),
@@ -84,20 +85,8 @@ fn moving_vm_follows_its_network_from_slot_to_slot() {
     let view = datacenter(3, 2);
     let layout = Layout::new(&view, 1000);
     let way = layout.way(&view, 0).expect("there is a move");
-    let middle = along(&way, 500);
-    assert_eq!(along(&way, 0), way[0]);
-    assert_eq!(along(&way, 1_000), way[5]);
+    let middle = way[2];
     assert_eq!(middle.1, layout.rail_y[2]);
-}
-
-#[test]
-fn along_walks_straight_pieces_at_even_speed() {
-    let way: [At; 3] = [(0, 0), (100, 0), (100, 100)];
-    assert_eq!(
-        [0, 250, 500, 750, 1_000].map(|p| along(&way, p)),
-        [(0, 0), (50, 0), (100, 0), (100, 50), (100, 100)]
-    );
-    assert_eq!(along(&[], 500), (0, 0));
 }
 
 #[test]

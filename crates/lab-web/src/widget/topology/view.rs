@@ -13,6 +13,8 @@ pub struct Topology {
     pub hosts: Vec<HostBox>,
     /// VMs that belong together across hosts.
     pub bands: Vec<Band>,
+    /// The memory of the latest live migration.
+    pub copy: Option<MemoryCopy>,
     /// Storage below the hosts.
     pub arrays: Vec<ArrayBox>,
     /// Live migrations under way.
@@ -84,6 +86,21 @@ pub struct Band {
     pub chip: Chip,
     /// The keys of its VMs.
     pub members: Vec<AttrValue>,
+}
+
+/// The memory of a VM, drawn in the host that it moves to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MemoryCopy {
+    /// The key of the VM.
+    pub vm: AttrValue,
+    /// The positions of its old host and of its new one.
+    pub hosts: (usize, usize),
+    /// Its memory.
+    pub cells: std::rc::Rc<Vec<crate::widget::memory_grid::Cell>>,
+    /// What the cells show.
+    pub caption: String,
+    /// The VM runs on its new host.
+    pub has_arrived: bool,
 }
 
 /// A host.
@@ -159,6 +176,6 @@ pub struct Move {
 pub enum MovePhase {
     /// The VM runs on the source while its memory is copied.
     Copying,
-    /// The VM runs nowhere; it glides. Thousandths of the blackout that are over.
-    Blackout(u16),
+    /// It stands still for the last copy.
+    Blackout,
 }

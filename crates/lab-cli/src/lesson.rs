@@ -1,0 +1,50 @@
+//! `wolfpack lesson test`: plays lessons unsolved, solved and by their wrong ways.
+
+use std::rc::Rc;
+
+use lab_lessons::{Lesson, LessonError, course, selftest};
+
+use crate::input::{Input, Text};
+use crate::say::{self, Trouble};
+
+/// Tests these files, or the course if there is none. One that fails does not stop the others.
+pub(crate) fn test(files: &[Input]) -> Result<(), Trouble> {
+    let course = course::FILES.iter().filter(|_| files.is_empty());
+    let course = course.map(|(name, text)| Ok(Text { name: (*name).to_owned(), text: (*text).to_owned() }));
+    let mut verdict = Ok(());
+    for file in files.iter().map(Input::read).chain(course) {
+        match file.and_then(|file| test_one(&file)) {
+            Ok(line) => say::out(&line)?,
+            Err(trouble) => {
+                say::err(&trouble.to_string());
+                verdict = Err(Trouble::Said);
+            }
+        }
+    }
+    verdict
+}
+
+/// Reads a lesson file.
+pub(crate) fn read(file: &Text) -> Result<Rc<Lesson>, Trouble> {
+    Lesson::read(&file.text).map(Rc::new).map_err(|error| Trouble::Lesson(file.name.clone(), error))
+}
+
+/// Tests every variant; the line that says so.
+pub(crate) fn test_one(file: &Text) -> Result<String, Trouble> {
+    let (lesson, mut wrong_ways) = (read(file)?, 0);
+    for variant in 1..=lesson.variants {
+        let in_variant = |mut error: LessonError| {
+            if lesson.variants > 1 {
+                error.field += &format!(" (variant {variant})");
+            }
+            Trouble::Lesson(file.name.clone(), error)
+        };
+        wrong_ways += selftest::test(&lesson, variant).map_err(in_variant)?.wrong_ways;
+    }
+    Ok(format!(
+        "{}: ok (variants: {}, points: {}, wrong ways answered: {wrong_ways})\n",
+        file.name,
+        lesson.variants,
+        lesson.points()
+    ))
+}

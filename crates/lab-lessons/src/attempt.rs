@@ -1,0 +1,267 @@
+//! One learner's way through a lesson. The caller holds the lab, and lets time pass in it.
+
+use std::rc::Rc;
+
+use lab_session::Session;
+use lab_shell::Outcome;
+
+use crate::card::{Card, Goal, Phase};
+use crate::check::Judge;
+use crate::console::Console;
+use crate::lesson::{Hints, Lesson, LessonError, Question, Step, Text};
+
+/// An attempt at a lesson.
+pub struct Attempt {
+    /// The lesson.
+    pub lesson: Rc<Lesson>,
+    /// Its variant, from 1.
+    pub variant: u32,
+    /// One for each step that was begun.
+    pub(crate) records: Vec<Record>,
+    pub(crate) is_over: bool,
+    pub(crate) console: Console,
+    /// The lab as this step found it.
+    pub(crate) begun: Session,
+}
+
+/// What a learner did in one step.
+#[derive(Clone, Default)]
+pub(crate) struct Record {
+    pub(crate) picked: Option<usize>,
+    /// Rungs of the hints that were asked for.
+    pub(crate) rungs: usize,
+    /// The lab at the moment when all checks were met.
+    pub(crate) passed: Option<Session>,
+}
+
+impl Attempt {
+    /// Begins a lesson; the lab is its frozen start.
+    ///
+    /// # Errors
+    /// When the start fails, or there is no such variant.
+    pub fn begin(lesson: Rc<Lesson>, variant: u32) -> Result<(Self, Session), LessonError> {
+        if !(1..=lesson.variants).contains(&variant) {
+            return Err(LessonError::new(
+                1,
+                "variants",
+                format!("There is no variant {variant}. The last is {}.", lesson.variants),
+            ));
+        }
+        let start = lesson.steps[0].start.as_ref().expect("a lesson without a start is not read");
+        let (console, begun) = Console::start(&lesson, start, variant)?;
+        Ok((
+            Self {
+                lesson,
+                variant,
+                records: vec![Record::default()],
+                is_over: false,
+                console,
+                begun: begun.clone(),
+            },
+            begun,
+        ))
+    }
+
+    pub(crate) fn step(&self) -> &Step {
+        &self.lesson.steps[self.records.len() - 1]
+    }
+
+    fn record(&self) -> &Record {
+        &self.records[self.records.len() - 1]
+    }
+
+    pub(crate) fn record_mut(&mut self) -> &mut Record {
+        self.records.last_mut().expect("a step was begun")
+    }
+
+    pub(crate) fn judge<'a>(&'a self, session: &'a Session, last_error: &'a str) -> Judge<'a> {
+        Judge::new(&self.console, &self.begun, session, last_error)
+    }
+
+    /// How far the present step is. A prediction may be wrong; a question stays until it is answered correctly.
+    pub fn phase(&self) -> Phase {
+        let (step, Record { picked, passed, .. }) = (self.step(), self.record());
+        let is_open = |question: &Question| {
+            picked.is_none_or(|picked| step.checks.is_empty() && picked != question.right)
+        };
+        match passed {
+            _ if self.is_over => Phase::Summary,
+            Some(_) => Phase::Passed,
+            None if step.question.as_ref().is_some_and(is_open) => Phase::Asking,
+            None => Phase::Doing,
+        }
+    }
+
+    /// The panels that the lesson has opened so far; those that this step wants in sight come first.
+    pub fn panels(&self) -> Vec<&'static str> {
+        let own = self
+            .step()
+            .panels
+            .iter()
+            .filter(|_| self.phase() != Phase::Asking || self.step().checks.is_empty());
+        let earlier = self.lesson.steps[..self.records.len() - 1].iter().flat_map(|step| &step.panels);
+        own.chain(&self.lesson.panels).chain(earlier).copied().collect()
+    }
+
+    /// How many times faster than real time this step runs.
+    pub fn speed(&self) -> u32 {
+        self.step().speed.unwrap_or(10)
+    }
+
+    /// How many rungs of hints were asked for in all steps.
+    pub fn hints_used(&self) -> usize {
+        self.records.iter().map(|record| record.rungs).sum()
+    }
+
+    /// Takes the learner's choice.
+    pub fn pick(&mut self, choice: usize) {
+        if self.phase() == Phase::Asking
+            && self.step().question.as_ref().is_some_and(|it| choice < it.choices.len())
+        {
+            self.record_mut().picked = Some(choice);
+        }
+    }
+
+    /// Shows the next rung: the hints one by one, then the solution.
+    pub fn hint(&mut self) {
+        if self.next_rung().is_some() {
+            self.record_mut().rungs += 1;
+        }
+    }
+
+    fn next_rung(&self) -> Option<&'static str> {
+        match (self.record().rungs, self.step().hints.len()) {
+            _ if self.lesson.hints == Hints::Never => None,
+            (0, 1..) => Some("Hint"),
+            (shown, all) if shown < all => Some("Another hint"),
+            (shown, all) => (shown == all && self.step().solution.is_some()).then_some("Show the solution"),
+        }
+    }
+
+    /// Runs a button; its script and what that said. The last line does not wait, so the learner can watch it happen.
+    ///
+    /// # Errors
+    /// When the script cannot be read.
+    pub fn press(&self, button: usize, session: &mut Session) -> Result<(String, Outcome), LessonError> {
+        let written = self.step().buttons.get(button).map(|(_, script)| script.clone()).unwrap_or_default();
+        let script = self.judge(session, "").fill(&written)?;
+        let mut hurried = script.clone();
+        hurried
+            .text
+            .insert_str(script.text.rfind('\n').map_or(0, |end| end + 1), "$LabWaitPreference = 'None'; ");
+        Ok((script.text, self.console.run("button", &hurried, session)?))
+    }
+
+    /// Starts the step again and runs its solution; the script and what it said.
+    ///
+    /// # Errors
+    /// When the script cannot be read.
+    pub fn solve(&self, session: &mut Session) -> Result<(String, Outcome), LessonError> {
+        self.restart_step(session);
+        let Some(solution) = &self.step().solution else { return self.press(0, session) };
+        let script = self.judge(session, "").fill(solution)?;
+        Ok((script.text.clone(), self.console.run("solution", &script, session)?))
+    }
+
+    /// Puts the lab back to how this step found it.
+    pub fn restart_step(&self, session: &mut Session) {
+        session.replace_with(self.begun.clone());
+    }
+
+    /// Goes on after a step was passed. The next one begins where that happened, whatever was tried since.
+    ///
+    /// # Errors
+    /// When the start of the next step fails.
+    pub fn advance(&mut self, session: &mut Session) -> Result<(), LessonError> {
+        let Some(passed) = self.record().passed.clone() else { return Ok(()) };
+        match self.lesson.steps.get(self.records.len()).map(|next| &next.start) {
+            None => {
+                self.is_over = true;
+                return Ok(());
+            }
+            Some(Some(start)) => {
+                (self.console, self.begun) = Console::start(&self.lesson, start, self.variant)?
+            }
+            Some(None) => self.begun = passed,
+        }
+        self.records.push(Record::default());
+        self.restart_step(session);
+        Ok(())
+    }
+
+    /// Checks the lab, passes the step if all goals are met, and says what to show.
+    ///
+    /// # Errors
+    /// When a check or a live value has a mistake.
+    pub fn look(&mut self, session: &Session, last_error: &str) -> Result<Card, LessonError> {
+        let goals = self.goals(session)?;
+        if self.phase() == Phase::Doing && goals.iter().all(|goal| goal.is_met) {
+            self.record_mut().passed =
+                Some(if goals.is_empty() { self.begun.clone() } else { session.clone() });
+        }
+        let judge = self.judge(self.record().passed.as_ref().unwrap_or(session), last_error);
+        let earlier = self.lesson.steps[..self.records.len() - 1].iter().flat_map(|step| &step.checks);
+        let points = earlier
+            .map(|check| check.points)
+            .chain(goals.iter().filter(|it| it.is_met).map(|it| it.points))
+            .sum();
+        let card = Card { goals, points, ..self.words(&judge)? };
+        if card.phase == Phase::Doing { self.with_help(card, &judge) } else { Ok(card) }
+    }
+
+    fn goals(&self, session: &Session) -> Result<Vec<Goal>, LessonError> {
+        let judge = self.judge(self.record().passed.as_ref().unwrap_or(session), "");
+        let mut goals = Vec::new();
+        for check in self.step().checks.iter().filter(|_| self.phase() != Phase::Asking) {
+            let verdict = if self.phase() == Phase::Doing { judge.test(&check.test)? } else { Ok(()) };
+            goals.push(Goal {
+                title: judge.fill(&check.title)?.text,
+                points: check.points,
+                is_met: verdict.is_ok(),
+                why: verdict.err().unwrap_or_default(),
+            });
+        }
+        Ok(goals)
+    }
+
+    fn words(&self, judge: &Judge<'_>) -> Result<Card, LessonError> {
+        let (step, phase) = (self.step(), self.phase());
+        let text = match phase {
+            Phase::Doing if !step.texts[1].text.is_empty() => &step.texts[1],
+            Phase::Asking | Phase::Doing => &step.texts[0],
+            Phase::Passed => &step.answer,
+            Phase::Summary => &self.lesson.summary,
+        };
+        let mut question = step.question.clone();
+        if let Some(Question { asks, choices, .. }) = &mut question {
+            for words in choices.iter_mut().flat_map(|(choice, reply)| [choice, reply]).chain([asks]) {
+                *words = judge.fill(&Text::at(step.title.line, words))?.text;
+            }
+        }
+        Ok(Card {
+            step: (self.records.len() - 1, self.lesson.steps.len()),
+            phase,
+            title: judge.fill(&step.title)?.text,
+            text: judge.fill(text)?.text,
+            question,
+            picked: self.record().picked,
+            ..Card::default()
+        })
+    }
+
+    fn with_help(&self, mut card: Card, judge: &Judge<'_>) -> Result<Card, LessonError> {
+        let (step, rungs) = (self.step(), self.record().rungs);
+        let fill = |text: &Text| Ok(judge.fill(text)?.text);
+        card.buttons =
+            step.buttons.iter().map(|(label, _)| fill(label)).collect::<Result<_, LessonError>>()?;
+        card.hints = step.hints.iter().take(rungs).map(fill).collect::<Result<_, _>>()?;
+        card.solution = step.solution.as_ref().filter(|_| rungs > step.hints.len()).map(fill).transpose()?;
+        card.next_rung = self.next_rung();
+        for wrong in &step.wrongs {
+            if card.reply.is_none() && judge.test(&wrong.when)?.is_ok() {
+                card.reply = Some(fill(&wrong.reply)?);
+            }
+        }
+        Ok(card)
+    }
+}

@@ -1,0 +1,246 @@
+//! Judges a lab. Every check works on a copy, so it may cut the power and wait to see what survives.
+
+use lab_kernel::{SimDuration, SimTime};
+use lab_session::{Entry, Session};
+use lab_shell::{Value, mirror};
+use lab_units::{HostId, VmId};
+use lab_view::availability::{Ledger, availability};
+use lab_view::service::Downtime;
+use lab_view::service::contrast::WATCHED;
+use lab_view::text::span;
+use lab_view::vm::{VmState, vm_state};
+use lab_world::fault::{Fault, Struck};
+use lab_world::{Command, World};
+
+use crate::console::{Console, first_error, located};
+use crate::form::{self, Form, Part};
+use crate::lesson::{LessonError, Text};
+
+/// Met, or why not. The reason is empty where the check's title says it all.
+pub(crate) type Verdict = Result<(), String>;
+
+/// A lab in the middle of a step.
+pub(crate) struct Judge<'a> {
+    console: &'a Console,
+    session: &'a Session,
+    /// The commands of this step.
+    given: &'a [Entry<Command>],
+    last_error: &'a str,
+}
+
+impl<'a> Judge<'a> {
+    /// `begun` is the lab as the step found it.
+    pub(crate) fn new(
+        console: &'a Console,
+        begun: &Session,
+        session: &'a Session,
+        last_error: &'a str,
+    ) -> Self {
+        let played = &session.journal()[..session.played()];
+        let earlier =
+            begun.journal()[..begun.played()].iter().zip(played).take_while(|(a, b)| a == b).count();
+        Self { console, session, given: &played[earlier..], last_error }
+    }
+
+    /// Downtime counts from the step's first command on.
+    fn since(&self) -> SimTime {
+        self.given.first().map_or(self.session.now(), |entry| entry.time)
+    }
+
+    /// A text with its live values.
+    pub(crate) fn fill(&self, text: &Text) -> Result<Text, LessonError> {
+        text.filled(&mut |expression| {
+            if let Some(name) = expression.text.strip_prefix("lost ") {
+                return Ok(self
+                    .worst_loss(self.session, Some(name))
+                    .map_or_else(|| "?".to_owned(), |(lost, _)| span(lost)));
+            }
+            let outcome = self.console.run("live value", &expression, &mut self.session.clone())?;
+            match (&outcome.error, first_error(&outcome)) {
+                (Some(mistake), _) => Err(located(expression.line, "live value", mistake)),
+                // The learner may have removed the thing, or stopped the cluster.
+                (None, Some(_)) => Ok("?".to_owned()),
+                (None, None) => {
+                    Ok(outcome.values().iter().map(Value::to_string).collect::<Vec<_>>().join(", "))
+                }
+            }
+        })
+    }
+
+    /// Goes through the clauses of a check up to the first that is not met.
+    pub(crate) fn test(&self, test: &Text) -> Result<Verdict, LessonError> {
+        let mut copy = self.session.frozen();
+        let clauses = form::read(&self.fill(test)?);
+        for (at, (line, form)) in clauses.iter().enumerate() {
+            if let Err(why) = self.clause(*line, form, at + 1 == clauses.len(), &mut copy)? {
+                let is_of_copy = !why.is_empty() && copy.played() > 0;
+                return Ok(Err(if is_of_copy { format!("Tested on a copy: {why}") } else { why }));
+            }
+        }
+        Ok(Ok(()))
+    }
+
+    fn clause(
+        &self,
+        line: usize,
+        form: &Form,
+        is_last: bool,
+        copy: &mut Session,
+    ) -> Result<Verdict, LessonError> {
+        let world = copy.world();
+        Ok(match form {
+            Form::Online(name, host) => online(world, name, host.as_deref()),
+            Form::Offline(name) => places(world, name).and_then(|places| plain(places.is_empty())),
+            Form::Survives(name, part) => survives(copy, name, part),
+            Form::LostAtMost(name, most) => match self.worst_loss(copy, name.as_deref()) {
+                Some((lost, who)) if lost > *most => Err(format!("{who} was down for {}.", span(lost))),
+                loss => plain(loss.is_some() || name.is_none()),
+            },
+            Form::QuorumKept => self.quorum_kept(copy),
+            Form::QuorumLost => plain(world.database().is_none()),
+            Form::Used(text, wanted) => plain(
+                self.given.iter().any(|it| contains(&mirror::line(world, &it.command), text)) == *wanted,
+            ),
+            Form::CommandsAtMost(most) => plain(self.given.len() <= *most),
+            Form::After(time) => {
+                plain(self.given.last().is_some_and(|last| copy.now().since(last.time) >= *time))
+            }
+            Form::Refused(text) => plain(contains(self.last_error, text)),
+            Form::Lose(part) => {
+                losses(world, part).map(|losses| losses.into_iter().for_each(|(_, loss)| copy.replay(loss)))
+            }
+            Form::Console(script) => self.script(&Text::at(line, script), is_last, copy)?,
+        })
+    }
+
+    /// Lines in the middle of a check may only prepare; the last ones have to yield true.
+    fn script(&self, script: &Text, is_last: bool, copy: &mut Session) -> Result<Verdict, LessonError> {
+        let outcome = self.console.run("check", script, copy)?;
+        let truths: Vec<bool> = outcome
+            .values()
+            .iter()
+            .filter_map(|value| if let Value::Bool(truth) = value { Some(*truth) } else { None })
+            .collect();
+        match (&outcome.error, first_error(&outcome)) {
+            (Some(mistake), _) => Err(located(script.line, "check", mistake)),
+            // The reason for a refusal would give the answer away.
+            (None, Some(_)) => Ok(plain(false)),
+            (None, None) => Ok(plain(!(truths.contains(&false) || is_last && truths.is_empty()))),
+        }
+    }
+
+    /// The longest downtime in this step, and whose it is. A VM that was switched off is down for its users too.
+    fn worst_loss(&self, lab: &Session, name: Option<&str>) -> Option<(SimDuration, String)> {
+        let since = self.since();
+        let add = |sum, (from, until): (SimTime, SimTime)| sum + until.max(since).since(from.max(since));
+        let vms = availability(lab.world(), lab.log(), lab.now()).into_iter().map(|vm| {
+            let counts = |it: &&lab_view::availability::Span| {
+                it.cause.is_lost() || it.cause == lab_view::availability::Cause::Ordered && it.from >= since
+            };
+            (
+                vm.spans.iter().filter(counts).map(|it| (it.from, it.until)).fold(SimDuration::ZERO, add),
+                vm.name,
+            )
+        });
+        let services = lab.world().services.iter().map(|(id, service)| {
+            let gaps = Downtime::read(id, lab.log(), 0, lab.now()).gaps;
+            (
+                gaps.iter().map(|gap| (gap.from, gap.until)).fold(SimDuration::ZERO, add),
+                service.spec.name.clone(),
+            )
+        });
+        vms.chain(services)
+            .filter(|(_, who)| name.is_none_or(|name| who.is(name)))
+            .max()
+            .map(|(lost, who)| (lost, who.to_string()))
+    }
+
+    fn quorum_kept(&self, lab: &Session) -> Verdict {
+        let mut ledger = Ledger::default();
+        ledger.catch_up(lab.world(), lab.log());
+        let never_stopped = ledger
+            .cluster(lab.world(), lab.now())
+            .is_some_and(|it| it.spans.iter().all(|span| span.until <= self.since()));
+        if never_stopped && lab.world().database().is_some() {
+            Ok(())
+        } else {
+            Err("The cluster has stopped.".to_owned())
+        }
+    }
+}
+
+fn plain(is_met: bool) -> Verdict {
+    if is_met { Ok(()) } else { Err(String::new()) }
+}
+
+fn contains(text: &str, part: &str) -> bool {
+    text.to_lowercase().contains(&part.to_lowercase())
+}
+
+fn missing(name: &str) -> String {
+    format!("The lab has no {name}.")
+}
+
+/// The machines on which a VM or a service really runs.
+fn places(world: &World, name: &str) -> Result<Vec<HostId>, String> {
+    if let Some(service) = world.services.values().find(|service| service.spec.name.is(name)) {
+        return Ok(world.serving(service));
+    }
+    let vm: VmId = world.vms.ids().find(|vm| world.vms[*vm].name.is(name)).ok_or_else(|| missing(name))?;
+    Ok(if matches!(vm_state(world, vm), VmState::Running | VmState::Moving | VmState::Blackout) {
+        vec![world.vm_place(vm)]
+    } else {
+        Vec::new()
+    })
+}
+
+fn online(world: &World, name: &str, host: Option<&str>) -> Verdict {
+    let places = places(world, name)?;
+    if places.is_empty() {
+        return Err(format!("{name} is not running."));
+    }
+    plain(host.is_none_or(|host| places.iter().any(|place| world.host_name(*place).is(host))))
+}
+
+/// The commands that make a part fail, each with the part's name.
+fn losses(world: &World, part: &Part) -> Result<Vec<(String, Command)>, String> {
+    let cut = |host| (world.host_name(host).to_string(), Command::CutPower(vec![host]));
+    Ok(match part {
+        Part::AnyHost => world.hosts.ids().map(cut).collect(),
+        Part::Host(name) => vec![cut(world
+            .hosts
+            .with_guests()
+            .ids()
+            .find(|id| world.hosts[*id].name.is(name))
+            .ok_or_else(|| missing(name))?)],
+        Part::HostOf(name) => {
+            online(world, name, None)?;
+            places(world, name)?.into_iter().map(|place| cut(world.host_under(place))).collect()
+        }
+        Part::Witness => vec![(
+            "the witness".to_owned(),
+            Command::Inject(Fault { name: "WitnessLost", struck: Struck::Witness(world.cluster_id()) }),
+        )],
+        Part::Network(name) => {
+            let network = world
+                .networks
+                .ids()
+                .find(|id| world.networks[*id].name.is(name))
+                .ok_or_else(|| missing(name))?;
+            vec![(format!("the network {name}"), Command::CutNetwork { network, between: None })]
+        }
+    })
+}
+
+fn survives(lab: &Session, name: &str, part: &Part) -> Verdict {
+    online(lab.world(), name, None)?;
+    for (what, loss) in losses(lab.world(), part)? {
+        let mut copy = lab.clone();
+        copy.replay(loss);
+        copy.advance_by(WATCHED);
+        online(copy.world(), name, None).map_err(|_| {
+            format!("In a test, {name} was still down {} after {what} had failed.", span(WATCHED))
+        })?;
+    }
+    Ok(())
+}

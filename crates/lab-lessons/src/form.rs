@@ -1,0 +1,122 @@
+//! The language of checks: short forms for the usual ones, and console lines for all others.
+
+use lab_kernel::SimDuration;
+use lab_shell::Shell;
+
+use crate::lesson::{LessonError, Text};
+
+const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, NAME survives the loss of PART, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, used TEXT, not used TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
+
+/// One clause of a check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Form {
+    /// A VM or service runs; on this machine, if one is named.
+    Online(String, Option<String>),
+    Offline(String),
+    Survives(String, Part),
+    /// Downtime in this step: of one VM or service, or of each.
+    LostAtMost(Option<String>, SimDuration),
+    QuorumKept,
+    QuorumLost,
+    /// Whether a command of this step contains the text.
+    Used(String, bool),
+    CommandsAtMost(usize),
+    /// So long has passed since the last command of this step.
+    After(SimDuration),
+    /// The last error contains the text.
+    Refused(String),
+    Lose(Part),
+    /// Console lines; no value of theirs may be false.
+    Console(String),
+}
+
+/// What a check makes fail.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Part {
+    Host(String),
+    HostOf(String),
+    AnyHost,
+    Witness,
+    Network(String),
+}
+
+/// The clauses of a check, each with its line.
+pub(crate) fn read(test: &Text) -> Vec<(usize, Form)> {
+    let mut clauses = Vec::new();
+    for (number, line) in test.lines().filter(|(_, line)| !line.trim().is_empty()) {
+        let forms: Option<Vec<Form>> = line.trim_end_matches(';').split(';').map(form).collect();
+        match (forms, clauses.last_mut()) {
+            (Some(forms), _) => clauses.extend(forms.into_iter().map(|form| (number, form))),
+            (None, Some((_, Form::Console(script)))) => *script = format!("{script}\n{line}"),
+            (None, _) => clauses.push((number, Form::Console(line.to_owned()))),
+        }
+    }
+    clauses
+}
+
+fn form(clause: &str) -> Option<Form> {
+    let seconds = |text: &str| text.parse().ok().map(|seconds: u32| SimDuration::from_secs(seconds.into()));
+    let words: Vec<&str> = clause.split_whitespace().collect();
+    Some(match words[..] {
+        ["quorum", "kept"] => Form::QuorumKept,
+        ["quorum", "lost"] => Form::QuorumLost,
+        ["used", _, ..] => Form::Used(words[1..].join(" "), true),
+        ["not", "used", _, ..] => Form::Used(words[2..].join(" "), false),
+        ["refused", _, ..] => Form::Refused(words[1..].join(" ")),
+        ["lose", ref what @ ..] => Form::Lose(part(what).filter(|part| *part != Part::AnyHost)?),
+        ["wait", time] => Form::Console(format!("Wait-Lab {time}")),
+        ["after", time, "second" | "seconds"] => Form::After(seconds(time)?),
+        ["at", "most", count, "command" | "commands"] => Form::CommandsAtMost(count.parse().ok()?),
+        ["at", "most", time, "second" | "seconds", "lost"] => Form::LostAtMost(None, seconds(time)?),
+        [ref name @ .., "lost", "at", "most", time, "second" | "seconds"] => {
+            Form::LostAtMost(Some(named(name)?), seconds(time)?)
+        }
+        [ref name @ .., "online"] => Form::Online(named(name)?, None),
+        [ref name @ .., "online", "on", host] => Form::Online(named(name)?, Some(host.to_owned())),
+        [ref name @ .., "offline"] => Form::Offline(named(name)?),
+        _ => {
+            let (name, rest) = words.split_at(words.iter().position(|word| *word == "survives")?);
+            Form::Survives(named(name)?, part(rest.strip_prefix(&["survives", "the", "loss", "of"])?)?)
+        }
+    })
+}
+
+/// Words as a name, unless they look like a console line.
+fn named(words: &[&str]) -> Option<String> {
+    let is_code = words.iter().any(|word| word.starts_with(['-', '$', '|']));
+    (!words.is_empty() && !is_code).then(|| words.join(" "))
+}
+
+fn part(words: &[&str]) -> Option<Part> {
+    Some(match words {
+        ["any", "host"] => Part::AnyHost,
+        ["witness"] | ["the", "witness"] => Part::Witness,
+        ["host-of", name @ ..] => Part::HostOf(named(name)?),
+        ["network", name @ ..] => Part::Network(named(name)?),
+        [host] => Part::Host((*host).to_owned()),
+        _ => return None,
+    })
+}
+
+/// Refuses a line that is neither a form nor could be a console line.
+pub(crate) fn require_readable(field: &str, test: &Text) -> Result<(), LessonError> {
+    for (line, form) in read(&test.filled(&mut |_| Ok("1".to_owned()))?) {
+        let Form::Console(script) = form else { continue };
+        let is_prose = |text: &str| {
+            !text.contains(['$', '(', ')', '{', '}', '#', '|'])
+                && !text.split_whitespace().next().is_some_and(|word| word.contains('-'))
+        };
+        if let Some((line, text)) = (line..).zip(script.lines()).find(|(_, text)| is_prose(text)) {
+            return Err(LessonError::new(
+                line,
+                field,
+                format!(
+                    "'{}' is not understood. Write a console expression, or one of: {FORMS}.",
+                    text.trim()
+                ),
+            ));
+        }
+        Shell::new().start(&script).map_err(|error| crate::console::located(line, field, &error))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,183 @@
+//! What a lesson file says.
+
+use std::fmt;
+
+use lab_units::Era;
+
+/// The panels that a lesson can open.
+pub const PANELS: [&str; 12] = [
+    "datacenter",
+    "migration",
+    "lists",
+    "storage",
+    "quorum",
+    "availability",
+    "services",
+    "console",
+    "events",
+    "timeline",
+    "tree",
+    "details",
+];
+
+/// A lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lesson {
+    /// The file, with line feeds only.
+    pub source: String,
+    /// Its title.
+    pub title: String,
+    /// About how long it takes.
+    pub minutes: u32,
+    /// The version of Windows; `$Windows` in its start.
+    pub windows: Option<Era>,
+    /// How many variants it has; `$Variant` in its start counts from 1.
+    pub variants: u32,
+    /// The chapter of the course.
+    pub chapter: String,
+    /// The exam skill that it practises.
+    pub skill: String,
+    /// The lesson of the course that follows, if it is not the next file.
+    pub next: Option<String>,
+    /// When hints are given.
+    pub hints: Hints,
+    /// The panels that are open at first.
+    pub panels: Vec<&'static str>,
+    pub(crate) steps: Vec<Step>,
+    pub(crate) summary: Text,
+}
+
+/// When a learner may ask for hints.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hints {
+    /// Not at all.
+    Never,
+    /// After so many minutes.
+    After(u32),
+}
+
+/// A piece of the file, and the line on which it begins. It may hold `{{ live values }}`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Text {
+    pub(crate) line: usize,
+    pub(crate) text: String,
+}
+
+/// One task.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Step {
+    pub(crate) title: Text,
+    /// Builds a new lab; without it the lab of the step before goes on.
+    pub(crate) start: Option<Text>,
+    /// The text before the prediction, and the text after it.
+    pub(crate) texts: [Text; 2],
+    pub(crate) question: Option<Question>,
+    /// Label and script.
+    pub(crate) buttons: Vec<(Text, Text)>,
+    pub(crate) checks: Vec<Check>,
+    pub(crate) hints: Vec<Text>,
+    pub(crate) solution: Option<Text>,
+    pub(crate) wrongs: Vec<Wrong>,
+    pub(crate) answer: Text,
+    pub(crate) panels: Vec<&'static str>,
+    pub(crate) speed: Option<u32>,
+}
+
+/// A prediction; in a step without checks, a question about what was learned.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Question {
+    /// What is asked.
+    pub asks: String,
+    /// Each choice, and the reply to it.
+    pub choices: Vec<(String, String)>,
+    /// Which of them is right.
+    pub right: usize,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Check {
+    pub(crate) title: Text,
+    pub(crate) points: u32,
+    pub(crate) test: Text,
+}
+
+/// A wrong way: a script that takes it, a test that recognises it, and the reply.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Wrong {
+    pub(crate) script: Text,
+    pub(crate) when: Text,
+    pub(crate) reply: Text,
+}
+
+/// What is wrong with a lesson, and where.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LessonError {
+    /// The line of the file, from 1.
+    pub line: usize,
+    /// The field or block.
+    pub field: String,
+    /// What is wrong, and what is allowed.
+    pub message: String,
+}
+
+impl Lesson {
+    /// The points of all checks.
+    pub fn points(&self) -> u32 {
+        self.steps.iter().flat_map(|step| &step.checks).map(|check| check.points).sum()
+    }
+
+    /// Tells this text from others. Blank space does not count, because editors change it.
+    pub fn fingerprint(&self) -> u32 {
+        crc32fast::hash(self.source.split_whitespace().collect::<String>().as_bytes())
+    }
+}
+
+impl Text {
+    pub(crate) fn at(line: usize, text: &str) -> Self {
+        Self { line, text: text.to_owned() }
+    }
+
+    pub(crate) fn push(&mut self, line: usize, text: &str) {
+        if self.text.is_empty() {
+            self.line = line;
+        } else {
+            self.text.push('\n');
+        }
+        self.text.push_str(text);
+    }
+
+    /// Its lines with their numbers in the file.
+    pub(crate) fn lines(&self) -> impl Iterator<Item = (usize, &str)> {
+        (self.line..).zip(self.text.lines())
+    }
+
+    /// The text with a value in place of each `{{ expression }}`.
+    pub(crate) fn filled(
+        &self,
+        value: &mut dyn FnMut(Text) -> Result<String, LessonError>,
+    ) -> Result<Text, LessonError> {
+        let (mut text, mut rest) = (String::new(), self.text.as_str());
+        while let Some((before, after)) = rest.split_once("{{") {
+            text.push_str(before);
+            let line = self.line + text.matches('\n').count();
+            let (expression, after) = after
+                .split_once("}}")
+                .ok_or_else(|| LessonError::new(line, "live value", "It has no end. Close it with }}."))?;
+            text += &value(Text::at(line, expression.trim()))?;
+            rest = after;
+        }
+        Ok(Text { line: self.line, text: text + rest })
+    }
+}
+
+impl LessonError {
+    pub(crate) fn new(line: usize, field: &str, message: impl Into<String>) -> Self {
+        Self { line, field: field.to_owned(), message: message.into() }
+    }
+}
+
+impl fmt::Display for LessonError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Line {} of the lesson, {}: {}", self.line, self.field, self.message)
+    }
+}

@@ -1,0 +1,331 @@
+//! Reads a lesson file: fields between two `---` lines, then text with fenced blocks, divided into steps by `##`.
+
+use lab_units::Era;
+
+use crate::form;
+use crate::lesson::{Check, Hints, Lesson, LessonError, PANELS, Question, Step, Text, Wrong};
+
+const FIELDS: &str = "wolfpack, title, minutes, windows, variants, panels, hints, undo, chapter, skill, next";
+const BLOCKS: &str =
+    "start, show, predict, question, button, check, hint, solution, wrong, answer, summary, powershell, text";
+const FENCE: &str = "```";
+const MOST_STEPS: usize = 50;
+
+type Read<T = ()> = Result<T, LessonError>;
+type Lines<'a, 'b> = &'a mut dyn Iterator<Item = (usize, &'b str)>;
+
+impl Lesson {
+    /// Reads the text of a lesson file.
+    ///
+    /// # Errors
+    /// The first mistake in it.
+    pub fn read(text: &str) -> Read<Self> {
+        let source = text.replace(['\u{feff}', '\u{1a}', '\r'], "").replace('\u{a0}', " ");
+        let mut lesson = Self {
+            source: source.clone(),
+            title: String::new(),
+            minutes: 10,
+            windows: None,
+            variants: 1,
+            chapter: String::new(),
+            skill: String::new(),
+            next: None,
+            hints: Hints::After(0),
+            panels: vec!["datacenter", "details", "console", "events"],
+            steps: vec![Step::default()],
+            summary: Text::default(),
+        };
+        let mut lines = (1..).zip(source.lines().map(str::trim_end)).skip_while(|(_, line)| line.is_empty());
+        lesson.read_head(&mut lines)?;
+        while let Some((number, line)) = lines.next() {
+            lesson.read_line(number, line, &mut lines)?;
+        }
+        lesson.require_complete()?;
+        Ok(lesson)
+    }
+
+    fn read_head(&mut self, lines: Lines<'_, '_>) -> Read {
+        let wrong = |line, message| Err(LessonError::new(line, "head", message));
+        let is_rule = |line: &str| !line.is_empty() && line.chars().all(|letter| "-–—".contains(letter));
+        if !lines.next().is_some_and(|(_, line)| is_rule(line)) {
+            return wrong(
+                1,
+                "A lesson begins with a line of three hyphens, followed by fields such as 'title: My lesson'.",
+            );
+        }
+        for (number, line) in lines {
+            match without_comment(line).split_once(':') {
+                _ if is_rule(line) => {
+                    self.steps[0].title.line = number + 1;
+                    return Ok(());
+                }
+                _ if line.is_empty() || line.starts_with('#') => (),
+                Some((field, value)) => self
+                    .set(&field.trim().to_lowercase(), value.trim())
+                    .map_err(|message| LessonError::new(number, field.trim(), message))?,
+                None => {
+                    return wrong(
+                        number,
+                        "Write 'field: value' here, or end the head with a line of three hyphens.",
+                    );
+                }
+            }
+        }
+        wrong(1, "It has no end. Close it with a line of three hyphens.")
+    }
+
+    fn set(&mut self, field: &str, value: &str) -> Result<(), String> {
+        let only = |allowed| {
+            if value == allowed { Ok(()) } else { Err(not_allowed(value, &format!("'{allowed}'"))) }
+        };
+        match field {
+            "wolfpack" => only("lesson 1")?,
+            "undo" => only("own")?,
+            "title" => self.title = value.to_owned(),
+            "chapter" => self.chapter = value.to_owned(),
+            "skill" => self.skill = value.to_owned(),
+            "next" => self.next = Some(value.to_owned()),
+            "minutes" => self.minutes = number(value, 600)?,
+            "variants" => self.variants = number(value, 500)?,
+            "panels" => self.panels = panels(value)?,
+            "windows" => self.windows = Some(windows(value)?),
+            "hints" => {
+                self.hints = hints(value)
+                    .ok_or_else(|| not_allowed(value, "always, never, or a time such as 'after 5 min'"))?
+            }
+            _ => return Err(format!("There is no such field. The fields are: {FIELDS}.")),
+        }
+        Ok(())
+    }
+
+    fn step(&mut self) -> &mut Step {
+        self.steps.last_mut().expect("a lesson begins with one step")
+    }
+
+    fn read_line(&mut self, number: usize, line: &str, rest: Lines<'_, '_>) -> Read {
+        if let Some(title) = line.strip_prefix("## ") {
+            // Whatever stands before the first heading belongs to the first step.
+            if !self.step().title.text.is_empty() || self.step().has_goal() {
+                self.steps.push(Step::default());
+            }
+            self.step().title = Text::at(number, title.trim());
+        } else if let Some(opening) = line.trim_start().strip_prefix(FENCE) {
+            let opening = without_comment(opening);
+            let (kind, label) = opening.split_at(opening.find([' ', ':']).unwrap_or(opening.len()));
+            let body = block(number, kind, rest)?;
+            if kind == "summary" {
+                self.summary = body;
+            } else {
+                self.step().add(kind, Text::at(number, label.trim()), body)?;
+            }
+        } else {
+            self.step().write(number, line);
+        }
+        Ok(())
+    }
+
+    fn require_complete(&self) -> Read {
+        if self.title.is_empty() {
+            return Err(LessonError::new(
+                1,
+                "title",
+                "It is missing. Add a line such as 'title: My lesson' to the head.",
+            ));
+        }
+        let wrong = |step: &Step, field, message| Err(LessonError::new(step.title.line, field, message));
+        if self.steps[0].start.is_none() {
+            return wrong(
+                &self.steps[0],
+                "start",
+                "It is missing. Add a start block with the script that builds the lab.",
+            );
+        }
+        if let Some(step) = self.steps.get(MOST_STEPS) {
+            return wrong(step, "step", "A lesson has at most 50 steps.");
+        }
+        self.steps.iter().find(|step| !step.has_goal()).map_or(Ok(()), |step| {
+            wrong(step, "check", "This step has no goal. Add a check block or a question block.")
+        })
+    }
+}
+
+impl Step {
+    fn has_goal(&self) -> bool {
+        self.question.is_some() || !self.checks.is_empty()
+    }
+
+    fn write(&mut self, number: usize, line: &str) {
+        self.texts[usize::from(self.question.is_some())].push(number, line);
+    }
+
+    fn add(&mut self, kind: &str, label: Text, body: Text) -> Read {
+        let line = label.line;
+        let wrong = |message: &str| Err(LessonError::new(line, kind, message));
+        let once = |was_there: bool| {
+            if was_there {
+                wrong("A step has only one. Begin the next step with '## ' and its title.")
+            } else {
+                Ok(())
+            }
+        };
+        match kind {
+            "start" => once(self.start.replace(body).is_some())?,
+            "solution" => once(self.solution.replace(body).is_some())?,
+            "answer" => once(!std::mem::replace(&mut self.answer, body).text.is_empty())?,
+            "predict" | "question" => once(self.question.replace(question(kind, &body)?).is_some())?,
+            "button" if label.text.is_empty() => return wrong("Write its label after the word 'button'."),
+            "button" => self.buttons.push((label, body)),
+            "check" => self.checks.push(check(&label, body)?),
+            "hint" => self.hints.push(body),
+            "wrong" => self.wrongs.push(wrong_way(&body)?),
+            "show" => body.lines().try_for_each(|(line, text)| {
+                self.show(text).map_err(|message| LessonError::new(line, kind, message))
+            })?,
+            "" | "powershell" | "text" => self.write(line, &format!("{FENCE}\n{}\n{FENCE}", body.text)),
+            _ => return wrong(&format!("There is no such block. The blocks are: {BLOCKS}.")),
+        }
+        Ok(())
+    }
+
+    fn show(&mut self, line: &str) -> Result<(), String> {
+        match line.split_once(':').map(|(field, value)| (field.trim(), value.trim())) {
+            Some(("panels", value)) => self.panels = panels(value)?,
+            Some(("speed", value @ ("1" | "10" | "100"))) => self.speed = value.parse().ok(),
+            None if line.is_empty() => (),
+            _ => return Err(not_allowed(line, "'panels: …', or 'speed:' with 1, 10 or 100")),
+        }
+        Ok(())
+    }
+}
+
+/// The lines up to the closing fence.
+fn block(opened: usize, kind: &str, lines: Lines<'_, '_>) -> Read<Text> {
+    let mut body = Text::default();
+    for (number, line) in lines {
+        match line.trim_start().strip_prefix(FENCE) {
+            Some("") if body.text.is_empty() => {
+                return Err(LessonError::new(opened, kind, "The block is empty. Fill it or remove it."));
+            }
+            Some("") => return Ok(body),
+            Some(_) => break,
+            None => body.push(number, line),
+        }
+    }
+    Err(LessonError::new(opened, kind, "The block has no end. Close it with a line of three backticks."))
+}
+
+/// `2 points: SQL1 runs`, or a title alone for one point.
+fn check(label: &Text, test: Text) -> Read<Check> {
+    let wrong = |message: String| LessonError::new(label.line, "check", message);
+    let counted = label
+        .text
+        .split_once(':')
+        .and_then(|(points, title)| Some((points.trim_end_matches('s').strip_suffix(" point")?, title)));
+    let (points, title) = counted.unwrap_or(("1", label.text.trim_start_matches(':')));
+    if title.trim().is_empty() {
+        return Err(wrong("It has no title. Write, for example: check 2 points: SQL1 runs".into()));
+    }
+    form::require_readable("check", &test)?;
+    Ok(Check { title: Text::at(label.line, title.trim()), points: number(points, 100).map_err(wrong)?, test })
+}
+
+fn question(kind: &str, body: &Text) -> Read<Question> {
+    let (mut asks, mut choices, mut right) = (Vec::new(), Vec::<(String, String)>::new(), Vec::new());
+    for (_, line) in body.lines().filter(|(_, line)| !line.is_empty()) {
+        let choice = line
+            .trim_start_matches([' ', '-', '*', '–'])
+            .strip_prefix('[')
+            .and_then(|rest| rest.split_once(']'));
+        match (choice, choices.last_mut()) {
+            (Some((mark, text)), _) => {
+                right.extend(mark.eq_ignore_ascii_case("x").then_some(choices.len()));
+                choices.push((text.trim().to_owned(), String::new()));
+            }
+            (None, Some((_, reply))) => *reply = format!("{reply} {}", line.trim()).trim_start().to_owned(),
+            (None, None) => asks.push(line),
+        }
+    }
+    let wrong = |message: &str| Err(LessonError::new(body.line, kind, message));
+    let ([right], 2.., 1..) = (&right[..], choices.len(), asks.len()) else {
+        return wrong(
+            "Write the question, then two or more choices: '- [x] …' for the one that is right, '- [ ] …' for the others.",
+        );
+    };
+    match choices.iter().enumerate().find(|(at, (_, reply))| at != right && reply.is_empty()) {
+        Some((_, (choice, _))) => {
+            wrong(&format!("'{choice}' has no reply. Write on the line below it why it is wrong."))
+        }
+        None => Ok(Question { asks: asks.join(" "), choices, right: *right }),
+    }
+}
+
+fn wrong_way(body: &Text) -> Read<Wrong> {
+    let misfit = |line| {
+        LessonError::new(
+            line,
+            "wrong",
+            "Each line begins with 'try:', 'when:' or 'say:', and all three are needed.",
+        )
+    };
+    let mut wrong = Wrong::default();
+    for (number, line) in body.lines().filter(|(_, line)| !line.is_empty()) {
+        let (part, text) = match line.trim_start().split_once(':') {
+            Some(("try", text)) => (&mut wrong.script, text),
+            Some(("when", text)) => (&mut wrong.when, text),
+            Some(("say", text)) => (&mut wrong.reply, text),
+            _ => return Err(misfit(number)),
+        };
+        part.push(number, text.trim());
+    }
+    if [&wrong.script, &wrong.when, &wrong.reply].iter().any(|part| part.text.is_empty()) {
+        return Err(misfit(body.line));
+    }
+    form::require_readable("wrong", &wrong.when)?;
+    Ok(wrong)
+}
+
+fn without_comment(line: &str) -> &str {
+    line.split(" # ").next().unwrap_or_default().trim()
+}
+
+fn not_allowed(value: &str, allowed: &str) -> String {
+    format!("'{value}' is not allowed. Write {allowed}.")
+}
+
+fn number(value: &str, most: u32) -> Result<u32, String> {
+    value
+        .parse()
+        .ok()
+        .filter(|number| (1..=most).contains(number))
+        .ok_or_else(|| not_allowed(value, &format!("a whole number from 1 to {most}")))
+}
+
+fn panels(value: &str) -> Result<Vec<&'static str>, String> {
+    let known = |name: &str| {
+        PANELS
+            .into_iter()
+            .find(|panel| panel.eq_ignore_ascii_case(name))
+            .ok_or_else(|| not_allowed(name, &format!("some of: {}", PANELS.join(", "))))
+    };
+    value.split(',').map(|name| known(name.trim())).collect()
+}
+
+/// `2012R2`, as `-Era` takes it.
+pub(crate) fn short(version: &str) -> String {
+    version.trim_start_matches("Windows Server").replace(' ', "").to_uppercase()
+}
+
+fn windows(value: &str) -> Result<Era, String> {
+    let names = Era::ALL.map(|era| short(&era.to_string()));
+    let found = names.iter().position(|name| *name == short(value));
+    found.map(|at| Era::ALL[at]).ok_or_else(|| not_allowed(value, &format!("one of: {}", names.join(", "))))
+}
+
+fn hints(value: &str) -> Option<Hints> {
+    match value.split_whitespace().collect::<Vec<_>>()[..] {
+        ["never"] => Some(Hints::Never),
+        ["always"] => Some(Hints::After(0)),
+        ["after", minutes, "min" | "minute" | "minutes"] => minutes.parse().ok().map(Hints::After),
+        _ => None,
+    }
+}

@@ -1,0 +1,111 @@
+//! An attempt as a link, `#x1.…`.
+//!
+//! The link holds no points. For each step that was passed it holds the run that passed it, and opening the link plays
+//! and checks those runs again.
+
+use std::rc::Rc;
+
+use lab_session::Session;
+use lab_session::link::{LinkError, Part, lesson as link};
+use serde::{Deserialize, Serialize};
+
+use crate::{Attempt, Lesson, Phase};
+
+/// What a lesson link says. The order of the fields is the format, for ever.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Saved {
+    /// The lesson file; empty in a hand-in, whose reader has it.
+    pub source: String,
+    /// See [`Lesson::fingerprint`].
+    pub fingerprint: u32,
+    /// The variant, from 1.
+    pub variant: u32,
+    /// The learner's name; empty except in a hand-in.
+    pub learner: String,
+    /// How long the learner has worked, by the learner's own clock.
+    pub seconds: u32,
+    steps: Vec<SavedStep>,
+    is_over: bool,
+    /// The run on show; empty before the lesson is begun.
+    run: Vec<u8>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct SavedStep {
+    picked: Option<u16>,
+    rungs: u16,
+    passed: Option<Vec<u8>>,
+}
+
+impl Saved {
+    /// A lesson that nobody has begun.
+    pub fn fresh(lesson: &Lesson, variant: u32) -> Self {
+        Self { source: lesson.source.clone(), fingerprint: lesson.fingerprint(), variant, ..Self::default() }
+    }
+
+    /// An attempt with its lab.
+    ///
+    /// # Errors
+    /// When there is more in it than links may hold.
+    pub fn of(attempt: &Attempt, session: &Session) -> Result<Self, LinkError> {
+        let mut steps = Vec::new();
+        for record in &attempt.records {
+            steps.push(SavedStep {
+                picked: record.picked.map(|at| at as u16),
+                rungs: record.rungs as u16,
+                passed: record.passed.as_ref().map(link::so_far).transpose()?,
+            });
+        }
+        Ok(Self {
+            steps,
+            is_over: attempt.is_over,
+            run: link::whole(session)?,
+            ..Self::fresh(&attempt.lesson, attempt.variant)
+        })
+    }
+
+    /// The link, from `#` on.
+    ///
+    /// # Errors
+    /// When there is more in it than links may hold.
+    pub fn link(&self) -> Result<String, LinkError> {
+        link::wrap(&postcard::to_allocvec(self).expect("numbers and texts can be written into memory"))
+    }
+
+    /// Reads the link in a text; runs nothing.
+    ///
+    /// # Errors
+    /// What is wrong with it.
+    pub fn read(text: &str) -> Result<Self, LinkError> {
+        postcard::from_bytes(&link::unwrap(text)?).map_err(|_| LinkError::Damaged(Part::Tables))
+    }
+
+    /// Plays the attempt again. It ends early at a step whose run does not meet the checks; that step's number is the
+    /// third value.
+    ///
+    /// # Errors
+    /// A sentence that says what is wrong with the link or the lesson.
+    pub fn play(&self, lesson: Rc<Lesson>) -> Result<(Attempt, Session, Option<usize>), String> {
+        let (mut attempt, mut session) = Attempt::begin(lesson, self.variant).map_err(said)?;
+        for (number, step) in (1..=attempt.lesson.steps.len()).zip(&self.steps) {
+            attempt.record_mut().rungs = step.rungs.into();
+            step.picked.into_iter().for_each(|choice| attempt.pick(choice.into()));
+            let Some(run) = &step.passed else { break };
+            session = link::play(&session.at_origin(), run).map_err(said)?;
+            if attempt.look(&session, "").map_err(said)?.phase != Phase::Passed {
+                return Ok((attempt, session, Some(number)));
+            }
+            if number < self.steps.len() || self.is_over {
+                attempt.advance(&mut session).map_err(said)?;
+            }
+        }
+        if !self.run.is_empty() {
+            session = link::play(&session.at_origin(), &self.run).map_err(said)?;
+        }
+        Ok((attempt, session, None))
+    }
+}
+
+pub(crate) fn said(error: impl std::fmt::Display) -> String {
+    error.to_string()
+}

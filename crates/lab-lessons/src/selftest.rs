@@ -1,0 +1,134 @@
+//! Plays a lesson as learners would: doing nothing, by each wrong way, and by its solution.
+
+use std::rc::Rc;
+
+use lab_kernel::SimDuration;
+use lab_session::Session;
+
+use crate::console::{first_error, require_clean};
+use crate::lesson::{Step, Wrong};
+use crate::{Attempt, Card, Lesson, LessonError, Phase, Saved};
+
+/// Seconds between the looks at a lab in which time runs; together half an hour.
+const LOOKS: [u64; 10] = [0, 1, 4, 10, 15, 30, 60, 180, 300, 1_200];
+
+/// What a variant showed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Report {
+    /// How many wrong ways got their reply.
+    pub wrong_ways: usize,
+    /// The explanation after each step, with its live values.
+    pub answers: Vec<String>,
+}
+
+/// Tests one variant.
+///
+/// # Errors
+/// The first thing that does not go as the lesson says.
+pub fn test(lesson: &Rc<Lesson>, variant: u32) -> Result<Report, LessonError> {
+    let (mut attempt, mut session) = Attempt::begin(lesson.clone(), variant)?;
+    let mut report = Report::default();
+    for step in &lesson.steps {
+        attempt.look(&session, "")?;
+        step.question.iter().for_each(|question| attempt.pick(question.right));
+        if !step.checks.is_empty() {
+            unsolved(&mut attempt, step)?;
+            step.wrongs.iter().try_for_each(|wrong| wrong_way(&mut attempt, wrong))?;
+            report.wrong_ways += step.wrongs.len();
+            solved(&mut attempt, step, &mut session)?;
+        }
+        report.answers.push(attempt.look(&session, "")?.text);
+        attempt.advance(&mut session)?;
+    }
+    let end = attempt.look(&session, "")?;
+    let again = Saved::of(&attempt, &session).ok().and_then(|saved| saved.play(lesson.clone()).ok());
+    if again.and_then(|(mut attempt, session, _)| attempt.look(&session, "").ok()) != Some(end) {
+        return Err(LessonError::new(
+            1,
+            "check",
+            "The solved lesson gives another result when its link is opened.",
+        ));
+    }
+    Ok(report)
+}
+
+/// Lets time run until the step is passed; the last card, and every reply on the way.
+fn watch(
+    attempt: &mut Attempt,
+    session: &mut Session,
+    error: &str,
+) -> Result<(Card, Vec<String>), LessonError> {
+    let (mut card, mut replies) = (Card::default(), Vec::new());
+    for seconds in LOOKS {
+        session.advance_by(SimDuration::from_secs(seconds));
+        card = attempt.look(session, error)?;
+        replies.extend(card.reply.clone());
+        if card.phase == Phase::Passed {
+            break;
+        }
+    }
+    Ok((card, replies))
+}
+
+fn unsolved(attempt: &mut Attempt, step: &Step) -> Result<(), LessonError> {
+    (0..=step.hints.len()).for_each(|_| attempt.hint());
+    for (button, (_, script)) in step.buttons.iter().enumerate() {
+        let (_, outcome) = attempt.press(button, &mut attempt.begun.clone())?;
+        outcome
+            .error
+            .map_or(Ok(()), |mistake| Err(crate::console::located(script.line, "button", &mistake)))?;
+    }
+    match watch(attempt, &mut attempt.begun.clone(), "")? {
+        (Card { phase: Phase::Passed, .. }, _) => Err(LessonError::new(
+            step.checks[0].title.line,
+            "check",
+            "The step is passed although nothing was done.",
+        )),
+        (_, replies) => require_no_reply(step, &replies, "although nothing was done"),
+    }
+}
+
+fn require_no_reply(step: &Step, replies: &[String], when: &str) -> Result<(), LessonError> {
+    replies.first().map_or(Ok(()), |reply| {
+        Err(LessonError::new(
+            step.wrongs[0].when.line,
+            "wrong",
+            format!("The reply '{reply}' is given {when}."),
+        ))
+    })
+}
+
+fn wrong_way(attempt: &mut Attempt, wrong: &Wrong) -> Result<(), LessonError> {
+    let mut session = attempt.begun.clone();
+    let script = attempt.judge(&session, "").fill(&wrong.script)?;
+    let outcome = attempt.console.run("wrong", &script, &mut session)?;
+    let error = first_error(&outcome).map(|error| error.message.clone()).unwrap_or_default();
+    let (card, _) = watch(attempt, &mut session, &error)?;
+    let message = match card.reply {
+        _ if card.phase == Phase::Passed => "This wrong way passes the step.".to_owned(),
+        Some(reply) if reply == attempt.judge(&session, "").fill(&wrong.reply)?.text => return Ok(()),
+        Some(other) => format!("This wrong way gets the reply of another: '{other}'"),
+        None => format!("'when:' does not recognise this wrong way. {error}"),
+    };
+    Err(LessonError::new(script.line, "wrong", message.trim_end()))
+}
+
+fn solved(attempt: &mut Attempt, step: &Step, session: &mut Session) -> Result<(), LessonError> {
+    let Some(script) = step.solution.as_ref().or(step.buttons.first().map(|(_, script)| script)) else {
+        return Err(LessonError::new(
+            step.checks[0].title.line,
+            "solution",
+            "It is missing. Add a solution block, or a button that solves the step.",
+        ));
+    };
+    require_clean("solution", script, &attempt.solve(session)?.1)?;
+    let (card, replies) = watch(attempt, session, "")?;
+    match card.goals.iter().find(|goal| !goal.is_met) {
+        Some(goal) => Err(LessonError::new(
+            script.line,
+            "solution",
+            format!("It does not meet the check '{}'. {}", goal.title, goal.why).trim_end(),
+        )),
+        None => require_no_reply(step, &replies, "to the solution"),
+    }
+}

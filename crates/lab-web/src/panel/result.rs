@@ -1,0 +1,76 @@
+//! The card below the picture that answers the last command: what came of it, what is waited for, and "Why?".
+
+use lab_kernel::{EventId, SimTime};
+use lab_view::availability::Ledger;
+use yew::prelude::*;
+
+use super::aftermath::aftermath;
+use crate::desk::{Desk, Dialogue};
+use crate::lab::{Lab, use_lab};
+use crate::show::room::is_large;
+use crate::store::Store;
+use crate::trip;
+use crate::widget::action::{Action, Weight};
+use crate::widget::icon::Icon;
+use crate::widget::status::{Mark, dot};
+
+/// What came of a command so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Outcome {
+    pub(super) mark: Mark,
+    pub(super) text: String,
+    /// The event whose causes explain it.
+    pub(super) event: Option<EventId>,
+    /// When the cluster stops waiting for a lost node.
+    pub(super) deadline: Option<SimTime>,
+}
+
+/// The ledger of thousands of VMs takes more than a frame to read, so a large lab is read seldom while time runs.
+fn shape(lab: &Lab, (): &()) -> (crate::lab::Given, u64, u64) {
+    let looks = if is_large(lab.session.world()) { 0.3 } else { 4.0 };
+    (
+        lab.given(),
+        if lab.is_running { 0 } else { lab.session.revision() },
+        crate::pump::beat(lab.is_running, looks),
+    )
+}
+
+#[component]
+pub(super) fn ResultCard() -> Html {
+    let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
+    let desk = use_context::<Store<Desk>>().expect("the page provides the desk");
+    let (shape, ledger, closed) = (use_lab((), shape), use_mut_ref(Ledger::default), use_state_eq(|| None));
+    let outcome = use_memo(shape, |_| lab.read(|lab| aftermath(lab, &mut ledger.borrow_mut())));
+    let deadline = (*outcome).as_ref().and_then(|it| it.deadline);
+    let left = use_lab(deadline, |lab, end| {
+        end.filter(|end| *end > lab.session.now()).map(|end| end.since(lab.session.now()).as_millis() / 1_000)
+    });
+    let Some(Outcome { mark, text, event, .. }) = (*outcome).as_ref().filter(|_| *closed != Some(shape.0))
+    else {
+        return Html::default();
+    };
+    let why = event.map(|event| {
+        let open = Callback::from(move |()| desk.write(|d| d.dialogue = Some(Dialogue::Why(event.0.into()))));
+        Action { icon: Some(Icon::Why), ..Action::text("Why?", open) }
+    });
+    let skip = deadline.map(|end| {
+        let jump = Callback::from(move |()| {
+            let mut trip = lab.read(|lab| lab.seek(end));
+            trip.arrive = Box::new(|lab, session| {
+                (lab.session, lab.is_running) = (session, true);
+                None
+            });
+            trip::set_out(&lab, trip);
+        });
+        Action { weight: Weight::Primary, ..Action::text("Skip the wait", jump) }
+    });
+    let close =
+        Action::icon("Hide this result", Icon::Close, Callback::from(move |()| closed.set(Some(shape.0))));
+    html! {
+        <section class={classes!("result", mark.class())} aria-label="Result">
+            <p role="status">{ dot(*mark) }<span>{ text }</span></p>
+            if let Some(left) = left { <strong role="timer">{ format!("{}:{:02} left", left / 60, left % 60) }</strong> }
+            { for [skip, why, Some(close)].into_iter().flatten().map(Action::html) }
+        </section>
+    }
+}

@@ -1,0 +1,60 @@
+//! Lessons on the page. `lab-lessons` decides everything; this part draws it and lets time run.
+
+mod course;
+mod pane;
+mod prose;
+mod sheet;
+mod sitting;
+
+use std::rc::Rc;
+
+use lab_lessons::{Lesson, Saved};
+
+use crate::address::{Sheet, Wish};
+use crate::lab::Lab;
+use crate::parts::School;
+use crate::widget::action::Reason;
+
+/// See [`crate::parts`].
+pub(crate) struct Lessons;
+
+impl School for Lessons {
+    fn open(&self, wish: &Wish, link: Option<&str>) -> Result<(Lab, Vec<String>), Reason> {
+        let saved = match (link, wish) {
+            (Some(link), _) => Saved::read(link).map_err(said)?,
+            (None, wish) => of_course(&wish.fragment())?,
+        };
+        open(&saved, wish)
+    }
+
+    fn show(&self, sheet: Sheet) {
+        sheet::show(sheet);
+    }
+}
+
+/// The lesson at `lesson-NAME` or `lesson-NAME/VARIANT`.
+fn of_course(fragment: &str) -> Result<Saved, Reason> {
+    let wanted = fragment.trim_start_matches("lesson-");
+    let (name, variant) = wanted.split_once('/').unwrap_or((wanted, "1"));
+    let found = lab_lessons::course::lessons().find(|(known, _)| *known == name).zip(variant.parse().ok());
+    let ((_, lesson), variant) = found
+        .ok_or_else(|| said(format!("The course has no lesson '{wanted}'. Choose one under Course.")))?;
+    Ok(Saved::fresh(&lesson, variant))
+}
+
+fn open(saved: &Saved, wish: &Wish) -> Result<(Lab, Vec<String>), Reason> {
+    let (attempt, session, failed) =
+        saved.play(Rc::new(Lesson::read(&saved.source).map_err(said)?)).map_err(said)?;
+    let mut lab = Lab::around(session, wish);
+    lab.lesson = Some(Rc::new(sitting::Sitting::new(attempt, saved, lab.given().0)));
+    let news = failed.map(|step| {
+        format!(
+            "The saved run does not pass step {step} under today's rules, so the lesson goes on from there."
+        )
+    });
+    Ok((lab, news.into_iter().collect()))
+}
+
+fn said(error: impl std::fmt::Display) -> Reason {
+    Reason { fact: error.to_string().into(), remedy: "".into() }
+}

@@ -1,0 +1,257 @@
+//! The lesson beside the lab: one prompt at a time.
+
+use std::rc::Rc;
+
+use lab_charts::text::counted;
+use lab_lessons::{Card, Goal, Phase, Question, Saved};
+use yew::prelude::*;
+
+use super::course;
+use super::prose::Prose;
+use super::sitting::{Move, Sitting, is_calm};
+use crate::app::{Page, page};
+use crate::desk::{Desk, Dialogue};
+use crate::lab::{Lab, use_lab};
+use crate::parts::Taking;
+use crate::store::use_store;
+use crate::widget::action::{Action, Weight};
+use crate::widget::status::{Mark, dot};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct PaneProps {
+    pub(super) sitting: Rc<Sitting>,
+}
+
+/// What has to change for the checks to be run again; while time runs, three times a second.
+fn shape(lab: &Lab, (): &()) -> (u32, u64, u64, String) {
+    let progress = lab.lesson.as_ref().map_or(0, |lesson| lesson.revision());
+    (
+        progress,
+        if lab.is_running { 0 } else { lab.session.revision() },
+        crate::pump::beat(lab.is_running, 3.0),
+        lab.console.last_error(),
+    )
+}
+
+#[component]
+pub(super) fn Pane(PaneProps { sitting }: &PaneProps) -> Html {
+    let page = page().expect("a lesson is drawn in a page");
+    let shape = use_lab((), shape);
+    let (is_in_wizard, is_simple) =
+        use_store((), |d: &Desk, ()| (matches!(d.dialogue, Some(Dialogue::Wizard(_))), d.simple.is_some()));
+    let card = use_memo((shape, is_in_wizard), |_| page.lab.read(|lab| sitting.look(lab, is_in_wizard)));
+    let place = (*card).as_ref().map_or(((0, 1), Phase::Asking), |card| (card.step, card.phase));
+    use_stage(&page, sitting, place);
+    let mut draw = Draw { page, sitting, prose: Prose::default() };
+    let ((step, steps), phase) = place;
+    let done = step + usize::from(matches!(phase, Phase::Passed | Phase::Summary));
+    html! {
+        <section id="lesson" class="lesson" aria-label="Lesson">
+            <header>
+                <p class="quiet small"><span>{ sitting.title() }</span><span>{ format!("Step {} of {steps}", step + 1) }</span></p>
+                <progress max={steps.to_string()} value={done.to_string()} aria-label="Steps done"></progress>
+            </header>
+            <div class="lesson-card" key={format!("{step} {phase:?}")}>
+                { match &*card { Ok(card) => draw.card(card), Err(error) => html! { <p role="alert">{ error.to_string() }</p> } } }
+            </div>
+            <footer>
+                <a class="button plain" href="#learn">{ "All lessons" }</a>
+                { draw.layout_button(is_simple) }
+            </footer>
+        </section>
+    }
+}
+
+/// Sets the stage for each phase. Time runs after a command, and stops when the step is passed or all is calm.
+#[hook]
+fn use_stage(page: &Page, sitting: &Rc<Sitting>, place: ((usize, usize), Phase)) {
+    let (commands, is_calm) =
+        use_lab((), |lab, ()| ((lab.branch(), lab.session.journal().len()), is_calm(&lab.session)));
+    let known = use_mut_ref(|| commands.1);
+    use_effect_with((page.clone(), commands, is_calm), move |(page, (_, commands), is_calm)| {
+        let is_new = *commands > known.replace(*commands);
+        if is_new || *is_calm {
+            page.lab.write(|lab| lab.is_running = is_new);
+        }
+    });
+    use_effect_with((page.clone(), sitting.clone(), place), |(page, sitting, (_, phase))| {
+        let speed = sitting.attempt.borrow().speed() * 1_000;
+        page.lab.write(|lab| (lab.is_running, lab.speed_permille) = (false, speed));
+        match phase {
+            Phase::Asking | Phase::Doing => page.desk.write(|d| {
+                if d.simple.is_some() {
+                    d.show_only(&sitting.panels())
+                } else {
+                    d.open_all(&sitting.panels())
+                }
+            }),
+            Phase::Summary => course::finish(&sitting.lesson()),
+            Phase::Passed => (),
+        }
+        // After the page's own first move of the focus.
+        yew::platform::spawn_local(async { crate::dom::focus_id("lesson-title") });
+    });
+}
+
+struct Draw<'a> {
+    page: Page,
+    sitting: &'a Rc<Sitting>,
+    prose: Prose,
+}
+
+impl Draw<'_> {
+    fn action(&self, label: &str, weight: Weight, what: Move) -> Html {
+        let (page, sitting) = (self.page.clone(), self.sitting.clone());
+        let onpress = Callback::from(move |()| {
+            if let Err(reason) = page.lab.write(|lab| sitting.make(lab, what)) {
+                page.desk.write(|d| d.refuse(&reason));
+            }
+        });
+        Action { weight, once: true, ..Action::text(label.to_owned(), onpress) }.html()
+    }
+
+    fn layout_button(&self, is_simple: bool) -> Html {
+        let (desk, sitting) = (self.page.desk.clone(), self.sitting.clone());
+        let onpress = Callback::from(move |()| {
+            desk.write(|d| if is_simple { d.show_all() } else { d.show_only(&sitting.panels()) })
+        });
+        Action {
+            weight: Weight::Plain,
+            ..Action::text(if is_simple { "All panels" } else { "Fewer panels" }, onpress)
+        }
+        .html()
+    }
+
+    fn card(&mut self, card: &Card) -> Html {
+        let title = match card.phase {
+            Phase::Summary => "What to remember",
+            _ if card.title.is_empty() => "Your task",
+            _ => &card.title,
+        };
+        let body = match card.phase {
+            Phase::Asking => self.asking(card),
+            Phase::Doing => self.doing(card),
+            Phase::Passed => self.passed(card),
+            Phase::Summary => self.summary(card),
+        };
+        html! { <><h2 id="lesson-title" tabindex="-1">{ title }</h2>{ body }</> }
+    }
+
+    fn asking(&mut self, card: &Card) -> Html {
+        let Some(question) = &card.question else { return Html::default() };
+        html! {
+            <>
+                { self.prose.text(&card.text) }
+                <p id="lesson-asks" class="lesson-asks">{ self.prose.line(&question.asks) }</p>
+                <div class="lesson-choices" role="group" aria-labelledby="lesson-asks">
+                    { for question.choices.iter().enumerate().map(|(at, (choice, _))| self.action(choice, Weight::Normal, Move::Pick(at))) }
+                </div>
+                <div role="status">{ for card.picked.map(|picked| self.verdict(question, picked)) }</div>
+            </>
+        }
+    }
+
+    /// The reply to the learner's choice.
+    fn verdict(&mut self, question: &Question, picked: usize) -> Html {
+        let (choice, reply) = &question.choices[picked];
+        let (mark, word) =
+            if picked == question.right { (Mark::Ok, "Right") } else { (Mark::Warn, "Not quite") };
+        html! { <p class={classes!("lesson-note", mark.class())}><strong>{ word }{ ". " }</strong>{ format!("You chose “{choice}”. ") }{ self.prose.line(reply) }</p> }
+    }
+
+    fn doing(&mut self, card: &Card) -> Html {
+        let predicted = card.question.as_ref().zip(card.picked).map(|(question, at)| &question.choices[at].0);
+        let weight = if card.buttons.len() == 1 && card.next_rung.is_none() && card.hints.is_empty() {
+            Weight::Primary
+        } else {
+            Weight::Normal
+        };
+        html! {
+            <>
+                if let Some(choice) = predicted { <p class="quiet">{ format!("You predicted “{choice}”. Now find out.") }</p> }
+                { self.prose.text(&card.text) }
+                <div class="lesson-buttons">{ for card.buttons.iter().enumerate().map(|(at, label)| self.action(label, weight, Move::Press(at))) }</div>
+                <div role="status">
+                    { self.printed() }
+                    if let Some(reply) = &card.reply { <div class="lesson-note is-warn">{ self.prose.text(reply) }</div> }
+                </div>
+                { goals(&card.goals) }
+                <div role="status">
+                    { for card.hints.iter().map(|hint| html! { <div class="lesson-note">{ self.prose.text(hint) }</div> }) }
+                    if let Some(solution) = &card.solution { <pre>{ solution.replace(" | Out-Null", "") }</pre> }
+                </div>
+                <div class="lesson-tools">
+                    { for card.next_rung.map(|label| (label, Move::Hint)).or(card.solution.as_ref().map(|_| ("Do it for me", Move::Solve))).map(|(label, what)| self.action(label, Weight::Normal, what)) }
+                    { self.action("Start this step again", Weight::Plain, Move::RestartStep) }
+                </div>
+            </>
+        }
+    }
+
+    fn printed(&self) -> Html {
+        let printed = self.sitting.printed.borrow();
+        if printed.trim().is_empty() {
+            Html::default()
+        } else {
+            html! { <pre>{ printed.trim_matches('\n') }</pre> }
+        }
+    }
+
+    fn passed(&mut self, card: &Card) -> Html {
+        html! {
+            <>
+                { goals(&card.goals) }
+                if let Some((question, picked)) = card.question.as_ref().zip(card.picked) {
+                    <p class="quiet">{ self.prose.line(&question.asks) }</p>
+                    { self.verdict(question, picked) }
+                }
+                { self.prose.text(&card.text) }
+                <div class="lesson-tools">{ self.action(if card.step.0 + 1 < card.step.1 { "Next step" } else { "Finish" }, Weight::Primary, Move::Advance) }</div>
+            </>
+        }
+    }
+
+    fn summary(&mut self, card: &Card) -> Html {
+        let (attempt, page) = (self.sitting.attempt.borrow(), self.page.clone());
+        // In a class each learner keeps the variant that was handed out.
+        let has_others = attempt.lesson.variants > 1 && course::name_of(&attempt.lesson).is_some();
+        let fresh = Saved::fresh(
+            &attempt.lesson,
+            if has_others { attempt.variant % attempt.lesson.variants + 1 } else { attempt.variant },
+        );
+        let again = Callback::from(move |()| match super::open(&fresh, &crate::address::wish()) {
+            Ok((lab, _)) => page.open(lab),
+            Err(reason) => page.desk.write(|d| d.refuse(&reason)),
+        });
+        let score = format!(
+            "Lesson done: {}, {} used.",
+            counted(card.points as usize, "point"),
+            counted(attempt.hints_used(), "hint")
+        );
+        html! {
+            <>
+                <p class="lesson-note is-ok">{ score }</p>
+                { self.prose.text(&card.text) }
+                <div class="lesson-tools">
+                    if let Some((name, next)) = lab_lessons::course::after(&attempt.lesson) {
+                        <a class="button primary" href={format!("#lesson-{name}")}>{ format!("Next: {}", next.title) }</a>
+                    }
+                    { Action::text(if has_others { "Try another variant" } else { "Do it again" }, again).html() }
+                </div>
+            </>
+        }
+    }
+}
+
+fn goals(goals: &[Goal]) -> Html {
+    let goal = |goal: &Goal| {
+        html! {
+            <li>
+                { dot(if goal.is_met { Mark::Ok } else { Mark::Off }) }
+                <p><span class="quiet">{ if goal.is_met { "Done: " } else { "Goal: " } }</span>{ &goal.title }<span class="quiet small">{ &goal.why }</span></p>
+                <span class="quiet small">{ counted(goal.points as usize, "point") }</span>
+            </li>
+        }
+    };
+    html! { if !goals.is_empty() { <ul class="lesson-goals" aria-label="Goals">{ for goals.iter().map(goal) }</ul> } }
+}

@@ -1,0 +1,50 @@
+//! The frame of the pages that have no lab.
+
+use std::cell::RefCell;
+
+use yew::AppHandle;
+use yew::prelude::*;
+
+use crate::address::Sheet;
+use crate::dom;
+
+thread_local! { static SHOWN: RefCell<Option<AppHandle<Frame>>> = const { RefCell::new(None) }; }
+
+/// Draws a page in place of the last one.
+pub(super) fn show(sheet: Sheet) {
+    let props = FrameProps { sheet, visit: crate::pump::wall_ms() };
+    SHOWN.with_borrow_mut(|shown| match shown {
+        Some(frame) => frame.update(props),
+        None => {
+            *shown = dom::by_id("sheet")
+                .map(|root| yew::Renderer::<Frame>::with_root_and_props(root.into(), props).render())
+        }
+    });
+}
+
+#[derive(Clone, Copy, PartialEq, Properties)]
+struct FrameProps {
+    sheet: Sheet,
+    /// Each visit reads the stored progress again.
+    visit: f64,
+}
+
+#[component]
+fn Frame(props: &FrameProps) -> Html {
+    use_effect_with(*props, |_| {
+        dom::focus_id("sheet-title");
+        gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+    });
+    let (title, body) = match props.sheet {
+        Sheet::Course => ("The course", super::course::list()),
+    };
+    html! {
+        <div class="front sheet">
+            <header class="front-bar">
+                { crate::widget::icon::mark() }<a class="name" href="#">{ "Wolfpack" }</a>
+                <nav aria-label="Pages"><a href="#learn">{ "Course" }</a><a href="docs/lessons.html">{ "For trainers" }</a></nav>
+            </header>
+            <main><h1 id="sheet-title" tabindex="-1">{ title }</h1>{ body }</main>
+        </div>
+    }
+}

@@ -1,0 +1,177 @@
+//! An attempt at a lesson as the page holds it: what the buttons of the pane do, and how time runs.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use lab_kernel::SimDuration;
+use lab_lessons::{Attempt, Card, Hints, Lesson, LessonError, Saved};
+use lab_session::Session;
+use lab_shell::{Item, Outcome};
+use yew::prelude::*;
+
+use super::pane::Pane;
+use super::said;
+use crate::lab::Lab;
+use crate::parts::Taking;
+use crate::pump::wall_ms;
+use crate::widget::action::Reason;
+
+/// While time runs, checks get at most one part in so many of the processor.
+const CHECK_SHARE: f64 = 8.0;
+
+/// Time stops by itself when nothing has happened for so long. The wait for a lost host is shorter.
+const CALM: SimDuration = SimDuration::from_secs(330);
+
+/// What a learner can ask for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Move {
+    Pick(usize),
+    Press(usize),
+    Hint,
+    Solve,
+    RestartStep,
+    Advance,
+}
+
+pub(super) struct Sitting {
+    pub(super) attempt: RefCell<Attempt>,
+    /// What the last button printed.
+    pub(super) printed: RefCell<String>,
+    /// Which lab it belongs to.
+    pub(super) serial: u64,
+    revision: Cell<u32>,
+    /// The wall clock when it began, less the time that was spent on it before.
+    began_ms: f64,
+    /// The last card, and the wall clock from which on the next may be computed while time runs.
+    card: RefCell<(Result<Card, LessonError>, f64)>,
+}
+
+impl PartialEq for Sitting {
+    fn eq(&self, other: &Self) -> bool {
+        self.serial == other.serial
+    }
+}
+
+impl Sitting {
+    pub(super) fn new(attempt: Attempt, saved: &Saved, serial: u64) -> Self {
+        Self {
+            attempt: attempt.into(),
+            printed: RefCell::default(),
+            serial,
+            revision: Cell::new(0),
+            began_ms: wall_ms() - f64::from(saved.seconds) * 1_000.0,
+            card: (Ok(Card::default()), 0.0).into(),
+        }
+    }
+
+    pub(super) fn lesson(&self) -> Rc<Lesson> {
+        self.attempt.borrow().lesson.clone()
+    }
+
+    fn seconds(&self) -> u32 {
+        ((wall_ms() - self.began_ms) / 1_000.0) as u32
+    }
+
+    pub(super) fn saved(&self, session: &Session) -> Result<Saved, Reason> {
+        let mut saved = Saved::of(&self.attempt.borrow(), session).map_err(said)?;
+        saved.seconds = self.seconds();
+        Ok(saved)
+    }
+
+    /// The card for the lab as it is. A wizard that is half done is not judged.
+    pub(super) fn look(&self, lab: &Lab, is_in_wizard: bool) -> Result<Card, LessonError> {
+        let (mut card, began) = (self.card.borrow_mut(), wall_ms());
+        if lab.given().0 == self.serial && !is_in_wizard && (!lab.is_running || began >= card.1) {
+            let mut attempt = self.attempt.borrow_mut();
+            let before = attempt.phase();
+            *card = (
+                attempt.look(&lab.session, &lab.console.last_error()),
+                began + (wall_ms() - began) * CHECK_SHARE,
+            );
+            self.revision.set(self.revision.get() + u32::from(attempt.phase() != before));
+        }
+        card.0.clone()
+    }
+
+    pub(super) fn make(&self, lab: &mut Lab, what: Move) -> Result<(), Reason> {
+        if let (Move::Hint, Hints::After(minutes)) = (what, self.lesson().hints)
+            && self.seconds() / 60 < minutes
+        {
+            return Err(said(format!(
+                "Hints open in {}.",
+                lab_charts::text::counted((minutes - self.seconds() / 60) as usize, "minute")
+            )));
+        }
+        let mut attempt = self.attempt.borrow_mut();
+        self.revision.set(self.revision.get() + 1);
+        self.card.borrow_mut().1 = 0.0;
+        match what {
+            Move::Pick(choice) => attempt.pick(choice),
+            Move::Hint => attempt.hint(),
+            Move::Press(button) => {
+                let ran = attempt.press(button, &mut lab.session).map_err(said)?;
+                self.report(lab, &ran);
+            }
+            Move::Solve => {
+                let ran = attempt.solve(&mut lab.session).map_err(said)?;
+                self.report(lab, &ran);
+                self.printed.take();
+                lab.is_running = true;
+            }
+            Move::RestartStep => {
+                attempt.restart_step(&mut lab.session);
+                self.begin_step(lab, "# The step starts again.");
+            }
+            Move::Advance => {
+                attempt.advance(&mut lab.session).map_err(said)?;
+                self.begin_step(lab, "# Next step.");
+            }
+        }
+        Ok(())
+    }
+
+    fn begin_step(&self, lab: &mut Lab, comment: &str) {
+        self.printed.take();
+        lab.console.mirror(comment);
+        lab.stop_comparing();
+        lab.is_running = false;
+    }
+
+    fn report(&self, lab: &mut Lab, (script, outcome): &(String, Outcome)) {
+        lab.console.report(script, outcome.items.iter().map(crate::prompt::said));
+        let error = outcome
+            .items
+            .iter()
+            .find_map(|item| if let Item::Error(error) = item { Some(error.message.clone()) } else { None });
+        self.printed.replace(error.unwrap_or_else(|| outcome.lines().join("\n")));
+    }
+}
+
+/// Whether the last command has had all its effects.
+pub(super) fn is_calm(session: &Session) -> bool {
+    let command = session.journal()[..session.played()].last().map_or(session.origin(), |entry| entry.time);
+    let last = session.log().iter().next_back().map_or(command, |record| record.time.max(command));
+    session.now().since(last) > CALM && session.world().migrations.values().all(|it| it.ended.is_some())
+}
+
+impl Taking for Sitting {
+    fn title(&self) -> String {
+        self.lesson().title.clone()
+    }
+
+    fn panels(&self) -> Vec<&'static str> {
+        self.attempt.borrow().panels()
+    }
+
+    fn revision(&self) -> u32 {
+        self.revision.get()
+    }
+
+    fn link(&self, session: &Session) -> Result<String, Reason> {
+        self.saved(session)?.link().map_err(said)
+    }
+
+    fn view(self: Rc<Self>) -> Html {
+        html! { <Pane key={self.serial} sitting={self.clone()} /> }
+    }
+}

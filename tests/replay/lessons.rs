@@ -1,0 +1,31 @@
+//! Every variant of every lesson, played unsolved, by its wrong ways and solved. The live values are the kept ones.
+
+use std::rc::Rc;
+
+use lab_lessons::{Lesson, course, selftest};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// `UPDATE_EXPECT=1` writes it; read it before you commit it.
+const KEPT: &str = include_str!("../lesson-values.txt");
+
+#[test]
+fn every_lesson_goes_as_it_says_with_the_kept_values() {
+    let mut values = String::new();
+    for (file, text) in course::FILES {
+        let lesson = Rc::new(Lesson::read(text).unwrap_or_else(|error| panic!("{file}: {error}")));
+        for variant in 1..=lesson.variants {
+            let report = selftest::test(&lesson, variant)
+                .unwrap_or_else(|error| panic!("{file}, variant {variant}: {error}"));
+            let live =
+                report.answers.iter().flat_map(|answer| answer.lines()).filter(|line| !text.contains(line));
+            values.extend(live.map(|line| format!("{}/{variant}: {line}\n", course::name_of(file))));
+        }
+    }
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
+        return std::fs::write("lesson-values.txt", values).expect("the file can be written");
+    }
+    // A new lesson needs no line here.
+    let changed: Vec<&str> = KEPT.lines().filter(|line| !values.lines().any(|now| now == *line)).collect();
+    assert!(changed.is_empty() && KEPT.lines().count() > 20, "{changed:#?}\n{values}");
+}
