@@ -5,7 +5,7 @@ use lab_tests::browser::in_browser;
 use super::steps::{broken, cut_power, escape, press, type_line, wait_for_parts};
 
 #[test]
-fn the_question_of_a_suggestion_is_answered_beside_it() {
+fn the_question_of_a_suggestion_is_answered_below_the_picture() {
     in_browser(|tab| {
         broken(tab);
         tab.find("button", "Try: cut power of HV1").click();
@@ -14,6 +14,8 @@ fn the_question_of_a_suggestion_is_answered_beside_it() {
             tab.text().contains("The cluster has not confirmed the failure yet.")
         });
         type_line(tab, "Wait-Lab 1m");
+        tab.css(".result [role=timer]");
+        tab.find("button", "Skip the wait").click();
         tab.wait_until("the VMs run elsewhere", |tab| tab.text().contains("running on HV2 after"));
         tab.screenshot("answered");
         tab.must_be_accessible();
@@ -40,13 +42,13 @@ fn a_lab_starts_again_with_another_version_and_the_run_before_stays() {
     in_browser(|tab| {
         broken(tab);
         cut_power(tab, 1);
-        tab.find("button", "Version: 2008 R2").click();
-        tab.find("button", "Windows Server 2022").click();
-        tab.find("heading", "Two nodes, one CSV · Windows Server 2022");
+        tab.find("button", "Version: 2022").click();
+        tab.find("button", "Windows Server 2008 R2").click();
+        tab.find("heading", "Two nodes, one CSV · Windows Server 2008 R2");
         tab.find("button", "Pause").click();
         cut_power(tab, 0);
         type_line(tab, "Wait-Lab 1m");
-        tab.wait_for_text("to come back before another node takes over");
+        tab.wait_for_text("running on HV2 after");
         tab.goto("#");
         tab.wait_for_text("last: Stop-LabHost HV2");
     });
@@ -74,7 +76,7 @@ fn two_branches_are_compared_in_one_sentence_and_a_link_can_hold_both() {
         tab.goto("#free");
         type_line(
             tab,
-            "Wait-Lab 1m; New-LabBranch cut; Stop-LabHost HV1 -TurnOff; Wait-Lab 2m; Switch-LabBranch main; Wait-Lab 2m; 'n' + 1",
+            "Wait-Lab 1m; New-LabBranch cut; Stop-LabHost HV1 -TurnOff; Wait-Lab 5m; Switch-LabBranch main; Wait-Lab 5m; 'n' + 1",
         );
         tab.wait_for_text("n1");
         tab.find("button", "Share").click();

@@ -140,7 +140,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "membership §5",
-        "From 2016 on a node that is out of reach is isolated and keeps its VMs for four minutes; one that left three times within an hour is in quarantine for two hours, if no more than a quarter of the nodes are, or one where there are two or three.",
+        "From Windows Server 2016 on, a node that does not answer is isolated and keeps its VMs for four minutes. A node that leaves three times within an hour is quarantined for two hours. At most a quarter of the nodes can be in quarantine; in a cluster of two or three, one node.",
         RESILIENCY,
     ),
     rule(

@@ -110,12 +110,15 @@ fn find(lab: &Lab, (selected, typed): &(Option<Thing>, String)) -> Found {
     let things = if wanted.is_empty() { Vec::new() } else { things(lab, &wanted) };
     let moment = to_moment(lab, typed);
     // Whoever asks what a word means breaks nothing by pressing Enter.
-    let (breaking, harmless): (Vec<Offer>, Vec<Offer>) =
+    let (breaking, mut harmless): (Vec<Offer>, Vec<Offer>) =
         commands.filter(fits).partition(|offer| offer.breaks);
-    let terms = glossary::find(typed)
-        .map(|term| Offer::new(format!("{}: {}", term.word, term.says), "term", Act::Tell(term)));
+    let terms: Vec<Offer> = glossary::find(typed)
+        .map(|term| Offer::new(format!("{}: {}", term.word, term.says), "term", Act::Tell(term)))
+        .collect();
+    // A word that fits many commands leaves room for its meaning.
+    let rest = harmless.split_off(harmless.len().min(MOST - terms.len().min(MOST / 2)));
     let mut all: Vec<Offer> =
-        moment.into_iter().chain(harmless).chain(terms).chain(breaking).chain(things).collect();
+        moment.into_iter().chain(harmless).chain(terms).chain(rest).chain(breaking).chain(things).collect();
     let more = all.len().saturating_sub(MOST);
     all.truncate(MOST);
     // Whether a wizard is of use is asked of those in sight only.

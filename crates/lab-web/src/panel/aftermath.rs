@@ -75,8 +75,9 @@ pub(super) fn aftermath(lab: &Lab, ledger: &mut Ledger) -> Option<Outcome> {
             ),
         );
     }
-    if session.now() <= since && !lab.is_running {
-        return plain(Mark::Moving, "Nothing more happens until you press Run.".to_owned());
+    if session.now() <= since {
+        return plain(Mark::Moving, "Nothing more happens until you press Run.".to_owned())
+            .filter(|_| !lab.is_running);
     }
     if let Some(moving) = world.migrations.values().rev().take(MOST_NAMED).find(|it| it.ended.is_none()) {
         return plain(
@@ -147,7 +148,10 @@ fn downtime(session: &Session, views: &[AvailabilityView], since: SimTime) -> Op
     if let Some(longest) = back.iter().max_by_key(|hit| hit.lost()) {
         let together = back.iter().all(|hit| hit.host == longest.host);
         let names: Vec<String> = back.iter().map(|hit| hit.name.clone()).collect();
-        let parts = longest.took.iter().map(|(cause, time)| part(*cause, *time)).collect();
+        let share = |time: &SimDuration| {
+            if longest.took.len() == 1 { "all of it".to_owned() } else { duration(time.as_nanos()) }
+        };
+        let parts = longest.took.iter().map(|(cause, time)| part(*cause, &share(time))).collect();
         told.push(format!(
             "{} {} running {} after {} of downtime: {}.",
             few(&names),
@@ -194,8 +198,17 @@ fn unharmed(world: &World, command: &Command) -> String {
             |(host, mode)| storage::mode_sentence(world.host_name(host).as_str(), lun.name.as_str(), mode);
         told.extend(storage::redirected(world, id).into_iter().map(sentence));
     }
-    let votes = cluster::cluster(world).and_then(|view| view.votes).filter(|votes| votes.held < votes.total);
-    told.extend(votes.map(|it| format!("It has {} of {} votes and needs {}.", it.held, it.total, it.needed)));
+    let votes = cluster::cluster(world)
+        .and_then(|view| view.votes)
+        .filter(|votes| votes.held < votes.total || matches!(command, Command::Inject(_)));
+    told.extend(votes.map(|it| {
+        format!(
+            "It has {} of {} and needs {}.",
+            it.held,
+            lab_charts::text::counted(it.total.0 as usize, "vote"),
+            it.needed
+        )
+    }));
     told.join(" ")
 }
 
@@ -217,20 +230,20 @@ fn so_far(world: &World, cause: Cause) -> String {
         Cause::QuorumLost => {
             "The cluster has lost quorum: too few votes are left, so no node may run a VM.".to_owned()
         }
+        Cause::Storage => "A VM is paused while its disk does not answer.".to_owned(),
         _ => cause.meaning().to_owned(),
     }
 }
 
-fn part(cause: Cause, time: SimDuration) -> String {
-    let time = duration(time.as_nanos());
+fn part(cause: Cause, time: &str) -> String {
     match cause {
         Cause::Detection => format!("{time} to detect and confirm the failure"),
-        Cause::Waiting => format!("{time} of waiting for the lost node"),
+        Cause::Waiting => format!("{time} waiting for the lost node"),
         Cause::Restart => format!("{time} to start"),
         Cause::Planned => format!("{time} to be stopped and brought back"),
         Cause::Blackout => format!("{time} for the last step of the live migration"),
         Cause::QuorumLost => format!("{time} without quorum"),
-        _ => format!("{time} of “{}”", cause.word()),
+        _ => format!("{time} for “{}”", cause.word()),
     }
 }
 
@@ -257,7 +270,7 @@ mod tests {
         let table = [
             (vec![heartbeat.clone()], "Heartbeats use every cluster network"),
             (vec![storage], "HV1 reaches Volume1"),
-            (vec![witness.clone()], "It has 2 of 3 votes and needs 2."),
+            (vec![witness.clone()], "It has 1 of 1 vote and needs 1."),
             (vec![witness, power.clone()], "are down. The cluster has lost quorum"),
             (vec![off], "You stopped SQL1."),
         ];
@@ -282,7 +295,7 @@ mod tests {
         lab.session.advance_by(SimDuration::from_secs(1));
         let words = aftermath(&lab, &mut Ledger::default()).map(|it| it.text).expect("a host is lost");
         assert!(words.ends_with("down. The cluster has not confirmed the failure yet."), "{words}");
-        lab.session.advance_by(SimDuration::from_secs(120));
+        lab.session.advance_by(SimDuration::from_secs(300));
         let words = aftermath(&lab, &mut Ledger::default()).map(|it| it.text).expect("a host is lost");
         assert!(words.contains("running on HV2 after"), "{words}");
         assert!(words.contains("to detect and confirm the failure"), "{words}");

@@ -40,7 +40,11 @@ impl Panels for Picture {
 /// The picture; `None` if it is too large for this one.
 fn picture(lab: &Lab, _beat: &u64) -> Option<Rc<Topology>> {
     let (world, now) = (lab.session.world(), lab.session.now());
-    (!is_large(world)).then(|| Rc::new(topology(world, now)))
+    let mut view = (!is_large(world)).then(|| topology(world, now))?;
+    // A move that only built the start would be a false clue.
+    let is_own = |it: &lab_world::state::Migration| it.ended.is_none_or(|when| when > lab.session.origin());
+    view.copy = view.copy.filter(|_| world.migrations.values().next_back().is_some_and(is_own));
+    Some(Rc::new(view))
 }
 
 #[component]
@@ -68,21 +72,24 @@ fn Datacenter() -> Html {
             </div>
         };
     };
+    // In the same place with and without a diagram, so that its button keeps the focus.
+    let toolbar = html! { if has_toolbar { <Fetched piece={Piece::Toolbar} /> } };
     if view.hosts.is_empty() && view.rails.is_empty() {
         return html! {
             <div class="stack">
-                <Fetched piece={Piece::Toolbar} />
+                { toolbar }
                 <div class="card empty">
                     <h2>{ "The rack is empty" }</h2>
                     <p>{ "Add hosts, networks and storage with the button above, or with the console:" }</p>
                     <p><code>{ "New-LabNetwork Public -Subnet 10.0.1.0/24" }</code></p>
                 </div>
+                <super::result::ResultCard />
             </div>
         };
     }
     html! {
         <div class="stack">
-            if has_toolbar { <Fetched piece={Piece::Toolbar} /> }
+            { toolbar }
             <div class="card"><Diagram view={(*view).clone()} {selected} {onselect} {is_running} /></div>
             <super::result::ResultCard />
         </div>

@@ -345,7 +345,7 @@ mod tests {
         assert_eq!(go_on(&mut lab), "Cut the power of HV2");
         pass(&mut lab, 1);
         let (2, News::Told(words)) = told(&lab) else { panic!("{:?}", told(&lab)) };
-        assert!(words.starts_with("The host of VM1 has lost power. VM1 is down."), "{words}");
+        assert!(words.starts_with("The host of VM1 has lost power."), "{words}");
         let starts = News::Waits(Mark::Moving, "VM1 starts.".into());
         for _ in 0..60 {
             pass(&mut lab, 1);

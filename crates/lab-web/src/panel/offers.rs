@@ -16,7 +16,7 @@ pub(crate) use self::deeds::wizards;
 use self::fix::{Fix, fix};
 use crate::deed::{self, Deed};
 use crate::desk::{Ask, Desk, Dialogue};
-use crate::lab::{Lab, reason, use_lab_still};
+use crate::lab::{Lab, reason, use_lab, use_lab_still};
 use crate::store::Store;
 use crate::thing::Thing;
 use crate::widget::action::{Action, Reason};
@@ -74,6 +74,7 @@ pub(super) fn Offers(props: &OffersProps) -> Html {
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let desk = use_context::<Store<Desk>>().expect("the page provides the desk");
     let thing = props.thing;
+    let is_lesson = use_lab((), |lab, ()| lab.lesson.is_some());
     let facts = use_lab_still(thing, facts);
     let (refused, open): (Vec<Offer>, Vec<Offer>) =
         use_lab_still(thing, offers).into_iter().partition(|offer| offer.refused.is_some());
@@ -89,10 +90,11 @@ pub(super) fn Offers(props: &OffersProps) -> Html {
             }
             <h3>{ "Set up" }</h3>
             <div class="actions-list">
-                { for wizards.map(|ask| ask_button(&desk, ask)) }
                 { for open.iter().map(|offer| do_button(&offer.deed, &lab, &desk)) }
+                { for wizards.map(|ask| ask_button(&desk, ask)) }
             </div>
-            if !refused.is_empty() {
+            // In a lesson this list would name the cure before anything was tried.
+            if !refused.is_empty() && !is_lesson {
                 <details class="refused">
                     <summary>{ format!("Unavailable now, and why ({})", refused.len()) }</summary>
                     <div class="actions-list">{ for refused.iter().map(|offer| refused_row(offer, &lab, &desk)) }</div>

@@ -111,7 +111,7 @@ fn array_box(
             mark,
             state: state.into(),
         },
-        luns: array.luns.iter().map(lun_chip).collect(),
+        luns: array.luns.iter().map(|lun| lun_chip(world, lun)).collect(),
         fibres: if rail.is_none() { hosts.iter().enumerate().map(fibre).collect() } else { Vec::new() },
         nics: rail
             .map(|rail| Nic { rail, link: if array.up { Link::Up } else { Link::Dark } })
@@ -120,12 +120,18 @@ fn array_box(
     }
 }
 
-fn lun_chip(lun: &LunView) -> Chip {
+fn lun_chip(world: &World, lun: &LunView) -> Chip {
+    let is_witness =
+        world.database().is_some_and(|it| it.witness == Some(lab_cluster::Witness::Disk(lun.id)));
     let (mark, state) = lun_mark(lun.state);
     Chip {
         key: Thing::Lun(lun.id).key(),
         name: lun.name.to_string().into(),
-        note: size(lun.size).into(),
+        note: match lun.state {
+            LunState::Redirected => "redirected".into(),
+            _ if is_witness => "witness".into(),
+            _ => size(lun.size).into(),
+        },
         mark,
         state: state.into(),
     }
@@ -181,14 +187,17 @@ fn copy(world: &World, now: SimTime, hosts: &[HostView]) -> Option<MemoryCopy> {
         && world.vm_instance(view.vm) == Some((state.to, InstanceState::Running));
     let memory = super::microscope::memory_of(world, &view, CELLS)
         .filter(|_| has_arrived || view.stage.is_running())?;
-    let when =
-        if has_arrived { " after pass 1".to_owned() } else { format!(", pass {}", state.passes.len() + 1) };
+    let caption = if has_arrived {
+        "Moved. Picture of pass 1:".to_owned()
+    } else {
+        format!("Memory of {}, pass {}", view.name, state.passes.len() + 1)
+    };
     let position = |id| hosts.iter().position(|host| host.id == id);
     Some(MemoryCopy {
         vm: Thing::Vm(view.vm).key(),
         hosts: (position(state.from)?, position(state.to)?),
         cells: memory.cells,
-        caption: format!("Memory of {}{when}", view.name),
+        caption,
         has_arrived,
     })
 }
