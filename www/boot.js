@@ -21,8 +21,8 @@
 
   // What stands in the way, as far as it can be known before the program is loaded.
   function obstacle() {
-    if (location.protocol === "file:") {
-      return "it was opened as a file: put its folder on a web server and open it by http or https";
+    if (location.protocol === "file:" && !window.oneFile) {
+      return "it was opened as a file: open wolfpack.html in the same folder, which needs no server";
     }
     // learn.microsoft.com/deployedge/microsoft-edge-policies#defaultjavascriptjitsetting
     if (!window.WebAssembly) {
@@ -33,6 +33,9 @@
     // The host's policy applies as well as the page's own (w3.org/TR/CSP3/#multiple-policies).
     if (!attempt(() => new WebAssembly.Module(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0)))) {
       return "the server's Content-Security-Policy forbids WebAssembly: ask its administrator to add 'wasm-unsafe-eval' to script-src";
+    }
+    if (!attempt(() => (document.createElement("p").innerHTML = "chart"))) {
+      return "the server's Content-Security-Policy requires Trusted Types: ask its administrator to remove require-trusted-types-for for this folder";
     }
   }
 
@@ -84,9 +87,12 @@
     if (cause) return fail(cause);
     // On a slow line the front page would invite a click that replaces the link.
     if (/^#[a-z]\d+\./.test(location.hash)) say("Opening the run…", true);
+    if (/^#(x\d+\.|lesson-)/.test(location.hash)) say("Loading the lesson…", true);
+    // The program says what is wrong with a link.
+    showTask().catch(() => undefined);
     acceptWasmOfAnyType();
     try {
-      const { default: init } = await import(js);
+      const { default: init } = window.oneFile ?? (await import(js));
       await init({ module_or_path: wasm });
     } catch (error) {
       fail(await causeOf(error));
@@ -97,9 +103,28 @@
     keepForOffline().catch(() => undefined);
   }
 
+  // A class shares one line, so the program may take a minute. The task is in the link: lab-lessons/src/saved.rs.
+  async function showTask() {
+    const letters = /^#x1\.([\w-]+)/.exec(location.hash)[1].replace(/-/g, "+").replace(/_/g, "/");
+    const packed = new Blob([Uint8Array.from(atob(letters.slice(0, 16000)), (letter) => letter.charCodeAt())]);
+    const bytes = new Uint8Array(await new Response(packed.stream().pipeThrough(new DecompressionStream("deflate-raw"))).arrayBuffer());
+    const from = bytes.findIndex((byte) => byte < 128) + 1;
+    const length = bytes.slice(0, from).reduceRight((sum, byte) => sum * 128 + (byte & 127), 0);
+    const [, head, body] = new TextDecoder().decode(bytes.slice(from, from + length)).split(/^[-–—]+ *$/m);
+    const task = body.split(/^\s*```(?:check|predict|question)/m)[0].replace(/^\s*```[^]*?(^\s*```|$(?![^]))|^## .*/gm, "");
+    const [title, text] = element("task").children;
+    title.textContent = /^title:(.*?)( # |$)/im.exec(head)[1];
+    text.textContent = task.replace(/\{\{[^]*?\}\}/g, "…").replace(/\*\*|`/g, "").replace(/(?<!\n)\n(?![\n\d*-])/g, " ").trim();
+    element("task").hidden = false;
+    addEventListener("hashchange", () => (element("task").hidden = true));
+  }
+
   // Offline.
 
   async function keepForOffline() {
+    if (window.oneFile) return;
+    // What the visitor waits for gets the line first.
+    while (element("boot-message").matches(".busy")) await new Promise((resolve) => setTimeout(resolve, 200));
     const workers = navigator.serviceWorker;
     workers.onmessage = ({ data: { kept, isLatest } }) => {
       element("offline").hidden = kept.length === 0;
@@ -139,6 +164,12 @@
   // The theme chosen last time, before anything is drawn.
   const theme = /^theme=(light|dark|contrast)$/m.exec(attempt(() => localStorage.getItem(`${root.dataset.keys}desk`)));
   if (theme) root.dataset.theme = theme[1];
+  // The switches of docs/workshop.html, for the style sheets and the program.
+  const switches = new URLSearchParams(location.search);
+  for (const name of ["ui", "panels", "theme", "nav", "hints", "resume"]) {
+    if (switches.has(name)) root.setAttribute(`data-switch-${name}`, switches.get(name));
+  }
+  if (switches.get("scale") > 0) root.style.setProperty("--scale", Math.min(Math.max(switches.get("scale"), 0.5), 2));
   // A click on the front page starts a lab from its beginning. It may come before the program does.
   addEventListener("click", ({ target }) => {
     const link = target.closest?.("#front a");

@@ -7,7 +7,7 @@ const PAGE = self.registration.scope;
 const STORE = `wolfpack ${new URL(PAGE).pathname}`;
 // The first release had one store for all copies. A tab that still runs it finds its files there.
 const FIRST_STORE = "wolfpack-1";
-const OWN = /^([^/]+\.(js|css|wasm|svg)|(lab-[0-9a-f]{16}|snippets|fonts|docs)\/.*|)$/;
+const OWN = /^([^/]+\.(js|css|wasm|svg)|(lab-[0-9a-f]{16}|snippets|fonts|docs)\/.*|LICENSES\.txt|mark\.html|)$/;
 // A hash in the name of a file or of its folder: the content never changes.
 const HASHED = /-[0-9a-f]{8,16}(\/[^/]+|(_bg)?\.(js|wasm|css))$/;
 const CODE = /\.(js|css|wasm)$/;
@@ -18,6 +18,7 @@ const EXTRAS = [
   "fonts/red-hat-text-600.woff2",
   "fonts/red-hat-mono-400.woff2",
   "style.css",
+  "mark.html",
   "docs/docs.css",
   "docs/lessons.html",
   "docs/rules.html",

@@ -29,3 +29,16 @@ fn every_lesson_goes_as_it_says_with_the_kept_values() {
     let changed: Vec<&str> = KEPT.lines().filter(|line| !values.lines().any(|now| now == *line)).collect();
     assert!(changed.is_empty() && KEPT.lines().count() > 20, "{changed:#?}\n{values}");
 }
+
+/// Lines are added to this file, never changed.
+#[test]
+fn released_lesson_links_open_with_their_points() {
+    for line in include_str!("../links/lessons-v1.txt").lines() {
+        let (points, link) = line.split_once(' ').expect("points, then the link");
+        let saved = lab_lessons::Saved::read(link).expect("it can be read");
+        let lesson = Rc::new(Lesson::read(&saved.source).expect("so can its lesson"));
+        let (mut attempt, session, failed) = saved.play(lesson).expect("it can be played");
+        let card = attempt.look(&session, "").expect("its checks run");
+        assert_eq!((card.points.to_string().as_str(), failed), (points, None), "{}", attempt.lesson.title);
+    }
+}

@@ -1,7 +1,7 @@
 //! What is asked for on the command line.
 
 use std::ffi::OsString;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use lab_session::link;
 use lexopt::{Arg, Parser, ValueExt};
@@ -23,9 +23,15 @@ wolfpack - the failover-cluster lab without a browser
                                               runs a script under each seed, one line for each
   wolfpack lesson test [FILE.lesson.md ...]   plays every variant of each lesson unsolved, solved and by its
                                               wrong ways; without a file, the whole course
+  wolfpack lesson pack LESSON --site URL --out DIR [--lab FILE]
+                                              writes links.csv, handout.html, wolfpack.html and scorm12.zip
+  wolfpack mark LESSON HANDINS ... [--csv]    replays the hand-ins in these files or folders and prints their points
   wolfpack --help | --version
 
   -          in place of a file: standard input
+  LESSON     a lesson file, or the name of a lesson of the course, such as moving-a-vm
+  --site     the address at which learners open the lab
+  --lab      the site's wolfpack.html, if it is not beside this program
   --seed N   the seed of the lab the script begins in; 1 by default
   --json     prints the objects as one JSON array
   --pairs    also tries pairs of failures, and lists those that do more harm together than alone
@@ -48,6 +54,8 @@ pub(crate) enum Ask {
     Link { file: Input, seed: u64 },
     Open(Source),
     TestLessons(Vec<Input>),
+    Pack { file: Input, site: String, out: PathBuf, lab: Option<PathBuf> },
+    Mark { lesson: Input, hand_ins: Vec<Input>, csv: bool },
     Explore { file: Input, seed: u64, pairs: bool, json: bool },
     Sweep { file: Input, seeds: Seeds, json: bool },
 }
@@ -84,6 +92,8 @@ const LINK: &str = "link FILE.ps1 [--seed N]";
 const OPEN: &str = "open LINK | FILE";
 const EXPLORE: &str = "explore FILE.ps1 [--pairs] [--seed N] [--json]";
 const TEST: &str = "lesson test [FILE.lesson.md ...]";
+const PACK: &str = "lesson pack LESSON --site URL --out DIR [--lab FILE]";
+const MARK: &str = "mark LESSON HANDINS ... [--csv]";
 const SWEEP: &str = "sweep FILE.ps1 --seeds A..B [--shard I/N] [--json]";
 
 /// Reads the words after the program's name.
@@ -103,6 +113,7 @@ pub(crate) fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Ask, Tr
         "open" => OPEN,
         "explore" => EXPLORE,
         "sweep" => SWEEP,
+        "mark" => return Given::read(&mut parser, MARK)?.map_or(Ok(Ask::Help), Given::mark),
         "lesson" => return of_lessons(&mut parser),
         other => return Err(usage(format!("there is no command '{other}'; `wolfpack --help` lists them"))),
     };
@@ -125,8 +136,11 @@ pub(crate) fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Ask, Tr
 fn of_lessons(parser: &mut Parser) -> Result<Ask, Trouble> {
     let form = match parser.next()? {
         Some(Arg::Value(word)) if word == "test" => TEST,
+        Some(Arg::Value(word)) if word == "pack" => {
+            return Given::read(parser, PACK)?.map_or(Ok(Ask::Help), Given::pack);
+        }
         Some(Arg::Long("help") | Arg::Short('h')) => return Ok(Ask::Help),
-        _ => return Err(usage(format!("say what to do with lessons: wolfpack {TEST}"))),
+        _ => return Err(usage(format!("say what to do with lessons: wolfpack {TEST}, or wolfpack {PACK}"))),
     };
     let Some(given) = Given::read(parser, form)? else { return Ok(Ask::Help) };
     Ok(Ask::TestLessons(given.file.into_iter().chain(given.more).map(Input::of).collect()))
@@ -143,6 +157,10 @@ struct Given {
     seed: Option<u64>,
     seeds: Option<String>,
     shard: Option<String>,
+    csv: bool,
+    site: Option<String>,
+    out: Option<PathBuf>,
+    lab: Option<PathBuf>,
 }
 
 impl Given {
@@ -163,6 +181,10 @@ impl Given {
                     return Err(usage(format!("there is no option '--{name}' here: wolfpack {form}")));
                 }
                 Arg::Long("json") => given.json = true,
+                Arg::Long("csv") => given.csv = true,
+                Arg::Long("site") => given.site = Some(parser.value()?.string()?),
+                Arg::Long("out") => given.out = Some(parser.value()?.into()),
+                Arg::Long("lab") => given.lab = Some(parser.value()?.into()),
                 Arg::Long("pairs") => given.pairs = true,
                 Arg::Long("seed") => {
                     let seed = parser.value()?.parse();
@@ -186,6 +208,27 @@ impl Given {
             Some(link) => Source::Link(link.to_owned()),
             None => Source::File(Input::of(word)),
         }
+    }
+
+    fn pack(self) -> Result<Ask, Trouble> {
+        let (Some(file), Some(site), Some(out)) = (self.file, self.site, self.out) else {
+            return Err(usage(format!("name a lesson, a site and a folder: wolfpack {PACK}")));
+        };
+        if !["https://", "http://", "file://"].iter().any(|scheme| site.to_lowercase().starts_with(scheme)) {
+            return Err(usage("--site takes the whole address of the lab: https://example.org/wolfpack/"));
+        }
+        Ok(Ask::Pack { file: Input::of(file), site, out, lab: self.lab })
+    }
+
+    fn mark(self) -> Result<Ask, Trouble> {
+        let lesson = self.file.filter(|_| !self.more.is_empty());
+        let lesson =
+            lesson.ok_or_else(|| usage(format!("name the lesson and the hand-ins: wolfpack {MARK}")))?;
+        Ok(Ask::Mark {
+            lesson: Input::of(lesson),
+            hand_ins: self.more.into_iter().map(Input::of).collect(),
+            csv: self.csv,
+        })
     }
 
     fn seeds(&self) -> Result<Seeds, Trouble> {
@@ -283,6 +326,10 @@ mod tests {
             ("sweep a.ps1 --seeds 1..2 --shard 3/2", "1/4"),
             ("sweep a.ps1 --seeds 1..2 --shard 0/2", "1/4"),
             ("open a b", "'b'"),
+            ("lesson", "lesson pack"),
+            ("lesson pack a --out b", "a site"),
+            ("lesson pack a --out b --site lab", "https://"),
+            ("mark a", "hand-ins"),
             ("", "--help"),
         ] {
             let said = parsed(line).expect_err("it is not understood");

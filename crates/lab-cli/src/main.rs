@@ -1,4 +1,4 @@
-//! The lab without a browser: `wolfpack run`, `link`, `open`, `explore`, `sweep` and `lesson`.
+//! The lab without a browser: `wolfpack run`, `link`, `open`, `explore`, `sweep`, `lesson` and `mark`.
 //!
 //! What a script says goes to standard output, what went wrong to standard error; [`ask::HELP`] says what the exit codes
 //! mean.
@@ -8,6 +8,8 @@ mod explore;
 mod input;
 mod lesson;
 mod link;
+mod mark;
+mod pack;
 mod run;
 mod say;
 mod sweep;
@@ -36,6 +38,8 @@ fn carry_out(ask: Ask) -> Result<(), Trouble> {
         Ask::Explore { file, seed, pairs, json } => explore::explore(&file.read()?, seed, pairs, json),
         Ask::Sweep { file, seeds, json } => sweep::sweep(&file.read()?, seeds, json),
         Ask::TestLessons(files) => lesson::test(&files),
+        Ask::Pack { file, site, out, lab } => pack::pack(&lesson::text(&file)?, &site, &out, lab),
+        Ask::Mark { lesson, hand_ins, csv } => mark::mark(&lesson::text(&lesson)?, &hand_ins, csv),
         Ask::Open(source) => link::open(&source),
     }
 }

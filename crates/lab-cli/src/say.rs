@@ -24,6 +24,8 @@ pub(crate) enum Trouble {
     Link(LinkError),
     /// A mistake in this lesson file.
     Lesson(String, lab_lessons::LessonError),
+    /// Anything else, as a sentence.
+    Other(String),
     /// Standard output cannot be written.
     Output(io::Error),
     /// Nobody reads standard output any more: they have read enough, and the work is over.
@@ -35,7 +37,7 @@ pub(crate) enum Trouble {
 impl fmt::Display for Trouble {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Usage(what) => writeln!(f, "wolfpack: {what}"),
+            Self::Usage(what) | Self::Other(what) => writeln!(f, "wolfpack: {what}"),
             Self::File(file, why) => writeln!(f, "wolfpack: {file} cannot be read: {why}"),
             Self::Script { file, error } => f.write_str(&at(file, error)),
             Self::Lesson(file, error) => {

@@ -247,3 +247,24 @@ fn a_link_is_found_inside_other_text() {
         assert!(text(&wolfpack(&["open", &given]).stdout).contains("New-LabHost A"), "{given}");
     }
 }
+
+#[test]
+fn a_lesson_is_tested_packed_and_marked() {
+    let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/docs/scripts/sql1.lesson.md");
+    let wrong = script("wrong.lesson.md", "---\nminutes: soon\n---\n");
+    let tested = wolfpack(&["lesson", "test", &wrong, lesson]);
+    assert!(text(&tested.stderr).contains("wrong.lesson.md:2: minutes: 'soon'"));
+    assert!(text(&tested.stdout).contains("ok (variants: 3") && tested.status.code() == Some(1));
+
+    let (lab, out) = (
+        script("lab.html", "<nav id=\"packed\" hidden=\"\"></nav>"),
+        concat!(env!("CARGO_TARGET_TMPDIR"), "/pack"),
+    );
+    let packed =
+        wolfpack(&["lesson", "pack", lesson, "--site", "https://lab.example/", "--out", out, "--lab", &lab]);
+    assert_eq!((text(&packed.stdout).lines().count(), text(&packed.stderr)), (4, String::new()));
+
+    let marked = wolfpack(&["mark", lesson, &wrong, &format!("{out}/links.csv"), "--csv"]);
+    assert!(text(&marked.stdout).ends_with("line 4)\",3,0,2,0,0,\r\n"), "{}", text(&marked.stdout));
+    assert!(text(&marked.stderr).contains("holds no hand-in") && marked.status.code() == Some(1));
+}

@@ -17,6 +17,11 @@ pub fn lessons() -> impl Iterator<Item = (&'static str, Lesson)> {
     FILES.iter().filter_map(|(file, text)| Some((name_of(file), Lesson::read(text).ok()?)))
 }
 
+/// The lesson with exactly this text; see [`Lesson::fingerprint`].
+pub fn with_fingerprint(fingerprint: u32) -> Option<(&'static str, Lesson)> {
+    lessons().find(|(_, lesson)| lesson.fingerprint() == fingerprint)
+}
+
 /// The lesson that follows one.
 pub fn after(lesson: &Lesson) -> Option<(&'static str, Lesson)> {
     match &lesson.next {

@@ -174,6 +174,15 @@ impl LessonError {
     pub(crate) fn new(line: usize, field: &str, message: impl Into<String>) -> Self {
         Self { line, field: field.to_owned(), message: message.into() }
     }
+
+    /// Names the variant too, if the lesson has several.
+    #[must_use]
+    pub fn in_variant(mut self, lesson: &Lesson, variant: u32) -> Self {
+        if lesson.variants > 1 {
+            self.field += &format!(" (variant {variant})");
+        }
+        self
+    }
 }
 
 impl fmt::Display for LessonError {

@@ -11,10 +11,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Attempt, Lesson, Phase};
 
-/// What a lesson link says. The order of the fields is the format, for ever.
+/// What a lesson link says. The order of the fields is the format, for ever; `www/boot.js` reads the first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Saved {
-    /// The lesson file; empty in a hand-in, whose reader has it.
+    /// The lesson file; empty where room is short and the reader has it.
     pub source: String,
     /// See [`Lesson::fingerprint`].
     pub fingerprint: u32,
@@ -64,6 +64,19 @@ impl Saved {
         })
     }
 
+    /// The same with only the way to the present moment, and no other branches.
+    ///
+    /// # Errors
+    /// When there is more in it than links may hold.
+    pub fn brief(attempt: &Attempt, session: &Session) -> Result<Self, LinkError> {
+        Ok(Self { run: link::so_far(session)?, ..Self::of(attempt, session)? })
+    }
+
+    /// Whether both hold the same answers, and the same commands at the same moments.
+    pub fn is_same_work(&self, other: &Self) -> bool {
+        (self.variant, &self.steps, &self.run) == (other.variant, &other.steps, &other.run)
+    }
+
     /// The link, from `#` on.
     ///
     /// # Errors
@@ -72,12 +85,17 @@ impl Saved {
         link::wrap(&postcard::to_allocvec(self).expect("numbers and texts can be written into memory"))
     }
 
-    /// Reads the link in a text; runs nothing.
+    /// Reads the link in a text; runs nothing. In `LESSON&work=ATTEMPT`, the first link gives the second its lesson.
     ///
     /// # Errors
     /// What is wrong with it.
     pub fn read(text: &str) -> Result<Self, LinkError> {
-        postcard::from_bytes(&link::unwrap(text)?).map_err(|_| LinkError::Damaged(Part::Tables))
+        let one = |text| {
+            postcard::from_bytes::<Self>(&link::unwrap(text)?).map_err(|_| LinkError::Damaged(Part::Tables))
+        };
+        let Some((lesson, work)) = text.split_once("&work=") else { return one(text) };
+        let Self { source, fingerprint, .. } = one(lesson)?;
+        Ok(Self { source, fingerprint, ..one(work)? })
     }
 
     /// Plays the attempt again. It ends early at a step whose run does not meet the checks; that step's number is the

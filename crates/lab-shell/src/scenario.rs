@@ -23,6 +23,9 @@ pub(crate) const ON_ERROR: &str = "erroractionpreference";
 /// So begins a comment at the head of an exported script, of every version: by it, it is told from one that somebody has written.
 const BEGINNING: &str = "# Only Wait-Lab lets time pass here";
 
+/// After this line only Wait-Lab lets time pass.
+pub const NO_WAITS: &str = "$LabWaitPreference = 'None'";
+
 /// The first line of an exported script.
 const HEAD: &str = "# Only Wait-Lab lets time pass here: every command comes at its moment.";
 /// The first line when curly quotes in a name were ordinary characters.
@@ -39,13 +42,22 @@ pub(crate) fn has_at_its_head(script: &str, beginning: &str) -> bool {
 /// The script of the present branch, all of it; it ends at the moment that is shown. Commands that today's rules refuse
 /// are comments in it.
 pub fn write(session: &Session) -> String {
+    let mut lines = vec![HEAD.to_owned(), NO_WAITS.to_owned()];
+    lines.extend(steps(session));
+    lines.extend(session.is_rewound().then(|| mirror::show(session.now())));
+    lines.push("$LabWaitPreference = $null".to_owned());
+    lines.join("\n")
+}
+
+/// The start and each command of that script, with the wait that follows it.
+pub fn steps(session: &Session) -> Vec<String> {
     let mut played = session.at_origin();
     let start = if session.is_frozen() {
         "# The start of the lesson is not shown.".to_owned()
     } else {
         mirror::start(&session.start())
     };
-    let mut lines = vec![HEAD.to_string(), "$LabWaitPreference = 'None'".to_string(), start];
+    let mut lines = vec![start];
     for Entry { time, command } in session.journal() {
         wait(&mut played, *time, &mut lines);
         let line = mirror::line(played.world(), command);
@@ -57,17 +69,13 @@ pub fn write(session: &Session) -> String {
         });
     }
     wait(&mut played, session.horizon(), &mut lines);
-    if session.is_rewound() {
-        lines.push(mirror::show(session.now()));
-    }
-    lines.push("$LabWaitPreference = $null".to_string());
-    lines.join("\n")
+    lines
 }
 
-fn wait(played: &mut Session, until: lab_kernel::SimTime, lines: &mut Vec<String>) {
+fn wait(played: &mut Session, until: lab_kernel::SimTime, lines: &mut [String]) {
     let span = until.since(played.now());
-    if !span.is_zero() {
-        lines.push(mirror::wait(span));
+    if let Some(last) = lines.last_mut().filter(|_| !span.is_zero()) {
+        last.extend(["\n", &mirror::wait(span)]);
         played.advance_by(span);
     }
 }

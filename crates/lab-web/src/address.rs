@@ -32,6 +32,10 @@ pub enum Wish {
 pub enum Sheet {
     /// The list of lessons.
     Course,
+    /// Makes an exercise.
+    Author,
+    /// Marks hand-ins.
+    Mark,
 }
 
 impl Wish {
@@ -47,6 +51,8 @@ impl Wish {
             "designs" => Wish::Designs,
             "hosts-16" => Wish::Room(16),
             "hosts-64" => Wish::Room(64),
+            "author" => Wish::Sheet(Sheet::Author),
+            "mark" => Wish::Sheet(Sheet::Mark),
             "learn" => Wish::Sheet(Sheet::Course),
             name if name.starts_with("lesson-") => Wish::Lesson(name["lesson-".len()..].to_owned()),
             link if is_link(link) => Wish::Link(link.to_owned()),
@@ -64,6 +70,8 @@ impl Wish {
             Wish::Break => "break".into(),
             Wish::Free => "free".into(),
             Wish::Sheet(Sheet::Course) => "learn".into(),
+            Wish::Sheet(Sheet::Author) => "author".into(),
+            Wish::Sheet(Sheet::Mark) => "mark".into(),
             Wish::Lesson(name) => format!("lesson-{name}"),
             Wish::Guests => "guests".into(),
             Wish::Designs => "designs".into(),
@@ -90,10 +98,21 @@ pub fn wish() -> Wish {
 
 /// Goes back to the front page.
 pub fn leave() {
+    go(&Wish::Front);
+}
+
+/// Goes to another address of the page.
+pub fn go(wish: &Wish) {
     if let Some(window) = web_sys::window() {
-        // An empty fragment that cannot be set leaves the reader where he is, with the lab still there.
-        let _ = window.location().set_hash("");
+        // If the fragment cannot be set, the lab is still there.
+        let _ = window.location().set_hash(&wish.fragment());
     }
+}
+
+/// The address of the lab for others: without switches, and empty if it is a file on this computer.
+pub fn site() -> String {
+    let here = of_fragment("");
+    here.split(['?', '#']).next().filter(|site| site.starts_with("http")).unwrap_or_default().to_owned()
 }
 
 /// Takes the fragment out of the address as if it had never been there: the way back does not lead to it.

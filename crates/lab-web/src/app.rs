@@ -92,9 +92,9 @@ impl Page {
             }
             .into();
             d.dialogue = None;
-            (d.done, d.hints) = (None, true);
-            match self.lab.read(|l| l.lesson.clone()) {
-                Some(lesson) => d.show_only(&lesson.panels()),
+            (d.done, d.hints) = (None, !crate::embed::is_set("hints", "off"));
+            match self.lab.read(|l| l.lesson.as_ref().map(|it| it.panels())).or_else(crate::embed::panels) {
+                Some(panels) => d.show_only(&panels),
                 None => d.show_all(),
             }
         });
@@ -154,6 +154,9 @@ impl Page {
             }
             keys::Action::Undo => take(Step::Undo, NOTHING_TO_UNDO),
             keys::Action::Redo => take(Step::Redo, NOTHING_TO_REDO),
+            keys::Action::Present => {
+                self.desk.write(|d| (d.is_presenting, d.phone) = (!d.is_presenting, Part::Centre))
+            }
             keys::Action::Help => self.desk.write(|d| d.dialogue = Some(Dialogue::Help)),
             // What was entered into a wizard is not thrown away by a slip of the hand.
             keys::Action::Palette => self.desk.write(|d| {
@@ -267,7 +270,10 @@ fn Whole(props: &AppProps) -> Html {
     use_effect_with((page.clone(), is_running), |(page, _)| page.keep_running());
     // Who came by keyboard or screen reader stands in the lab, not on the link that is now hidden.
     use_effect_with((), |()| crate::dom::focus_id("centre"));
-    let folded = use_store((), |d: &Desk, ()| d.folded.clone());
+    let (is_presenting, folded) = use_store((), |d: &Desk, ()| {
+        let all = || SIZES.iter().map(|(part, _)| *part).collect();
+        (d.is_presenting, if d.is_presenting { all() } else { d.folded.clone() })
+    });
     let phone = use_store((), |d: &Desk, ()| d.phone);
     let sizes = use_store((), |d: &Desk, ()| d.sizes);
     let root = use_node_ref();
@@ -298,6 +304,7 @@ fn Whole(props: &AppProps) -> Html {
     let is_simple = use_store((), |d: &Desk, ()| d.simple.is_some());
     let frame = Frame {
         is_simple,
+        is_presenting,
         lesson: page.lab.read(|l| l.lesson.clone()).map(|lesson| lesson.view()),
         bar: html! { <TopBar page={page.clone()} /> },
         tree: html! { <Fetched piece={Piece::Tree} /> },

@@ -103,6 +103,8 @@ pub enum Dialogue {
     Arrange,
     /// The invariants.
     Lights,
+    /// Hands in the open lesson.
+    HandIn,
     /// The versions of Windows Server that this lab can start with.
     Version,
 }
@@ -121,6 +123,7 @@ impl Dialogue {
             | Self::Version
             | Self::File(..)
             | Self::Arrange
+            | Self::HandIn
             | Self::Lights => None,
         }
     }
@@ -228,6 +231,10 @@ pub struct Desk {
     pub hints: bool,
     /// The few panels of a lesson, in place of the reader's own layout.
     pub simple: Option<Simple>,
+    /// The layout for a projector is on.
+    pub is_presenting: bool,
+    /// The author's page is to begin with the open run.
+    pub wants_exercise: bool,
     /// Open dialog.
     pub dialogue: Option<Dialogue>,
     next_toast: u32,
@@ -253,6 +260,8 @@ impl Default for Desk {
             done: None,
             hints: true,
             simple: None,
+            is_presenting: false,
+            wants_exercise: false,
             dialogue: None,
             next_toast: 0,
         }
@@ -290,7 +299,8 @@ impl Desk {
 
     /// The desk as it was left, or a new one.
     pub fn load() -> Desk {
-        keep::load(KEPT_AS).map(|kept| Desk::read(&kept)).unwrap_or_default()
+        let theme = crate::embed::switch("theme").map(|name| format!("\ntheme={name}"));
+        Desk::read(&(keep::load(KEPT_AS).unwrap_or_default() + &theme.unwrap_or_default()))
     }
 
     /// Keeps what should be there next time; says once if the browser refuses.

@@ -1,7 +1,6 @@
 //! What lies above the page: dialogs and notices. What the dialogs say is fetched when one is first opened.
 
 mod arrange;
-mod copy;
 mod drag;
 mod export;
 mod inner;
@@ -47,6 +46,7 @@ pub fn Above() -> Html {
         | Dialogue::Version
         | Dialogue::File(..)
         | Dialogue::Arrange
+        | Dialogue::HandIn
         | Dialogue::Lights => true,
         Dialogue::Palette(_) | Dialogue::Menu(..) | Dialogue::Wizard(_) => false,
     });
@@ -88,6 +88,7 @@ fn look(dialogue: &Dialogue) -> (&'static str, &'static str, Option<(i32, i32)>)
         Dialogue::Export => ("Save this run", "", None),
         Dialogue::File(..) => ("Copy the file", "", None),
         Dialogue::Arrange => ("Arrange the page", "", None),
+        Dialogue::HandIn => ("Hand in", "", None),
         Dialogue::Lights => ("Invariants", "", None),
         Dialogue::Version => ("Version of Windows Server", "", None),
         Dialogue::Wizard(ask) => (ask.title, "", None),

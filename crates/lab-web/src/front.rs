@@ -58,6 +58,17 @@ pub(crate) fn offer_runs() {
     }
 }
 
+/// Makes the button work that clears this browser. The page is loaded again, so that no lab stays in its memory.
+pub(crate) fn offer_to_clear() {
+    let Some(button) = dom::by_id("clear") else { return };
+    let clear = |_: &web_sys::Event| {
+        // After the autosave, which also keeps the run when the page goes.
+        EventListener::new(&gloo::utils::window(), "pagehide", |_| crate::keep::clear()).forget();
+        let _ = gloo::utils::window().location().reload();
+    };
+    EventListener::new(&button, "click", clear).forget();
+}
+
 /// One run: its link, its age, and a button that removes it.
 fn offer_run(list: &Element, run: &KeptRun) -> Result<(), JsValue> {
     let row = append(list, "li", "")?;

@@ -5,7 +5,7 @@ use web_sys::Storage;
 
 use crate::dom;
 
-/// The first release put this before every key, in whatever folder it lay. Those keys are read and never written.
+/// The first release put this before every key, in whatever folder it lay. Those keys are read and cleared, never written.
 const FIRST_PREFIX: &str = "wolfpack.";
 
 /// The browser did not store a value (private mode, quota, policy).
@@ -31,6 +31,18 @@ pub fn load_in_tab(name: &str) -> Option<String> {
 /// Keeps `value` under `name` for this tab.
 pub fn save_in_tab(name: &str, value: &str) -> Result<(), NotKept> {
     write(tab(), name, value)
+}
+
+/// Removes all that this copy of the site reads. Copies in folders below it have a slash before their names.
+pub fn clear() {
+    let is_own = |name: &str| name.chars().find(|mark| "/#".contains(*mark)) != Some('/');
+    for storage in [site(), tab()].into_iter().flatten() {
+        let keys: Vec<String> = (0..).map_while(|at| storage.key(at).ok()?).collect();
+        let own = keys
+            .iter()
+            .filter(|it| it.strip_prefix(&key("")).or(it.strip_prefix(FIRST_PREFIX)).is_some_and(is_own));
+        own.for_each(|key| drop(storage.remove_item(key)));
+    }
 }
 
 fn read(storage: &Storage, name: &str) -> Option<String> {

@@ -19,6 +19,8 @@ pub enum Action {
     Undo,
     /// Do it again.
     Redo,
+    /// The layout for a projector, on or off.
+    Present,
     /// The list of keys.
     Help,
     /// Every command, by its words.
@@ -33,6 +35,7 @@ pub const ALL: &[(&str, Action, &str)] = &[
     ("[", Action::Slower, "Slower"),
     ("]", Action::Faster, "Faster"),
     ("n", Action::NextEvent, "Run to the next event of note"),
+    ("p", Action::Present, "Present on a projector, or stop"),
     ("Ctrl+z", Action::Undo, "Undo the last command"),
     ("Ctrl+y", Action::Redo, "Redo"),
     ("Ctrl+k", Action::Palette, "Find any command or thing"),
@@ -142,7 +145,7 @@ mod tests {
     fn list_shows_keys_as_they_are_labelled() {
         assert_eq!(
             ALL.iter().map(|(k, _, _)| shown(k)).collect::<Vec<_>>(),
-            ["Space", ".", ",", "[", "]", "N", "Ctrl+Z", "Ctrl+Y", "Ctrl+K", "?"]
+            ["Space", ".", ",", "[", "]", "N", "P", "Ctrl+Z", "Ctrl+Y", "Ctrl+K", "?"]
         );
     }
 }

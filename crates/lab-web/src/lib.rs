@@ -11,6 +11,7 @@ pub mod deed;
 pub mod desk;
 mod dialogs;
 pub mod dom;
+mod embed;
 pub mod explore;
 pub mod files;
 pub mod frame;
@@ -26,6 +27,7 @@ pub mod pump;
 pub mod rival;
 mod school;
 pub mod share;
+mod sheet;
 pub mod show;
 pub mod store;
 pub mod thing;
@@ -51,6 +53,7 @@ use crate::widget::status::Mark;
 pub fn start() {
     std::panic::set_hook(Box::new(|info| crash::note_panic(&info.to_string())));
     show_theme(Desk::load().theme);
+    front::offer_to_clear();
     let page: Rc<RefCell<Option<Page>>> = Rc::default();
     obey(&page);
     EventListener::new(&gloo::utils::window(), "hashchange", move |_| obey(&page)).forget();
@@ -75,7 +78,8 @@ fn obey(page: &Rc<RefCell<Option<Page>>>) {
     }
     match &wish {
         Wish::Link(link) => follow(page.clone(), wish.clone(), Here::paused(link)),
-        Wish::Lesson(_) | Wish::Sheet(_) => go_to_school(page.clone(), wish, None),
+        Wish::Lesson(_) => go_to_school(page.clone(), wish, None),
+        Wish::Sheet(sheet) => show_sheet(page, *sheet),
         Wish::Room(_) => fill(page.clone(), wish),
         Wish::Front | Wish::Watch | Wish::Build | Wish::Break | Wish::Free | Wish::Guests | Wish::Designs => {
             match Lab::open(&wish) {
@@ -139,25 +143,38 @@ fn follow(page: Rc<RefCell<Option<Page>>>, wish: Wish, run: Here) {
     });
 }
 
-/// Opens a lesson, or one of the pages around the lessons, once that part is here.
+/// Opens a lesson, once that part is here.
 fn go_to_school(page: Rc<RefCell<Option<Page>>>, wish: Wish, link: Option<String>) {
     rest(&page);
     front::say_busy("Loading the lesson…");
     yew::platform::spawn_local(async move {
         let school = parts::school().await.map_err(Reason::from);
-        match (school, &wish) {
-            _ if address::wish() != wish => (),
-            (Ok(school), Wish::Sheet(sheet)) => {
-                show_only("sheet");
-                school.show(*sheet);
+        if address::wish() != wish {
+            return;
+        }
+        match school.and_then(|school| school.open(&wish, link.as_deref())) {
+            Ok((lab, news)) => {
+                enter(&page, lab);
+                tell(&page, &news);
             }
-            (school, _) => match school.and_then(|school| school.open(&wish, link.as_deref())) {
-                Ok((lab, news)) => {
-                    enter(&page, lab);
-                    tell(&page, &news);
-                }
-                Err(reason) => cannot_open("lesson", &reason),
-            },
+            Err(reason) => cannot_open("lesson", &reason),
+        }
+    });
+}
+
+/// Shows a page without a lab, once that part is here.
+fn show_sheet(page: &Rc<RefCell<Option<Page>>>, sheet: address::Sheet) {
+    rest(page);
+    front::say_busy("Loading the page…");
+    yew::platform::spawn_local(async move {
+        match parts::sheets().await {
+            _ if address::wish() != Wish::Sheet(sheet) => (),
+            Ok(show) => {
+                front::say("");
+                show_only("sheet");
+                show(sheet);
+            }
+            Err(missing) => cannot_open("page", &missing.into()),
         }
     });
 }

@@ -32,15 +32,26 @@ impl From<Missing> for Reason {
     }
 }
 
-/// Opens lessons, and draws the pages around them.
+/// Opens lessons.
 pub trait School {
     /// The lab of a lesson link, or else of the lesson that is wished for; and what has changed since the link was made.
     ///
     /// # Errors
     /// What is wrong with the link or the lesson.
     fn open(&self, wish: &Wish, link: Option<&str>) -> Result<(Lab, Vec<String>), Reason>;
-    /// Draws a page.
-    fn show(&self, sheet: crate::address::Sheet);
+}
+
+/// Draws a page without a lab.
+pub type ShowSheet = fn(crate::address::Sheet);
+
+/// How far a learner is, for the page around the lab.
+pub struct Score {
+    /// The points so far, and of all checks.
+    pub points: (u32, u32),
+    /// Whether the last step is passed.
+    pub is_done: bool,
+    /// The attempt as a link without the lesson's text.
+    pub work: String,
 }
 
 /// A lesson that is being taken.
@@ -56,6 +67,10 @@ pub trait Taking {
     /// # Errors
     /// When the run is too large.
     fn link(&self, session: &Session) -> Result<String, Reason>;
+    /// How far it is; nothing while the lesson has an error.
+    fn score(&self, session: &Session) -> Option<Score>;
+    /// Draws the dialog that hands it in.
+    fn hand_in(self: Rc<Self>) -> yew::Html;
     /// Draws it.
     fn view(self: Rc<Self>) -> yew::Html;
 }
@@ -67,6 +82,15 @@ pub trait Taking {
 pub async fn school() -> Result<Box<dyn School>, Missing> {
     dress().await;
     cut::school().await
+}
+
+/// The list of lessons and the trainer's pages.
+///
+/// # Errors
+/// The part could not be fetched.
+pub async fn sheets() -> Result<ShowSheet, Missing> {
+    dress().await;
+    cut::sheets().await
 }
 
 /// A new shell.
@@ -169,6 +193,11 @@ mod cut {
         Ok(Box::new(crate::school::Lessons))
     }
 
+    #[wasm_split_helpers::wasm_split(sheets, fallible)]
+    pub(super) fn sheets() -> Result<super::ShowSheet, Missing> {
+        Ok(crate::sheet::show)
+    }
+
     #[wasm_split_helpers::wasm_split(guard, fallible)]
     pub(super) fn guard() -> Result<Guard, Missing> {
         Ok(super::guard_here())
@@ -201,6 +230,10 @@ mod cut {
 
     pub(super) async fn school() -> Result<Box<dyn super::School>, Missing> {
         Ok(Box::new(crate::school::Lessons))
+    }
+
+    pub(super) async fn sheets() -> Result<super::ShowSheet, Missing> {
+        Ok(crate::sheet::show)
     }
 
     pub(super) async fn guard() -> Result<Guard, Missing> {

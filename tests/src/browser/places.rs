@@ -10,7 +10,17 @@ const STEPS: u32 = 8;
 impl Tab {
     /// Goes on inside the frame with this number, until the next page is opened.
     pub fn enter_frame(&self, number: u16) {
+        self.leave_frame();
+        self.enter_inner_frame(number);
+    }
+
+    /// Goes on in the page around this frame.
+    pub fn leave_frame(&self) {
         self.session.wait("leaving the frame", self.session.client.enter_parent_frame());
+    }
+
+    /// Goes on in a frame of this frame.
+    pub fn enter_inner_frame(&self, number: u16) {
         self.session.wait("entering the frame", self.session.client.enter_frame(number));
     }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::source::root;
 
 /// What each crate may know, directly.
-const MAY_KNOW: [(&str, &[&str]); 15] = [
+const MAY_KNOW: [(&str, &[&str]); 16] = [
     ("lab-kernel", &[]),
     ("lab-units", &[]),
     ("lab-cluster", &["lab-kernel", "lab-units"]),
@@ -43,6 +43,7 @@ const MAY_KNOW: [(&str, &[&str]); 15] = [
             "lab-view",
             "lab-shell",
             "lab-lessons",
+            "lab-workshop",
         ],
     ),
     (
@@ -58,8 +59,10 @@ const MAY_KNOW: [(&str, &[&str]); 15] = [
             "lab-shell",
             "lab-charts",
             "lab-lessons",
+            "lab-workshop",
         ],
     ),
+    ("lab-workshop", &["lab-session", "lab-charts", "lab-shell", "lab-lessons"]),
     ("xtask", &[]),
     ("page-tools", &[]),
     (
@@ -75,6 +78,7 @@ const MAY_KNOW: [(&str, &[&str]); 15] = [
             "lab-shell",
             "lab-charts",
             "lab-lessons",
+            "lab-workshop",
             "xtask",
         ],
     ),

@@ -2,9 +2,9 @@
 //! whether time runs. The first release wrote only the first two.
 
 use crate::address::Wish;
-use crate::browser;
 use crate::keep::{self, NotKept};
 use crate::pump::SPEEDS;
+use crate::{browser, embed};
 
 /// A run to open, and how time passes in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,25 +35,43 @@ impl Here {
 
 /// The run that this tab last showed, if it did so at this address.
 pub(crate) fn load(wish: &Wish) -> Option<Here> {
-    Here::read(wish, &keep::load_in_tab(&name(wish))?)
+    let kept = match embed::switch("resume").as_deref() {
+        Some("on") => keep::load(&name(wish)),
+        Some("off") => None,
+        _ => keep::load_in_tab(&name(wish)),
+    };
+    Here::read(wish, &kept?)
 }
 
 /// If the run is refused, the one before goes too: it would come back as if it were the last.
 pub(super) fn save(wish: &Wish, here: &Here) -> Result<(), NotKept> {
-    keep::save_in_tab(&name(wish), &here.text(wish)).inspect_err(|NotKept| forget(wish))
+    write(wish, &here.text(wish)).inspect_err(|NotKept| forget(wish))
 }
 
 /// The lab at this address starts from its beginning next time.
 pub(crate) fn forget(wish: &Wish) {
     if load(wish).is_some() {
         // A browser that took the run takes less, too.
-        let _ = keep::save_in_tab(&name(wish), "");
+        let _ = write(wish, "");
+    }
+}
+
+/// With `resume=on` the run outlives the tab.
+fn write(wish: &Wish, text: &str) -> Result<(), NotKept> {
+    if embed::is_set("resume", "on") {
+        keep::save(&name(wish), text)
+    } else {
+        keep::save_in_tab(&name(wish), text)
     }
 }
 
 /// The frames of one tab share its storage, and a course may show several labs.
 fn name(wish: &Wish) -> String {
-    if browser::is_framed() { format!("here#{}", wish.fragment()) } else { "here".to_owned() }
+    if browser::is_framed() || embed::is_set("resume", "on") {
+        format!("here#{}", wish.fragment())
+    } else {
+        "here".to_owned()
+    }
 }
 
 #[cfg(test)]

@@ -69,6 +69,7 @@ pub(crate) struct Keeper {
 
 impl Keeper {
     pub(crate) fn new(page: Page) -> Keeper {
+        crate::embed::listen(page.clone());
         Keeper { page, kept: None, ticks: 0, shelved: String::new() }
     }
 
@@ -83,14 +84,20 @@ impl Keeper {
                 Some(kept) if kept.run.0 == now.run.0 => self.shelved.clear(),
                 _ => self.shelved = here::load(&lab.wish).map_or_else(|| lab.wish.fragment(), |it| it.link),
             }
+            let is_new = self.kept.is_none_or(|kept| kept.run.0 != now.run.0);
             (self.kept, self.ticks) = (Some(now), 0);
-            self.keep(lab);
+            self.keep(lab, is_new);
         });
     }
 
-    fn keep(&mut self, lab: &Lab) {
+    fn keep(&mut self, lab: &Lab, is_new: bool) {
         let Some(link) = self.link(lab) else { return };
         crash::note_run(&link, &commands(lab));
+        crate::embed::tell(
+            if is_new { "ready" } else { "changed" },
+            lab,
+            &crate::address::of_fragment(&link),
+        );
         let run = Here { link, speed_permille: lab.speed_permille, is_running: lab.is_running };
         let in_tab = here::save(&lab.wish, &run);
         if is_untouched(lab) {

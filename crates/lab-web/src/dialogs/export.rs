@@ -3,13 +3,13 @@
 use lab_shell::scenario;
 use yew::prelude::*;
 
-use super::copy::ToCopy;
 use super::report::{self, Series};
 use crate::app::page;
 use crate::files;
 use crate::lab::Lab;
 use crate::share::Branches;
 use crate::widget::action::Action;
+use crate::widget::copy::ToCopy;
 use crate::widget::icon::Icon;
 
 /// Name, kind and content of a file.

@@ -42,6 +42,10 @@ pub(crate) fn Inner() -> Html {
         Some(Dialogue::File(name, text)) => export::to_copy(name, text),
         Some(Dialogue::Version) => super::version::choice(),
         Some(Dialogue::Arrange) => html! { <Arrange /> },
+        Some(Dialogue::HandIn) => crate::app::page()
+            .and_then(|page| page.lab.read(|lab| lab.lesson.clone()))
+            .map(|lesson| lesson.hand_in())
+            .unwrap_or_default(),
         Some(Dialogue::Lights) => html! { <Lights /> },
     }
 }

@@ -40,6 +40,7 @@ pub(super) fn of_page(lab: &Lab) -> Vec<Offer> {
                 | keys::Action::Slower
                 | keys::Action::Faster
                 | keys::Action::NextEvent
+                | keys::Action::Present
                 | keys::Action::Help
                 | keys::Action::Palette => false,
             };

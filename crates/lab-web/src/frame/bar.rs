@@ -157,6 +157,7 @@ impl Bar {
                     { fold("Dock", Icon::Bottom, Part::Dock) }
                     { fold("Details", Icon::Right, Part::Side) }
                 </span>
+                { Action { class: "presenting-only", ..Action::text("Stop presenting", self.key(Key::Present)) }.html() }
                 { labelled("Share", Icon::Share, &self.onshare, "label-wide phone-hide") }
                 { labelled("Export", Icon::Export, &self.onexport, "label-wide wide-only") }
                 { find.html() }

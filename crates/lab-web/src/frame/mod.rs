@@ -30,6 +30,8 @@ pub struct Frame {
     pub lesson: Option<Html>,
     /// Only a few panels are shown, so the bar leaves out what a newcomer does not need.
     pub is_simple: bool,
+    /// The layout for a projector.
+    pub is_presenting: bool,
     /// Folded parts.
     pub folded: lab_units::map::Set<Part>,
     /// The part a phone shows.
@@ -77,6 +79,7 @@ impl Frame {
             "lab",
             self.lesson.is_some().then_some("has-lesson"),
             self.is_simple.then_some("is-simple"),
+            self.is_presenting.then_some("is-presenting"),
             (!has(Part::Tree)).then_some("no-tree"),
             (!has(Part::Side)).then_some("no-side"),
             (!has(Part::Dock)).then_some("no-dock")

@@ -1,11 +1,9 @@
-//! The list of lessons, and which of them this browser has seen finished.
+//! Which lessons of the course this browser has seen finished.
 
 use lab_lessons::{Lesson, course};
-use yew::prelude::*;
 
 use crate::front::COURSE;
 use crate::keep;
-use crate::widget::status::{Mark, status};
 
 /// The name of a lesson in the course. A kept attempt may hold an earlier text of it.
 pub(super) fn name_of(lesson: &Lesson) -> Option<&'static str> {
@@ -19,40 +17,4 @@ pub(super) fn finish(lesson: &Lesson) {
         // The autosave has told the reader if storage is full.
         let _ = keep::save(COURSE, &format!("{done}{name}\n"));
     }
-}
-
-pub(super) fn list() -> Html {
-    let done = keep::load(COURSE).unwrap_or_default();
-    let is_done = |name: &str| done.lines().any(|line| line == name);
-    let all: Vec<(usize, (&str, Lesson))> = (1..).zip(course::lessons()).collect();
-    let count = all.iter().filter(|(_, (name, _))| is_done(name)).count();
-    let row = |(number, (name, lesson)): &(usize, (&str, Lesson))| {
-        html! {
-            <li>
-                <span class="quiet">{ number }</span>
-                <p><a href={format!("#lesson-{name}")}>{ &lesson.title }</a><span class="quiet small">{ about(lesson) }</span></p>
-                if is_done(name) { { status(Mark::Ok, "Done") } }
-            </li>
-        }
-    };
-    html! {
-        <>
-            <p class="lead">{ "In each lesson you predict what will happen, try it in the lab, and read why. The simulator checks your work." }</p>
-            <div class="start">
-                if let Some((number, (name, _))) = all.iter().find(|(_, (name, _))| !is_done(name)) {
-                    <a class="button primary large" href={format!("#lesson-{name}")}>{ format!("Start lesson {number}") }</a>
-                }
-                <p class="quiet">{ format!("{count} of {} lessons done. This browser keeps your progress.", all.len()) }</p>
-            </div>
-            { for all.chunk_by(|(_, (_, a)), (_, (_, b))| a.chapter == b.chapter).map(|chapter| html! {
-                <section><h2>{ &chapter[0].1.1.chapter }</h2><ul class="course">{ for chapter.iter().map(row) }</ul></section>
-            }) }
-            <p class="quiet small">{ "AZ-801 and 70-740 are retired exams. Their lists of skills are still the most complete for clusters." }</p>
-        </>
-    }
-}
-
-fn about(lesson: &Lesson) -> String {
-    let windows = lesson.windows.map(|era| format!(" · {era}")).unwrap_or_default();
-    format!("{} min{windows} · {}", lesson.minutes, lesson.skill)
 }

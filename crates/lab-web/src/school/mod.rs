@@ -1,16 +1,16 @@
 //! Lessons on the page. `lab-lessons` decides everything; this part draws it and lets time run.
 
 mod course;
+mod hand_in;
 mod pane;
 mod prose;
-mod sheet;
 mod sitting;
 
 use std::rc::Rc;
 
 use lab_lessons::{Lesson, Saved};
 
-use crate::address::{Sheet, Wish};
+use crate::address::Wish;
 use crate::lab::Lab;
 use crate::parts::School;
 use crate::widget::action::Reason;
@@ -26,10 +26,6 @@ impl School for Lessons {
         };
         open(&saved, wish)
     }
-
-    fn show(&self, sheet: Sheet) {
-        sheet::show(sheet);
-    }
 }
 
 /// The lesson at `lesson-NAME` or `lesson-NAME/VARIANT`.
@@ -42,9 +38,23 @@ fn of_course(fragment: &str) -> Result<Saved, Reason> {
     Ok(Saved::fresh(&lesson, variant))
 }
 
+/// A long hand-in leaves out its lesson.
+fn lesson_of(saved: &Saved) -> Result<Lesson, Reason> {
+    let mut lesson = if saved.source.is_empty() {
+        let known = lab_lessons::course::with_fingerprint(saved.fingerprint);
+        known.ok_or_else(|| said("It is a hand-in without its lesson. Open it under Mark hand-ins."))?.1
+    } else {
+        Lesson::read(&saved.source).map_err(said)?
+    };
+    if crate::embed::is_set("hints", "off") {
+        lesson.hints = lab_lessons::Hints::Never;
+    }
+    lesson.panels = crate::embed::panels().unwrap_or(lesson.panels);
+    Ok(lesson)
+}
+
 fn open(saved: &Saved, wish: &Wish) -> Result<(Lab, Vec<String>), Reason> {
-    let (attempt, session, failed) =
-        saved.play(Rc::new(Lesson::read(&saved.source).map_err(said)?)).map_err(said)?;
+    let (attempt, session, failed) = saved.play(Rc::new(lesson_of(saved)?)).map_err(said)?;
     let mut lab = Lab::around(session, wish);
     lab.lesson = Some(Rc::new(sitting::Sitting::new(attempt, saved, lab.given().0)));
     let news = failed.map(|step| {

@@ -42,6 +42,7 @@ pub(super) fn Pane(PaneProps { sitting }: &PaneProps) -> Html {
     let card = use_memo((shape, is_in_wizard), |_| page.lab.read(|lab| sitting.look(lab, is_in_wizard)));
     let place = (*card).as_ref().map_or(((0, 1), Phase::Asking), |card| (card.step, card.phase));
     use_stage(&page, sitting, place);
+
     let mut draw = Draw { page, sitting, prose: Prose::default() };
     let ((step, steps), phase) = place;
     let done = step + usize::from(matches!(phase, Phase::Passed | Phase::Summary));
@@ -57,6 +58,7 @@ pub(super) fn Pane(PaneProps { sitting }: &PaneProps) -> Html {
             <footer>
                 <a class="button plain" href="#learn">{ "All lessons" }</a>
                 { draw.layout_button(is_simple) }
+                { draw.hand_in_button(Weight::Plain) }
             </footer>
         </section>
     }
@@ -110,6 +112,12 @@ impl Draw<'_> {
         Action { weight, once: true, ..Action::text(label.to_owned(), onpress) }.html()
     }
 
+    fn hand_in_button(&self, weight: Weight) -> Html {
+        let desk = self.page.desk.clone();
+        let onpress = Callback::from(move |()| desk.write(|d| d.dialogue = Some(Dialogue::HandIn)));
+        Action { weight, ..Action::text("Hand in", onpress) }.html()
+    }
+
     fn layout_button(&self, is_simple: bool) -> Html {
         let (desk, sitting) = (self.page.desk.clone(), self.sitting.clone());
         let onpress = Callback::from(move |()| {
@@ -161,7 +169,11 @@ impl Draw<'_> {
 
     fn doing(&mut self, card: &Card) -> Html {
         let predicted = card.question.as_ref().zip(card.picked).map(|(question, at)| &question.choices[at].0);
-        let weight = if card.buttons.len() == 1 && card.next_rung.is_none() && card.hints.is_empty() {
+        let weight = if card.buttons.len() == 1
+            && !self.page.lab.read(|lab| lab.is_running)
+            && card.next_rung.is_none()
+            && card.hints.is_empty()
+        {
             Weight::Primary
         } else {
             Weight::Normal
@@ -235,6 +247,8 @@ impl Draw<'_> {
                 <div class="lesson-tools">
                     if let Some((name, next)) = lab_lessons::course::after(&attempt.lesson) {
                         <a class="button primary" href={format!("#lesson-{name}")}>{ format!("Next: {}", next.title) }</a>
+                    } else {
+                        { self.hand_in_button(Weight::Primary) }
                     }
                     { Action::text(if has_others { "Try another variant" } else { "Do it again" }, again).html() }
                 </div>

@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use lab_kernel::SimDuration;
-use lab_lessons::{Attempt, Card, Hints, Lesson, LessonError, Saved};
+use lab_lessons::{Attempt, Card, Hints, Lesson, LessonError, Phase, Saved};
 use lab_session::Session;
 use lab_shell::{Item, Outcome};
 use yew::prelude::*;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::pane::Pane;
 use super::said;
 use crate::lab::Lab;
-use crate::parts::Taking;
+use crate::parts::{Score, Taking};
 use crate::pump::wall_ms;
 use crate::widget::action::Reason;
 
@@ -72,10 +72,21 @@ impl Sitting {
         ((wall_ms() - self.began_ms) / 1_000.0) as u32
     }
 
-    pub(super) fn saved(&self, session: &Session) -> Result<Saved, Reason> {
-        let mut saved = Saved::of(&self.attempt.borrow(), session).map_err(said)?;
+    fn saved(
+        &self,
+        how: fn(&Attempt, &Session) -> Result<Saved, lab_session::link::LinkError>,
+        session: &Session,
+    ) -> Result<Saved, Reason> {
+        let mut saved = how(&self.attempt.borrow(), session).map_err(said)?;
         saved.seconds = self.seconds();
         Ok(saved)
+    }
+
+    /// What is handed in, and its points at this very moment.
+    pub(super) fn work(&self, lab: &Lab) -> Result<(Saved, u32), Reason> {
+        self.card.borrow_mut().1 = 0.0;
+        let points = self.look(lab, false).map_err(said)?.points;
+        Ok((self.saved(Saved::brief, &lab.session)?, points))
     }
 
     /// The card for the lab as it is. A wizard that is half done is not judged.
@@ -83,12 +94,13 @@ impl Sitting {
         let (mut card, began) = (self.card.borrow_mut(), wall_ms());
         if lab.given().0 == self.serial && !is_in_wizard && (!lab.is_running || began >= card.1) {
             let mut attempt = self.attempt.borrow_mut();
-            let before = attempt.phase();
+            let points = |card: &Result<Card, _>| card.as_ref().map_or(0, |card| card.points);
+            let before = (attempt.phase(), points(&card.0));
             *card = (
                 attempt.look(&lab.session, &lab.console.last_error()),
                 began + (wall_ms() - began) * CHECK_SHARE,
             );
-            self.revision.set(self.revision.get() + u32::from(attempt.phase() != before));
+            self.revision.set(self.revision.get() + u32::from((attempt.phase(), points(&card.0)) != before));
         }
         card.0.clone()
     }
@@ -168,7 +180,19 @@ impl Taking for Sitting {
     }
 
     fn link(&self, session: &Session) -> Result<String, Reason> {
-        self.saved(session)?.link().map_err(said)
+        self.saved(Saved::of, session)?.link().map_err(said)
+    }
+
+    fn score(&self, session: &Session) -> Option<Score> {
+        let Card { points, phase, step: (step, steps), .. } = self.card.borrow().0.clone().ok()?;
+        let mut saved = self.saved(Saved::brief, session).ok()?;
+        saved.source.clear();
+        let is_done = step + 1 == steps && matches!(phase, Phase::Passed | Phase::Summary);
+        Some(Score { points: (points, self.lesson().points()), is_done, work: saved.link().ok()? })
+    }
+
+    fn hand_in(self: Rc<Self>) -> Html {
+        html! { <super::hand_in::HandingIn sitting={self} /> }
     }
 
     fn view(self: Rc<Self>) -> Html {

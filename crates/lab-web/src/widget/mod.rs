@@ -3,11 +3,13 @@
 pub mod action;
 pub mod chart;
 pub mod console_view;
+pub(crate) mod copy;
 pub mod dialog;
 pub mod event_list;
 pub mod icon;
 pub mod memory_grid;
 pub mod pass_table;
+pub(crate) mod qr;
 pub mod room;
 pub mod rule;
 pub mod speed;

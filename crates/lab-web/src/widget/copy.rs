@@ -7,15 +7,15 @@ use crate::browser;
 use crate::widget::action::{Action, Weight};
 
 #[derive(Properties, Clone, PartialEq)]
-pub(super) struct CopyProps {
+pub(crate) struct CopyProps {
     /// The name of the field.
-    pub(super) label: AttrValue,
-    pub(super) text: AttrValue,
+    pub(crate) label: AttrValue,
+    pub(crate) text: AttrValue,
 }
 
 /// The outcome stands below the field: a notice would lie behind the dialog.
 #[component]
-pub(super) fn ToCopy(CopyProps { label, text }: &CopyProps) -> Html {
+pub(crate) fn ToCopy(CopyProps { label, text }: &CopyProps) -> Html {
     let (field, outcome) = (use_node_ref(), use_state_eq(|| ""));
     let onpress = {
         let (text, field, outcome) = (text.clone(), field.clone(), outcome.setter());

@@ -1,0 +1,59 @@
+//! `wolfpack mark`: the points of hand-ins, by replay.
+
+use std::fs;
+
+use lab_workshop::mark::{self, Found, Marks};
+
+use crate::input::{Input, Text};
+use crate::lesson;
+use crate::say::{self, Trouble};
+
+/// Learning platforms put each learner's files into a folder of their own.
+const DEEPEST: u32 = 3;
+
+/// A file that cannot be read does not stop the others.
+pub(crate) fn mark(file: &Text, hand_ins: &[Input], csv: bool) -> Result<(), Trouble> {
+    let (mut marks, mut verdict) = (Marks::new(lesson::read(file)?), Ok(()));
+    for input in hand_ins.iter().flat_map(|input| files(input, DEEPEST)) {
+        match read(&input) {
+            Ok(found) => found.iter().for_each(|found| marks.add(found)),
+            Err(trouble) => {
+                say::err(&trouble.to_string());
+                verdict = Err(Trouble::Said);
+            }
+        }
+    }
+    let table = marks.table();
+    if table.rows.is_empty() {
+        return verdict.and(Err(Trouble::Other("the folder holds no files".into())));
+    }
+    say::out(&if csv { table.csv() } else { aligned(&[vec![table.header], table.rows].concat()) })?;
+    verdict
+}
+
+fn read(input: &Input) -> Result<Vec<Found>, Trouble> {
+    let Text { name, text } = input.read()?;
+    let found = Some(mark::find(&name, &text)).filter(|found| !found.is_empty());
+    found
+        .ok_or_else(|| Trouble::Other(format!("{name} holds no hand-in: no line has a link with #x1. in it")))
+}
+
+/// The input itself, or the files in it that are not hidden.
+fn files(input: &Input, depth: u32) -> Vec<Input> {
+    let Input::File(path) = input else { return vec![input.clone()] };
+    let (Ok(entries), 1..) = (fs::read_dir(path), depth) else { return vec![input.clone()] };
+    let shown = entries.flatten().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+    let mut paths: Vec<_> = shown.map(|entry| entry.path()).collect();
+    paths.sort();
+    paths.into_iter().flat_map(|path| files(&Input::File(path), depth - 1)).collect()
+}
+
+fn aligned(rows: &[Vec<String>]) -> String {
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(40);
+    let widths: Vec<usize> = (0..rows[0].len()).map(width).collect();
+    let line = |row: &Vec<String>| {
+        let cells: String = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}  ")).collect();
+        format!("{}\n", cells.trim_end())
+    };
+    rows.iter().map(line).collect()
+}

@@ -1,0 +1,43 @@
+//! `wolfpack lesson pack`: the files with which a lesson is handed out.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use lab_workshop::{Output, Pack};
+
+use crate::input::{Input, Text};
+use crate::lesson;
+use crate::say::{self, Trouble};
+
+const NO_LAB: &str = "wolfpack.html and scorm12.zip were not written, because the lab itself was not found. Save wolfpack.html from your site, or run `cargo xtask build`, and name that file with --lab.";
+
+/// A lesson that starts is packed even if its test fails: a trainer may leave out the solution.
+pub(crate) fn pack(file: &Text, site: &str, out: &Path, lab: Option<PathBuf>) -> Result<(), Trouble> {
+    let lesson = lesson::read(file)?;
+    let mut pack = Pack::new(lesson.clone(), site);
+    (0..lesson.variants).try_for_each(|_| pack.add_variant()).map_err(Trouble::Other)?;
+    if let Err(trouble) = lesson::test_one(file) {
+        say::err(&format!("wolfpack: warning: the lesson does not pass its test.\n{trouble}"));
+    }
+    let lab = lab.or_else(nearest_lab).map(|path| Input::File(path).read()).transpose()?;
+    for output in Output::ALL {
+        let lab = match &lab {
+            Some(lab) => &lab.text,
+            None if output.holds_lab() => return Err(Trouble::Other(NO_LAB.into())),
+            None => "",
+        };
+        let (path, bytes) = (out.join(output.name()), pack.file(output, lab).map_err(Trouble::Other)?);
+        let written = fs::create_dir_all(out).and_then(|()| fs::write(&path, bytes));
+        written.map_err(|error| Trouble::Other(format!("{} cannot be written: {error}", path.display())))?;
+        say::out(&format!("{}\n", path.display()))?;
+    }
+    Ok(())
+}
+
+/// Beside the program, in the site that was released with it, or in the source tree that built it.
+fn nearest_lab() -> Option<PathBuf> {
+    let program = env::current_exe().ok()?;
+    let folders = [".", "site", "../../dist"].map(|folder| program.with_file_name(folder));
+    let files = folders.into_iter().chain(["dist".into()]).map(|folder| folder.join(Output::OneFile.name()));
+    files.into_iter().find(|file| file.is_file())
+}

@@ -1,0 +1,57 @@
+//! Text files that the reader chooses or drops, in whatever encoding they were saved.
+
+use lab_shell::file_text;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{File, FileList, HtmlInputElement};
+use yew::prelude::*;
+
+const MOST_BYTES: f64 = 20e6;
+
+/// The name and text of each file, or why it cannot be read.
+pub(super) type Files = Vec<Result<(String, String), String>>;
+
+pub(super) fn button(label: &'static str, multiple: bool, onread: Callback<Files>) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let input: HtmlInputElement = event.target_unchecked_into();
+        read_all(input.files(), onread.clone());
+        // So that the same file can be chosen again after it was edited.
+        input.set_value("");
+    });
+    html! { <label class="button upload">{ label }<input type="file" {multiple} {onchange} /></label> }
+}
+
+pub(super) fn drop_zone(onread: Callback<Files>, inside: Html) -> Html {
+    let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
+    let ondrop = Callback::from(move |event: DragEvent| {
+        let files = event.data_transfer().and_then(|it| it.files()).filter(|files| files.length() > 0);
+        if files.is_some() {
+            event.prevent_default();
+            read_all(files, onread.clone());
+        }
+    });
+    html! { <div class="stack" {ondragover} {ondrop}>{ inside }</div> }
+}
+
+fn read_all(list: Option<FileList>, onread: Callback<Files>) {
+    let files: Vec<File> =
+        list.iter().flat_map(|list| (0..list.length()).filter_map(|at| list.get(at))).collect();
+    yew::platform::spawn_local(async move {
+        let mut all = Vec::new();
+        for file in files {
+            let text = read(&file).await.map_err(|why| format!("{} cannot be read: {why}.", file.name()));
+            all.push(text.map(|text| (file.name(), text)));
+        }
+        onread.emit(all);
+    });
+}
+
+async fn read(file: &File) -> Result<String, String> {
+    if file.size() > MOST_BYTES {
+        return Err("it is larger than 20 MB".into());
+    }
+    let buffer =
+        JsFuture::from(file.array_buffer()).await.map_err(|_| "it is a folder, or no longer there")?;
+    file_text::read(&js_sys::Uint8Array::new(&buffer).to_vec())
+        .map(|it| it.text)
+        .map_err(|error| error.to_string())
+}

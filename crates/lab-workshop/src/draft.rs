@@ -1,0 +1,105 @@
+//! A lesson file made from a run: the first commands are its start, and the rest its solution.
+
+use lab_session::Session;
+use lab_shell::scenario;
+
+use crate::one_line;
+
+/// Goals are offered for so many VMs and services. Others can be written into the file.
+const MOST_OFFERED: usize = 8;
+
+/// A goal that the author can choose.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Goal {
+    /// What the learner reads.
+    pub title: String,
+    /// Whether it is chosen.
+    pub is_chosen: bool,
+    check: String,
+}
+
+/// What the author has entered. Numbers stay text, so that the lesson's reader judges them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Draft {
+    /// The title.
+    pub title: String,
+    /// The task.
+    pub task: String,
+    /// One hint on each line.
+    pub hints: String,
+    /// When hints and the solution are shown, as the field `hints` says it.
+    pub help: String,
+    /// How many variants there are.
+    pub variants: String,
+    /// The goals on offer.
+    pub goals: Vec<Goal>,
+    /// The preset and each command of the run, with the wait that follows it.
+    pub commands: Vec<String>,
+    /// The last of them that belongs to the start.
+    pub start_ends: usize,
+}
+
+impl Draft {
+    /// The start ends at the moment that the run shows.
+    pub fn of(session: &Session) -> Self {
+        let world = session.world();
+        let services = world.services.values().map(|it| &it.spec.name);
+        let names = services.chain(world.vms.values().map(|it| &it.name)).take(MOST_OFFERED);
+        let goals = names.flat_map(|name| {
+            [
+                (
+                    format!("{name} survives the loss of its host"),
+                    format!("{name} survives the loss of host-of {name}"),
+                ),
+                (format!("{name} runs"), format!("{name} online")),
+            ]
+        });
+        let general = [
+            ("The cluster never stops", "quorum kept"),
+            ("Nothing is down for more than 5 seconds", "at most 5 seconds lost"),
+        ];
+        let goals = goals.chain(general.map(|(title, check)| (title.into(), check.into())));
+        Self {
+            title: "My exercise".into(),
+            task: String::new(),
+            hints: String::new(),
+            help: "always".into(),
+            variants: "1".into(),
+            goals: goals
+                .enumerate()
+                .map(|(at, (title, check))| Goal { title, check, is_chosen: at == 0 })
+                .collect(),
+            commands: scenario::steps(session),
+            start_ends: session.played(),
+        }
+    }
+
+    /// The lesson file.
+    pub fn text(&self) -> String {
+        let block = |kind: &str, body: &str| format!("\n```{kind}\n{body}\n```\n");
+        let script = |commands: &[String]| format!("{}\n{}", scenario::NO_WAITS, commands.join("\n"));
+        let (start, solution) = self.commands.split_at(self.commands.len().min(self.start_ends + 1));
+        let Self { variants, help, .. } = self;
+        let title = one_line(&self.title).replace(" # ", " #");
+        let mut text = format!(
+            "---\nwolfpack: lesson 1\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n---\n"
+        );
+        text += &block("start", &self.seeded(script(start)));
+        text += &format!("\n{}\n", self.task.trim());
+        let chosen = self.goals.iter().filter(|goal| goal.is_chosen);
+        text.extend(chosen.map(|goal| block(&format!("check 1 point: {}", goal.title), &goal.check)));
+        text.extend(self.hints.lines().filter(|it| !it.trim().is_empty()).map(|hint| block("hint", hint)));
+        text.extend((!solution.is_empty()).then(|| block("solution", &script(solution))));
+        text
+    }
+
+    /// With several variants, each is the seed of its lab.
+    fn seeded(&self, start: String) -> String {
+        match start.split_once(" -Seed ").filter(|_| self.variants.trim() != "1") {
+            Some((before, after)) => {
+                format!("{before} -Seed $Variant{}", after.trim_start_matches(char::is_numeric))
+            }
+            None => start,
+        }
+    }
+}

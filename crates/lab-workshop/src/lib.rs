@@ -1,0 +1,33 @@
+//! What a trainer does with a lesson: makes it from a run, hands it out, and marks what comes back. No server takes part.
+//!
+//! `www/docs/workshop.html` is the manual.
+
+pub mod draft;
+mod hand_in;
+mod handout;
+pub mod mark;
+mod pack;
+pub mod qr;
+mod scorm;
+#[cfg(test)]
+mod tests;
+
+pub use hand_in::HandIn;
+pub use pack::{Output, Pack};
+
+/// Words as part of a file's name.
+pub fn file_stem(words: &str) -> String {
+    let parts: Vec<&str> =
+        words.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
+    parts.join("-").chars().take(60).collect()
+}
+
+fn one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Text for HTML or XML, in an element or in double quotes.
+fn escaped(text: &str) -> String {
+    let text = text.replace(|letter: char| letter.is_control() && letter != '\n', " ");
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+}

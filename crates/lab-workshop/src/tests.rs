@@ -1,0 +1,106 @@
+//! A workshop from the trainer's run to the table of marks.
+
+use std::rc::Rc;
+
+use lab_lessons::{Attempt, Lesson, Saved, selftest};
+use lab_shell::Shell;
+
+use crate::mark::{Marks, find};
+use crate::{HandIn, Output, Pack};
+
+const EXAMPLE: &str = include_str!("../../../www/docs/scripts/sql1.lesson.md");
+const CURE: &str = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners 'N1','N2','N3'";
+const SITE: &str = "https://lab.example/";
+
+fn lesson(text: &str) -> Rc<Lesson> {
+    Rc::new(Lesson::read(text).expect("it is a lesson"))
+}
+
+fn hand_in(text: &str, learner: &str, script: &str) -> String {
+    let (mut attempt, mut session) = Attempt::begin(lesson(text), 2).expect("it starts");
+    Shell::new().run(script, &mut session);
+    let points = attempt.look(&session, "").expect("its checks run").points;
+    let mut saved = Saved::brief(&attempt, &session).expect("it is small");
+    // A forger would take care of this too.
+    saved.fingerprint = lesson(EXAMPLE).fingerprint();
+    HandIn::new(saved, learner, &attempt.lesson.title, points, SITE).expect("it is small").line
+}
+
+fn marked(text: &str) -> Vec<String> {
+    let mut marks = Marks::new(lesson(EXAMPLE));
+    find("chat", text).iter().for_each(|found| marks.add(found));
+    marks.table().csv().lines().skip(1).map(str::to_owned).collect()
+}
+
+#[test]
+fn hand_ins_are_found_in_chats_spreadsheets_and_wrapped_mails() {
+    let line = hand_in(EXAMPLE, "P 01", CURE);
+    let (head, link) = line.rsplit_once('\t').expect("the link is last");
+    for text in [
+        format!("{line}\r\n{line}\r\n"),
+        format!("[10:42] done! {}.\nthanks", line.replace('\t', "  ")),
+        format!("\"{}\"", line.replace('\t', "\";\"")),
+        format!("> {head} {}\n> {}", &link[..60], &link[60..]),
+        format!("10:42:07 {link}"),
+    ] {
+        assert_eq!(marked(&text), ["P 01,2,2,2,0,0,"], "{text}");
+    }
+}
+
+#[test]
+fn tampering_is_found_out_by_the_replay() {
+    let (idle, honest) = (hand_in(EXAMPLE, "P2", ""), hand_in(EXAMPLE, "P1", CURE));
+    let easy = hand_in(&EXAMPLE.replace("lose host-of SQL1; ", ""), "P2", "");
+    for (text, row, note) in [
+        (idle.replace("\t2\t0\t", "\t2\t2\t"), "P2,2,0,2", "claims 2 points, but the run earns 0"),
+        (easy, "P2,2,0,2", "Step 1 is saved as passed"),
+        (honest.replacen("P1", "P2", 1), "P1,2,2,2", "name differs"),
+        (format!("{honest}\n{}", hand_in(EXAMPLE, "P2", CURE)), "P2,2,2,2", "P1 has the same run"),
+        (honest.replace("#x1.", "#x1.A"), "P1,,,", "damaged"),
+    ] {
+        let last = marked(&text).pop().expect("there is a row");
+        assert!(last.starts_with(row) && last.contains(note), "{last}");
+    }
+}
+
+#[test]
+fn a_name_is_never_a_formula() {
+    let line = hand_in(EXAMPLE, "=1+1\t", CURE);
+    assert!(line.starts_with("'=1+1\tSQL1"), "{line}");
+    assert_eq!(marked(&line), ["\"'=1+1\",2,2,2,0,0,"]);
+}
+
+#[test]
+fn a_run_becomes_a_lesson_whose_solution_is_the_rest_of_the_run() {
+    let mut session =
+        lab_session::Session::new(Attempt::begin(lesson(EXAMPLE), 1).expect("it starts").1.start());
+    let trap = CURE.replace(",'N2','N3'", "");
+    Shell::new().run(&format!("New-LabRole SQL1 -Node N1 -Memory 8GB; {trap}; {CURE}"), &mut session);
+    let mut draft = crate::draft::Draft::of(&session);
+    assert!(selftest::test(&lesson(&draft.text()), 1).is_err(), "the cure is part of the start");
+    (draft.start_ends, draft.variants) = (draft.start_ends - 1, "2".into());
+    assert!(draft.text().contains("-Seed $Variant\n"), "{}", draft.text());
+    assert_eq!(selftest::test(&lesson(&draft.text()), 2).err(), None);
+}
+
+#[test]
+fn a_title_stays_text_in_every_file_and_the_handout_keeps_the_trap_to_itself() {
+    let mut pack = Pack::new(lesson(&EXAMPLE.replace("title: ", "title: <i>&\"")), SITE);
+    (1..=3).try_for_each(|_| pack.add_variant()).expect("all start");
+    let text = |output| {
+        String::from_utf8_lossy(
+            &pack.file(output, "<nav id=\"packed\" hidden=\"\"></nav>").expect("it has the slot"),
+        )
+        .into_owned()
+    };
+    for file in [Output::Handout, Output::OneFile, Output::Scorm].map(text) {
+        assert!(
+            file.contains("&lt;i&gt;&amp;&quot;SQL1") && !file.contains("<i>") && !file.contains("OwnerNode")
+        );
+    }
+    assert!(text(Output::Handout).contains("Last night N3 lost power"));
+    let variants: Vec<_> =
+        text(Output::Links).lines().skip(1).map(|row| Saved::read(row).map(|it| it.variant)).collect();
+    assert_eq!(variants, [Ok(1), Ok(2), Ok(3)]);
+    assert!(pack.file(Output::OneFile, "Sign in").is_err());
+}
