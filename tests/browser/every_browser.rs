@@ -4,8 +4,8 @@
 use lab_tests::browser::{Answer, Setup, Site, Tab, in_browser, in_browser_with, in_troubled_browser};
 
 use super::steps::{
-    broken, course, cut_power, everything_works, html, press, type_line, wait_for_no_power, wait_for_parts,
-    wait_until_kept,
+    broken, course, cut_power, everything_works, finish_lesson, html, packed, press, type_line,
+    wait_for_no_power, wait_for_parts, wait_until_kept,
 };
 
 /// The page names the cause, and neither loads nor promises anything.
@@ -174,5 +174,22 @@ fn a_finger_carries_a_vm_and_the_console_grows_with_a_script() {
             field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
         tab.script(paste, &[]);
         tab.wait_for_script("document.querySelector('.console-entry textarea').offsetHeight > 60");
+    });
+}
+
+#[test]
+fn the_one_file_lab_runs_a_lesson_and_shows_the_guide_without_a_server() {
+    let file = format!("{}/one file.html", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&file, packed(lab_workshop::Output::OneFile)).expect("the folder can be written");
+    in_browser_with(Setup { visits: false, ..Setup::default() }, |tab| {
+        tab.visit(&format!("file://{file}"));
+        tab.css("#packed a:last-child").click();
+        tab.wait_for_text("Last night N3 lost power");
+        assert!(finish_lesson(tab).contains("2 points"));
+        tab.css(".home").click();
+        everything_works(tab);
+        tab.css(".home").click();
+        tab.css("[href='docs/index.html']").click();
+        tab.wait_for_text("Select, do, break");
     });
 }

@@ -23,3 +23,4 @@ mod platform;
 mod quorum;
 mod screens;
 mod steps;
+mod workshop;

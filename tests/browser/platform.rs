@@ -51,7 +51,9 @@ fn endings(folder: &Path) -> Vec<String> {
 fn web_config_has_every_type_of_the_site_and_the_lab_works_under_the_policy_of_the_hosting_page() {
     let read = |name| fs::read_to_string(Site::folder().join(name)).expect("it is part of the site");
     let (config, page) = (read("web.config"), read("docs/hosting.html"));
-    for ending in endings(&Site::folder()).iter().filter(|ending| *ending != "config") {
+    for ending in
+        endings(&Site::folder()).iter().filter(|ending| !["config", "br", "gz"].contains(&ending.as_str()))
+    {
         assert!(
             config.contains(&format!("<mimeMap fileExtension=\".{ending}\"")),
             "IIS may refuse .{ending}"

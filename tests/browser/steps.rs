@@ -1,6 +1,8 @@
 //! What many tests do on their way.
 
-use lab_tests::browser::{Answer, Key, Tab};
+use lab_lessons::Lesson;
+use lab_tests::browser::{Answer, Key, Site, Tab};
+use lab_workshop::{Output, Pack};
 
 /// The lab to break, with all its parts loaded; time is paused.
 pub(crate) fn broken(tab: &Tab) {
@@ -121,4 +123,15 @@ pub(crate) fn finish_lesson(tab: &Tab) -> String {
     tab.wait_for("the lesson is done", |tab| {
         tab.script(include_str!("lessons.js"), &[]).as_str().map(str::to_owned)
     })
+}
+
+/// The example of the manual.
+pub(crate) const EXERCISE: &str = include_str!("../../www/docs/scripts/sql1.lesson.md");
+
+/// A file with which that example is handed out.
+pub(crate) fn packed(output: Output) -> Vec<u8> {
+    let mut pack = Pack::new(Lesson::read(EXERCISE).expect("it is a lesson").into(), "");
+    (1..=3).try_for_each(|_| pack.add_variant()).expect("all variants start");
+    let lab = std::fs::read_to_string(Site::folder().join("wolfpack.html")).expect("it is part of the site");
+    pack.file(output, &lab).expect("it is the lab")
 }

@@ -1,9 +1,12 @@
 //! `cargo xtask build`: the static site in `dist/`.
 
 mod program;
+mod release;
 mod site;
 
 use std::path::{Path, PathBuf};
+
+pub(crate) use release::release;
 
 use crate::tools::{self, Tool};
 use crate::trouble::Done;

@@ -47,6 +47,7 @@ fn run((chore, ci): (Chore, bool)) -> Done {
         Chore::Size { accept: true } => size::accept(&shop),
         Chore::Bench { store } => bench::bench(&shop, store),
         Chore::Frames { store } => bench::frames(&shop, store),
+        Chore::Release => build::release(&shop),
         Chore::Pictures => bench::pictures(&shop),
     }
 }

@@ -19,6 +19,7 @@ pub(crate) enum Chore {
     Bench { store: bool },
     Frames { store: bool },
     Pictures,
+    Release,
 }
 
 /// The text of `cargo xtask help`.
@@ -32,7 +33,8 @@ pub(crate) fn help() -> String {
          size  [--accept]                         weighs dist/ against the budget; --accept takes its size as the new measure\n\
          bench [--no-store]                       times the lab natively and in Wasm; appends to the ledger\n\
          frames [--no-store]                      times the frames of dist/ in a browser; appends to their ledger\n\
-         pictures                                 takes the pictures of the README anew, of dist/ in a browser\n\
+         pictures                                 takes the pictures of the README from dist/ in a browser\n\
+         release                                  packs the site and the command line for this system into one archive\n\
          tools                                    installs everything now\n\n\
          --ci (or CI=true in the environment): a test that cannot run has failed\n\n\
          Steps of test, in order:\n{steps}"
@@ -62,6 +64,7 @@ pub(crate) fn parse(arguments: &[String]) -> Done<(Chore, bool)> {
         "size" => Chore::Size { accept: rest.flag("--accept") },
         "bench" => Chore::Bench { store: !rest.flag("--no-store") },
         "frames" => Chore::Frames { store: !rest.flag("--no-store") },
+        "release" => Chore::Release,
         "pictures" => Chore::Pictures,
         _ => return Err(refused(format!("there is no chore `{name}`"))),
     };

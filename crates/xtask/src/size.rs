@@ -6,7 +6,7 @@ mod weigh;
 use std::fs;
 
 use crate::build::Profile;
-use crate::tools::{self, Tool};
+
 use crate::trouble::{Done, Trouble};
 use crate::workshop::Workshop;
 use baseline::Baseline;
@@ -42,7 +42,6 @@ pub(crate) fn accept(shop: &Workshop) -> Done {
 }
 
 fn measured(shop: &Workshop) -> Done<Baseline> {
-    tools::ensure(shop, &[Tool::Npm])?;
     let dist = Profile::Release.folder(shop);
     let page = fs::read_to_string(dist.join("index.html")).map_err(|_| {
         Trouble::new(
@@ -51,7 +50,7 @@ fn measured(shop: &Workshop) -> Done<Baseline> {
             "Run `cargo xtask build`, or `cargo xtask test build size`",
         )
     })?;
-    let files = weigh::weigh(shop, &dist, &page)?;
+    let files = weigh::weigh(&dist, &page);
     print_table(&files);
     let sum = |group: Group, of: fn(&Bytes) -> u64| -> u64 {
         files.iter().filter(|file| file.group == group).map(|file| of(&file.bytes)).sum()

@@ -45,8 +45,22 @@ pub(super) fn write(shop: &Workshop, program: &Program, folder: &Path) -> Done {
         page = page.replace(&format!("\"./{name}\""), &format!("\"./{}\"", hashed_copy(&new, name)?));
     }
     fs::write(new.join("index.html"), page).map_err(unwritable)?;
+    let version = format!("Wolfpack {}, build {}\n", env!("CARGO_PKG_VERSION"), program.stamp);
+    fs::write(new.join("version.txt"), version).map_err(unwritable)?;
+    if folder == shop.dist() {
+        finish(shop, &new, folder)?;
+    }
     fs::remove_dir_all(folder).ok();
     fs::rename(&new, folder).map_err(|error| Trouble::unwritable(folder, &error))
+}
+
+/// Adds what only the published site needs.
+fn finish(shop: &Workshop, site: &Path, before: &Path) -> Done {
+    for tool in ["licences", "one-file", "compress"] {
+        let script = shop.root.join(format!("crates/xtask/tools/{tool}.mjs"));
+        shop.quietly(tool, shop.command("node").arg(script).args([site, before]))?;
+    }
+    Ok(())
 }
 
 fn is_comment(line: &str) -> bool {
@@ -111,7 +125,7 @@ fn unknown(what: &str) -> Trouble {
     )
 }
 
-fn copy(from: &Path, to: &Path) -> io::Result<()> {
+pub(super) fn copy(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let entry = entry?;

@@ -4,9 +4,6 @@ use std::fmt;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::trouble::{Done, Trouble};
-use crate::workshop::Workshop;
-
 /// When a file is fetched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Group {
@@ -45,21 +42,20 @@ impl Bytes {
     }
 }
 
-pub(super) fn weigh(shop: &Workshop, dist: &Path, page: &str) -> Done<Vec<Weighed>> {
+/// The build has put the compressed files beside the originals, where that helps.
+pub(super) fn weigh(dist: &Path, page: &str) -> Vec<Weighed> {
     let mut files = Vec::new();
     collect(dist, &mut files);
+    files.retain(|file| file.extension().is_none_or(|ending| ending != "br" && ending != "gz"));
     files.sort();
-    let mut command = shop.command("node");
-    command.arg(shop.root.join("crates/xtask/tools/sizes.mjs")).args(&files);
-    let output = command.output().ok().filter(|output| output.status.success());
-    let table = output.and_then(|output| String::from_utf8(output.stdout).ok()).ok_or_else(|| {
-        Trouble::new("size", "node could not compress the files of dist/", "Run `cargo xtask build` again")
-    })?;
-    let weighed = files.iter().zip(table.lines()).filter_map(|(file, line)| {
+    let weighed = files.iter().filter_map(|file| {
         let name = file.strip_prefix(dist).ok()?.to_string_lossy().replace('\\', "/");
-        Some(Weighed { group: group(&name, page), name, bytes: parse(line)? })
+        let raw = file.metadata().ok()?.len();
+        let [gzip, brotli] = ["gz", "br"]
+            .map(|ending| file.with_added_extension(ending).metadata().map_or(raw, |it| it.len()));
+        Some(Weighed { group: group(&name, page), name, bytes: Bytes { raw, gzip, brotli } })
     });
-    Ok(weighed.collect())
+    weighed.collect()
 }
 
 fn collect(folder: &Path, into: &mut Vec<PathBuf>) {
@@ -67,11 +63,6 @@ fn collect(folder: &Path, into: &mut Vec<PathBuf>) {
         let path = entry.path();
         if path.is_dir() { collect(&path, into) } else { into.push(path) }
     }
-}
-
-fn parse(line: &str) -> Option<Bytes> {
-    let mut numbers = line.split('\t').map(|word| word.parse().ok());
-    Some(Bytes { raw: numbers.next()??, gzip: numbers.next()??, brotli: numbers.next()?? })
 }
 
 /// Code and style that the page names, and the snippets its glue imports, arrive before the lab can start; not what

@@ -1,0 +1,48 @@
+// Runs in wolfpack.html before boot.js, and stands in for the web server.
+(() => {
+  const stored = (name) => [...document.scripts].find((it) => it.dataset.file === name);
+  const address = (path, from = "") => new URL(path, `wolfpack:/${from}`);
+  // A page of the guide is this file with ?page=NAME.
+  const shown = new URLSearchParams(location.search).get("page") ?? "";
+  let source;
+
+  window.fetch = async (path) => {
+    const name = address(path).pathname.slice(1);
+    if (name === "wolfpack.html") return new Response(source);
+    const bytes = Uint8Array.from(atob(stored(name).text), (letter) => letter.charCodeAt());
+    return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip")));
+  };
+
+  function redirect({ target }) {
+    const link = target.closest?.("a[href]");
+    if (!link || /^(#|\w+:)/.test(link.getAttribute("href"))) return;
+    const { pathname, hash } = address(link.getAttribute("href"), shown);
+    link.href = location.href.replace(/[?#].*/, "") + (stored(pathname.slice(1)) ? `?page=${pathname.slice(1)}` : "") + hash;
+    link.removeAttribute("download");
+  }
+
+  async function showPage() {
+    const text = await (await fetch(shown)).text();
+    if (shown.endsWith(".html")) document.body.innerHTML = text.slice(text.indexOf("<div"));
+    else document.body.replaceChildren(Object.assign(document.createElement("pre"), { textContent: text }));
+    if (location.hash) location.replace(location.hash);
+  }
+
+  // A lesson that was packed into this file. With one variant it opens at once, where it was left.
+  function offerLesson(nav) {
+    const links = nav.querySelectorAll("a");
+    Object.assign(nav, { hidden: links.length === 0, ariaLabel: "Your exercise" });
+    if (links.length !== 1 || location.href.includes("#")) return;
+    history.replaceState(null, "", `?resume=on${links[0].hash}`);
+    document.documentElement.dataset.switchResume = "on";
+  }
+
+  for (const kind of ["click", "auxclick", "contextmenu"]) addEventListener(kind, redirect, true);
+  addEventListener("DOMContentLoaded", (event) => {
+    source = `<!DOCTYPE html>\n<html lang="en">${document.documentElement.innerHTML}</html>\n`;
+    if (!stored(shown)) return offerLesson(document.getElementById("packed"));
+    event.stopImmediatePropagation();
+    document.head.append(...document.querySelectorAll("[data-file]"));
+    showPage();
+  });
+})();

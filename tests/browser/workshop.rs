@@ -1,0 +1,195 @@
+//! A workshop: an exercise is made, taken, handed in and marked; in a course page, a learning platform and on a projector.
+
+use std::io::{Cursor, read_to_string};
+
+use lab_lessons::{Lesson, Saved};
+use lab_tests::browser::{Answer, Setup, Tab, in_browser, in_browser_with};
+use lab_workshop::Output;
+use serde_json::{Value, json};
+use zip::ZipArchive;
+
+use crate::steps::{
+    EXERCISE, escape, fill, finish_lesson, html, packed, press, stored, type_line, wait_for_parts,
+};
+
+const OWNERS: &str = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners HV1";
+
+fn value_of(tab: &Tab, name: &str) -> String {
+    tab.script("return arguments[0].value", &[tab.find("textbox", name).as_argument()])
+        .as_str()
+        .unwrap_or_default()
+        .to_owned()
+}
+
+fn set(tab: &Tab, selector: &str, value: &str) {
+    let script = "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new InputEvent('input', { bubbles: true }))";
+    tab.script(script, &[tab.css(selector).as_argument(), value.into()]);
+}
+
+fn hand_in(tab: &Tab, name: &str) -> String {
+    press(tab, "Hand in");
+    fill(tab, "Your name", name);
+    let line = tab.wait_for("the line has the name", |tab| {
+        Some(value_of(tab, "Line to hand in")).filter(|it| it.starts_with(name))
+    });
+    escape(tab);
+    line
+}
+
+fn suits_everybody(tab: &Tab) {
+    tab.resize(390, 844);
+    tab.must_be_accessible();
+    assert_eq!(tab.losses(), Vec::<String>::new());
+    tab.resize(1280, 800);
+}
+
+fn link() -> String {
+    Saved::fresh(&Lesson::read(EXERCISE).expect("it is a lesson"), 1).link().expect("it is small")
+}
+
+#[test]
+fn a_run_becomes_an_exercise_that_is_handed_in_and_marked_and_then_the_browser_is_cleared() {
+    in_browser(|tab| {
+        tab.goto("#free");
+        type_line(tab, &format!("{OWNERS}; {OWNERS},HV2; 'n' + 1"));
+        tab.wait_for_text("n1");
+        press(tab, "Share");
+        press(tab, "Make an exercise");
+        fill(tab, "Task", "<b>Why?</b>");
+        set(tab, ".wizard-field select", "1");
+        press(tab, "Test every variant");
+        tab.wait_for_text("doing nothing fails and the solution passes");
+        suits_everybody(tab);
+
+        tab.visit(&value_of(tab, "Link to variant 1"));
+        tab.wait_for_text("<b>Why?</b>");
+        assert!(!tab.text().contains("Set-ClusterOwnerNode"));
+        let forged = hand_in(tab, "P1").replace("\t1\t0\t", "\t1\t1\t");
+        finish_lesson(tab);
+        let lines = format!("{forged}\n{}", hand_in(tab, "P2"));
+
+        tab.goto("mark.html");
+        set(tab, "#sheet textarea", &lines);
+        tab.wait_for_text("The line claims 1 point, but the run earns 0.");
+        suits_everybody(tab);
+        tab.goto(&tab.find("link", "P2").attribute("href").expect("it leads to the run"));
+        tab.wait_for_text("Lesson done: 1 point");
+
+        tab.goto("#");
+        tab.wait_for_text("Continue your last run: My exercise");
+        tab.css(".clear summary").click();
+        tab.css("#clear").click();
+        tab.wait_for_script("document.getElementById('kept')?.hidden");
+        tab.wait_for_lab();
+        assert_eq!(stored(tab, "learner") + &stored(tab, "exercise"), "");
+        assert!(!tab.text().contains("My exercise"));
+    });
+}
+
+/// Opens the package in a platform with this record, acts in the lab, and leaves; the record after that.
+fn in_platform(tab: &Tab, site: &str, record: &Value, act: impl FnOnce()) -> Value {
+    let package = ZipArchive::new(Cursor::new(packed(Output::Scorm))).expect("it is a ZIP file");
+    let host = include_str!("scorm-host.html").replace("RECORD", &record.to_string());
+    tab.site.behave(move |name, _| {
+        let Some(name) = name.strip_prefix("package/") else { return Some(html(&host)) };
+        let text = read_to_string(package.clone().by_name(name).ok()?).ok()?;
+        Some(Answer::new(
+            "200 OK",
+            if name.ends_with(".js") { "text/javascript" } else { "text/html" },
+            text.into(),
+        ))
+    });
+    tab.visit(site);
+    tab.enter_frame(0);
+    tab.enter_inner_frame(0);
+    act();
+    tab.leave_frame();
+    tab.leave_frame();
+    let left = tab.script("document.querySelector('iframe').remove(); return [state, faults, record]", &[]);
+    assert_eq!((&left[0], &left[1]), (&json!("finished"), &json!([])));
+    left[2].clone()
+}
+
+#[test]
+fn the_scorm_package_is_left_and_goes_on_elsewhere_with_its_score() {
+    in_browser_with(Setup { visits: false, ..Setup::default() }, |tab| {
+        let record = in_platform(tab, &tab.site.elsewhere(), &json!({ "cmi.core.student_id": "7" }), || {
+            tab.wait_for_script("window.first = top.API.LMSGetValue('cmi.suspend_data')");
+            type_line(tab, "(Get-ClusterGroup SQL1).Priority = 3000");
+            tab.wait_for_script("top.API.LMSGetValue('cmi.suspend_data').length > first.length + 6");
+        });
+        assert_eq!(record["cmi.core.lesson_status"], "incomplete");
+        // Another origin has another storage, as another laptop would.
+        let record = in_platform(tab, &tab.site.url, &record, || {
+            tab.wait_for_text("Priority decides which VM starts first");
+            finish_lesson(tab);
+            tab.wait_for_script("top.API.LMSGetValue('cmi.core.lesson_status') === 'passed'");
+        });
+        assert_eq!(record["cmi.core.score.raw"], "100");
+    });
+}
+
+#[test]
+fn a_course_page_chooses_panels_and_exchanges_messages_with_the_lab() {
+    in_browser_with(Setup { visits: false, ..Setup::default() }, |tab| {
+        let page = format!(
+            "<link rel=icon href=icon.svg><script>onmessage = ({{ data }}) => window[data.type] = data</script>\
+            <iframe width=1200 height=640 src='{}?ui=embed&panels=quorum&nav=off&hints=off#free'></iframe>",
+            tab.site.url
+        );
+        tab.site.behave(move |name, usual| Some(if name == "course" { html(&page) } else { usual }));
+        tab.visit(&format!("{}course", tab.site.elsewhere()));
+        tab.wait_for_script("window.ready");
+        for (message, answer) in [
+            (json!({ "type": "run" }), "window.changed?.running"),
+            (json!({ "type": "open", "link": link() }), "ready.of === 2"),
+            (json!({ "type": "check" }), "window.checked?.points === 0"),
+        ] {
+            tab.script("frames[0].postMessage(arguments[0], '*')", &[message]);
+            tab.wait_for_script(answer);
+        }
+        tab.enter_frame(0);
+        tab.wait_for_text("votes are present");
+        let text = tab.text();
+        assert!(
+            ["Hint", "Wolfpack", "Console", "All lessons"].iter().all(|word| !text.contains(word)),
+            "{text}"
+        );
+    });
+}
+
+#[test]
+fn the_task_is_shown_before_the_program_and_the_check_page_names_what_is_missing() {
+    in_browser_with(Setup::unvisited(), |tab| {
+        tab.site.behave(|name, usual| {
+            Some(if name.ends_with(".wasm") { Answer::text("404 Not Found") } else { usual })
+        });
+        tab.goto("check.html");
+        tab.wait_for_text("The lab cannot run here yet.");
+        tab.wait_for_text("add the MIME type application/wasm");
+        tab.site.behave(|_, usual| Some(usual));
+        tab.reload();
+        tab.wait_for_text("The lab can run here.");
+        suits_everybody(tab);
+        tab.before_scripts("WebAssembly.instantiateStreaming = () => new Promise(() => {})");
+        tab.goto(&link());
+        tab.wait_for_text("Last night … lost power, and SQL1 stayed down.");
+        assert_eq!(tab.css("#task h1").text(), "SQL1 does not come back");
+        assert!(!tab.text().contains("Owner"));
+    });
+}
+
+#[test]
+fn on_a_projector_at_double_zoom_the_picture_stands_alone_and_the_code_is_whole() {
+    in_browser_with(Setup { size: (960, 540), ..Setup::default() }, |tab| {
+        tab.goto("#free");
+        wait_for_parts(tab);
+        tab.type_text("p");
+        tab.wait_for_script("document.getElementById('centre').offsetWidth === innerWidth");
+        press(tab, "Share");
+        tab.wait_for_script("(box => box?.height > 400 && box.bottom <= innerHeight)(document.querySelector('.qr svg')?.getBoundingClientRect())");
+        escape(tab);
+        tab.find("button", "Stop presenting").click();
+        tab.find("tab", "Console");
+    });
+}

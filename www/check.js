@@ -1,0 +1,43 @@
+// Tells the host's IT team what the lab needs and does not get here.
+(async () => {
+  // The site's own files are fetched with HEAD, which the offline store never answers.
+  const head = (file) => fetch(file, { method: "HEAD", cache: "no-store" });
+  const isSentAs = async (file, type) => {
+    const response = await head(file);
+    return response.ok && type.test(response.headers.get("Content-Type"));
+  };
+  const page = await fetch("index.html").then((response) => response.text(), () => "");
+  const named = (attribute) => [...page.matchAll(new RegExp(` ${attribute}="([^"]+)"`, "g"))].map(([, file]) => file);
+  const [[js], [wasm]] = ["data-js", "data-wasm"].map(named);
+  const stores = (storage) => (storage.setItem("wolfpack-check", ""), storage.removeItem("wolfpack-check"), true);
+
+  // Name, test and cure. The lab does not run without the first list, and runs less well without the second.
+  const NEEDED = [
+    ["Browser version", () => document.body.showPopover, "Use Chrome or Edge 114, Firefox 125, Safari 17 or newer."],
+    ["WebAssembly", () => WebAssembly, "Allow it. In Edge and Chrome, add this site to the policy JavaScriptJitAllowedForSites."],
+    ["Content-Security-Policy", () => !window.WebAssembly || WebAssembly.compile(Uint8Array.of(0, 97, 115, 109, 1, 0, 0, 0)), "Add 'wasm-unsafe-eval' to script-src."],
+    ["Trusted Types", () => (document.createElement("p").innerHTML = "text"), "Remove require-trusted-types-for from the policy of this folder."],
+    ["Web server", () => js, "Serve index.html by http or https. Without a server, open wolfpack.html."],
+    ["Scripts", () => isSentAs(js, /script/), "Send .js files as text/javascript."],
+    ["Program files", async () => (await Promise.all([wasm, ...named("data-later")].map((file) => isSentAs(file, /^(?!text\/html)/)))).every(Boolean), "Copy the whole folder, add the MIME type application/wasm, and let .wasm files through the proxy."],
+  ];
+  const ADVISED = [
+    ["Type of .wasm files", () => isSentAs(wasm, /^application\/wasm$/), "Send them as application/wasm, so that the lab starts sooner."],
+    ["Compression", async () => (await head(wasm)).headers.has("Content-Encoding"), "Send the .br or .gz files that are beside the originals. They are a third of the size."],
+    ["Offline use", () => navigator.serviceWorker, "Use https, outside a private window. Otherwise a reload needs the server."],
+    ["Storage", () => stores(localStorage) && stores(sessionStorage), "Allow site data. Otherwise a reload loses the work."],
+    ["Frame", () => top === window || origin !== "null", "Add allow-same-origin to the sandbox of the frame."],
+  ];
+
+  async function check([name, test, cure], failure) {
+    const row = document.getElementById("checks").insertRow();
+    const isMet = await Promise.resolve().then(test).catch(() => false);
+    const word = isMet ? "OK" : failure;
+    const result = Object.assign(document.createElement("span"), { textContent: word, className: word });
+    for (const cell of [name, result, isMet ? "" : cure]) row.insertCell().append(cell);
+    return word;
+  }
+
+  const words = await Promise.all([...NEEDED.map((it) => check(it, "Missing")), ...ADVISED.map((it) => check(it, "Advised"))]);
+  document.getElementById("verdict").textContent = words.includes("Missing") ? "The lab cannot run here yet." : "The lab can run here.";
+})();
