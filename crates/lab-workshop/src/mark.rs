@@ -77,7 +77,11 @@ impl Found {
         {
             return Vec::new();
         }
-        let letters = |text: &str| text.replace(|letter: char| !letter.is_ascii_alphanumeric(), "");
+        // Programs respell accents, so only the plain stretches of a name are compared.
+        let has_name = row
+            .learner
+            .split(|letter: char| !letter.is_ascii_alphanumeric())
+            .all(|part| self.claim.contains(part));
         let claims = [
             (
                 points == row.points,
@@ -91,10 +95,7 @@ impl Found {
                 row.saved.iter().all(|it| it.variant == variant),
                 "The line names another variant than the link.".into(),
             ),
-            (
-                letters(&self.claim).contains(&letters(&row.learner)),
-                format!("The name differs from the link's in {}.", self.place),
-            ),
+            (has_name, format!("The name differs from the link's in {}.", self.place)),
         ];
         claims.into_iter().filter(|(is_true, _)| !is_true).map(|(_, note)| note).collect()
     }

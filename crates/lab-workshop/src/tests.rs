@@ -45,6 +45,7 @@ fn hand_ins_are_found_in_chats_spreadsheets_and_wrapped_mails() {
     ] {
         assert_eq!(marked(&text), ["P 01,2,2,2,0,0,"], "{text}");
     }
+    assert_eq!(marked(&hand_in(EXAMPLE, "Tür 1", CURE).replace('ü', "u\u{308}")), ["Tür 1,2,2,2,0,0,"]);
 }
 
 #[test]
