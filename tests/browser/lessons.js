@@ -3,7 +3,7 @@ return (async () => {
   const all = (selector) => [...document.querySelectorAll(selector)];
   const button = (...labels) => all("#lesson button, .result button").find((it) => labels.includes(it.textContent));
   const once = (element) => (element && !element.dataset.pressed ? ((element.dataset.pressed = "yes"), element) : undefined);
-  for (let turn = 0; turn < 200; turn++) {
+  for (let turn = 0; turn < 20; turn++) {
     const text = document.getElementById("lesson").innerText;
     if (text.includes("Lesson done")) return text;
     const next =

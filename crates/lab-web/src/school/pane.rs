@@ -72,13 +72,15 @@ fn use_stage(page: &Page, sitting: &Rc<Sitting>, place: ((usize, usize), Phase))
     let known = use_mut_ref(|| commands.1);
     use_effect_with((page.clone(), commands, is_calm), move |(page, (_, commands), is_calm)| {
         let is_new = *commands > known.replace(*commands);
-        if is_new || *is_calm {
+        if is_new || *is_calm && page.lab.read(|lab| self::is_calm(&lab.session)) {
             page.lab.write(|lab| lab.is_running = is_new);
         }
     });
     use_effect_with((page.clone(), sitting.clone(), place), |(page, sitting, (_, phase))| {
         let speed = sitting.attempt.borrow().speed() * 1_000;
-        page.lab.write(|lab| (lab.is_running, lab.speed_permille) = (false, speed));
+        // On a busy machine this effect may come after the next click, whose command must go on.
+        let is_passed = sitting.attempt.borrow().phase() == Phase::Passed;
+        page.lab.write(|lab| (lab.is_running, lab.speed_permille) = (lab.is_running && !is_passed, speed));
         match phase {
             Phase::Asking | Phase::Doing => page.desk.write(|d| {
                 if d.simple.is_some() {
