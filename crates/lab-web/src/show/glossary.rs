@@ -119,6 +119,8 @@ pub fn find(typed: &str) -> impl Iterator<Item = &'static Term> {
     ALL.iter().filter(move |term| {
         let word = term.word.to_lowercase();
         let is_short = term.says.split_once(": ").is_some_and(|(short, _)| short.to_lowercase() == typed);
-        typed.len() >= 3 && (is_short || word.starts_with(&typed) || word.contains(&format!(" {typed}")))
+        word == typed
+            || typed.len() >= 3
+                && (is_short || word.starts_with(&typed) || word.contains(&format!(" {typed}")))
     })
 }

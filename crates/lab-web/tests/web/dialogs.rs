@@ -75,7 +75,7 @@ fn said(dialogue: &Dialogue) -> &'static str {
         Dialogue::Export => "Events as CSV",
         Dialogue::Arrange => "Reset the layout",
         Dialogue::Lights => "OneHostPerVm",
-        Dialogue::Wizard(_) => unreachable!("wizards have tests of their own"),
+        Dialogue::Wizard(_) | Dialogue::HandIn => unreachable!("these have tests of their own"),
     }
 }
 
