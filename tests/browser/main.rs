@@ -8,6 +8,7 @@
 mod branches;
 mod builder;
 mod by_keys;
+mod cloud;
 mod comfort;
 mod every_browser;
 mod first_light;

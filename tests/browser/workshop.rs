@@ -77,8 +77,7 @@ fn a_run_becomes_an_exercise_that_is_handed_in_and_marked_and_then_the_browser_i
 
         tab.goto("#");
         tab.wait_for_text("Continue your last run: My exercise");
-        tab.css(".clear summary").click();
-        tab.css("#clear").click();
+        press(tab, "Delete all my work");
         tab.wait_for_script("document.getElementById('kept')?.hidden");
         tab.wait_for_lab();
         assert_eq!(stored(tab, "learner") + &stored(tab, "exercise"), "");

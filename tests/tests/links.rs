@@ -103,6 +103,7 @@ fn the_things_of_a_preset_keep_their_numbers() {
         ("guest-cluster", guests(GuestStorage::Iscsi)),
         ("guest-cluster", guests(GuestStorage::FibreChannel)),
         ("three-designs", Preset::ThreeDesigns(Ws2022)),
+        ("cloud", Preset::Cloud(Some(lab_cloud::Version::Clustering))),
     ];
     let text = fs::read_to_string(folder().join("numbers.txt")).expect("the numbers are kept");
     let mut kept = text.split("\n\n");

@@ -5,7 +5,7 @@ use std::fmt;
 use lab_units::Era;
 
 /// The panels that a lesson can open.
-pub const PANELS: [&str; 12] = [
+pub const PANELS: [&str; 13] = [
     "datacenter",
     "migration",
     "lists",
@@ -13,6 +13,7 @@ pub const PANELS: [&str; 12] = [
     "quorum",
     "availability",
     "services",
+    "cloud",
     "console",
     "events",
     "timeline",

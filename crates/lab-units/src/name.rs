@@ -59,6 +59,11 @@ impl fmt::Debug for Name {
     }
 }
 
+impl AsRef<str> for Name {
+    fn as_ref(&self) -> &str {
+        self.as_str()
+    }
+}
 #[cfg(test)]
 mod tests {
     use super::*;

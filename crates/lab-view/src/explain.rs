@@ -2,6 +2,7 @@
 
 mod about;
 mod behind;
+pub(crate) mod cloud;
 mod disk;
 mod further;
 pub(crate) mod guest;
@@ -187,6 +188,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
     };
     match event {
         Event::Guest(machine, event) => guest::of_guest(world, *machine, event).1,
+        Event::Cloud(event) => cloud::sentence(world, event),
         Event::Service(id, event) => guest::of_service(world, *id, *event).1,
         Event::HostAdded(host) => format!("{} was added to the rack.", at(host)),
         Event::HostRemoved(_) => "A host was removed from the rack.".to_owned(),

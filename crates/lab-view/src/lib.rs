@@ -2,6 +2,7 @@
 
 pub mod availability;
 pub mod client;
+pub mod cloud;
 pub mod cluster;
 pub mod compare;
 pub mod explain;

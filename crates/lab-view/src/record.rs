@@ -52,6 +52,7 @@ pub fn entry(world: &World, event: &Event) -> Entry {
     };
     let (who, name, fields): (Name, &'static str, Vec<(&'static str, String)>) = match event {
         Event::Guest(machine, event) => return crate::explain::guest::of_guest(world, *machine, event).0,
+        Event::Cloud(event) => return crate::explain::cloud::entry(world, event),
         Event::Service(id, event) => return crate::explain::guest::of_service(world, *id, *event).0,
         Event::HostAdded(host) => (lab(), "HostAdded", vec![("host", at(host).to_string())]),
         Event::HostRemoved(host) => (lab(), "HostRemoved", vec![("host", host.to_string())]),

@@ -16,6 +16,7 @@ const fn rule(cite: &'static str, says: &'static str, source: &'static str) -> R
     Rule { cite, says, source }
 }
 
+const CLOUDSTACK: &str = "Apache CloudStack: installation and administration guides, source code, and the specification CLOUDSTACK-8444";
 const QUORUM: &str =
     "“Configure and manage quorum” and “Understanding quorum”, MicrosoftDocs/windowsserverdocs";
 const DYNAMIC: &str =
@@ -308,6 +309,26 @@ pub const ALL: &[Rule] = &[
         "guest-clusters §7",
         "Network Load Balancing has up to 32 members without shared storage. It spreads the clients of a lost member over the others within 10 seconds.",
         "“Network Load Balancing”, windowsserverdocs",
+    ),
+    rule(
+        "cloudstack §5",
+        "Each host reports the power state of its VMs once a minute. The database follows these reports, unless a job is working on the VM.",
+        CLOUDSTACK,
+    ),
+    rule(
+        "cloudstack §6",
+        "On Hyper-V, CloudStack leaves restarts to the failover cluster. It does not start a VM whose disk may still be in use.",
+        CLOUDSTACK,
+    ),
+    rule(
+        "cloudstack §8",
+        "Hosts join their failover cluster and get the agent first. Then come zone, pod, cluster, hosts, primary and secondary storage, offerings and instances.",
+        CLOUDSTACK,
+    ),
+    rule(
+        "cloudstack §10",
+        "After 150 seconds of silence, another host reads the heartbeat file of the silent one. If it is more than 3 minutes old, the host is Down. If nobody can look, it is Alert after 30 minutes.",
+        CLOUDSTACK,
     ),
     rule("S0-02", "When a host fails without warning, its VMs stop with it.", S0),
     rule("S0-23", "A virtual Fibre Channel port needs a host adapter that can lend its ports (NPIV).", S0),

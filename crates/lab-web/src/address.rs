@@ -17,6 +17,8 @@ pub enum Wish {
     Guests,
     /// Host HA, a guest cluster and load balancing side by side.
     Designs,
+    /// CloudStack above a failover cluster.
+    Cloud,
     /// A lesson of the course: its name, and after a slash its variant.
     Lesson(String),
     /// A page without a lab.
@@ -48,6 +50,7 @@ impl Wish {
             "break" => Wish::Break,
             "free" => Wish::Free,
             "guests" => Wish::Guests,
+            "cloud" => Wish::Cloud,
             "designs" => Wish::Designs,
             "hosts-16" => Wish::Room(16),
             "hosts-64" => Wish::Room(64),
@@ -74,6 +77,7 @@ impl Wish {
             Wish::Sheet(Sheet::Mark) => "mark".into(),
             Wish::Lesson(name) => format!("lesson-{name}"),
             Wish::Guests => "guests".into(),
+            Wish::Cloud => "cloud".into(),
             Wish::Designs => "designs".into(),
             Wish::Room(nodes) => format!("hosts-{nodes}"),
             Wish::Link(link) => link.clone(),

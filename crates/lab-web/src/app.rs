@@ -87,6 +87,7 @@ impl Page {
             d.selected = subject.map(Thing::Vm).or(service).map(Thing::key);
             d.centre = match wish {
                 Wish::Watch => "migration",
+                Wish::Cloud => "cloud",
                 Wish::Designs => "services",
                 _ => "datacenter",
             }

@@ -1,10 +1,12 @@
 //! What one can do to a thing: words for buttons and the commands behind them. Whether it may be done is the
 //! session's answer, never decided here.
 
+use lab_cloud::Call;
 use lab_cluster::{MoveKind, Order, StartMode};
 use lab_session::Session;
 use lab_units::{GroupId, HostId, LunId, VmId};
 use lab_view::service::contrast::Blow;
+use lab_world::cloud::CloudCommand;
 use lab_world::command::VmAction;
 use lab_world::fault::{self, Fault, Struck, StruckKind};
 use lab_world::service::Service;
@@ -295,10 +297,14 @@ pub fn takes_time(world: &World, command: &Command) -> Option<Thing> {
         Command::AddService(_) => world.services.ids().next_back().map(Thing::Service),
         Command::In { cluster, command } => takes_time(&world.about(Some(*cluster)), command),
         Command::AddVmRole(vm) => Some(Thing::Vm(*vm)),
+        Command::Cloud(CloudCommand::Call(Call::Instance(name, _) | Call::Deploy(name, ..))) => {
+            world.cloud_vm(world.cloud.as_ref()?.server.find(name.as_str())?).map(Thing::Vm)
+        }
         Command::Cluster(order) | Command::ClusterAt { order, .. } => ordered(world, order),
         Command::AddHost(_)
         | Command::RemoveHost(_)
         | Command::Guest(_)
+        | Command::Cloud(_)
         | Command::AddNetwork(_)
         | Command::AddNic(_)
         | Command::AddArray(_)

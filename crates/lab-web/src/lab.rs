@@ -97,6 +97,7 @@ impl Lab {
                 witness: WitnessKind::Disk,
                 era: Era::Ws2012R2,
             },
+            Wish::Cloud => Preset::Cloud(Some(lab_cloud::Version::Clustering)),
             Wish::Designs => Preset::ThreeDesigns(Era::Ws2012R2),
             Wish::Room(nodes) => {
                 let vms = if *nodes > 16 { 8_000 } else { 200 };
@@ -137,6 +138,7 @@ impl Lab {
             | Wish::Free
             | Wish::Guests
             | Wish::Designs
+            | Wish::Cloud
             | Wish::Room(_) => (),
         }
         Lab {
@@ -297,6 +299,7 @@ impl Lab {
         match self.session.start().preset {
             Preset::Empty => own_rack(self.session.world()),
             Preset::GuestCluster { era, .. } => format!("Guest cluster · {era}"),
+            Preset::Cloud(_) => "CloudStack on Hyper-V".to_owned(),
             Preset::ThreeDesigns(era) => format!("Three designs · {era}"),
             Preset::TwoNodeCsv(era) => format!("Two nodes, one CSV · {era}"),
             Preset::Cluster { nodes, witness, era } => {

@@ -81,12 +81,17 @@ fn obey(page: &Rc<RefCell<Option<Page>>>) {
         Wish::Lesson(_) => go_to_school(page.clone(), wish, None),
         Wish::Sheet(sheet) => show_sheet(page, *sheet),
         Wish::Room(_) => fill(page.clone(), wish),
-        Wish::Front | Wish::Watch | Wish::Build | Wish::Break | Wish::Free | Wish::Guests | Wish::Designs => {
-            match Lab::open(&wish) {
-                Some(lab) => enter(page, lab),
-                None => rest(page),
-            }
-        }
+        Wish::Front
+        | Wish::Watch
+        | Wish::Build
+        | Wish::Break
+        | Wish::Free
+        | Wish::Guests
+        | Wish::Designs
+        | Wish::Cloud => match Lab::open(&wish) {
+            Some(lab) => enter(page, lab),
+            None => rest(page),
+        },
     }
 }
 

@@ -122,9 +122,9 @@ thread_local! {
     static PANELS: RefCell<[Option<Rc<dyn Panels>>; 2]> = const { RefCell::new([None, None]) };
 }
 
-/// Picture, tree and details are a small part of their own: most labs show them first, and they need not wait for the panels.
+/// Picture, tree, details and the prompt are a small part of their own: most labs show them first.
 fn is_picture(piece: Piece) -> bool {
-    matches!(piece, Piece::Datacenter | Piece::Tree | Piece::Details)
+    matches!(piece, Piece::Datacenter | Piece::Tree | Piece::Details | Piece::Console)
 }
 
 /// What draws a piece that does not come with the page.

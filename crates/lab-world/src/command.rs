@@ -472,6 +472,8 @@ pub enum Command {
     Guest(crate::guest_os::GuestCommand),
     /// Installs a service, in a cluster or on machines of its own.
     AddService(crate::service::ServiceSpec),
+    /// A command to the cloud.
+    Cloud(crate::cloud::CloudCommand),
 }
 
 /// A change of whose member a machine is (S2-14 to S2-16).

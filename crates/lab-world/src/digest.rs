@@ -33,6 +33,7 @@ impl World {
         self.digest_vms(digest);
         self.services.iter().for_each(|service| digest.plain(&service));
         digest.plain(&self.vhds);
+        self.cloud.iter().for_each(|cloud| digest.plain(cloud));
         self.digest_migrations(digest);
         digest.plain(&self.transfers);
         digest.bool(self.shares_due);

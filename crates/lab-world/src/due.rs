@@ -200,6 +200,8 @@ pub enum Due {
     },
     /// Load balancers look which of their members have been silent for too long.
     Converge,
+    /// A timer of the management server.
+    Cloud(lab_cloud::Timer),
 }
 
 impl Due {
@@ -230,6 +232,7 @@ impl Due {
             | Self::Mirrored { .. }
             | Self::Shares
             | Self::Converge
+            | Self::Cloud(_)
             | Self::Transfer { .. } => None,
         }
     }

@@ -611,6 +611,8 @@ pub enum Event {
     Guest(HostId, crate::guest_os::GuestEvent),
     /// Something happened to a service.
     Service(ServiceId, crate::service::ServiceEvent),
+    /// Something happened in the cloud.
+    Cloud(crate::cloud::CloudEvent),
 }
 
 /// Why a VM stopped.

@@ -3,6 +3,7 @@
 use lab_cluster::{Drain, InterfaceState, NetworkState, Note, StopReason, Witness};
 use lab_kernel::SimDuration;
 
+use crate::cloud::CloudEvent;
 use crate::event::{Event, VmStop};
 use crate::guest_os::GuestEvent;
 use crate::service::ServiceEvent;
@@ -116,6 +117,7 @@ impl Event {
             Self::Guest(_, GuestEvent::Halted) | Self::Service(_, ServiceEvent::Failed(..)) => lab(Error),
             Self::Service(_, ServiceEvent::Down(_) | ServiceEvent::Dropped(_)) => lab(Warning),
             Self::Guest(..) | Self::Service(..) => lab(Information),
+            Self::Cloud(event) => of_cloud(event),
             Self::NetworkRoleSet { .. } => unnumbered(Information, CLUSTER),
             Self::PowerCut(_)
             | Self::StopError(_)
@@ -262,5 +264,19 @@ fn note_filing(note: &Note) -> Filing {
         | Note::NodeDrain { .. }
         | Note::NotQuarantined { .. }
         | Note::NodePaused { .. } => unnumbered(Information, CLUSTER),
+    }
+}
+
+fn of_cloud(event: &CloudEvent) -> Filing {
+    use lab_cloud::{HostState, Note};
+    let logged = |level| unnumbered(level, "CloudStack");
+    match event {
+        CloudEvent::Refused(..)
+        | CloudEvent::NotHere(..)
+        | CloudEvent::Log(
+            Note::Host(_, HostState::Down | HostState::Alert) | Note::NotClustered(_) | Note::DiskOpen(_),
+        ) => logged(Level::Warning),
+        CloudEvent::Log(_) | CloudEvent::Server(_) => logged(Level::Information),
+        CloudEvent::Agent(..) | CloudEvent::Wrong(_) | CloudEvent::Right(..) => lab(Level::Information),
     }
 }

@@ -1,6 +1,7 @@
 //! Physics and wiring of the lab: sees everything, decides nothing that node software decides.
 
 pub mod client;
+pub mod cloud;
 pub mod command;
 pub mod due;
 pub mod event;

@@ -25,6 +25,9 @@ impl World {
             Command::AddTarget(_) => _ = self.targets.skip(),
             Command::AddVm(_) => _ = self.vms.skip(),
             Command::CreateCluster { .. } if !self.clusters.is_empty() => _ = self.clusters.skip(),
+            Command::Cloud(crate::cloud::CloudCommand::Call(lab_cloud::Call::Deploy(..))) => {
+                _ = self.vms.skip()
+            }
             Command::AddCsv(_) => _ = self.csvs.skip(),
             Command::AddNode(host) => self.keep_node_number(*host),
             Command::AddClusterDisk(_) => self.keep_group_number(),

@@ -115,6 +115,8 @@ impl World {
         if machine.power != Power::ShuttingDown {
             return;
         }
+        self.agent_leaves(host, cx);
+        let machine = &mut self.hosts[host];
         machine.power = Power::Off;
         let restarting = std::mem::take(&mut machine.restarting);
         cx.emit_as_cause(Event::HostOff(host));

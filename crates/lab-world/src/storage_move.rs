@@ -104,9 +104,11 @@ impl World {
     pub(crate) fn move_storage(&mut self, vm: VmId, to: Option<HostId>, path: Name, cx: &mut Cx<'_>) {
         let from = self.vm_place(vm);
         let home = admitted(self.home_of(to.unwrap_or(from), &path));
+        let stays = self.shared_home(home) && (home, &path) == (self.vms[vm].home, &self.vms[vm].path);
         self.vms[vm].moving = Some(StorageMove { home, path, to });
         cx.emit_as_cause(Event::StorageMoveStarted { vm, from, to });
-        self.begin_transfer(vm, from, Purpose::CopyFiles, cx);
+        // Files that the other host opens where they are need no copy.
+        if stays { self.mirrored(vm, cx) } else { self.begin_transfer(vm, from, Purpose::CopyFiles, cx) }
     }
 
     /// The bytes of a VM's files: a virtual disk is copied whole.

@@ -20,7 +20,7 @@ use crate::world::{Cx, World};
 const MAX_VMS: usize = 8_192;
 /// A VM of generation 1 has no more (facts: versions). 2008 R2 gave it 64 GB only; the lab does not hold to that, so that a
 /// few machines fill a host of any version.
-const MAX_MEMORY: Bytes = Bytes::gib(1_024);
+pub(crate) const MAX_MEMORY: Bytes = Bytes::gib(1_024);
 
 /// What a freshly installed, idle server does to its memory: it has touched all of it, and writes a little.
 /// Assumed; change it with `Set-LabVMWorkload`.

@@ -54,6 +54,10 @@ pub struct World {
     pub first_pass: Option<(MigrationId, Shared<Vec<crate::precopy::Cell>>)>,
     /// Services that clients use.
     pub services: Arena<ServiceId, Service, 1>,
+    /// The management server above the hosts, if there is one.
+    pub cloud: Option<Shared<crate::cloud::Cloud>>,
+    /// The mistake with which a test has it installed.
+    pub cloud_bug: Option<lab_cloud::Bug>,
     /// Live migrations, running and ended.
     pub migrations: Migrations,
     /// VMs that are being saved or restored.
@@ -102,6 +106,8 @@ impl World {
             hosts: crate::Machines::default(),
             vhds: Shared::default(),
             first_pass: None,
+            cloud: None,
+            cloud_bug: None,
             services: Arena::default(),
             networks: Arena::default(),
             nics: Nics::default(),
@@ -149,8 +155,9 @@ impl Model for World {
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_>) {
-        self.within(self.cluster_named_by(&command), |world| world.dispatch(command, cx));
+        self.execute(command, cx);
         self.watch_services(cx);
+        self.watch_cloud(cx);
     }
 
     fn on_refused(&mut self, command: &Command) {
@@ -165,6 +172,9 @@ impl Model for World {
         // A regroup is thousands of messages. One that changes anything for a service leaves an event.
         if !is_message || cx.events() > events {
             self.watch_services(cx);
+        }
+        if cx.events() > events {
+            self.watch_cloud(cx);
         }
     }
 
@@ -267,6 +277,7 @@ impl World {
                 self.admit_new_service(&ServiceSpec::file_server(name.clone(), *lun))
             }
             Command::AddService(spec) => self.admit_new_service(spec),
+            Command::Cloud(command) => self.admit_cloud_command(command),
             Command::Guest(command) => self.admit_guest_command(command),
             Command::ClusterAt { host, order } => self.told_by(*host).admit_order(now, order),
             Command::In { command, .. } => {
@@ -274,6 +285,11 @@ impl World {
                 self.admit_in_focus(now, command)
             }
         }
+    }
+
+    /// Does what was admitted.
+    pub(crate) fn execute(&mut self, command: Command, cx: &mut Cx<'_>) {
+        self.within(self.cluster_named_by(&command), |world| world.dispatch(command, cx));
     }
 
     fn dispatch(&mut self, command: Command, cx: &mut Cx<'_>) {
@@ -381,6 +397,7 @@ impl World {
                 self.add_service(ServiceSpec::file_server(name, lun), cx);
             }
             Command::AddService(spec) => self.add_service(spec, cx),
+            Command::Cloud(command) => self.on_cloud_command(command, cx),
             Command::Guest(command) => self.on_guest_command(command, cx),
             Command::ClusterAt { host, order } => {
                 self.focus.host = Some(host);
@@ -423,6 +440,7 @@ impl World {
             Due::Service { service, host, step } => self.service_stepped(service, host, step, cx),
             // Services are watched after every entry.
             Due::Converge => (),
+            Due::Cloud(timer) => self.feed_server(lab_cloud::Input::Timer(timer), cx),
             Due::Shares => self.share_out(cx),
             Due::Transfer { vm } => self.transfer_due(vm, cx),
         }

@@ -7,7 +7,7 @@ use crate::source::{root, rust_files};
 
 const LIST: &str = include_str!("../../seeds.txt");
 /// Rows of each document.
-const DOCUMENTS: [(&str, u32); 4] = [("S0", 37), ("S1", 60), ("S2", 44), ("S3", 67)];
+const DOCUMENTS: [(&str, u32); 5] = [("S0", 37), ("S1", 60), ("S2", 44), ("S3", 67), ("S4", 43)];
 
 /// How a row stands, as the list says.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -78,7 +78,7 @@ fn ids_in(text: &str, dash: char) -> Vec<String> {
 }
 
 fn is_document(word: &str) -> bool {
-    word.len() == 2 && word.starts_with(['S', 's']) && word.ends_with(['0', '1', '2', '3'])
+    word.len() == 2 && word.starts_with(['S', 's']) && word.ends_with(['0', '1', '2', '3', '4'])
 }
 
 #[test]

@@ -4,6 +4,7 @@
 //! change keeps its old number for the old fields, read by hand, and gets a new one. The compiler lists what is
 //! missing when the lab's own types change.
 
+use lab_cloud::{Call, Offering, Pool, Protocol, Scope, Setting as CloudSetting, Verb, Version};
 use lab_cluster::database::{Group, GroupKind, GroupState, Tenant, Wanted, Witness};
 use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, RuleChange, RuleType, Setting, StartMode};
 use lab_kernel::SimDuration;
@@ -12,6 +13,7 @@ use lab_units::{
     ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId,
     NicId, NodeId, NodeSet, Pages, TargetId, VmId,
 };
+use lab_world::cloud::CloudCommand;
 use lab_world::command::{
     ArrayChange, ArrayKind, ArraySpec, Command, Edition, Feature, GuestSan, HbaSpec, HostAccess, HostSpec,
     Licence, LunSpec, NetworkSpec, NicSpec, PathPolicy, PolicyChange, ScsiAction, ScsiSpec, StopRuleName,
@@ -115,6 +117,7 @@ rows! { Command {
     83 => In { cluster, command };
     84 => Guest(command);
     85 => AddService(spec);
+    86 => Cloud(command);
 } }
 
 coded! { Order {
@@ -160,6 +163,25 @@ coded! { GuestCommand {
     8 => DetachVhd(vm, path);
 } }
 
+coded! { CloudCommand {
+    0 => Install(version, network); 1 => Run(on); 2 => InstallAgent(host); 3 => HangAgent(host, on); 4 => Call(call);
+} }
+coded! { Call {
+    0 => CreateZone(name); 1 => CreatePod(name, zone); 2 => AddCluster(name, pod); 3 => AddHost(host, cluster);
+    4 => DeleteHost(host); 5 => CreateStoragePool(pool); 6 => AddImageStore(path, zone);
+    7 => CreateServiceOffering(offering); 8 => Deploy(name, offering, host); 9 => Instance(name, verb);
+    10 => Configure(setting, value);
+} }
+coded! { Verb { 0 => Start; 1 => Stop; 2 => ForceStop; 3 => Migrate(host); 4 => MigrateVolume(pool); 5 => Destroy; } }
+coded! { CloudSetting {
+    0 => PingInterval; 1 => PingTimeout; 2 => AlertWait; 3 => HaEnabled; 4 => RestartRetry; 5 => OwnRestart;
+} }
+coded! { Version { 0 => V43; 1 => V44; 2 => Clustering; } }
+coded! { Protocol { 0 => PreSetup; 1 => Smb; } }
+coded! { Scope { 0 => Cluster(name); 1 => Zone(name); } }
+record! { Pool { name, protocol, scope, path } }
+record! { Offering { name, memory, offers_ha } }
+
 coded! { Preset {
     0 => Empty;
     1 => TwoNodeCsv(era);
@@ -167,6 +189,7 @@ coded! { Preset {
     3 => Datacenter { nodes, luns, vms, era };
     4 => GuestCluster { hosts, nodes, storage, witness, era };
     5 => ThreeDesigns(era);
+    6 => Cloud(version);
 } }
 
 record! { HostSpec { name, era, edition, processor, stepping, cores, memory } }

@@ -25,8 +25,37 @@ pub(super) fn commands() -> Vec<Command> {
     all.extend(happenings());
     all.extend(windows());
     all.extend(guests());
+    all.extend(cloud());
     all.extend(orders().into_iter().map(Command::Cluster));
     all
+}
+
+fn cloud() -> Vec<Command> {
+    use lab_cloud::{Call, Pool, Protocol, Scope, Verb, Version};
+    use lab_world::cloud::CloudCommand;
+    use lab_world::preset::{Preset, Step};
+    let (host, name) = (HostId(1), || Name::from("HAVM1"));
+    let verbs = [
+        Verb::Start,
+        Verb::Stop,
+        Verb::ForceStop,
+        Verb::Migrate(host),
+        Verb::MigrateVolume(name()),
+        Verb::Destroy,
+    ];
+    let pool = Pool { name: name(), protocol: Protocol::Smb, scope: Scope::Zone(name()), path: name() };
+    let calls = verbs
+        .into_iter()
+        .map(|verb| Call::Instance(name(), verb))
+        .chain(lab_cloud::Setting::ALL.map(|it| Call::Configure(it, 1)))
+        .chain([Call::DeleteHost(host), Call::CreateStoragePool(pool)]);
+    let own =
+        calls.map(CloudCommand::Call).chain([CloudCommand::Run(false), CloudCommand::HangAgent(host, true)]);
+    let built = Preset::Cloud(Some(Version::Clustering))
+        .steps()
+        .into_iter()
+        .filter_map(|step| if let Step::Do(Command::Cloud(it)) = step { Some(it) } else { None });
+    built.chain(own).map(Command::Cloud).collect()
 }
 
 fn guests() -> Vec<Command> {

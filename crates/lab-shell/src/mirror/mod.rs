@@ -1,6 +1,7 @@
 //! From a command to the console line that does the same: what the page shows after a click, and what a scenario is
 //! written in. Elements of lists are quoted, which every PowerShell parser accepts.
 
+mod cloud;
 mod cluster;
 mod fabric;
 mod guest;
@@ -40,6 +41,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
     let of_hosts = |cmdlet: &str, list: &[HostId]| Line::new(cmdlet).list(&hosts(world, list));
     match command {
         Command::In { command, .. } => line_in_focus(world, command),
+        Command::Cloud(command) => cloud::cloud(world, command),
         Command::Guest(command) => guest::guest(world, command),
         Command::AddService(spec) => guest::service(world, spec),
         Command::AddHost(spec) => hardware::add_host(spec),
@@ -201,6 +203,9 @@ pub fn start(start: &Start) -> String {
     let line = Line::new("Use-LabPreset");
     let line = match start.preset {
         Preset::Empty => line.arg("empty"),
+        Preset::Cloud(version) => {
+            line.arg("cloud").name("CloudStack", version.map_or("None", lab_cloud::Version::name))
+        }
         Preset::ThreeDesigns(era) => line.arg("three-designs").raw("Era", era.short()),
         Preset::GuestCluster { hosts, nodes, storage, witness, era } => line
             .arg("guest-cluster")

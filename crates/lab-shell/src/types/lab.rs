@@ -43,6 +43,46 @@ pub(super) const ALL: &[Type] = &[
         "the cost of a failure",
         &[same("Failure"), same("Service"), same("Seconds"), same("Clients"), same("Back"), same("Causes")],
     ),
+    table(
+        "LabCloud",
+        "a cloud",
+        &[
+            same("Version"),
+            same("State"),
+            same("Zones"),
+            same("Pods"),
+            same("Clusters"),
+            same("PrimaryStorage"),
+        ],
+    ),
+    table(
+        "LabCloudBelief",
+        "a belief of the cloud",
+        &[same("Name"), same("Believed"), same("Truth"), same("Agree"), same("AgeSeconds")],
+    ),
+    table(
+        "LabCloudHost",
+        "a host of the cloud",
+        &[same("Name"), same("Id"), same("State"), same("ClusterName")],
+    ),
+    table(
+        "LabCloudInstance",
+        "an instance",
+        &[
+            same("Name"),
+            same("InternalName"),
+            same("Zone"),
+            same("State"),
+            same("HostName"),
+            same("Offering"),
+        ],
+    ),
+    table(
+        "LabCloudLogLine",
+        "a line of the log",
+        &[same("Time"), same("Level"), same("Class"), same("Message")],
+    ),
+    table("LabCloudSetting", "a global setting", &[same("Name"), same("Value"), same("Description")]),
     table("LabInvariant", "an invariant", &[same("Name"), same("State"), same("About")]),
     table(
         "LabLun",

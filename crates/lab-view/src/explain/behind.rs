@@ -2,6 +2,7 @@
 
 use lab_cluster::Note;
 use lab_world::Event;
+use lab_world::cloud::CloudEvent;
 use lab_world::event::VmStop;
 use lab_world::guest_os::GuestEvent;
 use lab_world::service::ServiceEvent;
@@ -29,7 +30,14 @@ pub fn rule(event: &Event) -> Option<&'static str> {
         Event::Guest(_, GuestEvent::Paused | GuestEvent::Resumed(_)) => Some("facts: guest-clusters §5"),
         Event::Guest(_, GuestEvent::Halted) => Some("facts: guest-clusters §1"),
         Event::Service(_, ServiceEvent::Dropped(_)) => Some("facts: guest-clusters §7"),
-        Event::Guest(..) | Event::Service(..) => None,
+        Event::Cloud(CloudEvent::Wrong(_) | CloudEvent::Log(lab_cloud::Note::PowerReport(..))) => {
+            Some("facts: cloudstack §5")
+        }
+        Event::Cloud(CloudEvent::Log(lab_cloud::Note::LeftAlone(_) | lab_cloud::Note::DiskOpen(_))) => {
+            Some("facts: cloudstack §6")
+        }
+        Event::Cloud(CloudEvent::Log(lab_cloud::Note::Investigated(..))) => Some("facts: cloudstack §10"),
+        Event::Cloud(_) | Event::Guest(..) | Event::Service(..) => None,
         Event::VmRefreshed(_) => Some("S3-37"),
         Event::DiskRefreshed(_) => Some("S3-42, S3-44"),
         Event::GuestInstalled { .. } => Some("S3-41, S3-43"),

@@ -68,6 +68,7 @@ impl<'a> Kind<'a> {
             Event::DiskMounted { lun, .. } => Kind::Mounted(*lun),
             Event::CsvResumed { csv, .. } => Kind::CsvResumed(*csv),
             Event::HostAdded(..)
+            | Event::Cloud(_)
             | Event::OnlyClosedNetwork { .. }
             | Event::HostRemoved(..)
             | Event::NetworkAdded(..)

@@ -45,8 +45,14 @@ pub(super) fn reason(world: &World, log: &Log<Record<Event>>, record: &Record<Ev
         | Kind::VmStuck(_)
         | Kind::Vm(_)
         | Kind::Migration(_)
-        | Kind::Service(..)
-        | Kind::Other => None,
+        | Kind::Service(..) => None,
+        Kind::Other => {
+            if let Event::Cloud(event) = &record.event {
+                past.of_cloud(event)
+            } else {
+                None
+            }
+        }
     };
     found.map(|found| found.id).or_else(|| past.handled())
 }

@@ -14,11 +14,11 @@ use crate::widget::icon::Icon;
 pub const PANEL: Panel = Panel {
     tab: Tab { name: "console", title: "Console", icon: Icon::Console },
     place: Place::Dock,
-    view: || html! { <ConsolePanel /> },
+    view: || html! { <super::fetched::Fetched key="console" piece={super::Piece::Console} /> },
 };
 
 #[component]
-fn ConsolePanel() -> Html {
+pub(super) fn ConsolePanel() -> Html {
     let store = use_context::<Store<Lab>>().expect("the page provides the lab");
     let lines = use_lab((), |lab, ()| lab.console.lines());
     let prompt = use_lab((), |lab, ()| lab.console.prompt());

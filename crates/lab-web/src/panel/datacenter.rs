@@ -30,6 +30,7 @@ pub(crate) struct Picture;
 impl Panels for Picture {
     fn view(&self, piece: Piece) -> Html {
         match piece {
+            Piece::Console => html! { <super::console::ConsolePanel /> },
             Piece::Tree => html! { <super::tree::ClusterTree /> },
             Piece::Details => html! { <super::details::Selected /> },
             _ => html! { <Datacenter /> },

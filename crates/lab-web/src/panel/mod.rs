@@ -2,6 +2,7 @@
 
 mod aftermath;
 pub mod availability;
+pub mod cloud;
 pub mod console;
 pub mod datacenter;
 pub mod details;
@@ -69,6 +70,7 @@ pub const LATER: &[Panel] = &[
     quorum::PANEL,
     availability::PANEL,
     services::PANEL,
+    cloud::PANEL,
     timeline::PANEL,
 ];
 
@@ -94,6 +96,8 @@ pub enum Piece {
     Tree,
     /// The selected thing at the right.
     Details,
+    /// The lines and the prompt of the console.
+    Console,
     /// The datacenter, drawn for many hosts and VMs.
     Room,
     /// The form that changes one thing about a migration and does it again.
@@ -138,7 +142,7 @@ impl Panels for LaterPanels {
                 .find(|panel| panel.tab.name == name)
                 .map(|panel| (panel.view)())
                 .unwrap_or_default(),
-            Piece::Datacenter | Piece::Tree | Piece::Details => Html::default(),
+            Piece::Datacenter | Piece::Tree | Piece::Details | Piece::Console => Html::default(),
             Piece::Room => html! { <datacenter::room::LargeRoom /> },
             Piece::Offers(thing) => html! { <offers::Offers {thing} /> },
             Piece::Toolbar => html! { <toolbar::Toolbar /> },

@@ -174,7 +174,8 @@ pub(super) fn Toolbar() -> Html {
             { for standing.map(|words| html! { <p class="quiet">{ words }</p> }) }
             <button type="button" id="builder-all" class="button" popovertarget="builder-list">{ "Add or change…" }</button>
             <div id="builder-list" class="builder-all" popover="auto" role="group" aria-label="Add or change" onclick={back}>
-                { for ALL.iter().map(|wizard| ask_button(&desk, wizard.about(selected))) }
+                // The panel Cloud offers those that need a cloud.
+                { for ALL.iter().filter(|it| !it.name.starts_with("cloud-")).map(|wizard| ask_button(&desk, wizard.about(selected))) }
             </div>
             if let Some((done, titles)) = way {
                 { guide::way_html(done + steps_done, &titles) }

@@ -9,6 +9,7 @@
 //! The same `next` drives the real lab once the last button is pressed, so the summary shows what will run.
 
 mod boxes;
+mod cloud;
 mod cluster;
 mod disks;
 mod entries;
@@ -107,7 +108,7 @@ pub(crate) enum Todo {
 pub(crate) type Next = Result<Todo, Todo>;
 
 /// Every wizard, in the order in which a cluster is built.
-pub(crate) static ALL: [&Wizard; 25] = [
+pub(crate) static ALL: [&Wizard; 31] = [
     &rack::NETWORK,
     &rack::HOST,
     &rack::NIC,
@@ -133,6 +134,12 @@ pub(crate) static ALL: [&Wizard; 25] = [
     &guests::BALANCED,
     &rack::FABRIC,
     &rack::ZONE,
+    &cloud::SET_UP,
+    &cloud::STORAGE,
+    &cloud::OFFERING,
+    &cloud::INSTANCE,
+    &cloud::MIGRATE,
+    &cloud::SETTING,
 ];
 
 /// The wizard of this name.

@@ -28,7 +28,25 @@ struct Row {
     changed: &'static str,
 }
 
-const ROWS: [Row; 9] = [
+const ROWS: [Row; 11] = [
+    Row {
+        panel: "services",
+        empty: "There is no service yet",
+        typical: "There is no service yet",
+        large: "There is no service yet",
+        change: |lab| drop(lab_shell::Shell::new().run("New-LabService APP1", &mut lab.session)),
+        changed: "APP1",
+    },
+    Row {
+        panel: "cloud",
+        empty: "There is no cloud yet",
+        typical: "There is no cloud yet",
+        large: "There is no cloud yet",
+        change: |lab| {
+            drop(lab_shell::Shell::new().run("Install-LabCloud -Network Management", &mut lab.session))
+        },
+        changed: "Failover Cluster Manager",
+    },
     Row {
         panel: "datacenter",
         empty: "The rack is empty",
@@ -146,7 +164,7 @@ fn move_first(lab: &mut Lab, node: usize) {
 fn lose_hv2(lab: &mut Lab) {
     let host = lab.session.world().hosts.ids().nth(1).expect("there are two");
     lab.submit(Command::CutPower(vec![host])).expect("it is on");
-    lab.session.advance_by(SimDuration::from_secs(60));
+    lab.session.advance_by(SimDuration::from_secs(300));
 }
 
 /// Shows a panel and waits until what it says is there.

@@ -35,7 +35,7 @@ async fn a_cluster_shows_volumes_luns_disks_and_paths_and_follows_a_cut() {
         Shell::new().run("Invoke-LabFault StoragePathLost -Target HV2", &mut lab.session);
         lab.session.advance_by(SimDuration::from_secs(30));
     });
-    says(&root, "HV2: redirected, file by file").await;
+    says(&root, "HV2: redirected, block by block").await;
     says(&root, "lost").await;
 }
 

@@ -1,5 +1,7 @@
 //! What must hold at every instant: one file each, one line in [`ALL`].
 
+mod cloud_knows_only_reports;
+mod cloud_starts_one_copy;
 mod copy_adds_up;
 mod guard;
 mod memory_fits;
@@ -42,6 +44,8 @@ pub struct Invariant {
 
 /// Every invariant.
 pub static ALL: &[Invariant] = &[
+    cloud_knows_only_reports::INVARIANT,
+    cloud_starts_one_copy::INVARIANT,
     copy_adds_up::INVARIANT,
     memory_fits::INVARIANT,
     one_host_per_vm::INVARIANT,

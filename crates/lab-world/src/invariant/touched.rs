@@ -19,6 +19,8 @@ pub struct Touched {
     pub lun: Option<LunId>,
     /// A migration that has ended.
     pub migration: Option<MigrationId>,
+    /// The management server has done or learned something.
+    pub cloud: bool,
 }
 
 impl Touched {
@@ -45,6 +47,7 @@ impl Touched {
             Event::Cluster { host, .. }
             | Event::Guest(host, _)
             | Event::Service(_, ServiceEvent::Started(host)) => Self { view: Some(*host), ..nothing },
+            Event::Cloud(_) => Self { cloud: true, ..nothing },
             Event::ServiceStarted(host) | Event::ServiceStopped { host, .. } => {
                 Self { view: Some(*host), host: Some(*host), ..nothing }
             }

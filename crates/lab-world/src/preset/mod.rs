@@ -2,6 +2,7 @@
 //! builds could have been typed.
 
 mod building;
+mod cloud;
 mod cluster;
 mod datacenter;
 mod guests;
@@ -61,6 +62,8 @@ pub enum Preset {
     },
     /// Host HA, a guest cluster and load balancing side by side (seed document 000).
     ThreeDesigns(Era),
+    /// The failover cluster of seed document 004, with this CloudStack above it or ready for one.
+    Cloud(Option<lab_cloud::Version>),
 }
 
 /// Most Cluster Shared Volumes of the preset `datacenter`; a size to learn with, no rule of any version.
@@ -191,8 +194,8 @@ impl std::fmt::Display for PresetError {
 
 impl Preset {
     /// Names of the presets, as `Use-LabPreset` takes them.
-    pub const NAMES: [&'static str; 6] =
-        ["empty", "two-node-csv", "cluster", "datacenter", "guest-cluster", "three-designs"];
+    pub const NAMES: [&'static str; 7] =
+        ["empty", "two-node-csv", "cluster", "datacenter", "guest-cluster", "three-designs", "cloud"];
 
     /// Whether it can be built.
     ///
@@ -200,7 +203,7 @@ impl Preset {
     /// What is wrong with its parameters.
     pub fn check(&self) -> Result<(), PresetError> {
         match *self {
-            Self::Empty => Ok(()),
+            Self::Empty | Self::Cloud(_) => Ok(()),
             Self::TwoNodeCsv(era) | Self::ThreeDesigns(era) => check_csv(era),
             Self::GuestCluster { hosts, nodes, storage, witness, era } => {
                 check_csv(era)?;
@@ -236,7 +239,11 @@ impl Preset {
                 vec![guests::guest_cluster(hosts, nodes, storage, witness, era)]
             }
             Self::ThreeDesigns(era) => guests::three_designs(era),
-            Self::Empty | Self::TwoNodeCsv(_) | Self::Cluster { .. } | Self::Datacenter { .. } => Vec::new(),
+            Self::Cloud(_)
+            | Self::Empty
+            | Self::TwoNodeCsv(_)
+            | Self::Cluster { .. }
+            | Self::Datacenter { .. } => Vec::new(),
         }
     }
 
@@ -244,6 +251,7 @@ impl Preset {
     pub fn steps(&self) -> Vec<Step> {
         match *self {
             Self::Empty => Vec::new(),
+            Self::Cloud(version) => cloud::steps(version),
             Self::GuestCluster { hosts, era, .. } => cluster::steps(hosts, WitnessKind::Disk, era),
             Self::ThreeDesigns(era) => cluster::steps(guests::HOSTS_OF_DESIGNS, WitnessKind::Disk, era),
             Self::TwoNodeCsv(era) => two_node_csv::steps(era),

@@ -14,7 +14,7 @@ use crate::command::{
 };
 use crate::guest::Pattern;
 
-const HOSTS: [HostId; 2] = [HostId(0), HostId(1)];
+pub(super) const HOSTS: [HostId; 2] = [HostId(0), HostId(1)];
 const NETWORKS: [(&str, &str); 4] = [
     ("Public", "10.0.1.0/24"),
     ("iSCSI", "10.0.2.0/24"),
@@ -22,21 +22,46 @@ const NETWORKS: [(&str, &str); 4] = [
     ("Management", "10.0.4.0/24"),
 ];
 const PUBLIC: u32 = 0;
-const ISCSI: NetworkId = NetworkId(1);
+pub(super) const ISCSI: NetworkId = NetworkId(1);
 const QUORUM: LunId = LunId(0);
 const VOLUME: LunId = LunId(1);
 /// Name, memory, and whether it starts.
 const VMS: [(&str, Bytes, bool); 3] =
     [("SQL1", Bytes::gib(4), true), ("WEB1", Bytes::gib(2), true), ("TEST1", Bytes::gib(1), false)];
 
+/// What differs between the documents that have such a cluster.
+pub(super) struct Site {
+    pub(super) cluster: &'static str,
+    pub(super) hosts: [&'static str; 2],
+    /// The subnet of the last network, and the addresses of the hosts in it.
+    pub(super) management: &'static str,
+    pub(super) addresses: Option<[&'static str; 2]>,
+    pub(super) volume: Bytes,
+}
+
+const SITE: Site = Site {
+    cluster: "CLUSTER1",
+    hosts: ["HV1", "HV2"],
+    management: NETWORKS[3].1,
+    addresses: None,
+    volume: Bytes::gib(500),
+};
+
 pub(super) fn steps(era: Era) -> Vec<Step> {
-    let mut steps = hardware(era);
+    let mut steps = cluster(&SITE, era);
+    steps.extend(virtual_machines());
+    steps
+}
+
+/// Everything but the VMs.
+pub(super) fn cluster(site: &Site, era: Era) -> Vec<Step> {
+    let mut steps = hardware(site, era);
     steps.extend(HOSTS.iter().flat_map(|host| software(*host)));
     steps.push(wait(90));
     steps.extend(HOSTS.iter().flat_map(|host| connect(*host)));
     steps.extend(format_disk(1, Some('F'), "Quorum".into()));
     steps.extend(format_disk(2, Some('G'), "Volume1".into()));
-    let (name, hosts) = (Name::from("CLUSTER1"), HOSTS.to_vec());
+    let (name, hosts) = (Name::from(site.cluster), HOSTS.to_vec());
     steps.push(Step::Do(Command::Validate(hosts.clone())));
     steps.push(Step::Do(Command::CreateCluster { name, hosts, no_storage: false }));
     steps.push(wait(60));
@@ -45,15 +70,25 @@ pub(super) fn steps(era: Era) -> Vec<Step> {
     }
     steps.push(Step::Do(Command::AddCsv(VOLUME)));
     steps.push(wait(15));
-    steps.extend(virtual_machines());
     steps
 }
 
-fn wait(seconds: u64) -> Step {
+pub(super) fn wait(seconds: u64) -> Step {
     Step::Wait(SimDuration::from_secs(seconds))
 }
 
-fn hardware(era: Era) -> Vec<Step> {
+pub(super) fn lun(array: ArrayId, name: &str, size: Bytes) -> Command {
+    Command::AddLun(LunSpec {
+        array,
+        name: name.into(),
+        size,
+        thin: false,
+        persistent_reservation: true,
+        alua: false,
+    })
+}
+
+fn hardware(site: &Site, era: Era) -> Vec<Step> {
     let host = |name: &str| {
         Command::AddHost(HostSpec {
             name: name.into(),
@@ -65,20 +100,15 @@ fn hardware(era: Era) -> Vec<Step> {
             memory: Bytes::gib(48),
         })
     };
-    let lun = |name: &str, size| {
-        Command::AddLun(LunSpec {
-            array: ArrayId(0),
-            name: name.into(),
-            size,
-            thin: false,
-            persistent_reservation: true,
-            alua: false,
-        })
-    };
-    let mut commands: Vec<Command> = networks(&NETWORKS, BitsPerSec::giga(1)).collect();
-    commands.extend(["HV1", "HV2"].map(host));
+    let mut subnets = NETWORKS;
+    subnets[3].1 = site.management;
+    let mut commands: Vec<Command> = networks(&subnets, BitsPerSec::giga(1)).collect();
+    commands.extend(site.hosts.map(host));
     for host in HOSTS {
         commands.extend(nics(host, &NETWORKS));
+        if let Some(Command::AddNic(last)) = commands.last_mut() {
+            last.address = site.addresses.map(|all| all[host.0 as usize].into());
+        }
     }
     commands.push(Command::AddArray(ArraySpec {
         name: "ARRAY1".into(),
@@ -86,7 +116,7 @@ fn hardware(era: Era) -> Vec<Step> {
         pool: Bytes::gib(4 * 1_024),
         network: Some(ISCSI),
     }));
-    commands.extend([lun("Quorum", Bytes::gib(1)), lun("Volume1", Bytes::gib(500))]);
+    commands.extend([lun(ArrayId(0), "Quorum", Bytes::gib(1)), lun(ArrayId(0), "Volume1", site.volume)]);
     commands.extend([QUORUM, VOLUME].map(|lun| Command::GrantLun { lun, hosts: HOSTS.to_vec() }));
     commands.push(Command::AddTarget(TargetSpec {
         array: ArrayId(0),

@@ -155,6 +155,7 @@ impl fmt::Display for Refusal {
             Self::Storage(refusal) => write!(f, "{refusal}"),
             Self::Affinity(refusal) => refusal.fmt(f),
             Self::Guest(refusal) => refusal.fmt(f),
+            Self::Cloud(denial) => denial.fmt(f),
             Self::Host(refusal) => write!(f, "{refusal}"),
             Self::Cluster(refusal) => write!(f, "{refusal}"),
             Self::LunUnreachable { lun, host } => write!(f, "{host} has no path to the LUN {lun}."),

@@ -321,6 +321,8 @@ pub enum Refusal {
     Host(HostRefusal),
     /// What the cluster refuses to do to itself.
     Cluster(ClusterRefusal),
+    /// Of the cloud.
+    Cloud(lab_cloud::Denial),
     /// What guests, their shared disks and their services refuse.
     Guest(GuestRefusal),
     /// What affinity refuses.
@@ -675,6 +677,7 @@ impl Refusal {
             }
             Self::Storage(refusal) => refusal.words(),
             Self::Host(refusal) => refusal.words(),
+            Self::Cloud(denial) => words(denial.words().0, denial.words().1, "facts: cloudstack §8"),
             Self::Guest(refusal) => refusal.words(),
             Self::Affinity(refusal) => refusal.words(),
             Self::Cluster(refusal) => refusal.words(),

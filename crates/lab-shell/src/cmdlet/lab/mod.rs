@@ -3,6 +3,9 @@
 mod add_labhba;
 mod add_labnic;
 mod clear_labfault;
+mod cloud_instance;
+mod cloud_lists;
+mod cloud_setup;
 mod compare_labservice;
 mod connect_labarray;
 mod connect_labguestdisk;
@@ -88,6 +91,31 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &add_labhba::CMDLET,
     &add_labnic::CMDLET,
     &clear_labfault::CMDLET,
+    &cloud_instance::MOVE,
+    &cloud_instance::NEW,
+    &cloud_instance::REMOVE,
+    &cloud_instance::START,
+    &cloud_instance::STOP,
+    &cloud_instance::VOLUME,
+    &cloud_lists::CLOUD,
+    &cloud_lists::COMPARE,
+    &cloud_lists::HOSTS,
+    &cloud_lists::INSTANCES,
+    &cloud_lists::LOG,
+    &cloud_lists::SETTINGS,
+    &cloud_setup::ADD_HOST,
+    &cloud_setup::AGENT,
+    &cloud_setup::CLUSTER,
+    &cloud_setup::HANG,
+    &cloud_setup::INSTALL,
+    &cloud_setup::OFFERING,
+    &cloud_setup::POD,
+    &cloud_setup::PRIMARY,
+    &cloud_setup::REMOVE_HOST,
+    &cloud_setup::RUN,
+    &cloud_setup::SECONDARY,
+    &cloud_setup::SETTING,
+    &cloud_setup::ZONE,
     &compare_labservice::CMDLET,
     &connect_labarray::CMDLET,
     &connect_labguestdisk::CMDLET,

@@ -20,12 +20,12 @@ const GUEST_ERA: Era = Era::Ws2012R2;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Use-LabPreset",
     aliases: &[],
-    synopsis: "Starts from a named world: empty, two-node-csv, a formed cluster of any size, a datacenter full of VMs, a guest cluster, or three designs for one service.",
+    synopsis: "Starts from a named world: empty, two-node-csv, a formed cluster of any size, a datacenter full of VMs, a guest cluster, three designs for one service, or a cloud.",
     signature: &[
         Param::new(
             "Name",
             Kind::Name(Names::Preset),
-            "empty, two-node-csv, cluster, datacenter, guest-cluster or three-designs.",
+            "empty, two-node-csv, cluster, datacenter, guest-cluster, three-designs or cloud.",
         )
         .at(0)
         .required(),
@@ -50,6 +50,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             "Storage",
             Kind::Choice(&["iSCSI", "FibreChannel", "SMB", "SharedVHDX", "VHDSet"]),
             "guest-cluster: its shared storage; by default the newest kind of the version.",
+        ),
+        Param::new(
+            "CloudStack",
+            Kind::Choice(&["4.3", "4.4", "Clustering", "None"]),
+            "cloud: the version; Clustering by default. None leaves the cloud for you to build.",
         ),
         Param::new("Era", Kind::Text, "The version of Windows, 2008R2 to 2022."),
         Param::new("Seed", Kind::Int, "The seed of all random streams; the present lab's by default."),
@@ -89,9 +94,10 @@ fn chosen(run: &Invocation<'_>) -> Result<Preset, ErrorRecord> {
         "datacenter" => &["Nodes", "Luns", "VMs", "Era"],
         "guest-cluster" => &["Hosts", "Nodes", "Storage", "Witness", "Era"],
         "two-node-csv" | "three-designs" => &["Era"],
+        "cloud" => &["CloudStack"],
         _ => &[],
     };
-    let all = ["Nodes", "Witness", "Luns", "VMs", "Hosts", "Storage", "Era"].into_iter();
+    let all = ["Nodes", "Witness", "Luns", "VMs", "Hosts", "Storage", "Era", "CloudStack"].into_iter();
     if let Some(param) = all.filter(|param| run.value(param).is_some()).find(|param| !known.contains(param)) {
         return Err(superfluous(name, param));
     }
@@ -126,6 +132,7 @@ fn chosen(run: &Invocation<'_>) -> Result<Preset, ErrorRecord> {
             era: era.unwrap_or(Era::Ws2019),
         }),
         "two-node-csv" => Ok(Preset::TwoNodeCsv(era.unwrap_or(TWO_NODE_ERA))),
+        "cloud" => Ok(Preset::Cloud(super::cloud_setup::version(run.text("CloudStack")))),
         _ => Ok(Preset::Empty),
     }
 }

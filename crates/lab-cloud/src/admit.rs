@@ -1,0 +1,194 @@
+//! Which calls the server accepts, and where it places an instance. It goes by its database, which may be out of date.
+
+use lab_units::{Bytes, HostId, Name};
+
+use crate::{
+    Call, Denial, Hello, Host, HostState, Offering, Pool, Protocol, Scope, Server, State, Verb, Version,
+};
+
+const MOST_INSTANCES: usize = 200;
+
+type Admitted<T = ()> = Result<T, Denial>;
+
+fn require(is_so: bool, denial: Denial) -> Admitted {
+    if is_so { Ok(()) } else { Err(denial) }
+}
+
+/// The part in which another one is.
+fn parent<'a>(kind: &'static str, parts: &'a [(Name, Name)], name: &Name) -> Admitted<&'a Name> {
+    let found = parts.iter().find(|(known, _)| known.is(name.as_str()));
+    found.map(|(_, parent)| parent).ok_or_else(|| Denial::Missing(kind, name.clone()))
+}
+
+impl Server {
+    /// Whether a call is accepted; `hello` is from the host that it adds.
+    ///
+    /// # Errors
+    /// What is missing or in the way.
+    pub fn admit(&self, call: &Call, hello: Option<Hello>) -> Admitted {
+        let is_taken = match call {
+            Call::CreateZone(name) => self.zone(name).is_ok(),
+            Call::CreatePod(name, zone) => {
+                self.zone(zone).map(|()| parent("pod", &self.pods, name).is_ok())?
+            }
+            Call::AddCluster(name, pod) => {
+                parent("pod", &self.pods, pod).map(|_| self.zone_of(name).is_ok())?
+            }
+            Call::CreateStoragePool(pool) => self.admit_pool(pool).map(|()| self.pool(&pool.name).is_ok())?,
+            Call::AddImageStore(path, zone) => {
+                self.zone(zone).map(|()| parent("", &self.image_stores, path).is_ok())?
+            }
+            Call::CreateServiceOffering(offering) => self.offering(&offering.name).is_ok(),
+            Call::Deploy(name, offering, host) => {
+                self.plan(offering, *host).map(|_| self.find(name.as_str()).is_some())?
+            }
+            Call::AddHost(_, cluster) => return self.admit_host(cluster, hello),
+            Call::DeleteHost(host) => return require(self.used(*host) == 0, Denial::RunsVms),
+            Call::Instance(name, verb) => return self.admit_verb(name, verb),
+            Call::Configure(setting, value) => {
+                return require(setting.allowed().0.contains(value), Denial::Value(*setting));
+            }
+        };
+        call.adds().map_or(Ok(()), |(_, name)| require(!is_taken, Denial::Taken(name.clone())))
+    }
+
+    fn zone(&self, name: &Name) -> Admitted {
+        require(self.zones.iter().any(|zone| zone.is(name.as_str())), Denial::Missing("zone", name.clone()))
+    }
+
+    /// The zone of a cluster.
+    ///
+    /// # Errors
+    /// There is no such cluster.
+    pub fn zone_of(&self, cluster: &Name) -> Admitted<&Name> {
+        parent("pod", &self.pods, parent("cluster", &self.clusters, cluster)?)
+    }
+
+    pub(crate) fn pool(&self, name: &Name) -> Admitted<&Pool> {
+        self.pools
+            .iter()
+            .find(|it| it.name.is(name.as_str()))
+            .ok_or_else(|| Denial::Missing("primary storage", name.clone()))
+    }
+
+    fn offering(&self, name: &Name) -> Admitted<&Offering> {
+        self.offerings
+            .iter()
+            .find(|it| it.name.is(name.as_str()))
+            .ok_or_else(|| Denial::Missing("offering", name.clone()))
+    }
+
+    fn is_in_zone(&self, host: &Host, zone: &Name) -> bool {
+        self.zone_of(&host.cluster).is_ok_and(|its| its.is(zone.as_str()))
+    }
+
+    /// Whether a primary storage is for this host.
+    pub fn serves(&self, pool: &Pool, host: &Host) -> bool {
+        match &pool.scope {
+            Scope::Cluster(cluster) => host.cluster.is(cluster.as_str()),
+            Scope::Zone(zone) => self.is_in_zone(host, zone),
+        }
+    }
+
+    fn has_since(&self, version: Version, what: &'static str) -> Admitted {
+        require(self.version as u8 >= version as u8, Denial::Lacks(self.version.name(), what))
+    }
+
+    /// C1. A host outside any failover cluster is taken, and its instances have no HA (H7).
+    fn admit_host(&self, cluster: &Name, hello: Option<Hello>) -> Admitted {
+        self.zone_of(cluster)?;
+        let own = hello.and_then(|hello| hello.failover).filter(|_| self.version == Version::Clustering);
+        let fits = |host: &Host| {
+            own.zip(host.hello.failover)
+                .is_none_or(|(own, its)| (own == its) == host.cluster.is(cluster.as_str()))
+        };
+        require(self.members().all(fits), Denial::OneToOne)
+    }
+
+    fn admit_pool(&self, pool: &Pool) -> Admitted {
+        if pool.protocol == Protocol::PreSetup {
+            self.has_since(Version::Clustering, "PreSetup storage")?;
+        }
+        match &pool.scope {
+            Scope::Cluster(cluster) => _ = self.zone_of(cluster)?,
+            Scope::Zone(zone) => {
+                self.zone(zone)?;
+                self.has_since(Version::V44, "primary storage for a whole zone")?;
+                require(pool.protocol == Protocol::Smb, Denial::WrongPath(pool.path.clone()))?;
+            }
+        }
+        self.best(Bytes(0), &|host| self.serves(pool, host)).map(drop)
+    }
+
+    fn admit_verb(&self, name: &Name, verb: &Verb) -> Admitted {
+        let at = self.find(name.as_str()).ok_or_else(|| Denial::Missing("instance", name.clone()))?;
+        let instance = self.instance(at);
+        match (verb, instance.state) {
+            (Verb::Start, State::Stopped) => self.place(at).map(drop),
+            (Verb::Stop | Verb::ForceStop, State::Running)
+            | (Verb::Destroy, State::Running | State::Stopped) => Ok(()),
+            (Verb::Migrate(to), State::Running) => {
+                self.beside(at, &|host| host == *to && host != instance.host).map(drop)
+            }
+            (Verb::MigrateVolume(to), State::Running | State::Stopped) => {
+                self.has_since(Version::V44, "storage migration")?;
+                let pool = self.pool(to)?;
+                require(
+                    self.host(instance.host).is_some_and(|host| self.serves(pool, host)),
+                    Denial::NoHost("for this storage"),
+                )
+            }
+            (_, state) => Err(Denial::NotNow(instance.name.clone(), state)),
+        }
+    }
+
+    /// The offering, the host and the primary storage of a new instance.
+    pub(crate) fn plan(
+        &self,
+        offering: &Name,
+        wanted: Option<HostId>,
+    ) -> Admitted<(&Offering, HostId, &Pool)> {
+        require(self.instances.len() < MOST_INSTANCES, Denial::Full)?;
+        let offering = self.offering(offering)?;
+        let best = |fits: &dyn Fn(&Host) -> bool| {
+            self.best(offering.memory, &|host| wanted.is_none_or(|it| it == host.machine) && fits(host))
+        };
+        let pool = |host: &Host| self.pools.iter().find(|pool| self.serves(pool, host));
+        let has_templates =
+            |host: &Host| self.image_stores.iter().any(|(_, zone)| self.is_in_zone(host, zone));
+        let host = best(&|host| pool(host).is_some() && has_templates(host)).or_else(|_| best(&|_| true))?;
+        let pool = pool(host).ok_or(Denial::NoHost("with primary storage"))?;
+        require(has_templates(host), Denial::NoHost("with secondary storage in its zone"))?;
+        Ok((offering, host.machine, pool))
+    }
+
+    /// Where an instance starts: on its last host if that can be.
+    pub(crate) fn place(&self, at: u32) -> Admitted<&Host> {
+        self.beside(at, &|host| host == self.instance(at).host).or_else(|_| self.beside(at, &|_| true))
+    }
+
+    /// A host for an instance in the cluster where it is.
+    fn beside(&self, at: u32, fits: &dyn Fn(HostId) -> bool) -> Admitted<&Host> {
+        let instance = self.instance(at);
+        let last = self.hosts.iter().find(|host| host.machine == instance.host);
+        self.best(instance.offering.memory, &|host| {
+            fits(host.machine) && last.is_some_and(|last| last.cluster.is(host.cluster.as_str()))
+        })
+    }
+
+    /// The emptiest host that is Up and has room.
+    fn best(&self, memory: Bytes, fits: &dyn Fn(&Host) -> bool) -> Admitted<&Host> {
+        let up = self.hosts.iter().filter(|host| host.state == HostState::Up && fits(host));
+        require(up.clone().next().is_some(), Denial::NoHost("that is Up"))?;
+        let with_room = up.filter(|host| self.used(host.machine) + memory.0 <= host.hello.memory.0);
+        with_room.min_by_key(|host| self.used(host.machine)).ok_or(Denial::NoHost("with enough free memory"))
+    }
+
+    fn used(&self, host: HostId) -> u64 {
+        let there = self
+            .instances
+            .iter()
+            .filter(|it| it.host == host && !matches!(it.state, State::Stopped | State::Destroyed));
+        there.map(|instance| instance.offering.memory.0).sum()
+    }
+}

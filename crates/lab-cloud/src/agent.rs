@@ -1,0 +1,101 @@
+//! The agent on a host: it turns a task into actions of Hyper-V and of the failover cluster, one at a time.
+
+use lab_units::{Bytes, HostId, Name};
+
+use crate::{Answer, Task};
+
+/// A VM as an agent finds it: on its own host, through its failover cluster, or as files on the storage.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Seen {
+    /// Where it is registered.
+    pub host: HostId,
+    /// Whether it is on.
+    pub is_on: bool,
+    /// It is starting, stopping or moving.
+    pub is_busy: bool,
+    /// The priority of its role, if it has one.
+    pub priority: Option<u32>,
+    /// The folder of its files.
+    pub path: Name,
+}
+
+/// What an agent does to a VM.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Action {
+    /// Makes it, with this memory in this folder.
+    Create(Bytes, Name),
+    /// Registers it on this host.
+    Import,
+    /// Makes it a role of the failover cluster.
+    MakeRole,
+    /// Sets the priority of the role.
+    SetPriority(u32),
+    /// Starts it.
+    Start,
+    /// Shuts it down.
+    Stop,
+    /// Moves it live.
+    Migrate(HostId),
+    /// Moves its files.
+    MoveFiles(Name),
+}
+
+/// The agent.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Agent {
+    /// What it has done for the jobs under way.
+    done: Vec<(u32, Action)>,
+}
+
+impl Agent {
+    /// The next action for a job on the host `here`.
+    ///
+    /// # Errors
+    /// The answer for the server, when there is nothing to do.
+    pub fn next(
+        &mut self,
+        here: HostId,
+        job: u32,
+        task: &Task,
+        seen: Option<&Seen>,
+    ) -> Result<Action, Answer> {
+        let has_begun = self.done.iter().any(|(its, _)| *its == job);
+        let next = match (seen, task) {
+            (None, Task::Start(memory, path, _)) => Ok(Action::Create(*memory, path.clone())),
+            (None, Task::Stop) => Err(Answer::Done(here)),
+            (None, Task::Migrate(_) | Task::MoveFiles(_)) => Err(Answer::Failed),
+            (Some(seen), _) if seen.is_busy => return Err(Answer::Busy),
+            // The server has asked the host on which the VM no longer runs.
+            (Some(seen), _) if seen.is_on && seen.host != here && !has_begun => Err(Answer::Failed),
+            (Some(seen), _) => missing(here, task, seen).ok_or(Answer::Done(seen.host)),
+        };
+        match next {
+            Ok(action) if !self.done.contains(&(job, action.clone())) => {
+                self.done.push((job, action.clone()));
+                Ok(action)
+            }
+            // A guest that shuts down looks like one that runs.
+            Ok(Action::Stop) => Err(Answer::Busy),
+            // An action that is needed again has not worked.
+            end => {
+                self.done.retain(|(its, _)| *its != job);
+                end.and(Err(Answer::Failed))
+            }
+        }
+    }
+}
+
+fn missing(here: HostId, task: &Task, seen: &Seen) -> Option<Action> {
+    match (task, seen.priority) {
+        (Task::Start(..), _) if seen.is_on => None,
+        (Task::Start(..), None) if seen.host != here => Some(Action::Import),
+        (Task::Start(.., Some(_)), None) => Some(Action::MakeRole),
+        (Task::Start(.., Some(wanted)), Some(priority)) if priority != *wanted => {
+            Some(Action::SetPriority(*wanted))
+        }
+        (Task::Start(..), _) => Some(Action::Start),
+        (Task::Stop, _) => seen.is_on.then_some(Action::Stop),
+        (Task::Migrate(to), _) => (seen.host != *to || !seen.is_on).then_some(Action::Migrate(*to)),
+        (Task::MoveFiles(path), _) => (seen.path != *path).then(|| Action::MoveFiles(path.clone())),
+    }
+}

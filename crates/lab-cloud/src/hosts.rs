@@ -1,0 +1,130 @@
+//! What the server makes of hosts that report, and of those that do not (facts: cloudstack §10).
+
+use lab_kernel::SimDuration;
+use lab_units::{HostId, Name};
+
+use crate::server::Turn;
+use crate::{
+    Answer, Bug, Finding, Hello, Host, HostState, Note, Out, Request, Server, Setting, Timer, Version,
+};
+
+/// A host whose heartbeat file is older counts as dead.
+const OLDEST_HEARTBEAT: SimDuration = SimDuration::from_secs(180);
+/// The time that hosts get to answer. Assumed.
+const ROUND: SimDuration = SimDuration::from_secs(1);
+
+impl Server {
+    fn host_mut(&mut self, machine: HostId) -> &mut Host {
+        self.hosts.iter_mut().find(|host| host.machine == machine).expect("only hosts of the cloud are asked")
+    }
+
+    pub(crate) fn add_host(&mut self, machine: HostId, cluster: Name, hello: Hello, turn: &mut Turn) {
+        let host = Host {
+            machine,
+            cluster,
+            hello,
+            state: HostState::Connecting,
+            heard: turn.now,
+            is_unreachable: false,
+            finding: None,
+        };
+        match self.hosts.iter_mut().find(|known| known.machine == machine) {
+            Some(removed) => *removed = host,
+            None => self.hosts.push(host),
+        }
+        if self.version == Version::Clustering && hello.failover.is_none() {
+            turn.log(Note::NotClustered(machine));
+        }
+        turn.out.push(Out::Ask(machine, Request::Report));
+    }
+
+    pub(crate) fn set_host(&mut self, machine: HostId, state: HostState, turn: &mut Turn) {
+        if self.host(machine).is_some_and(|host| host.state != state) {
+            self.host_mut(machine).state = state;
+            turn.log(Note::Host(machine, state));
+        }
+    }
+
+    pub(crate) fn ping(&mut self, turn: &mut Turn) {
+        let interval = self.seconds(Setting::PingInterval);
+        self.next_ping = turn.now + interval;
+        turn.out.push(Out::Wake(interval, Timer::Ping));
+        turn.out.push(Out::Wake(ROUND, Timer::Review));
+        self.members().for_each(|host| turn.out.push(Out::Ask(host.machine, Request::Report)));
+    }
+
+    pub(crate) fn heard(&mut self, machine: HostId, turn: &mut Turn) {
+        let host = self.host_mut(machine);
+        (host.heard, host.is_unreachable, host.finding) = (turn.now, false, None);
+        if host.state == HostState::Down {
+            self.set_host(machine, HostState::Connecting, turn);
+        }
+        self.set_host(machine, HostState::Up, turn);
+    }
+
+    pub(crate) fn unheard(&mut self, machine: HostId, answer: &Answer, turn: &mut Turn) {
+        if self.bug == Some(Bug::SilenceIsNews) {
+            return self.heard(machine, turn);
+        }
+        if *answer == Answer::NoRoute && !std::mem::replace(&mut self.host_mut(machine).is_unreachable, true)
+        {
+            turn.log(Note::NoRoute(machine));
+        }
+    }
+
+    /// The silence after which a host is investigated.
+    pub fn ping_timeout(&self) -> SimDuration {
+        SimDuration::from_millis(
+            u64::from(self.setting(Setting::PingInterval))
+                * u64::from(self.setting(Setting::PingTimeout))
+                * 100,
+        )
+    }
+
+    pub(crate) fn review(&mut self, turn: &mut Turn) {
+        for host in &self.hosts.clone() {
+            match host.state {
+                _ if turn.now.since(host.heard) <= self.ping_timeout() => (),
+                HostState::Up | HostState::Alert => self.investigate(host, turn),
+                HostState::Disconnected => self.alert_if_overdue(host.machine, turn),
+                HostState::Down => self.on_dead_host(host.machine, false, turn),
+                HostState::Connecting | HostState::Removed => (),
+            }
+        }
+    }
+
+    fn investigate(&mut self, host: &Host, turn: &mut Turn) {
+        let can_look =
+            |peer: &&Host| peer.cluster.is(host.cluster.as_str()) && turn.now.since(peer.heard) <= ROUND;
+        let peer = self.members().find(can_look).map(|peer| peer.machine);
+        match peer {
+            Some(peer) => turn.out.push(Out::Ask(peer, Request::Heartbeat(host.machine))),
+            None => self.investigated(host.machine, &Answer::Failed, turn),
+        }
+    }
+
+    pub(crate) fn investigated(&mut self, machine: HostId, answer: &Answer, turn: &mut Turn) {
+        let finding = match answer {
+            Answer::Age(age) if *age > OLDEST_HEARTBEAT => Finding::Dead,
+            Answer::Age(_) => Finding::Alive,
+            _ => Finding::Unclear,
+        };
+        if self.host_mut(machine).finding.replace(finding) != Some(finding) {
+            turn.log(Note::Investigated(machine, finding));
+        }
+        match finding {
+            Finding::Alive => (),
+            Finding::Unclear => self.alert_if_overdue(machine, turn),
+            Finding::Dead => {
+                self.set_host(machine, HostState::Down, turn);
+                self.on_dead_host(machine, true, turn);
+            }
+        }
+    }
+
+    fn alert_if_overdue(&mut self, machine: HostId, turn: &mut Turn) {
+        if turn.now.since(self.host_mut(machine).heard) > self.seconds(Setting::AlertWait) {
+            self.set_host(machine, HostState::Alert, turn);
+        }
+    }
+}

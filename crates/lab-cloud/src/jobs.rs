@@ -1,0 +1,153 @@
+//! Jobs: the server asks an agent to work on an instance, and asks again until that is done or has failed.
+
+use lab_kernel::{SimDuration, SimTime};
+use lab_units::{HostId, Name};
+
+use crate::server::Turn;
+use crate::{Answer, Bug, Instance, Note, Out, Request, Server, State, Task, Timer, Verb, Version};
+
+/// How often the server asks. Assumed.
+const POLL: SimDuration = SimDuration::from_secs(1);
+/// A job that takes longer is given up. Assumed.
+const LONGEST: SimDuration = SimDuration::from_secs(1_800);
+/// The priorities Medium and No Auto Start (facts: cloudstack C4, C5).
+const WITH_HA: u32 = 2_000;
+const WITHOUT_HA: u32 = 0;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Job {
+    number: u32,
+    verb: Verb,
+    task: Task,
+    before: (State, HostId),
+    began: SimTime,
+    /// When it became known that no other copy has the disk open. A start waits for that.
+    cleared: Option<SimTime>,
+}
+
+impl Server {
+    pub(crate) fn deploy(&mut self, name: Name, offering: &Name, host: Option<HostId>, turn: &mut Turn) {
+        let Ok((offering, host, pool)) = self.plan(offering, host) else { return };
+        self.instances.push(Instance {
+            name,
+            offering: offering.clone(),
+            pool: pool.clone(),
+            state: State::Stopped,
+            host,
+            reported: None,
+            has_failed: false,
+            job: None,
+            missed: 0,
+            restart_from: SimTime::ZERO,
+        });
+        self.begin(self.instances.len() as u32 - 1, Verb::Start, turn);
+    }
+
+    pub(crate) fn begin(&mut self, at: u32, verb: Verb, turn: &mut Turn) {
+        let Some((to, event, task)) = self.task(at, &verb) else { return };
+        self.jobs += 1;
+        let instance = &mut self.instances[at as usize];
+        let before = (instance.state, instance.host);
+        instance.job = Some(Job { number: self.jobs, verb, task, before, began: turn.now, cleared: None });
+        self.transit(at, to, event, turn);
+        self.work(at, self.jobs, turn);
+    }
+
+    /// The state during the job, the event that leads to it, and what the agent is to do; nothing if no host has room.
+    fn task(&self, at: u32, verb: &Verb) -> Option<((State, HostId), &'static str, Task)> {
+        let Instance { host, offering, pool, .. } = self.instance(at);
+        Some(match verb {
+            Verb::Start => {
+                let host = self.place(at).ok()?;
+                let is_role = self.version == Version::Clustering && host.hello.failover.is_some();
+                let priority = is_role.then_some(if self.has_ha(at) { WITH_HA } else { WITHOUT_HA });
+                (
+                    (State::Starting, host.machine),
+                    "StartRequested",
+                    Task::Start(offering.memory, pool.path.clone(), priority),
+                )
+            }
+            Verb::Stop | Verb::ForceStop | Verb::Destroy => {
+                ((State::Stopping, *host), "StopRequested", Task::Stop)
+            }
+            Verb::Migrate(to) => ((State::Migrating, *host), "MigrationRequested", Task::Migrate(*to)),
+            Verb::MigrateVolume(to) => (
+                (State::Migrating, *host),
+                "MigrationRequested",
+                Task::MoveFiles(self.pool(to).ok()?.path.clone()),
+            ),
+        })
+    }
+
+    /// Whether the server has decided at this moment that an instance may be started.
+    pub fn has_just_cleared(&self, at: u32, now: SimTime) -> bool {
+        self.instance(at).job.as_ref().is_some_and(|job| job.cleared == Some(now))
+    }
+
+    pub(crate) fn work(&self, at: u32, number: u32, turn: &mut Turn) {
+        let Some(job) = self.instance(at).job.as_ref().filter(|job| job.number == number) else { return };
+        let request = if job.verb != Verb::Start || job.cleared.is_some() {
+            Request::Work(at, number, job.task.clone())
+        } else {
+            Request::IsDiskOpen(at)
+        };
+        turn.out.push(Out::Ask(self.instance(at).host, request));
+    }
+
+    pub(crate) fn answered(&mut self, at: u32, answer: &Answer, turn: &mut Turn) {
+        let patience = if *answer == Answer::Busy { LONGEST } else { self.ping_timeout() };
+        let instance = &mut self.instances[at as usize];
+        let Some(job) = &mut instance.job else { return };
+        let (number, host) = (job.number, instance.host);
+        let needs_no_agent =
+            job.verb == Verb::ForceStop || job.verb == Verb::Destroy && job.before.0 == State::Stopped;
+        match answer {
+            Answer::Open(true) if self.bug != Some(Bug::IgnoresOpenDisk) => {
+                turn.log(Note::DiskOpen(at));
+                self.fail(at, turn);
+            }
+            Answer::Open(_) => {
+                job.cleared = Some(turn.now);
+                self.work(at, number, turn);
+            }
+            Answer::Done(place) => {
+                instance.reported = Some((host, turn.now));
+                self.finish(at, *place, turn);
+            }
+            Answer::NoRoute | Answer::Silence | Answer::Failed if needs_no_agent => {
+                self.finish(at, host, turn)
+            }
+            Answer::Busy | Answer::Silence if turn.now.since(job.began) < patience => {
+                turn.out.push(Out::Wake(POLL, Timer::Job(at, number)))
+            }
+            _ => self.fail(at, turn),
+        }
+    }
+
+    fn finish(&mut self, at: u32, host: HostId, turn: &mut Turn) {
+        let Some(job) = self.end_job(at, false) else { return };
+        let state = match &job.verb {
+            Verb::Start | Verb::Migrate(_) => State::Running,
+            Verb::Stop | Verb::ForceStop => State::Stopped,
+            Verb::Destroy => State::Destroyed,
+            Verb::MigrateVolume(to) => {
+                if let Ok(pool) = self.pool(to) {
+                    self.instances[at as usize].pool = pool.clone();
+                }
+                job.before.0
+            }
+        };
+        self.transit(at, (state, host), "OperationSucceeded", turn);
+    }
+
+    pub(crate) fn fail(&mut self, at: u32, turn: &mut Turn) {
+        if let Some(job) = self.end_job(at, true) {
+            self.transit(at, job.before, "OperationFailed", turn);
+        }
+    }
+
+    fn end_job(&mut self, at: u32, has_failed: bool) -> Option<Job> {
+        let instance = &mut self.instances[at as usize];
+        instance.job.take().inspect(|_| (instance.has_failed, instance.missed) = (has_failed, 0))
+    }
+}

@@ -1,0 +1,139 @@
+//! All that goes into the server and comes out of it. An instance is named by its place in [`crate::Server::instances`].
+
+use lab_kernel::SimDuration;
+use lab_units::{Bytes, ClusterId, HostId, Name};
+
+use crate::{Call, HostState, State};
+
+/// What the server is given.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Input {
+    /// Its service starts. The database is as it was left.
+    Start,
+    /// A call that was admitted, with what the host says that is to be added.
+    Call(Call, Option<Hello>),
+    /// A timer.
+    Timer(Timer),
+    /// What came of a request.
+    Answer(HostId, Request, Answer),
+    /// A host shuts down in order.
+    Goodbye(HostId),
+}
+
+/// What the server wants.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Out {
+    /// A request to the agent of a host.
+    Ask(HostId, Request),
+    /// A timer.
+    Wake(SimDuration, Timer),
+    /// A line of its log.
+    Log(Note),
+}
+
+/// What the server wakes up for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Timer {
+    /// Every host is asked for its report.
+    Ping,
+    /// The hosts that have not answered are looked at.
+    Review,
+    /// The job of this instance, with this number, goes on.
+    Job(u32, u32),
+}
+
+/// What an agent says when its host is added.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Hello {
+    /// The failover cluster of which the host is a node.
+    pub failover: Option<ClusterId>,
+    /// Its memory for VMs.
+    pub memory: Bytes,
+}
+
+/// A request to an agent.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Request {
+    /// The power state of its instances.
+    Report,
+    /// How old is the heartbeat file of this other host on the primary storage?
+    Heartbeat(HostId),
+    /// Does any host have the disk of this instance open?
+    IsDiskOpen(u32),
+    /// Go on with the job of this instance that has this number.
+    Work(u32, u32, Task),
+}
+
+/// What an agent is to do to a VM.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Task {
+    /// Start it. If it is new, make it with this memory in this folder; with a priority, as a role.
+    Start(Bytes, Name, Option<u32>),
+    /// Shut it down.
+    Stop,
+    /// Move it live.
+    Migrate(HostId),
+    /// Move its files to this folder.
+    MoveFiles(Name),
+}
+
+/// What comes back.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Answer {
+    /// The host cannot be reached.
+    NoRoute,
+    /// The host is there, but its agent does not answer.
+    Silence,
+    /// Each instance that the hypervisor lists, and whether it is on.
+    Report(Vec<(u32, bool)>),
+    /// The age of the file.
+    Age(SimDuration),
+    /// Whether the disk is open.
+    Open(bool),
+    /// The task is under way.
+    Busy,
+    /// The task is done, and the VM is on this host.
+    Done(HostId),
+    /// It cannot be done.
+    Failed,
+}
+
+/// What an investigation of a silent host finds (facts: cloudstack §10).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Finding {
+    /// Its heartbeat file is young.
+    Alive,
+    /// Its heartbeat file is old.
+    Dead,
+    /// No other host can look.
+    Unclear,
+}
+
+/// A line of the server's log.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Note {
+    /// A part of this kind was added.
+    Added(&'static str, Name),
+    /// A setting was changed.
+    Configured(crate::Setting, u32),
+    /// A host was added that is in no failover cluster.
+    NotClustered(HostId),
+    /// A host has a new state.
+    Host(HostId, HostState),
+    /// A host cannot be reached any more.
+    NoRoute(HostId),
+    /// The server has looked into a silent host.
+    Investigated(HostId, Finding),
+    /// A host has reported something new of an instance.
+    PowerReport(u32, HostId, bool),
+    /// An instance has moved from one host to another without the server.
+    OutOfBand(u32, HostId, HostId),
+    /// An instance went from one state and host to another, on this event.
+    Transition(u32, (State, HostId), (State, HostId), &'static str),
+    /// The server does not restart an instance of a dead host.
+    LeftAlone(u32),
+    /// The server tries to restart an instance itself.
+    Restarts(u32),
+    /// It does not start an instance, because the disk is in use.
+    DiskOpen(u32),
+}

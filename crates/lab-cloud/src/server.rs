@@ -1,0 +1,268 @@
+//! The management server: its database, and the dispatch of its inputs.
+
+use lab_kernel::{SimDuration, SimTime};
+use lab_units::{HostId, Name};
+
+use crate::jobs::Job;
+use crate::{
+    Answer, Call, Finding, Hello, Input, Note, Offering, Out, Pool, Request, Setting, Timer, Version,
+};
+
+/// The management server.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Server {
+    /// Its version.
+    pub version: Version,
+    /// Zones.
+    pub zones: Vec<Name>,
+    /// Pods, each with its zone.
+    pub pods: Vec<(Name, Name)>,
+    /// Clusters, each with its pod.
+    pub clusters: Vec<(Name, Name)>,
+    /// Hosts; the first has the id 1.
+    pub hosts: Vec<Host>,
+    /// Primary storage.
+    pub pools: Vec<Pool>,
+    /// Secondary storage: each share with its zone.
+    pub image_stores: Vec<(Name, Name)>,
+    /// Compute offerings.
+    pub offerings: Vec<Offering>,
+    /// Instances.
+    pub instances: Vec<Instance>,
+    /// When the hosts are next asked for their reports.
+    pub next_ping: SimTime,
+    /// By the number of the setting.
+    pub(crate) settings: [u32; Setting::ALL.len()],
+    /// How many jobs were begun.
+    pub(crate) jobs: u32,
+    /// See [`Bug`].
+    pub(crate) bug: Option<Bug>,
+}
+
+/// A mistake that a test plants, to show that an invariant finds it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Bug {
+    /// An instance is started although its disk is open.
+    IgnoresOpenDisk,
+    /// A silent host counts as having reported no change.
+    SilenceIsNews,
+}
+
+/// A host as the server knows it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Host {
+    /// The machine.
+    pub machine: HostId,
+    /// Its cluster in the cloud.
+    pub cluster: Name,
+    /// What it said when it was added.
+    pub hello: Hello,
+    /// Its state.
+    pub state: HostState,
+    /// When it last reported.
+    pub heard: SimTime,
+    /// The log says so already.
+    pub(crate) is_unreachable: bool,
+    /// What was last found out about its silence.
+    pub(crate) finding: Option<Finding>,
+}
+
+/// The states of a host (facts: cloudstack §10).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum HostState {
+    /// Its agent has just answered.
+    Connecting,
+    /// It reports.
+    Up,
+    /// It has shut down in order, or the server has restarted.
+    Disconnected,
+    /// It has been silent for long, and nobody knows why.
+    Alert,
+    /// It was found dead.
+    Down,
+    /// It is no longer part of the cloud.
+    Removed,
+}
+
+/// An instance as the server knows it.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Instance {
+    /// The name that its owner gave it.
+    pub name: Name,
+    /// Its offering.
+    pub offering: Offering,
+    /// Where its disk is.
+    pub pool: Pool,
+    /// Its state.
+    pub state: State,
+    /// The host on which it runs, or last ran.
+    pub host: HostId,
+    /// Who last told the server about it, and when.
+    pub reported: Option<(HostId, SimTime)>,
+    /// Its last job failed.
+    pub has_failed: bool,
+    /// The job under way.
+    pub(crate) job: Option<Job>,
+    /// How many reports of its host have not listed it since.
+    pub(crate) missed: u32,
+    /// The server does not try to restart it before this.
+    pub(crate) restart_from: SimTime,
+}
+
+/// The states of an instance (facts: cloudstack §5).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum State {
+    /// A job starts it.
+    Starting,
+    /// It runs.
+    Running,
+    /// A job moves it or its disk.
+    Migrating,
+    /// A job stops it.
+    Stopping,
+    /// It is off.
+    Stopped,
+    /// It is off for good.
+    Destroyed,
+}
+
+/// The id of the instance at this place. 1 and 2 are the system VMs, and 4 is the router that the first instance needs.
+pub const fn instance_id(at: u32) -> u32 {
+    if at == 0 { 3 } else { at + 4 }
+}
+
+/// The name of its VM on the hosts, in the account of the slides (S4-39).
+pub fn internal_name(at: u32) -> Name {
+    format!("i-4-{}-VM", instance_id(at)).into()
+}
+
+/// The moment of an input, and what has come of it so far.
+pub(crate) struct Turn {
+    pub(crate) now: SimTime,
+    pub(crate) out: Vec<Out>,
+}
+
+impl Turn {
+    pub(crate) fn log(&mut self, note: Note) {
+        self.out.push(Out::Log(note));
+    }
+}
+
+impl Instance {
+    /// Whether a job works on it.
+    pub fn is_busy(&self) -> bool {
+        self.job.is_some()
+    }
+}
+
+impl Server {
+    /// A new installation.
+    pub fn new(version: Version, bug: Option<Bug>) -> Self {
+        Self {
+            version,
+            zones: Vec::new(),
+            pods: Vec::new(),
+            clusters: Vec::new(),
+            hosts: Vec::new(),
+            pools: Vec::new(),
+            image_stores: Vec::new(),
+            offerings: Vec::new(),
+            instances: Vec::new(),
+            next_ping: SimTime::ZERO,
+            settings: Setting::ALL.map(Setting::default),
+            jobs: 0,
+            bug,
+        }
+    }
+
+    /// The value of a setting.
+    pub fn setting(&self, setting: Setting) -> u32 {
+        self.settings[setting as usize]
+    }
+
+    pub(crate) fn seconds(&self, setting: Setting) -> SimDuration {
+        SimDuration::from_secs(self.setting(setting).into())
+    }
+
+    /// The hosts that are part of the cloud.
+    pub fn members(&self) -> impl Iterator<Item = &Host> {
+        self.hosts.iter().filter(|host| host.state != HostState::Removed)
+    }
+
+    /// One of them.
+    pub fn host(&self, machine: HostId) -> Option<&Host> {
+        self.members().find(|host| host.machine == machine)
+    }
+
+    /// The instance at a place.
+    pub fn instance(&self, at: u32) -> &Instance {
+        &self.instances[at as usize]
+    }
+
+    /// The place of the instance with this name or internal name.
+    pub fn find(&self, name: &str) -> Option<u32> {
+        (0..self.instances.len() as u32)
+            .find(|at| self.instance(*at).name.is(name) || internal_name(*at).is(name))
+    }
+
+    /// Takes one input.
+    pub fn on(&mut self, now: SimTime, input: Input) -> Vec<Out> {
+        let mut turn = Turn { now, out: Vec::new() };
+        match input {
+            Input::Start => self.start(&mut turn),
+            Input::Call(call, hello) => self.call(call, hello, &mut turn),
+            Input::Timer(Timer::Ping) if now == self.next_ping => self.ping(&mut turn),
+            // The interval was changed, or the server restarted.
+            Input::Timer(Timer::Ping) => (),
+            Input::Timer(Timer::Review) => self.review(&mut turn),
+            Input::Timer(Timer::Job(at, number)) => self.work(at, number, &mut turn),
+            Input::Goodbye(host) => self.set_host(host, HostState::Disconnected, &mut turn),
+            Input::Answer(host, Request::Report, Answer::Report(listed)) => {
+                self.heard(host, &mut turn);
+                self.sync(host, &listed, &mut turn);
+            }
+            Input::Answer(host, Request::Report, answer) => self.unheard(host, &answer, &mut turn),
+            Input::Answer(_, Request::Heartbeat(host), answer) => self.investigated(host, &answer, &mut turn),
+            Input::Answer(_, Request::IsDiskOpen(at) | Request::Work(at, ..), answer) => {
+                self.answered(at, &answer, &mut turn)
+            }
+        }
+        turn.out
+    }
+
+    /// Jobs do not outlive the service. The next reports say what became of them.
+    fn start(&mut self, turn: &mut Turn) {
+        (0..self.instances.len() as u32).for_each(|at| self.fail(at, turn));
+        for host in self.hosts.clone().iter().filter(|host| host.state == HostState::Up) {
+            self.set_host(host.machine, HostState::Disconnected, turn);
+        }
+        self.ping(turn);
+    }
+
+    fn call(&mut self, call: Call, hello: Option<Hello>, turn: &mut Turn) {
+        turn.out.extend(call.adds().map(|(kind, name)| Out::Log(Note::Added(kind, name.clone()))));
+        match call {
+            Call::CreateZone(name) => self.zones.push(name),
+            Call::CreatePod(name, zone) => self.pods.push((name, zone)),
+            Call::AddCluster(name, pod) => self.clusters.push((name, pod)),
+            Call::AddHost(machine, cluster) => {
+                self.add_host(machine, cluster, hello.expect("it was admitted"), turn)
+            }
+            Call::DeleteHost(machine) => self.set_host(machine, HostState::Removed, turn),
+            Call::CreateStoragePool(pool) => self.pools.push(pool),
+            Call::AddImageStore(path, zone) => self.image_stores.push((path, zone)),
+            Call::CreateServiceOffering(offering) => self.offerings.push(offering),
+            Call::Deploy(name, offering, host) => self.deploy(name, &offering, host, turn),
+            Call::Instance(name, verb) => {
+                self.begin(self.find(name.as_str()).expect("it was admitted"), verb, turn)
+            }
+            Call::Configure(setting, value) => {
+                self.settings[setting as usize] = value;
+                turn.log(Note::Configured(setting, value));
+                if setting == Setting::PingInterval {
+                    self.ping(turn);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! VM sync: the database follows the reports (facts: cloudstack §5). On Hyper-V the server restarts nothing (§6).
+
+use lab_units::HostId;
+
+use crate::server::Turn;
+use crate::{Note, Server, Setting, State, Verb};
+
+/// An instance that its host does not list may have moved. It counts as off when no other host has listed it by then.
+const MISSED_REPORTS: u32 = 2;
+
+impl Server {
+    pub(crate) fn sync(&mut self, host: HostId, listed: &[(u32, bool)], turn: &mut Turn) {
+        for at in 0..self.instances.len() as u32 {
+            let instance = &mut self.instances[at as usize];
+            match listed.iter().find(|(listed, _)| *listed == at) {
+                _ if instance.is_busy() || instance.state == State::Destroyed => (),
+                Some((_, is_on)) => self.follow(at, host, *is_on, turn),
+                None if instance.host == host && instance.state == State::Running => {
+                    instance.missed += 1;
+                    if instance.missed >= MISSED_REPORTS {
+                        self.follow(at, host, false, turn);
+                    }
+                }
+                None => (),
+            }
+        }
+    }
+
+    fn follow(&mut self, at: u32, host: HostId, is_on: bool, turn: &mut Turn) {
+        let instance = &mut self.instances[at as usize];
+        (instance.reported, instance.missed) = (Some((host, turn.now)), 0);
+        let (ran, before) = (instance.state == State::Running, instance.host);
+        if ran == is_on && (before == host || !is_on) {
+            return instance.host = host;
+        }
+        turn.log(Note::PowerReport(at, host, is_on));
+        if ran && is_on {
+            turn.log(Note::OutOfBand(at, before, host));
+        }
+        if is_on {
+            return self.transit(at, (State::Running, host), "FollowAgentPowerOnReport", turn);
+        }
+        self.transit(at, (State::Stopped, host), "FollowAgentPowerOffReport", turn);
+        if self.restarts(at) {
+            self.restart(at, turn);
+        }
+    }
+
+    pub(crate) fn transit(&mut self, at: u32, to: (State, HostId), event: &'static str, turn: &mut Turn) {
+        let instance = &mut self.instances[at as usize];
+        turn.log(Note::Transition(at, (instance.state, instance.host), to, event));
+        (instance.state, instance.host) = to;
+    }
+
+    pub(crate) fn on_dead_host(&mut self, host: HostId, is_news: bool, turn: &mut Turn) {
+        for at in 0..self.instances.len() as u32 {
+            let instance = self.instance(at);
+            match ((instance.state, instance.host) == (State::Running, host), self.restarts(at)) {
+                (true, true) if turn.now >= instance.restart_from => self.restart(at, turn),
+                (true, false) if is_news => turn.log(Note::LeftAlone(at)),
+                _ => (),
+            }
+        }
+    }
+
+    pub(crate) fn has_ha(&self, at: u32) -> bool {
+        self.instance(at).offering.offers_ha && self.setting(Setting::HaEnabled) == 1
+    }
+
+    fn restarts(&self, at: u32) -> bool {
+        self.has_ha(at) && self.setting(Setting::OwnRestart) == 1
+    }
+
+    fn restart(&mut self, at: u32, turn: &mut Turn) {
+        self.instances[at as usize].restart_from = turn.now + self.seconds(Setting::RestartRetry);
+        turn.log(Note::Restarts(at));
+        self.begin(at, Verb::Start, turn);
+    }
+}

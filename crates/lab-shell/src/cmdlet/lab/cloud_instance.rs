@@ -1,0 +1,142 @@
+//! Jobs for instances of the cloud. The aliases are the names of CloudStack's API.
+
+use lab_cloud::{Call, Verb};
+use lab_kernel::SimDuration;
+use lab_world::Command;
+use lab_world::cloud::CloudCommand;
+
+use super::cloud_setup::name;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::find;
+use crate::lab::Names;
+
+const INSTANCE: Param =
+    Param::new("Name", Kind::Text, "Its name or internal name.").at(0).required().from_pipe(Pipe::Either);
+/// The server gives a job up before this.
+const LIMIT: SimDuration = SimDuration::from_secs(3_600);
+
+/// `New-LabCloudInstance`.
+pub(super) const NEW: Cmdlet = Cmdlet {
+    name: "New-LabCloudInstance",
+    aliases: &["deployVirtualMachine"],
+    synopsis: "Creates an instance and starts it.",
+    signature: &[
+        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
+        Param::new("Offering", Kind::Text, "Its compute offering.").required(),
+        Param::new("HostName", Kind::Name(Names::Host), "Its host; by default the server chooses."),
+    ],
+    input: Input::None,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cloud -Seed 1\nNew-LabCloudInstance WEB1 -Offering 'HA Offering'\n(Get-ClusterGroup i-4-7-VM).Priority",
+        output: "2000",
+    }],
+    run: deploy,
+};
+
+/// `Start-LabCloudInstance`.
+pub(super) const START: Cmdlet = Cmdlet {
+    name: "Start-LabCloudInstance",
+    aliases: &["startVirtualMachine"],
+    synopsis: "Starts an instance.",
+    signature: &[INSTANCE],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cloud -Seed 1\nStop-LabCloudInstance VM1\nStart-LabCloudInstance VM1\n(Get-LabCloudInstance VM1).State",
+        output: "Running",
+    }],
+    run: |run| act(run, Verb::Start),
+};
+
+/// `Stop-LabCloudInstance`.
+pub(super) const STOP: Cmdlet = Cmdlet {
+    name: "Stop-LabCloudInstance",
+    aliases: &["stopVirtualMachine"],
+    synopsis: "Shuts an instance down.",
+    signature: &[
+        INSTANCE,
+        Param::new("Forced", Kind::Switch, "Counts it as stopped even if its host does not answer."),
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cloud -Seed 1\nStop-LabCloudInstance VM1\n(Get-LabCloudInstance VM1).State",
+        output: "Stopped",
+    }],
+    run: |run| act(run, if run.flag("Forced") { Verb::ForceStop } else { Verb::Stop }),
+};
+
+/// `Move-LabCloudInstance`.
+pub(super) const MOVE: Cmdlet = Cmdlet {
+    name: "Move-LabCloudInstance",
+    aliases: &["migrateVirtualMachine"],
+    synopsis: "Moves an instance live to another host of its cluster.",
+    signature: &[
+        INSTANCE,
+        Param::new("HostName", Kind::Name(Names::Host), "The destination.").at(1).required(),
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cloud -Seed 1\nMove-LabCloudInstance VM1 HV17\n(Get-LabCloudInstance VM1).HostName",
+        output: "HV17",
+    }],
+    run: |run| act(run, Verb::Migrate(find::host(run.world(), &run.word("HostName"))?)),
+};
+
+/// `Move-LabCloudVolume`.
+pub(super) const VOLUME: Cmdlet = Cmdlet {
+    name: "Move-LabCloudVolume",
+    aliases: &["migrateVolume"],
+    synopsis: "Moves the disk of an instance to other primary storage.",
+    signature: &[INSTANCE, Param::new("Storage", Kind::Text, "The destination.").at(1).required()],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cloud -Seed 1\nAdd-LabCloudPrimaryStorage PS2 -Protocol SMB -Path '\\\\FS1\\Primary' -ClusterName CI1\nMove-LabCloudVolume VM1 PS2\n(Get-LabCloudInstance VM1).Storage",
+        output: "PS2",
+    }],
+    run: |run| act(run, Verb::MigrateVolume(name(run, "Storage"))),
+};
+
+/// `Remove-LabCloudInstance`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-LabCloudInstance",
+    aliases: &["destroyVirtualMachine"],
+    synopsis: "Destroys an instance. Its VM stays on the host, switched off.",
+    signature: &[INSTANCE],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cloud -Seed 1\nRemove-LabCloudInstance VM1\n(Get-LabCloudInstance VM1).State",
+        output: "Destroyed",
+    }],
+    run: |run| act(run, Verb::Destroy),
+};
+
+fn deploy(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let host = run.text("HostName").map(|host| find::host(run.world(), host)).transpose()?;
+    job(run, Call::Deploy(name(run, "Name"), name(run, "Offering"), host))
+}
+
+fn act(run: &mut Invocation<'_>, verb: Verb) -> Result<(), ErrorRecord> {
+    job(run, Call::Instance(name(run, "Name"), verb))
+}
+
+/// Waits for the end of the job, as CloudMonkey does.
+fn job(run: &mut Invocation<'_>, call: Call) -> Result<(), ErrorRecord> {
+    let name = run.word("Name");
+    let is_given = run.carry_out(&name, Command::Cloud(CloudCommand::Call(call)))?;
+    let at = run.world().cloud.as_ref().and_then(|cloud| cloud.server.find(&name));
+    let Some(at) = at.filter(|_| is_given && run.waits()) else { return Ok(()) };
+    run.wait_until(LIMIT, |lab| lab.world().cloud.iter().all(|cloud| !cloud.server.instance(at).is_busy()))?;
+    let session = &*run.session();
+    let failure = lab_view::cloud::failure(session.world(), session.log(), at);
+    failure.map_or(Ok(()), |why| {
+        Err(ErrorRecord::refusal(Category::InvalidOperation, "CloudJobFailed", why)
+            .hint("Compare-LabCloud shows where the server is wrong."))
+    })
+}

@@ -1,0 +1,136 @@
+//! What the management server believes, beside what is true; and its log.
+
+use lab_cloud::{Answer, Note, State};
+use lab_kernel::{Log, Record, SimTime};
+use lab_units::{HostId, Name};
+use lab_world::cloud::{Cloud, CloudEvent, Gap, Subject};
+use lab_world::{Event, World};
+
+pub use crate::explain::cloud::{host_id, name_of};
+use crate::explain::{self, EventView};
+
+/// One row of the table.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Belief {
+    /// What it is about.
+    pub subject: Subject,
+    /// Its name in the cloud.
+    pub name: Name,
+    /// What the server's database says.
+    pub believed: String,
+    /// What is so.
+    pub truth: String,
+    /// Whether they agree; nothing where the server makes no claim.
+    pub agrees: Option<bool>,
+    /// When the server was last told.
+    pub reported: Option<SimTime>,
+    /// The last time that it was wrong.
+    pub gap: Option<Gap>,
+}
+
+/// A line of the server's log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// DEBUG, INFO or WARN.
+    pub level: &'static str,
+    /// The Java class that writes it.
+    pub class: &'static str,
+    /// The event.
+    pub event: EventView,
+}
+
+/// Every instance, then every host.
+pub fn beliefs(world: &World) -> Vec<Belief> {
+    let Some(cloud) = &world.cloud else { return Vec::new() };
+    Subject::all(&cloud.server).filter_map(|subject| belief(world, cloud, subject)).collect()
+}
+
+fn belief(world: &World, cloud: &Cloud, subject: Subject) -> Option<Belief> {
+    let running = |host| format!("Running on {}", world.host_name(host));
+    let (believed, truth, reported) = match subject {
+        Subject::Instance(at) => {
+            let instance = cloud.server.instance(at);
+            let believed = if instance.state == State::Running {
+                running(instance.host)
+            } else {
+                format!("{:?}", instance.state)
+            };
+            (
+                believed,
+                world.cloud_place(at).map_or_else(|| "Off".to_owned(), running),
+                instance.reported.map(|(_, when)| when),
+            )
+        }
+        Subject::Host(machine) => {
+            let host = cloud.server.host(machine)?;
+            (format!("{:?}", host.state), of_host(world, machine).to_owned(), Some(host.heard))
+        }
+    };
+    let gap = cloud.gaps.iter().find(|gap| gap.subject == subject).copied();
+    Some(Belief {
+        subject,
+        name: name_of(world, subject),
+        believed,
+        truth,
+        agrees: world.cloud_agrees(subject),
+        reported,
+        gap,
+    })
+}
+
+fn of_host(world: &World, host: HostId) -> &'static str {
+    match world.reach_agent(host) {
+        Ok(()) => "Up",
+        Err(_) if !world.runs_windows(host) => "Off",
+        Err(Answer::NoRoute) => "Up, but cut off",
+        Err(_) => "Up, but its agent hangs",
+    }
+}
+
+/// The server's log, the oldest line first.
+pub fn log<'a>(world: &'a World, log: &'a Log<Record<Event>>) -> impl DoubleEndedIterator<Item = Line> {
+    log.iter().filter(|record| !explain::is_hidden(log, record)).filter_map(|record| {
+        let Event::Cloud(event) = &record.event else { return None };
+        writer(event).map(|(level, class)| Line { level, class, event: explain::view(world, record) })
+    })
+}
+
+/// The first four are those of the slides (facts: cloudstack §4).
+fn writer(event: &CloudEvent) -> Option<(&'static str, &'static str)> {
+    Some(match event {
+        CloudEvent::Log(Note::OutOfBand(..)) => ("INFO", "VirtualMachineManagerImpl"),
+        CloudEvent::Log(Note::Transition(..)) => ("DEBUG", "CapacityManagerImpl"),
+        CloudEvent::Log(Note::PowerReport(..)) => ("DEBUG", "VirtualMachinePowerStateSyncImpl"),
+        CloudEvent::Log(Note::NoRoute(_)) => ("INFO", "DefaultHttpClient"),
+        CloudEvent::Log(Note::Host(..) | Note::Investigated(..)) => ("INFO", "AgentManagerImpl"),
+        CloudEvent::Log(Note::NotClustered(_)) => ("WARN", "AgentManagerImpl"),
+        CloudEvent::Log(Note::LeftAlone(_) | Note::Restarts(_)) => ("INFO", "HighAvailabilityManagerImpl"),
+        CloudEvent::Log(Note::DiskOpen(_)) | CloudEvent::Refused(..) | CloudEvent::NotHere(..) => {
+            ("WARN", "VirtualMachineManagerImpl")
+        }
+        CloudEvent::Log(Note::Added(..) | Note::Configured(..)) | CloudEvent::Server(_) => {
+            ("INFO", "ManagementServerImpl")
+        }
+        CloudEvent::Agent(..) | CloudEvent::Wrong(_) | CloudEvent::Right(..) => return None,
+    })
+}
+
+/// Why the last job of an instance failed, if it did.
+pub fn failure(world: &World, log: &Log<Record<Event>>, at: u32) -> Option<String> {
+    let instance =
+        Some(world.cloud.as_ref()?.server.instance(at)).filter(|it| it.has_failed && !it.is_busy())?;
+    let told = log.iter().rev().find_map(|record| match &record.event {
+        Event::Cloud(
+            CloudEvent::Refused(its, _) | CloudEvent::NotHere(its, _) | CloudEvent::Log(Note::DiskOpen(its)),
+        ) if *its == at => Some(Some(record)),
+        Event::Cloud(CloudEvent::Log(Note::Transition(its, .., event)))
+            if *its == at && event.ends_with("Requested") =>
+        {
+            Some(None)
+        }
+        _ => None,
+    });
+    let unknown =
+        || format!("The job for {} failed: its host did not answer, or could not finish it.", instance.name);
+    Some(told.flatten().map_or_else(unknown, |record| explain::sentence(world, &record.event)))
+}

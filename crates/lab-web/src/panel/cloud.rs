@@ -1,0 +1,98 @@
+//! Cloud: what CloudStack believes beside what is true, and what each of the two managers shows.
+
+mod beliefs;
+mod managers;
+
+use lab_kernel::EventId;
+use lab_world::Command;
+use yew::prelude::*;
+
+use super::offers::ask_button;
+use super::{Panel, Place};
+use crate::desk::{Desk, Dialogue};
+use crate::frame::Tab;
+use crate::lab::{Lab, use_lab};
+use crate::store::Store;
+use crate::widget::action::{Action, Reason};
+use crate::widget::icon::Icon;
+
+/// The panel.
+pub const PANEL: Panel = Panel {
+    tab: Tab { name: "cloud", title: "Cloud", icon: Icon::Cloud },
+    place: Place::Centre,
+    view: || html! { <Cloud /> },
+};
+
+/// What the cards are drawn from.
+struct Draw<'a> {
+    lab: &'a Lab,
+    cloud: &'a lab_world::cloud::Cloud,
+    store: &'a Store<Lab>,
+    desk: &'a Store<Desk>,
+}
+
+#[component]
+fn Cloud() -> Html {
+    let store = &use_context::<Store<Lab>>().expect("the page provides the lab");
+    let desk = &use_context::<Store<Desk>>().expect("the page provides the desk");
+    // Ages grow with every second; four drawings a second are enough at any speed.
+    use_lab((), |lab, ()| {
+        (
+            lab.given(),
+            if lab.is_running { 0 } else { lab.session.revision() },
+            crate::pump::beat(lab.is_running, 4.0),
+        )
+    });
+    store.read(|lab| match lab.session.world().cloud.as_deref() {
+        Some(cloud) => {
+            let draw = Draw { lab, cloud, store, desk };
+            html! { <div class="cloud"><div class="cloud-cards">{ draw.beliefs() }{ draw.cloudstack() }{ draw.cluster_manager() }</div></div> }
+        }
+        None => html! {
+            <div class="card empty">
+                <h2>{ "There is no cloud yet" }</h2>
+                <p>{ "Apache CloudStack can manage hosts of Windows Server 2012 R2 from above. It knows only what they report." }</p>
+                <p class="row-tools">{ wizards(desk, &["cloud"]) }<a class="button" href="#cloud">{ "Open a lab with a cloud" }</a></p>
+            </div>
+        },
+})
+}
+
+fn wizards(desk: &Store<Desk>, names: &[&str]) -> Html {
+    names
+        .iter()
+        .filter_map(|name| crate::wizard::named(name))
+        .map(|it| ask_button(desk, it.about(None)))
+        .collect()
+}
+
+fn table(label: &'static str, columns: &[&'static str], rows: Html) -> Html {
+    html! {
+        <div class="cloud-table" role="group" tabindex="0" aria-label={label}>
+            <table class="table">
+                <thead><tr>{ for columns.iter().map(|title| html! { <th scope="col">{ *title }</th> }) }</tr></thead>
+                <tbody>{ rows }</tbody>
+            </table>
+        </div>
+    }
+}
+
+impl Draw<'_> {
+    /// Gives a command and lets time run.
+    fn button(&self, label: String, command: Command) -> Action {
+        let (store, desk) = (self.store.clone(), self.desk.clone());
+        let refused = self.lab.session.admit(&command).err().map(|it| crate::lab::reason(&it));
+        let onrefused = Callback::from(move |reason: Reason| desk.write(|d| d.refuse(&reason)));
+        let onpress = Callback::from(move |()| {
+            store.write(|lab| lab.is_running |= lab.submit(command.clone()).is_ok())
+        });
+        Action { refused, onrefused, once: true, ..Action::text(label, onpress) }
+    }
+
+    fn why(&self, event: EventId) -> Html {
+        let desk = self.desk.clone();
+        let onpress =
+            Callback::from(move |()| desk.write(|d| d.dialogue = Some(Dialogue::Why(event.0.into()))));
+        Action { class: "why", ..Action::text("Why?", onpress) }.html()
+    }
+}

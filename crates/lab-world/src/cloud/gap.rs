@@ -1,0 +1,99 @@
+//! Where the server's database differs from what is so, and since when. Only the lab knows this.
+
+use lab_cloud::{HostState, Server, State};
+use lab_kernel::{EventId, SimTime};
+use lab_units::HostId;
+
+use super::CloudEvent;
+use crate::event::Event;
+use crate::world::{Cx, World};
+
+/// What the server has a belief about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Subject {
+    /// The instance at this place.
+    Instance(u32),
+    /// A host.
+    Host(HostId),
+}
+
+/// A time during which the server was wrong.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Gap {
+    /// About what.
+    pub subject: Subject,
+    /// Since when.
+    pub from: SimTime,
+    /// Until when; nothing while it lasts.
+    pub until: Option<SimTime>,
+    /// The event that says it began.
+    pub event: EventId,
+}
+
+impl Subject {
+    /// Instances first, then hosts.
+    pub fn all(server: &Server) -> impl Iterator<Item = Self> {
+        (0..server.instances.len() as u32)
+            .map(Self::Instance)
+            .chain(server.members().map(|it| Self::Host(it.machine)))
+    }
+}
+
+impl World {
+    /// The host on which an instance really is switched on.
+    pub fn cloud_place(&self, at: u32) -> Option<HostId> {
+        Some(self.vm_instance(self.cloud_vm(at)?)?.0)
+    }
+
+    /// Whether the server is right; nothing where it makes no claim.
+    pub fn cloud_agrees(&self, subject: Subject) -> Option<bool> {
+        let server = &self.cloud.as_ref()?.server;
+        match subject {
+            Subject::Instance(at) => {
+                let instance = Some(server.instance(at)).filter(|it| !it.is_busy())?;
+                Some(self.cloud_place(at) == (instance.state == State::Running).then_some(instance.host))
+            }
+            Subject::Host(host) => match server.host(host)?.state {
+                HostState::Up => Some(self.runs_windows(host)),
+                HostState::Down => Some(!self.runs_windows(host)),
+                HostState::Connecting | HostState::Disconnected | HostState::Alert | HostState::Removed => {
+                    None
+                }
+            },
+        }
+    }
+
+    /// Called after everything that has left an event.
+    pub(crate) fn watch_cloud(&mut self, cx: &mut Cx<'_>) {
+        let Some(cloud) = self.cloud.clone() else { return };
+        for agent in &cloud.agents {
+            let is_up = self.runs_windows(agent.host);
+            let writes = is_up && !agent.is_hung && self.opens_primary_storage(agent.host);
+            if writes == agent.last_beat.is_some() {
+                self.the_cloud().agent_mut(agent.host).last_beat = (!writes).then_some(cx.now());
+            }
+            if agent.is_hung && !is_up {
+                self.the_cloud().agent_mut(agent.host).is_hung = false;
+            }
+        }
+        for subject in Subject::all(&cloud.server) {
+            let open = cloud.gaps.iter().find(|gap| gap.subject == subject && gap.until.is_none());
+            let gap = match (open, self.cloud_agrees(subject) == Some(false)) {
+                (None, true) => Gap {
+                    subject,
+                    from: cx.now(),
+                    until: None,
+                    event: cx.emit(Event::Cloud(CloudEvent::Wrong(subject))),
+                },
+                (Some(gap), false) => {
+                    cx.emit(Event::Cloud(CloudEvent::Right(subject, gap.from)));
+                    Gap { until: Some(cx.now()), ..*gap }
+                }
+                _ => continue,
+            };
+            let gaps = &mut self.the_cloud().gaps;
+            gaps.retain(|old| old.subject != subject);
+            gaps.push(gap);
+        }
+    }
+}

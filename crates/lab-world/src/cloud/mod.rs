@@ -1,0 +1,180 @@
+//! A CloudStack management server above the hosts. The World carries its requests, and compares what it believes with
+//! what is so. A request and its answer take no time: the server counts in minutes.
+
+mod admit;
+mod agent;
+mod gap;
+
+pub use gap::{Gap, Subject};
+
+use lab_cloud::{Agent, Call, Input, Note, Out, Server, Version};
+use lab_kernel::SimTime;
+use lab_units::{HostId, NetworkId, VmId};
+
+use crate::due::Due;
+use crate::event::Event;
+use crate::refusal::Refusal;
+use crate::world::{Cx, World};
+
+/// A command to the cloud.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum CloudCommand {
+    /// Installs the management server on this network.
+    Install(Version, NetworkId),
+    /// Starts or stops its service.
+    Run(bool),
+    /// Installs the agent on a host.
+    InstallAgent(HostId),
+    /// Makes it hang, or restarts it.
+    HangAgent(HostId, bool),
+    /// A call of the API.
+    Call(Call),
+}
+
+/// What happens in the cloud.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CloudEvent {
+    /// The management server has started or stopped.
+    Server(bool),
+    /// An agent has started, or hangs.
+    Agent(HostId, bool),
+    /// A line of the server's log.
+    Log(Note),
+    /// A host has refused what its agent wanted to do to this instance.
+    Refused(u32, Box<Refusal>),
+    /// This agent was asked about an instance that runs elsewhere.
+    NotHere(u32, HostId),
+    /// From now on the server is wrong about something.
+    Wrong(Subject),
+    /// It is no longer wrong, as it had been since then.
+    Right(Subject, SimTime),
+}
+
+/// The cloud.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Cloud {
+    /// The management server.
+    pub server: Server,
+    /// Whether its service runs.
+    pub is_running: bool,
+    /// The network over which it reaches the hosts.
+    pub network: NetworkId,
+    /// The agents.
+    pub agents: Vec<Installed>,
+    /// The last time that it was wrong about each thing.
+    pub gaps: Vec<Gap>,
+    /// The VMs of instances.
+    pub(crate) vms: Vec<(u32, VmId)>,
+    /// An instance that the server began to start while its disk was open. Only an invariant reads it.
+    pub(crate) doubled: Option<u32>,
+}
+
+/// An agent on its host.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Installed {
+    /// The host.
+    pub host: HostId,
+    /// It neither answers nor writes its heartbeat file.
+    pub is_hung: bool,
+    /// The program.
+    pub(crate) agent: Agent,
+    /// When it last answered.
+    pub(crate) answered: SimTime,
+    /// When it last wrote its heartbeat file, if it has stopped doing so.
+    pub(crate) last_beat: Option<SimTime>,
+}
+
+impl Cloud {
+    /// The agent of a host.
+    pub fn agent(&self, host: HostId) -> Option<&Installed> {
+        self.agents.iter().find(|it| it.host == host)
+    }
+
+    fn agent_mut(&mut self, host: HostId) -> &mut Installed {
+        self.agents.iter_mut().find(|it| it.host == host).expect("the agent was installed")
+    }
+}
+
+impl World {
+    fn the_cloud(&mut self) -> &mut Cloud {
+        self.cloud.as_mut().expect("the cloud was installed")
+    }
+
+    /// The VM of an instance, once an agent has made it.
+    pub fn cloud_vm(&self, at: u32) -> Option<VmId> {
+        self.cloud
+            .as_ref()?
+            .vms
+            .iter()
+            .find(|(its, vm)| *its == at && self.vms.contains(*vm))
+            .map(|(_, vm)| *vm)
+    }
+
+    pub(crate) fn on_cloud_command(&mut self, command: CloudCommand, cx: &mut Cx<'_>) {
+        match command {
+            CloudCommand::Install(version, network) => {
+                let server = Server::new(version, self.cloud_bug);
+                self.cloud = Some(
+                    Cloud {
+                        server,
+                        is_running: false,
+                        network,
+                        agents: Vec::new(),
+                        gaps: Vec::new(),
+                        vms: Vec::new(),
+                        doubled: None,
+                    }
+                    .into(),
+                );
+                self.on_cloud_command(CloudCommand::Run(true), cx);
+            }
+            CloudCommand::Run(is_running) => {
+                self.the_cloud().is_running = is_running;
+                cx.emit_as_cause(Event::Cloud(CloudEvent::Server(is_running)));
+                self.feed_server(Input::Start, cx);
+            }
+            CloudCommand::InstallAgent(host) => {
+                self.the_cloud().agents.push(Installed {
+                    host,
+                    is_hung: false,
+                    agent: Agent::default(),
+                    answered: SimTime::ZERO,
+                    last_beat: None,
+                });
+                cx.emit(Event::Cloud(CloudEvent::Agent(host, true)));
+            }
+            CloudCommand::HangAgent(host, is_hung) => {
+                self.the_cloud().agent_mut(host).is_hung = is_hung;
+                cx.emit(Event::Cloud(CloudEvent::Agent(host, !is_hung)));
+            }
+            CloudCommand::Call(call) => {
+                let hello = self.hello_for(&call);
+                self.feed_server(Input::Call(call, hello), cx);
+            }
+        }
+    }
+
+    /// A server that is stopped hears nothing.
+    pub(crate) fn feed_server(&mut self, input: Input, cx: &mut Cx<'_>) {
+        let Some(cloud) = self.cloud.as_mut().filter(|cloud| cloud.is_running) else { return };
+        for out in cloud.server.on(cx.now(), input) {
+            match out {
+                Out::Log(note) => _ = cx.emit_as_cause(Event::Cloud(CloudEvent::Log(note))),
+                Out::Wake(after, timer) => _ = cx.after(after, Due::Cloud(timer)),
+                Out::Ask(host, request) => {
+                    let outer = cx.cause();
+                    let answer = self.ask_agent(host, &request, cx);
+                    self.feed_server(Input::Answer(host, request, answer), cx);
+                    cx.set_cause(outer);
+                }
+            }
+        }
+    }
+
+    /// Windows stops the agent last.
+    pub(crate) fn agent_leaves(&mut self, host: HostId, cx: &mut Cx<'_>) {
+        if self.reach_agent(host).is_ok() {
+            self.feed_server(Input::Goodbye(host), cx);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+//! The host would refuse a second copy too, but the server must not depend on that.
+
+use super::Invariant;
+use crate::world::World;
+
+pub(super) const INVARIANT: Invariant = Invariant {
+    name: "CloudStartsOneCopy",
+    about: "The management server never orders the start of an instance while a copy of it has the disk open.",
+    rule: "facts: cloudstack §6",
+    check,
+    touched: |world, _| check(world),
+};
+
+fn check(world: &World) -> Result<(), String> {
+    let Some(cloud) = &world.cloud else { return Ok(()) };
+    cloud.doubled.map_or(Ok(()), |at| {
+        Err(format!("the server ordered a second copy of {}", cloud.server.instance(at).name))
+    })
+}

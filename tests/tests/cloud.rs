@@ -1,0 +1,127 @@
+//! Both managers at work under random failures: the invariants hold, and the server's picture comes right by itself.
+
+use lab_cloud::{Bug, Call, Setting, Verb, Version};
+use lab_cluster::{MoveKind, Order};
+use lab_kernel::{Engine, Rng, SimDuration};
+use lab_units::{HostId, NetworkId};
+use lab_world::cloud::CloudCommand;
+use lab_world::preset::{Preset, Step};
+use lab_world::{Command, World, invariant};
+
+const HOSTS: [HostId; 2] = [HostId(0), HostId(1)];
+const NETWORKS: [NetworkId; 2] = [NetworkId(1), NetworkId(3)];
+
+fn wait(engine: &mut Engine<World>, span: SimDuration) -> Result<(), String> {
+    let until = engine.now() + span;
+    loop {
+        invariant::broken(engine.model())
+            .first()
+            .map_or(Ok(()), |it| Err(format!("{}: {}", it.name, it.by)))?;
+        let Some(next) = engine.next_due().filter(|next| *next <= until) else { break };
+        engine.advance_to(next, u64::MAX);
+    }
+    engine.advance_to(until, u64::MAX);
+    Ok(())
+}
+
+fn draw(rng: &mut Rng, world: &World) -> Command {
+    let mut below = |count: usize| rng.below(count as u32) as usize;
+    let (host, network, is_on, at) = (HOSTS[below(2)], NETWORKS[below(2)], below(2) == 0, below(3) as u32);
+    let call = |call| Command::Cloud(CloudCommand::Call(call));
+    let mut all = vec![
+        Command::CutPower(vec![host]),
+        Command::ShutDown(vec![host]),
+        Command::PowerOn(vec![host]),
+        Command::CutNetwork { network, between: None },
+        Command::MendNetwork(network),
+        Command::Cloud(CloudCommand::HangAgent(host, is_on)),
+        Command::Cloud(CloudCommand::Run(is_on)),
+        call(Call::Configure(Setting::OwnRestart, is_on.into())),
+        call(Call::Deploy(format!("NEW{at}").into(), "HA Offering".into(), None)),
+    ];
+    all.extend(
+        [Verb::Start, Verb::Stop, Verb::ForceStop, Verb::Migrate(host)]
+            .map(|verb| call(Call::Instance(lab_cloud::internal_name(at), verb))),
+    );
+    if let Some(group) = world.cloud_vm(at).and_then(|vm| world.vms[vm].group) {
+        all.extend(
+            [
+                Order::Online(group),
+                Order::Offline(group),
+                Order::Move { group, to: None, kind: MoveKind::Live },
+            ]
+            .map(Command::Cluster),
+        );
+    }
+    all.swap_remove(below(all.len()))
+}
+
+fn night(seed: u64, cloud_bug: Option<Bug>) -> Result<(), String> {
+    let (mut world, mut rng) = (World::new(seed), Rng::stream(seed, "cloud"));
+    world.cloud_bug = cloud_bug;
+    let mut engine = Engine::new(world);
+    for step in
+        Preset::Cloud(Some(if seed.is_multiple_of(3) { Version::V44 } else { Version::Clustering })).steps()
+    {
+        match step {
+            Step::Do(command) => engine.submit(command).map_err(|it| it.to_string())?,
+            Step::Wait(span) => wait(&mut engine, span)?,
+        }
+    }
+    for _ in 0..40 {
+        // Many of them are refused, as they would be for a person.
+        let _ = engine.submit(draw(&mut rng, engine.model()));
+        wait(&mut engine, SimDuration::from_secs([0, 1, 5, 30, 300][rng.below(5) as usize]))?;
+    }
+    // Twice, because a host may still be shutting down.
+    for _ in 0..2 {
+        let of_hosts = HOSTS.into_iter().flat_map(|host| {
+            [Command::PowerOn(vec![host]), Command::Cloud(CloudCommand::HangAgent(host, false))]
+        });
+        let repairs = of_hosts
+            .chain(NETWORKS.map(Command::MendNetwork))
+            .chain([Command::Cloud(CloudCommand::Run(true))]);
+        repairs.for_each(|repair| drop(engine.submit(repair)));
+        wait(&mut engine, SimDuration::from_secs(1_200))?;
+    }
+    let is_fresh = |it: &lab_view::cloud::Belief| {
+        it.gap.is_some_and(|gap| engine.now().since(gap.from) < SimDuration::from_secs(60))
+    };
+    let wrong = lab_view::cloud::beliefs(engine.model())
+        .into_iter()
+        .find(|it| it.agrees != Some(true) && !is_fresh(it));
+    wrong.map_or(Ok(()), |it| Err(format!("{it:?}")))
+}
+
+#[test]
+fn after_any_night_the_picture_comes_right_without_a_hand() {
+    let runs = std::env::var("SWARM_RUNS").ok().and_then(|it| it.parse().ok()).unwrap_or(60);
+    let failed: Vec<_> = (0..runs).filter_map(|seed| Some((seed, night(seed, None).err()?))).collect();
+    assert!(failed.is_empty(), "{failed:#?}");
+}
+
+#[test]
+fn each_seeded_bug_is_found_by_its_invariant() {
+    for (bug, name) in
+        [(Bug::IgnoresOpenDisk, "CloudStartsOneCopy"), (Bug::SilenceIsNews, "CloudKnowsOnlyReports")]
+    {
+        let found = (0..200).find_map(|seed| night(seed, Some(bug)).err());
+        assert!(found.as_ref().is_some_and(|it| it.starts_with(name)), "{bug:?}: {found:?}");
+    }
+}
+
+#[test]
+fn the_exported_script_of_every_cloud_scenario_gives_the_same_run() {
+    let played = |script: &str| {
+        let mut session = lab_session::Session::new(lab_session::Start { preset: Preset::Empty, seed: 1 });
+        lab_shell::Shell::new().run(script, &mut session);
+        session
+    };
+    for (name, text) in lab_tests::scenario::ALL.iter().filter(|(name, _)| name.contains("cloud/")) {
+        let scripts: Vec<&str> =
+            text.split("\n\n").filter_map(|block| Some(block.split_once("\n----\n")?.0)).collect();
+        let first = played(&scripts.join("\n"));
+        assert!(first.world().cloud.is_some() && first.played() > 0, "{name}");
+        assert_eq!(played(&lab_shell::scenario::write(&first)).digest(), first.digest(), "{name}");
+    }
+}
