@@ -6,10 +6,11 @@
 use lab_units::map::Set;
 use lab_units::{GroupId, Name, NodeId, NodeSet};
 
-use crate::database::{Change, Database, GroupState};
-use crate::port::{MoveKind, Note, Out};
+use crate::database::Database;
+use crate::placement::{Occasion, possible_among};
+use crate::port::{MoveKind, Out};
 use crate::property::Property;
-use crate::running::{Running, note};
+use crate::running::Running;
 
 /// The class names and affinity rules of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -40,6 +41,10 @@ pub enum RuleType {
     SameNode,
     /// They stay on different nodes.
     DifferentNode,
+    /// They stay in one site, rack or chassis.
+    SameFaultDomain,
+    /// They stay in different ones.
+    DifferentFaultDomain,
 }
 
 /// What an administrator does to a rule.
@@ -104,26 +109,47 @@ impl Affinity {
             .filter(|rule| rule.enabled && rule.kind == kind && rule.groups.contains(&group));
         rules.flat_map(|rule| rule.groups.iter().copied()).filter(|id| *id != group).collect()
     }
+
+    /// The groups that stay on one node with this one, also through each other.
+    #[must_use]
+    pub fn companions(&self, group: GroupId) -> Vec<GroupId> {
+        let (mut found, mut open) = (Vec::new(), self.tied(group, RuleType::SameNode));
+        while let Some(next) = open.pop() {
+            if next != group && !found.contains(&next) {
+                found.push(next);
+                open.extend(self.tied(next, RuleType::SameNode));
+            }
+        }
+        found
+    }
 }
 
 impl Database {
-    /// The groups that this one must never run beside.
-    fn excluded_by(&self, group: GroupId) -> Vec<GroupId> {
-        let mut others = self.affinity.tied(group, RuleType::DifferentNode);
+    /// The groups that this one must keep away from, and whether that goes for their whole fault domain.
+    fn excluded_by(&self, group: GroupId) -> Vec<(GroupId, bool)> {
+        let mut near = self.affinity.tied(group, RuleType::DifferentNode);
         if self.properties.get(Property::ClusterEnforcedAntiAffinity) == 1 {
-            others.extend(self.affinity.classmates(group));
+            near.extend(self.affinity.classmates(group));
         }
-        others
+        let far = self.affinity.tied(group, RuleType::DifferentFaultDomain);
+        near.into_iter().map(|id| (id, false)).chain(far.into_iter().map(|id| (id, true))).collect()
+    }
+
+    fn reach(&self, nodes: NodeSet, is_wide: bool) -> NodeSet {
+        if is_wide { self.domains.widen(nodes) } else { nodes }
     }
 
     /// A group on `node` that this one must never run beside.
     pub fn conflict(&self, group: GroupId, node: NodeId) -> Option<GroupId> {
-        self.excluded_by(group).into_iter().find(|other| self.runs_on(*other) == Some(node))
+        let is_near = |(other, is_wide): &(GroupId, bool)| {
+            self.reach(self.runs_on(*other).into_iter().collect(), *is_wide).contains(node)
+        };
+        self.excluded_by(group).into_iter().find(is_near).map(|(other, _)| other)
     }
 
     fn runs_on(&self, group: GroupId) -> Option<NodeId> {
         let group = self.groups.get(&group)?;
-        (!matches!(group.state, GroupState::Offline | GroupState::Failed)).then_some(group.owner)
+        (!group.is_down()).then_some(group.owner)
     }
 }
 
@@ -136,43 +162,41 @@ impl Running {
 
     /// Leader: the nodes on which a group must not run.
     pub(crate) fn forbidden(&self, id: GroupId) -> NodeSet {
-        self.places(&self.db.excluded_by(id))
+        self.db.excluded_by(id).into_iter().fold(NodeSet::EMPTY, |nodes, (other, is_wide)| {
+            nodes.or(self.db.reach(self.places(&[other]), is_wide))
+        })
     }
 
-    /// Leader: lets `choose` pick an owner: beside the group's companions, else away from its classmates, else anywhere
-    /// that is allowed.
-    pub(crate) fn by_affinity(
-        &self,
-        id: GroupId,
-        candidates: NodeSet,
-        choose: &mut dyn FnMut(NodeSet) -> Option<NodeId>,
-    ) -> Option<NodeId> {
-        let allowed = candidates.minus(self.forbidden(id));
-        let together = allowed.and(self.places(&self.db.affinity.tied(id, RuleType::SameNode)));
-        let apart = allowed.minus(self.places(&self.db.affinity.classmates(id)));
-        [together, apart, allowed].into_iter().filter(|nodes| !nodes.is_empty()).find_map(choose)
+    /// Leader: the nodes that run a group of the same anti-affinity class.
+    pub(crate) fn beside_classmates(&self, id: GroupId) -> NodeSet {
+        self.places(&self.db.affinity.classmates(id))
     }
 
-    /// Leader: every node that could take the group runs one that excludes it (1639).
-    pub(crate) fn keep_offline(&mut self, id: GroupId, out: &mut Vec<Out>) {
-        note(Note::AntiAffinityConflict(id), out);
-        if self.state_of(id) != Some(GroupState::Offline) {
-            self.change(Change::State(id, GroupState::Offline), out);
-        }
+    /// Leader: those of `nodes` where the group's companions are. If they are on none, those where they can all follow.
+    pub(crate) fn beside_companions(&self, id: GroupId, nodes: NodeSet) -> NodeSet {
+        let companions = self.db.affinity.companions(id);
+        let in_domain =
+            self.db.domains.widen(self.places(&self.db.affinity.tied(id, RuleType::SameFaultDomain)));
+        let open = companions.iter().filter_map(|other| Some((*other, self.db.groups.get(other)?)));
+        let open =
+            open.fold(nodes, |open, (other, group)| possible_among(group, open).minus(self.forbidden(other)));
+        [self.places(&companions), in_domain]
+            .into_iter()
+            .map(|there| there.and(nodes))
+            .find(|there| !there.is_empty())
+            .unwrap_or(open)
     }
 
-    /// Leader: moves a group, and every group that a SameNode rule ties to it.
-    pub(crate) fn move_together(
-        &mut self,
-        id: GroupId,
-        to: Option<NodeId>,
-        kind: MoveKind,
-        out: &mut Vec<Out>,
-    ) {
-        self.move_group(id, to, kind, out);
-        let Some(to) = self.places(&[id]).lowest() else { return };
-        for other in self.db.affinity.tied(id, RuleType::SameNode) {
-            if !self.places(&[other]).contains(to) && self.owner_of(other) != Some(to) {
+    /// Leader: moves the groups that a rule ties to this one after it.
+    pub(crate) fn bring_companions(&mut self, id: GroupId, kind: MoveKind, out: &mut Vec<Out>) {
+        let Some(to) = self.places(&[id]).lowest().or(self.owner_of(id)) else { return };
+        let near = self.db.affinity.companions(id).into_iter().map(|other| (other, false));
+        let far = self.db.affinity.tied(id, RuleType::SameFaultDomain).into_iter().map(|other| (other, true));
+        for (other, is_wide) in near.chain(far) {
+            let there = self.db.reach(NodeSet::of(to), is_wide);
+            let is_away =
+                self.owner_of(other).is_some_and(|owner| !there.contains(owner)) && !self.plans_move(other);
+            if is_away && let Some(to) = self.choose_among(other, Occasion::Leave, there) {
                 self.move_group(other, Some(to), kind, out);
             }
         }

@@ -6,22 +6,43 @@
 
 use lab_units::{GroupId, NodeId, NodeSet};
 
-use crate::database::{Change, Group, GroupState, Wanted};
-use crate::placement::may_own;
+use crate::database::{CORE_GROUP, Change, Group, GroupState, Wanted};
+use crate::placement::{Occasion, may_own};
+use crate::policy::Setting;
 use crate::port::{Note, Out};
 use crate::property::Property;
 use crate::running::{Running, note};
+use crate::start::{Decision, Wait};
 use crate::term::Term;
 
 impl Running {
     /// Leader of the first view of a cluster: some nodes are not there yet.
     pub(crate) fn await_absent(&mut self, out: &mut Vec<Out>) {
+        if let Some(leader) = &mut self.leader {
+            leader.is_cold = true;
+        }
         let waits =
             self.rules().waits_for_its_node && self.db.properties.get(Property::ClusterGroupWaitDelay) > 0;
         let homes: NodeSet = self.db.groups.values().filter_map(|group| self.home(group)).collect();
         let absent = homes.and(self.db.all_nodes()).minus(self.members());
         for node in absent.iter().filter(|_| waits) {
             self.change(Change::Begin(Term::Awaited(node)), out);
+        }
+    }
+
+    /// Leader of the first view: roles that do not start with the cluster wait for an administrator (facts: roles §10).
+    pub(crate) fn hold_back(&mut self, all: bool, out: &mut Vec<Out>) {
+        let is_held = |id: GroupId, group: &Group| {
+            (all || group.policy.get(Setting::ColdStartSetting) == 1)
+                && (group.kind.is_role() || self.is_service(id))
+                && self.starts_by_itself(id)
+        };
+        let held: Vec<GroupId> =
+            self.db.groups.iter().filter(|(id, group)| is_held(**id, group)).map(|(id, _)| *id).collect();
+        for id in held {
+            self.change(Change::State(id, GroupState::Offline), out);
+            note(Note::Role(id, Decision::Waits(Wait::Administrator, None)), out);
+            self.change(Change::Wait(id, Some(Wait::Administrator)), out);
         }
     }
 
@@ -45,11 +66,20 @@ impl Running {
             }
             return true;
         }
-        let moves = came.contains(home) && owner != home && self.takers().contains(home);
-        if moves {
-            self.change(Change::Owner { group: id, to: home, state: GroupState::OnlinePending }, out);
-        }
-        moves
+        let is_cold = self.leader.as_ref().is_some_and(|leader| leader.is_cold);
+        let is_open = self.takers().minus(self.forbidden(id)).contains(home);
+        let to = match self.preferred_site(id, group) {
+            _ if !is_cold && !came.contains(home) => None,
+            Some(site) => self.choose_among(id, Occasion::Start, site),
+            None => Some(home).filter(|home| is_open && *home != owner),
+        };
+        to.inspect(|to| self.start_on(id, *to, out)).is_some()
+    }
+
+    /// The nodes of the site in which a role without preferred owners starts with the cluster (facts: sites §1).
+    fn preferred_site(&self, id: GroupId, group: &Group) -> Option<NodeSet> {
+        let site = self.db.domains.preferred(id).or(self.db.domains.preferred(CORE_GROUP));
+        site.filter(|_| group.preferred.is_empty()).map(|site| self.db.domains.nodes_in(site))
     }
 
     /// Leader: nobody waits for a node any more; what waited for it starts where it can.
@@ -61,19 +91,22 @@ impl Running {
         };
         let waited = self.db.groups.iter().filter(|(_, group)| waited(group));
         let waited: Vec<(GroupId, NodeId)> = waited.map(|(id, group)| (*id, group.owner)).collect();
-        let mut load = self.load();
+
         for (id, owner) in waited {
             if self.takers().contains(owner) {
-                self.change(Change::State(id, GroupState::OnlinePending), out);
+                self.start_group(id, out);
             } else {
-                self.place(id, &mut load, out);
+                self.place(id, out);
             }
         }
     }
 
     /// The node on which a role belongs that starts by itself.
     fn home(&self, group: &Group) -> Option<NodeId> {
-        let starts = group.kind.is_role() && group.wanted == Wanted::Online && group.priority > 0;
+        let starts = group.kind.is_role()
+            && group.wanted == Wanted::Online
+            && group.priority > 0
+            && group.waits.is_none();
         let home = group.preferred.first().copied().unwrap_or(group.owner);
         Some(home).filter(|home| starts && may_own(group, *home))
     }

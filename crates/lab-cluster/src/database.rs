@@ -5,18 +5,19 @@
 //! the old one, a partition needs the majority of both. Without that, a cut in the middle of zeroing votes could
 //! leave two partitions that both believe in their majority.
 
-use std::hash::{Hash, Hasher};
-
 use lab_units::map::{Map, Set};
 use lab_units::{Bytes, CsvId, Era, GroupId, LunId, Name, NetworkId, NodeId, NodeSet, VmId, Votes};
 
 use crate::affinity::{Affinity, RuleChange};
+use crate::domains::{DomainChange, Domains};
 use crate::groups::Groups;
 use crate::network::{InterfaceState, NetworkState};
-use crate::policy::{DrainPlan, Later, Policy, Setting};
+use crate::policy::{DrainPlan, Policy, Setting};
 use crate::property::{Properties, Property};
 use crate::quorum::WitnessHealth;
 use crate::rules::rules;
+use crate::sets::{SetChange, Sets};
+use crate::start::Wait;
 use crate::term::Term;
 
 /// The id of "Cluster Group" in a database made by [`Database::new`].
@@ -32,7 +33,7 @@ pub struct Tag {
 }
 
 /// One node's entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct NodeEntry {
     /// The configured vote ("Assigned Vote"), 0 or 1.
     pub weight: u32,
@@ -45,13 +46,6 @@ pub struct NodeEntry {
     pub migrations: Option<u32>,
     /// How it is drained.
     pub plan: DrainPlan,
-}
-
-impl Hash for NodeEntry {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self { weight, paused, drain, migrations, plan } = self;
-        (weight, paused, drain, migrations, Later(*plan)).hash(state);
-    }
 }
 
 impl NodeEntry {
@@ -233,7 +227,7 @@ pub enum GroupState {
 }
 
 /// One role or core group.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Group {
     /// What it is.
     pub kind: GroupKind,
@@ -253,14 +247,8 @@ pub struct Group {
     pub policy: Policy,
     /// The node that a drain has moved it off, until that is resumed or the group is moved otherwise.
     pub drained_from: Option<NodeId>,
-}
-
-impl Hash for Group {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        let Self { kind, owner, wanted, state, priority, preferred, possible, policy, drained_from } = self;
-        (kind, owner, wanted, state, priority, preferred, possible).hash(hasher);
-        (Later(*policy), Later(*drained_from)).hash(hasher);
-    }
+    /// Why the cluster holds it back.
+    pub waits: Option<Wait>,
 }
 
 /// The whole database.
@@ -271,7 +259,7 @@ pub struct Database {
     /// The highest regroup this node has taken part in. Kept on disk so that a node that restarts unnoticed cannot
     /// take part in the same regroup twice, on two sides; never copied from another node's database.
     pub promised: u64,
-    /// The version of Windows every node runs.
+    /// The functional level: the version by whose rules it works. During an upgrade, nodes may run the next one.
     pub era: Era,
     /// All nodes of the cluster, running or not.
     pub nodes: Map<NodeId, NodeEntry>,
@@ -299,6 +287,10 @@ pub struct Database {
     pub groups: Groups,
     /// Which groups keep apart or stay together.
     pub affinity: Affinity,
+    /// Which groups start before which.
+    pub sets: Sets,
+    /// Where the nodes stand.
+    pub domains: Domains,
 }
 
 /// One change of the database. The leader of a view makes them, every member applies them in the same order.
@@ -374,6 +366,16 @@ pub enum Change {
     Classes(GroupId, Vec<Name>),
     /// An affinity rule.
     Rule(Name, RuleChange),
+    /// Why a role is held back.
+    Wait(GroupId, Option<Wait>),
+    /// A group set.
+    Set(Name, SetChange),
+    /// Whether a group set is ready.
+    SetReady(Name, bool),
+    /// The fault domains.
+    Domain(DomainChange),
+    /// The functional level.
+    Level(Era),
 }
 
 impl Database {
@@ -397,6 +399,8 @@ impl Database {
             networks: Map::new(),
             groups: Groups::default(),
             affinity: Affinity::default(),
+            sets: Sets::default(),
+            domains: Domains::default(),
         };
         database.votes = database.wanted_votes(database.all_nodes(), WitnessHealth::Online);
         let owner = nodes.first().copied().unwrap_or(NodeId(1));
@@ -438,6 +442,7 @@ impl Database {
             }
             Change::RemoveGroup(id) => {
                 self.groups.remove(id);
+                self.forget_group(*id);
             }
             Change::Quorum { witness, disk_only } => {
                 self.witness = *witness;
@@ -473,6 +478,12 @@ impl Database {
             }
             Change::Classes(group, names) => self.affinity.set_classes(*group, names),
             Change::Rule(name, change) => self.affinity.change_rule(name, *change),
+            Change::Set(name, change) => self.sets.change(name, change),
+            Change::SetReady(name, ready) => {
+                self.sets.0.iter_mut().filter(|set| set.name == *name).for_each(|set| set.is_ready = *ready)
+            }
+            Change::Domain(change) => self.domains.change(change),
+            Change::Level(era) => self.properties.raise(std::mem::replace(&mut self.era, *era), *era),
             Change::DynamicQuorum(dynamic) => self.dynamic_quorum = *dynamic,
             Change::LowerPriority(node) => self.lower_priority = *node,
             Change::Property(property, value) => self.properties.set(*property, *value),
@@ -495,6 +506,7 @@ impl Database {
                     group.possible = group.possible.without(*node);
                 }
                 self.interfaces.retain(|(_, who), _| who != node);
+                self.domains.change(&DomainChange::Assign(*node, None));
                 self.take_votes_of(*node);
             }
             Change::Interface(network, node, InterfaceState::Up) => {
@@ -520,8 +532,16 @@ impl Database {
             | Change::Priority(..)
             | Change::Preferred(..)
             | Change::Setting(..)
+            | Change::Wait(..)
             | Change::Possible(..) => self.apply_to_group(change),
         }
+    }
+
+    fn forget_group(&mut self, id: GroupId) {
+        self.affinity.set_classes(id, &[]);
+        self.affinity.rules.iter_mut().for_each(|rule| _ = rule.groups.remove(&id));
+        self.sets.0.iter_mut().for_each(|set| _ = set.groups.remove(&id));
+        self.domains.change(&DomainChange::Prefer(id, None));
     }
 
     /// What was drained off this node does not go back there any more.
@@ -554,11 +574,13 @@ impl Database {
                     let drains = entry.is_some_and(|entry| entry.drain == Drain::InProgress);
                     group.drained_from = drains.then_some(group.owner);
                 }
-                (group.owner, group.state) = (*to, *state);
+                group.owner = *to;
+                group.set_state(*state);
             }
             Change::Setting(_, setting, value) => group.policy.set(*setting, *value),
-            Change::State(_, state) => group.state = *state,
-            Change::Wanted(_, wanted) => group.wanted = *wanted,
+            Change::State(_, state) => group.set_state(*state),
+            Change::Wait(_, wait) => group.waits = *wait,
+            Change::Wanted(_, wanted) => (group.wanted, group.waits) = (*wanted, None),
             Change::Priority(_, priority) => group.priority = *priority,
             Change::Preferred(_, preferred) => group.preferred.clone_from(preferred),
             Change::Possible(_, possible) => group.possible = *possible,
@@ -578,6 +600,10 @@ impl Database {
             | Change::DrainPlan(..)
             | Change::Classes(..)
             | Change::Rule(..)
+            | Change::Set(..)
+            | Change::SetReady(..)
+            | Change::Domain(_)
+            | Change::Level(_)
             | Change::Migrations(..)
             | Change::Interface(..)
             | Change::Network(..)
@@ -600,6 +626,7 @@ impl Change {
             | Self::Priority(group, _)
             | Self::Preferred(group, _)
             | Self::Setting(group, ..)
+            | Self::Wait(group, _)
             | Self::Possible(group, _) => Some(*group),
             Self::Quorum { .. }
             | Self::Weight(..)
@@ -615,6 +642,10 @@ impl Change {
             | Self::DrainPlan(..)
             | Self::Classes(..)
             | Self::Rule(..)
+            | Self::Set(..)
+            | Self::SetReady(..)
+            | Self::Domain(_)
+            | Self::Level(_)
             | Self::Migrations(..)
             | Self::Interface(..)
             | Self::Network(..)
@@ -637,6 +668,18 @@ impl Group {
             possible: NodeSet::EMPTY,
             policy: Policy::NEW,
             drained_from: None,
+            waits: None,
         }
+    }
+
+    /// True if nothing of it runs or starts.
+    #[must_use]
+    pub fn is_down(&self) -> bool {
+        matches!(self.state, GroupState::Offline | GroupState::Failed)
+    }
+
+    fn set_state(&mut self, state: GroupState) {
+        self.state = state;
+        self.waits = self.waits.filter(|_| matches!(state, GroupState::Offline | GroupState::OfflinePending));
     }
 }

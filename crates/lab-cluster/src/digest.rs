@@ -3,7 +3,6 @@
 use lab_kernel::{Digest, Digestible};
 
 use crate::database::{Database, Group, GroupKind, VoteConfig};
-use crate::policy::Policy;
 use crate::running::Running;
 use crate::service::ClusterService;
 
@@ -71,13 +70,30 @@ impl Digestible for Running {
             barred,
             networks,
             troubles,
+            clocks,
+            joined,
+            hour,
+            version,
+            keeps_offline,
         } = self;
         digest.add(db.as_ref());
         digest.plain(&(me, reach, departed, view, regroup, unsettled));
         digest.plain(&(forced, prevented, leaving, refused, witness, blind, told, leader));
         digest.plain(&(local, lodgers, services, memory, queued, disks, registered, unfenced, incoming));
         digest.plain(&(waiting, orders, batch, batch_after, defending, serial, stopped));
-        digest.plain(&(terms, ripe, kept, barred, networks, troubles));
+        digest.plain(&(
+            terms,
+            ripe,
+            kept,
+            barred,
+            networks,
+            troubles,
+            clocks,
+            joined,
+            hour,
+            version,
+            keeps_offline,
+        ));
     }
 }
 
@@ -100,17 +116,19 @@ impl Digestible for Database {
             networks,
             groups,
             affinity,
+            sets,
+            domains,
         } = self;
         digest.u64(tag.epoch);
         digest.u64(tag.change);
         digest.u64(*promised);
         digest.plain(&(era, nodes, witness, lower_priority, terms));
-        properties.counted().iter().for_each(|value| digest.u32(*value));
+        digest.plain(properties);
         digest.bool(*disk_only);
         digest.bool(*dynamic_quorum);
         digest.add(votes);
         digest.add(prior_votes);
-        digest.plain(&(interfaces, networks, affinity));
+        digest.plain(&(interfaces, networks, affinity, sets, domains));
         digest.len(groups.len());
         for (id, group) in groups.iter() {
             digest.u32(id.0);
@@ -130,7 +148,8 @@ impl Digestible for VoteConfig {
 
 impl Digestible for Group {
     fn write(&self, digest: &mut Digest) {
-        let Self { kind, owner, wanted, state, priority, preferred, possible, policy, drained_from } = self;
+        let Self { kind, owner, wanted, state, priority, preferred, possible, policy, drained_from, waits } =
+            self;
         digest.add(kind);
         digest.u32(owner.0);
         digest.u8(*wanted as u8);
@@ -139,13 +158,7 @@ impl Digestible for Group {
         digest.len(preferred.len());
         preferred.iter().for_each(|node| digest.u32(node.0));
         digest.u64(possible.bits());
-        // What came later counts where it is set.
-        if *policy != Policy::NEW {
-            policy.values().iter().for_each(|value| digest.u32(*value));
-        }
-        if let Some(from) = drained_from {
-            digest.u32(from.0);
-        }
+        digest.plain(&(policy, drained_from, waits));
     }
 }
 

@@ -6,13 +6,14 @@ use lab_units::map::{Map, Set};
 use lab_units::{Bytes, GroupId, NodeId, NodeSet, VmId};
 
 use crate::database::{Change, Database, Group, GroupKind, GroupState, Tag, Wanted, Witness};
+use crate::load::Load;
 use crate::message::{Message, Request};
-use crate::placement::{Load, may_own, next_owner};
-use crate::policy::GoingBack;
-use crate::port::{MoveKind, Note, Order, Out, VmFailure};
+use crate::placement::Placement;
+use crate::port::{MoveKind, Note, Order, Out};
 use crate::quorum::carries;
 use crate::role::Local;
-use crate::running::{Running, note};
+use crate::running::{Derived, Running, note};
+use crate::start::Wait;
 
 /// What only a leader knows; it ends with the view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,7 +50,16 @@ pub(crate) struct Leader {
     /// Groups whose live migration failed: the next attempt to empty their node saves them.
     pub(crate) stubborn: Set<GroupId>,
     /// Groups that go back to a node.
-    pub(crate) going_back: GoingBack,
+    pub(crate) going_back: Map<GroupId, NodeId>,
+    pub(crate) load: Derived<Load>,
+    /// The reasons of choices whose group has not arrived yet.
+    pub(crate) placements: Derived<Map<GroupId, Placement>>,
+    /// Something has changed that may let a waiting role start.
+    pub(crate) may_help: Derived<bool>,
+    /// The load is to be balanced.
+    pub(crate) balances: bool,
+    /// The cluster has formed with this view.
+    pub(crate) is_cold: bool,
     /// The shared volumes are spread evenly over the members of this view, or were left as they are in the one before.
     pub(crate) spread: bool,
     /// The timer that repeats the current version.
@@ -104,7 +114,12 @@ impl Running {
             former_witness: None,
             moves: Map::new(),
             stubborn: Set::new(),
-            going_back: GoingBack::default(),
+            going_back: Map::new(),
+            load: Derived(Load::of(&self.db)),
+            placements: Derived(Map::new()),
+            may_help: Derived(true),
+            balances: false,
+            is_cold: false,
             spread: same_members,
             pulse: 0,
         }));
@@ -128,6 +143,7 @@ impl Running {
             .filter(|(id, local)| counts(id, local))
             .map(|(id, local)| (*id, local.state()))
             .collect();
+        self.introduce_itself(out);
         self.tell(leader, Message::Hosting { epoch, groups, memory: self.memory }, out);
         for request in std::mem::take(&mut self.waiting) {
             // States were just told, as they are now.
@@ -149,6 +165,29 @@ impl Running {
         self.send_order(out);
         if self.leaving {
             self.ask(Request::Leave, out);
+        }
+    }
+
+    fn introduce_itself(&mut self, out: &mut Vec<Out>) {
+        if std::mem::take(&mut self.keeps_offline) {
+            self.ask(Request::KeepOffline, out);
+        }
+        if self.is_newer() {
+            self.ask(Request::Newer, out);
+        }
+    }
+
+    fn is_newer(&self) -> bool {
+        self.version > Some(self.db.era)
+    }
+
+    /// The core group goes to the first node of the next version (facts: upgrade §4).
+    fn on_newer(&mut self, node: NodeId, out: &mut Vec<Out>) {
+        if self.joined.contains(node) {
+            note(Note::NewerNode(node), out);
+            if !self.is_newer() && self.takers().contains(node) {
+                self.move_core(Some(node), out);
+            }
         }
     }
 
@@ -184,7 +223,10 @@ impl Running {
         leader.reconciled = true;
         let hosting = std::mem::take(&mut leader.hosting);
         let backlog = std::mem::take(&mut leader.backlog);
-        let mut load = self.load();
+        if leader.is_cold {
+            self.hold_back(backlog.iter().any(|(_, request)| *request == Request::KeepOffline), out);
+        }
+        self.doubt_sets(&|id| hosting.contains_key(&id), out);
         // Disks before VMs, important ones first.
         let mut order: Vec<(std::cmp::Reverse<u32>, GroupId)> = Vec::with_capacity(self.db.groups.len());
         order.extend(
@@ -196,12 +238,25 @@ impl Running {
         order.sort_unstable();
         for (_, id) in order {
             let claims = hosting.get(&id).map_or(&[][..], Vec::as_slice);
-            self.reconcile_group(id, claims, came, &mut load, out);
+            self.reconcile_group(id, claims, came, out);
         }
         for (from, request) in backlog {
             self.on_request(from, request, out);
         }
+        self.use_the_joined();
         self.write_witness(out);
+    }
+
+    /// Roles fail back to the nodes that have joined, and the load is balanced.
+    fn use_the_joined(&mut self) {
+        let joined = std::mem::take(&mut self.joined);
+        if !joined.is_empty() {
+            self.prefer_the_joined(joined);
+            self.ask_for_balance(crate::balance::ON_JOIN);
+        }
+        if let Some(leader) = &mut self.leader {
+            leader.is_cold = false;
+        }
     }
 
     fn reconcile_group(
@@ -209,7 +264,7 @@ impl Running {
         id: GroupId,
         claims: &[(NodeId, GroupState)],
         came: NodeSet,
-        load: &mut Load,
+
         out: &mut Vec<Out>,
     ) {
         let Some(group) = self.db.groups.get(&id).filter(|group| group.kind != GroupKind::Core) else {
@@ -237,56 +292,43 @@ impl Running {
             }
             return;
         }
-        let (owner, wanted, before) = (group.owner, group.wanted, group.state);
+        self.reconcile_unclaimed(id, came, out);
+    }
+
+    /// No member runs this group.
+    fn reconcile_unclaimed(&mut self, id: GroupId, came: NodeSet, out: &mut Vec<Out>) {
+        let Some(&Group { owner, state, waits, wanted, .. }) = self.db.groups.get(&id) else { return };
         if self.is_left_to_owner(id) {
-            if before != GroupState::Online {
-                self.change(Change::State(id, GroupState::Online), out);
-            }
-            return;
+            return self.set_state(id, GroupState::Online, out);
         }
         if self.goes_home(id, came, out) {
             return;
         }
-        let is_excluded = wanted == Wanted::Online && self.forbidden(id).contains(owner);
-        if self.members().contains(owner) && !is_excluded {
-            let state =
-                if wanted == Wanted::Online { GroupState::OnlinePending } else { GroupState::Offline };
-            if before != state && !self.stays_off(id) {
-                self.change(Change::State(id, state), out);
-            }
-            return;
+        if !self.members().contains(owner) {
+            return self.place(id, out);
         }
-        self.place(id, load, out);
+        match waits {
+            Some(Wait::Retry) if !self.joined.contains(owner) => self.retry_later(id, out),
+            None if state == GroupState::OnlinePending
+                && wanted == Wanted::Online
+                && !self.forbidden(id).contains(owner) =>
+            {
+                ()
+            }
+            None | Some(Wait::Retry) if self.starts_by_itself(id) => self.start_group(id, out),
+            None | Some(_) => self.set_state(id, GroupState::Offline, out),
+        }
     }
 
-    /// A group that is not started by itself and was not running either.
-    fn stays_off(&self, id: GroupId) -> bool {
-        self.db.groups.get(&id).is_some_and(|group| {
-            self.rules().priorities && group.priority == 0 && group.state == GroupState::Offline
-        })
+    fn set_state(&mut self, id: GroupId, state: GroupState, out: &mut Vec<Out>) {
+        if self.state_of(id) != Some(state) {
+            self.change(Change::State(id, state), out);
+        }
     }
 
-    /// Finds a new owner for a group whose owner is gone.
-    pub(crate) fn place(&mut self, id: GroupId, load: &mut Load, out: &mut Vec<Out>) {
-        let Some(group) = self.db.groups.get(&id) else { return };
-        let Some(to) = self.rather_fresh(id, |takers| next_owner(group, takers, load)) else {
-            if self.takers().and(self.forbidden(id)).iter().any(|node| may_own(group, node)) {
-                return self.keep_offline(id, out);
-            }
-            if group.state != GroupState::Failed {
-                let possible = self.members().iter().any(|node| may_own(group, node));
-                let failure = (!possible).then_some(VmFailure::NoPossibleOwner);
-                note(Note::GroupFailed { group: id, failure }, out);
-                self.change(Change::State(id, GroupState::Failed), out);
-            }
-            return;
-        };
-        load.add(group, to);
-        let auto =
-            !self.rules().priorities || group.priority > 0 || !(group.kind.is_role() || self.is_service(id));
-        let online = group.wanted == Wanted::Online && auto;
-        let state = if online { GroupState::OnlinePending } else { GroupState::Offline };
-        self.change(Change::Owner { group: id, to, state }, out);
+    /// True if the leader has ordered a move of this group, or has it queued.
+    pub(crate) fn plans_move(&self, id: GroupId) -> bool {
+        self.leader.as_ref().is_some_and(|leader| leader.moves.contains_key(&id))
     }
 
     /// Members that take groups.
@@ -312,7 +354,12 @@ impl Running {
             Request::Leave => self.on_leave_request(from),
             Request::Memory(memory) => {
                 leader.memory.insert(from, memory);
+                leader.may_help.0 = true;
             }
+            Request::NetworkLost(group, connected) => self.on_network_lost(from, group, connected, out),
+            Request::Newer => self.on_newer(from, out),
+            // It counts only while the cluster forms.
+            Request::KeepOffline => (),
         }
     }
 
@@ -355,10 +402,13 @@ impl Running {
             return;
         }
         let leaving = self.leader.as_ref().is_some_and(|leader| leader.leaving.contains(from));
-        let back = state == GroupState::Offline && group.wanted == Wanted::Online && !leaving;
+        let back = state == GroupState::Offline
+            && group.wanted == Wanted::Online
+            && group.waits.is_none()
+            && !leaving;
         self.change(Change::State(id, state), out);
         if back {
-            self.change(Change::State(id, GroupState::OnlinePending), out);
+            self.start_group(id, out);
         }
     }
 
@@ -376,11 +426,14 @@ impl Running {
             return;
         }
         self.end_terms(out);
+        self.start_waiting(out);
+        self.watch_sets(out);
         self.drive_queued(out);
         self.empty_leaving(out);
         self.drain(out);
         self.go_back(out);
         self.spread_volumes(out);
+        self.balance(out);
         self.run_moves(out);
         self.adjust_votes(out);
         self.release_leaving(out);

@@ -3,9 +3,9 @@
 
 use lab_units::{GroupId, NodeId};
 
-use crate::database::{Change, Drain, Group, GroupKind, GroupState};
+use crate::database::{Change, Drain, Group, GroupKind, GroupState, Wanted};
 use crate::message::{Message, Request};
-use crate::placement::{Load, may_own, next_owner};
+use crate::placement::{Occasion, may_own};
 use crate::policy::DrainPlan;
 use crate::port::{MoveKind, Note, Out, StopReason};
 use crate::property::Property;
@@ -57,16 +57,17 @@ impl Running {
     /// Moves one group off its node; true while it is still there.
     pub(crate) fn push_off(&mut self, id: GroupId, why: Why, out: &mut Vec<Out>) -> bool {
         let Some(group) = self.db.groups.get(&id) else { return false };
-        if self.leader.as_ref().is_some_and(|leader| leader.moves.contains_key(&id)) {
+        if self.plans_move(id) {
             return true;
         }
         let plan = self.plan_for(group, why);
+        let (state, wanted) = (group.state, group.wanted);
         let to = match plan.to {
             Some(to) => Some(to)
                 .filter(|to| self.takers().minus(self.forbidden(id)).contains(*to) && may_own(group, *to)),
-            None => self.rather_fresh(id, |takers| next_owner(group, takers, &self.planned_load())),
+            None => self.choose_node(id, Occasion::Leave),
         };
-        match (group.state, to) {
+        match (state, to) {
             (GroupState::OnlinePending | GroupState::OfflinePending | GroupState::Moving, _) => true,
             (GroupState::Online, Some(to)) => {
                 // What did not go while it runs goes as if it had failed.
@@ -86,10 +87,11 @@ impl Running {
                 true
             }
             (GroupState::Offline | GroupState::Failed, Some(to)) => {
-                let online =
-                    group.state == GroupState::Failed && group.wanted == crate::database::Wanted::Online;
-                let state = if online { GroupState::OnlinePending } else { GroupState::Offline };
-                self.change(Change::Owner { group: id, to, state }, out);
+                if state == GroupState::Failed && wanted == Wanted::Online {
+                    self.start_on(id, to, out);
+                } else {
+                    self.change(Change::Owner { group: id, to, state: GroupState::Offline }, out);
+                }
                 false
             }
             (GroupState::Offline | GroupState::Failed, None) => false,
@@ -113,17 +115,6 @@ impl Running {
         let live_from = self.db.properties.get(Property::MoveTypeThreshold);
         let important = !rules.priorities || group.priority >= live_from;
         if possible && important { MoveKind::Live } else { MoveKind::Quick }
-    }
-
-    /// What the nodes will own when the moves under way have ended.
-    fn planned_load(&self) -> Load {
-        let mut load = self.load();
-        for (id, planned) in self.leader.iter().flat_map(|leader| leader.moves.iter()) {
-            if let Some(group) = self.db.groups.get(id) {
-                load.add(group, planned.to);
-            }
-        }
-        load
     }
 
     /// Pushes everything off a node, the VMs before the disks they need; true while something is still on its way.

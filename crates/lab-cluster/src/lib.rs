@@ -29,15 +29,19 @@
 
 mod affinity;
 pub mod arbitration;
+pub mod balance;
 mod batch;
 mod clique;
 mod cold_start;
 pub mod database;
 mod digest;
 mod disks;
+mod domains;
+mod failback;
 mod groups;
 mod leader;
 mod leave;
+mod load;
 mod lodgers;
 pub mod message;
 mod migrate;
@@ -46,6 +50,7 @@ mod orders;
 mod placement;
 pub mod policy;
 mod port;
+mod preempt;
 pub mod property;
 mod pulse;
 pub mod quorum;
@@ -56,7 +61,9 @@ pub mod rules;
 mod running;
 pub mod service;
 mod service_role;
+mod sets;
 mod spread;
+mod start;
 pub mod term;
 mod trouble;
 mod update;
@@ -71,9 +78,11 @@ pub use database::{
     CORE_GROUP, Change, Database, Drain, Group, GroupKind, GroupState, NodeEntry, Tag, Tenant, VoteConfig,
     Wanted, Witness,
 };
+pub use domains::{Domain, DomainChange, DomainKind, Domains};
 pub use groups::Groups;
 pub use message::{Install, Message, Report, Request};
 pub use network::{Adapter, Adapters, InterfaceState, NetworkState};
+pub use placement::{Criterion, Occasion, Placement, Verdict};
 pub use policy::{DrainPlan, Failback, Policy, Setting};
 pub use port::{
     DiskCommand, DiskReply, Input, MoveKind, Note, Order, Out, Phase, ShareCommand, ShareReply, StartMode,
@@ -85,5 +94,6 @@ pub use rules::host::{HostRules, host_rules, may_be_mixed};
 pub use rules::{Rules, rules};
 pub use service::ClusterService;
 pub use service_role::{ServiceOrder, ServiceReport};
+pub use sets::{GroupSet, SetChange, Sets, Startup};
+pub use start::{Decision, Wait};
 pub use term::Term;
-pub use trouble::RESTART_THRESHOLD;

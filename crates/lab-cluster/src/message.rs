@@ -103,6 +103,12 @@ pub enum Request {
     Leave,
     /// The sender has this much memory for VMs of the cluster.
     Memory(Bytes),
+    /// The protected network of a VM is disconnected on the sender, and connected on these nodes.
+    NetworkLost(GroupId, NodeSet),
+    /// The sender runs a newer version than the functional level.
+    Newer,
+    /// The sender was started with IgnorePersistentState.
+    KeepOffline,
 }
 
 /// A message between two cluster services.

@@ -11,10 +11,10 @@
 use lab_units::map::Map;
 use lab_units::{GroupId, NodeId, VmId};
 
-use crate::database::{Change, GroupKind, GroupState, Wanted};
+use crate::database::{CORE_GROUP, Change, GroupKind, GroupState, Wanted};
 use crate::leader::{Leader, Move};
 use crate::message::{Message, Request};
-use crate::placement::{best_owner, may_own, next_owner};
+use crate::placement::{Occasion, may_own};
 use crate::port::{MoveKind, Note, Out, VmFailure, VmOrder, VmReport};
 use crate::role::Local;
 use crate::running::{Running, note};
@@ -56,23 +56,21 @@ impl Running {
         }
         let takers = self.takers();
         let able = |node: &NodeId| takers.contains(*node) && may_own(group, *node) && *node != group.owner;
+        let (state, wanted) = (group.state, group.wanted);
         let to = match to {
             Some(to) => Some(to).filter(able),
-            None => self.by_affinity(id, takers, &mut |takers| best_owner(group, takers, &self.load())),
+            None => self.choose_node(id, Occasion::Best),
         };
         let Some(to) = to else { return note(Note::OrderIgnored, out) };
-        let moving = self.leader.as_ref().is_some_and(|leader| leader.moves.contains_key(&id));
-        match group.state {
+        let moving = self.plans_move(id);
+        match state {
             GroupState::Online if !moving => self.order_move(id, to, kind, out),
             GroupState::Offline => {
                 self.change(Change::Owner { group: id, to, state: GroupState::Offline }, out)
             }
             GroupState::Failed if !moving && self.may_hold_disk(id) => self.order_move(id, to, kind, out),
-            GroupState::Failed => {
-                let online = group.wanted == Wanted::Online;
-                let state = if online { GroupState::OnlinePending } else { GroupState::Failed };
-                self.change(Change::Owner { group: id, to, state }, out);
-            }
+            GroupState::Failed if wanted == Wanted::Online => self.start_on(id, to, out),
+            GroupState::Failed => self.change(Change::Owner { group: id, to, state }, out),
             GroupState::Online
             | GroupState::OnlinePending
             | GroupState::OfflinePending
@@ -84,11 +82,11 @@ impl Running {
 
     /// Leader: the core group, and with it the lead, goes to another node, by a regroup that finds its new owner.
     pub(crate) fn move_core(&mut self, to: Option<NodeId>, out: &mut Vec<Out>) {
-        let Some((id, core)) = self.db.core() else { return };
+        let Some((id, _)) = self.db.core() else { return };
         let takers = self.takers().without(self.me);
         let to = match to {
             Some(to) => Some(to).filter(|to| takers.contains(*to)),
-            None => best_owner(core, takers, &self.load()),
+            None => self.choose_among(id, Occasion::Best, takers),
         };
         let Some(to) = to else { return note(Note::OrderIgnored, out) };
         self.change(Change::Owner { group: id, to, state: GroupState::Online }, out);
@@ -98,7 +96,7 @@ impl Running {
     /// Leader: the core group leaves a node that the witness does not answer, for one that has not tried yet.
     pub(crate) fn hand_core_on(&mut self, out: &mut Vec<Out>) -> bool {
         let takers = self.takers().minus(self.blind);
-        let to = self.db.core().and_then(|(_, core)| next_owner(core, takers, &self.load()));
+        let to = self.choose_among(CORE_GROUP, Occasion::Leave, takers);
         if to.is_some() {
             self.move_core(to, out);
         }
@@ -138,6 +136,7 @@ impl Running {
     pub(crate) fn end_move(&mut self, id: GroupId, out: &mut Vec<Out>) {
         let ended = self.leader.as_mut().is_some_and(|leader| leader.moves.remove(&id).is_some());
         if ended {
+            self.take_reasons(id, None);
             self.run_moves(out);
         }
     }
@@ -165,8 +164,9 @@ impl Running {
         }
         let takers = self.takers();
         let leaving = self.leader.as_ref().is_some_and(|leader| leader.leaving.contains(from));
-        let to = if takers.contains(to) { Some(to) } else { next_owner(group, takers, &self.load()) };
-        let online = group.wanted == Wanted::Online && (to.is_some() || !leaving);
+        let wanted = group.wanted;
+        let to = if takers.contains(to) { Some(to) } else { self.choose_node(id, Occasion::Leave) };
+        let online = wanted == Wanted::Online && (to.is_some() || !leaving);
         let state = if online { GroupState::OnlinePending } else { GroupState::Offline };
         self.change(Change::Owner { group: id, to: to.unwrap_or(from), state }, out);
         self.end_move(id, out);

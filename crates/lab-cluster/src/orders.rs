@@ -5,6 +5,7 @@ use lab_units::{GroupId, NodeId};
 use crate::arbitration::key_of;
 use crate::database::{Change, Drain, Group, GroupKind, GroupState, Wanted, Witness};
 use crate::message::Message;
+use crate::placement::possible_among;
 use crate::policy::DrainPlan;
 use crate::port::{DiskCommand, Note, Order, Out, ShareCommand};
 use crate::running::{Running, note};
@@ -17,6 +18,7 @@ impl Order {
             | Self::RemoveGroup(group)
             | Self::ChangeKind(group, _)
             | Self::Online(group)
+            | Self::OnlineAlone(group)
             | Self::Offline(group)
             | Self::Move { group, .. }
             | Self::CancelMove(group)
@@ -33,6 +35,9 @@ impl Order {
             | Self::SetLowerPriority(_)
             | Self::SetProperty(..)
             | Self::SetRule(..)
+            | Self::ChangeSet(..)
+            | Self::ChangeDomain(_)
+            | Self::RaiseLevel(_)
             | Self::AddNode(_)
             | Self::Evict(_)
             | Self::Pause { .. }
@@ -55,11 +60,21 @@ impl Running {
                 self.keep_for_later(id, group)
             }
             Order::AddGroup(id, group) => self.add_group(id, *group, out),
-            Order::RemoveGroup(id) => self.change(Change::RemoveGroup(id), out),
+            Order::RemoveGroup(id) => {
+                self.change(Change::RemoveGroup(id), out);
+                self.end_move(id, out);
+            }
             Order::ChangeKind(id, kind) => self.change_kind(id, kind, out),
             Order::Online(id) => self.bring_online(id, out),
             Order::Offline(id) => self.bring_offline(id, out),
-            Order::Move { group, to, kind } => self.move_together(group, to, kind, out),
+            Order::Move { group, to, kind } => {
+                self.move_group(group, to, kind, out);
+                self.bring_companions(group, kind, out);
+            }
+            Order::OnlineAlone(id) => self.start_in_place(id, out),
+            Order::ChangeSet(name, change) => self.change(Change::Set(name, change), out),
+            Order::ChangeDomain(change) => self.change(Change::Domain(change), out),
+            Order::RaiseLevel(era) => self.change(Change::Level(era), out),
             Order::MoveAlone { group, to, kind } => self.move_group(group, Some(to), kind, out),
             Order::SetClasses(id, names) => self.change(Change::Classes(id, names), out),
             Order::SetRule(name, change) => self.change(Change::Rule(name, change), out),
@@ -104,6 +119,7 @@ impl Running {
             }
             Order::RemoveGroup(id)
             | Order::Online(id)
+            | Order::OnlineAlone(id)
             | Order::Offline(id)
             | Order::Move { group: id, .. }
             | Order::CancelMove(id)
@@ -113,9 +129,7 @@ impl Running {
             | Order::SetClasses(id, _)
             | Order::MoveAlone { group: id, .. }
             | Order::Fail { group: id, .. } => self.db.groups.contains_key(id),
-            Order::SetGroup(id, setting, value) => {
-                *value <= setting.most() && self.db.groups.contains_key(id)
-            }
+            Order::SetGroup(id, setting, value) => setting.takes(*value) && self.db.groups.contains_key(id),
             Order::SetNodeWeight(node, _)
             | Order::SetLowerPriority(Some(node))
             | Order::Evict(node)
@@ -138,6 +152,13 @@ impl Running {
             Order::SetMigrationLimit(node, limit) => {
                 self.rules().queues_migrations && *limit > 0 && self.db.nodes.contains_key(node)
             }
+            Order::ChangeSet(name, change) => {
+                let mut sets = self.db.sets.clone();
+                sets.change(name, change);
+                self.rules().group_sets && !sets.has_circle()
+            }
+            Order::ChangeDomain(_) => self.rules().fault_domains,
+            Order::RaiseLevel(era) => *era > self.db.era,
             Order::SetRule(..) => self.rules().affinity_rules,
             Order::SetDynamicQuorum(_) => self.rules().dynamic_quorum,
             Order::SetQuorum { witness, disk_only } => match witness {
@@ -204,20 +225,29 @@ impl Running {
         }
     }
 
-    fn bring_online(&mut self, id: GroupId, out: &mut Vec<Out>) {
+    /// Starts a group on its owner, or on any member if that is gone, whatever the affinity rules say.
+    fn start_in_place(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        let Some(group) = self.db.groups.get(&id).filter(|group| group.is_down()) else { return };
+        let to = Some(group.owner).filter(|owner| self.members().contains(*owner)).or(possible_among(
+            group,
+            self.takers(),
+        )
+        .lowest());
+        let Some(to) = to else { return note(Note::OrderIgnored, out) };
+        self.change(Change::Wanted(id, Wanted::Online), out);
+        self.start_on(id, to, out);
+    }
+
+    pub(crate) fn bring_online(&mut self, id: GroupId, out: &mut Vec<Out>) {
         if self.db.core().is_some_and(|(core, _)| core == id) {
             return self.restart_witness(out);
         }
         self.change(Change::Wanted(id, Wanted::Online), out);
         self.want_all_vms(id, out);
+        self.start_providers(id, out);
         let Some(group) = self.db.groups.get(&id) else { return };
         match group.state {
-            GroupState::Offline if self.members().minus(self.forbidden(id)).contains(group.owner) => {
-                self.change(Change::State(id, GroupState::OnlinePending), out);
-            }
-            // It waits for its node, and need not.
-            GroupState::Offline => self.place(id, &mut self.load(), out),
-            GroupState::Failed => self.retry_failed(id, out),
+            GroupState::Offline | GroupState::Failed => self.start_group(id, out),
             GroupState::Online
             | GroupState::OnlinePending
             | GroupState::OfflinePending
@@ -327,7 +357,7 @@ impl Running {
             .db
             .groups
             .iter()
-            .filter(|(_, group)| group.state == GroupState::Failed)
+            .filter(|(_, group)| group.state == GroupState::Failed && group.waits.is_none())
             .map(|(id, _)| *id)
             .collect();
         failed.into_iter().for_each(|id| self.retry_failed(id, out));

@@ -1,191 +1,235 @@
-//! Where a group goes (facts: roles §5).
+//! Where a group goes (facts: roles §5, §6).
+//!
+//! All nodes pass through one row of criteria. A requirement rules nodes out; a preference does so only if a node is
+//! left. The order of the preferences is assumed. The result keeps every verdict, so that it can be shown as node × rule.
 
-use std::cmp::Reverse;
+use lab_units::{Bytes, GroupId, NodeId, NodeSet};
 
-use lab_units::map::Map;
-use lab_units::{Bytes, NodeId, NodeSet};
-
-use crate::database::{Database, Group, GroupState};
+use crate::database::Group;
 use crate::running::Running;
 
-/// What each node carries, and what it has room for; kept while many groups are placed at once.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Load {
-    vms: Map<NodeId, u32>,
-    disks: Map<NodeId, u32>,
-    /// Memory that no VM of the cluster takes, where it counts and is known.
-    free: Map<NodeId, Bytes>,
+/// What is asked of a node, in the order of asking.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Criterion {
+    /// It is a member.
+    Up,
+    /// It is not the node that the group has to leave.
+    Other,
+    /// It is neither paused nor shutting down.
+    NotPaused,
+    /// It is a possible owner.
+    Possible,
+    /// No enforced anti-affinity forbids it.
+    Allowed,
+    /// It has what the move is made for: the VM's network, or a low load.
+    Helps,
+    /// The group has not failed there lately.
+    NotFailed,
+    /// The groups that an affinity rule ties to it are there, or can follow.
+    Together,
+    /// It has enough free memory.
+    Room,
+    /// It has enough once roles of lower priority are saved.
+    RoomByPreemption,
+    /// It owns the group now.
+    Current,
+    /// No group of the same anti-affinity class runs there.
+    Apart,
+    /// It is the next in the list of preferred owners.
+    Preferred,
+    /// It is in the preferred site.
+    PreferredSite,
+    /// It is in the site where the group is now.
+    SameSite,
+    /// It has the most free memory.
+    MostMemory,
+    /// It owns the fewest groups of this kind (clustering team blog, 2010-12-13).
+    Fewest,
+    /// Its ID comes first. Windows picks at random; here the same cluster always does the same.
+    ById,
 }
 
-impl Load {
-    /// What the nodes own now, of the memory that they have for VMs of the cluster.
-    fn of(database: &Database, memory: Map<NodeId, Bytes>) -> Self {
-        let mut load = Self { free: memory, ..Self::default() };
-        database.groups.values().for_each(|group| {
-            load.count(group, group.owner);
-            if !matches!(group.state, GroupState::Offline | GroupState::Failed) {
-                load.fill(group, group.owner);
-            }
-        });
-        load
+/// Why a group needs a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Occasion {
+    /// It starts; on its owner, if that is still a good place.
+    Start,
+    /// Its owner is lost or drained.
+    Leave,
+    /// One of its resources has failed.
+    Failure,
+    /// An administrator asks for the best possible node.
+    Best,
+}
+
+/// What one criterion said.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Verdict {
+    /// The criterion.
+    pub criterion: Criterion,
+    /// The nodes that were asked.
+    pub asked: NodeSet,
+    /// Those of them that meet it.
+    pub met: NodeSet,
+}
+
+/// A choice of node, with its reasons.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Placement {
+    /// Every criterion that some node did not meet.
+    pub verdicts: Vec<Verdict>,
+    /// The free memory of the nodes that met the requirements, if memory counts.
+    pub free: Vec<(NodeId, Bytes)>,
+    left: NodeSet,
+}
+
+impl Placement {
+    /// The chosen node.
+    #[must_use]
+    pub fn node(&self) -> Option<NodeId> {
+        self.left.lowest()
     }
 
-    /// `group` goes to `node`.
-    pub(crate) fn add(&mut self, group: &Group, node: NodeId) {
-        self.count(group, node);
-        self.fill(group, node);
+    /// The last criterion that some node did not meet.
+    #[must_use]
+    pub fn decided_by(&self) -> Option<Criterion> {
+        self.verdicts.last().map(|verdict| verdict.criterion)
     }
 
-    fn count(&mut self, group: &Group, node: NodeId) {
-        let table = if group.kind.is_role() { &mut self.vms } else { &mut self.disks };
-        *table.entry(node).or_default() += 1;
+    fn require(&mut self, criterion: Criterion, nodes: NodeSet) {
+        self.prefer(criterion, nodes);
+        self.left = self.left.and(nodes);
     }
 
-    fn fill(&mut self, group: &Group, node: NodeId) {
-        if let Some(free) = self.free.get_mut(&node) {
-            *free = free.saturating_sub(group.kind.memory());
+    /// False if no node meets the criterion.
+    fn prefer(&mut self, criterion: Criterion, nodes: NodeSet) -> bool {
+        let (asked, met) = (self.left, self.left.and(nodes));
+        if met != asked {
+            self.verdicts.push(Verdict { criterion, asked, met });
         }
+        if !met.is_empty() {
+            self.left = met;
+        }
+        !met.is_empty()
     }
 
-    /// The nodes that have room for the group; all if none has, or if that is not looked at.
-    fn roomy(&self, group: &Group, nodes: NodeSet) -> NodeSet {
-        let fits = |node: &NodeId| self.free.get(node).is_none_or(|free| *free >= group.kind.memory());
-        let roomy: NodeSet = nodes.iter().filter(fits).collect();
-        if roomy.is_empty() { nodes } else { roomy }
+    /// Takes the first node of a list that is still left.
+    fn first_of(&mut self, criterion: Criterion, list: &[NodeId]) {
+        let first = list.iter().copied().find(|node| self.left.contains(*node));
+        self.prefer(criterion, first.into_iter().collect());
     }
 
-    /// A VM goes to the node with the most free memory, where that is looked at; else, and where they are equal, to the one
-    /// that owns the fewest groups of the kind, then to the lowest id.
-    fn best(&self, group: &Group, nodes: NodeSet) -> Option<NodeId> {
-        let role = group.kind.is_role();
-        let table = if role { &self.vms } else { &self.disks };
-        let free = |node: &NodeId| self.free.get(node).copied().filter(|_| role).unwrap_or_default();
-        let owns = |node: &NodeId| table.get(node).copied().unwrap_or(0);
-        nodes.iter().min_by_key(|node| (Reverse(free(node)), owns(node), *node))
+    fn with_free(&self, least: Bytes) -> NodeSet {
+        self.left.minus(self.free.iter().filter(|(_, free)| *free < least).map(|(node, _)| *node).collect())
     }
 }
 
 impl Running {
-    /// What the nodes carry now. From 2012 on their memory counts (facts: roles §5).
-    pub(crate) fn load(&self) -> Load {
-        let known = self.leader.as_ref().filter(|_| self.rules().placed_by_memory);
-        Load::of(&self.db, known.map_or_else(Map::new, |leader| leader.memory.clone()))
+    /// Leader: chooses a node, and keeps the reasons for the note that the new owner will cause.
+    pub(crate) fn choose_node(&mut self, id: GroupId, occasion: Occasion) -> Option<NodeId> {
+        self.choose_among(id, occasion, self.everyone.0)
     }
-}
 
-/// The node among `candidates` that takes `group` from its owner.
-///
-/// With preferred owners: the next in the list "preferred in order, then the rest by id" after the present owner
-/// (KB299631). Without: up to 2008 R2 the node that owns the fewest (clustering team blog, 2010-12-13), later the one with
-/// the most free memory; which of several equal ones is assumed, so that the same cluster always does the same.
-pub(crate) fn next_owner(group: &Group, candidates: NodeSet, load: &Load) -> Option<NodeId> {
-    let able = load.roomy(group, candidates.and(allowed(group)).without(group.owner));
-    if group.preferred.is_empty() { load.best(group, able) } else { owner_after_failure(group, able) }
-}
-
-/// The best possible node for a group that an administrator moves: the first that can take it in the list of preferred
-/// owners, wherever it is now (KB299631).
-pub(crate) fn best_owner(group: &Group, candidates: NodeSet, load: &Load) -> Option<NodeId> {
-    if group.preferred.is_empty() {
-        return next_owner(group, candidates, load);
+    /// The same, if only some nodes would help.
+    pub(crate) fn choose_among(
+        &mut self,
+        id: GroupId,
+        occasion: Occasion,
+        helpful: NodeSet,
+    ) -> Option<NodeId> {
+        let placement = self.placement(id, occasion, helpful);
+        let node = placement.node();
+        self.leader.as_mut()?.placements.0.insert(id, placement);
+        node
     }
-    let able = load.roomy(group, candidates.and(allowed(group)).without(group.owner));
-    owner_list(group).into_iter().find(|node| able.contains(*node))
-}
 
-/// The node that takes a group whose resource has failed: without preferred owners the next by id, and after the last the
-/// first (KB299631).
-pub(crate) fn owner_after_failure(group: &Group, candidates: NodeSet) -> Option<NodeId> {
-    let able = candidates.and(allowed(group)).without(group.owner);
-    let list = owner_list(group);
-    let after = list.iter().position(|node| *node == group.owner).map_or(0, |place| place + 1);
-    list.iter().cycle().skip(after).take(list.len()).copied().find(|node| able.contains(*node))
+    /// Leader: the reasons of the last choice for this group, if that chose `node`.
+    pub(crate) fn take_reasons(&mut self, id: GroupId, node: Option<NodeId>) -> Option<Box<Placement>> {
+        self.leader
+            .as_mut()?
+            .placements
+            .0
+            .remove(&id)
+            .filter(|placement| placement.node() == node)
+            .map(Box::new)
+    }
+
+    /// Leader: where the group would go now.
+    pub(crate) fn placement(&self, id: GroupId, occasion: Occasion, helpful: NodeSet) -> Placement {
+        let Some(group) = self.db.groups.get(&id) else { return Placement::default() };
+        let all = self.everyone.0;
+        let mut choice = Placement { left: all, ..Placement::default() };
+        choice.require(Criterion::Up, self.members());
+        if occasion != Occasion::Start {
+            choice.require(Criterion::Other, all.without(group.owner));
+        }
+        choice.require(Criterion::NotPaused, self.takers());
+        choice.require(Criterion::Possible, possible_among(group, all));
+        choice.require(Criterion::Allowed, all.minus(self.forbidden(id)));
+        choice.require(Criterion::Helps, helpful);
+        choice.free = choice.left.iter().filter_map(|node| Some((node, self.room(group, node)?))).collect();
+        if occasion != Occasion::Best {
+            choice.prefer(Criterion::NotFailed, self.fresh_takers(id));
+            choice.prefer(Criterion::Together, self.beside_companions(id, choice.left));
+        }
+        self.prefer_room(group, occasion, &mut choice);
+        if choice.left.contains(group.owner) {
+            choice.prefer(Criterion::Current, NodeSet::of(group.owner));
+        }
+        choice.prefer(Criterion::Apart, all.minus(self.beside_classmates(id)));
+        self.pick_one(id, group, occasion, &mut choice);
+        choice
+    }
+
+    fn prefer_room(&self, group: &Group, occasion: Occasion, choice: &mut Placement) {
+        let fits = choice.prefer(Criterion::Room, choice.with_free(group.kind.memory()));
+        if !fits && occasion != Occasion::Best {
+            let yielding = choice.left.iter().filter(|node| self.can_make_room(group, *node));
+            choice.prefer(Criterion::RoomByPreemption, yielding.collect());
+        }
+    }
+
+    /// Lists come first (KB299631), then sites (facts: sites §1), then the load.
+    fn pick_one(&self, id: GroupId, group: &Group, occasion: Occasion, choice: &mut Placement) {
+        if !group.preferred.is_empty() {
+            return choice.first_of(Criterion::Preferred, &owner_list(group, occasion));
+        }
+        if occasion == Occasion::Failure && group.kind.is_role() && !self.rules().placed_by_memory {
+            return choice.first_of(Criterion::ById, &owner_list(group, occasion));
+        }
+        for (criterion, site) in self.db.domains.sites_for(id, group.owner) {
+            choice.prefer(criterion, site);
+        }
+        let most =
+            choice.free.iter().filter(|(node, _)| choice.left.contains(*node)).map(|(_, free)| *free).max();
+        choice.prefer(Criterion::MostMemory, choice.with_free(most.unwrap_or_default()));
+        let owns =
+            |node| if group.kind.is_role() { self.carried(node).roles } else { self.carried(node).others };
+        let fewest = choice.left.iter().map(owns).min();
+        choice.prefer(
+            Criterion::Fewest,
+            choice.left.iter().filter(|node| Some(owns(*node)) == fewest).collect(),
+        );
+        choice.prefer(Criterion::ById, choice.left.lowest().into_iter().collect());
+    }
 }
 
 /// True if `node` may own `group`.
 pub(crate) fn may_own(group: &Group, node: NodeId) -> bool {
-    allowed(group).contains(node)
+    group.possible.is_empty() || group.possible.contains(node)
 }
 
-fn allowed(group: &Group) -> NodeSet {
-    if group.possible.is_empty() { every_node() } else { group.possible }
+/// Those of `nodes` that may own `group`.
+pub(crate) fn possible_among(group: &Group, nodes: NodeSet) -> NodeSet {
+    if group.possible.is_empty() { nodes } else { nodes.and(group.possible) }
 }
 
-fn owner_list(group: &Group) -> Vec<NodeId> {
-    let preferred: NodeSet = group.preferred.iter().copied().collect();
-    group.preferred.iter().copied().chain(every_node().minus(preferred).iter()).collect()
-}
-
-fn every_node() -> NodeSet {
-    (1..=NodeSet::MAX_ID).map(NodeId).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use lab_units::VmId;
-
-    use super::*;
-    use crate::database::{GroupKind, GroupState};
-
-    fn vm(owner: u32, preferred: &[u32], possible: &[u32]) -> Group {
-        Group {
-            state: GroupState::Online,
-            preferred: preferred.iter().map(|id| NodeId(*id)).collect(),
-            possible: set(possible),
-            ..Group::new(GroupKind::Vm(VmId(1), Bytes::gib(16)), NodeId(owner))
-        }
-    }
-
-    fn set(ids: &[u32]) -> NodeSet {
-        ids.iter().map(|id| NodeId(*id)).collect()
-    }
-
-    /// KB299631, the worked example: nodes A to E, preferred A, C, E.
-    #[test]
-    fn a_group_with_preferred_owners_goes_to_the_next_in_the_list() {
-        let next = |owner, up: &[u32]| next_owner(&vm(owner, &[1, 3, 5], &[]), set(up), &Load::default());
-        assert_eq!(next(3, &[1, 2, 4, 5]), Some(NodeId(5)));
-        assert_eq!(next(5, &[1, 2, 4]), Some(NodeId(2)));
-        assert_eq!(next(4, &[1]), Some(NodeId(1)));
-    }
-
-    /// Facts: roles §5, manual "best possible": the list from its top.
-    #[test]
-    fn best_possible_begins_at_the_top_of_the_list() {
-        let best = |owner, up: &[u32]| best_owner(&vm(owner, &[1, 3, 5], &[]), set(up), &Load::default());
-        assert_eq!(best(3, &[1, 2, 3, 4, 5]), Some(NodeId(1)));
-        assert_eq!(best(1, &[1, 2, 3, 4, 5]), Some(NodeId(3)));
-        assert_eq!(best(5, &[2, 4, 5]), Some(NodeId(2)));
-    }
-
-    /// Facts: roles §5, resource failure without preferred owners: the next by id, wrapping.
-    #[test]
-    fn a_failed_group_goes_to_the_next_by_id() {
-        let next = |owner, up: &[u32]| owner_after_failure(&vm(owner, &[], &[]), set(up));
-        assert_eq!(next(2, &[1, 2, 3, 4]), Some(NodeId(3)));
-        assert_eq!(next(4, &[1, 2, 3, 4]), Some(NodeId(1)));
-        assert_eq!(next(2, &[1, 2, 4]), Some(NodeId(4)));
-    }
-
-    #[test]
-    fn a_group_without_preferences_goes_to_the_node_with_the_fewest() {
-        let mut load = Load::default();
-        load.add(&vm(2, &[], &[]), NodeId(2));
-        assert_eq!(next_owner(&vm(1, &[], &[]), set(&[2, 3]), &load), Some(NodeId(3)));
-        assert_eq!(next_owner(&vm(1, &[], &[2]), set(&[2, 3]), &load), Some(NodeId(2)));
-        assert_eq!(next_owner(&vm(1, &[], &[1]), set(&[2, 3]), &load), None);
-    }
-
-    /// Facts: roles §5, examples W1 and W2: a VM of 16 GB, 8 GB free on node 2, 24 GB on node 3.
-    #[test]
-    fn w1_a_vm_goes_where_its_memory_fits_from_2012_on() {
-        let free = Map::from_iter([(NodeId(2), Bytes::gib(8)), (NodeId(3), Bytes::gib(24))]);
-        let mut load = Load { free, ..Load::default() };
-        load.count(&vm(3, &[], &[]), NodeId(3));
-        assert_eq!(next_owner(&vm(1, &[], &[]), set(&[2, 3]), &load), Some(NodeId(3)));
-        assert_eq!(next_owner(&vm(1, &[2, 3], &[]), set(&[2, 3]), &load), Some(NodeId(3)));
-        // Up to 2008 R2 nobody looks at it.
-        load.free = Map::new();
-        assert_eq!(next_owner(&vm(1, &[], &[]), set(&[2, 3]), &load), Some(NodeId(2)));
-    }
+/// The preferred owners in order, then the rest by ID. Only "best possible node" starts at the top; everything else
+/// starts after the present owner (KB299631).
+fn owner_list(group: &Group, occasion: Occasion) -> Vec<NodeId> {
+    let rest = (1..=NodeSet::MAX_ID).map(NodeId).filter(|node| !group.preferred.contains(node));
+    let list: Vec<NodeId> = group.preferred.iter().copied().chain(rest).collect();
+    let owner = list.iter().position(|node| *node == group.owner).filter(|_| occasion != Occasion::Best);
+    let (before, after) = list.split_at(owner.unwrap_or(0));
+    [after, before].concat()
 }

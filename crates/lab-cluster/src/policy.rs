@@ -1,91 +1,209 @@
-//! What an administrator sets for one group: how often it fails over, and whether it goes back to where it was (facts:
-//! roles §2, §5; membership §6).
+//! What an administrator sets for one group and its resources (facts: roles §2, §7, §8, §10, §11; membership §6).
+//!
+//! Windows keeps a restart policy for each resource. Here the resources of a group share one.
 
-use std::hash::{Hash, Hasher};
+use lab_kernel::SimDuration;
+use lab_units::{Era, NodeId};
 
-use lab_units::map::Map;
-use lab_units::{GroupId, NodeId, NodeSet};
+use crate::port::MoveKind;
 
-use crate::database::{Change, Group, GroupKind, GroupState};
-use crate::leave::Why;
-use crate::placement::may_own;
-use crate::port::Out;
-use crate::running::Running;
-
-/// A property that `(Get-ClusterGroup NAME).Property = value` sets. The order is that of the wire and of [`Policy`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+/// A number that an administrator sets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Setting {
-    /// Failovers within the period before the group stays failed; [`AS_MANY_AS_OTHERS`] unless set.
+    /// Failovers within the period before the group stays failed; unless set, one less than there are nodes.
     FailoverThreshold,
     /// Hours over which failovers are counted.
     FailoverPeriod,
-    /// 1: back to a preferred owner as soon as it is there again; 0: it stays.
+    /// 1: back to a preferred owner when it returns; 0: the group stays.
     AutoFailbackType,
+    /// The hour of the day from which it fails back.
+    FailbackWindowStart,
+    /// The hour of the day until which it fails back.
+    FailbackWindowEnd,
+    /// 1: it does not start with the cluster.
+    ColdStartSetting,
+    /// After a failure: 0 do nothing; 1 restart in place; 2 restart, then fail over.
+    RestartAction,
+    /// Restarts in place within the period.
+    RestartThreshold,
+    /// Milliseconds over which restarts are counted.
+    RestartPeriod,
+    /// Milliseconds before a restart.
+    RestartDelay,
+    /// Milliseconds until a group that was left failed is tried again; [`UNSET`]: never.
+    RetryPeriodOnFailure,
+    /// Milliseconds that a start or stop may take without progress.
+    PendingTimeout,
+    /// Milliseconds that a call into the resource may take.
+    DeadlockTimeout,
+    /// Milliseconds between two quick checks; unless set, 5 s.
+    LooksAlivePollInterval,
+    /// Milliseconds between two thorough checks; unless set, 60 s.
+    IsAlivePollInterval,
+    /// 1: a VM fails when its guest stops answering. The property page gives 0 as default; people report 1.
+    CheckHeartbeat,
+    /// How a VM goes offline: 0 turn off, 1 save, 2 shut down, 3 shut down by force.
+    OfflineAction,
 }
 
-/// A threshold that follows the number of nodes: one less (facts: roles §2).
-pub const AS_MANY_AS_OTHERS: u32 = u32::MAX;
+/// Where Windows shows a setting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Scope {
+    /// As a property of the group.
+    Group,
+    /// As a property of a resource.
+    Resource,
+    /// As a parameter of a VM's resource.
+    VmParameter,
+}
+
+/// The value by which Windows says "the default" or "never".
+pub const UNSET: u32 = u32::MAX;
+
+struct Row {
+    name: &'static str,
+    scope: Scope,
+    since: Era,
+    default: u32,
+    most: u32,
+}
+
+const fn row(name: &'static str, scope: Scope, since: Era, default: u32, most: u32) -> Row {
+    Row { name, scope, since, default, most }
+}
+
+static ROWS: [Row; Setting::ALL.len()] = [
+    row("FailoverThreshold", Scope::Group, Era::Ws2008, UNSET, UNSET),
+    row("FailoverPeriod", Scope::Group, Era::Ws2008, 6, 1_193),
+    row("AutoFailbackType", Scope::Group, Era::Ws2008, 0, 1),
+    row("FailbackWindowStart", Scope::Group, Era::Ws2008, UNSET, 23),
+    row("FailbackWindowEnd", Scope::Group, Era::Ws2008, UNSET, 23),
+    row("ColdStartSetting", Scope::Group, Era::Ws2016, 0, 2),
+    row("RestartAction", Scope::Resource, Era::Ws2008, 2, 2),
+    row("RestartThreshold", Scope::Resource, Era::Ws2008, 1, UNSET),
+    row("RestartPeriod", Scope::Resource, Era::Ws2008, 900_000, UNSET),
+    row("RestartDelay", Scope::Resource, Era::Ws2008, 500, UNSET),
+    row("RetryPeriodOnFailure", Scope::Resource, Era::Ws2008, 3_600_000, UNSET),
+    row("PendingTimeout", Scope::Resource, Era::Ws2008, 180_000, UNSET),
+    row("DeadlockTimeout", Scope::Resource, Era::Ws2008, 300_000, UNSET),
+    row("LooksAlivePollInterval", Scope::Resource, Era::Ws2008, UNSET, UNSET),
+    row("IsAlivePollInterval", Scope::Resource, Era::Ws2008, UNSET, UNSET),
+    row("CheckHeartbeat", Scope::VmParameter, Era::Ws2008R2, 1, 1),
+    row("OfflineAction", Scope::VmParameter, Era::Ws2008, 1, 3),
+];
 
 impl Setting {
     /// All of them, in the order of their numbers.
-    pub const ALL: [Self; 3] = [Self::FailoverThreshold, Self::FailoverPeriod, Self::AutoFailbackType];
+    pub const ALL: [Self; 17] = [
+        Self::FailoverThreshold,
+        Self::FailoverPeriod,
+        Self::AutoFailbackType,
+        Self::FailbackWindowStart,
+        Self::FailbackWindowEnd,
+        Self::ColdStartSetting,
+        Self::RestartAction,
+        Self::RestartThreshold,
+        Self::RestartPeriod,
+        Self::RestartDelay,
+        Self::RetryPeriodOnFailure,
+        Self::PendingTimeout,
+        Self::DeadlockTimeout,
+        Self::LooksAlivePollInterval,
+        Self::IsAlivePollInterval,
+        Self::CheckHeartbeat,
+        Self::OfflineAction,
+    ];
+
+    /// Those that Windows shows in one place.
+    pub fn of(scope: Scope) -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().filter(move |setting| setting.scope() == scope)
+    }
 
     /// Its name in Windows.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::FailoverThreshold => "FailoverThreshold",
-            Self::FailoverPeriod => "FailoverPeriod",
-            Self::AutoFailbackType => "AutoFailbackType",
-        }
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        ROWS[self as usize].name
     }
 
-    /// The greatest value; the least is 0.
-    pub const fn most(self) -> u32 {
-        match self {
-            Self::FailoverThreshold => AS_MANY_AS_OTHERS,
-            Self::FailoverPeriod => 1_193,
-            Self::AutoFailbackType => 1,
-        }
+    /// Where Windows shows it.
+    #[must_use]
+    pub fn scope(self) -> Scope {
+        ROWS[self as usize].scope
+    }
+
+    /// The first version that has it.
+    #[must_use]
+    pub fn since(self) -> Era {
+        ROWS[self as usize].since
+    }
+
+    /// The least and the greatest value. Timeouts and intervals are at least 10 ms.
+    #[must_use]
+    pub fn bounds(self) -> (u32, u32) {
+        let is_timeout = matches!(
+            self,
+            Self::PendingTimeout
+                | Self::DeadlockTimeout
+                | Self::LooksAlivePollInterval
+                | Self::IsAlivePollInterval
+        );
+        (if is_timeout { 10 } else { 0 }, ROWS[self as usize].most)
+    }
+
+    /// True if it can have this value.
+    #[must_use]
+    pub fn takes(self, value: u32) -> bool {
+        let (low, high) = self.bounds();
+        (low..=high).contains(&value) || value == ROWS[self as usize].default
     }
 }
 
-/// The settings of one group.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Policy([u32; Setting::ALL.len()]);
-
-impl Default for Policy {
-    fn default() -> Self {
-        Self::NEW
-    }
-}
+/// The settings of one group that an administrator has set. Thousands of groups have none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Policy(Vec<(Setting, u32)>);
 
 impl Policy {
-    /// As a new group has them (facts: roles §2).
-    pub const NEW: Self = Self([AS_MANY_AS_OTHERS, 6, 0]);
+    /// As a new group has them.
+    pub const NEW: Self = Self(Vec::new());
 
     /// The value of one.
+    #[must_use]
     pub fn get(&self, setting: Setting) -> u32 {
-        self.0[setting as usize]
+        self.0
+            .iter()
+            .find(|(its, _)| *its == setting)
+            .map_or(ROWS[setting as usize].default, |(_, value)| *value)
+    }
+
+    /// The value of one, unless it is [`UNSET`].
+    #[must_use]
+    pub fn chosen(&self, setting: Setting) -> Option<u32> {
+        Some(self.get(setting)).filter(|value| *value != UNSET)
+    }
+
+    /// The value of one that counts milliseconds.
+    #[must_use]
+    pub fn span(&self, setting: Setting) -> SimDuration {
+        SimDuration::from_millis(match (setting, self.get(setting)) {
+            (Setting::LooksAlivePollInterval, UNSET) => 5_000,
+            (Setting::IsAlivePollInterval, UNSET) => 60_000,
+            (_, millis) => millis.into(),
+        })
+    }
+
+    /// How the cluster takes the group's VMs offline.
+    #[must_use]
+    pub fn offline_action(&self) -> MoveKind {
+        match self.get(Setting::OfflineAction) {
+            0 => MoveKind::TurnOff,
+            1 => MoveKind::Quick,
+            _ => MoveKind::ShutDown,
+        }
     }
 
     pub(crate) fn set(&mut self, setting: Setting, value: u32) {
-        self.0[setting as usize] = value;
-    }
-
-    pub(crate) fn values(&self) -> &[u32] {
-        &self.0
-    }
-
-    /// How often a group fails over within its period, in a cluster with so many other nodes.
-    pub(crate) fn threshold(&self, others: u32) -> u32 {
-        match self.get(Setting::FailoverThreshold) {
-            AS_MANY_AS_OTHERS => others,
-            set => set,
-        }
-    }
-
-    fn goes_back(&self) -> bool {
-        self.get(Setting::AutoFailbackType) == 1
+        self.0.retain(|(its, _)| *its != setting);
+        self.0.push((setting, value));
     }
 }
 
@@ -105,96 +223,4 @@ pub struct DrainPlan {
     pub to: Option<NodeId>,
     /// What cannot be moved while it runs is switched off and started elsewhere.
     pub force: bool,
-}
-
-/// State that the lab did not always have: where it is as if it were not there, a digest is what it was.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Later<T>(pub(crate) T);
-
-impl<T: Default + PartialEq + Hash> Hash for Later<T> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if self.0 != T::default() {
-            self.0.hash(state);
-        }
-    }
-}
-
-/// Groups on their way back, and where to.
-pub(crate) type GoingBack = Later<Map<GroupId, NodeId>>;
-
-impl Running {
-    /// Leader: nodes have joined; what prefers one of them to its owner, and is set to fail back, goes there.
-    pub(crate) fn prefer_the_joined(&mut self, joined: NodeSet) {
-        let back = self.db.groups.iter().filter(|(_, group)| group.policy.goes_back());
-        let back = back.filter_map(|(id, group)| Some((*id, better_owner(group, joined)?)));
-        let back: Vec<(GroupId, NodeId)> = back.collect();
-        if let Some(leader) = &mut self.leader {
-            leader.going_back.0.extend(back);
-        }
-    }
-
-    /// Leader: a drained node is resumed; what was moved off it goes back.
-    pub(crate) fn call_back(&mut self, node: NodeId, failback: Failback) {
-        let drained = self.db.groups.iter().filter(|(_, group)| group.drained_from == Some(node));
-        // Who coordinates a volume is the cluster's own choice.
-        let is_called = |group: &Group| match group.kind {
-            GroupKind::Csv(..) => false,
-            GroupKind::Core
-            | GroupKind::Disk(_)
-            | GroupKind::Service(_)
-            | GroupKind::Vm(..)
-            | GroupKind::WithDisks { .. } => failback == Failback::Immediate || group.policy.goes_back(),
-        };
-        let back = drained.filter(|(_, group)| is_called(group));
-        let back: Vec<(GroupId, NodeId)> = back.map(|(id, _)| (*id, node)).collect();
-        if let Some(leader) = &mut self.leader {
-            leader.going_back.0.extend(back);
-        }
-    }
-
-    /// Leader: moves what is on its way back, one group as soon as it is online.
-    pub(crate) fn go_back(&mut self, out: &mut Vec<Out>) {
-        let waiting: Vec<(GroupId, NodeId)> = self
-            .leader
-            .iter()
-            .flat_map(|leader| leader.going_back.0.iter())
-            .map(|(id, to)| (*id, *to))
-            .collect();
-        for (id, to) in waiting {
-            let moving = self.leader.as_ref().is_some_and(|leader| leader.moves.contains_key(&id));
-            let Some(group) = self.db.groups.get(&id) else {
-                self.stays(id);
-                continue;
-            };
-            let can_go = self.takers().minus(self.forbidden(id)).contains(to)
-                && may_own(group, to)
-                && group.owner != to;
-            match group.state {
-                GroupState::OnlinePending | GroupState::OfflinePending | GroupState::Moving => (),
-                GroupState::Online if moving => (),
-                GroupState::Online if can_go && group.kind != GroupKind::Core => {
-                    let kind = self.gentle_kind(id, Why::Drain);
-                    self.stays(id);
-                    self.order_move(id, to, kind, out);
-                }
-                GroupState::Offline if can_go => {
-                    self.stays(id);
-                    self.change(Change::Owner { group: id, to, state: GroupState::Offline }, out);
-                }
-                GroupState::Online | GroupState::Offline | GroupState::Failed => self.stays(id),
-            }
-        }
-    }
-
-    fn stays(&mut self, id: GroupId) {
-        if let Some(leader) = &mut self.leader {
-            leader.going_back.0.remove(&id);
-        }
-    }
-}
-
-/// The most preferred of these nodes that stands before the owner in the group's list.
-fn better_owner(group: &Group, among: NodeSet) -> Option<NodeId> {
-    let before = group.preferred.iter().take_while(|node| **node != group.owner);
-    before.copied().find(|node| among.contains(*node) && may_own(group, *node))
 }

@@ -4,15 +4,19 @@ use std::sync::Arc;
 
 use lab_kernel::SimDuration;
 use lab_units::scsi::{PrKey, ReservationType, ScsiStatus};
-use lab_units::{Bytes, GroupId, LunId, Name, NetworkId, NodeId, NodeSet, VmId};
+use lab_units::{Bytes, Era, GroupId, LunId, Name, NetworkId, NodeId, NodeSet, VmId};
 
 use crate::affinity::RuleChange;
 use crate::database::{Database, Drain, GroupState, Tag, Witness};
+use crate::domains::DomainChange;
 use crate::message::Message;
 use crate::network::{Adapters, InterfaceState, NetworkState};
+use crate::placement::Placement;
 use crate::policy::{DrainPlan, Failback, Setting};
 use crate::property::Property;
 use crate::service_role::{ServiceOrder, ServiceReport};
+use crate::sets::SetChange;
+use crate::start::Decision;
 
 /// How the service is started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -23,6 +27,8 @@ pub enum StartMode {
     ForceQuorum,
     /// Join a running cluster, never form one (`/PQ`).
     PreventQuorum,
+    /// If the cluster forms now, all roles stay offline (facts: roles §10).
+    IgnorePersistentState,
 }
 
 /// Everything a node can learn.
@@ -86,6 +92,10 @@ pub enum Input {
         /// What happened.
         report: ServiceReport,
     },
+    /// The hour of the day: at the start, and then every half hour.
+    Clock(u32),
+    /// The version of Windows on this host.
+    Version(Era),
 }
 
 /// Everything a node can do.
@@ -164,6 +174,8 @@ pub enum Timer {
     FailoverPeriod(GroupId, u64),
     /// Try again to register at the disk of this group.
     Register(GroupId),
+    /// The delay of a group set, or the longest wait for one.
+    StartOrder(u64),
 }
 
 /// Commands to a clustered disk.
@@ -300,6 +312,8 @@ pub enum VmReport {
     MigrationFailed(VmFailure),
     /// The VM announced by a reservation will not come (said on the destination).
     IncomingLost,
+    /// Its protected network is disconnected here, and connected on these nodes.
+    NetworkLost(NodeSet),
 }
 
 impl VmReport {
@@ -313,7 +327,8 @@ impl VmReport {
             | Self::Arrived
             | Self::MigrationFailed(_)
             | Self::IncomingLost => true,
-            Self::Found
+            Self::NetworkLost(_)
+            | Self::Found
             | Self::Started
             | Self::StartFailed(_)
             | Self::Saved
@@ -372,6 +387,30 @@ pub enum VmFailure {
     ServiceCrashed,
     /// Clients cannot reach the node of a service.
     NoClients,
+    /// The guest stopped answering.
+    NoHeartbeat,
+    /// A monitored service in the guest failed.
+    Application,
+    /// A start or stop took longer than PendingTimeout.
+    TimedOut,
+    /// A call into the resource did not return.
+    Deadlock,
+    /// Its worker process hangs.
+    Stuck,
+    /// A backup holds it.
+    Locked,
+    /// The host does not run its configuration version.
+    Version,
+    /// The letter of its disk is taken on this host.
+    DriveLetter,
+    /// The clock of a host is too far off for Kerberos.
+    ClockSkew,
+    /// No domain controller answers.
+    NoDirectory,
+    /// The cluster's computer object is missing or out of date.
+    NameAccount,
+    /// DNS refuses to register a name.
+    Dns,
 }
 
 /// How a VM is moved.
@@ -485,6 +524,14 @@ pub enum Order {
         /// How, for a VM.
         kind: MoveKind,
     },
+    /// Starts a group on its owner even against an affinity rule.
+    OnlineAlone(GroupId),
+    /// Changes a group set.
+    ChangeSet(Name, SetChange),
+    /// Changes the fault domains.
+    ChangeDomain(DomainChange),
+    /// Raises the functional level to this version.
+    RaiseLevel(Era),
 }
 
 /// Facts for people; the World turns them into events with ids.
@@ -598,6 +645,8 @@ pub enum Note {
         from: NodeId,
         /// Its owner now.
         to: NodeId,
+        /// Why there, if the cluster chose.
+        reasons: Option<Box<Placement>>,
     },
     /// A group's state changed.
     GroupState {
@@ -669,6 +718,12 @@ pub enum Note {
         /// Its state now.
         state: NetworkState,
     },
+    /// The leader decided something about a role.
+    Role(GroupId, Decision),
+    /// This node joined with the next version of Windows (1548).
+    NewerNode(NodeId),
+    /// The functional level was raised (1594).
+    LevelRaised(Era),
 }
 
 /// Why the service process ended.

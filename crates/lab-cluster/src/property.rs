@@ -1,7 +1,5 @@
 //! Common properties of the cluster that are numbers an administrator sets: one row each (facts: membership §1, §5).
 
-use std::hash::{Hash, Hasher};
-
 use lab_kernel::SimDuration;
 use lab_units::{Bytes, Era};
 
@@ -40,6 +38,20 @@ pub enum Property {
     WitnessRestartInterval,
     /// 1: groups that share an anti-affinity class name never run on one node (facts: roles §6).
     ClusterEnforcedAntiAffinity,
+    /// From this priority on a role may take memory from lower ones (facts: roles §4).
+    MinimumPreemptorPriority,
+    /// From this priority on a role keeps its memory.
+    MinimumNeverPreemptPriority,
+    /// 0: never balance; 1: when a node joins; 2: also every 30 minutes (facts: roles §9).
+    AutoBalancerMode,
+    /// Balance above 80 % (1), above 70 % (2), or 5 % above the average (3).
+    AutoBalancerLevel,
+    /// Seconds for which a group waits for its provider (facts: roles §10).
+    GroupDependencyTimeout,
+    /// Milliseconds between two beats across sites.
+    CrossSiteDelay,
+    /// Missed beats that make a route across sites down.
+    CrossSiteThreshold,
 }
 
 /// A quarantine of this many seconds never ends by itself (facts: membership §5).
@@ -88,16 +100,19 @@ static ROWS: [Row; Property::ALL.len()] = [
     row("QuarantineThreshold", Era::Ws2016, (0, u32::MAX), |_, _| 3),
     row("QuarantineDuration", Era::Ws2016, (0, u32::MAX), |_, _| 7_200),
     row("ShutdownTimeoutInMinutes", Era::Ws2008R2, (0, 1_440), |_, hosts| shutdown_minutes(hosts)),
-    row("MoveTypeThreshold", Era::Ws2012, (0, u32::MAX), |_, _| LATER[0]),
-    row("MaximumParallelMigrations", Era::Ws2022, (1, 1_000), |_, _| LATER[1]),
-    row("ClusterGroupWaitDelay", Era::Ws2012, (0, 3_600), |_, _| LATER[2]),
-    row("WitnessRestartInterval", Era::Ws2008, (5, 1_440), |_, _| LATER[3]),
-    row("ClusterEnforcedAntiAffinity", Era::Ws2012, (0, 1), |_, _| LATER[4]),
+    row("MoveTypeThreshold", Era::Ws2012, (0, u32::MAX), |_, _| 2_000),
+    row("MaximumParallelMigrations", Era::Ws2022, (1, 1_000), |_, _| 1),
+    row("ClusterGroupWaitDelay", Era::Ws2012, (0, 3_600), |_, _| 120),
+    row("WitnessRestartInterval", Era::Ws2008, (5, 1_440), |_, _| 15),
+    row("ClusterEnforcedAntiAffinity", Era::Ws2012, (0, 1), |_, _| 0),
+    row("MinimumPreemptorPriority", Era::Ws2012, (0, 4_999), |_, _| 1),
+    row("MinimumNeverPreemptPriority", Era::Ws2012, (0, 4_999), |_, _| 3_000),
+    row("AutoBalancerMode", Era::Ws2016, (0, 2), |_, _| 2),
+    row("AutoBalancerLevel", Era::Ws2016, (1, 3), |_, _| 1),
+    row("GroupDependencyTimeout", Era::Ws2016, (0, u32::MAX), |_, _| 600),
+    row("CrossSiteDelay", Era::Ws2016, (250, 4_000), |_, _| 1_000),
+    row("CrossSiteThreshold", Era::Ws2016, (3, 120), |_, _| 20),
 ];
-
-/// The defaults of the last properties, which the lab did not always have: medium priority and above, one, two minutes, a
-/// quarter of an hour, not enforced.
-const LATER: [u32; 5] = [2_000, 1, 120, 15, 0];
 
 fn missed_beats(rules: &Rules, hosts: Hardware) -> MissedBeats {
     if hosts.hyper_v { rules.missed_beats } else { rules.missed_beats_without_hyper_v }
@@ -119,7 +134,7 @@ fn seconds(span: SimDuration) -> u32 {
 
 impl Property {
     /// All of them, in the order of their numbers.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 21] = [
         Self::SameSubnetDelay,
         Self::SameSubnetThreshold,
         Self::CrossSubnetDelay,
@@ -134,6 +149,13 @@ impl Property {
         Self::ClusterGroupWaitDelay,
         Self::WitnessRestartInterval,
         Self::ClusterEnforcedAntiAffinity,
+        Self::MinimumPreemptorPriority,
+        Self::MinimumNeverPreemptPriority,
+        Self::AutoBalancerMode,
+        Self::AutoBalancerLevel,
+        Self::GroupDependencyTimeout,
+        Self::CrossSiteDelay,
+        Self::CrossSiteThreshold,
     ];
 
     /// Those of the cluster itself.
@@ -168,14 +190,8 @@ impl Property {
 }
 
 /// The values of all properties in one copy of the database.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Properties([u32; Property::ALL.len()]);
-
-impl Hash for Properties {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.counted().hash(state);
-    }
-}
 
 impl Properties {
     /// As a new cluster of this version has them on small hosts with Hyper-V.
@@ -197,11 +213,11 @@ impl Properties {
         self.0[property as usize] = value;
     }
 
-    /// What counts in a digest: what came later counts up to the last that is set.
-    pub(crate) fn counted(&self) -> &[u32] {
-        const FIRST: usize = Property::MoveTypeThreshold as usize;
-        let set = self.0[FIRST..].iter().zip(LATER).rposition(|(value, default)| *value != default);
-        &self.0[..set.map_or(FIRST, |last| FIRST + last + 1)]
+    /// Gives the properties that are new after `old` their defaults.
+    pub(crate) fn raise(&mut self, old: Era, new: Era) {
+        for property in Property::ALL.into_iter().filter(|property| property.since() > old) {
+            self.set(property, Self::of(new).get(property));
+        }
     }
 }
 
@@ -260,6 +276,20 @@ impl Database {
             false => (Property::SameSubnetDelay, Property::SameSubnetThreshold),
             true => (Property::CrossSubnetDelay, Property::CrossSubnetThreshold),
         };
+        self.heartbeat_by(delay, threshold)
+    }
+
+    /// The heartbeats within a subnet, across subnets and across sites.
+    #[must_use]
+    pub fn heartbeats(&self) -> [Heartbeat; 3] {
+        [
+            self.heartbeat(false),
+            self.heartbeat(true),
+            self.heartbeat_by(Property::CrossSiteDelay, Property::CrossSiteThreshold),
+        ]
+    }
+
+    fn heartbeat_by(&self, delay: Property, threshold: Property) -> Heartbeat {
         let delay = SimDuration::from_millis(self.properties.get(delay).into());
         Heartbeat { delay, threshold: self.properties.get(threshold) }
     }
@@ -335,14 +365,6 @@ mod tests {
         let table = [(8, 20), (48, 75), (128, 200), (512, 800), (2_048, 1_440)];
         table.into_iter().for_each(|(gib, expected)| assert_eq!(minutes(gib, true), expected, "{gib} GB"));
         assert_eq!(minutes(512, false), 20);
-    }
-
-    #[test]
-    fn what_came_later_counts_in_a_digest_up_to_the_last_that_is_set() {
-        let mut properties = Properties::of(Era::Ws2019);
-        assert_eq!(properties.counted().len(), Property::MoveTypeThreshold as usize);
-        properties.set(Property::ClusterGroupWaitDelay, 0);
-        assert_eq!(properties.counted().len(), Property::ClusterGroupWaitDelay as usize + 1);
     }
 
     #[test]

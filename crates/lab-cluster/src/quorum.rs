@@ -4,7 +4,7 @@ use lab_units::map::Map;
 
 use lab_units::{NodeId, NodeSet, Votes};
 
-use crate::database::{Database, NodeEntry, VoteConfig};
+use crate::database::{CORE_GROUP, Database, NodeEntry, VoteConfig};
 use crate::rules::{Rules, rules};
 
 /// How the witness is, as far as the leader knows.
@@ -169,7 +169,14 @@ impl Database {
         present: NodeSet,
         witness: WitnessHealth,
     ) -> VoteConfig {
-        wanted_votes(&Electorate { evicted, ..self.electorate(witness) }, present)
+        let lower_priority = self.outside_preferred_site(present.minus(evicted)).or(self.lower_priority);
+        wanted_votes(&Electorate { evicted, lower_priority, ..self.electorate(witness) }, present)
+    }
+
+    /// R12: the preferred site wins a tie, because a voter elsewhere loses its vote.
+    fn outside_preferred_site(&self, present: NodeSet) -> Option<NodeId> {
+        let outside = present.minus(self.domains.nodes_in(self.domains.preferred(CORE_GROUP)?));
+        outside.iter().filter(|node| self.nodes.get(node).is_some_and(|entry| entry.weight > 0)).last()
     }
 
     fn electorate(&self, witness: WitnessHealth) -> Electorate<'_> {

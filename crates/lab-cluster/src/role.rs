@@ -84,6 +84,10 @@ impl Pending {
         }
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0 == [0; RANKS]
+    }
+
     /// True if nothing more important is on its way.
     fn lets(&self, rank: u32) -> bool {
         self.0[rank as usize + 1..].iter().all(|count| *count == 0)
@@ -160,6 +164,7 @@ impl Running {
             return;
         }
         let (owner, state) = (group.owner, group.state);
+        let (is_preempted, how) = (group.waits.is_some(), group.policy.offline_action());
         self.drive_incoming(id, owner, state, out);
         if owner != self.me {
             self.queued.remove(&id);
@@ -178,8 +183,12 @@ impl Running {
             (GroupState::OnlinePending, Some(Local::Starting)) if self.may_hold_disk(id) => {
                 self.complete(id, out);
             }
+            (GroupState::OfflinePending, Some(Local::Running)) if is_preempted => {
+                self.queued.insert(id);
+                self.start_if_its_turn(id, out);
+            }
             (GroupState::OfflinePending, Some(Local::Running | Local::Partial)) => {
-                self.take_down(id, None, MoveKind::Quick, out)
+                self.take_down(id, None, how, out)
             }
             // A disk that is online has just been given a service.
             (GroupState::Online, Some(Local::Running)) => _ = self.start_service(id, out),
@@ -229,6 +238,9 @@ impl Running {
 
     fn start_if_its_turn(&mut self, id: GroupId, out: &mut Vec<Out>) {
         let Some(group) = self.db.groups.get(&id) else { return };
+        if self.local.contains_key(&id) {
+            return self.save_after_disks(id, out);
+        }
         if !self.pending.lets(rank(&self.db, group)) || self.is_still_witness(&group.kind) {
             return;
         }
@@ -242,6 +254,17 @@ impl Running {
                 self.take_disks(id, out)
             }
             GroupKind::Core => (),
+        }
+    }
+
+    /// A preempted role is saved once no disk is on its way online: the lost node may have coordinated its volume.
+    fn save_after_disks(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        let is_due = self.pending.lets(RANKS as u32 - 2) && self.queued.remove(&id);
+        if is_due
+            && self.state_of(id) == Some(GroupState::OfflinePending)
+            && self.local.get(&id) == Some(&Local::Running)
+        {
+            self.take_down(id, None, MoveKind::Quick, out);
         }
     }
 
@@ -405,6 +428,9 @@ impl Running {
             return;
         }
         let Some(id) = self.group_of_vm(vm) else { return };
+        if let VmReport::NetworkLost(connected) = report {
+            return self.ask(Request::NetworkLost(id, connected), out);
+        }
         if report.is_of_migration() {
             return self.on_migration(id, report, out);
         }
@@ -425,6 +451,8 @@ impl Running {
                 self.ask(Request::StoppedInside(id, vm), out);
             }
             (VmReport::Stopped, Some(Local::Starting)) => self.is_broken(id, None, out),
+            // It hung while it stopped and was terminated. A move goes on.
+            (VmReport::Crashed(VmFailure::TimedOut), Some(Local::Stopping(_))) => self.is_down(id, out),
             (VmReport::Crashed(failure), Some(_)) => self.is_broken(id, Some(failure), out),
             _ => (),
         }

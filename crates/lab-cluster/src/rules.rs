@@ -64,6 +64,22 @@ pub struct Rules {
     pub hang_stops_windows: bool,
     /// The longest arbitration: QuorumArbitrationTimeMax (facts: quorum §4).
     pub arbitration_max: SimDuration,
+    /// Group sets give a start order (facts: roles §10).
+    pub group_sets: bool,
+    /// Nodes stand in sites, racks and chassis (facts: sites §1).
+    pub fault_domains: bool,
+    /// The cluster can watch a service inside a VM (facts: roles §8).
+    pub vm_monitoring: bool,
+    /// A VM leaves a host on which its network is disconnected (facts: roles §8).
+    pub protected_network: bool,
+    /// Cluster-Aware Updating exists (facts: versions).
+    pub aware_updating: bool,
+    /// The cluster service starts without a domain controller (facts: directory §1).
+    pub starts_without_directory: bool,
+    /// The longest time for which a failed shared volume is left alone (facts: storage §6).
+    pub csv_retry: SimDuration,
+    /// ClusterFunctionalLevel (facts: versions). The numbers of 2022 and 2025 are assumed.
+    pub level: u32,
 }
 
 /// How many beats in a row may be missed before a route is down.
@@ -103,6 +119,14 @@ const WS2008: Rules = Rules {
     drain: false,
     priorities: false,
     affinity_rules: false,
+    group_sets: false,
+    fault_domains: false,
+    vm_monitoring: false,
+    protected_network: false,
+    aware_updating: false,
+    starts_without_directory: false,
+    csv_retry: SimDuration::from_secs(3_600),
+    level: 5,
     placed_by_memory: false,
     waits_for_its_node: false,
     resiliency_period: SimDuration::ZERO,
@@ -112,6 +136,7 @@ const WS2008: Rules = Rules {
 
 const WS2008R2: Rules = Rules {
     era: Era::Ws2008R2,
+    level: 6,
     live_migration: true,
     csv: true,
     csv_needs_enabling: true,
@@ -122,6 +147,10 @@ const WS2008R2: Rules = Rules {
 
 const WS2012: Rules = Rules {
     era: Era::Ws2012,
+    level: 7,
+    vm_monitoring: true,
+    aware_updating: true,
+    starts_without_directory: true,
     max_nodes: 64,
     dynamic_quorum: true,
     csv_needs_enabling: false,
@@ -136,6 +165,8 @@ const WS2012: Rules = Rules {
 
 const WS2012R2: Rules = Rules {
     era: Era::Ws2012R2,
+    level: 8,
+    protected_network: true,
     missed_beats: TEN_OR_TWENTY,
     csv_spread: true,
     csv_state: true,
@@ -149,15 +180,20 @@ const WS2012R2: Rules = Rules {
 
 const WS2016: Rules = Rules {
     era: Era::Ws2016,
+    level: 9,
+    group_sets: true,
+    fault_domains: true,
     missed_beats_without_hyper_v: TEN_OR_TWENTY,
     cloud_witness: true,
     resiliency_period: SimDuration::from_secs(240),
     ..WS2012R2
 };
 
-const WS2019: Rules = Rules { era: Era::Ws2019, ..WS2016 };
+const WS2019: Rules = Rules { era: Era::Ws2019, level: 10, ..WS2016 };
 
-const WS2022: Rules = Rules { era: Era::Ws2022, affinity_rules: true, ..WS2016 };
+const WS2022: Rules = Rules { era: Era::Ws2022, level: 11, affinity_rules: true, ..WS2016 };
+
+const WS2025: Rules = Rules { era: Era::Ws2025, level: 12, csv_retry: SimDuration::from_secs(900), ..WS2022 };
 
 /// The rules of a version.
 pub const fn rules(era: Era) -> &'static Rules {
@@ -169,6 +205,7 @@ pub const fn rules(era: Era) -> &'static Rules {
         Era::Ws2016 => &WS2016,
         Era::Ws2019 => &WS2019,
         Era::Ws2022 => &WS2022,
+        Era::Ws2025 => &WS2025,
     }
 }
 
@@ -202,12 +239,6 @@ pub mod timing {
     pub const NETWORK_SETTLE: SimDuration = SimDuration::from_secs(2);
     /// Time between two attempts to join; assumed.
     pub const JOIN_RETRY: SimDuration = SimDuration::from_secs(1);
-    /// Pause before a failed resource is started again: RestartDelay (facts: roles §2).
-    pub const RESTART_DELAY: SimDuration = SimDuration::from_millis(500);
-    /// Restarts on one node are counted over this time: RestartPeriod (facts: roles §2).
-    pub const RESTART_PERIOD: SimDuration = SimDuration::from_secs(15 * 60);
-    /// Pause before a role that failed everywhere is tried again: RetryPeriodOnFailure (facts: roles §2).
-    pub const RETRY_PERIOD: SimDuration = SimDuration::from_secs(3_600);
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use lab_kernel::SimDuration;
-use lab_units::{Bytes, GroupId, LunId, NodeId, NodeSet, VmId};
+use lab_units::{Bytes, Era, GroupId, LunId, NodeId, NodeSet, VmId};
 
 use crate::arbitration::Reservation;
 use crate::database::{Change, Database, Tag};
@@ -18,6 +18,7 @@ use crate::port::{Input, Note, Order, Out, Phase, StartMode, StopReason, Timer};
 use crate::regroup::{Regroup, View};
 use crate::role::{Local, Owned, Pending};
 use crate::rules::{Rules, rules};
+use crate::sets::Clocks;
 use crate::term::{Term, Watched};
 use crate::trouble::Troubles;
 use crate::witness::{Keeper, Told};
@@ -98,11 +99,26 @@ pub(crate) struct Running {
     pub(crate) networks: Networks,
     /// Leader: what failed, as long as it leads one view after the other.
     pub(crate) troubles: Troubles,
+    pub(crate) clocks: Clocks,
+    /// Leader: nodes that have joined since it last knew what runs where.
+    pub(crate) joined: NodeSet,
+    /// The hour of the day.
+    pub(crate) hour: u32,
+    /// The version of Windows on this host, if it has said so.
+    pub(crate) version: Option<Era>,
+    /// Started with IgnorePersistentState, and no leader knows that yet.
+    pub(crate) keeps_offline: bool,
 }
 
 /// Follows from the rest of the state, and counts for nothing in a digest.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct Derived<T>(pub(crate) T);
+
+impl<T> std::fmt::Debug for Derived<T> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("..")
+    }
+}
 
 impl<T> Hash for Derived<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
@@ -157,11 +173,17 @@ impl Running {
             barred: None,
             networks: Networks::default(),
             troubles: Troubles::new(),
+            clocks: Clocks::default(),
+            joined: NodeSet::EMPTY,
+            hour: 0,
+            version: None,
+            keeps_offline: false,
         }
     }
 
     pub(crate) fn start(&mut self, mode: StartMode, out: &mut Vec<Out>) {
         self.forced = mode == StartMode::ForceQuorum;
+        self.keeps_offline = mode == StartMode::IgnorePersistentState;
         self.prevented = mode == StartMode::PreventQuorum;
         let epoch = if self.forced { forced_epoch(self.db.promised, self.me) } else { self.db.promised + 1 };
         self.begin_regroup(epoch, out);
@@ -177,6 +199,8 @@ impl Running {
             Input::Vm { vm, report } => self.on_vm(vm, report, out),
             Input::Service { group, report } => self.on_service(group, report, out),
             Input::Order(order) => self.take_order(order, out),
+            Input::Clock(hour) => self.on_clock(hour),
+            Input::Version(era) => self.version = Some(era),
             Input::Memory(memory) => self.has_memory(memory, out),
             // Answered by ClusterService, which knows the routes.
             Input::Start(_) | Input::Adapters(_) | Input::RouteUp { .. } | Input::RouteDown { .. } => (),
@@ -280,6 +304,7 @@ impl Running {
             Timer::RestartPeriod(group, token) => self.on_restart_period(group, token),
             Timer::FailoverPeriod(group, token) => self.on_failover_period(group, token),
             Timer::Register(group) => self.keep_registered(group, out),
+            Timer::StartOrder(token) => self.on_start_clock(token, out),
             Timer::Term(token) => self.on_term(token),
             Timer::NetworkJudgement(token) => self.on_network_judgement(token, out),
             // Answered by ClusterService, which knows the routes.

@@ -12,6 +12,7 @@ use lab_units::{NetworkId, NodeId, NodeSet};
 use crate::database::Database;
 use crate::message::Message;
 use crate::network::{Adapters, Heard};
+use crate::placement::{Occasion, Placement};
 use crate::port::{Input, Note, Out, Phase, StartMode, StopReason, Timer};
 use crate::quorum::WitnessHealth;
 use crate::running::Running;
@@ -74,6 +75,8 @@ impl ClusterService {
             | Input::Share(_)
             | Input::Vm { .. }
             | Input::Memory(_)
+            | Input::Clock(_)
+            | Input::Version(_)
             | Input::Service { .. }
             | Input::Order(_) => {
                 if let Some(running) = &mut self.running {
@@ -182,8 +185,14 @@ impl ClusterService {
 
     /// True if it leads, and a move of this group is planned or under way.
     pub fn plans_move(&self, group: lab_units::GroupId) -> bool {
-        let leader = self.running.as_ref().and_then(|running| running.leader.as_ref());
-        leader.is_some_and(|leader| leader.moves.contains_key(&group))
+        self.running.as_ref().is_some_and(|running| running.plans_move(group))
+    }
+
+    /// Where a group would go now, and why. Only the leader knows.
+    #[must_use]
+    pub fn placement(&self, group: lab_units::GroupId, occasion: Occasion) -> Option<Placement> {
+        let running = self.running.as_ref().filter(|running| running.leads())?;
+        Some(running.placement(group, occasion, running.everyone.0))
     }
 
     /// Its copy of the database.

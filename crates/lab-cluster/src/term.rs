@@ -234,12 +234,11 @@ impl Running {
 
     /// Leader: what an isolated node ran goes elsewhere.
     pub(crate) fn release_vms(&mut self, node: NodeId, out: &mut Vec<Out>) {
-        let mut load = self.load();
         // The first to be placed get the memory that is left (facts: roles §4).
         let mut roles = self.vms_of(node);
         roles.sort_by_key(|id| std::cmp::Reverse(self.db.groups[id].priority));
         for id in roles {
-            self.place(id, &mut load, out);
+            self.place(id, out);
             note(Note::VmMonitored(id), out);
         }
     }

@@ -5,7 +5,10 @@
 //!          -> given to the next node, as often as there are other nodes, in 6 hours
 //!          -> left failed (1254); tried again by hand, or by the leader after an hour
 //! ```
-//! A new leader tries everything that failed once more, and so does an old one in a new view; but that one goes on
+//! These are the defaults of the restart policy. A role that has used up its failovers waits out its hour through every
+//! regroup; a new leader begins that hour again.
+//!
+//! A new leader tries everything else once more, and so does an old one in a new view; but that one goes on
 //! counting, or two partitions of which one was forced would take a disk from each other for ever.
 
 use lab_units::map::Map;
@@ -15,15 +18,12 @@ use lab_units::{GroupId, NodeId, NodeSet, VmId};
 
 use crate::database::{Change, Group, GroupState, Wanted};
 use crate::message::Message;
-use crate::placement::{next_owner, owner_after_failure};
+use crate::placement::Occasion;
 use crate::policy::Setting;
 use crate::port::{MoveKind, Note, Out, Timer, VmFailure, VmOrder};
 use crate::role::Local;
-use crate::rules::timing;
 use crate::running::{Running, after, note};
-
-/// Restarts on the same node before a group fails over: RestartThreshold (facts: roles §2).
-pub const RESTART_THRESHOLD: u32 = 1;
+use crate::start::{Decision, Wait};
 
 /// Failures by group.
 pub(crate) type Troubles = Map<GroupId, Trouble>;
@@ -36,7 +36,7 @@ pub(crate) struct Trouble {
     /// Where it failed since failovers are counted: the next one goes elsewhere as long as there is an elsewhere (assumed;
     /// a disk would go to and fro between two nodes without a path, past a third that has one).
     failed_on: NodeSet,
-    /// The timer that tries it again.
+    /// The timer that tries it again; 0 if none runs.
     retry: u64,
 }
 
@@ -71,41 +71,65 @@ impl Running {
     }
 
     fn help(&mut self, id: GroupId, group: &Group, out: &mut Vec<Out>) {
-        let token = self.token();
-        // FailoverThreshold: as many failovers as there are other nodes (facts: roles §2).
-        let threshold = group.policy.threshold(self.db.nodes.len() as u32 - 1);
-        // Before 2012 to the next by id; from then on VMs go to the best node (facts: roles §5). Disks are spread in every
-        // version (assumed).
-        let owner_among = |candidates| {
-            if group.kind.is_role() && !self.rules().priorities {
-                owner_after_failure(group, candidates)
-            } else {
-                next_owner(group, candidates, &self.load())
-            }
-        };
-        let to = self.rather_fresh(id, owner_among);
+        let (token, policy) = (self.token(), &group.policy);
+        let action = policy.get(Setting::RestartAction);
         let trouble = self.troubles.entry(id).or_default();
-        if trouble.restarts.times < RESTART_THRESHOLD {
-            let period = (timing::RESTART_PERIOD, Timer::RestartPeriod(id, token));
-            trouble.restarts.add(token, period, out);
-            return self.retry_after(timing::RESTART_DELAY, id, out);
+        if action > 0 && trouble.restarts.times < policy.get(Setting::RestartThreshold) {
+            trouble.restarts.add(
+                token,
+                (policy.span(Setting::RestartPeriod), Timer::RestartPeriod(id, token)),
+                out,
+            );
+            return self.retry_after(policy.span(Setting::RestartDelay), id, out);
         }
-        if trouble.failovers.times < threshold
-            && let Some(to) = to
-        {
-            let hours = u64::from(group.policy.get(Setting::FailoverPeriod));
-            let period = (SimDuration::from_secs(3_600) * hours, Timer::FailoverPeriod(id, token));
-            trouble.failovers.add(token, period, out);
-            trouble.failed_on = trouble.failed_on.with(group.owner);
-            trouble.restarts = Count::default();
-            // What still runs of it is saved, and its disk let go, before the next node takes it.
-            if self.may_hold_disk(id) {
-                return self.order_move(id, to, MoveKind::Quick, out);
-            }
-            return self.change(Change::Owner { group: id, to, state: GroupState::OnlinePending }, out);
+        trouble.retry = 0;
+        let threshold = policy.chosen(Setting::FailoverThreshold).unwrap_or(self.db.nodes.len() as u32 - 1);
+        let may_move = action == 2 && trouble.failovers.times < threshold;
+        if may_move && let Some(to) = self.choose_node(id, Occasion::Failure) {
+            return self.fail_over(id, group, to, token, out);
         }
-        note(Note::LeftFailed(id), out);
-        self.retry_after(timing::RETRY_PERIOD, id, out);
+        note(
+            if action == 2 {
+                Note::LeftFailed(id)
+            } else {
+                Note::Role(id, Decision::Waits(Wait::Retry, None))
+            },
+            out,
+        );
+        if !may_move && group.kind.lun().is_none() || action < 2 {
+            self.change(Change::Wait(id, Some(Wait::Retry)), out);
+        }
+        self.retry_later(id, out);
+    }
+
+    fn fail_over(&mut self, id: GroupId, group: &Group, to: NodeId, token: u64, out: &mut Vec<Out>) {
+        let period = SimDuration::from_secs(3_600) * u64::from(group.policy.get(Setting::FailoverPeriod));
+        let trouble = self.troubles.entry(id).or_default();
+        trouble.failovers.add(token, (period, Timer::FailoverPeriod(id, token)), out);
+        trouble.failed_on = trouble.failed_on.with(group.owner);
+        trouble.restarts = Count::default();
+        // What still runs of it is saved, and its disk let go, before the next node takes it.
+        if self.may_hold_disk(id) {
+            self.order_move(id, to, MoveKind::Quick, out);
+        } else {
+            self.start_on(id, to, out);
+        }
+        self.bring_companions(id, MoveKind::Live, out);
+    }
+
+    /// Leader: tries a group that was left failed again after RetryPeriodOnFailure, unless that clock is running.
+    pub(crate) fn retry_later(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        let Some(Group { policy, kind, .. }) = self.db.groups.get(&id) else { return };
+        let retries =
+            policy.get(Setting::RestartAction) > 0 && policy.chosen(Setting::RetryPeriodOnFailure).is_some();
+        if retries && self.troubles.get(&id).is_none_or(|trouble| trouble.retry == 0) {
+            let period = policy.span(Setting::RetryPeriodOnFailure).max(policy.span(Setting::RestartPeriod));
+            self.retry_after(
+                if kind.is_shared() { period.min(self.rules().csv_retry) } else { period },
+                id,
+                out,
+            );
+        }
     }
 
     /// Leader: nodes that take groups and that this one did not fail over from, as long as that counts.
@@ -114,15 +138,22 @@ impl Running {
         self.takers().minus(failed_on)
     }
 
-    /// Leader: who takes a group, of those that it did not fail on if one of them can.
-    pub(crate) fn rather_fresh(
-        &self,
+    /// Leader: a VM leaves a node on which its protected network is lost (facts: roles §8).
+    pub(crate) fn on_network_lost(
+        &mut self,
+        from: NodeId,
         id: GroupId,
-        mut owner_among: impl FnMut(NodeSet) -> Option<NodeId>,
-    ) -> Option<NodeId> {
-        [self.fresh_takers(id), self.takers()]
-            .into_iter()
-            .find_map(|takers| self.by_affinity(id, takers, &mut owner_among))
+        connected: NodeSet,
+        out: &mut Vec<Out>,
+    ) {
+        let can_move = self.owner_of(id) == Some(from)
+            && self.state_of(id) == Some(GroupState::Online)
+            && self.vm_of(id).is_some()
+            && !self.plans_move(id);
+        if can_move && let Some(to) = self.choose_among(id, Occasion::Leave, connected) {
+            note(Note::Role(id, Decision::NetworkCritical(to)), out);
+            self.order_move(id, to, MoveKind::Live, out);
+        }
     }
 
     /// Leader: nodes that have started anew are tried again.
@@ -164,7 +195,11 @@ impl Running {
     }
 
     pub(crate) fn on_retry_group(&mut self, id: GroupId, token: u64, out: &mut Vec<Out>) {
-        if self.leads() && self.troubles.get(&id).is_some_and(|trouble| trouble.retry == token) {
+        let Some(trouble) = self.troubles.get_mut(&id).filter(|trouble| trouble.retry == token) else {
+            return;
+        };
+        trouble.retry = 0;
+        if self.leads() {
             self.retry_failed(id, out);
         }
     }
@@ -188,12 +223,7 @@ impl Running {
         if group.state != GroupState::Failed || group.wanted != Wanted::Online {
             return;
         }
-        if self.members().minus(self.forbidden(id)).contains(group.owner) {
-            self.change(Change::State(id, GroupState::OnlinePending), out);
-        } else {
-            let mut load = self.load();
-            self.place(id, &mut load, out);
-        }
+        self.start_group(id, out);
     }
 }
 

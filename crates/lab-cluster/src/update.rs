@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lab_units::{NodeId, NodeSet};
+use lab_units::{GroupId, NodeId, NodeSet};
 
 use crate::batch::Batch;
 use crate::database::{Change, Database, Drain, GroupKind, GroupState, Tag};
@@ -38,12 +38,25 @@ impl Running {
         let group = change.group();
         if let Some(group) = group {
             self.pending.leave(&self.db, group);
+            self.count_load(group, -1);
         }
         Arc::make_mut(&mut self.db).apply(change);
         if let Some(group) = group {
             self.pending.enter(&self.db, group);
+            self.count_load(group, 1);
+        }
+        if let Some(leader) = &mut self.leader {
+            // While hundreds of roles come online, only the last one is worth a look at those that wait.
+            leader.may_help.0 |=
+                !matches!(change, Change::State(_, GroupState::Online)) || self.pending.is_empty();
         }
         self.follow(change);
+    }
+
+    fn count_load(&mut self, id: GroupId, sign: i32) {
+        if let Some((leader, group)) = self.leader.as_mut().zip(self.db.groups.get(&id)) {
+            leader.load.0.count(id, group, sign);
+        }
     }
 
     /// What the node itself knows besides is brought up to a database that has been changed.
@@ -82,7 +95,12 @@ impl Running {
     }
 
     /// One event per fact: only the leader says what changed.
-    fn note_change(&self, change: &Change, out: &mut Vec<Out>) {
+    fn note_change(&mut self, change: &Change, out: &mut Vec<Out>) {
+        let reasons = if let Change::Owner { group, to, .. } = change {
+            self.take_reasons(*group, Some(*to))
+        } else {
+            None
+        };
         let group = change.group().and_then(|id| self.db.groups.get(&id));
         let mut note_state = |group, before: Option<GroupState>, state| {
             if before != Some(state) {
@@ -93,7 +111,7 @@ impl Running {
             Change::Owner { group: id, to, state } => {
                 note_state(*id, group.map(|group| group.state), *state);
                 if let Some(from) = group.map(|group| group.owner).filter(|from| from != to) {
-                    note(Note::GroupOwner { group: *id, from, to: *to }, out);
+                    note(Note::GroupOwner { group: *id, from, to: *to, reasons }, out);
                 }
             }
             Change::State(id, state) => note_state(*id, group.map(|group| group.state), *state),
@@ -105,6 +123,7 @@ impl Running {
             Change::Drain(node, drain) if *drain != Drain::NotInitiated => {
                 note(Note::NodeDrain { node: *node, drain: *drain }, out);
             }
+            Change::Level(era) => note(Note::LevelRaised(*era), out),
             Change::RemoveNode(node) => note(Note::NodeEvicted(*node), out),
             Change::Interface(network, node, state) => {
                 note(Note::Interface { network: *network, node: *node, state: *state }, out);
@@ -130,6 +149,10 @@ impl Running {
             | Change::DrainPlan(..)
             | Change::Classes(..)
             | Change::Rule(..)
+            | Change::Wait(..)
+            | Change::Set(..)
+            | Change::SetReady(..)
+            | Change::Domain(_)
             | Change::Setting(..)
             | Change::Migrations(..)
             | Change::CommitVotes => (),

@@ -177,7 +177,7 @@ impl Running {
         joined.iter().for_each(|node| note(Note::NodeJoined(node), out));
         self.enter_view(self.me, &install, out);
         self.take_lead((found.nodes, found.total), joined.is_empty() && members == before, out);
-        self.prefer_the_joined(joined);
+        self.joined = self.joined.or(joined);
         self.forgive(joined);
         self.keep_what_cannot_arrive(out);
         self.begin_terms(before.minus(members).minus(self.departed), rejoined, out);
@@ -207,7 +207,7 @@ impl Running {
     fn note_core(&self, out: &mut Vec<Out>) {
         let Some((id, core)) = self.db.core() else { return };
         if core.owner != self.me {
-            note(Note::GroupOwner { group: id, from: core.owner, to: self.me }, out);
+            note(Note::GroupOwner { group: id, from: core.owner, to: self.me, reasons: None }, out);
         }
         if core.state != GroupState::Online {
             note(Note::GroupState { group: id, state: GroupState::Online }, out);

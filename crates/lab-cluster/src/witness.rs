@@ -13,6 +13,7 @@ use lab_units::{LunId, NodeId, NodeSet};
 use crate::arbitration::{Reservation, Step, UNIT_ATTENTION, key_of};
 use crate::database::{Database, Tag, Witness};
 use crate::message::Message;
+use crate::policy::{Policy, Setting};
 use crate::port::{DiskCommand, DiskReply, Note, Out, ShareCommand, ShareReply, StopReason, Timer};
 use crate::quorum::{Verdict, WitnessHealth, tally};
 use crate::rules::timing;
@@ -486,7 +487,7 @@ impl Running {
         let pause = match self.db.witness {
             Some(Witness::Disk(_)) | None => timing::DISK_RETRY,
             // As any resource it is restarted once where it is, and then left alone for a quarter of an hour.
-            Some(Witness::FileShare | Witness::Cloud) if !again => timing::RESTART_DELAY,
+            Some(Witness::FileShare | Witness::Cloud) if !again => Policy::NEW.span(Setting::RestartDelay),
             Some(Witness::FileShare | Witness::Cloud) => self.db.properties.witness_restart(),
         };
         after(pause, Timer::WitnessRetry(token), out);

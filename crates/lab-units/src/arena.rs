@@ -103,6 +103,16 @@ impl<I: Copy + From<u32> + Into<u32>, T: Clone, const PER: usize> Arena<I, T, PE
         let slots = self.chunks.iter_mut().flat_map(|chunk| Arc::make_mut(chunk).iter_mut());
         slots.enumerate().filter_map(|(index, slot)| Some((I::from(index as u32), slot.as_mut()?)))
     }
+
+    /// Adds a thing under the id 0 if that is vacant, else under the next one.
+    pub fn insert_first(&mut self, thing: T) -> I {
+        if self.given == 0 || self.contains(I::from(0)) {
+            return self.insert(thing);
+        }
+        self.count += 1;
+        Arc::make_mut(&mut self.chunks[0])[0] = Some(thing);
+        I::from(0)
+    }
 }
 
 impl<I, T, const PER: usize> std::ops::Index<I> for Arena<I, T, PER>

@@ -19,11 +19,13 @@ pub enum Era {
     Ws2019,
     /// Windows Server 2022.
     Ws2022,
+    /// Windows Server 2025: live migration in a workgroup.
+    Ws2025,
 }
 
 impl Era {
     /// All versions, oldest first.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Ws2008,
         Self::Ws2008R2,
         Self::Ws2012,
@@ -31,6 +33,7 @@ impl Era {
         Self::Ws2016,
         Self::Ws2019,
         Self::Ws2022,
+        Self::Ws2025,
     ];
 
     /// The short name the console uses: `2008R2`.
@@ -43,6 +46,7 @@ impl Era {
             Self::Ws2016 => "2016",
             Self::Ws2019 => "2019",
             Self::Ws2022 => "2022",
+            Self::Ws2025 => "2025",
         }
     }
 
@@ -64,6 +68,7 @@ impl fmt::Display for Era {
             Self::Ws2016 => "Windows Server 2016",
             Self::Ws2019 => "Windows Server 2019",
             Self::Ws2022 => "Windows Server 2022",
+            Self::Ws2025 => "Windows Server 2025",
         })
     }
 }

@@ -7,6 +7,8 @@ use lab_units::{Bytes, Era};
 pub struct HostRules {
     /// The version.
     pub era: Era,
+    /// Its build number.
+    pub build: u32,
     /// It runs on 64-bit processors only (S2-06).
     pub only_64_bit: bool,
     /// Logical processors that Hyper-V uses at most.
@@ -47,6 +49,18 @@ pub struct HostRules {
     pub vhd_sets: bool,
     /// The cluster's performance filter swallows the heartbeats of guest clusters (facts: guest-clusters §2).
     pub filter_swallows_heartbeats: bool,
+    /// The oldest and the newest configuration version that it runs; 0 before there were any (facts: versions).
+    pub vm_versions: (u32, u32),
+    /// VMs may be of generation 2 (facts: versions).
+    pub generation_2: bool,
+    /// The wizard proposes generation 2 (facts: versions).
+    pub proposes_generation_2: bool,
+    /// The memory of a VM can follow its demand; in 2008 R2 from Service Pack 1 on.
+    pub dynamic_memory: bool,
+    /// It has the file system ReFS.
+    pub refs: bool,
+    /// The nodes of a workgroup cluster live-migrate VMs, trusting each other by certificates (facts: versions).
+    pub migrates_in_workgroup: bool,
 }
 
 const TB: u64 = 1_024;
@@ -55,7 +69,14 @@ const TB: u64 = 1_024;
 /// Hyper-V in Windows Server 2008 R2”).
 const WS2008: HostRules = HostRules {
     era: Era::Ws2008,
+    build: 6_002,
     only_64_bit: false,
+    vm_versions: (0, 0),
+    generation_2: false,
+    proposes_generation_2: false,
+    dynamic_memory: false,
+    refs: false,
+    migrates_in_workgroup: false,
     processors: 64,
     memory: Bytes::gib(TB),
     virtual_disk: Bytes::gib(2_040),
@@ -77,12 +98,20 @@ const WS2008: HostRules = HostRules {
     filter_swallows_heartbeats: false,
 };
 
-const WS2008R2: HostRules =
-    HostRules { era: Era::Ws2008R2, only_64_bit: true, hyper_v_server_clusters: true, ..WS2008 };
+const WS2008R2: HostRules = HostRules {
+    era: Era::Ws2008R2,
+    build: 7_601,
+    dynamic_memory: true,
+    only_64_bit: true,
+    hyper_v_server_clusters: true,
+    ..WS2008
+};
 
 /// Limits: “Hyper-V scalability in Windows Server 2012 and Windows Server 2012 R2”.
 const WS2012: HostRules = HostRules {
     era: Era::Ws2012,
+    build: 9_200,
+    refs: true,
     processors: 320,
     memory: Bytes::gib(4 * TB),
     virtual_disk: Bytes::gib(64 * TB),
@@ -99,6 +128,9 @@ const WS2012: HostRules = HostRules {
 
 const WS2012R2: HostRules = HostRules {
     era: Era::Ws2012R2,
+    build: 9_600,
+    vm_versions: (5, 5),
+    generation_2: true,
     takes_next_version: true,
     compresses_migrations: true,
     refs_in_clusters: true,
@@ -110,6 +142,8 @@ const WS2012R2: HostRules = HostRules {
 /// Limits from here on: facts, versions.
 const WS2016: HostRules = HostRules {
     era: Era::Ws2016,
+    build: 14_393,
+    vm_versions: (5, 8),
     processors: 512,
     memory: Bytes::gib(24 * TB),
     workgroup_clusters: true,
@@ -118,10 +152,26 @@ const WS2016: HostRules = HostRules {
     ..WS2012R2
 };
 
-const WS2019: HostRules = HostRules { era: Era::Ws2019, ..WS2016 };
+const WS2019: HostRules = HostRules { era: Era::Ws2019, build: 17_763, vm_versions: (5, 9), ..WS2016 };
 
-const WS2022: HostRules =
-    HostRules { era: Era::Ws2022, processors: 1_024, memory: Bytes::gib(4 * TB * TB), ..WS2019 };
+const WS2022: HostRules = HostRules {
+    era: Era::Ws2022,
+    build: 20_348,
+    processors: 1_024,
+    memory: Bytes::gib(4 * TB * TB),
+    vm_versions: (8, 10),
+    ..WS2019
+};
+
+const WS2025: HostRules = HostRules {
+    era: Era::Ws2025,
+    build: 26_100,
+    processors: 2_048,
+    vm_versions: (8, 12),
+    proposes_generation_2: true,
+    migrates_in_workgroup: true,
+    ..WS2022
+};
 
 /// The rules of a version for its hosts.
 pub const fn host_rules(era: Era) -> &'static HostRules {
@@ -133,6 +183,7 @@ pub const fn host_rules(era: Era) -> &'static HostRules {
         Era::Ws2016 => &WS2016,
         Era::Ws2019 => &WS2019,
         Era::Ws2022 => &WS2022,
+        Era::Ws2025 => &WS2025,
     }
 }
 

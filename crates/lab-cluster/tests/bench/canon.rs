@@ -141,6 +141,7 @@ fn mark(timer: Timer) -> Mark {
         Timer::Quiet(token)
         | Timer::RegroupAccept(token)
         | Timer::Defend(token)
+        | Timer::StartOrder(token)
         | Timer::Arbitrate(token)
         | Timer::WitnessRetry(token)
         | Timer::Pulse(token)
@@ -162,6 +163,7 @@ fn name(timer: Timer) -> &'static str {
         Timer::RegroupOpen(_) => "RegroupOpen",
         Timer::Quiet(_) => "Quiet",
         Timer::RegroupAccept(_) => "RegroupAccept",
+        Timer::StartOrder(_) => "StartOrder",
         Timer::Defend(_) => "Defend",
         Timer::Arbitrate(_) => "Arbitrate",
         Timer::JoinRetry(_) => "JoinRetry",

@@ -1,0 +1,123 @@
+//! Live-migrates VMs off nodes whose memory is too full (facts: roles §9; 2016 and later).
+//!
+//! A move never takes its destination over the threshold, so no VM has a reason to move back. Processors are not
+//! modelled, and the load is the share of the memory that a node has for clustered VMs.
+
+use lab_units::{Bytes, GroupId, NodeId, NodeSet};
+
+use crate::database::Group;
+use crate::placement::Occasion;
+use crate::port::{MoveKind, Note, Out};
+use crate::property::Property;
+use crate::running::{Running, note};
+use crate::start::Decision;
+
+/// One move of the balancer's plan. Loads are in percent, before the move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Step {
+    /// The full node and its load.
+    pub from: (NodeId, u32),
+    /// The destination and its load.
+    pub to: (NodeId, u32),
+    /// The load above which the balancer acts.
+    pub threshold: u32,
+}
+
+/// From this AutoBalancerMode on, a node that joins makes the cluster balance.
+pub(crate) const ON_JOIN: u32 = 1;
+/// From this one on, so does every half hour.
+pub(crate) const ALWAYS: u32 = 2;
+
+impl Running {
+    /// Leader: balances soon, if AutoBalancerMode is at least `mode`.
+    pub(crate) fn ask_for_balance(&mut self, mode: u32) {
+        let is_on = self.db.era >= Property::AutoBalancerMode.since()
+            && self.db.properties.get(Property::AutoBalancerMode) >= mode;
+        if let Some(leader) = &mut self.leader {
+            leader.balances |= is_on && !leader.memory.is_empty();
+        }
+    }
+
+    /// Leader: plans the moves once nothing else starts or moves, the fullest node first.
+    pub(crate) fn balance(&mut self, out: &mut Vec<Out>) {
+        let is_quiet = self.pending.is_empty();
+        let Some(leader) =
+            self.leader.as_mut().filter(|leader| leader.balances && is_quiet && leader.moves.is_empty())
+        else {
+            return;
+        };
+        leader.balances = false;
+        let (threshold, mut left) = (self.threshold(), self.takers());
+        while let Some(node) = left.iter().max_by_key(|node| self.percent(*node, self.carried(*node).memory))
+        {
+            left = left.without(node);
+            self.relieve(node, threshold, out);
+        }
+    }
+
+    /// Level 3 follows the newer text: 5 % above the average.
+    fn threshold(&self) -> u32 {
+        let loads = self.takers().iter().map(|node| self.percent(node, self.carried(node).memory));
+        match self.db.properties.get(Property::AutoBalancerLevel) {
+            1 => 80,
+            2 => 70,
+            _ => (loads.sum::<u32>() / self.takers().len().max(1) + 5).min(100),
+        }
+    }
+
+    fn percent(&self, node: NodeId, used: Bytes) -> u32 {
+        (used.0 * 100).div_ceil(self.capacity(node).unwrap_or_default().0.max(1)).min(1_000) as u32
+    }
+
+    fn relieve(&mut self, node: NodeId, threshold: u32, out: &mut Vec<Out>) -> Option<()> {
+        let mut used = self.carried(node).memory;
+        while self.percent(node, used) > threshold {
+            let id = self.next_to_move(node, used, threshold)?;
+            let group = &self.db.groups[&id];
+            let (memory, helpful) = (group.kind.memory(), self.lighter_nodes(id, group, threshold));
+            let to = self.choose_among(id, Occasion::Leave, helpful)?;
+            let step = Step {
+                from: (node, self.percent(node, used)),
+                to: (to, self.percent(to, self.carried(to).memory)),
+                threshold,
+            };
+            note(Note::Role(id, Decision::Balanced(step)), out);
+            self.order_move(id, to, MoveKind::Live, out);
+            used = used.saturating_sub(memory);
+        }
+        Some(())
+    }
+
+    /// The smallest VM that is enough, or else the largest (assumed). One that fails back stays: it would return.
+    fn next_to_move(&self, node: NodeId, used: Bytes, threshold: u32) -> Option<GroupId> {
+        let movable = self.settled_roles(node).filter(|(id, group)| {
+            let is_free = self.vm_of(**id).is_some()
+                && !group.is_partly_off()
+                && !group.fails_back()
+                && self.db.affinity.companions(**id).is_empty();
+            is_free && !self.lighter_nodes(**id, group, threshold).is_empty()
+        });
+        let best = movable.min_by_key(|(_, group)| {
+            let memory = group.kind.memory();
+            if self.percent(node, used.saturating_sub(memory)) <= threshold {
+                memory.0
+            } else {
+                u64::MAX - memory.0
+            }
+        });
+        best.map(|(id, _)| *id)
+    }
+
+    /// The nodes of its site that may take the role and stay within the threshold.
+    fn lighter_nodes(&self, id: GroupId, group: &Group, threshold: u32) -> NodeSet {
+        let barred =
+            self.forbidden(id).or(self.beside_classmates(id)).or(self.db.domains.in_other_sites(group.owner));
+        let nodes = crate::placement::possible_among(group, self.takers()).minus(barred).without(group.owner);
+        nodes
+            .iter()
+            .filter(|node| {
+                self.percent(*node, Bytes(self.carried(*node).memory.0 + group.kind.memory().0)) <= threshold
+            })
+            .collect()
+    }
+}

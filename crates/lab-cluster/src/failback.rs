@@ -1,0 +1,127 @@
+//! Groups go back to a preferred owner, or to the node that they were drained off (facts: roles §11).
+
+use lab_units::{GroupId, NodeId, NodeSet};
+
+use crate::database::{Change, Group, GroupKind, GroupState};
+use crate::leave::Why;
+use crate::placement::may_own;
+use crate::policy::{Failback, Setting};
+use crate::port::{Note, Out};
+use crate::running::{Running, note};
+use crate::start::Decision;
+
+impl Group {
+    pub(crate) fn fails_back(&self) -> bool {
+        self.policy.get(Setting::AutoFailbackType) == 1
+    }
+
+    /// The hours between which it fails back; both have to be set.
+    fn window(&self) -> Option<(u32, u32)> {
+        self.policy.chosen(Setting::FailbackWindowStart).zip(self.policy.chosen(Setting::FailbackWindowEnd))
+    }
+
+    /// A window may span midnight.
+    fn fails_back_at(&self, hour: u32) -> bool {
+        let is_open = |(start, end)| {
+            if start < end { start <= hour && hour < end } else { start <= hour || hour < end }
+        };
+        self.fails_back() && self.window().is_none_or(is_open)
+    }
+}
+
+impl Running {
+    /// Leader: nodes have joined; what prefers one of them to its owner, and is set to fail back, goes there.
+    pub(crate) fn prefer_the_joined(&mut self, joined: NodeSet) {
+        let hour = self.hour;
+        self.plan_failback(joined, &|group| group.fails_back_at(hour));
+    }
+
+    /// The host's clock strikes a full or half hour. When its window opens, a group goes to a better owner, whatever took
+    /// it away from there (assumed).
+    pub(crate) fn on_clock(&mut self, hour: u32) {
+        if std::mem::replace(&mut self.hour, hour) != hour && self.leads() {
+            self.plan_failback(self.takers(), &|group| {
+                group.fails_back() && group.window().is_some_and(|(start, _)| start == hour)
+            });
+        }
+        self.ask_for_balance(crate::balance::ALWAYS);
+    }
+
+    fn plan_failback(&mut self, nodes: NodeSet, is_due: &dyn Fn(&Group) -> bool) {
+        let back = self.db.groups.iter().filter(|(_, group)| is_due(group));
+        let back = back.filter_map(|(id, group)| Some((*id, better_owner(group, nodes)?)));
+        let back: Vec<(GroupId, NodeId)> = back.collect();
+        if let Some(leader) = &mut self.leader {
+            leader.going_back.extend(back);
+        }
+    }
+
+    /// Leader: a drained node is resumed; what was moved off it goes back.
+    pub(crate) fn call_back(&mut self, node: NodeId, failback: Failback) {
+        let drained = self.db.groups.iter().filter(|(_, group)| group.drained_from == Some(node));
+        // Who coordinates a volume is the cluster's own choice.
+        let is_called = |group: &Group| match group.kind {
+            GroupKind::Csv(..) => false,
+            GroupKind::Core
+            | GroupKind::Disk(_)
+            | GroupKind::Service(_)
+            | GroupKind::Vm(..)
+            | GroupKind::WithDisks { .. } => {
+                failback == Failback::Immediate || group.fails_back_at(self.hour)
+            }
+        };
+        let back = drained.filter(|(_, group)| is_called(group));
+        let back: Vec<(GroupId, NodeId)> = back.map(|(id, _)| (*id, node)).collect();
+        if let Some(leader) = &mut self.leader {
+            leader.going_back.extend(back);
+        }
+    }
+
+    /// Leader: moves what is on its way back, one group as soon as it is online.
+    pub(crate) fn go_back(&mut self, out: &mut Vec<Out>) {
+        let waiting: Vec<(GroupId, NodeId)> = self
+            .leader
+            .iter()
+            .flat_map(|leader| leader.going_back.iter())
+            .map(|(id, to)| (*id, *to))
+            .collect();
+        for (id, to) in waiting {
+            let moving = self.plans_move(id);
+            let Some(group) = self.db.groups.get(&id) else {
+                self.stays(id);
+                continue;
+            };
+            let can_go = self.takers().minus(self.forbidden(id)).contains(to)
+                && may_own(group, to)
+                && group.owner != to;
+            match group.state {
+                GroupState::OnlinePending | GroupState::OfflinePending | GroupState::Moving => (),
+                GroupState::Online if moving => (),
+                GroupState::Online if can_go && group.kind != GroupKind::Core => {
+                    let kind = self.gentle_kind(id, Why::Drain);
+                    self.stays(id);
+                    note(Note::Role(id, Decision::FailsBack(to)), out);
+                    self.order_move(id, to, kind, out);
+                    self.bring_companions(id, kind, out);
+                }
+                GroupState::Offline if can_go => {
+                    self.stays(id);
+                    self.change(Change::Owner { group: id, to, state: GroupState::Offline }, out);
+                }
+                GroupState::Online | GroupState::Offline | GroupState::Failed => self.stays(id),
+            }
+        }
+    }
+
+    fn stays(&mut self, id: GroupId) {
+        if let Some(leader) = &mut self.leader {
+            leader.going_back.remove(&id);
+        }
+    }
+}
+
+/// The most preferred of these nodes that stands before the owner in the group's list.
+fn better_owner(group: &Group, among: NodeSet) -> Option<NodeId> {
+    let before = group.preferred.iter().take_while(|node| **node != group.owner);
+    before.copied().find(|node| among.contains(*node) && may_own(group, *node))
+}

@@ -1,0 +1,244 @@
+//! Start order: a set of groups starts after the set that it depends on (facts: roles §10; 2016 and later).
+
+use lab_kernel::SimDuration;
+use lab_units::map::Set;
+use lab_units::{GroupId, Name};
+
+use crate::database::{Change, GroupState};
+use crate::port::{Note, Out, Timer};
+use crate::property::Property;
+use crate::running::{Running, after, note};
+use crate::start::{Decision, Wait};
+
+/// One group set.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct GroupSet {
+    /// Its name.
+    pub name: Name,
+    /// Its groups.
+    pub groups: Set<GroupId>,
+    /// The set that starts before it.
+    pub provider: Option<Name>,
+    /// When it counts as ready.
+    pub startup: Startup,
+    /// Sets that depend on it may start.
+    pub is_ready: bool,
+}
+
+/// When a set counts as ready.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Startup {
+    /// Its groups have to be online; otherwise it is enough that they have begun to start.
+    pub online: bool,
+    /// How many of them; all, if there are fewer.
+    pub count: u32,
+    /// Seconds to wait after that.
+    pub delay: u32,
+    /// It starts before all sets that are not global.
+    pub is_global: bool,
+}
+
+impl Startup {
+    /// As a new set has it.
+    pub const NEW: Self = Self { online: false, count: u32::MAX, delay: 20, is_global: false };
+}
+
+/// What an administrator does to a set.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum SetChange {
+    /// Creates it.
+    Create,
+    /// Deletes it.
+    Delete,
+    /// Adds a group.
+    Add(GroupId),
+    /// Removes a group.
+    Remove(GroupId),
+    /// Makes it depend on another set, or on none.
+    Provider(Option<Name>),
+    /// Says when it is ready.
+    Startup(Startup),
+}
+
+/// The group sets of a cluster, oldest first.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Sets(pub Vec<GroupSet>);
+
+impl Sets {
+    /// The set with this name.
+    #[must_use]
+    pub fn named(&self, name: &Name) -> Option<&GroupSet> {
+        self.0.iter().find(|set| set.name.is(name.as_str()))
+    }
+
+    /// The set that a group is in.
+    #[must_use]
+    pub fn of(&self, group: GroupId) -> Option<&GroupSet> {
+        self.0.iter().find(|set| set.groups.contains(&group))
+    }
+
+    /// The sets that start before this group.
+    #[must_use]
+    pub fn providers(&self, group: GroupId) -> Vec<&GroupSet> {
+        self.of(group).map_or_else(Vec::new, |own| self.before(own))
+    }
+
+    fn before(&self, own: &GroupSet) -> Vec<&GroupSet> {
+        let is_named = |set: &GroupSet| own.provider.as_ref().is_some_and(|name| set.name.is(name.as_str()));
+        self.0.iter().filter(|set| is_named(set) || set.startup.is_global && !own.startup.is_global).collect()
+    }
+
+    /// True if some sets wait for each other.
+    #[must_use]
+    pub fn has_circle(&self) -> bool {
+        let mut left = self.clone();
+        while let Some(first) = left.0.iter().position(|set| left.before(set).is_empty()) {
+            left.0.remove(first);
+        }
+        !left.0.is_empty()
+    }
+
+    /// Changes the set with this name.
+    pub fn change(&mut self, name: &Name, change: &SetChange) {
+        match (change, self.0.iter().position(|set| set.name.is(name.as_str()))) {
+            (SetChange::Create, None) => self.0.push(GroupSet {
+                name: name.clone(),
+                groups: Set::new(),
+                provider: None,
+                startup: Startup::NEW,
+                is_ready: true,
+            }),
+            (SetChange::Delete, Some(at)) => {
+                self.0.remove(at);
+                self.0
+                    .iter_mut()
+                    .for_each(|set| _ = set.provider.take_if(|provider| provider.is(name.as_str())));
+            }
+            (SetChange::Add(group), Some(at)) => _ = self.0[at].groups.insert(*group),
+            (SetChange::Remove(group), Some(at)) => _ = self.0[at].groups.remove(group),
+            (SetChange::Provider(provider), Some(at)) => self.0[at].provider.clone_from(provider),
+            (SetChange::Startup(startup), Some(at)) => self.0[at].startup = *startup,
+            (SetChange::Create, Some(_)) | (_, None) => (),
+        }
+    }
+}
+
+impl GroupSet {
+    fn has_enough(&self, counts: &dyn Fn(GroupId) -> bool) -> bool {
+        self.groups.iter().filter(|id| counts(**id)).count()
+            >= self.groups.len().min(self.startup.count as usize)
+    }
+}
+
+/// The leader's clocks for the start order, with the token of each timer.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Clocks {
+    /// StartupDelay of a set.
+    delays: Vec<(Name, u64)>,
+    /// GroupDependencyTimeout of a group; no token once it has passed.
+    limits: Vec<(GroupId, Option<u64>)>,
+}
+
+impl Running {
+    /// Leader: true if the group has to wait for another set.
+    pub(crate) fn awaits_provider(&self, id: GroupId) -> bool {
+        let is_ready = |set: &&GroupSet| set.is_ready && self.has_started(set);
+        !self.db.sets.providers(id).iter().all(is_ready) && !self.clocks.limits.contains(&(id, None))
+    }
+
+    /// Leader: an administrator starts a group, and so its providers.
+    pub(crate) fn start_providers(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        let groups: Vec<GroupId> =
+            self.db.sets.providers(id).iter().flat_map(|set| set.groups.iter().copied()).collect();
+        for provider in groups {
+            let is_off = |group: &crate::Group| {
+                group.is_down() && matches!(group.waits, None | Some(Wait::Administrator | Wait::Retry))
+            };
+            if self.db.groups.get(&provider).is_some_and(is_off) {
+                self.bring_online(provider, out);
+            }
+        }
+    }
+
+    /// New leader: the database may call groups online that ended with their node.
+    pub(crate) fn doubt_sets(&mut self, runs: &dyn Fn(GroupId) -> bool, out: &mut Vec<Out>) {
+        for set in self.db.sets.0.clone().into_iter().filter(|set| !set.has_enough(runs)) {
+            self.mark_unready(&set, out);
+        }
+    }
+
+    fn mark_unready(&mut self, set: &GroupSet, out: &mut Vec<Out>) {
+        self.clocks.delays.retain(|(name, _)| *name != set.name);
+        if set.is_ready {
+            self.change(Change::SetReady(set.name.clone(), false), out);
+        }
+    }
+
+    fn has_started(&self, set: &GroupSet) -> bool {
+        set.has_enough(&|id| match self
+            .db
+            .groups
+            .get(&id)
+            .filter(|group| self.members().contains(group.owner))
+            .map(|group| group.state)
+        {
+            Some(GroupState::Online | GroupState::Moving) => true,
+            Some(GroupState::OnlinePending) => !set.startup.online,
+            Some(GroupState::Offline | GroupState::OfflinePending | GroupState::Failed) | None => false,
+        })
+    }
+
+    /// Leader: starts and stops the delay of each set.
+    pub(crate) fn watch_sets(&mut self, out: &mut Vec<Out>) {
+        self.clocks
+            .limits
+            .retain(|(id, _)| self.db.groups.get(id).is_some_and(|group| group.waits.is_some()));
+        for set in self.db.sets.0.clone() {
+            if !self.has_started(&set) {
+                self.mark_unready(&set, out);
+            } else if !set.is_ready && self.clocks.delays.iter().all(|(name, _)| *name != set.name) {
+                let token = self.start_clock(set.startup.delay, out);
+                self.clocks.delays.push((set.name, token));
+            }
+        }
+    }
+
+    /// Leader: a group waits for its provider no longer than GroupDependencyTimeout. That it starts then is assumed.
+    pub(crate) fn limit_wait(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        if self.clocks.limits.iter().all(|(group, _)| *group != id) {
+            let token = self.start_clock(self.db.properties.get(Property::GroupDependencyTimeout), out);
+            self.clocks.limits.push((id, Some(token)));
+        }
+    }
+
+    fn start_clock(&mut self, seconds: u32, out: &mut Vec<Out>) -> u64 {
+        let token = self.token();
+        after(SimDuration::from_secs(seconds.into()), Timer::StartOrder(token), out);
+        token
+    }
+
+    /// A clock that runs out while this node does not lead starts again under the next leader.
+    pub(crate) fn on_start_clock(&mut self, token: u64, out: &mut Vec<Out>) {
+        let set = self
+            .clocks
+            .delays
+            .iter()
+            .position(|(_, its)| *its == token)
+            .map(|at| self.clocks.delays.remove(at).0);
+        let group = self
+            .clocks
+            .limits
+            .iter()
+            .position(|(_, its)| *its == Some(token))
+            .map(|at| self.clocks.limits.remove(at).0);
+        let Some(leader) = self.leader.as_mut().filter(|leader| leader.is_reconciled()) else { return };
+        leader.may_help.0 = true;
+        if let Some(name) = set {
+            self.change(Change::SetReady(name, true), out);
+        }
+        if let Some(id) = group.filter(|id| self.awaits_provider(*id)) {
+            note(Note::Role(id, Decision::ProviderOverdue), out);
+            self.clocks.limits.push((id, None));
+        }
+    }
+}

@@ -1,0 +1,171 @@
+//! How the leader starts a group, and what it does with one that cannot start yet (facts: roles §4, §6, §10).
+
+use std::cmp::Reverse;
+
+use lab_units::{Bytes, GroupId, NodeId};
+
+use crate::database::{Change, Group, GroupState, Wanted};
+use crate::placement::{Criterion, Occasion, Placement, may_own};
+use crate::port::{Note, Out, VmFailure};
+use crate::running::{Running, note};
+
+/// Why the cluster holds back a role that should be online.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Wait {
+    /// No node has enough free memory.
+    Memory,
+    /// It gave its memory to a role of higher priority.
+    Preempted,
+    /// Every node runs a role that it must avoid.
+    Affinity,
+    /// A set that it depends on is not ready.
+    Provider,
+    /// It does not start with the cluster.
+    Administrator,
+    /// Its restart policy is used up.
+    Retry,
+}
+
+/// What the leader decided about a role.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Decision {
+    /// It has to wait; for the lack of a node, with the reasons.
+    Waits(Wait, Option<Box<Placement>>),
+    /// It is saved to make room for this role (1251).
+    PreemptedBy(GroupId),
+    /// What it waited for is there.
+    WaitedEnough(Wait),
+    /// GroupDependencyTimeout has passed.
+    ProviderOverdue,
+    /// It goes back to this node (1154).
+    FailsBack(NodeId),
+    /// It moves to balance the load.
+    Balanced(crate::balance::Step),
+    /// It moves to this node because its network is lost (1255).
+    NetworkCritical(NodeId),
+}
+
+impl Running {
+    /// Leader: starts a group on its owner if it can run there, else on another node.
+    pub(crate) fn start_group(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        let Some(group) = self.db.groups.get(&id) else { return };
+        let owner = group.owner;
+        // A failed role may still hold its disks.
+        if group.state == GroupState::Failed && self.may_hold_disk(id) {
+            return self.change(Change::State(id, GroupState::OnlinePending), out);
+        }
+        let nodes = self.beside_companions(id, self.members().minus(self.forbidden(id)));
+        if nodes.contains(owner) && may_own(group, owner) && self.can_make_room(group, owner) {
+            self.start_on(id, owner, out);
+        } else if let Some(to) = self.choose_or_give_up(id, out) {
+            self.start_on(id, to, out);
+        }
+    }
+
+    /// Leader: finds a new owner for a group whose owner is gone.
+    pub(crate) fn place(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        match self.choose_or_give_up(id, out) {
+            Some(to) if self.starts_by_itself(id) => self.start_on(id, to, out),
+            Some(to) => self.change(Change::Owner { group: id, to, state: GroupState::Offline }, out),
+            None => (),
+        }
+    }
+
+    /// False for a group that was stopped, or that only an administrator starts.
+    pub(crate) fn starts_by_itself(&self, id: GroupId) -> bool {
+        self.db.groups.get(&id).is_some_and(|group| {
+            let is_manual =
+                self.rules().priorities && group.priority == 0 || group.waits == Some(Wait::Administrator);
+            group.wanted == Wanted::Online && !is_manual
+        })
+    }
+
+    fn choose_or_give_up(&mut self, id: GroupId, out: &mut Vec<Out>) -> Option<NodeId> {
+        let to = self.choose_node(id, Occasion::Start);
+        if to.is_some() {
+            return to;
+        }
+        let is_conflict = self.take_reasons(id, None)?.decided_by() == Some(Criterion::Allowed);
+        let group = self.db.groups.get(&id)?;
+        if is_conflict {
+            self.keep_offline(id, out);
+        } else if group.state != GroupState::Failed {
+            let possible = self.members().iter().any(|node| may_own(group, node));
+            note(
+                Note::GroupFailed { group: id, failure: (!possible).then_some(VmFailure::NoPossibleOwner) },
+                out,
+            );
+            self.change(Change::State(id, GroupState::Failed), out);
+        }
+        None
+    }
+
+    /// Every node that could take the group runs one that excludes it (1639).
+    fn keep_offline(&mut self, id: GroupId, out: &mut Vec<Out>) {
+        note(Note::AntiAffinityConflict(id), out);
+        self.change(Change::State(id, GroupState::Offline), out);
+        if self.starts_by_itself(id) {
+            self.change(Change::Wait(id, Some(Wait::Affinity)), out);
+        }
+    }
+
+    /// Leader: gives a group to a node, where it starts now or waits.
+    pub(crate) fn start_on(&mut self, id: GroupId, to: NodeId, out: &mut Vec<Out>) {
+        let Some(group) = self.db.groups.get(&id) else { return };
+        let Some(wait) = self.obstacle(id, group, to) else {
+            return self.change(Change::Owner { group: id, to, state: GroupState::OnlinePending }, out);
+        };
+        let is_news = group.waits != Some(wait);
+        let reasons =
+            (wait == Wait::Memory).then(|| Box::new(self.placement(id, Occasion::Start, self.everyone.0)));
+        self.change(Change::Owner { group: id, to, state: GroupState::Offline }, out);
+        if is_news {
+            note(Note::Role(id, Decision::Waits(wait, reasons)), out);
+            self.change(Change::Wait(id, Some(wait)), out);
+        }
+        if wait == Wait::Memory {
+            self.preempt_for(id, to, out);
+        }
+    }
+
+    fn obstacle(&self, id: GroupId, group: &Group, node: NodeId) -> Option<Wait> {
+        if self.awaits_provider(id) {
+            return Some(Wait::Provider);
+        }
+        (self.shortfall(group, node) > Bytes::ZERO).then_some(Wait::Memory)
+    }
+
+    /// Leader: after a change that may help them, tries the waiting roles again, by priority.
+    pub(crate) fn start_waiting(&mut self, out: &mut Vec<Out>) {
+        let Some(leader) = self.leader.as_mut().filter(|leader| leader.may_help.0) else { return };
+        leader.may_help.0 = false;
+        let mut waiting: Vec<(Reverse<u32>, GroupId)> =
+            leader.load.0.waiting.iter().map(|id| (Reverse(self.db.groups[id].priority), *id)).collect();
+        waiting.sort_unstable();
+        for (_, id) in waiting {
+            self.try_waiting(id, out);
+        }
+    }
+
+    fn try_waiting(&mut self, id: GroupId, out: &mut Vec<Out>) -> Option<()> {
+        let wait = self.db.groups.get(&id).filter(|group| group.state == GroupState::Offline)?.waits?;
+        if matches!(wait, Wait::Administrator | Wait::Retry) {
+            return None;
+        }
+        if self.awaits_provider(id) {
+            self.limit_wait(id, out);
+            return None;
+        }
+        let to = self.choose_node(id, Occasion::Start)?;
+        let group = &self.db.groups[&id];
+        // Memory that is being freed belongs to the role that asked for it.
+        if wait != Wait::Provider && !self.can_make_room(group, to) || self.is_making_room(to) {
+            return None;
+        }
+        if self.obstacle(id, group, to).is_none() {
+            note(Note::Role(id, Decision::WaitedEnough(wait)), out);
+        }
+        self.start_on(id, to, out);
+        Some(())
+    }
+}
