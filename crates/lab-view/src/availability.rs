@@ -6,12 +6,14 @@
 
 mod cluster;
 
-use lab_cluster::{GroupState, Note, StopReason};
+use lab_cluster::{Decision, GroupState, Note, StopReason, Wait};
 use lab_kernel::{Log, Record, SimDuration, SimTime};
 use lab_units::map::{Map, Set};
 use lab_units::{ClusterId, GroupId, HostId, Name, VmId};
 use lab_world::event::VmStop;
+use lab_world::fault::{Fault, GUEST_HUNG, Struck};
 use lab_world::timing::DISK_TIMEOUT;
+use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
 use crate::record::{cluster_of_speaker, host_of_or_former};
@@ -86,7 +88,7 @@ impl Cause {
             }
             Self::Detection => "It is down and the cluster has not noticed yet.",
             Self::Waiting => {
-                "The cluster knows that its node is gone, and waits for it for the resiliency period, or no other node may run the VM."
+                "The cluster knows that it is down, and waits: for its node during the resiliency period, for a node with room, or for its provider."
             }
             Self::Restart => {
                 "The cluster starts it again. The boot of its operating system is not simulated."
@@ -285,6 +287,22 @@ impl Ledger {
                     self.back_on_its_way(*vm, time);
                 }
             }
+            Event::FaultInjected(Fault { name: GUEST_HUNG, struck: Struck::Vm(vm) }) => {
+                self.now(*vm, Cause::Detection, time)
+            }
+            Event::FaultCleared(Fault { name: GUEST_HUNG, struck: Struck::Vm(vm) }) => {
+                self.over(*vm, Cause::Detection, time)
+            }
+            Event::Upkeep(UpkeepEvent::VolumeFull(_, vm)) => self.now(*vm, Cause::Storage, time),
+            Event::Cluster {
+                note:
+                    Note::Role(
+                        group,
+                        Decision::PreemptedBy(_) | Decision::Waits(Wait::Memory | Wait::Provider, _),
+                    ),
+                ..
+            } => world.vms_of(*group).for_each(|vm| self.now(vm, Cause::Waiting, time)),
+            Event::VmSaving(vm) if self.vms.get(vm).and_then(Account::cause) == Some(Cause::Waiting) => (),
             Event::VmSaving(vm) => self.now(*vm, stop_on_order(role_of(world, *vm).is_some()), time),
             Event::VmStopped { vm, host, .. } if self.is_elsewhere(*vm, *host) => (),
             Event::VmStopped { vm, host, why } => {
@@ -421,6 +439,7 @@ impl Ledger {
             VmStop::HostLost
             | VmStop::GuestCrashed
             | VmStop::MadeToFail
+            | VmStop::Terminated
             | VmStop::StorageLost
             | VmStop::IsolationOver => Some(self.unnoticed(world, vm)),
             VmStop::ServiceEnded if self.without_quorum.contains(&host) => Some(Cause::QuorumLost),

@@ -7,6 +7,7 @@ use lab_units::{HostId, MigrationId, Name, NetworkId, NicId, VmId};
 use lab_world::client::{Outage, Seen, look};
 use lab_world::command::SwitchKind;
 use lab_world::event::VmStop;
+use lab_world::fault::Struck;
 use lab_world::{Event, World};
 
 /// A client of one VM.
@@ -91,6 +92,14 @@ impl<'a> Watch<'a> {
                 self.stands = false;
                 self.forgot |= !restored;
                 self.began = self.began.or(Some(time));
+            }
+            Event::FaultInjected(fault) | Event::FaultCleared(fault)
+                if fault.name == lab_world::fault::GUEST_HUNG && fault.struck == Struck::Vm(self.vm) =>
+            {
+                self.stands = matches!(event, Event::FaultInjected(_))
+            }
+            Event::VmCritical { vm, host, critical } if *vm == self.vm && self.host == Some(*host) => {
+                self.stands = *critical
             }
             Event::VmSaving(vm) if *vm == self.vm => self.stands = true,
             Event::VmStopped { vm, why, .. } if *vm == self.vm && *why != VmStop::MovedAway => {

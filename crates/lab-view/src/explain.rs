@@ -3,6 +3,7 @@
 mod about;
 mod behind;
 pub(crate) mod cloud;
+pub(crate) mod decision;
 mod disk;
 mod further;
 pub(crate) mod guest;
@@ -11,6 +12,7 @@ mod member;
 mod reason;
 mod role;
 mod subject;
+pub(crate) mod upkeep;
 mod votes;
 mod waited;
 
@@ -31,6 +33,7 @@ use crate::text::{count, span};
 
 pub use about::{cluster_of, is_about, newest_about};
 pub use behind::rule;
+pub use decision::wait_words;
 pub(crate) use subject::group_in;
 
 /// One row of "Events".
@@ -188,6 +191,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
     };
     match event {
         Event::Guest(machine, event) => guest::of_guest(world, *machine, event).1,
+        Event::Upkeep(event) => upkeep::words(world, event).1,
         Event::Cloud(event) => cloud::sentence(world, event),
         Event::Service(id, event) => guest::of_service(world, *id, *event).1,
         Event::HostAdded(host) => format!("{} was added to the rack.", at(host)),
@@ -401,7 +405,7 @@ pub fn sentence(world: &World, event: &Event) -> String {
         }
         Event::DiskLoadSet { vm: id, .. } => format!("The disk load of {} changed.", vm(id)),
         Event::VmCritical { vm: id, host, critical: true } => {
-            format!("{} is paused on {}: its disk does not answer.", vm(id), at(host))
+            format!("{} is paused on {}: it cannot write to its disk.", vm(id), at(host))
         }
         Event::VmCritical { vm: id, host, critical: false } => {
             format!("{} continues on {}.", vm(id), at(host))
@@ -549,6 +553,7 @@ fn stop_sentence(vm: &Name, host: &Name, why: VmStop) -> String {
         VmStop::GuestCrashed => format!("The guest of {vm} crashed on {host}."),
         VmStop::MovedAway => format!("{vm} is no longer on {host}."),
         VmStop::IsolationOver => format!("{host} was isolated for too long and stopped {vm}."),
+        VmStop::Terminated => format!("The cluster terminated {vm} on {host}."),
         VmStop::MadeToFail => format!("An administrator simulated a failure of {vm} on {host}."),
         VmStop::StorageLost => format!("{vm} stopped on {host}: its disk cannot be reached."),
     }
@@ -558,6 +563,9 @@ fn note_sentence(world: &World, host: &Name, note: &Note) -> String {
     let node = |id| node_name(world, id);
     let group = |id| world.group_name(id);
     match note {
+        Note::Role(id, decided) => decision::words(world, *id, decided).1,
+        Note::NewerNode(id) => format!("{} runs the next version: the cluster is in mixed mode.", node(*id)),
+        Note::LevelRaised(era) => format!("The functional level was raised to that of {era}."),
         Note::NodeJoined(id) => format!("The node {} joined the cluster.", node(*id)),
         Note::NodeRemoved(id) => format!("The node {} was removed from the active membership.", node(*id)),
         Note::NodeEvicted(id) => format!("The node {} was evicted from the cluster.", node(*id)),
@@ -636,7 +644,7 @@ fn note_sentence(world: &World, host: &Name, note: &Note) -> String {
             let name = world.luns.get(*lun).map_or_else(|| "?".into(), |lun| lun.name.clone());
             format!("{host} lost its reservation of {name}.")
         }
-        Note::GroupOwner { group: id, from, to } => {
+        Note::GroupOwner { group: id, from, to, .. } => {
             format!("{} moved from {} to {}.", group(*id), node(*from), node(*to))
         }
         Note::GroupState { group: id, state } => {

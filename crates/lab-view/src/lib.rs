@@ -1,6 +1,7 @@
 //! What people look at: plain projections of a lab, to be compared and drawn. They change nothing and know no HTML.
 
 pub mod availability;
+pub mod choice;
 pub mod client;
 pub mod cloud;
 pub mod cluster;
@@ -18,5 +19,6 @@ pub mod san;
 pub mod service;
 pub mod storage;
 pub mod text;
+pub mod versions;
 pub mod vm;
 pub mod weak_point;

@@ -376,6 +376,18 @@ pub fn reason_sentence(reason: &Reason) -> String {
 pub const fn failure_sentence(failure: VmFailure) -> &'static str {
     match failure {
         VmFailure::NoMemory => "the destination does not have enough free memory (0x800705AA).",
+        VmFailure::NoHeartbeat => "its guest no longer sends a heartbeat.",
+        VmFailure::Application => "a monitored service in its guest has failed.",
+        VmFailure::TimedOut => "it did not finish starting or stopping within PendingTimeout.",
+        VmFailure::Deadlock => "a call into its resource did not return within DeadlockTimeout.",
+        VmFailure::Stuck => "its worker process does not answer.",
+        VmFailure::Locked => "it is locked while a backup runs.",
+        VmFailure::Version => "that host does not run its configuration version.",
+        VmFailure::DriveLetter => "on that host the drive letter in its path does not lead to its disk.",
+        VmFailure::ClockSkew => "Kerberos refuses a host whose clock is more than five minutes off.",
+        VmFailure::NoDirectory => "no domain controller answers.",
+        VmFailure::NameAccount => "the cluster's computer object is missing or needs repair.",
+        VmFailure::Dns => "DNS refuses to register the name.",
         VmFailure::NoStorage => "the VM's files cannot be reached from there.",
         VmFailure::NoSwitch => "the virtual switch it is connected to does not exist there (21159).",
         VmFailure::Processor => {

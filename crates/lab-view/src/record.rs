@@ -52,6 +52,7 @@ pub fn entry(world: &World, event: &Event) -> Entry {
     };
     let (who, name, fields): (Name, &'static str, Vec<(&'static str, String)>) = match event {
         Event::Guest(machine, event) => return crate::explain::guest::of_guest(world, *machine, event).0,
+        Event::Upkeep(event) => return crate::explain::upkeep::entry(world, event),
         Event::Cloud(event) => return crate::explain::cloud::entry(world, event),
         Event::Service(id, event) => return crate::explain::guest::of_service(world, *id, *event).0,
         Event::HostAdded(host) => (lab(), "HostAdded", vec![("host", at(host).to_string())]),
@@ -425,6 +426,7 @@ pub fn struck(world: &World, struck: Struck) -> String {
         Struck::Array(id) => {
             world.arrays.get(id).map_or_else(|| "?".to_owned(), |array| array.name.to_string())
         }
+        Struck::Cluster(id) => world.clusters.get(id).map_or("?", |cluster| cluster.name.as_str()).to_owned(),
         Struck::Host(id) => world.host_name(id).to_string(),
         Struck::Network(id) => {
             world.networks.get(id).map_or_else(|| "?".to_owned(), |network| network.name.to_string())
@@ -473,6 +475,11 @@ fn note_entry(world: &World, note: &Note) -> (&'static str, Vec<(&'static str, S
     let group = |id: &lab_units::GroupId| world.group_name(*id).to_string();
     let net = |id: &lab_units::NetworkId| world.networks[*id].name.to_string();
     match note {
+        Note::Role(id, decision) => {
+            (crate::explain::decision::words(world, *id, decision).0, vec![("group", group(id))])
+        }
+        Note::NewerNode(id) => ("NewerNode", vec![("node", node(id))]),
+        Note::LevelRaised(era) => ("LevelRaised", vec![("version", era.short().to_owned())]),
         Note::NodeJoined(id) => ("NodeJoined", vec![("node", node(id))]),
         Note::NodeRemoved(id) => ("NodeRemoved", vec![("node", node(id))]),
         Note::NodeEvicted(id) => ("NodeEvicted", vec![("node", node(id))]),
@@ -520,7 +527,7 @@ fn note_entry(world: &World, note: &Note) -> (&'static str, Vec<(&'static str, S
             let name = world.luns.get(*lun).map_or_else(|| "?".to_owned(), |lun| lun.name.to_string());
             ("ReservationLost", vec![("lun", name)])
         }
-        Note::GroupOwner { group: id, from, to } => {
+        Note::GroupOwner { group: id, from, to, .. } => {
             ("GroupOwner", vec![("group", group(id)), ("from", node(from)), ("to", node(to))])
         }
         Note::GroupState { group: id, state } => {

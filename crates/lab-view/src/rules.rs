@@ -236,12 +236,12 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "roles §2",
-        "A failed resource is restarted on its node, once in 15 minutes; then it goes to another node, as often as there are other nodes; then it is left failed for an hour, or until the cluster has another leader or other members.",
+        "A failed resource is restarted on its node, once in 15 minutes; then it goes to another node, as often as there are other nodes; then it is left failed for an hour. A start or stop that takes over 3 minutes counts as a failure, and so does a call that takes over 5. All these numbers can be set.",
         POLICY,
     ),
     rule(
         "roles §4",
-        "Disks come before VMs, and VMs of high priority before those of lower.",
+        "Disks come before VMs, and VMs of high priority before those of lower. From 2012 on a VM that finds no memory has VMs of lower priority saved; they start again when there is room.",
         "“Clustered Hyper-V Virtual Machine Prioritization”, Petri",
     ),
     rule(
@@ -256,7 +256,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "roles §8",
-        "From 2016 on a VM whose disk does not answer for a minute stands still (Paused-Critical), and goes on when the disk is back; before, and with a disk that is passed through, it crashes.",
+        "From 2016 on a VM whose disk does not answer for a minute stands still (Paused-Critical), and goes on when the disk is back; before, and with a disk that is passed through, it crashes. The cluster restarts a VM whose heartbeat or monitored service fails. From 2012 R2 on it moves a VM whose network is disconnected.",
         RESILIENCY,
     ),
     rule(
@@ -270,13 +270,78 @@ pub const ALL: &[Rule] = &[
         EVENTS,
     ),
     rule(
+        "validation §3",
+        "The storage tests leave disks in use alone, unless you name them. Then they take them offline.",
+        POWERSHELL,
+    ),
+    rule(
         "validation §5",
         "A validation that failed need not keep anyone from making a cluster, but such a cluster is not supported.",
         "“The Microsoft support policy for Windows Server failover clusters” (KB 2775067)",
     ),
     rule(
+        "roles §9",
+        "From 2016 on the cluster live-migrates VMs off a node that is more than 80 % full, when a node joins and every 30 minutes.",
+        "“Virtual Machine Load Balancing”, windowsserverdocs",
+    ),
+    rule(
+        "roles §10",
+        "From 2016 on a group set starts 20 seconds after the set that it depends on, and waits for it 10 minutes at most. What was online when the cluster stopped starts with it again, unless it is set not to.",
+        "“Failover Clustering Sets for Start Ordering”, clustering team blog, 2016-10",
+    ),
+    rule(
+        "roles §11",
+        "A role that is set to fail back returns to a preferred owner when that node is back, or when its failback window opens.",
+        "Win32 Failover Cluster API property pages",
+    ),
+    rule(
+        "roles §12",
+        "Removing a role leaves its VM on its node and its disks in Available Storage. A node that was off when it was evicted keeps its configuration until Clear-ClusterNode deletes it.",
+        "windows-powershell-docs 2025; “Troubleshooting Hyper-V cluster node replacement”, Altaro",
+    ),
+    rule(
+        "sites §1",
+        "From 2016 on nodes can be placed in sites, racks and chassis. A role fails over within its site first. The preferred site gets the roles when the cluster starts, and wins a tie of votes.",
+        "“Site-aware Failover Clusters in Windows Server 2016”, clustering team blog; “Fault domain awareness”, windowsserverdocs",
+    ),
+    rule(
+        "memory §1",
+        "A VM with dynamic memory starts with its startup memory and grows with its demand. A live migration needs room for what it has now.",
+        "Azure/AzureLocal-Supportability, pull request 326",
+    ),
+    rule(
+        "space §1",
+        "Dynamic disks and the files of checkpoints grow as the guest writes. When less than 200 MB are free, Hyper-V pauses the VM until you resume it. A VM that is being backed up cannot be moved.",
+        "B. Armstrong on Paused-Critical, 2009-04-22; Hyper-V troubleshooting guidance, SupportArticles-docs",
+    ),
+    rule(
+        "letters §1",
+        "Hyper-V remembers a pass-through disk by its number and a file by its drive letter. Numbers can change at a restart, and a letter can be taken on another node.",
+        "ceph/ceph, pull request 43079; FailoverClusterDsc, issue 199, which does not establish the cause",
+    ),
+    rule(
+        "directory §1",
+        "The cluster name needs its computer object and its DNS record; roles run on without them. A restored object has to be repaired. Up to 2008 R2 a cluster does not start without a domain controller.",
+        "KB 950805, SupportArticles-docs; “Cluster Shared Volumes without Active Directory”, workinghardinit",
+    ),
+    rule(
+        "directory §2",
+        "Kerberos accepts clocks that differ by five minutes. Outside a cluster, a live migration needs you signed in on the source, or Kerberos with constrained delegation.",
+        "“Set up hosts for live migration without Failover Clustering”, windowsserverdocs",
+    ),
+    rule(
+        "updating §1",
+        "Cluster-Aware Updating drains, patches, restarts and resumes one node at a time.",
+        "“Cluster-Aware Updating overview”, windowsserverdocs",
+    ),
+    rule(
+        "upgrade §6",
+        "A VM keeps its generation for ever, and its configuration version until you raise it while the VM is off. 2022 and 2025 run version 8.0 and later.",
+        "“Upgrade virtual machine version in Hyper-V”, windowsserverdocs",
+    ),
+    rule(
         "upgrade §1",
-        "A cluster of 2012 R2 or later is upgraded node by node: the next version joins, and both run together for a while. The lab does not model that yet.",
+        "A cluster of 2012 R2 or later is upgraded node by node: the next version joins, and both run together for a while. New features come when the functional level is raised, and then there is no way back.",
         "“Cluster Operating System Rolling Upgrade”, windowsserverdocs",
     ),
     rule(

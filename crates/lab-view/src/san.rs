@@ -322,7 +322,7 @@ fn volume(world: &World, id: LunId, name: &Name) -> VolumeRow {
     let view = lun_view(world, id);
     let csv = if let LunPurpose::Csv(csv, _) = view.purpose { Some(csv) } else { None };
     let mode = |host| Some((world.host_name(host), world.csv_mode(host, csv?)?));
-    let used = world.luns[id].volume().map(|volume| volume.used);
+    let used = world.luns[id].volume().map(|_| world.used_space(id));
     let user = world.user_of(id);
     VolumeRow {
         lun: id,

@@ -232,6 +232,7 @@ pub const fn mode_word(mode: CsvMode) -> &'static str {
 pub const fn mode_words(mode: CsvMode) -> &'static str {
     match mode {
         CsvMode::Direct => "over its own path",
+        CsvMode::FileSystem(RedirectCause::Refs) => "through the coordinator node: ReFS is always redirected",
         CsvMode::FileSystem(RedirectCause::UserRequest) => {
             "through the coordinator node: redirected access is turned on"
         }

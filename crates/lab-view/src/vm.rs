@@ -108,7 +108,7 @@ pub fn vm(world: &World, id: VmId) -> Option<VmView> {
         name: vm.name.clone(),
         state: vm_state(world, id),
         host: world.vm_place(id),
-        memory: vm.memory,
+        memory: vm.assigned,
         path: vm.path.clone(),
         csv: match vm.home {
             VmHome::Csv(csv) => Some(csv),

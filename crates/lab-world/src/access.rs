@@ -43,7 +43,11 @@ impl World {
     /// Refuses a host that consoles elsewhere cannot administer (S2-14).
     pub fn admit_remote(&self, host: HostId) -> Result<(), Refusal> {
         let machine = self.hosts.get(host).ok_or(Refusal::Gone)?;
-        if machine.remote { Ok(()) } else { Err(HostRefusal::NoRemoteAccess(machine.name.clone()).into()) }
+        if machine.remote {
+            self.admit_clock(host)
+        } else {
+            Err(HostRefusal::NoRemoteAccess(machine.name.clone()).into())
+        }
     }
 
     /// Up to 2012 R2 nodes are in the domain (facts: validation §5); later they may all be in a workgroup (facts: versions,
@@ -58,10 +62,5 @@ impl World {
         }
         let mixed = hosts.iter().any(|host| self.hosts[*host].domain);
         if mixed { Err(HostRefusal::MixedDomain(outside.name.clone()).into()) } else { Ok(()) }
-    }
-
-    /// True if two hosts trust each other with a running VM: without a domain none of these versions has a way to.
-    pub(crate) fn trusted(&self, a: HostId, b: HostId) -> bool {
-        self.hosts[a].domain && self.hosts[b].domain
     }
 }

@@ -92,7 +92,7 @@ impl World {
     /// A group's name.
     pub fn group_name(&self, group: GroupId) -> Name {
         let label = self.clusters.values().find_map(|cluster| cluster.labels.get(&group));
-        label.cloned().unwrap_or_else(|| format!("{group}").into())
+        label.or(self.former_groups.get(&group)).cloned().unwrap_or_else(|| format!("{group}").into())
     }
 
     pub(crate) fn admit_start_service(&self, host: HostId) -> Result<(), Refusal> {
@@ -226,7 +226,7 @@ impl World {
     }
 
     /// The service that leads the view which answers.
-    fn leading(&self) -> Option<&ClusterService> {
+    pub fn leading(&self) -> Option<&ClusterService> {
         let leader = self.hosts[self.answering()?].service()?.leader()?;
         self.hosts[self.host_of(leader)?].service().filter(|service| service.leader() == Some(leader))
     }
@@ -246,7 +246,7 @@ impl World {
     /// Starts the service process; it joins or forms by itself.
     pub(crate) fn start_service(&mut self, host: HostId, mode: StartMode, cx: &mut Cx<'_>) {
         let Some(member) = &self.hosts[host].membership else { return };
-        if member.service.is_none() {
+        if member.service.is_none() && self.finds_directory(host, mode, cx) {
             let stored = Some(lab_cluster::Database::clone(&member.stored));
             self.launch(host, stored, Input::Start(mode), cx);
         }
@@ -265,12 +265,14 @@ impl World {
         member.late = false;
         (member.adapters, member.looked) = (None, None);
         member.service = Some(ClusterService::new(member.node, stored));
-        member.heartbeats = [false, true].map(|across| member.stored.heartbeat(across));
+        member.heartbeats = member.stored.heartbeats();
         let outer = cx.cause();
         cx.emit_as_cause(Event::ServiceStarted(host));
         self.forget_routes(host);
         self.tell_adapters(host, cx);
         self.feed(host, first, cx);
+        self.feed(host, Input::Version(self.hosts[host].era), cx);
+        self.tell_time(host, cx);
         self.tell_memory(host, cx);
         self.show_kept_vms(host, cx);
         self.paths_of_changed(&[host], cx);
@@ -364,7 +366,8 @@ impl World {
                 Note::GroupOwner { group, .. }
                 | Note::GroupState { group, .. }
                 | Note::GroupFailed { group, .. }
-                | Note::MoveFailed { group, .. },
+                | Note::MoveFailed { group, .. }
+                | Note::Role(group, _),
             ) => Some(*group),
             Out::Service { group, .. } => Some(*group),
             Out::Vm { vm, .. } => self.vms.get(*vm)?.group,
@@ -508,7 +511,7 @@ impl World {
     }
 
     /// What it kept while it was cut off ends with its membership.
-    fn evicted(&mut self, host: HostId, cx: &mut Cx<'_>) {
+    pub(crate) fn evicted(&mut self, host: HostId, cx: &mut Cx<'_>) {
         for vm in self.kept_on(host) {
             self.stop_instance(vm, host, VmStop::IsolationOver, cx);
         }
@@ -516,6 +519,13 @@ impl World {
         if let Some(cluster) = self.clusters.get_mut(member.cluster) {
             cluster.nodes.remove(&member.node);
             cluster.former.insert(member.node, (host, cx.now()));
+        }
+        if self.hosts[host].power == Power::Off {
+            self.set_leftover(
+                host,
+                self.clusters.get(member.cluster).map(|cluster| cluster.name.clone()),
+                cx,
+            );
         }
         self.routes.retain(|(listener, speaker, _), _| *listener != host && *speaker != host);
     }
@@ -585,8 +595,10 @@ fn is_done(database: &lab_cluster::Database, order: &Order, open: &[Order]) -> b
         Order::AddGroup(id, group) => {
             // The role that still has the disk gives it back with another order.
             let gives = |role: &GroupId, lun| {
-                open.iter()
-                    .any(|open| matches!(open, Order::ChangeKind(id, kind) if id == role && !kind.holds(lun)))
+                open.iter().any(|open| {
+                    matches!(open, Order::ChangeKind(id, kind) if id == role && !kind.holds(lun))
+                        || *open == Order::RemoveGroup(*role)
+                })
             };
             let has = |lun| {
                 let mut groups = database.groups.iter();
@@ -601,7 +613,11 @@ fn is_done(database: &lab_cluster::Database, order: &Order, open: &[Order]) -> b
             group.kind == *kind || kind.is_role() && holds(&group.kind) == holds(kind)
         }),
         Order::AddNode(node) => database.nodes.contains_key(node),
-        Order::RemoveGroup(_)
+        Order::RemoveGroup(id) => !database.groups.contains_key(id),
+        Order::OnlineAlone(_)
+        | Order::ChangeSet(..)
+        | Order::ChangeDomain(_)
+        | Order::RaiseLevel(_)
         | Order::Online(_)
         | Order::Offline(_)
         | Order::Move { .. }

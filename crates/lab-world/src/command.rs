@@ -474,6 +474,8 @@ pub enum Command {
     AddService(crate::service::ServiceSpec),
     /// A command to the cloud.
     Cloud(crate::cloud::CloudCommand),
+    /// Upkeep of VMs, hosts and clusters.
+    Upkeep(crate::upkeep::Upkeep),
 }
 
 /// A change of whose member a machine is (S2-14 to S2-16).

@@ -13,6 +13,7 @@ use crate::command::{ArrayKind, Feature, SwitchKind};
 use crate::event::Event;
 use crate::refusal::{ClusterRefusal, Refusal, StorageRefusal};
 use crate::state::{ClusterInfo, Csv, Host, Lun, Membership, NetworkRole, VmHome, WitnessShare};
+use crate::upkeep::NameState;
 use crate::version::admit_in_cluster;
 use crate::world::{Cx, World};
 
@@ -29,6 +30,7 @@ impl World {
             }
             self.admit_has_feature(*host, Feature::FailoverClustering)?;
             self.admit_remote(*host)?;
+            self.admit_no_leftover(*host)?;
         }
         self.admit_domains(hosts)?;
         let era = self.hosts[hosts[0]].era;
@@ -60,8 +62,13 @@ impl World {
         let nodes: Map<NodeId, HostId> = (1..).map(NodeId).zip(hosts.iter().copied()).collect();
         cx.emit_as_cause(Event::ClusterCreated);
         let era = self.hosts[hosts[0]].era;
-        let cluster = self.clusters.insert(ClusterInfo {
+        self.disabled_accounts.retain(|account| !account.is(name.as_str()));
+        // Commands that name no cluster go to the first, so a destroyed first cluster passes its number on.
+        let cluster = self.clusters.insert_first(ClusterInfo {
             name,
+            name_state: NameState::Online,
+            needs_repair: false,
+            updating: None,
             networks: self.network_roles(hosts),
             migration_networks: Vec::new(),
             nodes: nodes.clone(),
@@ -287,6 +294,7 @@ impl World {
         if self.disk_group(lun).is_none() || self.has_service(lun) {
             return Err(Refusal::DiskNotAvailable(disk.name.clone()));
         }
+        admit_file_system(disk, database.era)?;
         if disk.volume().is_some() { Ok(()) } else { Err(Refusal::DiskNotFormatted(disk.name.clone())) }
     }
 
@@ -379,6 +387,7 @@ impl World {
             Some(lun) => self.add_role_on_disk(vm, lun, cx),
             None => self.add_own_role(vm, cx),
         }
+        self.tell_memory(self.vms[vm].registered, cx);
         // The wizard reads the settings, too; where a disk is not fit for the cluster yet, a refresh must follow.
         if !self.vms[vm].pass_through.is_empty() && self.admit_refresh_vm(vm).is_ok() {
             self.refresh_vm(vm, cx);
@@ -444,6 +453,7 @@ impl World {
             Some(Witness::Disk(lun)) => {
                 self.admit_shared_disk(lun)?;
                 let disk = &self.luns[lun];
+                admit_file_system(disk, database.era)?;
                 if disk.size < WITNESS_MIN {
                     return Err(Refusal::WitnessTooSmall(disk.name.clone()));
                 }
@@ -477,4 +487,9 @@ impl World {
             None => Ok(()),
         }
     }
+}
+
+/// A shared volume or a witness may be ReFS from 2012 R2 on.
+fn admit_file_system(disk: &Lun, era: Era) -> Result<(), Refusal> {
+    if disk.is_refs() { crate::version::admit_on_host(era, |rules| rules.refs_in_clusters) } else { Ok(()) }
 }

@@ -26,7 +26,8 @@ impl World {
         let over = self.carries_for(coordinator, host, volume.lun);
         Some(match (own_path, over) {
             (true, true) if volume.redirected => CsvMode::FileSystem(RedirectCause::UserRequest),
-            (true, _) if !volume.redirected => CsvMode::Direct,
+            (_, true) if self.luns[volume.lun].is_refs() => CsvMode::FileSystem(RedirectCause::Refs),
+            (true, _) if !volume.redirected && !self.luns[volume.lun].is_refs() => CsvMode::Direct,
             // Redirection below the file system came with 2012 (facts: storage §6).
             (false, true) if host_rules(era).redirects_blocks => CsvMode::Block,
             (false, true) => CsvMode::FileSystem(RedirectCause::NoDiskConnectivity),

@@ -44,6 +44,7 @@ impl World {
         digest.plain(&(&self.faults, &self.armed));
         digest.plain(&(&self.storage_cut, self.storage_changes));
         digest.plain(&self.flaps);
+        digest.plain(&(&self.former_groups, &self.disabled_accounts, &self.controllers, &self.scheduled));
         digest.plain(&self.fabric_paths);
         digest.plain(&self.routes);
     }
@@ -52,7 +53,7 @@ impl World {
         for (id, vm) in self.vms.iter() {
             digest.plain(&(id, &vm.name, vm.memory, vm.home, &vm.path, vm.vhd, &vm.switch, &vm.pass_through));
             digest.plain(&(vm.disk_load, vm.disk_rate));
-            digest.plain(&vm.moving);
+            digest.plain(&(&vm.moving, vm.assigned, &vm.config, &vm.files));
             digest.plain(&(&vm.hbas, &vm.san, vm.uses_set_b, vm.guest));
             digest.plain(&(vm.registered, vm.runs, &vm.saved, vm.dvd, vm.compatible, vm.group, vm.work));
             vm.writer.write(digest);

@@ -12,7 +12,7 @@ use crate::state::{Disk, Partition, PartitionTable, VmHome, Volume};
 use crate::world::{Cx, World};
 
 /// An MBR partition table ends here (facts: storage §4).
-const MBR_LIMIT: Bytes = Bytes::gib(2 * 1_024);
+pub(crate) const MBR_LIMIT: Bytes = Bytes::gib(2 * 1_024);
 /// What NTFS takes of an empty volume. Assumed.
 const NTFS_OVERHEAD: Bytes = Bytes::mib(100);
 
@@ -178,7 +178,7 @@ impl World {
         let size = lun.size;
         let partition = lun.table.as_mut().and_then(|table| table.partition.as_mut());
         partition.expect("an admitted volume has its partition").volume =
-            Some(Volume { label, writers, damaged: false, used: NTFS_OVERHEAD });
+            Some(Volume { label, writers, damaged: false, is_refs: false, used: NTFS_OVERHEAD });
         // A full format writes every block (S3-59).
         let whole = self.write_blocks(id, if full { size } else { NTFS_OVERHEAD }, cx);
         if whole {
@@ -188,9 +188,27 @@ impl World {
             table.partition.as_mut().expect("it was just formatted").volume = None;
         }
     }
+
+    pub(crate) fn admit_refs(&self, host: HostId, disk: u32) -> Result<(), Refusal> {
+        self.admit_format(host, disk)?;
+        crate::version::admit_on_host(self.hosts[host].era, |rules| rules.refs)
+    }
+
+    pub(crate) fn format_refs(&mut self, host: HostId, disk: u32, label: Name, full: bool, cx: &mut Cx<'_>) {
+        self.format_volume(host, disk, label, full, cx);
+        if let Some(volume) = self.luns[self.hosts[host].disks[&disk].lun].volume_mut() {
+            volume.is_refs = true;
+        }
+    }
 }
 
 impl crate::state::Lun {
+    /// True if it is formatted with ReFS.
+    #[must_use]
+    pub fn is_refs(&self) -> bool {
+        self.volume().is_some_and(|volume| volume.is_refs)
+    }
+
     /// The NTFS volume on it, if there is one.
     pub fn volume(&self) -> Option<&Volume> {
         self.table.as_ref()?.partition.as_ref()?.volume.as_ref()

@@ -202,6 +202,8 @@ pub enum Due {
     Converge,
     /// A timer of the management server.
     Cloud(lab_cloud::Timer),
+    /// Periodic work and timeouts of upkeep.
+    Upkeep(crate::upkeep::UpkeepDue),
 }
 
 impl Due {
@@ -231,6 +233,7 @@ impl Due {
             | Self::Strike(_)
             | Self::Mirrored { .. }
             | Self::Shares
+            | Self::Upkeep(_)
             | Self::Converge
             | Self::Cloud(_)
             | Self::Transfer { .. } => None,

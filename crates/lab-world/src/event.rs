@@ -613,6 +613,8 @@ pub enum Event {
     Service(ServiceId, crate::service::ServiceEvent),
     /// Something happened in the cloud.
     Cloud(crate::cloud::CloudEvent),
+    /// Upkeep of VMs, hosts and clusters.
+    Upkeep(crate::upkeep::UpkeepEvent),
 }
 
 /// Why a VM stopped.
@@ -638,4 +640,6 @@ pub enum VmStop {
     StorageLost,
     /// An administrator made its resource fail.
     MadeToFail,
+    /// The cluster ended it after a health check.
+    Terminated,
 }

@@ -1,6 +1,8 @@
 //! How the event viewer files each event: its number, level and source (facts: events).
 
-use lab_cluster::{Drain, InterfaceState, NetworkState, Note, StopReason, Witness};
+use lab_cluster::{
+    Decision, Drain, InterfaceState, NetworkState, Note, StopReason, VmFailure, Wait, Witness,
+};
 use lab_kernel::SimDuration;
 
 use crate::cloud::CloudEvent;
@@ -8,6 +10,7 @@ use crate::event::{Event, VmStop};
 use crate::guest_os::GuestEvent;
 use crate::service::ServiceEvent;
 use crate::state::{CsvMode, RedirectCause};
+use crate::upkeep::{NameState, Stage, UpkeepEvent};
 
 /// How bad an event is, in the words of the event viewer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -117,6 +120,7 @@ impl Event {
             Self::Guest(_, GuestEvent::Halted) | Self::Service(_, ServiceEvent::Failed(..)) => lab(Error),
             Self::Service(_, ServiceEvent::Down(_) | ServiceEvent::Dropped(_)) => lab(Warning),
             Self::Guest(..) | Self::Service(..) => lab(Information),
+            Self::Upkeep(event) => of_upkeep(event),
             Self::Cloud(event) => of_cloud(event),
             Self::NetworkRoleSet { .. } => unnumbered(Information, CLUSTER),
             Self::PowerCut(_)
@@ -133,7 +137,9 @@ impl Event {
                 unnumbered(Information, CLUSTER)
             }
             Self::CsvModeChanged { mode, .. } => match mode {
-                CsvMode::Direct | CsvMode::Paused | CsvMode::FileSystem(RedirectCause::UserRequest) => {
+                CsvMode::Direct
+                | CsvMode::Paused
+                | CsvMode::FileSystem(RedirectCause::UserRequest | RedirectCause::Refs) => {
                     unnumbered(Information, CLUSTER)
                 }
                 CsvMode::Block | CsvMode::FileSystem(RedirectCause::NoDiskConnectivity) => {
@@ -192,6 +198,7 @@ impl Event {
                 | VmStop::GuestCrashed
                 | VmStop::StorageLost
                 | VmStop::MadeToFail
+                | VmStop::Terminated
                 | VmStop::IsolationOver => unnumbered(Error, VMMS),
                 VmStop::TurnedOff | VmStop::ShutDown | VmStop::Saved | VmStop::MovedAway => {
                     unnumbered(Information, VMMS)
@@ -224,6 +231,18 @@ fn note_filing(note: &Note) -> Filing {
         Note::ReservationLost(_) => file(1038, Error, CLUSTER),
         Note::GroupFailed { .. } => file(1069, Error, CLUSTER),
         Note::AntiAffinityConflict(_) => file(1639, Warning, CLUSTER),
+        Note::Role(_, Decision::PreemptedBy(_)) => file(1251, Warning, CLUSTER),
+        Note::Role(_, Decision::NetworkCritical(_)) => file(1255, Error, CLUSTER),
+        Note::Role(_, Decision::FailsBack(_)) => file(1154, Information, CLUSTER),
+        Note::Role(_, Decision::Waits(Wait::Retry, _)) => file(1205, Error, CLUSTER),
+        Note::Role(_, Decision::Waits(Wait::Memory, _) | Decision::ProviderOverdue) => {
+            unnumbered(Warning, CLUSTER)
+        }
+        Note::Role(_, Decision::Waits(..) | Decision::WaitedEnough(_) | Decision::Balanced(_)) => {
+            unnumbered(Information, CLUSTER)
+        }
+        Note::NewerNode(_) => file(1548, Warning, CLUSTER),
+        Note::LevelRaised(_) => file(1594, Information, CLUSTER),
         Note::LeftFailed(_) => file(1254, Error, CLUSTER),
         Note::MoveFailed { .. } => file(21502, Error, HA),
         Note::NodeIsolated(_) => file(1673, Warning, CLUSTER),
@@ -278,5 +297,37 @@ fn of_cloud(event: &CloudEvent) -> Filing {
         ) => logged(Level::Warning),
         CloudEvent::Log(_) | CloudEvent::Server(_) => logged(Level::Information),
         CloudEvent::Agent(..) | CloudEvent::Wrong(_) | CloudEvent::Right(..) => lab(Level::Information),
+    }
+}
+
+fn of_upkeep(event: &UpkeepEvent) -> Filing {
+    use Level::{Critical, Error, Information, Warning};
+    match event {
+        UpkeepEvent::Unhealthy(_, _, VmFailure::Application) => file(1250, Error, CLUSTER),
+        UpkeepEvent::Unhealthy(_, _, VmFailure::Deadlock) => file(1230, Error, CLUSTER),
+        UpkeepEvent::MonitorRestarted(_) => file(1146, Critical, CLUSTER),
+        UpkeepEvent::Name(_, NameState::Failed(VmFailure::NameAccount)) => file(1207, Error, CLUSTER),
+        UpkeepEvent::Name(_, NameState::Failed(_)) => file(1069, Error, CLUSTER),
+        UpkeepEvent::Unhealthy(..)
+        | UpkeepEvent::NoDirectory(_)
+        | UpkeepEvent::Updating(_, Stage::Failed) => unnumbered(Error, CLUSTER),
+        UpkeepEvent::RoleRemoved(_) => file(1159, Information, CLUSTER),
+        UpkeepEvent::DiskRemoved(_) => file(1157, Information, CLUSTER),
+        UpkeepEvent::Name(..) | UpkeepEvent::Updating(..) | UpkeepEvent::ClusterRemoved(_) => {
+            unnumbered(Information, CLUSTER)
+        }
+        UpkeepEvent::VolumeFull(..) => unnumbered(Error, VMMS),
+        UpkeepEvent::VmRemoved(_) => file(13003, Information, VMMS),
+        UpkeepEvent::Renumbered(..) | UpkeepEvent::DiskTest(_, true) | UpkeepEvent::Leftover(_, true) => {
+            lab(Warning)
+        }
+        UpkeepEvent::Vm(..)
+        | UpkeepEvent::Memory(..)
+        | UpkeepEvent::Trust(..)
+        | UpkeepEvent::Upgraded(..)
+        | UpkeepEvent::LetterSet(..)
+        | UpkeepEvent::LunExtended(..)
+        | UpkeepEvent::DiskTest(_, false)
+        | UpkeepEvent::Leftover(_, false) => lab(Information),
     }
 }

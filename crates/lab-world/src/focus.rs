@@ -126,6 +126,7 @@ impl World {
     /// The cluster that a command names, by itself or through a thing that belongs to one.
     pub fn cluster_named_by(&self, command: &Command) -> Option<ClusterId> {
         match command {
+            Command::Upkeep(command) => self.cluster_of_upkeep(command),
             Command::In { cluster, .. } => Some(*cluster),
             Command::Cluster(order) => self.cluster_of_group(order.group()?),
             Command::ClusterAt { host, .. }
@@ -205,6 +206,7 @@ impl Command {
                 | Self::SetNetworkRole { .. }
                 | Self::SetMigrationNetworks(_)
         ) || matches!(self, Self::AddService(spec) if spec.machines.is_empty())
+            || matches!(self, Self::Upkeep(command) if command.is_for_cluster())
     }
 
     /// The command without the cluster that it is addressed to.

@@ -4,7 +4,7 @@ use lab_units::map::{Map, Set};
 
 use lab_cluster::{Witness, host_rules};
 use lab_kernel::{SimDuration, SimTime};
-use lab_units::{ArrayId, BitsPerSec, Bytes, HostId, LunId, Name, Shared, TargetId};
+use lab_units::{ArrayId, BitsPerSec, Bytes, Era, HostId, LunId, Name, Shared, TargetId};
 
 use crate::command::{ArrayKind, ArraySpec, HostSpec, LunSpec, NetworkSpec, NicSpec, PathPolicy, TargetSpec};
 use crate::event::Event;
@@ -14,6 +14,7 @@ use crate::refusal::{GuestRefusal, HostRefusal, Quantity, Refusal, StorageRefusa
 use crate::scsi::{Abilities, LogicalUnit};
 use crate::state::{Array, Host, Lun, Network, Nic, Power, Target};
 use crate::transport::Transport;
+use crate::upkeep::Trust;
 use crate::world::{Cx, World};
 
 /// More would be no lab any more; every table of the page is made for these (product: numbers to meet).
@@ -53,6 +54,15 @@ pub(crate) fn admit_once<T: Copy + Eq>(list: &[T], name: impl Fn(T) -> Name) -> 
 
 fn admit_count(count: usize, limit: usize) -> Result<(), Refusal> {
     admit_range(count, 0, limit - 1, Quantity::Count)
+}
+
+/// Whether this version of Windows runs on such a machine.
+pub(crate) fn admit_hardware(era: Era, memory: Bytes, cores: u32, processor: &Name) -> Result<(), Refusal> {
+    let rules = host_rules(era);
+    admit_range(memory, Bytes::mib(32), rules.memory, Quantity::Memory(era))?;
+    admit_range(cores, 1, rules.processors, Quantity::Cores(era))?;
+    let fits = !rules.only_64_bit || crate::processor::abilities(processor.as_str()).wide;
+    if fits { Ok(()) } else { Err(HostRefusal::Only64Bit(era).into()) }
 }
 
 impl Network {
@@ -103,6 +113,8 @@ impl Host {
             transport: Transport::of(spec.era),
             path_policy: PathPolicy::default(),
             restarting: false,
+            trust: Trust::default(),
+            leftover: None,
             skeletons_until: SimTime::ZERO,
             guest: None,
         }
@@ -145,11 +157,7 @@ impl World {
     pub(crate) fn admit_host(&self, spec: &HostSpec) -> Result<(), Refusal> {
         self.admit_computer_name(&spec.name)?;
         admit_count(self.hosts.len(), MAX_HOSTS)?;
-        let rules = host_rules(spec.era);
-        admit_range(spec.memory, Bytes::mib(32), rules.memory, Quantity::Memory(spec.era))?;
-        admit_range(spec.cores, 1, rules.processors, Quantity::Cores(spec.era))?;
-        let fits = !rules.only_64_bit || crate::processor::abilities(spec.processor.as_str()).wide;
-        if fits { Ok(()) } else { Err(HostRefusal::Only64Bit(spec.era).into()) }
+        admit_hardware(spec.era, spec.memory, spec.cores, &spec.processor)
     }
 
     pub(crate) fn add_host(&mut self, spec: HostSpec, cx: &mut Cx<'_>) {

@@ -127,6 +127,7 @@ impl World {
             }
         }
         self.forget_disks(host);
+        self.renumber_disks(host, cx);
         self.merge_disks(host);
         self.rescan(host, cx);
     }

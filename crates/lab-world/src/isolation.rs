@@ -58,7 +58,7 @@ impl World {
         }
     }
 
-    fn clustered_on(&self, host: HostId) -> Vec<VmId> {
+    pub(crate) fn clustered_on(&self, host: HostId) -> Vec<VmId> {
         let clustered = |vm: &VmId| self.vms.get(*vm).is_some_and(|vm| vm.group.is_some());
         self.hosts[host].instances.keys().copied().filter(clustered).collect()
     }

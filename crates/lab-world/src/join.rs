@@ -1,28 +1,16 @@
 //! A host becomes a node of a cluster that runs: the wizard numbers it, the leader adds and welcomes it, and the welcome
 //! starts its cluster service (facts: membership §6).
 
-use lab_cluster::{Database, Input, Message, Order, may_be_mixed};
+use lab_cluster::{Database, Input, Message, Order};
 use lab_kernel::SimTime;
-use lab_units::{Era, HostId, NodeId, NodeSet};
+use lab_units::{HostId, NodeId, NodeSet};
 
 use crate::command::Feature;
 use crate::event::Event;
 use crate::refusal::{ClusterRefusal, Refusal};
-use crate::state::{Host, Membership, Power};
+use crate::state::{Membership, Power};
 use crate::timing;
 use crate::world::{Cx, World};
-
-/// Refuses a host with another version than the cluster, and says so where Windows takes it (facts: upgrade §1).
-fn admit_version(machine: &Host, cluster: Era) -> Result<(), Refusal> {
-    if machine.era == cluster {
-        return Ok(());
-    }
-    let own = machine.era;
-    match may_be_mixed(own, cluster) {
-        true => Err(ClusterRefusal::NeighbourVersion { host: machine.name.clone(), own, cluster }.into()),
-        false => Err(Refusal::MixedVersions),
-    }
-}
 
 impl World {
     pub(crate) fn admit_add_node(&self, host: HostId, now: SimTime) -> Result<(), Refusal> {
@@ -37,7 +25,8 @@ impl World {
         self.admit_domains(&members)?;
         let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;
         let era = database.era;
-        admit_version(machine, era)?;
+        self.admit_version(host, machine.era, era)?;
+        self.admit_no_leftover(host)?;
         let limit = lab_cluster::rules(era).max_nodes;
         if cluster.nodes.len().max(database.nodes.len()) >= limit as usize {
             return Err(Refusal::TooManyNodes { era, limit });

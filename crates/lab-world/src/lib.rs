@@ -20,6 +20,7 @@ pub mod service;
 pub mod share;
 pub mod state;
 pub mod timing;
+pub mod upkeep;
 pub mod validate;
 pub mod world;
 

@@ -2,9 +2,11 @@
 //! memory that is there for the VMs of the cluster.
 
 use lab_cluster::{Adapter, Adapters, Input};
+use lab_kernel::{SimDuration, SimTime};
 use lab_units::{Bytes, HostId, NetworkId, VmId};
 
 use crate::state::NetworkRole;
+use crate::upkeep::UpkeepDue;
 use crate::world::{Cx, World};
 
 impl World {
@@ -13,6 +15,7 @@ impl World {
         if self.hosts.get(host).is_none_or(|machine| machine.service().is_none()) {
             return;
         }
+        self.watch_networks(host, cx);
         let adapters = self.adapters_of(host);
         let Some(member) = &mut self.hosts[host].membership else { return };
         if member.adapters.as_ref() != Some(&adapters) {
@@ -42,10 +45,10 @@ impl World {
     /// Tells the service how much memory its host has for the VMs of the cluster.
     pub(crate) fn tell_memory(&mut self, host: HostId, cx: &mut Cx<'_>) {
         let machine = &self.hosts[host];
-        let is_other = |vm: &VmId| self.vms.get(*vm).is_none_or(|vm| vm.group.is_none());
-        let others = machine.instances.iter().filter(|(vm, _)| is_other(vm));
-        let taken: Bytes = others.map(|(_, instance)| instance.memory).sum();
-        let memory = machine.memory.saturating_sub(taken);
+        // The cluster counts the startup memory of its own VMs, and nothing else.
+        let counted =
+            machine.instances.keys().filter_map(|vm| self.vms.get(*vm)).filter(|vm| vm.group.is_some());
+        let memory: Bytes = counted.map(|vm| vm.memory).chain([machine.free_memory()]).sum();
         if machine.service().is_some() {
             self.feed(host, Input::Memory(memory), cx);
         }
@@ -53,8 +56,24 @@ impl World {
 
     /// The same when a VM has come or gone that is none of the cluster's.
     pub(crate) fn memory_changed(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
-        if self.vms.get(vm).is_none_or(|vm| vm.group.is_none()) {
+        if self.vms.get(vm).is_none_or(|vm| vm.group.is_none() || vm.config.dynamic.is_some()) {
             self.tell_memory(host, cx);
+        }
+    }
+
+    /// Tells the cluster service the hour of the day. The lab's clock starts at midnight.
+    pub(crate) fn tell_time(&mut self, host: HostId, cx: &mut Cx<'_>) {
+        let hour = cx.now().since(SimTime::ZERO).as_millis() / 3_600_000 % 24;
+        self.feed(host, Input::Clock(hour as u32), cx);
+        self.at_next(SimDuration::from_secs(1_800), UpkeepDue::HalfHour, cx);
+    }
+
+    pub(crate) fn strike_half_hour(&mut self, cx: &mut Cx<'_>) {
+        for host in self.hosts.with_guests().ids().collect::<Vec<_>>() {
+            cx.set_cause(None);
+            if self.hosts[host].service().is_some() {
+                self.tell_time(host, cx);
+            }
         }
     }
 }

@@ -370,6 +370,7 @@ impl World {
         cx.emit(Event::MigrationReceived(id));
         self.set_instance(vm, to, InstanceState::Running);
         self.stop_instance(vm, from, VmStop::MovedAway, cx);
+        self.memory_changed(vm, to, cx);
         self.report(vm, to, VmReport::Arrived, cx);
         self.report(vm, from, VmReport::MigratedAway, cx);
         self.moment_came(Moment::Announcement, cx);

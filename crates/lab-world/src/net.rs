@@ -6,7 +6,7 @@
 
 use lab_cluster::{Heartbeat, Input};
 use lab_kernel::SimDuration;
-use lab_units::{BitsPerSec, ClusterId, HostId, Name, NetworkId, NicId};
+use lab_units::{BitsPerSec, ClusterId, HostId, Name, NetworkId, NicId, NodeId, NodeSet};
 
 use crate::due::Due;
 use crate::event::Event;
@@ -24,12 +24,30 @@ pub(crate) type RouteKey = (HostId, HostId, NetworkId);
 struct End {
     host: HostId,
     network: NetworkId,
-    /// How it beats and listens, within its subnet and across subnets.
-    heartbeats: [Option<Heartbeat>; 2],
+    /// How it beats and listens, as its own copy of the database says, while its service runs.
+    heartbeats: Option<[Heartbeat; 3]>,
+    node: Option<NodeId>,
+    /// The nodes in other sites.
+    remote: NodeSet,
     subnet: Option<u32>,
     port: Option<Port>,
     /// It stands still, and sends no beats.
     paused: bool,
+}
+
+impl End {
+    /// Sites go before subnets (facts: sites §1).
+    fn heartbeat_with(&self, other: &Self) -> Option<Heartbeat> {
+        let [near, routed, remote] = self.heartbeats?;
+        let is_remote = other.node.is_some_and(|node| self.remote.contains(node));
+        Some(if is_remote {
+            remote
+        } else if is_across(self.subnet, other.subnet) {
+            routed
+        } else {
+            near
+        })
+    }
 }
 
 impl World {
@@ -237,10 +255,13 @@ impl World {
 
     /// What a host does at its end of a network; read once, for there are thousands of routes.
     fn end(&self, host: HostId, network: NetworkId) -> End {
+        let driver = self.hosts[host].membership.as_ref();
         End {
             host,
             network,
-            heartbeats: [false, true].map(|across| self.heartbeat(host, across)),
+            heartbeats: driver.filter(|it| it.service.is_some()).map(|it| it.heartbeats),
+            node: driver.map(|it| it.node),
+            remote: driver.map_or(NodeSet::EMPTY, |it| it.remote),
             subnet: self.subnet(host, network),
             port: self.port(host, network),
             paused: self.is_paused(host),
@@ -249,12 +270,12 @@ impl World {
 
     fn route_changed(&mut self, listener: &End, speaker: &End, cx: &mut Cx<'_>) {
         let key = (listener.host, speaker.host, listener.network);
-        let across = is_across(listener.subnet, speaker.subnet);
-        let Some(bears) = listener.heartbeats[usize::from(across)] else { return self.hush(key, cx) };
+
+        let Some(bears) = listener.heartbeat_with(speaker) else { return self.hush(key, cx) };
         let network = &self.networks[listener.network];
         let carries = !speaker.paused
             && speaker.port.zip(listener.port).is_some_and(|(from, to)| from.reaches(to, network));
-        let beats = speaker.heartbeats[usize::from(across)].filter(|_| carries);
+        let beats = speaker.heartbeat_with(listener).filter(|_| carries);
         let (delay, window) = (beats.map(|beats| beats.delay), bears.window());
         let (latency, loss) = (network.latency, self.loss(key));
         let route = self.routes.entry(key).or_insert_with(|| Route::new(latency, window));
@@ -293,16 +314,9 @@ impl World {
     /// The longest time until a node notices that another one is silent, on the routes there are.
     pub fn detection_time(&self) -> SimDuration {
         let windows = self.routes.keys().filter_map(|(listener, speaker, network)| {
-            let across = self.across_subnets(*listener, *speaker, *network);
-            Some(self.heartbeat(*listener, across)?.window())
+            Some(self.end(*listener, *network).heartbeat_with(&self.end(*speaker, *network))?.window())
         });
         windows.max().unwrap_or(SimDuration::ZERO)
-    }
-
-    /// How a host beats and listens: as its own copy of the database says. `None` while its service does not run.
-    fn heartbeat(&self, host: HostId, across: bool) -> Option<Heartbeat> {
-        let driver = self.hosts[host].membership.as_ref().filter(|member| member.service.is_some())?;
-        Some(driver.heartbeats[usize::from(across)])
     }
 
     /// The service tells the network driver what its copy of the database says about heartbeats.
@@ -310,16 +324,11 @@ impl World {
         let member = self.hosts.get_mut(host).and_then(|machine| machine.membership.as_mut());
         let Some(member) = member else { return };
         let Some(database) = member.service.as_ref().and_then(|service| service.database()) else { return };
-        let heartbeats = [false, true].map(|across| database.heartbeat(across));
-        if member.heartbeats != heartbeats {
-            member.heartbeats = heartbeats;
+        let told = (database.heartbeats(), database.domains.in_other_sites(member.node));
+        if (member.heartbeats, member.remote) != told {
+            (member.heartbeats, member.remote) = told;
             self.routes_of_changed(&[host], cx);
         }
-    }
-
-    /// True if two hosts have addresses of different subnets on one network, with a router between them.
-    fn across_subnets(&self, a: HostId, b: HostId, network: NetworkId) -> bool {
-        is_across(self.subnet(a, network), self.subnet(b, network))
     }
 
     /// The subnet of a host's address on a network.

@@ -9,6 +9,7 @@ use lab_units::GroupId;
 
 use crate::command::Command;
 use crate::guest_os::GuestCommand;
+use crate::upkeep::Upkeep;
 use crate::world::World;
 
 impl World {
@@ -23,7 +24,7 @@ impl World {
             Command::AddArray(_) => _ = self.arrays.skip(),
             Command::AddLun(_) => _ = self.luns.skip(),
             Command::AddTarget(_) => _ = self.targets.skip(),
-            Command::AddVm(_) => _ = self.vms.skip(),
+            Command::AddVm(_) | Command::Upkeep(Upkeep::CreateVm(..)) => _ = self.vms.skip(),
             Command::CreateCluster { .. } if !self.clusters.is_empty() => _ = self.clusters.skip(),
             Command::Cloud(crate::cloud::CloudCommand::Call(lab_cloud::Call::Deploy(..))) => {
                 _ = self.vms.skip()

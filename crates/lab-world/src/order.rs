@@ -1,6 +1,7 @@
 //! Which orders the cluster takes: asked before one is given, and when a button is drawn.
 
 mod affinity;
+mod arrangement;
 mod groups;
 mod nodes;
 
@@ -58,13 +59,19 @@ impl World {
                 self.admit_owners(database, &nodes.iter().collect::<Vec<_>>())
             }
             Order::SetGroup(group, setting, value) => {
-                self.admit_setting(role(group)?)?;
-                let (property, high) = (setting.name(), setting.most());
-                match *value <= high {
-                    true => Ok(()),
-                    false => Err(Refusal::PropertyOutOfBounds { property, value: *value, low: 0, high }),
+                let group = role(group)?;
+                if setting.scope() != lab_cluster::policy::Scope::Resource {
+                    self.admit_setting(group)?;
                 }
+                admit_value(database.era, *setting, *value)
             }
+            Order::OnlineAlone(group) => {
+                admit_in_cluster(database.era, |rules| rules.affinity_rules)?;
+                self.admit_online(role(group)?, *group)
+            }
+            Order::ChangeSet(name, change) => self.admit_set(database, name, change),
+            Order::ChangeDomain(change) => self.admit_domain(database, change),
+            Order::RaiseLevel(era) => self.admit_raise_level(database, *era),
             Order::Fail { group, vm } => self.admit_fail(role(group)?, *group, *vm),
             Order::Pause { node, drain } => self.admit_pause(database, *node, *drain),
             Order::Drain { node, plan } => self.admit_drain(database, *node, *plan),
@@ -124,5 +131,17 @@ fn admit_property(era: Era, property: Property, value: u32) -> Result<(), Refusa
             Err(Refusal::PropertyNotInThisVersion { property: property.name(), era, since: property.since() })
         }
         false => Err(Refusal::PropertyOutOfBounds { property: property.name(), value, low, high }),
+    }
+}
+
+fn admit_value(era: Era, setting: lab_cluster::Setting, value: u32) -> Result<(), Refusal> {
+    let (property, (low, high), since) = (setting.name(), setting.bounds(), setting.since());
+    if era < since {
+        return Err(Refusal::PropertyNotInThisVersion { property, era, since });
+    }
+    if setting.takes(value) {
+        Ok(())
+    } else {
+        Err(Refusal::PropertyOutOfBounds { property, value, low, high })
     }
 }

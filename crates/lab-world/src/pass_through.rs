@@ -12,7 +12,7 @@ use lab_units::map::Set;
 use lab_units::{Bytes, HostId, LunId, Name, VmId};
 
 use crate::event::Event;
-use crate::refusal::{Refusal, StorageRefusal};
+use crate::refusal::{Refusal, StorageRefusal, UpkeepRefusal};
 use crate::state::{DiskVolumes, PassThrough, Vm, VmHome};
 use crate::world::{Cx, World};
 
@@ -47,6 +47,9 @@ impl World {
             let vm = self.vms[user].name.clone();
             return Err(StorageRefusal::DiskInUse { lun: lun.name.clone(), vm }.into());
         }
+        if ide && guest.config.is_generation_2 {
+            return Err(UpkeepRefusal::NoIde(guest.name.clone()).into());
+        }
         if ide && self.vm_instance(vm).is_some() {
             return Err(Refusal::VmNotOff(guest.name.clone()));
         }
@@ -64,7 +67,7 @@ impl World {
         let host = self.vm_place(vm);
         let lun = self.hosts[host].disks[&number].lun;
         self.vms[vm].registered = host;
-        self.vms[vm].pass_through.push(PassThrough { lun, ide, number });
+        self.vms[vm].pass_through.push(PassThrough { lun, ide, number, is_lost: false });
         cx.emit(Event::PassThrough { vm, lun, attached: true });
     }
 
@@ -80,7 +83,7 @@ impl World {
     /// The LUN that a VM uses under this number of its host; one that the host does not see any more keeps its number.
     fn attached(&self, vm: VmId, number: u32) -> Option<LunId> {
         let host = self.vm_place(vm);
-        let known = |disk: &PassThrough| self.disk_number(host, disk.lun).unwrap_or(disk.number) == number;
+        let known = |disk: &PassThrough| self.number_of(host, disk) == number;
         self.vms[vm].pass_through.iter().find(|disk| known(disk)).map(|disk| disk.lun)
     }
 
@@ -219,7 +222,7 @@ impl World {
 
     /// True if a host sees a disk and may write to it.
     fn is_usable(&self, host: HostId, disk: &PassThrough) -> bool {
-        self.disk_number(host, disk.lun).is_some() && self.may_write(host, disk.lun)
+        !disk.is_lost && self.disk_number(host, disk.lun).is_some() && self.may_write(host, disk.lun)
     }
 
     /// Refuses to start a VM whose host does not see, or may not write to, a disk that is passed through to it.
@@ -228,7 +231,7 @@ impl World {
         match guest.pass_through.iter().find(|disk| !self.is_usable(host, disk)) {
             Some(disk) => Err(StorageRefusal::DiskMissing {
                 vm: guest.name.clone(),
-                disk: self.disk_number(host, disk.lun).unwrap_or(disk.number),
+                disk: self.number_of(host, disk),
                 lun: self.luns[disk.lun].name.clone(),
                 host: self.host_name(host),
             }
@@ -239,7 +242,9 @@ impl World {
 
     /// True unless none of the VM's disks is one that the firmware starts from. A VM without a disk waits for one.
     pub fn boots(&self, guest: &Vm) -> bool {
-        let bootable = |disk: &PassThrough| disk.ide && self.luns[disk.lun].size < BOOT_LIMIT;
+        let bootable = |disk: &PassThrough| {
+            guest.config.is_generation_2 || disk.ide && self.luns[disk.lun].size < BOOT_LIMIT
+        };
         guest.vhd.is_some() || guest.pass_through.is_empty() || guest.pass_through.iter().any(bootable)
     }
 
@@ -273,6 +278,12 @@ impl World {
         !self.starves(vm)
             && self.reaches_home(host, guest.home)
             && guest.pass_through.iter().all(|disk| self.may_write(host, disk.lun))
+    }
+
+    /// The number by which a VM on this host knows its pass-through disk.
+    #[must_use]
+    pub fn number_of(&self, host: HostId, disk: &PassThrough) -> u32 {
+        self.disk_number(host, disk.lun).filter(|_| !disk.is_lost).unwrap_or(disk.number)
     }
 }
 

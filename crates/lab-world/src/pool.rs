@@ -3,7 +3,6 @@
 use lab_units::{ArrayId, Bytes, LunId, VmId};
 
 use crate::event::Event;
-use crate::state::VmHome;
 use crate::world::{Cx, World};
 
 impl World {
@@ -22,11 +21,7 @@ impl World {
     /// answer is assumed (facts: storage §2: unsourced).
     pub(crate) fn starves(&self, vm: VmId) -> bool {
         let guest = &self.vms[vm];
-        let home = match guest.home {
-            VmHome::Csv(csv) => self.csvs.get(csv).map(|csv| csv.lun),
-            VmHome::Lun(lun) => Some(lun),
-            VmHome::Local(_) => None,
-        };
+        let home = self.lun_of(guest);
         let full = |lun: LunId| {
             let disk = &self.luns[lun];
             disk.thin && disk.allocated < disk.size && self.pool_free(disk.array) == Bytes::ZERO

@@ -29,11 +29,11 @@ impl World {
         let here = |vm: &Vm| vm.registered == host && vm.group.is_none();
         let vms: Vec<_> = self.vms.iter().filter(|(_, vm)| here(vm)).map(|(id, _)| id).collect();
         self.end_moves_of(host, cx);
-        self.forget_faults(cx, |struck| match struck {
+        self.forget_faults(cx, &|struck| match struck {
             Struck::Host(other) => other == host,
             Struck::Nic(nic) => nics.contains(&nic),
             Struck::Vm(vm) => vms.contains(&vm),
-            Struck::Witness(_) | Struck::Array(_) | Struck::Network(_) => false,
+            Struck::Cluster(_) | Struck::Witness(_) | Struck::Array(_) | Struck::Network(_) => false,
         });
         self.register_roles_elsewhere(host);
         self.nics.remove_of(host);
@@ -68,7 +68,7 @@ impl World {
         }
     }
 
-    fn forget_faults(&mut self, cx: &mut Cx<'_>, concerned: impl Fn(Struck) -> bool) {
+    pub(crate) fn forget_faults(&mut self, cx: &mut Cx<'_>, concerned: &dyn Fn(Struck) -> bool) {
         let armed = self.armed.iter().flat_map(|armed| armed.faults.iter());
         let all: Vec<Fault> =
             self.faults.iter().chain(armed).copied().filter(|fault| concerned(fault.struck)).collect();

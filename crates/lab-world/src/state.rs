@@ -9,7 +9,7 @@ use lab_cluster::{Adapters, ClusterService, Database, Heartbeat, Order, Tag};
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::{
     ArrayId, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId, NodeId,
-    Shared, TargetId, VmId,
+    NodeSet, Shared, TargetId, VmId,
 };
 
 use crate::command::{
@@ -19,6 +19,7 @@ use crate::guest::{Memory, Writer};
 use crate::precopy::{Pass, Policy, Precopy, Reason};
 use crate::processor::Processor;
 use crate::scsi::LogicalUnit;
+use crate::upkeep::{Files, NameState, Trust, UpdatingRun, VmConfig};
 
 /// A machine that runs Windows: a host in the rack, or a guest.
 #[derive(Clone, Debug, Hash)]
@@ -79,6 +80,10 @@ pub struct Host {
     pub skeletons_until: SimTime,
     /// Its VM, if it is a guest.
     pub guest: Option<crate::guest_os::Guest>,
+    /// How it authenticates.
+    pub trust: Trust,
+    /// The cluster that evicted it while it was off, until it is cleaned.
+    pub leftover: Option<Name>,
 }
 
 /// Whether a host runs.
@@ -106,7 +111,9 @@ pub struct Membership {
     /// The database as it lies on the node's own disk while the service does not run.
     pub stored: Shared<Database>,
     /// What the service last told the network driver: the heartbeat within a subnet, and across subnets.
-    pub heartbeats: [Heartbeat; 2],
+    pub heartbeats: [Heartbeat; 3],
+    /// The nodes in other sites, as the network driver knows them.
+    pub remote: NodeSet,
     /// Since when the host is out of the cluster and keeps its VMs all the same (2016 and later).
     pub isolated: Option<SimTime>,
     /// The adapters of which the service was last told; `None`: it has just started.
@@ -134,7 +141,8 @@ impl Membership {
             cluster,
             node,
             service: None,
-            heartbeats: [false, true].map(|across| stored.heartbeat(across)),
+            heartbeats: stored.heartbeats(),
+            remote: NodeSet::EMPTY,
             stored,
             isolated: None,
             adapters: None,
@@ -380,6 +388,8 @@ pub struct Volume {
     pub damaged: bool,
     /// Bytes in use.
     pub used: Bytes,
+    /// ReFS, not NTFS.
+    pub is_refs: bool,
 }
 
 /// An iSCSI target.
@@ -446,6 +456,12 @@ pub struct Vm {
     pub layout: Memory,
     /// What its guest writes.
     pub writer: Writer,
+    /// The memory that it has, or will start with.
+    pub assigned: Bytes,
+    /// Its other settings.
+    pub config: VmConfig,
+    /// The files of its virtual disk.
+    pub files: Files,
 }
 
 /// A LUN that a VM uses whole.
@@ -457,6 +473,8 @@ pub struct PassThrough {
     pub ide: bool,
     /// Its number on the host on which it was attached.
     pub number: u32,
+    /// Since the disks were renumbered, that number leads nowhere.
+    pub is_lost: bool,
 }
 
 /// A way of a guest to a LUN of its own.
@@ -533,6 +551,8 @@ pub enum RedirectCause {
     UserRequest,
     /// The node lost its path (2008 R2).
     NoDiskConnectivity,
+    /// The volume is formatted with ReFS.
+    Refs,
 }
 
 /// A live migration, running or ended.
@@ -657,6 +677,12 @@ pub struct ClusterInfo {
     pub csv_enabled: bool,
     /// What wizards have ordered, as long as the cluster does not show it.
     pub open_orders: Vec<Order>,
+    /// The state of its name resource.
+    pub name_state: NameState,
+    /// Its computer object was deleted, and has not been repaired since.
+    pub needs_repair: bool,
+    /// Its last updating run.
+    pub updating: Option<UpdatingRun>,
 }
 
 /// What a network is used for (facts: membership §2).

@@ -13,7 +13,7 @@ use lab_units::{Bytes, HostId, Name, NetworkId, VmId};
 use crate::command::Feature;
 use crate::due::Due;
 use crate::event::Event;
-use crate::refusal::{GuestRefusal, Refusal, admitted};
+use crate::refusal::{GuestRefusal, Refusal, UpkeepRefusal, admitted};
 use crate::state::{Instance, InstanceState, Purpose, VmHome};
 use crate::timing;
 use crate::version::admit_on_host;
@@ -46,10 +46,12 @@ impl World {
         if vm.moving.is_some() || self.migration_of(id).is_some() || self.transfers.contains_key(&id) {
             return Err(Refusal::VmMoving(vm.name.clone()));
         }
+        self.admit_unheld(id)?;
         if self.vhds_of(id).next().is_some() {
             return Err(GuestRefusal::VhdStays(vm.name.clone()).into());
         }
         let home = self.home_of(to.unwrap_or(from), path)?;
+        self.admit_space(vm, home)?;
         match to {
             Some(to) => self.admit_shared_nothing(id, from, to),
             None if home == vm.home && vm.path == *path => Err(Refusal::AlreadySo),
@@ -80,9 +82,13 @@ impl World {
         if let Some(switch) = vm.switch.as_ref().filter(|name| !target.has_switch(name.as_str())) {
             return Err(Refusal::NoSuchSwitch { switch: switch.clone(), host: target.name.clone() });
         }
-        if target.free_memory() < vm.memory {
+        if target.free_memory() < vm.assigned {
             let (host, free) = (target.name.clone(), target.free_memory());
-            return Err(Refusal::NotEnoughMemory { host, free, needed: vm.memory });
+            return Err(Refusal::NotEnoughMemory { host, free, needed: vm.assigned });
+        }
+        self.admit_second_hop(from, to)?;
+        if !self.runs_version(to, vm.config.version) {
+            return Err(UpkeepRefusal::VersionNotSupported(vm.name.clone(), target.name.clone()).into());
         }
         if self.compatible(id, from, to).is_err() {
             return Err(Refusal::ProcessorsDiffer { from: self.host_name(from), to: target.name.clone() });
@@ -135,7 +141,7 @@ impl World {
 
     fn memory_follows(&mut self, vm: VmId, from: HostId, to: HostId, cx: &mut Cx<'_>) {
         let network = self.network_between(from, to).expect("the hosts were just found connected");
-        let (state, memory, run) = (InstanceState::Reserved, self.vms[vm].memory, self.vms[vm].runs);
+        let (state, memory, run) = (InstanceState::Reserved, self.vms[vm].assigned, self.vms[vm].runs);
         self.hosts[to].instances.insert(vm, Instance { state, memory, waiting: None, run });
         self.memory_changed(vm, to, cx);
         self.begin_copy(vm, from, to, network, cx);

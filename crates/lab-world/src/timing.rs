@@ -65,3 +65,27 @@ pub const GUEST_BOOT: SimDuration = SimDuration::from_secs(30);
 pub const SERVICE_STOP: SimDuration = SimDuration::from_secs(1);
 /// Load balancing spreads the clients of a silent member over the others “within 10 s” (facts: guest-clusters §7).
 pub const CONVERGENCE: SimDuration = SimDuration::from_secs(10);
+
+/// The longest start that a VM can be given.
+pub const LONGEST_START: SimDuration = SimDuration::from_secs(86_400);
+
+/// Time between two checks of protected networks; assumed to be that of IsAlive.
+pub const NETWORK_CHECK: SimDuration = SimDuration::from_secs(60);
+
+/// Virtual disks grow in steps of this length.
+pub const GROWTH: SimDuration = SimDuration::from_secs(10);
+
+/// The storage tests of one disk; assumed.
+pub const DISK_TEST: SimDuration = SimDuration::from_secs(90);
+
+/// Time between two looks of an updating run at its node; assumed.
+pub const UPDATE_POLL: SimDuration = SimDuration::from_secs(5);
+
+/// The installation of updates; assumed.
+pub const UPDATE_INSTALL: SimDuration = SimDuration::from_secs(300);
+
+/// How long an updating run waits for a node to come back: RebootTimeoutMinutes.
+pub const UPDATE_RESTART: SimDuration = SimDuration::from_secs(900);
+
+/// How long it waits for anything else; assumed.
+pub const UPDATE_STAGE: SimDuration = SimDuration::from_secs(86_400);

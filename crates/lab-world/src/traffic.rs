@@ -73,7 +73,10 @@ impl World {
             match sender {
                 Sender::Migration(id) => self.set_rate(id, rate, cut, cx),
                 Sender::Transfer(vm) => self.set_transfer_rate(vm, rate, cut, cx),
-                Sender::Load(vm) => self.vms[vm].disk_rate = rate,
+                Sender::Load(vm) => {
+                    self.vms[vm].disk_rate = rate;
+                    self.watch_growth(vm, cx);
+                }
             }
         }
     }
@@ -265,7 +268,7 @@ impl World {
     pub(crate) fn begin_transfer(&mut self, vm: VmId, host: HostId, purpose: Purpose, cx: &mut Cx<'_>) {
         self.end_transfer(vm, cx);
         let bytes = match purpose {
-            Purpose::Save | Purpose::Restore => self.vms[vm].memory,
+            Purpose::Save | Purpose::Restore => self.vms[vm].assigned,
             Purpose::CopyFiles => self.file_bytes(vm),
         };
         let left = u128::from(bytes.0) * BYTE;

@@ -9,11 +9,12 @@ use crate::due::Due;
 use crate::event::{Event, VmStop};
 use crate::guest::{LayoutError, Memory, Pattern, Profile, Workload, Writer, Writes};
 use crate::hardware::{admit_name, admit_range};
-use crate::refusal::admitted;
 use crate::refusal::{Quantity, Refusal, StorageRefusal};
+use crate::refusal::{UpkeepRefusal, admitted};
 use crate::scsi::Access;
 use crate::state::{Instance, InstanceState, Purpose, Vm, VmHome};
 use crate::timing;
+use crate::upkeep::{Check, Files, VmConfig};
 use crate::world::{Cx, World};
 
 /// More VMs than a cluster of any version may run (facts: membership §7: 8,000).
@@ -106,6 +107,7 @@ impl World {
         let work = idle_server(spec.memory.pages());
         let (layout, workload) = guest(spec.memory, &work).expect("an idle server fits any memory");
         let writer = Writer::new(self.seed, spec.name.as_str(), workload, cx.now());
+        let config = VmConfig { version: self.newest_version(spec.host), ..VmConfig::default() };
         let vm = self.vms.insert(Vm {
             name: spec.name,
             memory: spec.memory,
@@ -124,6 +126,9 @@ impl World {
             runs: 0,
             saved: None,
             dvd: false,
+            assigned: spec.memory,
+            config,
+            files: Files::default(),
             moving: None,
             compatible: false,
             group: None,
@@ -136,21 +141,21 @@ impl World {
 
     pub(crate) fn admit_workload(&self, vm: VmId, spec: &WorkloadSpec) -> Result<(), Refusal> {
         let vm = self.vms.get(vm).ok_or(Refusal::Gone)?;
-        let has = vm.memory.pages();
+        let has = vm.assigned.pages();
         let asked = spec.resident.max(spec.working_set);
         let refusal = if asked > has {
             Refusal::WorkloadTooLarge { pages: asked.0, has: has.0 }
         } else {
             Refusal::WorkingSetNotResident { pages: spec.working_set.0, resident: spec.resident.0 }
         };
-        guest(vm.memory, spec).map(|_| ()).map_err(|_| refusal)
+        guest(vm.assigned, spec).map(|_| ()).map_err(|_| refusal)
     }
 
     /// The guest's work is that of a usual guest from now on, and all its memory is in use.
     pub(crate) fn set_profile(&mut self, vm: VmId, profile: Profile, cx: &mut Cx<'_>) {
         self.catch_up(vm, cx);
         let machine = &mut self.vms[vm];
-        let pages = machine.memory.pages();
+        let pages = machine.assigned.pages();
         let phases = profile.phases(pages);
         let Writes { pages: working_set, per_second, pattern, .. } = phases[0].writes;
         machine.work = WorkloadSpec { resident: pages, working_set: Pages(working_set), per_second, pattern };
@@ -161,13 +166,18 @@ impl World {
     }
 
     pub(crate) fn set_workload(&mut self, vm: VmId, spec: WorkloadSpec, cx: &mut Cx<'_>) {
+        self.lay_out(vm, spec, cx);
+        cx.emit(Event::WorkloadSet(vm));
+    }
+
+    /// Gives the guest a workload that fits its memory.
+    pub(crate) fn lay_out(&mut self, vm: VmId, spec: WorkloadSpec, cx: &mut Cx<'_>) {
         self.catch_up(vm, cx);
         let machine = &mut self.vms[vm];
-        let (layout, work) = guest(machine.memory, &spec).expect("the workload was admitted");
+        let (layout, work) = guest(machine.assigned, &spec).expect("the workload was admitted");
         machine.work = spec;
         machine.layout = layout;
         machine.writer.change_workload(work, cx.now());
-        cx.emit(Event::WorkloadSet(vm));
     }
 
     /// The VM if the Hyper-V that has its settings works.
@@ -194,6 +204,9 @@ impl World {
         if self.migration_of(id).is_some() || vm.moving.is_some() {
             return Err(Refusal::VmMoving(vm.name.clone()));
         }
+        if action != VmAction::TurnOff && self.is_stuck(id) {
+            self.admit_unheld(id)?;
+        }
         let instance = self.vm_instance(id).map(|(_, state)| state);
         match (action, instance) {
             (VmAction::Start, None) if vm.group.is_some() => Err(Refusal::VmClustered(vm.name.clone())),
@@ -214,7 +227,7 @@ impl World {
             Err(VmFailure::NoMemory) => Err(Refusal::NotEnoughMemory {
                 host: host.name.clone(),
                 free: host.free_memory(),
-                needed: vm.memory,
+                needed: vm.assigned,
             }),
             Err(VmFailure::NoSwitch) => {
                 let switch = self
@@ -223,6 +236,9 @@ impl World {
                     .cloned()
                     .unwrap_or_else(|| "?".into());
                 Err(Refusal::NoSuchSwitch { switch, host: host.name.clone() })
+            }
+            Err(VmFailure::Version) => {
+                Err(UpkeepRefusal::VersionNotSupported(vm.name.clone(), host.name.clone()).into())
             }
             Err(VmFailure::NotBootable) => Err(StorageRefusal::NotBootable(vm.name.clone()).into()),
             Err(_) => {
@@ -260,7 +276,13 @@ impl World {
         if !machine.features.contains(&Feature::HyperV) {
             return Err(VmFailure::NoSwitch);
         }
-        if machine.free_memory() < guest.memory {
+        if !self.runs_version(host, guest.config.version) {
+            return Err(VmFailure::Version);
+        }
+        if !self.finds_letter(guest, host) {
+            return Err(VmFailure::DriveLetter);
+        }
+        if machine.free_memory() < guest.assigned {
             return Err(VmFailure::NoMemory);
         }
         let maintained =
@@ -282,10 +304,14 @@ impl World {
 
     /// An order of the cluster service to the hypervisor of its host.
     pub(crate) fn vm_order(&mut self, host: HostId, vm: VmId, order: VmOrder, cx: &mut Cx<'_>) {
-        if !self.vms.contains(vm) {
+        if self.vms.get(vm).is_none_or(|vm| vm.group.is_none()) {
             return;
         }
+        let hangs = self.is_stuck(vm) || order == VmOrder::ShutDown && self.is_hung(vm);
         match order {
+            VmOrder::Save | VmOrder::ShutDown if hangs && self.is_in(vm, host, InstanceState::Running) => {
+                self.plan_check(vm, Check::Stopped, cx)
+            }
             VmOrder::Start if self.is_starting_or_running(vm, host) => {
                 self.report_soon(vm, host, VmReport::Started, cx);
             }
@@ -366,7 +392,7 @@ impl World {
 
     fn start_instance(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
         let guest = &mut self.vms[vm];
-        let (memory, restored) = (guest.memory, guest.saved.is_some());
+        let (memory, restored) = (guest.assigned, guest.saved.is_some());
         guest.registered = host;
         guest.runs += 1;
         guest.uses_set_b &= restored;
@@ -385,7 +411,13 @@ impl World {
     /// All that the guest needs is in memory.
     pub(crate) fn boot_guest(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
         let (boot, run) = (self.hosts[host].boot, self.run_of(vm, host));
-        cx.after(timing::VM_START, Due::VmStep { vm, host, boot, run, report: VmReport::Started });
+        let (takes, is_stuck) = (self.vms[vm].config.startup.unwrap_or(timing::VM_START), self.is_stuck(vm));
+        if is_stuck || self.pending_limit(host, self.vms[vm].group).is_some_and(|limit| takes > limit) {
+            self.plan_check(vm, Check::Started, cx);
+        }
+        if !is_stuck {
+            cx.after(takes, Due::VmStep { vm, host, boot, run, report: VmReport::Started });
+        }
     }
 
     fn save_instance(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
@@ -400,7 +432,7 @@ impl World {
             Some(source) => self.can_host(vm, host).and_then(|()| self.compatible(vm, source, host)),
             None => Err(VmFailure::PeerLost),
         };
-        let (memory, run) = (self.vms[vm].memory, self.vms[vm].runs);
+        let (memory, run) = (self.vms[vm].assigned, self.vms[vm].runs);
         let machine = &mut self.hosts[host];
         let boot = machine.boot;
         let (at, report) = match outcome {
@@ -418,9 +450,8 @@ impl World {
     /// What must agree between two hosts for a live migration (facts: migration §2).
     pub(crate) fn compatible(&self, vm: VmId, source: HostId, target: HostId) -> Result<(), VmFailure> {
         self.goes_on(vm, &self.hosts[source].chip(), target)?;
-        if !self.trusted(source, target) {
-            return Err(VmFailure::Workgroup);
-        }
+        self.authenticates(source, target)?;
+        self.hold_on(vm).map_or(Ok(()), Err)?;
         self.next_address_set_ready(vm)?;
         if self.vms[vm].dvd { Err(VmFailure::LocalMedia) } else { self.disks_movable(vm) }
     }
@@ -460,6 +491,7 @@ impl World {
             (VmReport::Saved, _) => return,
             (
                 VmReport::Found
+                | VmReport::NetworkLost(_)
                 | VmReport::Stopped
                 | VmReport::Crashed(_)
                 | VmReport::StartFailed(_)
@@ -538,6 +570,10 @@ impl World {
         if busy && why != VmStop::MovedAway {
             self.end_transfer(vm, cx);
         }
+        if why != VmStop::Saved && self.vm_instance(vm).is_none() {
+            self.forget_hangs(vm);
+            self.reset_memory(vm, cx);
+        }
         let outer = cx.cause();
         cx.emit_as_cause(Event::VmStopped { vm, host, why });
         self.follow_vm(vm, cx);
@@ -549,7 +585,7 @@ impl World {
             VmStop::GuestCrashed => self.report(vm, host, VmReport::Crashed(VmFailure::GuestCrashed), cx),
             VmStop::MadeToFail => self.report(vm, host, VmReport::Crashed(VmFailure::Simulated), cx),
             VmStop::StorageLost => self.report(vm, host, VmReport::Crashed(VmFailure::NoStorage), cx),
-            VmStop::HostLost | VmStop::ServiceEnded | VmStop::MovedAway => (),
+            VmStop::Terminated | VmStop::HostLost | VmStop::ServiceEnded | VmStop::MovedAway => (),
         }
         cx.set_cause(outer);
     }

@@ -86,7 +86,7 @@ impl World {
         cx.after(timing::DISK_TIMEOUT, Due::DiskLimit { vm, host, since });
     }
 
-    fn disks_are_back(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
+    pub(crate) fn disks_are_back(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
         let instance = self.instance(vm, host);
         instance.waiting = None;
         if instance.state == InstanceState::Critical {
@@ -103,10 +103,15 @@ impl World {
         let Some(instance) = instance.filter(|instance| instance.waiting == Some(since)) else { return };
         // Storage resiliency is for virtual disks only (facts: storage §7, D3).
         let lost = self.vms[vm].pass_through.iter().any(|disk| !self.may_write(host, disk.lun));
-        let resilient = host_rules(self.hosts[host].era).storage_resiliency && !lost;
+        let resilient = host_rules(self.level_of(host)).storage_resiliency && !lost;
         if !resilient || instance.state == InstanceState::Critical {
             return self.stop_instance(vm, host, VmStop::StorageLost, cx);
         }
+        self.pause_critically(vm, host, cx);
+        cx.after(timing::CRITICAL_LIMIT, Due::DiskLimit { vm, host, since });
+    }
+
+    pub(crate) fn pause_critically(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
         if let Some(migration) = self.migration_of(vm) {
             self.fail_migration(migration, lab_cluster::VmFailure::NoStorage, cx);
         }
@@ -114,7 +119,6 @@ impl World {
         self.set_instance(vm, host, InstanceState::Critical);
         cx.emit_as_cause(Event::VmCritical { vm, host, critical: true });
         self.follow_vm(vm, cx);
-        cx.after(timing::CRITICAL_LIMIT, Due::DiskLimit { vm, host, since });
     }
 
     fn instance(&mut self, vm: VmId, host: HostId) -> &mut crate::state::Instance {

@@ -46,11 +46,12 @@ impl World {
     pub(crate) fn is_share_up(&self) -> bool {
         self.witness_share().is_some_and(|share| {
             let server = self.machine_serving(share.name.as_str());
-            share.up && server.is_none_or(|vm| self.serves(vm))
+            let is_let_in = share.cloud || self.cluster().is_none_or(|cluster| !cluster.needs_repair);
+            share.up && is_let_in && server.is_none_or(|vm| self.serves(vm))
         })
     }
 
-    fn serves(&self, vm: VmId) -> bool {
+    pub(crate) fn serves(&self, vm: VmId) -> bool {
         let state = self.vm_instance(vm).map(|(_, state)| state);
         matches!(state, Some(InstanceState::Running | InstanceState::Blackout))
     }

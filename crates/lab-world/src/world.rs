@@ -23,6 +23,7 @@ use crate::service::{Service, ServiceSpec};
 use crate::state::{
     Array, ClusterInfo, Csv, Lun, Migrations, Network, Target, Transfer, ValidationReport, Vm, WitnessShare,
 };
+use crate::upkeep::UpkeepDue;
 
 /// What a handler may do to the engine.
 pub type Cx<'a> = lab_kernel::Cx<'a, World>;
@@ -96,6 +97,14 @@ pub struct World {
     pub routes: Shared<Map<(HostId, HostId, NetworkId), Route>>,
     /// The cluster that is spoken of.
     pub(crate) focus: Focus,
+    /// The names of removed groups, for the events that mention them.
+    pub former_groups: Map<GroupId, Name>,
+    /// The computer objects that destroyed clusters left in the directory.
+    pub disabled_accounts: Vec<Name>,
+    /// The VMs that are domain controllers. Without any, the domain has one outside the lab.
+    pub controllers: Vec<VmId>,
+    /// Periodic work that is in the calendar.
+    pub(crate) scheduled: Vec<UpkeepDue>,
 }
 
 impl World {
@@ -106,6 +115,10 @@ impl World {
             hosts: crate::Machines::default(),
             vhds: Shared::default(),
             first_pass: None,
+            former_groups: Map::new(),
+            disabled_accounts: Vec::new(),
+            controllers: Vec::new(),
+            scheduled: Vec::new(),
             cloud: None,
             cloud_bug: None,
             services: Arena::default(),
@@ -277,6 +290,7 @@ impl World {
                 self.admit_new_service(&ServiceSpec::file_server(name.clone(), *lun))
             }
             Command::AddService(spec) => self.admit_new_service(spec),
+            Command::Upkeep(command) => self.admit_upkeep(command),
             Command::Cloud(command) => self.admit_cloud_command(command),
             Command::Guest(command) => self.admit_guest_command(command),
             Command::ClusterAt { host, order } => self.told_by(*host).admit_order(now, order),
@@ -397,6 +411,7 @@ impl World {
                 self.add_service(ServiceSpec::file_server(name, lun), cx);
             }
             Command::AddService(spec) => self.add_service(spec, cx),
+            Command::Upkeep(command) => self.on_upkeep(command, cx),
             Command::Cloud(command) => self.on_cloud_command(command, cx),
             Command::Guest(command) => self.on_guest_command(command, cx),
             Command::ClusterAt { host, order } => {
@@ -441,6 +456,7 @@ impl World {
             // Services are watched after every entry.
             Due::Converge => (),
             Due::Cloud(timer) => self.feed_server(lab_cloud::Input::Timer(timer), cx),
+            Due::Upkeep(due) => self.on_upkeep_due(due, cx),
             Due::Shares => self.share_out(cx),
             Due::Transfer { vm } => self.transfer_due(vm, cx),
         }

@@ -122,6 +122,7 @@ fn a_failure_strikes_only_what_is_there_and_of_its_kind() {
     ];
     for kind in fault::ALL {
         let is_of_kind = |struck: &Struck| match struck {
+            Struck::Cluster(_) => kind.strikes == StruckKind::Cluster,
             Struck::Array(_) => kind.strikes == StruckKind::Array,
             Struck::Host(_) => kind.strikes == StruckKind::Host,
             Struck::Vm(_) => kind.strikes == StruckKind::Vm,

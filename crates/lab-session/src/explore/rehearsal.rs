@@ -52,11 +52,11 @@ impl Rehearsal {
     }
 }
 
-/// Every failure of the catalogue that can happen now, in the order of the catalogue, each with everything it can
+/// Every loss of a part that can happen now, in the order of the catalogue, each with everything it can
 /// strike.
 pub fn possible_failures(engine: &Engine<World>) -> Vec<Fault> {
     let world = engine.model();
-    let all = fault::ALL.iter().flat_map(|kind| {
+    let all = fault::ALL.iter().filter(|kind| !fault::TROUBLE.contains(&kind.name)).flat_map(|kind| {
         let targets = targets(world, kind.strikes).into_iter();
         targets.map(|struck| Fault { name: kind.name, struck })
     });
@@ -66,6 +66,7 @@ pub fn possible_failures(engine: &Engine<World>) -> Vec<Fault> {
 fn targets(world: &World, kind: StruckKind) -> Vec<Struck> {
     match kind {
         StruckKind::Witness => world.clusters.ids().map(Struck::Witness).collect(),
+        StruckKind::Cluster => world.clusters.ids().map(Struck::Cluster).collect(),
         StruckKind::Array => world.arrays.ids().map(Struck::Array).collect(),
         StruckKind::Host => world.hosts.ids().map(Struck::Host).collect(),
         StruckKind::Vm => world.vms.ids().map(Struck::Vm).collect(),

@@ -227,6 +227,16 @@ impl Cell for u64 {
     }
 }
 
+impl Cell for i64 {
+    fn put(&self, out: &mut Writer) {
+        out.number(self.cast_unsigned());
+    }
+
+    fn take(input: &mut Reader<'_>) -> Result<Self, Unreadable> {
+        input.number().map(u64::cast_signed)
+    }
+}
+
 impl Cell for u32 {
     fn put(&self, out: &mut Writer) {
         out.number((*self).into());

@@ -6,7 +6,10 @@
 
 use lab_cloud::{Call, Offering, Pool, Protocol, Scope, Setting as CloudSetting, Verb, Version};
 use lab_cluster::database::{Group, GroupKind, GroupState, Tenant, Wanted, Witness};
-use lab_cluster::{DrainPlan, Failback, MoveKind, Order, Property, RuleChange, RuleType, Setting, StartMode};
+use lab_cluster::{
+    DomainChange, DomainKind, DrainPlan, Failback, MoveKind, Order, Property, RuleChange, RuleType,
+    SetChange, Setting, StartMode, Startup,
+};
 use lab_kernel::SimDuration;
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
@@ -26,6 +29,7 @@ use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
+use lab_world::upkeep::{NameAction, TrustChange, Upkeep, VmChange};
 
 use super::cells::{Cell, Reader, Row, Unreadable, Writer};
 use super::table::{coded, record, rows, wrapped};
@@ -118,6 +122,7 @@ rows! { Command {
     84 => Guest(command);
     85 => AddService(spec);
     86 => Cloud(command);
+    87 => Upkeep(command);
 } }
 
 coded! { Order {
@@ -149,6 +154,10 @@ coded! { Order {
     25 => SetClasses(group, names);
     26 => SetRule(name, change);
     27 => MoveAlone { group, to, kind };
+    28 => OnlineAlone(group);
+    29 => ChangeSet(name, change);
+    30 => ChangeDomain(change);
+    31 => RaiseLevel(era);
 } }
 
 coded! { GuestCommand {
@@ -179,6 +188,67 @@ coded! { CloudSetting {
 coded! { Version { 0 => V43; 1 => V44; 2 => Clustering; } }
 coded! { Protocol { 0 => PreSetup; 1 => Smb; } }
 coded! { Scope { 0 => Cluster(name); 1 => Zone(name); } }
+coded! { Upkeep {
+    0 => CreateVm(spec, generation, version);
+    1 => Vm(vm, change);
+    2 => RemoveVm(vm);
+    3 => Trust(host, change);
+    4 => Name(action);
+    5 => Upgrade(host, era);
+    6 => Update(begins);
+    7 => FormatRefs(host, disk, label, full);
+    8 => SetLetter(host, disk, letter);
+    9 => ExtendLun(lun, size);
+    10 => TestDisk(lun);
+    11 => RemoveRole(group);
+    12 => RemoveDisk(lun);
+    13 => RemoveCluster(cleans);
+    14 => ClearNode(host);
+} }
+coded! { VmChange {
+    0 => Memory(startup, dynamic);
+    1 => Demand(memory);
+    2 => Startup(span);
+    3 => Protected(on);
+    4 => Monitor(service, on);
+    5 => Controller(is);
+    6 => UpdateVersion;
+    7 => Checkpoint(name);
+    8 => Merge(name);
+    9 => Resume;
+} }
+coded! { TrustChange {
+    0 => Clock(seconds);
+    1 => CredSsp(on);
+    2 => Delegation(on);
+    3 => SignedIn(on);
+} }
+coded! { NameAction {
+    0 => Start;
+    1 => Stop;
+    2 => Repair;
+} }
+coded! { SetChange {
+    0 => Create;
+    1 => Delete;
+    2 => Add(group);
+    3 => Remove(group);
+    4 => Provider(name);
+    5 => Startup(startup);
+} }
+coded! { DomainChange {
+    0 => Create(name, kind);
+    1 => Delete(name);
+    2 => Nest(name, parent);
+    3 => Assign(node, parent);
+    4 => Prefer(group, site);
+} }
+coded! { DomainKind {
+    0 => Site;
+    1 => Rack;
+    2 => Chassis;
+} }
+record! { Startup { online, count, delay, is_global } }
 record! { Pool { name, protocol, scope, path } }
 record! { Offering { name, memory, offers_ha } }
 
@@ -210,7 +280,14 @@ record! { DrainPlan { to, force } }
 
 coded! { WitnessKind { 0 => None; 1 => Disk; 2 => FileShare; 3 => Cloud; 4 => DiskOnly; } }
 coded! { Era {
-    0 => Ws2008; 1 => Ws2008R2; 2 => Ws2012; 3 => Ws2012R2; 4 => Ws2016; 5 => Ws2019; 6 => Ws2022;
+    0 => Ws2008;
+    1 => Ws2008R2;
+    2 => Ws2012;
+    3 => Ws2012R2;
+    4 => Ws2016;
+    5 => Ws2019;
+    6 => Ws2022;
+    7 => Ws2025;
 } }
 coded! { Edition { 0 => Standard; 1 => Enterprise; 2 => Datacenter; 3 => HyperVServer; } }
 coded! { ArrayKind { 0 => Iscsi; 1 => FibreChannel; 2 => Smb; } }
@@ -239,21 +316,65 @@ coded! { Moment { 0 => Setup; 1 => Pass(pass); 2 => StopAndCopy; 3 => Handover; 
 coded! { Profile { 0 => Boot; 1 => Idle; 2 => Database; 3 => FileCopy; 4 => VideoCall; } }
 coded! { Pattern { 0 => Uniform; 1 => Sequential; 2 => HotCold; } }
 coded! { Transport { 0 => TcpIp; 1 => Compression; 2 => Smb; } }
-coded! { StartMode { 0 => Normal; 1 => ForceQuorum; 2 => PreventQuorum; } }
+coded! { StartMode {
+    0 => Normal;
+    1 => ForceQuorum;
+    2 => PreventQuorum;
+    3 => IgnorePersistentState;
+} }
 coded! { MoveKind { 0 => Live; 1 => Quick; 2 => ShutDown; 3 => TurnOff; } }
-coded! { Setting { 0 => FailoverThreshold; 1 => FailoverPeriod; 2 => AutoFailbackType; } }
-coded! { RuleType { 0 => SameNode; 1 => DifferentNode; } }
+coded! { Setting {
+    0 => FailoverThreshold;
+    1 => FailoverPeriod;
+    2 => AutoFailbackType;
+    3 => FailbackWindowStart;
+    4 => FailbackWindowEnd;
+    5 => ColdStartSetting;
+    6 => RestartAction;
+    7 => RestartThreshold;
+    8 => RestartPeriod;
+    9 => RestartDelay;
+    10 => RetryPeriodOnFailure;
+    11 => PendingTimeout;
+    12 => DeadlockTimeout;
+    13 => LooksAlivePollInterval;
+    14 => IsAlivePollInterval;
+    15 => CheckHeartbeat;
+    16 => OfflineAction;
+} }
+coded! { RuleType {
+    0 => SameNode;
+    1 => DifferentNode;
+    2 => SameFaultDomain;
+    3 => DifferentFaultDomain;
+} }
 coded! { RuleChange { 0 => Create(kind); 1 => Delete; 2 => Enable(on); 3 => Add(group); 4 => Remove(group); } }
 coded! { ServiceKind { 0 => Generic; 1 => FileServer; 2 => Database; } }
 coded! { GuestStorage { 0 => Iscsi; 1 => FibreChannel; 2 => Smb; 3 => SharedVhdx; 4 => VhdSet; } }
 coded! { Failback { 0 => Immediate; 1 => Policy; } }
 coded! { NetworkRole { 0 => None; 1 => ClusterOnly; 2 => ClusterAndClient; } }
 coded! { Property {
-    0 => SameSubnetDelay; 1 => SameSubnetThreshold; 2 => CrossSubnetDelay; 3 => CrossSubnetThreshold;
-    4 => ResiliencyLevel; 5 => ResiliencyDefaultPeriod; 6 => QuarantineThreshold; 7 => QuarantineDuration;
-    8 => ShutdownTimeoutInMinutes; 9 => MoveTypeThreshold; 10 => MaximumParallelMigrations;
-    11 => ClusterGroupWaitDelay; 12 => WitnessRestartInterval;
+    0 => SameSubnetDelay;
+    1 => SameSubnetThreshold;
+    2 => CrossSubnetDelay;
+    3 => CrossSubnetThreshold;
+    4 => ResiliencyLevel;
+    5 => ResiliencyDefaultPeriod;
+    6 => QuarantineThreshold;
+    7 => QuarantineDuration;
+    8 => ShutdownTimeoutInMinutes;
+    9 => MoveTypeThreshold;
+    10 => MaximumParallelMigrations;
+    11 => ClusterGroupWaitDelay;
+    12 => WitnessRestartInterval;
     13 => ClusterEnforcedAntiAffinity;
+    14 => MinimumPreemptorPriority;
+    15 => MinimumNeverPreemptPriority;
+    16 => AutoBalancerMode;
+    17 => AutoBalancerLevel;
+    18 => GroupDependencyTimeout;
+    19 => CrossSiteDelay;
+    20 => CrossSiteThreshold;
 } }
 coded! { Witness { 0 => Disk(lun); 1 => FileShare; 2 => Cloud; } }
 // 3 to 5 were groups that only wizards ordered: no link has them.
@@ -269,8 +390,18 @@ TargetId, VmId }
 /// A wizard's group, which is as every new one but for these.
 impl Cell for Group {
     fn put(&self, out: &mut Writer) {
-        let Self { kind, owner, wanted, state, priority, preferred, possible, policy: _, drained_from: _ } =
-            self;
+        let Self {
+            kind,
+            owner,
+            wanted,
+            state,
+            priority,
+            preferred,
+            possible,
+            policy: _,
+            drained_from: _,
+            waits: _,
+        } = self;
         kind.put(out);
         owner.put(out);
         wanted.put(out);
@@ -311,6 +442,7 @@ impl Cell for Struck {
             Self::Vm(vm) => (3, vm.0),
             Self::Network(network) => (4, network.0),
             Self::Nic(nic) => (5, nic.0),
+            Self::Cluster(cluster) => (7, cluster.0),
             Self::Witness(cluster) => (6, cluster.0),
         };
         cells.put(out);
@@ -325,6 +457,7 @@ impl Cell for Struck {
             4 => Cell::take(input).map(Self::Network),
             5 => Cell::take(input).map(Self::Nic),
             6 => Cell::take(input).map(Self::Witness),
+            7 => Cell::take(input).map(Self::Cluster),
             _ => Err(Unreadable),
         }
     }

@@ -18,6 +18,7 @@ use lab_world::guest_os::GuestCommand;
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
+use lab_world::upkeep::{TrustChange, Upkeep};
 
 /// Every kind of command at least once.
 pub(super) fn commands() -> Vec<Command> {
@@ -26,8 +27,14 @@ pub(super) fn commands() -> Vec<Command> {
     all.extend(windows());
     all.extend(guests());
     all.extend(cloud());
+    all.extend(upkeep());
     all.extend(orders().into_iter().map(Command::Cluster));
     all
+}
+
+/// Every scenario is also played from its link, which covers the other kinds.
+fn upkeep() -> [Command; 2] {
+    [Upkeep::Trust(HostId(1), TrustChange::Clock(-400)), Upkeep::RemoveCluster(true)].map(Command::Upkeep)
 }
 
 fn cloud() -> Vec<Command> {
@@ -373,7 +380,7 @@ fn orders() -> Vec<Order> {
         Order::ResumeAnd { node, failback: Failback::Immediate },
         Order::ResumeAnd { node, failback: Failback::Policy },
     ];
-    all.extend(Setting::ALL.map(|setting| Order::SetGroup(group, setting, setting.most())));
+    all.extend(Setting::ALL.map(|setting| Order::SetGroup(group, setting, setting.bounds().1)));
     all.extend(Property::ALL.map(|property| Order::SetProperty(property, property.bounds().1)));
     let changes = [
         RuleChange::Create(RuleType::SameNode),

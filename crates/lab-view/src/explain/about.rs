@@ -3,6 +3,7 @@
 use lab_cluster::Note;
 use lab_kernel::{Log, Record};
 use lab_units::{ClusterId, HostId, Name};
+use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
 use super::kind::Kind;
@@ -20,6 +21,12 @@ pub fn newest_about<'a>(world: &World, log: &'a Log<Record<Event>>, name: &str) 
         let of_disk = |disk: &Name| is_about(world, event, disk.as_str());
         is_about(world, event, name) || disk.as_ref().is_some_and(of_disk)
     };
+    let leftover = host
+        .filter(|host| world.hosts[*host].leftover.is_some())
+        .map(|host| Event::Upkeep(UpkeepEvent::Leftover(host, true)));
+    if let Some(leftover) = leftover {
+        return newest(&|event| *event == leftover);
+    }
     host.and_then(|host| newest(&|event| is_of_life(world, event, host)))
         .or_else(|| newest(&|event| !is_passing(event) && !is_of_other_copy(world, event) && about(event)))
         .or_else(|| newest(&|event| is_about(world, event, name)))
@@ -64,6 +71,9 @@ fn is_of_life(world: &World, event: &Event, host: HostId) -> bool {
             | Note::GroupState { .. }
             | Note::GroupFailed { .. }
             | Note::LeftFailed(..)
+            | Note::Role(..)
+            | Note::NewerNode(_)
+            | Note::LevelRaised(_)
             | Note::AntiAffinityConflict(_)
             | Note::MoveFailed { .. }
             | Note::OrderIgnored
@@ -73,6 +83,9 @@ fn is_of_life(world: &World, event: &Event, host: HostId) -> bool {
             | Note::Interface { .. }
             | Note::Network { .. } => false,
         },
+        Kind::Other => {
+            matches!(event, Event::Upkeep(UpkeepEvent::NoDirectory(id) | UpkeepEvent::Leftover(id, _) | UpkeepEvent::Updating(id, _) | UpkeepEvent::Trust(id, _)) if *id == host)
+        }
         Kind::Heard(..)
         | Kind::Silent(..)
         | Kind::VmStarts(_)
@@ -82,8 +95,7 @@ fn is_of_life(world: &World, event: &Event, host: HostId) -> bool {
         | Kind::Migration(_)
         | Kind::Mounted(_)
         | Kind::CsvResumed(_)
-        | Kind::Service(..)
-        | Kind::Other => false,
+        | Kind::Service(..) => false,
     }
 }
 

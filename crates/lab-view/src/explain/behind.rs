@@ -12,6 +12,7 @@ pub fn rule(event: &Event) -> Option<&'static str> {
     match event {
         Event::RouteDown { .. } => Some("facts: membership §1 — delay × threshold"),
         Event::OnlyClosedNetwork { .. } => Some("facts: membership §2 — 1569"),
+        Event::Upkeep(event) => super::upkeep::rule(event),
         Event::Cluster { note, .. } => note_rule(note),
         Event::VmStopped { why: VmStop::HostLost, .. } => Some("S0-02, S1-25 — a crash saves nothing"),
         Event::VmStopped { why: VmStop::ServiceEnded, .. } => Some("facts: quorum §6"),
@@ -134,6 +135,8 @@ pub fn rule(event: &Event) -> Option<&'static str> {
 fn note_rule(note: &Note) -> Option<&'static str> {
     match note {
         Note::AntiAffinityConflict(_) => Some("facts: roles §6"),
+        Note::Role(_, decision) => Some(super::decision::rule(decision)),
+        Note::NewerNode(_) | Note::LevelRaised(_) => Some("facts: upgrade §1"),
         Note::NodeRemoved(_) => Some("facts: membership §4 — 1135"),
         Note::NodeEvicted(_) => Some("facts: membership §6 — 1011"),
         Note::QuorumLost { .. } => Some("facts: quorum R1, §6 — more than half of the votes"),

@@ -30,7 +30,7 @@ impl<'a> Past<'a> {
             Struck::Network(network) => portal(network),
             Struck::Nic(nic) => self.world.nics.get(nic).is_some_and(|nic| nic.host == host),
             Struck::Witness(cluster) => cluster == self.world.cluster_id(),
-            Struck::Vm(_) => false,
+            Struck::Cluster(_) | Struck::Vm(_) => false,
         };
         let last = self.newest(&|event| match event {
             Event::FaultInjected(fault) | Event::FaultCleared(fault) => at(fault.struck),

@@ -50,6 +50,9 @@ pub(super) fn further(past: &Past<'_>, reason: Option<EventId>) -> Vec<EventId> 
             | Note::GroupState { .. }
             | Note::MoveFailed { .. }
             | Note::OrderIgnored
+            | Note::Role(..)
+            | Note::NewerNode(_)
+            | Note::LevelRaised(_)
             | Note::Leaving(..)
             | Note::NodePaused { .. }
             | Note::NodeDrain { .. }

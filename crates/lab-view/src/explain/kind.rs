@@ -69,6 +69,7 @@ impl<'a> Kind<'a> {
             Event::CsvResumed { csv, .. } => Kind::CsvResumed(*csv),
             Event::HostAdded(..)
             | Event::Cloud(_)
+            | Event::Upkeep(_)
             | Event::OnlyClosedNetwork { .. }
             | Event::HostRemoved(..)
             | Event::NetworkAdded(..)

@@ -74,7 +74,7 @@ impl<'a> Past<'a> {
                 Struck::Nic(nic) => self.world.nics.get(nic).is_some_and(|nic| ends(nic.host)),
                 Struck::Network(id) => id == network,
                 Struck::Host(id) => ends(id),
-                Struck::Witness(_) | Struck::Array(_) | Struck::Vm(_) => false,
+                Struck::Witness(_) | Struck::Array(_) | Struck::Cluster(_) | Struck::Vm(_) => false,
             },
             _ => false,
         })

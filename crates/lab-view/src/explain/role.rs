@@ -59,14 +59,16 @@ impl<'a> Past<'a> {
                 });
                 done.filter(|record| note_of(&record.event).is_none())
             }
-            GroupState::OnlinePending => self.new_owner(group).or_else(|| {
-                let failed = self.newest_note(&|note| match note {
-                    Note::GroupFailed { group: id, .. }
-                    | Note::GroupState { group: id, state: GroupState::Online } => *id == group,
-                    _ => false,
-                });
-                failed.filter(|record| matches!(note_of(&record.event), Some(Note::GroupFailed { .. })))
-            }),
+            GroupState::OnlinePending => {
+                self.last_decision(group).or_else(|| self.new_owner(group)).or_else(|| {
+                    let failed = self.newest_note(&|note| match note {
+                        Note::GroupFailed { group: id, .. }
+                        | Note::GroupState { group: id, state: GroupState::Online } => *id == group,
+                        _ => false,
+                    });
+                    failed.filter(|record| matches!(note_of(&record.event), Some(Note::GroupFailed { .. })))
+                })
+            }
             GroupState::Failed => {
                 self.newest_note(&|note| matches!(note, Note::GroupFailed { group: id, .. } if *id == group))
             }
@@ -92,6 +94,9 @@ impl<'a> Past<'a> {
         let own = handled.is_some_and(|record| group.is_some() && self.subject(&record.event) == group);
         if own {
             return None;
+        }
+        if let Some(decided) = group.and_then(|group| self.last_decision(group)) {
+            return Some(decided);
         }
         let owner = group.and_then(|group| self.owner(group));
         let leaves = |id: NodeId| owner == Some(id) || (owner.is_none() && self.is_host(from, id));
@@ -169,10 +174,19 @@ impl<'a> Past<'a> {
                 | VmStop::GuestCrashed
                 | VmStop::IsolationOver
                 | VmStop::StorageLost
-                | VmStop::MadeToFail => true,
+                | VmStop::MadeToFail
+                | VmStop::Terminated => true,
                 VmStop::TurnedOff | VmStop::ShutDown | VmStop::Saved | VmStop::MovedAway => false,
             },
             _ => false,
+        })
+    }
+
+    /// True if the live migration of this role has just completed.
+    pub(super) fn has_arrived(&self, group: GroupId) -> bool {
+        self.before().take_while(|record| self.is_recent(record)).any(|record| {
+            matches!(record.event, Event::MigrationCompleted { .. })
+                && self.subject(&record.event) == Some(group)
         })
     }
 }

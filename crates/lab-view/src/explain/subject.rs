@@ -62,6 +62,7 @@ pub(crate) fn group_in(note: &Note) -> Option<GroupId> {
         | Note::VmMonitored(group)
         | Note::AwaitsNode { group, .. }
         | Note::LeftFailed(group)
+        | Note::Role(group, _)
         | Note::AntiAffinityConflict(group) => Some(*group),
         Note::NodeJoined(..)
         | Note::NodeRemoved(..)
@@ -88,6 +89,8 @@ pub(crate) fn group_in(note: &Note) -> Option<GroupId> {
         | Note::NoNetwork { .. }
         | Note::ReservationLost(..)
         | Note::OrderIgnored
+        | Note::NewerNode(_)
+        | Note::LevelRaised(_)
         | Note::Leaving(..)
         | Note::NodePaused { .. }
         | Note::NodeDrain { .. }

@@ -1,6 +1,6 @@
 //! A guest operating system crashes: its VM stops, its host goes on.
 
-use super::{Kind, Struck, StruckKind, nothing_to_clear};
+use super::{Kind, Struck, StruckKind, nothing_to_do};
 use crate::event::VmStop;
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
@@ -13,10 +13,10 @@ pub(super) const KIND: Kind = Kind {
     momentary: true,
     admit,
     inject,
-    clear: nothing_to_clear,
+    clear: nothing_to_do,
 };
 
-fn admit(world: &World, struck: Struck) -> Result<(), Refusal> {
+pub(super) fn admit(world: &World, struck: Struck) -> Result<(), Refusal> {
     let Struck::Vm(vm) = struck else { return Err(Refusal::Gone) };
     let name = world.vms.get(vm).ok_or(Refusal::Gone)?.name.clone();
     if world.running_on(vm).is_empty() { Err(Refusal::VmNotRunning(name)) } else { Ok(()) }

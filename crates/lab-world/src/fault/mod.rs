@@ -1,8 +1,14 @@
 //! Failures a user can inject: one file each, one line in [`ALL`].
 
 mod array_down;
+mod backup;
+mod deadlock;
+mod directory_down;
+mod dns_denied;
 mod guest_crash;
+mod guest_hung;
 mod moment;
+mod name_deleted;
 mod network_down;
 mod network_flapping;
 mod nic_deaf;
@@ -14,13 +20,14 @@ mod pool_full;
 mod power_lost;
 mod service_crash;
 mod service_killed;
+mod vm_stuck;
 mod witness_lost;
 
 pub use moment::{Armed, Moment};
 
 use lab_units::{ArrayId, ClusterId, HostId, NetworkId, NicId, VmId};
 
-use crate::refusal::Refusal;
+use crate::refusal::{HostRefusal, Refusal};
 use crate::world::{Cx, World};
 
 /// What a failure strikes.
@@ -38,6 +45,8 @@ pub enum Struck {
     Network(NetworkId),
     /// A network adapter.
     Nic(NicId),
+    /// A cluster.
+    Cluster(ClusterId),
 }
 
 /// What kind of thing a failure strikes; says how its target is named.
@@ -55,6 +64,8 @@ pub enum StruckKind {
     Network,
     /// A network adapter, named by its host and its own name: `N1/Heartbeat`.
     Nic,
+    /// A cluster.
+    Cluster,
 }
 
 /// One failure and what it strikes.
@@ -103,12 +114,37 @@ pub static ALL: &[Kind] = &[
     service_killed::KIND,
     witness_lost::KIND,
     service_crash::KIND,
+    guest_hung::KIND,
+    vm_stuck::KIND,
+    deadlock::KIND,
+    backup::KIND,
+    name_deleted::KIND,
+    dns_denied::KIND,
+    directory_down::KIND,
 ];
 
 /// A cluster service that hangs.
 pub(crate) const NODE_HUNG: &str = node_hung::KIND.name;
 /// One that reacts late.
 pub(crate) const NODE_SLOW: &str = node_slow::KIND.name;
+/// No domain controller answers the nodes (facts: directory §1).
+pub const DIRECTORY_DOWN: &str = directory_down::KIND.name;
+/// The cluster may not write to its DNS zone (facts: directory §1).
+pub const DNS_DENIED: &str = dns_denied::KIND.name;
+/// The cluster's computer object is deleted (facts: directory §1).
+pub const NAME_DELETED: &str = name_deleted::KIND.name;
+/// A backup holds a VM and does not end (facts: space §1).
+pub const BACKUP: &str = backup::KIND.name;
+/// A call into the resource of a VM never returns (facts: roles §2).
+pub const DEADLOCK: &str = deadlock::KIND.name;
+/// The worker process of a VM hangs (facts: roles §2).
+pub const VM_STUCK: &str = vm_stuck::KIND.name;
+/// The operating system in a VM stops answering (facts: roles §8).
+pub const GUEST_HUNG: &str = guest_hung::KIND.name;
+
+/// Everyday trouble. No part is lost in it and no spare part helps, so the search for weak points leaves it out.
+pub const TROUBLE: [&str; 7] =
+    [GUEST_HUNG, VM_STUCK, DEADLOCK, BACKUP, NAME_DELETED, DNS_DENIED, DIRECTORY_DOWN];
 
 /// The failure with this console name, in any case.
 pub fn find(name: &str) -> Option<&'static Kind> {
@@ -126,7 +162,7 @@ impl Fault {
 }
 
 /// For failures that nothing can take back.
-fn nothing_to_clear(_: &mut World, _: Struck, _: &mut Cx<'_>) {}
+fn nothing_to_do(_: &mut World, _: Struck, _: &mut Cx<'_>) {}
 
 /// For failures that can happen to whatever they strike.
 fn nothing_to_ask(_: &World, _: Struck) -> Result<(), Refusal> {
@@ -138,6 +174,7 @@ pub(crate) fn admit(world: &World, fault: Fault) -> Result<(), Refusal> {
     let kind = fault.kind();
     let (strikes, is_there) = match fault.struck {
         Struck::Witness(_) => (StruckKind::Witness, true),
+        Struck::Cluster(cluster) => (StruckKind::Cluster, world.clusters.contains(cluster)),
         Struck::Array(array) => (StruckKind::Array, world.arrays.contains(array)),
         Struck::Host(host) => (StruckKind::Host, world.hosts.contains(host)),
         Struck::Vm(vm) => (StruckKind::Vm, world.vms.contains(vm)),
@@ -169,4 +206,19 @@ impl World {
     pub(crate) fn receives(&self, nic: NicId) -> bool {
         !self.suffers(nic_deaf::KIND.name, Struck::Nic(nic))
     }
+}
+
+fn running_role(world: &World, struck: Struck) -> Result<(), Refusal> {
+    match struck {
+        Struck::Vm(vm) if world.vms[vm].group.is_none() => {
+            Err(Refusal::VmNotRole(world.vms[vm].name.clone()))
+        }
+        _ => guest_crash::admit(world, struck),
+    }
+}
+
+fn in_domain(world: &World, struck: Struck) -> Result<(), Refusal> {
+    let Struck::Cluster(cluster) = struck else { return Err(Refusal::Gone) };
+    let outside = world.clusters[cluster].nodes.values().find(|host| !world.hosts[**host].domain);
+    outside.map_or(Ok(()), |host| Err(HostRefusal::NotInDomain(world.host_name(*host)).into()))
 }

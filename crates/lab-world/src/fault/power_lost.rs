@@ -1,6 +1,6 @@
 //! A host loses its power: everything in its memory is gone, and nobody is told.
 
-use super::{Kind, Struck, StruckKind, nothing_to_clear};
+use super::{Kind, Struck, StruckKind, nothing_to_do};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
@@ -12,7 +12,7 @@ pub(super) const KIND: Kind = Kind {
     momentary: true,
     admit,
     inject,
-    clear: nothing_to_clear,
+    clear: nothing_to_do,
 };
 
 fn admit(world: &World, struck: Struck) -> Result<(), Refusal> {

@@ -3,20 +3,21 @@
 use lab_cluster::{ServiceReport, VmFailure};
 use lab_units::{HostId, ServiceId, VmId};
 
-use super::{Kind, Struck, StruckKind, nothing_to_clear};
+use super::{Kind, Struck, StruckKind, nothing_to_do};
 use crate::refusal::{GuestRefusal, Refusal};
 use crate::service::ProcessState;
+use crate::upkeep::Check;
 use crate::world::{Cx, World};
 
 pub(super) const KIND: Kind = Kind {
     name: "ServiceCrash",
     title: "Crash its service",
-    about: "A guest cluster restarts the service, and moves it the second time. The host cluster and load balancing do not notice.",
+    about: "A guest cluster restarts the service, and moves it the second time. The host cluster notices only if it monitors the service.",
     strikes: StruckKind::Vm,
     momentary: true,
     admit,
     inject,
-    clear: nothing_to_clear,
+    clear: nothing_to_do,
 };
 
 /// The services that run in the VM, each with its guest.
@@ -31,7 +32,7 @@ fn running(world: &World, vm: VmId) -> Vec<(ServiceId, HostId)> {
 
 fn admit(world: &World, struck: Struck) -> Result<(), Refusal> {
     let Struck::Vm(vm) = struck else { return Err(Refusal::Gone) };
-    if running(world, vm).is_empty() {
+    if running(world, vm).is_empty() && !is_monitored(world, vm) {
         Err(GuestRefusal::NoService(world.vms[vm].name.clone()).into())
     } else {
         Ok(())
@@ -40,7 +41,14 @@ fn admit(world: &World, struck: Struck) -> Result<(), Refusal> {
 
 fn inject(world: &mut World, struck: Struck, cx: &mut Cx<'_>) {
     let Struck::Vm(vm) = struck else { return };
+    if is_monitored(world, vm) {
+        world.plan_check(vm, Check::Application, cx);
+    }
     for (service, guest) in running(world, vm) {
         world.report_process(service, guest, ServiceReport::Failed(VmFailure::ServiceCrashed), cx);
     }
+}
+
+fn is_monitored(world: &World, vm: VmId) -> bool {
+    !world.vms[vm].config.monitored.is_empty() && !world.running_on(vm).is_empty()
 }

@@ -2,7 +2,7 @@
 
 use lab_cluster::StopReason;
 
-use super::{Kind, Struck, StruckKind, nothing_to_clear};
+use super::{Kind, Struck, StruckKind, nothing_to_do};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
@@ -14,7 +14,7 @@ pub(super) const KIND: Kind = Kind {
     momentary: true,
     admit,
     inject,
-    clear: nothing_to_clear,
+    clear: nothing_to_do,
 };
 
 fn admit(world: &World, struck: Struck) -> Result<(), Refusal> {

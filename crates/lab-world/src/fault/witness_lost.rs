@@ -32,9 +32,12 @@ fn admit(world: &World, struck: Struck) -> Result<(), Refusal> {
     match struck {
         Struck::Witness(cluster) if world.about(Some(cluster)).configured_witness().is_some() => Ok(()),
         Struck::Witness(_) => Err(Refusal::NoWitness),
-        Struck::Array(_) | Struck::Host(_) | Struck::Vm(_) | Struck::Network(_) | Struck::Nic(_) => {
-            Err(Refusal::Gone)
-        }
+        Struck::Cluster(_)
+        | Struck::Array(_)
+        | Struck::Host(_)
+        | Struck::Vm(_)
+        | Struck::Network(_)
+        | Struck::Nic(_) => Err(Refusal::Gone),
     }
 }
 

@@ -59,7 +59,7 @@ impl World {
         let outer = cx.cause();
         match state {
             Some(InstanceState::Running) if is_off => self.power_on(machine, cx),
-            Some(InstanceState::Running) => self.resume_guest(machine, cx),
+            Some(InstanceState::Running) if !self.is_hung(id) => self.resume_guest(machine, cx),
             _ if is_off => (),
             None | Some(InstanceState::Starting | InstanceState::Reserved) if vm.saved.is_none() => {
                 self.halt(&[machine], |machine| Event::Guest(machine, GuestEvent::Halted), cx);
@@ -116,7 +116,7 @@ impl World {
             let lost_it = service.members().contains(peer.me()) && !peer.reachable().contains(member.node);
             lost_it || service.is_quorate() && peer.is_quorate() && peer.view_epoch() > service.view_epoch()
         };
-        let [beat, _] = member.heartbeats;
+        let [beat, ..] = member.heartbeats;
         pause + beat.delay >= beat.window()
             && others.filter_map(|other| self.hosts[*other].service()).any(gave_up)
     }

@@ -79,7 +79,8 @@ impl World {
     }
 
     pub(super) fn admit_new_vhd(&self, host: HostId, path: &Name, size: Bytes) -> Result<(), Refusal> {
-        let era = self.admit_has_feature(host, Feature::HyperV)?.era;
+        self.admit_has_feature(host, Feature::HyperV)?;
+        let era = self.level_of(host);
         self.home_of(host, path)?;
         if has_ending(path, "vhds") {
             admit_on_host(era, |rules| rules.vhd_sets)?;

@@ -4,6 +4,7 @@ use lab_units::{HostId, LunId, MigrationId, VmId};
 
 use crate::event::Event;
 use crate::service::ServiceEvent;
+use crate::upkeep::UpkeepEvent;
 use crate::world::World;
 
 /// The things to look at after an event.
@@ -70,6 +71,9 @@ impl Touched {
                 Self { host: Some(*host), ..nothing }
             }
             // A virtual disk takes room on its LUN.
+            Event::Upkeep(UpkeepEvent::Memory(vm, _)) => {
+                Self { host: world.vms.get(*vm).map(|vm| vm.registered), ..nothing }
+            }
             Event::StorageMoveStarted { vm, .. }
             | Event::StorageMoved(vm)
             | Event::StorageMoveFailed(vm)
@@ -148,6 +152,7 @@ impl Touched {
             | Event::HostAccessSet { .. }
             | Event::CsvMaintained { .. }
             | Event::CsvFailed(_)
+            | Event::Upkeep(_)
             | Event::Service(..)
             | Event::FileServerAdded(_) => nothing,
         }

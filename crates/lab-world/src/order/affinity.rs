@@ -1,6 +1,6 @@
 //! Orders about class names and affinity rules (facts: roles §6).
 
-use lab_cluster::{CORE_GROUP, Database, RuleChange, RuleType};
+use lab_cluster::{CORE_GROUP, Database, RuleChange};
 use lab_units::{GroupId, Name, NodeId};
 
 use crate::hardware::admit_name;
@@ -17,11 +17,16 @@ impl World {
         group: GroupId,
         to: NodeId,
     ) -> Result<(), Refusal> {
-        let mut moving = [group].into_iter().chain(database.affinity.tied(group, RuleType::SameNode));
+        let mut moving = [group].into_iter().chain(database.affinity.companions(group));
+        moving
+            .clone()
+            .skip(1)
+            .filter_map(|id| Some((id, database.groups.get(&id).filter(|role| role.owner != to)?)))
+            .try_for_each(|(id, role)| self.admit_destination(database, role, &self.group_name(id), to))?;
         let Some((role, other)) = moving.find_map(|role| Some((role, database.conflict(role, to)?))) else {
             return Ok(());
         };
-        let node = self.host_name(self.host_of(to).ok_or(Refusal::Gone)?);
+        let node = self.host_name(self.owner_of(other).ok_or(Refusal::Gone)?);
         Err(AffinityRefusal::AffinityConflict(self.group_name(role), self.group_name(other), node).into())
     }
 }

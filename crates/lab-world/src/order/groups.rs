@@ -1,6 +1,8 @@
 //! Orders to groups: online, offline, elsewhere.
 
-use lab_cluster::{ClusterService, Database, Group, GroupKind, GroupState, MoveKind, WitnessHealth};
+use lab_cluster::{
+    ClusterService, Database, Group, GroupKind, GroupState, MoveKind, Wanted, WitnessHealth, host_rules,
+};
 use lab_units::{Era, GroupId, HostId, Name, NodeId, VmId};
 
 use crate::hardware::admit_once;
@@ -42,6 +44,8 @@ impl World {
         match role.state {
             GroupState::Online => Ok(()),
             GroupState::Moving => Err(Refusal::VmMoving(self.group_name(group))),
+            // The cluster would start it, or try again.
+            _ if role.wanted == Wanted::Online => Ok(()),
             GroupState::Offline
             | GroupState::OnlinePending
             | GroupState::OfflinePending
@@ -89,6 +93,9 @@ impl World {
         if role.state != GroupState::Online && !moves_while_down {
             return Err(Refusal::RoleNotOnline(name));
         }
+        if kind != MoveKind::Live {
+            role.kind.vms().try_for_each(|vm| self.admit_unheld(vm))?;
+        }
         if let Some(node) = to {
             self.admit_destination(database, role, &name, node)?;
         }
@@ -104,7 +111,7 @@ impl World {
         Ok(())
     }
 
-    fn admit_destination(
+    pub(super) fn admit_destination(
         &self,
         database: &Database,
         role: &Group,
@@ -122,7 +129,7 @@ impl World {
     }
 
     /// Refuses a node that takes no roles: it is not in the view, or paused (facts: membership §3).
-    pub(super) fn admit_taker(&self, database: &Database, node: NodeId) -> Result<(), Refusal> {
+    pub(crate) fn admit_taker(&self, database: &Database, node: NodeId) -> Result<(), Refusal> {
         let host = self.host_of(node).ok_or(Refusal::Gone)?;
         self.admit_service(host)?;
         let name = self.host_name(host);
@@ -135,7 +142,9 @@ impl World {
 
     /// Refuses live migration in a workgroup (facts: versions).
     fn admit_trust(&self, owner: NodeId) -> Result<(), Refusal> {
-        let outside = self.host_of(owner).is_some_and(|host| !self.hosts[host].domain);
+        let outside = self.host_of(owner).is_some_and(|host| {
+            !self.hosts[host].domain && !host_rules(self.level_of(host)).migrates_in_workgroup
+        });
         if outside { Err(ClusterRefusal::LiveInWorkgroup.into()) } else { Ok(()) }
     }
 

@@ -156,6 +156,8 @@ impl fmt::Display for Refusal {
             Self::Affinity(refusal) => refusal.fmt(f),
             Self::Guest(refusal) => refusal.fmt(f),
             Self::Cloud(denial) => denial.fmt(f),
+            Self::Upkeep(refusal) => refusal.fmt(f),
+            Self::Arrangement(refusal) => refusal.fmt(f),
             Self::Host(refusal) => write!(f, "{refusal}"),
             Self::Cluster(refusal) => write!(f, "{refusal}"),
             Self::LunUnreachable { lun, host } => write!(f, "{host} has no path to the LUN {lun}."),

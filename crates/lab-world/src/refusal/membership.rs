@@ -3,7 +3,7 @@
 use std::fmt;
 
 use lab_kernel::SimDuration;
-use lab_units::{Era, Name};
+use lab_units::Name;
 
 use super::{Refusal, Words, words};
 
@@ -24,15 +24,6 @@ pub enum ClusterRefusal {
     Quarantined(Name),
     /// The group is not online, or is nothing that fails by itself.
     NotFailing(Name),
-    /// The host runs the version before or after that of the cluster, which a cluster takes while it is upgraded.
-    NeighbourVersion {
-        /// The host.
-        host: Name,
-        /// Its version.
-        own: Era,
-        /// The version of the cluster.
-        cluster: Era,
-    },
     /// The cluster service of the node runs, but is in no view with the others.
     NotJoined(Name),
     /// No network that the cluster may use connects these two hosts.
@@ -87,11 +78,6 @@ impl ClusterRefusal {
                 "Wait until then; Add-ClusterNode waits by itself.",
                 "facts: membership §6, AddEvictDelay",
             ),
-            Self::NeighbourVersion { .. } => words(
-                "MixedVersions",
-                "Give the host the version of the cluster: New-LabHost -Era.",
-                "facts: upgrade §1",
-            ),
             Self::NotJoined(_) => words(
                 "NotJoined",
                 "Wait until it has joined, or look at its networks: Get-ClusterNetworkInterface.",
@@ -125,11 +111,6 @@ impl fmt::Display for ClusterRefusal {
                 let seconds = left.as_nanos().div_ceil(1_000_000_000);
                 write!(f, "A node was just evicted, and the next one is added in {seconds} s.")
             }
-            Self::NeighbourVersion { host, own, cluster } => write!(
-                f,
-                "{host} runs {own} and the cluster {cluster}. Windows lets it join while the cluster is upgraded; the \
-                 lab does not model clusters of two versions yet."
-            ),
             Self::NotJoined(node) => {
                 write!(f, "The cluster service of {node} runs, but the node has not joined the others.")
             }

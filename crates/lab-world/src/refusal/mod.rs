@@ -321,6 +321,10 @@ pub enum Refusal {
     Host(HostRefusal),
     /// What the cluster refuses to do to itself.
     Cluster(ClusterRefusal),
+    /// Why a change of group sets or fault domains is refused.
+    Arrangement(ArrangementRefusal),
+    /// Why a command of upkeep is refused.
+    Upkeep(UpkeepRefusal),
     /// Of the cloud.
     Cloud(lab_cloud::Denial),
     /// What guests, their shared disks and their services refuse.
@@ -330,6 +334,7 @@ pub enum Refusal {
 }
 
 mod affinity;
+mod arrangement;
 mod fact;
 mod feature;
 mod guest;
@@ -337,13 +342,16 @@ mod host;
 mod membership;
 mod quantity;
 mod storage;
+mod upkeep;
 
 pub use affinity::AffinityRefusal;
+pub use arrangement::ArrangementRefusal;
 pub use guest::GuestRefusal;
 pub use host::HostRefusal;
 pub use membership::ClusterRefusal;
 pub use quantity::Quantity;
 pub use storage::StorageRefusal;
+pub use upkeep::UpkeepRefusal;
 
 pub use crate::command::Feature;
 
@@ -677,6 +685,8 @@ impl Refusal {
             }
             Self::Storage(refusal) => refusal.words(),
             Self::Host(refusal) => refusal.words(),
+            Self::Arrangement(refusal) => refusal.words(),
+            Self::Upkeep(refusal) => refusal.words(),
             Self::Cloud(denial) => words(denial.words().0, denial.words().1, "facts: cloudstack §8"),
             Self::Guest(refusal) => refusal.words(),
             Self::Affinity(refusal) => refusal.words(),

@@ -113,6 +113,9 @@ impl World {
         if service.processes.keys().any(|host| self.outage_on(service, *host).is_none()) {
             return None;
         }
+        if self.former_groups.contains_key(&group) {
+            return Some(OutageCause::Offline);
+        }
         let Some((role, owner)) = self.group(group).zip(self.owner_of(group)) else {
             return Some(self.outage_without_cluster(service));
         };

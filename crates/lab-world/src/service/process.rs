@@ -7,6 +7,7 @@ use lab_units::{GroupId, HostId, ServiceId};
 use super::{Service, ServiceEvent};
 use crate::due::Due;
 use crate::event::Event;
+use crate::fault::Struck;
 use crate::state::Power;
 use crate::timing;
 use crate::world::{Cx, World};
@@ -59,6 +60,7 @@ impl World {
         } else {
             service.spec.startup
         };
+        let takes = self.pending_limit(host, service.group).map_or(takes, |limit| takes.min(limit));
         let outer = cx.cause();
         cx.emit_as_cause(Event::Service(id, ServiceEvent::Starting(host)));
         self.begin_step(id, host, ProcessState::Starting, takes, cx);
@@ -84,7 +86,7 @@ impl World {
         if state == Some(ProcessState::Stopping(step)) {
             self.report_process(id, host, ServiceReport::Stopped, cx);
         } else if state == Some(ProcessState::Starting(step)) {
-            let failure = self.failed_dependency(&self.services[id], host);
+            let failure = self.failed_start(&self.services[id], host);
             self.report_process(id, host, failure.map_or(ServiceReport::Started, ServiceReport::Failed), cx);
         }
     }
@@ -153,5 +155,18 @@ impl World {
     /// Services are never removed.
     pub(super) fn service_ids(&self) -> impl Iterator<Item = ServiceId> + use<> {
         (0..self.services.next_id().0).map(ServiceId)
+    }
+
+    /// A role has to start within PendingTimeout, and to register its name. Its first start is part of its installation.
+    fn failed_start(&self, service: &Service, host: HostId) -> Option<VmFailure> {
+        if self
+            .pending_limit(host, service.group)
+            .is_some_and(|limit| service.steps > 1 && service.spec.startup > limit)
+        {
+            return Some(VmFailure::TimedOut);
+        }
+        let is_denied =
+            self.suffers(crate::fault::DNS_DENIED, Struck::Cluster(self.cluster_of_group(service.group?)?));
+        if is_denied { Some(VmFailure::Dns) } else { self.failed_dependency(service, host) }
     }
 }

@@ -5,12 +5,15 @@ mod network;
 mod storage;
 mod system;
 
-use lab_units::HostId;
+use lab_cluster::{Order, Witness};
+use lab_units::{HostId, LunId};
 
 use crate::command::Feature;
+use crate::due::Due;
 use crate::event::Event;
 use crate::refusal::Refusal;
 use crate::state::{Finding, Outcome, ValidationReport};
+use crate::upkeep::{UpkeepDue, UpkeepEvent};
 use crate::world::{Cx, World};
 
 /// One test of the wizard.
@@ -111,5 +114,28 @@ impl World {
     fn finding(&self, test: &Test, hosts: &[HostId]) -> Finding {
         let Verdict { outcome, lines } = (test.run)(self, hosts);
         Finding { category: test.category, test: test.name, outcome, lines }
+    }
+
+    pub(crate) fn admit_disk_test(&self, lun: LunId) -> Result<(), Refusal> {
+        self.admit_refresh_disk(lun)?;
+        if self.configured_witness() == Some(Witness::Disk(lun)) {
+            return Err(Refusal::DiskIsWitness(self.luns[lun].name.clone()));
+        }
+        if self.luns[lun].up { Ok(()) } else { Err(Refusal::AlreadySo) }
+    }
+
+    /// The storage tests take a disk away from everyone who uses it (facts: validation §3).
+    pub(crate) fn test_disk(&mut self, lun: LunId, begins: bool, cx: &mut Cx<'_>) {
+        let Some(disk) = self.luns.get_mut(lun) else { return };
+        disk.up = !begins;
+        cx.emit_as_cause(Event::Upkeep(UpkeepEvent::DiskTest(lun, begins)));
+        self.storage_changed(cx);
+        if begins {
+            cx.after(crate::timing::DISK_TEST, Due::Upkeep(UpkeepDue::DiskTested(lun)));
+            return;
+        }
+        self.within(self.cluster_of_disk(lun), |world| {
+            world.group_of_disk(lun).into_iter().for_each(|group| world.give_order(Order::Online(group), cx))
+        });
     }
 }

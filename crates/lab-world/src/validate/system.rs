@@ -82,10 +82,7 @@ pub(super) fn version(world: &World, hosts: &[HostId]) -> Verdict {
     let upgrade = versions.len() == 2
         && versions.iter().all(|a| versions.iter().all(|b| a == b || may_be_mixed(*a, *b)));
     if upgrade {
-        lines.push(
-            "Windows mixes these two while a cluster is upgraded; the lab does not model that yet."
-                .to_owned(),
-        );
+        lines.push("These two may be mixed during an upgrade. Finish it within four weeks.".to_owned());
     }
     Verdict { outcome: if upgrade { Outcome::Warning } else { Outcome::Failed }, lines }
 }

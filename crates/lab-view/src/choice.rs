@@ -1,0 +1,125 @@
+//! The cluster's choice of a node, as a table of node × rule.
+
+use lab_cluster::{Criterion, Decision, Note, Occasion, Placement, Verdict};
+use lab_kernel::{Log, Record};
+use lab_units::{Bytes, GroupId};
+use lab_world::{Event, World};
+
+use crate::record::node_name;
+
+/// One choice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    /// The rules that some node did not meet, in the order of asking.
+    pub rules: Vec<&'static str>,
+    /// The nodes.
+    pub nodes: Vec<Candidate>,
+    /// Which node won, and by which rule.
+    pub sentence: String,
+}
+
+/// One node in a choice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Candidate {
+    /// Its name.
+    pub name: String,
+    /// Its free memory then, if that counted.
+    pub free: Option<Bytes>,
+    /// Whether it met each rule; `None` once it was out.
+    pub met: Vec<Option<bool>>,
+    /// It won.
+    pub is_chosen: bool,
+}
+
+/// The choice behind an event, if there was one, and its group.
+#[must_use]
+pub fn behind(world: &World, event: &Event) -> Option<(GroupId, Choice)> {
+    let (group, placement) = placement_in(event)?;
+    Some((group, table(&world.about(crate::explain::cluster_of(world, event)), placement?)))
+}
+
+fn placement_in(event: &Event) -> Option<(GroupId, Option<&Placement>)> {
+    match event {
+        Event::Cluster {
+            note:
+                Note::GroupOwner { group, reasons, .. } | Note::Role(group, Decision::Waits(_, reasons @ Some(_))),
+            ..
+        } => Some((*group, reasons.as_deref())),
+        _ => None,
+    }
+}
+
+/// The choice that brought a group to its owner; `None` if it is where it was created or sent.
+#[must_use]
+pub fn last(world: &World, log: &Log<Record<Event>>, group: GroupId) -> Option<Choice> {
+    let record =
+        log.iter().rev().find(|record| placement_in(&record.event).is_some_and(|(its, _)| its == group))?;
+    behind(world, &record.event).filter(|_| !crate::explain::is_hidden(log, record)).map(|(_, choice)| choice)
+}
+
+/// Where a group would go if it had to leave its owner now; `None` while the cluster has no leader.
+#[must_use]
+pub fn next(world: &World, group: GroupId) -> Option<Choice> {
+    let world = &world.about(world.cluster_of_group(group));
+    Some(table(world, &world.leading()?.placement(group, Occasion::Leave)?))
+}
+
+fn table(world: &World, placement: &Placement) -> Choice {
+    let all = placement.verdicts.first().map_or(placement.node().into_iter().collect(), |first| first.asked);
+    let candidate = |node| Candidate {
+        name: node_name(world, node),
+        free: placement.free.iter().find(|(its, _)| *its == node).map(|(_, free)| *free),
+        met: placement
+            .verdicts
+            .iter()
+            .map(|verdict| verdict.asked.contains(node).then_some(verdict.met.contains(node)))
+            .collect(),
+        is_chosen: placement.node() == Some(node),
+    };
+    let rules = placement.verdicts.iter().map(|verdict| words(verdict.criterion).0).collect();
+    Choice { rules, nodes: all.iter().map(candidate).collect(), sentence: sentence(world, placement) }
+}
+
+fn sentence(world: &World, placement: &Placement) -> String {
+    let Some(node) = placement.node() else { return "No node can take the role.".to_owned() };
+    let (unmet, met): (Vec<&Verdict>, Vec<_>) =
+        placement.verdicts.iter().partition(|verdict| verdict.met.is_empty());
+    let full = if unmet.iter().any(|verdict| verdict.criterion == Criterion::Room) {
+        "No node has enough free memory. "
+    } else {
+        ""
+    };
+    format!(
+        "{full}The choice is {}. {}",
+        node_name(world, node),
+        words(met.last().map_or(Criterion::Up, |last| last.criterion)).1
+    )
+}
+
+/// The heading of a rule, and the sentence for a node that wins by it.
+const fn words(criterion: Criterion) -> (&'static str, &'static str) {
+    match criterion {
+        Criterion::Up => ("Up", "It is the only node that is up."),
+        Criterion::Other => ("Not the owner", "It is the only other node."),
+        Criterion::NotPaused => ("Not paused", "The other nodes are paused or shutting down."),
+        Criterion::Possible => ("Possible owner", "It is the only possible owner left."),
+        Criterion::Allowed => ("Affinity allows it", "Anti-affinity forbids the other nodes."),
+        Criterion::Helps => ("Serves the purpose", "A move to another node would not have helped."),
+        Criterion::NotFailed => ("No recent failure", "The role has failed on the other nodes."),
+        Criterion::Together => ("With its companions", "An affinity rule ties the role to it."),
+        Criterion::Room => ("Enough memory", "It alone has enough free memory."),
+        Criterion::RoomByPreemption => {
+            ("Can make room", "It can make room by saving roles of lower priority.")
+        }
+        Criterion::Current => ("Owner now", "It owns the role already."),
+        Criterion::Apart => {
+            ("Away from its class", "The other nodes run a role of the same anti-affinity class.")
+        }
+        Criterion::Preferred => ("Next preferred owner", "It comes next in the list of preferred owners."),
+        Criterion::PreferredSite => ("In the preferred site", "It is in the preferred site."),
+        Criterion::SameSite => ("In the same site", "It is in the same site as the last owner."),
+        Criterion::MostMemory => ("Most free memory", "It has the most free memory."),
+        Criterion::Fewest => ("Fewest groups", "It owns the fewest groups of this kind."),
+        Criterion::ById => ("First by ID", "Nothing else separates the nodes, so the lab goes by their IDs."),
+    }
+}

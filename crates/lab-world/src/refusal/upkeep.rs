@@ -1,0 +1,260 @@
+//! Why a command of upkeep is refused.
+
+use std::fmt;
+
+use lab_units::Name;
+
+use super::{Refusal, Words, words};
+
+/// Why a command of upkeep is refused.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum UpkeepRefusal {
+    /// The configuration version of `vm` does not run on `host`.
+    VersionNotSupported(Name, Name),
+    /// `vm` is of generation 2 and has no IDE controller.
+    NoIde(Name),
+    /// A VM of the lab takes at most a day to start.
+    StartTooLong,
+    /// The startup memory must lie between the minimum and the maximum.
+    MemoryOrder,
+    /// The worker process of `vm` does not answer.
+    VmStuck(Name),
+    /// `vm` is locked while a backup runs.
+    VmLocked(Name),
+    /// The volume `lun` is full.
+    VolumeFull(Name),
+    /// `vm` has a pass-through or shared disk, so it cannot have checkpoints.
+    NoCheckpointOfDisk(Name),
+    /// `vm` has 50 checkpoints, which is the limit.
+    TooManyCheckpoints(Name),
+    /// `lun` is at least that large already.
+    LunShrinks(Name),
+    /// `from` cannot authenticate to `to`.
+    NotAuthenticated(Name, Name),
+    /// `host` uses CredSSP, which cannot pass on the credentials of a remote administrator (0x8009030D).
+    CredSspIsLocal(Name),
+    /// `host` may not pass your credentials on to the destination (0x8009030E).
+    NoDelegation(Name),
+    /// Kerberos refuses `host`: its clock is more than five minutes off.
+    ClockSkew(Name),
+    /// `cluster` does not answer to its name, because the resource Cluster Name is not online.
+    NameOffline(Name),
+    /// Active Directory has no computer object `cluster`.
+    ObjectDeleted(Name),
+    /// `host` would be older than the cluster, whose functional level is that of `level` (1547).
+    NodeTooOld(Name, Name),
+    /// `host` would be more than one version ahead of the cluster, which is at `level`.
+    NodeTooNew(Name, Name),
+    /// `host` is an active node.
+    NodeNotDrained(Name),
+    /// The functional level cannot be raised while `host` runs another version (1664).
+    LevelMixed(Name),
+    /// `vm` keeps its version until the functional level of the cluster is raised.
+    LevelNotRaised(Name),
+    /// An updating run is in progress.
+    RunInProgress,
+    /// No updating run is in progress.
+    NoRun,
+    /// `group` is part of the cluster itself, not a role.
+    NotARole(Name),
+    /// `role` is starting, stopping, moving or unmonitored.
+    RoleBusy(Name),
+    /// The disk is not in Available Storage.
+    DiskNeeded(Name),
+    /// The lab cannot take the disks of `role` away from a VM that runs.
+    RoleUsesDisks(Name),
+    /// The cluster still has roles, such as `role`.
+    ClusterHasRoles(Name),
+    /// `host` still believes that it is a node of `cluster`: it was off when it was evicted.
+    NodeNotCleaned(Name, Name),
+    /// `vm` is a clustered role.
+    VmIsRole(Name),
+    /// The lab cannot delete `vm`, because it simulates the Windows inside.
+    VmHasGuest(Name),
+}
+
+impl From<UpkeepRefusal> for Refusal {
+    fn from(refusal: UpkeepRefusal) -> Self {
+        Self::Upkeep(refusal)
+    }
+}
+
+impl UpkeepRefusal {
+    pub(super) fn words(&self) -> Words {
+        match self {
+            Self::VersionNotSupported(..) => words(
+                "VersionNotSupported",
+                "Get-VMHostSupportedVersion lists the versions of a host.",
+                "facts: upgrade §6",
+            ),
+            Self::NoIde(_) => {
+                words("NoIde", "Use the SCSI controller; generation 2 boots from it.", "facts: upgrade §6")
+            }
+            Self::StartTooLong => words("StartTooLong", "Give a shorter time.", "facts: roles §2"),
+            Self::MemoryOrder => words("MemoryOrder", "Change one of the three.", "facts: memory §1"),
+            Self::VmStuck(_) => {
+                words("VmStuck", "Turn the VM off, which ends the process.", "facts: roles §8")
+            }
+            Self::VmLocked(_) => {
+                words("VmLocked", "End the backup with Clear-LabFault BackupRunning.", "facts: space §1")
+            }
+            Self::VolumeFull(_) => words(
+                "VolumeFull",
+                "Delete checkpoints, move files away, or enlarge it with Resize-LabLun.",
+                "facts: space §1",
+            ),
+            Self::NoCheckpointOfDisk(_) => {
+                words("NoCheckpointOfDisk", "Detach that disk first.", "facts: space §1")
+            }
+            Self::TooManyCheckpoints(_) => {
+                words("TooManyCheckpoints", "Delete one first.", "facts: space §1")
+            }
+            Self::LunShrinks(_) => words("LunShrinks", "Give a larger size.", "facts: space §1"),
+            Self::NotAuthenticated(..) => words(
+                "NotAuthenticated",
+                "Both hosts need the domain and a domain controller that answers.",
+                "facts: directory §2",
+            ),
+            Self::CredSspIsLocal(_) => words(
+                "CredSspIsLocal",
+                "Switch to Kerberos with Set-VMHost, or sign in there with Set-LabHost -SignedIn $true.",
+                "facts: directory §2",
+            ),
+            Self::NoDelegation(_) => words(
+                "NoDelegation",
+                "Set up constrained delegation with Set-LabHost -Delegation $true.",
+                "facts: directory §2",
+            ),
+            Self::ClockSkew(_) => {
+                words("ClockSkew", "Correct it with Set-LabHost -Clock 0s.", "facts: directory §2")
+            }
+            Self::NameOffline(_) => {
+                words("NameOffline", "Give the name of a node instead.", "facts: directory §1")
+            }
+            Self::ObjectDeleted(_) => words(
+                "ObjectDeleted",
+                "Bring it back with Restore-ADObject, then repair the name.",
+                "facts: directory §1",
+            ),
+            Self::NodeTooOld(..) => words(
+                "NodeTooOld",
+                "Upgrade the host with Update-LabHost. A level cannot be lowered.",
+                "facts: upgrade §1",
+            ),
+            Self::NodeTooNew(..) => words(
+                "NodeTooNew",
+                "Upgrade one version at a time, and raise the functional level in between.",
+                "facts: upgrade §1",
+            ),
+            Self::NodeNotDrained(_) => {
+                words("NodeNotDrained", "Drain it or evict it before you upgrade it.", "facts: upgrade §1")
+            }
+            Self::LevelMixed(_) => {
+                words("LevelMixed", "Upgrade or evict that node first.", "facts: upgrade §1")
+            }
+            Self::LevelNotRaised(_) => words(
+                "LevelNotRaised",
+                "Upgrade all nodes, then run Update-ClusterFunctionalLevel.",
+                "facts: upgrade §6",
+            ),
+            Self::RunInProgress => {
+                words("RunInProgress", "Wait for it, or end it with Stop-CauRun.", "facts: updating §1")
+            }
+            Self::NoRun => words("NoRun", "Invoke-CauRun begins one.", "facts: updating §1"),
+            Self::NotARole(_) => words(
+                "NotARole",
+                "Remove-ClusterResource removes a disk, and Remove-Cluster the whole cluster.",
+                "facts: roles §12",
+            ),
+            Self::DiskNeeded(_) => {
+                words("DiskNeeded", "Return it to Available Storage first.", "facts: roles §12")
+            }
+            Self::RoleBusy(_) => words("RoleBusy", "Wait until that is over.", "facts: roles §12"),
+            Self::RoleUsesDisks(_) => words("RoleUsesDisks", "Stop the role first.", "facts: roles §12"),
+            Self::ClusterHasRoles(_) => words(
+                "ClusterHasRoles",
+                "Remove them first with Remove-ClusterGroup -RemoveResources.",
+                "facts: roles §12",
+            ),
+            Self::NodeNotCleaned(..) => {
+                words("NodeNotCleaned", "Run Clear-ClusterNode on it first.", "facts: roles §12")
+            }
+            Self::VmIsRole(_) => words(
+                "VmIsRole",
+                "Remove the role first with Remove-ClusterGroup -RemoveResources.",
+                "facts: roles §12",
+            ),
+            Self::VmHasGuest(_) => words("VmHasGuest", "Turn it off instead.", "facts: roles §12"),
+        }
+    }
+}
+
+impl fmt::Display for UpkeepRefusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::VersionNotSupported(vm, host) => {
+                write!(f, "The configuration version of {vm} does not run on {host}.")
+            }
+            Self::NoIde(vm) => write!(f, "{vm} is of generation 2 and has no IDE controller."),
+            Self::StartTooLong => write!(f, "A VM of the lab takes at most a day to start."),
+            Self::MemoryOrder => {
+                write!(f, "The startup memory must lie between the minimum and the maximum.")
+            }
+            Self::VmStuck(vm) => write!(f, "The worker process of {vm} does not answer."),
+            Self::VmLocked(vm) => write!(f, "{vm} is locked while a backup runs."),
+            Self::VolumeFull(lun) => write!(f, "The volume {lun} is full."),
+            Self::NoCheckpointOfDisk(vm) => {
+                write!(f, "{vm} has a pass-through or shared disk, so it cannot have checkpoints.")
+            }
+            Self::TooManyCheckpoints(vm) => write!(f, "{vm} has 50 checkpoints, which is the limit."),
+            Self::LunShrinks(lun) => write!(f, "{lun} is at least that large already."),
+            Self::NotAuthenticated(from, to) => write!(f, "{from} cannot authenticate to {to}."),
+            Self::CredSspIsLocal(host) => write!(
+                f,
+                "{host} uses CredSSP, which cannot pass on the credentials of a remote administrator (0x8009030D)."
+            ),
+            Self::NoDelegation(host) => {
+                write!(f, "{host} may not pass your credentials on to the destination (0x8009030E).")
+            }
+            Self::ClockSkew(host) => {
+                write!(f, "Kerberos refuses {host}: its clock is more than five minutes off.")
+            }
+            Self::NameOffline(cluster) => write!(
+                f,
+                "{cluster} does not answer to its name, because the resource Cluster Name is not online."
+            ),
+            Self::ObjectDeleted(cluster) => write!(f, "Active Directory has no computer object {cluster}."),
+            Self::NodeTooOld(host, level) => write!(
+                f,
+                "{host} would be older than the cluster, whose functional level is that of {level} (1547)."
+            ),
+            Self::NodeTooNew(host, level) => {
+                write!(f, "{host} would be more than one version ahead of the cluster, which is at {level}.")
+            }
+            Self::NodeNotDrained(host) => write!(f, "{host} is an active node."),
+            Self::LevelMixed(host) => {
+                write!(f, "The functional level cannot be raised while {host} runs another version (1664).")
+            }
+            Self::LevelNotRaised(vm) => {
+                write!(f, "{vm} keeps its version until the functional level of the cluster is raised.")
+            }
+            Self::RunInProgress => write!(f, "An updating run is in progress."),
+            Self::NoRun => write!(f, "No updating run is in progress."),
+            Self::NotARole(group) => write!(f, "{group} is part of the cluster itself, not a role."),
+            Self::DiskNeeded(disk) => write!(f, "{disk} is the witness, a shared volume or part of a role."),
+            Self::RoleBusy(role) => write!(f, "{role} is starting, stopping, moving or unmonitored."),
+            Self::RoleUsesDisks(role) => {
+                write!(f, "The lab cannot take the disks of {role} away from a VM that runs.")
+            }
+            Self::ClusterHasRoles(role) => write!(f, "The cluster still has roles, such as {role}."),
+            Self::NodeNotCleaned(host, cluster) => write!(
+                f,
+                "{host} still believes that it is a node of {cluster}: it was off when it was evicted."
+            ),
+            Self::VmIsRole(vm) => write!(f, "{vm} is a clustered role."),
+            Self::VmHasGuest(vm) => {
+                write!(f, "The lab cannot delete {vm}, because it simulates the Windows inside.")
+            }
+        }
+    }
+}

@@ -1,0 +1,230 @@
+//! The upkeep of a cluster that is built: settings of VMs and hosts, health, space, the directory, upgrades and removal.
+
+mod config;
+mod directory;
+mod health;
+mod letters;
+mod memory;
+mod removal;
+mod space;
+mod updating;
+mod upgrade;
+
+pub use config::{VmChange, VmConfig};
+pub use directory::{NameAction, NameState, Trust, TrustChange};
+pub use health::Check;
+pub use space::Files;
+pub use updating::{Stage, UpdatingRun};
+
+use lab_cluster::VmFailure;
+use lab_kernel::{SimDuration, SimTime};
+use lab_units::{Bytes, ClusterId, Era, GroupId, HostId, LunId, Name, VmId};
+
+use crate::command::VmSpec;
+use crate::due::Due;
+use crate::event::Event;
+use crate::refusal::Refusal;
+use crate::world::{Cx, World};
+
+/// A command of upkeep.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Upkeep {
+    /// Creates a VM of a generation, and of a configuration version other than the newest.
+    CreateVm(VmSpec, u32, Option<u32>),
+    /// Changes a VM.
+    Vm(VmId, VmChange),
+    /// Deletes a VM. Its virtual disk stays.
+    RemoveVm(VmId),
+    /// Changes how a host authenticates.
+    Trust(HostId, TrustChange),
+    /// Acts on the cluster's name resource.
+    Name(NameAction),
+    /// Installs another version of Windows on a host, which restarts.
+    Upgrade(HostId, Era),
+    /// Begins or stops a run of Cluster-Aware Updating.
+    Update(bool),
+    /// Formats a host's disk with ReFS: number, label, and whether in full.
+    FormatRefs(HostId, u32, Name, bool),
+    /// Gives a host's disk another drive letter.
+    SetLetter(HostId, u32, char),
+    /// Enlarges a LUN and the volume on it.
+    ExtendLun(LunId, Bytes),
+    /// Runs the storage tests of validation on a disk that is in use.
+    TestDisk(LunId),
+    /// Removes a role with its resources.
+    RemoveRole(GroupId),
+    /// Removes a disk of Available Storage from the cluster.
+    RemoveDisk(LunId),
+    /// Destroys the cluster; if true, its computer object is deleted too.
+    RemoveCluster(bool),
+    /// Deletes what a cluster left on a host.
+    ClearNode(HostId),
+}
+
+/// What upkeep logs.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum UpkeepEvent {
+    /// A VM was changed.
+    Vm(VmId, VmChange),
+    /// A VM was deleted.
+    VmRemoved(Name),
+    /// Dynamic memory has given a VM this much.
+    Memory(VmId, Bytes),
+    /// A health check has found a VM failed.
+    Unhealthy(VmId, HostId, VmFailure),
+    /// The process that hosts resources was ended and started again (1146).
+    MonitorRestarted(HostId),
+    /// The volume has no room for the growing disk of this VM.
+    VolumeFull(LunId, VmId),
+    /// A host authenticates differently.
+    Trust(HostId, TrustChange),
+    /// The name resource of a cluster changed its state.
+    Name(Name, NameState),
+    /// The cluster service waits for a domain controller.
+    NoDirectory(HostId),
+    /// A host has another version.
+    Upgraded(HostId, Era),
+    /// An updating run has taken a node to this stage.
+    Updating(HostId, Stage),
+    /// A volume has another drive letter.
+    LetterSet(LunId, char),
+    /// After a restart, the disk number that a VM remembers leads to this disk, or to none.
+    Renumbered(VmId, u32, Option<LunId>),
+    /// A LUN is larger.
+    LunExtended(LunId, Bytes),
+    /// Validation has taken a disk away, or given it back.
+    DiskTest(LunId, bool),
+    /// A role was removed (1159).
+    RoleRemoved(GroupId),
+    /// A disk was removed from the cluster (1157).
+    DiskRemoved(LunId),
+    /// A cluster was destroyed.
+    ClusterRemoved(Name),
+    /// A host keeps the configuration of a cluster that it has left, or is rid of it.
+    Leftover(HostId, bool),
+}
+
+/// What upkeep has in the calendar.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum UpkeepDue {
+    /// The clocks strike a full or half hour.
+    HalfHour,
+    /// A health check of one run of a VM.
+    Check(VmId, u32, Check),
+    /// A host checks the protected networks of its VMs.
+    Networks(HostId),
+    /// Virtual disks have grown.
+    Growth,
+    /// The updating run that began then looks at its node.
+    Updating(ClusterId, SimTime),
+    /// The storage tests of a disk end.
+    DiskTested(LunId),
+}
+
+impl Upkeep {
+    /// True if the cluster carries it out, not a host.
+    #[must_use]
+    pub fn is_for_cluster(&self) -> bool {
+        matches!(
+            self,
+            Self::Name(_)
+                | Self::Update(_)
+                | Self::TestDisk(_)
+                | Self::RemoveRole(_)
+                | Self::RemoveDisk(_)
+                | Self::RemoveCluster(_)
+        )
+    }
+}
+
+impl World {
+    pub(crate) fn cluster_of_upkeep(&self, command: &Upkeep) -> Option<ClusterId> {
+        match command {
+            Upkeep::Vm(vm, _) => self.cluster_of_vm(*vm),
+            Upkeep::Upgrade(host, _) | Upkeep::FormatRefs(host, ..) | Upkeep::SetLetter(host, ..) => {
+                self.cluster_of(*host)
+            }
+            Upkeep::TestDisk(lun) | Upkeep::RemoveDisk(lun) => self.cluster_of_disk(*lun),
+            Upkeep::RemoveRole(group) => self.cluster_of_group(*group),
+            Upkeep::CreateVm(..)
+            | Upkeep::RemoveVm(_)
+            | Upkeep::Trust(..)
+            | Upkeep::Name(_)
+            | Upkeep::Update(_)
+            | Upkeep::ExtendLun(..)
+            | Upkeep::RemoveCluster(_)
+            | Upkeep::ClearNode(_) => None,
+        }
+    }
+
+    pub(crate) fn admit_upkeep(&self, command: &Upkeep) -> Result<(), Refusal> {
+        match command {
+            Upkeep::CreateVm(spec, generation, version) => self.admit_create_vm(spec, *generation, *version),
+            Upkeep::Vm(vm, change) => self.admit_vm_change(*vm, change),
+            Upkeep::RemoveVm(vm) => self.admit_remove_vm(*vm),
+            Upkeep::Trust(host, _) => self.admit_running(*host).map(drop),
+            Upkeep::Name(action) => self.admit_name_action(*action),
+            Upkeep::Upgrade(host, era) => self.admit_upgrade(*host, *era),
+            Upkeep::Update(begins) => self.admit_update(*begins),
+            Upkeep::FormatRefs(host, disk, ..) => self.admit_refs(*host, *disk),
+            Upkeep::SetLetter(host, disk, letter) => self.admit_letter(*host, *disk, *letter),
+            Upkeep::ExtendLun(lun, size) => self.admit_extend(*lun, *size),
+            Upkeep::TestDisk(lun) => self.admit_disk_test(*lun),
+            Upkeep::RemoveRole(group) => self.admit_remove_role(*group),
+            Upkeep::RemoveDisk(lun) => self.admit_remove_disk(*lun).map(drop),
+            Upkeep::RemoveCluster(_) => self.admit_remove_cluster(),
+            Upkeep::ClearNode(host) => self.admit_clear_node(*host),
+        }
+    }
+
+    pub(crate) fn on_upkeep(&mut self, command: Upkeep, cx: &mut Cx<'_>) {
+        match command {
+            Upkeep::CreateVm(spec, generation, version) => self.create_vm(spec, generation, version, cx),
+            Upkeep::Vm(vm, change) => self.change_vm(vm, change, cx),
+            Upkeep::RemoveVm(vm) => self.remove_vm(vm, cx),
+            Upkeep::Trust(host, change) => self.change_trust(host, change, cx),
+            Upkeep::Name(action) => self.act_on_name(action, cx),
+            Upkeep::Upgrade(host, era) => self.upgrade(host, era, cx),
+            Upkeep::Update(true) => self.begin_updating(cx),
+            Upkeep::Update(false) => self.end_updating(Stage::Canceled, cx),
+            Upkeep::FormatRefs(host, disk, label, full) => self.format_refs(host, disk, label, full, cx),
+            Upkeep::SetLetter(host, disk, letter) => self.set_letter(host, disk, letter, cx),
+            Upkeep::ExtendLun(lun, size) => self.extend_lun(lun, size, cx),
+            Upkeep::TestDisk(lun) => self.test_disk(lun, true, cx),
+            Upkeep::RemoveRole(group) => self.remove_role(group, cx),
+            Upkeep::RemoveDisk(lun) => self.remove_disk(lun, cx),
+            Upkeep::RemoveCluster(cleans_directory) => self.remove_cluster(cleans_directory, cx),
+            Upkeep::ClearNode(host) => self.set_leftover(host, None, cx),
+        }
+    }
+
+    pub(crate) fn on_upkeep_due(&mut self, due: UpkeepDue, cx: &mut Cx<'_>) {
+        self.scheduled.retain(|other| *other != due);
+        match due {
+            UpkeepDue::HalfHour => self.strike_half_hour(cx),
+            UpkeepDue::Check(vm, run, check) => _ = self.check_health(vm, run, check, cx),
+            UpkeepDue::Networks(host) => self.check_networks(host, cx),
+            UpkeepDue::Growth => self.grow_disks(cx),
+            UpkeepDue::Updating(cluster, began) => {
+                self.within(Some(cluster), |world| _ = world.step_updating(began, cx))
+            }
+            UpkeepDue::DiskTested(lun) => self.test_disk(lun, false, cx),
+        }
+    }
+
+    /// Schedules something for the next whole multiple of `period`, unless it is scheduled already. Periodic work is
+    /// scheduled only while it would find something.
+    pub(crate) fn at_next(&mut self, period: SimDuration, due: UpkeepDue, cx: &mut Cx<'_>) {
+        if !self.scheduled.contains(&due) {
+            self.scheduled.push(due.clone());
+            cx.after(
+                SimDuration::from_nanos(period.as_nanos() - cx.now().as_nanos() % period.as_nanos()),
+                Due::Upkeep(due),
+            );
+        }
+    }
+}
+
+fn log(event: UpkeepEvent, cx: &mut Cx<'_>) {
+    cx.emit_as_cause(Event::Upkeep(event));
+}

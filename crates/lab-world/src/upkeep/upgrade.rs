@@ -1,0 +1,99 @@
+//! Rolling upgrade: mixed mode, the functional level and the versions of VMs (facts: upgrade §1 to §6).
+
+use lab_cluster::Database;
+use lab_cluster::host_rules;
+use lab_units::{Era, HostId, VmId};
+
+use super::{UpkeepEvent, log};
+use crate::command::Feature;
+use crate::refusal::{Refusal, UpkeepRefusal};
+use crate::transport::Transport;
+use crate::world::{Cx, World};
+
+impl World {
+    /// The version by whose rules a host works: a new node in a mixed cluster behaves like the old ones.
+    #[must_use]
+    pub fn level_of(&self, host: HostId) -> Era {
+        self.hosts[host].stored_database().map_or(self.hosts[host].era, |database| database.era)
+    }
+
+    /// The configuration version of a VM that is created on this host.
+    #[must_use]
+    pub fn newest_version(&self, host: HostId) -> u32 {
+        host_rules(self.level_of(host)).vm_versions.1
+    }
+
+    /// A VM from before 2012 R2 counts as version 5 (assumed).
+    pub(crate) fn runs_version(&self, host: HostId, version: u32) -> bool {
+        let (oldest, newest) = host_rules(self.hosts[host].era).vm_versions;
+        oldest <= version.max(5) && version <= newest
+    }
+
+    /// Whether a host of this version may be a node of a cluster at that level.
+    pub(crate) fn admit_version(&self, host: HostId, era: Era, level: Era) -> Result<(), Refusal> {
+        if era == level || era > level && lab_cluster::may_be_mixed(era, level) {
+            return Ok(());
+        }
+        if !host_rules(era.min(level)).takes_next_version {
+            return Err(Refusal::MixedVersions);
+        }
+        let refusal = if era < level { UpkeepRefusal::NodeTooOld } else { UpkeepRefusal::NodeTooNew };
+        Err(refusal(self.host_name(host), level.to_string().into()).into())
+    }
+
+    pub(super) fn admit_upgrade(&self, host: HostId, era: Era) -> Result<(), Refusal> {
+        let machine = self.admit_running(host)?;
+        if machine.era == era {
+            return Err(Refusal::AlreadySo);
+        }
+        crate::hardware::admit_hardware(era, machine.memory, machine.cores, &machine.processor)?;
+        if machine.features.contains(&Feature::FailoverClustering) && !machine.edition.clusters(era) {
+            return Err(Refusal::EditionLacksFeature { edition: machine.edition.title(), era });
+        }
+        let Some(node) = self.node_of(host) else { return Ok(()) };
+        let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;
+        self.admit_version(host, era, database.era)?;
+        let is_drained = database.paused_nodes().contains(node) && self.clustered_on(host).is_empty();
+        if is_drained { Ok(()) } else { Err(UpkeepRefusal::NodeNotDrained(machine.name.clone()).into()) }
+    }
+
+    /// Roles, switches and storage are set up as before, and the installation takes as long as a restart.
+    pub(super) fn upgrade(&mut self, host: HostId, era: Era, cx: &mut Cx<'_>) {
+        (self.hosts[host].era, self.hosts[host].transport) = (era, Transport::of(era));
+        log(UpkeepEvent::Upgraded(host, era), cx);
+        self.shut_down(host, true, cx);
+    }
+
+    /// The version that the functional level would be raised to: that of the newest node.
+    #[must_use]
+    pub fn next_level(&self) -> Option<Era> {
+        self.node_hosts().map(|host| self.hosts[host].era).max()
+    }
+
+    pub(crate) fn admit_raise_level(&self, database: &Database, era: Era) -> Result<(), Refusal> {
+        if era <= database.era {
+            return Err(Refusal::AlreadySo);
+        }
+        if let Some(old) = self.node_hosts().find(|host| self.hosts[*host].era != era) {
+            return Err(UpkeepRefusal::LevelMixed(self.host_name(old)).into());
+        }
+        self.admit_all_up(database)
+    }
+
+    /// Every node is up, and none is paused.
+    pub(super) fn admit_all_up(&self, database: &Database) -> Result<(), Refusal> {
+        database.nodes.keys().try_for_each(|node| self.admit_taker(database, *node))
+    }
+
+    pub(super) fn admit_update_version(&self, vm: VmId) -> Result<(), Refusal> {
+        let host = self.vm_place(vm);
+        if self.level_of(host) < self.hosts[host].era {
+            return Err(UpkeepRefusal::LevelNotRaised(self.vms[vm].name.clone()).into());
+        }
+        if self.vms[vm].config.version >= self.newest_version(host) {
+            Err(Refusal::AlreadySo)
+        } else {
+            self.admit_compatible(vm)
+        }
+    }
+}
