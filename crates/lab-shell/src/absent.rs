@@ -105,18 +105,15 @@ const COMMANDS: &[Absent] = &[
         &["Set-VMMigrationNetwork", "Add-VMMigrationNetwork", "Get-VMMigrationNetwork"],
         "All hosts use the same networks for live migrations; Set-LabMigrationNetwork chooses them.",
     ),
-    absent(
-        &["Checkpoint-VM", "Get-VMSnapshot", "Get-VMCheckpoint", "Restore-VMSnapshot", "Remove-VMSnapshot"],
-        "The lab has no checkpoints.",
-    ),
+    absent(&["Restore-VMSnapshot"], "Checkpoints of the lab take space but hold no data."),
     absent(&["Restart-VM"], "Stop-VM and Start-VM do the same."),
-    absent(&["Set-VM", "Set-VMMemory"], "New-VM sets the memory of a VM, and it cannot be changed later."),
+    absent(&["Set-VM"], "Set-VMMemory and Set-VMProcessor change a VM."),
     absent(
         &["New-NlbCluster", "Add-NlbClusterNode", "Get-NlbCluster", "Get-NlbClusterNode"],
         "New-LabService -ComputerName balances a service over several machines; Get-LabService shows it.",
     ),
     absent(
-        &["Set-VMNetworkAdapter", "Remove-VMNetworkAdapter", "Set-VMNetworkAdapterVlan"],
+        &["Remove-VMNetworkAdapter", "Set-VMNetworkAdapterVlan"],
         "An adapter of a VM has only a name and a switch; Connect-VMNetworkAdapter changes the switch.",
     ),
     // Storage and network.
@@ -158,20 +155,8 @@ const COMMANDS: &[Absent] = &[
         "The location of a VM's files determines its dependencies.",
     ),
     absent(
-        &["Add-ClusterVMMonitoredItem", "Get-ClusterVMMonitoredItem"],
-        "The host cluster of the lab does not watch services inside its VMs.",
-    ),
-    absent(
-        &["Get-ClusterFaultDomain", "New-ClusterFaultDomain", "Set-ClusterFaultDomain"],
-        "The lab has no sites and fault domains.",
-    ),
-    absent(
-        &["Update-ClusterFunctionalLevel"],
-        "All nodes run one version of Windows, and it stays the same.",
-    ),
-    absent(
-        &["Get-CauRun", "Invoke-CauRun", "Invoke-CauScan", "Add-CauClusterRole", "Get-CauReport"],
-        "The lab has no Cluster-Aware Updating; Suspend-ClusterNode -Drain and Restart-Computer do it node by node.",
+        &["Invoke-CauScan", "Add-CauClusterRole"],
+        "The lab has no catalogue or schedule of updates; Invoke-CauRun starts a run.",
     ),
 ];
 
@@ -189,12 +174,7 @@ const PARAMETERS: &[WithoutParam] = &[
     without(
         "New-ClusterAvailabilitySet",
         &["UpdateDomains", "FaultDomains"],
-        "The lab has no fault domains; each node counts as one.",
-    ),
-    without(
-        "Start-ClusterNode",
-        &["IgnorePersistentState"],
-        "Stop-ClusterGroup and Start-ClusterGroup say what is online after a start.",
+        "In an availability set of the lab, each node counts as one domain.",
     ),
 ];
 

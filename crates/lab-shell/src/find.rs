@@ -124,6 +124,12 @@ pub(crate) fn struck(world: &World, kind: StruckKind, given: &str) -> Result<Str
             let all = witnesses(world);
             pick("target of this failure", given, all, "Its target is the Witness.")
         }
+        StruckKind::Cluster => pick(
+            "cluster",
+            given,
+            world.clusters.iter().map(|(id, it)| (Struck::Cluster(id), it.name.clone())),
+            "New-Cluster makes one.",
+        ),
         StruckKind::Array => array(world, given).map(Struck::Array),
         StruckKind::Host => host(world, given).map(Struck::Host),
         StruckKind::Vm => vm(world, given).map(Struck::Vm),
@@ -145,6 +151,7 @@ pub(crate) fn struck_names(world: &World) -> Vec<Name> {
         .chain(arrays)
         .chain(vms)
         .chain(networks)
+        .chain(world.clusters.values().map(|cluster| &cluster.name))
         .cloned()
         .chain(adapters)
         .chain(witnesses(world).map(|(_, name)| name))

@@ -1,8 +1,9 @@
 //! What the console does to the lab behind it without a cmdlet: properties that can be set, names that can be typed.
 
-use lab_cluster::{Order, Property, Setting};
+use lab_cluster::policy::{Scope, UNSET};
+use lab_cluster::{DomainChange, Order, Property, Setting};
 use lab_session::Session;
-use lab_units::{Name, NodeId};
+use lab_units::{GroupId, Name, NodeId};
 use lab_world::Focus;
 use lab_world::state::NetworkRole;
 use lab_world::{Command, Refusal, World, fault, preset::Preset};
@@ -140,9 +141,17 @@ fn command_for(world: &World, thing: &Handle, property: &str, value: &Value) -> 
                 names.filter(|name| !name.is_empty()).map(Name::from).collect(),
             )
         }
-        Handle::ClusterGroup(name) if setting(property).is_some() => {
-            let known = setting(property).expect("it was just found");
-            Order::SetGroup(find::group(world, name)?, known, whole(property, value)?)
+        Handle::Cluster if is("PreferredSite") => prefer(lab_cluster::CORE_GROUP, value),
+        Handle::ClusterGroup(name) if is("PreferredSite") => prefer(find::group(world, name)?, value),
+        Handle::ClusterGroup(name) if let Some(known) = setting(Scope::Group, property) => {
+            Order::SetGroup(find::group(world, name)?, known, whole_or_unset(property, value)?)
+        }
+        Handle::ClusterResource(name) if let Some(known) = setting(Scope::Resource, property) => {
+            Order::SetGroup(
+                crate::cmdlet::group_of_resource(world, name)?,
+                known,
+                whole_or_unset(property, value)?,
+            )
         }
         Handle::ClusterNetwork(name) if is("Role") => {
             let network = find::network(world, name)?;
@@ -172,8 +181,17 @@ fn common_property(name: &str) -> Option<Property> {
     Property::of_cluster().find(|property| same_name(property.name(), name))
 }
 
-fn setting(name: &str) -> Option<Setting> {
-    Setting::ALL.into_iter().find(|setting| same_name(setting.name(), name))
+fn setting(scope: Scope, name: &str) -> Option<Setting> {
+    Setting::of(scope).find(|setting| same_name(setting.name(), name))
+}
+
+fn prefer(group: GroupId, site: &Value) -> Order {
+    Order::ChangeDomain(DomainChange::Prefer(group, site.is_true().then(|| site.to_string().into())))
+}
+
+/// PowerShell reads 0xFFFFFFFF as -1.
+fn whole_or_unset(property: &str, value: &Value) -> Result<u32, ErrorRecord> {
+    if to_int(value) == Some(-1) { Ok(UNSET) } else { whole(property, value) }
 }
 
 /// What a network is used for, by its number in Windows or its word.
@@ -187,15 +205,22 @@ fn role(value: &Value) -> Result<NetworkRole, ErrorRecord> {
 
 fn not_settable(thing: &Handle, property: &str) -> ErrorRecord {
     let (of, mut settable) = match thing {
-        Handle::Cluster => {
-            ("Cluster", vec!["DynamicQuorum", "EnableSharedVolumes", "LowerQuorumPriorityNodeID"])
-        }
+        Handle::Cluster => (
+            "Cluster",
+            vec!["DynamicQuorum", "EnableSharedVolumes", "LowerQuorumPriorityNodeID", "PreferredSite"],
+        ),
         Handle::ClusterGroup(_) => {
-            let settings = Setting::ALL.map(Setting::name);
-            ("ClusterGroup", ["Priority", "AntiAffinityClassNames"].into_iter().chain(settings).collect())
+            let settings = Setting::of(Scope::Group).map(Setting::name);
+            (
+                "ClusterGroup",
+                ["Priority", "PreferredSite", "AntiAffinityClassNames"].into_iter().chain(settings).collect(),
+            )
         }
         Handle::ClusterNetwork(_) => ("ClusterNetwork", vec!["Role"]),
-        Handle::ClusterResource(_) => ("ClusterResource", vec!["Name, of a disk"]),
+        Handle::ClusterResource(_) => (
+            "ClusterResource",
+            Setting::of(Scope::Resource).map(Setting::name).chain(["the Name of a disk"]).collect(),
+        ),
         Handle::ClusterNode(_) => ("ClusterNode", vec!["NodeWeight"]),
         Handle::ClusterSharedVolume(_) => ("ClusterSharedVolume", vec!["Name"]),
         Handle::At(_, thing) => return not_settable(thing, property),

@@ -198,10 +198,12 @@ impl Draw<'_> {
     }
 
     fn fault(&mut self) -> Command {
-        // The last one needs a service. Without it, the seeds in `MENDED` still draw the campaigns that failed.
-        let kinds = fault::ALL.len() - usize::from(self.world.services.is_empty());
+        // Everyday trouble has its own swarm, and the last of the others needs a service. Without them, the seeds in
+        // `MENDED` still draw the campaigns that failed.
+        let kinds = fault::ALL.len() - fault::TROUBLE.len() - usize::from(self.world.services.is_empty());
         let kind = &fault::ALL[self.rng.below(kinds as u32) as usize];
         let struck = match kind.strikes {
+            StruckKind::Cluster => Struck::Cluster(self.world.cluster_id()),
             StruckKind::Witness => Struck::Witness(self.world.cluster_id()),
             StruckKind::Array => Struck::Array(
                 self.world.arrays.ids().nth(self.world.cluster_id().0 as usize).unwrap_or(ArrayId(0)),

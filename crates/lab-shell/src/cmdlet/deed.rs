@@ -1,6 +1,6 @@
 //! What a cmdlet does to the lab: give a command, let time pass, stand on a host.
 
-use lab_cluster::{Phase, Witness};
+use lab_cluster::{Order, Phase, Witness};
 use lab_kernel::{Advance, SimDuration, SimTime};
 use lab_session::explore::COPY;
 use lab_session::link::Recipe;
@@ -323,5 +323,12 @@ impl Invocation<'_> {
             ErrorRecord::refusal(Category::InvalidOperation, "NoHostEntered", message)
                 .hint(format!("Give -{parameter}, or enter a host with Enter-PSSession."))
         })
+    }
+
+    /// Gives an order, and waits until every member has stored it, so that the next order can build on it.
+    pub(crate) fn arrange(&mut self, target: &str, order: Order) -> Result<bool, ErrorRecord> {
+        let (given, asked) = (self.carry_out(target, Command::Cluster(order))?, self.asked);
+        self.wait_until(REGROUP, |session| side::seen(session, asked).is_stored_everywhere())?;
+        Ok(given)
     }
 }

@@ -244,4 +244,16 @@ impl<'i> Invocation<'i> {
         }
         !self.bound.what_if
     }
+
+    /// A Boolean parameter, if it was given.
+    #[must_use]
+    pub fn truth(&self, name: &str) -> Option<bool> {
+        self.value(name).map(Value::is_true)
+    }
+
+    /// A parameter that counts something, if it was given.
+    #[must_use]
+    pub fn count(&self, name: &str) -> Option<u32> {
+        self.int(name).map(|number| u32::try_from(number).unwrap_or(u32::MAX))
+    }
 }

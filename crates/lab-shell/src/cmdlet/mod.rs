@@ -29,7 +29,7 @@ mod write_warning;
 pub use invocation::Invocation;
 pub(crate) use lab::takes_long;
 pub use lab::weak_point;
-pub(crate) use windows::cluster::open;
+pub(crate) use windows::cluster::{group_of_resource, open};
 pub(crate) use windows::witness_name;
 
 use std::sync::LazyLock;

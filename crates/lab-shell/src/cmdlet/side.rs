@@ -37,6 +37,10 @@ pub(super) fn asked(run: &Invocation<'_>) -> Result<Option<Focus>, ErrorRecord> 
         });
     };
     if let Some(cluster) = world.find_cluster(&|cluster| cluster.name.is(given)) {
+        // The cmdlets that mend the name have to reach a second cluster, too.
+        if !matches!(run.cmdlet.name, "Start-ClusterResource" | "Repair-ClusterNameAccount") && run.waits() {
+            world.admit_by_name(cluster).map_err(|refusal| ErrorRecord::from(&refusal))?;
+        }
         return Ok(focus_on(Some(cluster)));
     }
     let node = find::host(world, given).ok().filter(|host| world.cluster_of(*host).is_some());

@@ -109,7 +109,8 @@ fn table_by(columns: &[&Column], values: &[Value], width: usize) -> Vec<String> 
 
 fn by_properties(first: &Object, values: &[Value], width: usize) -> Vec<String> {
     let names: Vec<String> = first.properties().iter().map(|p| p.name.to_string()).collect();
-    if names.len() > TABLE_PROPERTIES {
+    let is_wide = types::of(first.type_name()).is_some_and(|known| matches!(known.shape, Shape::Wide));
+    if names.len() > TABLE_PROPERTIES && !is_wide {
         return list_lines(&values.iter().map(properties_of).collect::<Vec<_>>(), width);
     }
     let row = |value: &Value| names.iter().map(|name| cell(&value.member(name))).collect();

@@ -1,6 +1,6 @@
 //! Lines of Windows' cmdlets that work on the cluster.
 
-use lab_cluster::{Failback, MoveKind, Order, Property, RuleChange, StartMode, Witness};
+use lab_cluster::{CORE_GROUP, Failback, MoveKind, Order, Property, RuleChange, StartMode, Witness};
 use lab_units::{CsvId, Era, GroupId, HostId, Name, NodeId, NodeSet};
 use lab_world::World;
 
@@ -29,6 +29,7 @@ pub(super) fn start_service(world: &World, host: HostId, mode: StartMode) -> Lin
     let line = Line::new("Start-ClusterNode").arg(world.host_name(host).as_str());
     match mode {
         StartMode::Normal => line,
+        StartMode::IgnorePersistentState => line.switch("IgnorePersistentState", true),
         StartMode::ForceQuorum => line.switch("ForceQuorum", true),
         StartMode::PreventQuorum => line.switch("PreventQuorum", true),
     }
@@ -102,11 +103,13 @@ pub(super) fn order(world: &World, order: &Order) -> Line {
             };
             line.switch("ForceDrain", plan.force)
         }
-        Order::SetGroup(group, setting, value) => Line::whole(format!(
-            "(Get-ClusterGroup {}).{} = {value}",
-            word(world.group_name(*group).as_str()),
-            setting.name()
-        )),
+        Order::SetGroup(group, setting, value) => super::upkeep::setting(world, *group, *setting, *value),
+        Order::OnlineAlone(group) => {
+            on_group("Start-ClusterGroup", *group).switch("IgnoreAffinityRule", true)
+        }
+        Order::ChangeSet(name, change) => super::upkeep::group_set(world, name, change),
+        Order::ChangeDomain(change) => super::upkeep::fault_domain(world, change),
+        Order::RaiseLevel(_) => Line::new("Update-ClusterFunctionalLevel").switch("Force", true),
         Order::Fail { group, vm } => {
             let lun = || world.database()?.groups.get(group)?.kind.lun();
             let resource = match vm.and_then(|vm| world.vms.get(vm)) {
@@ -167,11 +170,7 @@ fn move_line(world: &World, group: GroupId, to: Option<NodeId>, kind: MoveKind) 
 
 /// Possible owners are those of a resource (facts: roles §3).
 fn possible(world: &World, group: GroupId, nodes: NodeSet) -> Line {
-    let label = world.group_name(group);
-    let resource = match world.vms_of(group).next() {
-        Some(vm) => format!("Virtual Machine {}", world.vms[vm].name),
-        None => label.to_string(),
-    };
+    let resource = main_resource(world, group);
     let owners: Vec<Name> = nodes.iter().map(|id| node(world, id)).collect();
     Line::new("Set-ClusterOwnerNode").name("Resource", resource).names("Owners", &owners)
 }
@@ -194,6 +193,15 @@ fn quorum(world: &World, witness: Option<Witness>, disk_only: bool) -> Line {
 }
 
 /// A node's name; its number once it is gone.
-fn node(world: &World, id: NodeId) -> Name {
+pub(super) fn node(world: &World, id: NodeId) -> Name {
     world.host_of(id).map_or_else(|| format!("{id}").into(), |host| world.host_name(host))
+}
+
+/// The resource that stands for a group.
+pub(super) fn main_resource(world: &World, group: GroupId) -> String {
+    match world.vms_of(group).next() {
+        Some(vm) => format!("Virtual Machine {}", world.vms[vm].name),
+        None if group == CORE_GROUP => "Cluster Name".to_owned(),
+        None => world.group_name(group).to_string(),
+    }
 }

@@ -79,13 +79,21 @@ pub(super) fn partition(world: &World, host: HostId, disk: u32, letter: Option<c
     at(line, world, host)
 }
 
-pub(super) fn format(world: &World, host: HostId, disk: u32, label: &Name, full: bool) -> Line {
+pub(super) fn format(
+    world: &World,
+    host: HostId,
+    disk: u32,
+    label: &Name,
+    full: bool,
+    file_system: &str,
+) -> Line {
     let line = Line::new("Format-Volume");
     let line = match letter(world, host, disk) {
         Some(letter) => line.name("DriveLetter", letter.to_string()),
         None => line.raw("DiskNumber", disk),
     };
-    let line = line.raw("FileSystem", "NTFS").name("NewFileSystemLabel", label.as_str()).switch("Full", full);
+    let line =
+        line.raw("FileSystem", file_system).name("NewFileSystemLabel", label.as_str()).switch("Full", full);
     at(line, world, host)
 }
 

@@ -7,6 +7,7 @@ mod fabric;
 mod guest;
 mod hardware;
 mod host;
+mod upkeep;
 mod words;
 
 use lab_cluster::Order;
@@ -41,6 +42,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
     let of_hosts = |cmdlet: &str, list: &[HostId]| Line::new(cmdlet).list(&hosts(world, list));
     match command {
         Command::In { command, .. } => line_in_focus(world, command),
+        Command::Upkeep(command) => upkeep::upkeep(world, command),
         Command::Cloud(command) => cloud::cloud(world, command),
         Command::Guest(command) => guest::guest(world, command),
         Command::AddService(spec) => guest::service(world, spec),
@@ -77,7 +79,9 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
         Command::SetDiskOnline { host, disk, online } => host::disk_online(world, *host, *disk, *online),
         Command::InitializeDisk { host, disk, gpt } => host::initialize(world, *host, *disk, *gpt),
         Command::CreatePartition { host, disk, letter } => host::partition(world, *host, *disk, *letter),
-        Command::FormatVolume { host, disk, label, full } => host::format(world, *host, *disk, label, *full),
+        Command::FormatVolume { host, disk, label, full } => {
+            host::format(world, *host, *disk, label, *full, "NTFS")
+        }
         Command::SetVmDefaults { host, vm_path, vhd_path } => {
             host::vm_defaults(world, *host, vm_path.as_ref(), vhd_path.as_ref())
         }

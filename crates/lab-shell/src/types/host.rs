@@ -32,10 +32,6 @@ pub(super) const ALL: &[Type] = &[
     )
     .gaps(&[
         (
-            &["VirtualMachineMigrationAuthenticationType"],
-            "Hosts of one domain trust each other; Add-Computer and Remove-Computer change the domain.",
-        ),
-        (
             &["UseAnyNetworkForMigration", "MigrationNetworks"],
             "Set-LabMigrationNetwork chooses the networks.",
         ),
@@ -58,10 +54,7 @@ pub(super) const ALL: &[Type] = &[
     .gaps(&[
         (&["HardDrives", "DVDDrives"], "Get-VMHardDiskDrive lists its disks."),
         (&["NetworkAdapters"], "A VM of the lab has one adapter, on the switch that New-VM was given."),
-        (
-            &["MemoryDemand", "MemoryMinimum", "MemoryMaximum", "MemoryStatus"],
-            "A VM of the lab always has all of its memory.",
-        ),
+        (&["MemoryStatus"], "Compare MemoryDemand with MemoryAssigned."),
         (&["ReplicationState", "ReplicationHealth", "ReplicationMode"], "Replicas are not modelled."),
         (&["Notes"], "Nothing in the lab has notes."),
         (
@@ -69,10 +62,10 @@ pub(super) const ALL: &[Type] = &[
             "No rule of the lab reads it.",
         ),
         (
-            &["CheckpointFileLocation", "ParentSnapshotName", "CheckpointType"],
-            "Checkpoints are not modelled.",
+            &["CheckpointFileLocation", "CheckpointType"],
+            "A checkpoint of the lab lies beside its disk and holds no memory.",
         ),
-        (&["IntegrationServicesVersion", "IntegrationServicesState", "Heartbeat"], UNREAD),
+        (&["IntegrationServicesVersion", "IntegrationServicesState"], UNREAD),
     ]),
     list(
         "IscsiTargetPortal",
@@ -148,5 +141,18 @@ pub(super) const ALL: &[Type] = &[
         "VMFibreChannelHba",
         "a virtual Fibre Channel adapter",
         &[same("VMName"), same("SanName"), same("WorldWidePortNameSetA"), same("WorldWidePortNameSetB")],
+    ),
+    plain("VMHostSupportedVersion", "a configuration version"),
+    table("VMSnapshot", "a checkpoint", &[same("VMName"), same("Name"), size("FileSize", "FileSize")]),
+    table(
+        "VMMemory",
+        "the memory of a VM",
+        &[
+            same("VMName"),
+            same("DynamicMemoryEnabled"),
+            Column { title: "Minimum(M)", property: "Minimum", show: Show::Megabytes },
+            Column { title: "Startup(M)", property: "Startup", show: Show::Megabytes },
+            Column { title: "Maximum(M)", property: "Maximum", show: Show::Megabytes },
+        ],
     ),
 ];

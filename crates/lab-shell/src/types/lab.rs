@@ -152,4 +152,5 @@ pub(super) const ALL: &[Type] = &[
     plain("LabVMDiskLoad", "the disk load of a virtual machine"),
     plain("LabWitnessShare", "the share of a witness"),
     plain("LabZone", "a zone"),
+    Type::new("LabPlacement", "a node in a choice", super::Shape::Wide, &[]),
 ];

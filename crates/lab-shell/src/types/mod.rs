@@ -16,6 +16,8 @@ use crate::value::{Object, Value, same_name};
 pub(crate) enum Shape {
     Table,
     List,
+    /// A table of all properties, however many there are.
+    Wide,
 }
 
 /// A column or line that is shown when nobody says what to show.

@@ -35,13 +35,7 @@ pub(super) const ALL: &[Type] = &[
         .gaps(&[(&["DisplayName", "DllName", "IsAlivePollInterval", "LooksAlivePollInterval"], UNREAD)]),
     table("Cluster", "the cluster", &[same("Name")]).gaps(&[
         (
-            &[
-                "ClusSvcRegroupPruningTimeout",
-                "MinimumNeverPreemptPriority",
-                "MinimumPreemptorPriority",
-                "RequestReplyTimeout",
-                "RouteHistoryLength",
-            ],
+            &["ClusSvcRegroupPruningTimeout", "RequestReplyTimeout", "RouteHistoryLength"],
             "No rule of the lab reads it.",
         ),
         (
@@ -50,39 +44,28 @@ pub(super) const ALL: &[Type] = &[
         ),
         (&["DefaultNetworkRole"], "A new network gets its role from what it carries."),
         (&["BlockCacheSize", "SharedVolumeBlockCacheSizeInMB"], "Reads from shared volumes are not cached."),
-        (&["AutoBalancerMode", "AutoBalancerLevel"], "Roles are not moved to balance the nodes."),
         (
-            &["ClusterFunctionalLevel", "ClusterUpgradeVersion"],
-            "All nodes run one version of Windows, and it stays the same.",
+            &["ClusterUpgradeVersion"],
+            "ClusterFunctionalLevel and the BuildNumber of a node show the versions.",
         ),
-        (
-            &["CrossSiteDelay", "CrossSiteThreshold", "PreferredSite", "AutoAssignNodeSite"],
-            "Sites are not modelled.",
-        ),
+        (&["AutoAssignNodeSite"], "Set-ClusterFaultDomain puts a node into a site."),
         (&["Description", "SecurityLevel", "PlumbAllCrossSubnetRoutes", "NetftIPSecEnabled"], UNREAD),
     ]),
     table("ClusterNode", "a cluster node", &[same("Name"), same("ID"), same("State"), same("Type")])
         .aliases(&[("NodeName", "Name")])
         .gaps(&[
             (
-                &["BuildNumber", "CSDVersion", "MajorVersion", "MinorVersion", "NodeHighestVersion"],
-                "All nodes run one version of Windows, and it stays the same.",
+                &["CSDVersion", "MajorVersion", "MinorVersion", "NodeHighestVersion"],
+                "ClusterFunctionalLevel and the BuildNumber of a node show the versions.",
             ),
-            (&["FaultDomain", "Site"], "Sites and fault domains are not modelled."),
+            (&["Site"], "Get-ClusterFaultDomain shows where the nodes stand."),
             (&["Description", "Manufacturer", "Model", "SerialNumber", "NeedsPreventQuorum"], UNREAD),
             (&["DrainTarget"], "Show-LabWhy tells where a drained role went."),
         ]),
     table("ClusterGroup", "a cluster group", &[same("Name"), same("OwnerNode"), same("State")]).gaps(&[
-        (
-            &["FailbackWindowStart", "FailbackWindowEnd"],
-            "The lab has no time of day: a role fails back at once or not at all.",
-        ),
         (&["Description"], UNREAD),
-        (
-            &["ColdStartSetting", "GroupStartDelay", "DefaultOwner", "ResiliencyPeriod", "StatusInformation"],
-            "No rule of the lab reads it.",
-        ),
-        (&["PreferredSite", "FaultDomain", "UpdateDomain"], "Sites and fault domains are not modelled."),
+        (&["GroupStartDelay", "DefaultOwner", "ResiliencyPeriod"], "No rule of the lab reads it."),
+        (&["FaultDomain", "UpdateDomain"], "Get-ClusterFaultDomain shows where the nodes stand."),
     ]),
     table(
         "ClusterResource",
@@ -90,11 +73,7 @@ pub(super) const ALL: &[Type] = &[
         &[same("Name"), STATE, same("OwnerGroup"), same("ResourceType")],
     )
     .gaps(&[
-        (&["PendingTimeout", "DeadlockTimeout"], "Nothing that is pending hangs."),
-        (
-            &["LooksAlivePollInterval", "IsAlivePollInterval", "SeparateMonitor", "MonitorProcessId"],
-            "The cluster notices a failed resource at once.",
-        ),
+        (&["SeparateMonitor", "MonitorProcessId"], "Each resource is monitored separately."),
         (
             &[
                 "Description",
@@ -201,4 +180,25 @@ pub(super) const ALL: &[Type] = &[
     )
     .aliases(&[("FileSystemType", "FileSystem")])
     .gaps(&[(&["AllocationUnitSize", "DedupMode", "UniqueId", "Path", "ObjectId"], UNREAD)]),
+    table(
+        "ClusterGroupSet",
+        "a group set",
+        &[
+            same("Name"),
+            same("GroupNames"),
+            same("ProviderNames"),
+            same("StartupDelayTrigger"),
+            same("StartupDelay"),
+            same("IsGlobal"),
+        ],
+    ),
+    table(
+        "ClusterFaultDomain",
+        "a fault domain",
+        &[same("Name"), same("Type"), same("ParentName"), same("ChildrenNames")],
+    ),
+    plain("ClusterVMMonitoredItem", "a monitored service"),
+    plain("CauNodeResult", "a node of an updating run"),
+    plain("ADComputer", "a computer object"),
+    plain("DnsRecord", "a DNS record"),
 ];

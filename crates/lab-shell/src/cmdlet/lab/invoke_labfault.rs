@@ -92,7 +92,12 @@ pub(super) fn named(world: &World, name: &str, targets: &[String]) -> Result<Vec
             StruckKind::Witness => {
                 Ok(vec![Fault { name: kind.name, struck: Struck::Witness(ClusterId::FIRST) }])
             }
-            StruckKind::Array | StruckKind::Host | StruckKind::Vm | StruckKind::Network | StruckKind::Nic => {
+            StruckKind::Array
+            | StruckKind::Host
+            | StruckKind::Vm
+            | StruckKind::Cluster
+            | StruckKind::Network
+            | StruckKind::Nic => {
                 let message = format!("{} needs a target: {}.", kind.name, target_word(kind.strikes));
                 Err(ErrorRecord::refusal(Category::InvalidArgument, "TargetMissing", message)
                     .hint("Name it with -Target."))
@@ -109,6 +114,7 @@ pub(super) fn named(world: &World, name: &str, targets: &[String]) -> Result<Vec
 pub(super) const fn target_word(kind: StruckKind) -> &'static str {
     match kind {
         StruckKind::Witness => "the witness",
+        StruckKind::Cluster => "a cluster",
         StruckKind::Array => "an array",
         StruckKind::Host => "a host",
         StruckKind::Vm => "a VM",

@@ -27,6 +27,7 @@ mod get_lablink;
 mod get_lablun;
 mod get_labmigration;
 mod get_labpath;
+mod get_labplacement;
 mod get_labquorummatrix;
 mod get_labroletruth;
 mod get_labservice;
@@ -55,6 +56,7 @@ mod remove_labiscsitarget;
 mod remove_lablun;
 mod remove_labzone;
 mod rename_labbranch;
+mod resize_lablun;
 mod revoke_lablun;
 mod set_labarray;
 pub(crate) mod set_labhost;
@@ -63,6 +65,7 @@ mod set_labmigrationnetwork;
 pub(crate) mod set_labmigrationpolicy;
 mod set_labnic;
 mod set_labtime;
+mod set_labvm;
 mod set_labvmdiskload;
 pub(crate) mod set_labvmworkload;
 mod show_labwhy;
@@ -73,6 +76,7 @@ mod switch_labbranch;
 mod test_labinvariant;
 mod undo_lab;
 mod update_labclusterdisk;
+mod update_labhost;
 mod use_labpreset;
 mod wait_lab;
 
@@ -137,6 +141,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &get_lablun::CMDLET,
     &get_labmigration::CMDLET,
     &get_labpath::CMDLET,
+    &get_labplacement::CMDLET,
     &get_labquorummatrix::CMDLET,
     &get_labroletruth::CMDLET,
     &get_labservice::CMDLET,
@@ -165,6 +170,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &remove_lablun::CMDLET,
     &remove_labzone::CMDLET,
     &rename_labbranch::CMDLET,
+    &resize_lablun::CMDLET,
     &revoke_lablun::CMDLET,
     &set_labarray::CMDLET,
     &set_labhost::CMDLET,
@@ -173,6 +179,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &set_labmigrationpolicy::CMDLET,
     &set_labnic::CMDLET,
     &set_labtime::CMDLET,
+    &set_labvm::CMDLET,
     &set_labvmdiskload::CMDLET,
     &set_labvmworkload::CMDLET,
     &show_labwhy::CMDLET,
@@ -183,6 +190,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &test_labinvariant::CMDLET,
     &undo_lab::CMDLET,
     &update_labclusterdisk::CMDLET,
+    &update_labhost::CMDLET,
     &use_labpreset::CMDLET,
     &wait_lab::CMDLET,
 ];
@@ -196,11 +204,6 @@ const TRIES: [&str; 3] =
 /// Whether a cmdlet may keep its caller waiting: time passes in the lab, or in copies of it.
 pub(crate) fn takes_long(cmdlet: &Cmdlet) -> bool {
     cmdlet.changes || TRIES.contains(&cmdlet.name)
-}
-
-/// A count as a parameter gives it; what does not fit is refused by the lab as too large.
-fn amount(run: &Invocation<'_>, param: &str) -> Option<u32> {
-    run.int(param).map(|number| u32::try_from(number).unwrap_or(u32::MAX))
 }
 
 /// A tick that is set unless it was taken back.

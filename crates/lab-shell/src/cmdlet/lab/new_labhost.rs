@@ -4,7 +4,6 @@ use lab_units::Name;
 use lab_world::Command;
 use lab_world::command::{Edition, HostAccess, HostSpec};
 
-use super::amount;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -62,8 +61,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             .find(|known| edition_word(*known) == edition)
             .unwrap_or(Edition::Datacenter),
         processor: run.text("Processor").map_or_else(|| Name::from("Xeon E5-2640"), Name::from),
-        stepping: amount(run, "Stepping").unwrap_or(7),
-        cores: amount(run, "Cores").unwrap_or(16),
+        stepping: run.count("Stepping").unwrap_or(7),
+        cores: run.count("Cores").unwrap_or(16),
         memory: run.bytes("Memory").unwrap_or(lab_units::Bytes::gib(64)),
     };
     let object = Object::new("LabHost")

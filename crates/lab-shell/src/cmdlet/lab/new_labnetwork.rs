@@ -4,7 +4,6 @@ use lab_units::BitsPerSec;
 use lab_world::Command;
 use lab_world::command::NetworkSpec;
 
-use super::amount;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -43,7 +42,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         subnet: run.word("Subnet").into(),
         bandwidth,
         latency_nanos: u64::try_from(latency.nanos()).unwrap_or(u64::MAX),
-        loss_permille: amount(run, "LossPermille").unwrap_or(0),
+        loss_permille: run.count("LossPermille").unwrap_or(0),
     };
     let object = Object::new("LabNetwork")
         .with("Name", spec.name.as_str())

@@ -6,9 +6,8 @@ use lab_units::{Bytes, GroupId, HostId, Name, VmId};
 use lab_world::Command;
 use lab_world::command::VmSpec;
 
-use super::amount;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::cluster::CLUSTER;
+use crate::cmdlet::windows::cluster::{CLUSTER, lacks_memory};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
@@ -76,13 +75,14 @@ fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), ErrorR
     run.submit(Command::AddVm(spec))?;
     run.submit(Command::AddVmRole(vm))?;
     let group = registered(run, vm)?;
-    if let Some(priority) = amount(run, "Priority") {
+    if let Some(priority) = run.count("Priority") {
         run.submit(Command::Cluster(Order::SetPriority(group, priority)))?;
     }
     run.submit(Command::Cluster(Order::Online(group)))?;
     let state = move |session: &lab_session::Session| session.world().group(group).map(|role| role.state);
     run.wait_until(STARTED, |session| {
         matches!(state(session), Some(GroupState::Online | GroupState::Failed))
+            || lacks_memory(session.world(), group)
     })?;
     let role = crate::lab::open(run.world(), &Handle::ClusterGroup(name.to_string()));
     role.into_iter().for_each(|role| run.emit(role));

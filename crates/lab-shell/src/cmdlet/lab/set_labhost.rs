@@ -2,6 +2,7 @@
 
 use lab_world::Command;
 use lab_world::command::{HostAccess, PathPolicy};
+use lab_world::upkeep::{TrustChange, Upkeep};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -13,7 +14,7 @@ use crate::lab::Names;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-LabHost",
     aliases: &[],
-    synopsis: "Sets the letter of a host's system drive, blocks the port of live migrations in its firewall, or sets how its Multipath I/O shares paths.",
+    synopsis: "Sets a host's system drive, firewall, clock, delegation or multipath policy.",
     signature: &[
         Param::new("Host", Kind::List(&Kind::Name(Names::Host)), "Which hosts.")
             .at(0)
@@ -24,6 +25,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Text,
             "A letter from C to Z; the nodes of a cluster should have the same.",
         ),
+        Param::new("Clock", Kind::Text, "How far its clock is off, such as '+6m' or '-90s'; 0s corrects it."),
+        Param::new("Delegation", Kind::Bool, "Whether it may pass credentials on with Kerberos."),
+        Param::new("SignedIn", Kind::Bool, "Whether you are signed in on the host itself."),
         Param::new("MigrationPort", Kind::Choice(&["Open", "Blocked"]), "TCP port 6600."),
         Param::new(
             "RemoteAccess",
@@ -95,15 +99,24 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let drive = run.text("SystemDrive").map(letter).transpose()?;
     let policy = run.text("PathPolicy").map(|word| policy(run, word)).transpose()?;
     let remote = run.text("RemoteAccess").map(|word| word == "Allowed");
-    if drive.is_none() && port.is_none() && policy.is_none() && remote.is_none() {
+    let clock = run.text("Clock").map(offset).transpose()?.map(TrustChange::Clock);
+    let trust = [
+        clock,
+        run.truth("Delegation").map(TrustChange::Delegation),
+        run.truth("SignedIn").map(TrustChange::SignedIn),
+    ];
+    if drive.is_none() && trust == [None; 3] && port.is_none() && policy.is_none() && remote.is_none() {
         let message = "No setting was given.";
         return Err(ErrorRecord::mistake(Category::InvalidArgument, "NothingToSet", message)
-            .hint("Give -SystemDrive, -MigrationPort, -RemoteAccess or -PathPolicy."));
+            .hint("Get-Help Set-LabHost lists the settings."));
     }
     for host in find::hosts(run.world(), &run.texts("Host"))? {
         let name = run.world().host_name(host);
         if drive.is_some() || port.is_some() {
             run.carry_out(name.as_str(), Command::SetHost { host, drive, port })?;
+        }
+        for change in trust.into_iter().flatten() {
+            run.carry_out(name.as_str(), Command::Upkeep(Upkeep::Trust(host, change)))?;
         }
         if let Some(on) = remote {
             run.carry_out(name.as_str(), Command::SetAccess { host, change: HostAccess::Remote(on) })?;
@@ -126,4 +139,18 @@ fn letter(given: &str) -> Result<char, ErrorRecord> {
                 .hint("Give one letter."))
         }
     }
+}
+
+fn offset(given: &str) -> Result<i64, ErrorRecord> {
+    let span = crate::value::number::to_time_span(&given.trim_start_matches(['+', '-']).into()).ok_or_else(
+        || {
+            ErrorRecord::refusal(
+                Category::InvalidArgument,
+                "NotAnOffset",
+                format!("'{given}' is not the offset of a clock."),
+            )
+            .hint("Write it as '+6m' or '-90s'.")
+        },
+    )?;
+    Ok(span.nanos() / if given.starts_with('-') { -1_000_000_000 } else { 1_000_000_000 })
 }

@@ -3,7 +3,6 @@
 use lab_world::command::{PolicyChange, StopRuleName};
 use lab_world::{Command, Refusal};
 
-use super::amount;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -50,7 +49,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let rules = [StopRuleName::HyperV, StopRuleName::Xen, StopRuleName::Qemu, StopRuleName::Vmware];
     let change = PolicyChange {
         stop_rule: rules.into_iter().find(|rule| run.text("StopRule") == Some(rule_word(*rule))),
-        max_passes: amount(run, "MaxPasses"),
+        max_passes: run.count("MaxPasses"),
         // A negative limit is refused like none at all.
         downtime_limit_nanos: run
             .duration("DowntimeLimit")

@@ -4,7 +4,6 @@ use lab_session::Start;
 use lab_units::Era;
 use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 
-use super::amount;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, Ends, ErrorRecord};
@@ -101,7 +100,7 @@ fn chosen(run: &Invocation<'_>) -> Result<Preset, ErrorRecord> {
     if let Some(param) = all.filter(|param| run.value(param).is_some()).find(|param| !known.contains(param)) {
         return Err(superfluous(name, param));
     }
-    let nodes = amount(run, "Nodes").unwrap_or(2);
+    let nodes = run.count("Nodes").unwrap_or(2);
     let witness = WitnessKind::ALL.into_iter().find(|known| run.text("Witness") == Some(known.name()));
     match name {
         "cluster" => Ok(Preset::Cluster {
@@ -115,7 +114,7 @@ fn chosen(run: &Invocation<'_>) -> Result<Preset, ErrorRecord> {
             let era =
                 era.unwrap_or(if storage == Some(GuestStorage::VhdSet) { Era::Ws2016 } else { GUEST_ERA });
             let storage = storage.unwrap_or(GuestStorage::usual(era));
-            let hosts = amount(run, "Hosts").unwrap_or(8.min(nodes + 1));
+            let hosts = run.count("Hosts").unwrap_or(8.min(nodes + 1));
             Ok(Preset::GuestCluster {
                 hosts,
                 nodes,
@@ -127,8 +126,8 @@ fn chosen(run: &Invocation<'_>) -> Result<Preset, ErrorRecord> {
         "three-designs" => Ok(Preset::ThreeDesigns(era.unwrap_or(GUEST_ERA))),
         "datacenter" => Ok(Preset::Datacenter {
             nodes,
-            luns: amount(run, "Luns").unwrap_or(2),
-            vms: amount(run, "VMs").unwrap_or(20),
+            luns: run.count("Luns").unwrap_or(2),
+            vms: run.count("VMs").unwrap_or(20),
             era: era.unwrap_or(Era::Ws2019),
         }),
         "two-node-csv" => Ok(Preset::TwoNodeCsv(era.unwrap_or(TWO_NODE_ERA))),

@@ -2,6 +2,7 @@
 
 use lab_kernel::SimDuration;
 use lab_units::{HostId, Name};
+use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal, World};
 
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -12,7 +13,7 @@ use crate::find;
 use crate::lab::Names;
 use crate::ops::like;
 use crate::parse::ast::Case;
-use crate::value::TimeSpan;
+use crate::value::{Object, TimeSpan, Value};
 
 /// The domain that is there from the beginning.
 pub(super) const DOMAIN: &str = "lab.wolfpack";
@@ -139,4 +140,30 @@ pub(in crate::cmdlet) fn named<T: Clone>(
         }
     }
     Ok(found)
+}
+
+/// `-Force`, where Windows would ask.
+pub(in crate::cmdlet) const FORCE: Param =
+    Param::new("Force", Kind::Switch, "Skips the prompt; this console never prompts.");
+
+/// Gives a command of upkeep, unless it is only tried or would change nothing.
+pub(in crate::cmdlet) fn keep_up(
+    run: &mut Invocation<'_>,
+    target: &str,
+    command: Upkeep,
+) -> Result<(), ErrorRecord> {
+    if run.should_process(target) { submit_unless_so(run, Command::Upkeep(command)) } else { Ok(()) }
+}
+
+/// Emits those of these objects whose name `param` asks for.
+pub(in crate::cmdlet) fn emit_named(
+    run: &mut Invocation<'_>,
+    param: &str,
+    what: &str,
+    objects: Vec<Object>,
+) -> Result<(), ErrorRecord> {
+    let name = |object: &Object| object.get("Name").map(Value::to_string).unwrap_or_default().into();
+    let all: Vec<(Name, Object)> = objects.into_iter().map(|object| (name(&object), object)).collect();
+    named(run, param, what, &all)?.into_iter().for_each(|object| run.emit(object));
+    Ok(())
 }

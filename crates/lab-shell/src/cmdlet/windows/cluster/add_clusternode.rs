@@ -20,7 +20,7 @@ const LIMIT: SimDuration = SimDuration::from_secs(60);
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Add-ClusterNode",
     aliases: &[],
-    synopsis: "Adds hosts to the cluster. They need Failover Clustering and the cluster's version of Windows.",
+    synopsis: "Adds hosts to the cluster. They need Failover Clustering and the cluster's version of Windows, or the next one.",
     signature: &[
         Param::new(
             "Name",

@@ -6,9 +6,9 @@ use lab_world::{Command, World};
 
 use super::member::{CLUSTER, database};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::place::named;
+use crate::cmdlet::windows::place::emit_named;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::{Category, ErrorRecord};
+use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
@@ -24,7 +24,7 @@ const TYPES: Kind = Kind::Choice(&["SameFaultDomain", "SameNode", "DifferentFaul
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-ClusterAffinityRule",
     aliases: &[],
-    synopsis: "Creates a rule that keeps roles on the same node or on different nodes.",
+    synopsis: "Creates a rule that keeps roles together or apart, by node or by fault domain.",
     signature: &[NAME, Param::new("RuleType", TYPES, "What it asks of its roles.").at(1).required(), CLUSTER],
     input: Input::Each,
     changes: true,
@@ -162,14 +162,8 @@ fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let kind = match run.text("RuleType") {
         Some("SameNode") => RuleType::SameNode,
         Some("DifferentNode") => RuleType::DifferentNode,
-        _ => {
-            return Err(ErrorRecord::refusal(
-                Category::InvalidArgument,
-                "NoFaultDomains",
-                "The lab has no sites and fault domains.",
-            )
-            .hint("Use SameNode or DifferentNode."));
-        }
+        Some("SameFaultDomain") => RuleType::SameFaultDomain,
+        _ => RuleType::DifferentFaultDomain,
     };
     if change(run, RuleChange::Create(kind))? {
         let rule =
@@ -180,10 +174,8 @@ fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let rules = database(run)?.affinity.rules.iter();
-    let all: Vec<_> = rules.map(|rule| (rule.name.clone(), object(run.world(), rule))).collect();
-    named(run, "Name", "affinity rule", &all)?.into_iter().for_each(|rule| run.emit(rule));
-    Ok(())
+    let all = database(run)?.affinity.rules.iter().map(|rule| object(run.world(), rule)).collect();
+    emit_named(run, "Name", "affinity rule", all)
 }
 
 fn object(world: &World, rule: &AffinityRule) -> Object {

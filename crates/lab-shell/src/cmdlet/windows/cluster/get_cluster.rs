@@ -80,6 +80,16 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
         .with_if(rules.dynamic_witness, "WitnessDynamicWeight", database.votes.witness.0)
         .with_if(rules.dynamic_witness, "LowerQuorumPriorityNodeID", lower)
         // Storage Spaces Direct came with 2016; the lab's disks lie on arrays.
+        .with_if(
+            lab_cluster::host_rules(database.era).takes_next_version,
+            "ClusterFunctionalLevel",
+            rules.level,
+        )
+        .with_if(
+            rules.fault_domains,
+            "PreferredSite",
+            database.domains.preferred(lab_cluster::CORE_GROUP).map(|site| site.name.as_str()),
+        )
         .with_if(database.era >= Era::Ws2016, "S2DEnabled", 0_i64);
     let object = Property::of_cluster().fold(object, |object, property| {
         let value = i64::from(database.properties.get(property));

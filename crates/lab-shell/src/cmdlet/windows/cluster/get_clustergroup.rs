@@ -72,7 +72,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// The role in which the virtual machine with that identifier is.
-fn role_of(world: &World, database: &Database, id: &str) -> Result<Row, ErrorRecord> {
+pub(super) fn role_of(world: &World, database: &Database, id: &str) -> Result<Row, ErrorRecord> {
     let is_it = |vm: &VmId| guid(world.seed, Of::Vm, vm.0).eq_ignore_ascii_case(id);
     let group = world.vms.ids().find(is_it).and_then(|vm| world.vms[vm].group);
     let group = group.ok_or_else(|| {

@@ -56,7 +56,14 @@ fn state_object(world: &World, csv: CsvId, node: NodeId) -> Result<Option<Object
     let host = host_of(world, node)?;
     let Some(mode) = world.csv_mode(host, csv) else { return Ok(None) };
     let volume = &world.csvs[csv];
+    // Windows reports ReFS as redirected on the coordinator, too.
+    let mode = if mode == CsvMode::Direct && world.luns[volume.lun].is_refs() {
+        CsvMode::FileSystem(RedirectCause::Refs)
+    } else {
+        mode
+    };
     let (block, file_system) = match mode {
+        CsvMode::FileSystem(RedirectCause::Refs) => ("NotBlockRedirected", "FileSystemReFs"),
         CsvMode::Direct => ("NotBlockRedirected", "NotFileSystemRedirected"),
         CsvMode::FileSystem(RedirectCause::UserRequest) => ("NotBlockRedirected", "UserRequest"),
         CsvMode::FileSystem(RedirectCause::NoDiskConnectivity) => {

@@ -1,6 +1,8 @@
 //! What the cmdlets of a cluster share: who answers, and how its things look.
 
-use lab_cluster::{Database, Drain, Group, GroupKind, GroupState, Policy, Setting, Wanted};
+use lab_cluster::{
+    CORE_GROUP, Database, Drain, Group, GroupKind, GroupState, Policy, Setting, VmFailure, Wait, Wanted,
+};
 use lab_units::{Era, GroupId, HostId, Name, NodeId};
 use lab_view::hosts::NodeStatus;
 use lab_world::service::ServiceKind;
@@ -129,6 +131,15 @@ pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> O
             "StatusInformation",
             words::NODE_INFORMATION.value(information),
         )
+        .with_if(
+            rules.fault_domains,
+            "FaultDomain",
+            database.domains.around(node).map(|it| format!("{:?}:{}", it.kind, it.name)).collect::<Vec<_>>(),
+        )
+        .with(
+            "BuildNumber",
+            world.host_of(node).map(|host| lab_cluster::host_rules(world.hosts[host].era).build),
+        )
         .with_if(database.era >= Era::Ws2019, "Type", words::NODE_TYPE.value("Node"))
         .with("Cluster", thing::cluster(world))
         .live(Handle::ClusterNode(name.to_string()))
@@ -185,7 +196,11 @@ fn row(world: &World, id: GroupId, group: &Group) -> Option<Row> {
         GroupKind::Service(_) => service_types(world, id).0,
         GroupKind::Disk(_) | GroupKind::Csv(..) => return None,
     };
-    let state = role_state(group);
+    let state = match super::resource::name_state(world) {
+        "Offline" if id == CORE_GROUP => "PartialOnline",
+        "Failed" if id == CORE_GROUP => "Failed",
+        _ => role_state(group),
+    };
     Some(Row { name: world.group_name(id), groups: vec![id], owner: Some(group.owner), state, kind })
 }
 
@@ -255,7 +270,7 @@ pub(super) fn group_object(world: &World, database: &Database, row: &Row) -> Obj
     let group = row.groups.first().and_then(|id| database.groups.get(id));
     let wanted = group.is_some_and(|group| group.wanted == Wanted::Online);
     let priority = group.map_or(DEFAULT_PRIORITY, |group| group.priority);
-    let policy = group.map_or(Policy::NEW, |group| group.policy);
+    let policy = group.map_or(Policy::NEW, |group| group.policy.clone());
     let number = row.groups.first().map_or(0, |id| id.0 + 1);
     let object = Object::new("ClusterGroup")
         .with("Cluster", thing::cluster(world))
@@ -266,8 +281,14 @@ pub(super) fn group_object(world: &World, database: &Database, row: &Row) -> Obj
         .with("GroupType", words::GROUP_TYPE.value(row.kind))
         .with("PersistentState", i64::from(wanted))
         .with_if(lab_cluster::rules(database.era).priorities, "Priority", priority);
-    let settings = Setting::ALL.map(|known| (known.name(), i64::from(policy.get(known))));
-    let object = settings.into_iter().fold(object, |object, (name, value)| object.with(name, value));
+    let object = Setting::of(lab_cluster::policy::Scope::Group).fold(object, |object, known| {
+        object.with_if(database.era >= known.since(), known.name(), policy.get(known))
+    });
+    let site =
+        row.groups.first().and_then(|id| database.domains.preferred(*id)).map(|site| site.name.as_str());
+    let object = object
+        .with_if(lab_cluster::rules(database.era).fault_domains, "PreferredSite", site)
+        .with("StatusInformation", group.map_or(0, |group| status_flags(world, database, group)));
     let classes = row.groups.iter().flat_map(|id| database.affinity.classes(*id));
     object
         .with("AntiAffinityClassNames", classes.map(Name::to_string).collect::<Vec<_>>())
@@ -315,4 +336,30 @@ pub(super) fn type_of(value: &Value) -> &str {
         Value::Object(object) => object.type_name(),
         _ => "",
     }
+}
+
+/// The flags of StatusInformation (facts: roles §1).
+fn status_flags(world: &World, database: &Database, group: &Group) -> u32 {
+    let waits = match group.waits {
+        Some(Wait::Preempted) => 2,
+        Some(Wait::Memory) => 8,
+        Some(Wait::Affinity) => 64,
+        Some(Wait::Provider) => 4_096,
+        Some(Wait::Administrator | Wait::Retry) | None => 0,
+    };
+    let is_locked = group.kind.vms().any(|vm| world.hold_on(vm) == Some(VmFailure::Locked));
+    let is_unmonitored = !group.is_down() && database.isolated().contains(group.owner);
+    waits + u32::from(is_locked) + 256 * u32::from(is_unmonitored)
+}
+
+/// True if the group is offline and the cluster will leave it so.
+pub(super) fn is_stopped(world: &World, group: GroupId) -> bool {
+    world.group(group).is_some_and(|it| it.state == GroupState::Offline && it.waits.is_none())
+}
+
+/// True if the role waits for memory, and no other role is making room for it.
+pub(in crate::cmdlet) fn lacks_memory(world: &World, group: GroupId) -> bool {
+    let is_saving = |it: &Group| it.waits.is_some() && it.state == GroupState::OfflinePending;
+    world.group(group).is_some_and(|it| it.waits == Some(Wait::Memory))
+        && world.database().is_some_and(|database| !database.groups.values().any(is_saving))
 }

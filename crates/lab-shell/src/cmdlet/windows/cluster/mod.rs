@@ -8,6 +8,8 @@ mod add_clustersharedvolume;
 mod add_clustervirtualmachinerole;
 mod affinity_rule;
 mod clear_clusterdiskreservation;
+mod directory;
+mod fault_domain;
 mod get_cluster;
 mod get_clusteravailabledisk;
 mod get_clustergroup;
@@ -21,7 +23,9 @@ mod get_clusterresource;
 mod get_clusterresourcedependency;
 mod get_clustersharedvolume;
 mod get_clustersharedvolumestate;
+mod group_set;
 mod member;
+mod monitored_item;
 mod move_clustergroup;
 mod move_clustersharedvolume;
 mod move_clustervirtualmachinerole;
@@ -31,6 +35,7 @@ mod new_clusteravailabilityset;
 mod order;
 mod owners;
 mod parameter;
+mod removal;
 mod remove_clusternode;
 mod remove_clustersharedvolume;
 mod resource;
@@ -52,12 +57,15 @@ mod test_cluster;
 mod test_clusterresourcefailure;
 mod thing;
 mod update_clustervirtualmachineconfiguration;
+mod updating;
 mod validation_tests;
 mod volume;
 
 use crate::cmdlet::Cmdlet;
 pub(crate) use add_clustergenericservicerole::add_service_role;
 pub(crate) use member::CLUSTER;
+pub(in crate::cmdlet) use member::lacks_memory;
+pub(crate) use resource::group_of_resource;
 pub(crate) use resource::witness_name;
 pub(super) use start_clustergroup::bring_online;
 pub(crate) use thing::open;
@@ -79,6 +87,15 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &affinity_rule::REMOVE_VOLUME,
     &affinity_rule::SET,
     &clear_clusterdiskreservation::CMDLET,
+    &directory::GET,
+    &directory::REMOVE,
+    &directory::REPAIR,
+    &directory::RESOLVE,
+    &directory::RESTORE,
+    &fault_domain::GET,
+    &fault_domain::NEW,
+    &fault_domain::REMOVE,
+    &fault_domain::SET,
     &get_cluster::CMDLET,
     &get_clusteravailabledisk::CMDLET,
     &get_clustergroup::CMDLET,
@@ -92,6 +109,18 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &get_clusterresourcedependency::CMDLET,
     &get_clustersharedvolume::CMDLET,
     &get_clustersharedvolumestate::CMDLET,
+    &group_set::ADD_DEPENDENCY,
+    &group_set::ADD_GROUP,
+    &group_set::GET,
+    &group_set::GET_DEPENDENCY,
+    &group_set::NEW,
+    &group_set::REMOVE,
+    &group_set::REMOVE_DEPENDENCY,
+    &group_set::REMOVE_GROUP,
+    &group_set::SET,
+    &monitored_item::ADD,
+    &monitored_item::GET,
+    &monitored_item::REMOVE,
     &move_clustergroup::CMDLET,
     &move_clustersharedvolume::CMDLET,
     &move_clustervirtualmachinerole::CMDLET,
@@ -100,6 +129,10 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &parameter::GET,
     &parameter::GET_TYPE,
     &parameter::SET,
+    &removal::CLEAR,
+    &removal::GROUP,
+    &removal::RESOURCE,
+    &removal::WHOLE,
     &remove_clusternode::CMDLET,
     &remove_clustersharedvolume::CMDLET,
     &resume_clusternode::CMDLET,
@@ -119,4 +152,9 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &test_cluster::CMDLET,
     &test_clusterresourcefailure::CMDLET,
     &update_clustervirtualmachineconfiguration::CMDLET,
+    &updating::GET,
+    &updating::INVOKE,
+    &updating::RAISE,
+    &updating::REPORT,
+    &updating::STOP,
 ];

@@ -3,6 +3,7 @@
 use lab_cluster::{MoveKind, Order};
 use lab_units::{GroupId, NodeId};
 use lab_view::hosts::NodeStatus;
+use lab_world::World;
 
 use super::member::{
     CLUSTER, ROLE, database, emit_role, group_owner, group_state, is_on, is_settled, node_state,
@@ -48,7 +49,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    move_role(run, MoveKind::Quick)
+    let group = role(run)?.1.first().and_then(|group| run.world().group(*group));
+    move_role(run, group.map_or(MoveKind::Quick, |group| group.policy.offline_action()))
 }
 
 /// Moves the role given by `-Name` to the node given by `-Node`.
@@ -81,7 +83,9 @@ pub(super) fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), 
         |group| alone.map_or(Order::Move { group, to, kind }, |to| Order::MoveAlone { group, to, kind }),
         |world, group| {
             let before = from.iter().find(|(known, _)| *known == group).and_then(|(_, owner)| *owner);
-            group_owner(world, group) != before && group_state(world, group).is_some_and(is_settled)
+            !has_stragglers(world, group)
+                && group_owner(world, group) != before
+                && group_state(world, group).is_some_and(is_settled)
         },
     )?;
     if alone.is_some() {
@@ -111,4 +115,13 @@ pub(super) fn check_destination(run: &Invocation<'_>, name: &str, group: GroupId
     let message = format!("{name} was not moved: {why}.");
     Err(ErrorRecord::refusal(Category::InvalidOperation, "MoveFailed", message)
         .hint("Start or resume another node, or change the possible owners with Set-ClusterOwnerNode."))
+}
+
+/// True while a group that has to stay with this one is still on its way.
+fn has_stragglers(world: &World, group: GroupId) -> bool {
+    let moves = |other| {
+        world.leading().is_some_and(|leader| leader.plans_move(other))
+            || !group_state(world, other).is_none_or(is_settled)
+    };
+    world.database().is_some_and(|database| database.affinity.companions(group).into_iter().any(moves))
 }

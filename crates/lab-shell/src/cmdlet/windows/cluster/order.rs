@@ -10,6 +10,7 @@ use lab_world::{Command, Event, World};
 use super::member::{database, find_row, group_state, node_name};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::side::seen;
+use crate::cmdlet::windows::cluster::lacks_memory;
 use crate::cmdlet::windows::place::limit;
 use crate::error::{Category, ErrorRecord};
 
@@ -42,11 +43,22 @@ pub(super) fn give(
         let world = &*seen(session, asked);
         said.moved.is_some()
             || world.database().is_none()
-            || !world.orders_are_open() && groups.iter().all(|group| reached(world, *group))
+            || !world.orders_are_open()
+                && groups.iter().all(|group| reached(world, *group) || lacks_memory(world, *group))
     })?;
     database(run)?;
     if let Some(error) = said.moved {
         return Err(error);
+    }
+    if let Some(group) =
+        groups.iter().find(|group| lacks_memory(run.world(), **group) && !reached(run.world(), **group))
+    {
+        return Err(broken(
+            run.world(),
+            *group,
+            Some("no node has enough free memory. It starts when there is room."),
+        )
+        .rule("facts: roles §4"));
     }
     let failed = groups.iter().find(|group| group_state(run.world(), **group) == Some(GroupState::Failed));
     match failed {

@@ -1,10 +1,12 @@
 //! Resource types and their parameters, as far as the lab has them (facts: roles §1, §4).
 
-use lab_cluster::{Database, Property};
+use lab_cluster::policy::Scope;
+use lab_cluster::{Property, Setting};
 
 use super::member::{CLUSTER, database};
 use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::cluster::resource::find_resource;
 use crate::cmdlet::windows::place::{named, submit_unless_so};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
@@ -13,7 +15,7 @@ use crate::ops::like;
 use crate::parse::ast::Case;
 use crate::value::Object;
 use lab_cluster::Order;
-use lab_units::Name;
+use lab_units::{GroupId, Name};
 use lab_world::Command;
 
 /// Types of resources that the lab's clusters have.
@@ -30,8 +32,9 @@ const CLOUD_WITNESS: &str = "Cloud Witness";
 const VIRTUAL_MACHINE: &str = "Virtual Machine";
 
 /// The type whose parameters are asked for.
-const TYPE: Param =
-    Param::new("InputObject", Kind::Any, "A resource type.").required().from_pipe(Pipe::Value);
+const TYPE: Param = Param::new("InputObject", Kind::Any, "A resource type, or the resource of a VM.")
+    .required()
+    .from_pipe(Pipe::Value);
 
 /// `Get-ClusterResourceType`.
 pub(super) const GET_TYPE: Cmdlet = Cmdlet {
@@ -65,7 +68,7 @@ pub(super) const GET_TYPE: Cmdlet = Cmdlet {
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterParameter",
     aliases: &[],
-    synopsis: "Shows the parameters of a resource type, such as the lowest priority at which a drain moves a VM live.",
+    synopsis: "Shows the parameters of a VM resource or a resource type, such as the lowest priority at which a drain moves a VM live.",
     signature: &[Param::new("Name", Kind::Text, "Only this one.").at(0), TYPE, CLUSTER],
     input: Input::Each,
     changes: false,
@@ -74,13 +77,12 @@ pub(super) const GET: Cmdlet = Cmdlet {
         output: "Object          Name              Value Type\n------          ----              ----- ----\nVirtual Machine MoveTypeThreshold  2000 UInt32",
     }],
     run: |run| {
-        for property in parameters(run)? {
+        for (name, value, _) in parameters(run)? {
             let asked = run.text("Name").unwrap_or("*").to_string();
-            if like(property.name(), &asked, Case::Ignored, &mut run.cx().state.meter)? {
-                let value = database(run)?.properties.get(property);
+            if like(name, &asked, Case::Ignored, &mut run.cx().state.meter)? {
                 let object = Object::new("ClusterParameter")
-                    .with("Object", VIRTUAL_MACHINE)
-                    .with("Name", property.name())
+                    .with("Object", given(run))
+                    .with("Name", name)
                     .with("Value", i64::from(value))
                     .with("Type", "UInt32");
                 run.emit(object);
@@ -94,9 +96,9 @@ pub(super) const GET: Cmdlet = Cmdlet {
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterParameter",
     aliases: &[],
-    synopsis: "Sets a parameter of a resource type.",
+    synopsis: "Sets a parameter of a VM resource or a resource type.",
     signature: &[
-        Param::new("Name", Kind::Text, "Which; MoveTypeThreshold of Virtual Machine.").at(0).required(),
+        Param::new("Name", Kind::Text, "Which; Get-ClusterParameter lists them.").at(0).required(),
         Param::new("Value", Kind::IntIn(0, u32::MAX as i64), "Its value from now on.").at(1).required(),
         TYPE,
         CLUSTER,
@@ -108,29 +110,47 @@ pub(super) const SET: Cmdlet = Cmdlet {
         output: "3001",
     }],
     run: |run| {
-        let given = run.word("Name");
-        let all = parameters(run)?.into_iter().map(|property| (property, Name::from(property.name())));
-        let property = find::pick("parameter", &given, all, "")?;
-        let value = run.int("Value").and_then(|value| u32::try_from(value).ok()).unwrap_or(u32::MAX);
-        if run.should_process(VIRTUAL_MACHINE) {
-            submit_unless_so(run, Command::Cluster(Order::SetProperty(property, value)))?;
+        let all = parameters(run)?.into_iter().map(|(name, _, kept)| (kept, Name::from(name)));
+        let value = run.count("Value").unwrap_or_default();
+        let order = match find::pick("parameter", &run.word("Name"), all, "")? {
+            Kept::Type(property) => Order::SetProperty(property, value),
+            Kept::Role(group, setting) => Order::SetGroup(group, setting, value),
+        };
+        if run.should_process(&given(run)) {
+            submit_unless_so(run, Command::Cluster(order))?;
         }
         Ok(())
     },
 };
 
-/// The parameters of the type that came down the pipeline; only machines have one in the lab.
-fn parameters(run: &Invocation<'_>) -> Result<Vec<Property>, ErrorRecord> {
-    let database: &Database = database(run)?;
-    let given = run.value("InputObject").map(|value| value.member("Name").to_string()).unwrap_or_default();
-    if !TYPES.iter().any(|name| name.eq_ignore_ascii_case(&given)) {
-        let message = "Only resource types have parameters here.";
-        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NoParameters", message)
-            .hint("Get-ClusterResourceType lists them."));
+/// Where a parameter is kept.
+#[derive(Clone, Copy)]
+enum Kept {
+    Type(Property),
+    Role(GroupId, Setting),
+}
+
+fn given(run: &Invocation<'_>) -> String {
+    let object = run.value("InputObject").cloned().unwrap_or_default();
+    object.as_str().map_or_else(|| object.member("Name").to_string(), str::to_owned)
+}
+
+/// The parameters of the given resource or type, with their values.
+fn parameters(run: &Invocation<'_>) -> Result<Vec<(&'static str, u32, Kept)>, ErrorRecord> {
+    let (database, given) = (database(run)?, given(run));
+    if let Some(kind) = TYPES.into_iter().find(|name| name.eq_ignore_ascii_case(&given)) {
+        let known = [Property::MoveTypeThreshold]
+            .into_iter()
+            .filter(|it| kind == VIRTUAL_MACHINE && database.era >= it.since());
+        return Ok(known.map(|it| (it.name(), database.properties.get(it), Kept::Type(it))).collect());
     }
-    let is_machine = given.eq_ignore_ascii_case(VIRTUAL_MACHINE);
-    let known = Property::ALL.into_iter().filter(|property| {
-        !Property::of_cluster().any(|of_cluster| of_cluster == *property) && database.era >= property.since()
-    });
-    Ok(known.filter(|_| is_machine).collect())
+    let resource =
+        find_resource(run.world(), database, &given).ok().filter(|resource| resource.kind == VIRTUAL_MACHINE);
+    let Some(group) = resource.map(|resource| resource.group) else {
+        let message = "Only resource types and the resources of VMs have parameters here.";
+        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NoParameters", message)
+            .hint("Get-ClusterResourceType and Get-ClusterResource list them."));
+    };
+    let known = Setting::of(Scope::VmParameter).filter(|it| database.era >= it.since());
+    Ok(known.map(|it| (it.name(), database.groups[&group].policy.get(it), Kept::Role(group, it))).collect())
 }

@@ -1,12 +1,12 @@
 //! Resources: what a group is made of.
 
-use lab_cluster::rules::timing;
-use lab_cluster::{Database, Group, GroupKind, GroupState, RESTART_THRESHOLD, Witness};
+use lab_cluster::policy::Scope;
+use lab_cluster::{Database, Group, GroupKind, GroupState, Setting, Witness};
 use lab_units::{GroupId, LunId, Name, NodeId, VmId};
 use lab_view::vm::{VmState, vm_state};
 use lab_world::World;
+use lab_world::upkeep::NameState;
 
-use super::get_cluster::millis;
 use super::member::{AVAILABLE_STORAGE, database};
 use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -21,8 +21,8 @@ use crate::value::Object;
 pub(super) const RESOURCE: Param =
     Param::new("Name", Kind::Text, "The resource.").at(0).required().from_pipe(Pipe::Either);
 
-/// Restarted where it is, then its group fails over (facts: roles §2).
-const RESTART_ACTION: i64 = 2;
+/// The resource behind the name of the cluster.
+pub(super) const CLUSTER_NAME: &str = "Cluster Name";
 
 /// One resource.
 #[derive(Clone)]
@@ -72,7 +72,7 @@ pub(super) fn resources(world: &World, database: &Database) -> Vec<Resource> {
             match group.kind {
                 GroupKind::Core => vec![
                     made("Cluster IP Address".into(), "IP Address", own.clone()),
-                    made("Cluster Name".into(), "Network Name", own),
+                    Resource { state: name_state(world), ..made(CLUSTER_NAME.into(), "Network Name", own) },
                 ],
                 GroupKind::Service(disk) => {
                     let service =
@@ -184,7 +184,8 @@ pub(super) fn emit_resource(run: &mut Invocation<'_>, name: &str) -> Result<(), 
 /// A resource as the console shows it.
 pub(super) fn resource_object(world: &World, resource: &Resource) -> Object {
     let is_core = world.group_name(resource.group).is(CORE_GROUP);
-    Object::new("ClusterResource")
+    let policy = world.group(resource.group).map(|group| group.policy.clone()).unwrap_or_default();
+    let object = Object::new("ClusterResource")
         .with("Name", resource.name.as_str())
         .with("State", words::RESOURCE_STATE.value(resource.state))
         .with("OwnerGroup", thing::group(resource.owner_group.as_str()))
@@ -194,11 +195,21 @@ pub(super) fn resource_object(world: &World, resource: &Resource) -> Object {
         .with("IsCoreResource", is_core)
         .with("IsStorageClassResource", resource.kind == "Physical Disk")
         .with("IsNetworkClassResource", matches!(resource.kind, "IP Address" | "Network Name"))
-        .with("MaintenanceMode", resource.in_maintenance)
-        .with("RestartAction", RESTART_ACTION)
-        .with("RestartThreshold", i64::from(RESTART_THRESHOLD))
-        .with("RestartDelay", millis(timing::RESTART_DELAY))
-        .with("RestartPeriod", millis(timing::RESTART_PERIOD))
-        .with("RetryPeriodOnFailure", millis(timing::RETRY_PERIOD))
+        .with("MaintenanceMode", resource.in_maintenance);
+    Setting::of(Scope::Resource)
+        .fold(object, |object, setting| object.with(setting.name(), policy.get(setting)))
         .live(Handle::ClusterResource(resource.name.to_string()))
+}
+
+pub(super) fn name_state(world: &World) -> &'static str {
+    match world.cluster().map(|cluster| cluster.name_state) {
+        Some(NameState::Online) => "Online",
+        Some(NameState::Failed(_)) => "Failed",
+        Some(NameState::Offline) | None => "Offline",
+    }
+}
+
+/// The group of the resource with this name.
+pub(crate) fn group_of_resource(world: &World, name: &str) -> Result<GroupId, ErrorRecord> {
+    Ok(find_resource(world, super::member::known(world)?, name)?.group)
 }

@@ -6,6 +6,7 @@ use lab_world::World;
 
 use super::member::{CLUSTER, ROLE, emit_role, group_state};
 use super::order::{give, role};
+use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::WAIT;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -15,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Start-ClusterGroup",
     aliases: &[],
     synopsis: "Brings a role online on the node that owns it.",
-    signature: &[ROLE, WAIT, CLUSTER],
+    signature: &[ROLE, WAIT, ALONE, CLUSTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -49,7 +50,7 @@ pub(in crate::cmdlet::windows) fn bring_online(
     name: &str,
     groups: &[GroupId],
 ) -> Result<(), ErrorRecord> {
-    give(run, &format!("The start of {name}"), groups, Order::Online, |world, group| {
+    give(run, &format!("The start of {name}"), groups, start_order(run), |world, group| {
         let settled = matches!(group_state(world, group), Some(GroupState::Online | GroupState::Failed));
         settled && !is_partly_off(world, group)
     })
@@ -59,4 +60,14 @@ pub(in crate::cmdlet::windows) fn bring_online(
 fn is_partly_off(world: &World, group: GroupId) -> bool {
     let group = world.database().and_then(|database| database.groups.get(&group));
     group.is_some_and(lab_cluster::Group::is_partly_off)
+}
+
+pub(super) const ALONE: Param = Param::new(
+    "IgnoreAffinityRule",
+    Kind::Switch,
+    "Starts it even against an affinity rule (2022 and later).",
+);
+
+pub(super) fn start_order(run: &Invocation<'_>) -> fn(GroupId) -> Order {
+    if run.takes(ALONE.name) && run.flag(ALONE.name) { Order::OnlineAlone } else { Order::Online }
 }

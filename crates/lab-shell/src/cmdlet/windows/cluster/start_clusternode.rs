@@ -33,6 +33,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("PreventQuorum", Kind::Switch, "Joins a running cluster, but never forms one.")
             .alias(&["PQ"]),
         Param::new(
+            "IgnorePersistentState",
+            Kind::Switch,
+            "If the cluster forms now, all roles stay offline.",
+        )
+        .alias(&["ips"]),
+        Param::new(
             "ClearQuarantine",
             Kind::Switch,
             "Lets a quarantined node join before its time (2016 and later).",
@@ -54,6 +60,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mode = match (run.flag("ForceQuorum"), run.flag("PreventQuorum")) {
         (true, _) => StartMode::ForceQuorum,
         (false, true) => StartMode::PreventQuorum,
+        (false, false) if run.flag("IgnorePersistentState") => StartMode::IgnorePersistentState,
         (false, false) => StartMode::Normal,
     };
     for node in nodes_or_entered(run)? {
@@ -95,7 +102,13 @@ pub(super) fn start(run: &mut Invocation<'_>, host: HostId, mode: StartMode) -> 
             })?;
             run.submit(Command::StartService { host, mode })
         }
-        (Some(_), StartMode::Normal | StartMode::ForceQuorum | StartMode::PreventQuorum) => Ok(()),
+        (
+            Some(_),
+            StartMode::Normal
+            | StartMode::ForceQuorum
+            | StartMode::PreventQuorum
+            | StartMode::IgnorePersistentState,
+        ) => Ok(()),
     }
 }
 

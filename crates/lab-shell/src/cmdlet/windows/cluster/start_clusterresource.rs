@@ -1,10 +1,12 @@
 //! `Start-ClusterResource`: brings a disk or a virtual machine online.
 
-use lab_cluster::{GroupState, Order};
+use lab_cluster::GroupState;
+use lab_world::upkeep::NameAction;
 
 use super::member::{CLUSTER, database, group_state};
 use super::order::give;
 use super::resource::{RESOURCE, Resource, emit_resource, find_resource};
+use super::start_clustergroup::{ALONE, start_order};
 use crate::cmdlet::windows::place::WAIT;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -14,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Start-ClusterResource",
     aliases: &[],
     synopsis: "Brings a resource online on the node that owns it.",
-    signature: &[RESOURCE, WAIT, CLUSTER],
+    signature: &[RESOURCE, WAIT, ALONE, CLUSTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -26,13 +28,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.text("Name").unwrap_or_default().to_string();
+    if given.eq_ignore_ascii_case(super::resource::CLUSTER_NAME) {
+        return super::directory::act_on_name(run, NameAction::Start);
+    }
     let Resource { group, state, .. } = find_resource(run.world(), database(run)?, &given)?;
     if !run.should_process(&given) {
         return Ok(());
     }
     // What is online already needs nothing, as in Windows.
     if state != "Online" {
-        give(run, &format!("The start of {given}"), &[group], Order::Online, |world, group| {
+        give(run, &format!("The start of {given}"), &[group], start_order(run), |world, group| {
             let is_over = matches!(group_state(world, group), Some(GroupState::Online | GroupState::Failed));
             is_over && !world.awaits_witness()
         })?;

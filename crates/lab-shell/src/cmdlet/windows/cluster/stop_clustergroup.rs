@@ -4,6 +4,7 @@ use lab_cluster::{GroupState, Order};
 
 use super::member::{CLUSTER, ROLE, emit_role, group_state};
 use super::order::{give, role};
+use crate::cmdlet::windows::cluster::member::is_stopped;
 use crate::cmdlet::windows::place::WAIT;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -28,10 +29,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&name) {
         return Ok(());
     }
-    let on: Vec<_> = groups
-        .into_iter()
-        .filter(|group| group_state(run.world(), *group) != Some(GroupState::Offline))
-        .collect();
+    let on: Vec<_> = groups.into_iter().filter(|group| !is_stopped(run.world(), *group)).collect();
     give(run, &format!("Stopping {name}"), &on, Order::Offline, |world, group| {
         matches!(group_state(world, group), Some(GroupState::Offline | GroupState::Failed))
     })?;

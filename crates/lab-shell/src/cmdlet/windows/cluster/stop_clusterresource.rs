@@ -1,11 +1,13 @@
 //! `Stop-ClusterResource`: takes a disk or a virtual machine offline, and with a disk what depends on it.
 
 use lab_cluster::{GroupState, Order};
+use lab_world::upkeep::NameAction;
 
 use super::member::{CLUSTER, database, group_state};
 use super::order::give;
 use super::resource::{RESOURCE, emit_resource, find_resource};
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::cluster::member::is_stopped;
 use crate::cmdlet::windows::place::WAIT;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -32,11 +34,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.text("Name").unwrap_or_default().to_string();
+    if given.eq_ignore_ascii_case(super::resource::CLUSTER_NAME) {
+        return super::directory::act_on_name(run, NameAction::Stop);
+    }
     let group = find_resource(run.world(), database(run)?, &given)?.group;
     if !run.should_process(&given) {
         return Ok(());
     }
-    if group_state(run.world(), group) != Some(GroupState::Offline) {
+    if !is_stopped(run.world(), group) {
         give(run, &format!("Stopping {given}"), &[group], Order::Offline, |world, group| {
             matches!(group_state(world, group), Some(GroupState::Offline | GroupState::Failed))
         })?;

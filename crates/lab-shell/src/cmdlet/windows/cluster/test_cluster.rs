@@ -1,15 +1,16 @@
 //! `Test-Cluster`: the validation wizard's tests.
 
-use lab_units::HostId;
+use lab_units::{HostId, LunId};
 use lab_view::text::clock;
 use lab_world::state::{Finding, Outcome, ValidationReport};
+use lab_world::upkeep::Upkeep;
 use lab_world::{Command, validate};
 
 use super::member::{CLUSTER, info};
 use super::validation_tests::check_names;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
@@ -29,6 +30,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         .from_pipe(Pipe::Either),
         Param::new("Include", Kind::List(&Kind::Text), "Only these tests or categories."),
         Param::new("Ignore", Kind::List(&Kind::Text), "Without these tests or categories."),
+        Param::new(
+            "Disk",
+            Kind::List(&Kind::Name(Names::ClusterDisk)),
+            "Also tests these disks in use, which takes them offline.",
+        ),
+        Param::new("Force", Kind::Switch, "Needed for -Disk."),
         Param::new("List", Kind::Switch, "Lists the tests and runs none."),
         Param::new("ReportName", Kind::Text, "The report's name."),
         CLUSTER,
@@ -67,8 +74,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&shown.join(", ")) {
         return Ok(());
     }
-    run.submit(Command::Validate(hosts))?;
-    let report = run.world().validation.clone().expect("the wizard has just written its report");
+    let report = if run.value("Disk").is_some() { test_disks(run, hosts)? } else { validate(run, hosts)? };
     let findings: Vec<Finding> =
         report.findings.iter().filter(|finding| is_wanted(run, finding)).cloned().collect();
     for finding in &findings {
@@ -160,4 +166,35 @@ fn report_text(written: &str, hosts: &[String], findings: &[Finding]) -> String 
         lines.extend(finding.lines.iter().map(|line| format!("    {line}")));
     }
     lines.join("\n")
+}
+
+fn validate(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<ValidationReport, ErrorRecord> {
+    run.submit(Command::Validate(hosts))?;
+    if run.texts("Include").iter().any(|name| name.eq_ignore_ascii_case("Storage"))
+        && run.world().volumes().next().is_some()
+    {
+        run.warn("Disks in use stay online during these tests. -Disk with -Force takes them offline.");
+    }
+    Ok(run.world().validation.clone().expect("the wizard has just written its report"))
+}
+
+/// The tests take the named disks away from their users (facts: validation §3).
+fn test_disks(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<ValidationReport, ErrorRecord> {
+    let luns: Vec<LunId> = run
+        .texts("Disk")
+        .iter()
+        .map(|name| find::cluster_disk(run.world(), name))
+        .collect::<Result<_, _>>()?;
+    if !run.flag("Force") {
+        let error = ErrorRecord::refusal(
+            Category::InvalidOperation,
+            "DiskOnline",
+            "The storage tests would take these disks away from their users.",
+        );
+        return Err(error.hint("Test a spare LUN, or add -Force.").rule("facts: validation §3"));
+    }
+    let findings = run.world().findings(&hosts);
+    luns.iter().try_for_each(|lun| run.submit(Command::Upkeep(Upkeep::TestDisk(*lun))))?;
+    run.wait_until(lab_world::timing::DISK_TEST, |_| false)?;
+    Ok(ValidationReport { time: run.session().now(), hosts, findings })
 }

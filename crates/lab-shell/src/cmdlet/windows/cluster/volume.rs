@@ -29,7 +29,7 @@ pub(super) fn volume_object(world: &World, database: &Database, csv: CsvId) -> O
     let volume = &world.csvs[csv];
     let disk = &world.luns[volume.lun];
     let group = database.groups.get(&volume.group);
-    let used = disk.volume().map_or(lab_units::Bytes::ZERO, |volume| volume.used);
+    let used = world.used_space(volume.lun);
     let free = disk.size.saturating_sub(used).0;
     let path = format!(r"C:\ClusterStorage\{}", volume.folder);
     let partition = Object::new("ClusterSharedVolumePartition")

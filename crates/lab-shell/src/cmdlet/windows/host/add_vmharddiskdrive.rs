@@ -32,13 +32,13 @@ pub(super) const PATH: Param =
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Add-VMHardDiskDrive",
     aliases: &[],
-    synopsis: "Passes a disk of the host through to a VM. It must be offline there; the VM boots only from virtual IDE. With -Path it attaches a virtual disk that several VMs share.",
+    synopsis: "Passes a disk of the host through to a VM. It must be offline there; generation 1 boots only from virtual IDE. With -Path it attaches a virtual disk that several VMs share.",
     signature: &[
         VM,
         Param::new(
             "ControllerType",
             Kind::Choice(&["IDE", "SCSI"]),
-            "IDE by default; SCSI for a shared disk.",
+            "IDE by default; SCSI for a shared disk and in generation 2.",
         ),
         DISK,
         PATH,
@@ -60,8 +60,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return share(run, &path);
     }
     let disk = disk_number(run, "DiskNumber");
-    let ide = run.text("ControllerType") != Some("SCSI");
-    on_each(run, |vm| Command::AddPassThrough { vm, disk, ide })
+    let asked = run.text("ControllerType").map(|kind| kind == "IDE");
+    let without_ide: Vec<VmId> =
+        run.world().vms.iter().filter(|(_, vm)| vm.config.is_generation_2).map(|(id, _)| id).collect();
+    on_each(run, |vm| Command::AddPassThrough { vm, disk, ide: asked.unwrap_or(!without_ide.contains(&vm)) })
 }
 
 /// The path, if that is how the disk is named.

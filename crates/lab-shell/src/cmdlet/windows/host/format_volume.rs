@@ -2,6 +2,7 @@
 
 use lab_units::{HostId, Name};
 use lab_world::Command;
+use lab_world::upkeep::Upkeep;
 
 use super::new_partition::drive_letter;
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -14,7 +15,7 @@ use crate::value::Object;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Format-Volume",
     aliases: &[],
-    synopsis: "Formats a partition with NTFS: quickly, unless -Full asks to write every block.",
+    synopsis: "Formats a partition with NTFS or ReFS: quickly, unless -Full asks to write every block.",
     signature: &[
         Param::new("DriveLetter", Kind::Text, "The letter of the partition.").at(0).from_pipe(Pipe::Property),
         Param::new(
@@ -26,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "FileSystem",
             Kind::Choice(&["NTFS", "ReFS"]),
-            "The file system; the lab models only NTFS.",
+            "The file system; NTFS by default. A shared volume with ReFS is always redirected.",
         ),
         Param::new("NewFileSystemLabel", Kind::Text, "The volume's label."),
         Param::new("Full", Kind::Switch, "Writes every block, which uses up a thin LUN."),
@@ -42,14 +43,6 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if run.text("FileSystem") == Some("ReFS") {
-        return Err(ErrorRecord::mistake(
-            Category::InvalidArgument,
-            "NotModelled",
-            "The lab does not model ReFS.",
-        )
-        .hint("Use NTFS. Windows also accepts ReFS for cluster disks from 2012 R2 on."));
-    }
     on_each_host(run, "CimSession", format)
 }
 
@@ -59,7 +52,12 @@ fn format(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     if !run.should_process(&format!("disk {disk} of {}", host_name(run, host))) {
         return Ok(());
     }
-    run.submit(Command::FormatVolume { host, disk, label, full: run.flag("Full") })?;
+    let (is_refs, full) = (run.text("FileSystem") == Some("ReFS"), run.flag("Full"));
+    run.submit(if is_refs {
+        Command::Upkeep(Upkeep::FormatRefs(host, disk, label, full))
+    } else {
+        Command::FormatVolume { host, disk, label, full }
+    })?;
     let world = run.world();
     let lun = &world.luns[world.hosts[host].disks[&disk].lun];
     let Some(volume) = lun.volume() else {
@@ -70,7 +68,7 @@ fn format(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let object = Object::new("Volume")
         .with("DriveLetter", lun.letter().map(String::from).unwrap_or_default())
         .with("FileSystemLabel", volume.label.as_str())
-        .with("FileSystem", "NTFS")
+        .with("FileSystem", if is_refs { "ReFS" } else { "NTFS" })
         .with("DriveType", "Fixed")
         .with("HealthStatus", "Healthy")
         .with("OperationalStatus", "OK")
@@ -82,7 +80,7 @@ fn format(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 }
 
 /// The disk of a host that is meant: by the letter of its partition, or by its number.
-fn disk_meant(run: &Invocation<'_>, host: HostId) -> Result<u32, ErrorRecord> {
+pub(super) fn disk_meant(run: &Invocation<'_>, host: HostId) -> Result<u32, ErrorRecord> {
     let Some(letter) = run.text("DriveLetter").filter(|letter| !letter.is_empty()) else {
         let number = run.int("DiskNumber").and_then(|number| u32::try_from(number).ok());
         return number.ok_or_else(|| {
@@ -93,7 +91,10 @@ fn disk_meant(run: &Invocation<'_>, host: HostId) -> Result<u32, ErrorRecord> {
     let letter = drive_letter(letter)?;
     let world = run.world();
     let disks = &world.hosts[host].disks;
-    let found = disks.iter().find(|(_, disk)| world.luns[disk.lun].letter() == Some(letter));
+    let found = disks
+        .iter()
+        .filter(|(_, disk)| world.luns[disk.lun].letter() == Some(letter))
+        .min_by_key(|(_, disk)| !disk.online);
     found.map(|(number, _)| *number).ok_or_else(|| {
         let message = format!("{} has no partition with the letter {letter}.", host_name(run, host));
         ErrorRecord::refusal(Category::ObjectNotFound, "NoSuchVolume", message)

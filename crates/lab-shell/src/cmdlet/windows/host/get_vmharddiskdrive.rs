@@ -51,11 +51,12 @@ fn drives(world: &World, id: VmId) -> Vec<Object> {
             .with("SupportPersistentReservations", false)
     };
     let virtual_disk = vm.vhd.map(|_| {
-        let path = format!(r"{}\{}.vhd", vm.path, vm.name);
-        drive(true).with("DiskNumber", None::<u32>).with("Path", path)
+        let path =
+            format!(r"{}\{}.{}", vm.path, vm.name, if vm.config.is_generation_2 { "vhdx" } else { "vhd" });
+        drive(!vm.config.is_generation_2).with("DiskNumber", None::<u32>).with("Path", path)
     });
     let passed = vm.pass_through.iter().map(|disk| {
-        let number = world.disk_number(host, disk.lun);
+        let number = if disk.is_lost { Some(disk.number) } else { world.disk_number(host, disk.lun) };
         let shown = number.map_or_else(|| "?".to_owned(), |number| number.to_string());
         drive(disk.ide)
             .with("DiskNumber", number)

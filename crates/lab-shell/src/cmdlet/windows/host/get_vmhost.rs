@@ -41,6 +41,11 @@ fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         .with("MemoryCapacity", machine.memory.0)
         .with("MaximumVirtualMachineMigrations", limit)
         .with_if(has_option, "VirtualMachineMigrationPerformanceOption", machine.transport.name())
+        .with_if(
+            host_rules(machine.era).smb_and_storage_migration,
+            "VirtualMachineMigrationAuthenticationType",
+            if machine.trust.uses_credssp { "CredSSP" } else { "Kerberos" },
+        )
         .with("VirtualMachinePath", machine.vm_path.as_str())
         .with("VirtualHardDiskPath", machine.vhd_path.as_str())
         .with("ComputerName", machine.name.as_str());

@@ -1,8 +1,11 @@
 //! What an administrator does on one host: features, virtual switches and machines, initiator, disks, adapters.
 
+mod checkpoint;
 mod iscsi;
+mod set_partition;
 mod vhd;
 mod vm;
+mod vm_settings;
 mod vmnetworkadapter;
 
 mod add_computer;
@@ -54,6 +57,9 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &add_computer::CMDLET,
     &add_vmfibrechannelhba::CMDLET,
     &add_vmharddiskdrive::CMDLET,
+    &checkpoint::GET,
+    &checkpoint::REMOVE,
+    &checkpoint::TAKE,
     &connect_iscsitarget::CMDLET,
     &disconnect_iscsitarget::CMDLET,
     &enter_pssession::CMDLET,
@@ -87,6 +93,7 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &set_netadapterbinding::CMDLET,
     &set_netadapterbinding::DISABLE,
     &set_netadapterbinding::ENABLE,
+    &set_partition::CMDLET,
     &set_vmdvddrive::CMDLET,
     &set_vmhost::CMDLET,
     &set_vmprocessor::CMDLET,
@@ -97,6 +104,13 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &vhd::GET,
     &vhd::NEW,
     &vhd::RESIZE,
+    &vm_settings::GET_MEMORY,
+    &vm_settings::REMOVE,
+    &vm_settings::RESUME,
+    &vm_settings::SET_ADAPTER,
+    &vm_settings::SET_MEMORY,
+    &vm_settings::UPDATE_VERSION,
+    &vm_settings::VERSIONS,
     &vmnetworkadapter::ADD,
     &vmnetworkadapter::CONNECT,
     &vmnetworkadapter::GET,

@@ -3,6 +3,7 @@
 use lab_units::{Bytes, HostId, Name};
 use lab_world::Command;
 use lab_world::command::VmSpec;
+use lab_world::upkeep::Upkeep;
 
 use super::vm::vm_object;
 use crate::bind::signature::{Kind, Param};
@@ -31,7 +32,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("NewVHDSizeBytes", Kind::Size, "The size of that disk."),
         Param::new("NoVHD", Kind::Switch, "Makes no virtual disk."),
         Param::new("SwitchName", Kind::Name(Names::Switch), "The virtual switch of its adapter."),
-        Param::new("Generation", Kind::IntIn(1, 2), "Its generation; the lab models only 1."),
+        Param::new("Generation", Kind::IntIn(1, 2), "1 by default; 2 has no IDE and boots from SCSI."),
+        Param::new(
+            "Version",
+            Kind::IntIn(5, 12),
+            "Its configuration version, such as 8.0; the newest by default.",
+        ),
         COMPUTER,
     ],
     input: Input::None,
@@ -44,11 +50,6 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if run.int("Generation") == Some(2) {
-        let message = "The lab does not model VMs of generation 2.";
-        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NotModelled", message)
-            .hint("Use -Generation 1. Windows has generation 2 from 2012 R2 on."));
-    }
     on_each_host(run, "ComputerName", make)
 }
 
@@ -77,7 +78,13 @@ fn make(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let is_default = run.value("Path").is_none() && path == run.world().hosts[host].vm_path;
     if run.should_process(&host_name(run, host)) {
         let made = run.world().vms.next_id();
-        run.submit(Command::AddVm(VmSpec { path: (!is_default).then_some(path), ..spec }))?;
+        let spec = VmSpec { path: (!is_default).then_some(path), ..spec };
+        run.submit(match (run.count("Generation"), run.count("Version")) {
+            (None, None) => Command::AddVm(spec),
+            (generation, version) => {
+                Command::Upkeep(Upkeep::CreateVm(spec, generation.unwrap_or(1), version))
+            }
+        })?;
         let object = vm_object(run.session(), made);
         object.into_iter().for_each(|object| run.emit(object));
     }

@@ -5,6 +5,7 @@ use lab_cluster::Order;
 use lab_kernel::SimDuration;
 use lab_units::{HostId, Name};
 use lab_world::transport::Transport;
+use lab_world::upkeep::{TrustChange, Upkeep};
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
@@ -31,6 +32,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Choice(&["TCPIP", "Compression", "SMB"]),
             "How it sends virtual machines; from Windows Server 2012 R2 on.",
         ),
+        Param::new(
+            "VirtualMachineMigrationAuthenticationType",
+            Kind::Choice(&["CredSSP", "Kerberos"]),
+            "How it authenticates a Move-VM. Windows starts with CredSSP, the lab with Kerberos.",
+        ),
         COMPUTER,
     ],
     input: Input::Each,
@@ -56,7 +62,14 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.submit(Command::SetTransport { host, transport })?;
         }
         // With nothing at all the lab says so.
-        if (limit.is_none() && transport.is_none()) || vm_path.is_some() || vhd_path.is_some() {
+        let credssp = run.text("VirtualMachineMigrationAuthenticationType").map(|word| word == "CredSSP");
+        if let Some(on) = credssp {
+            run.submit(Command::Upkeep(Upkeep::Trust(host, TrustChange::CredSsp(on))))?;
+        }
+        if (limit.is_none() && credssp.is_none() && transport.is_none())
+            || vm_path.is_some()
+            || vhd_path.is_some()
+        {
             run.submit(Command::SetVmDefaults {
                 host,
                 vm_path: vm_path.clone(),

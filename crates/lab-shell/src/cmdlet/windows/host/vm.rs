@@ -1,15 +1,18 @@
 //! Virtual machines as the cmdlets of Hyper-V see them: those of one host.
 
+use lab_cluster::VmFailure;
 use lab_kernel::SimTime;
 use lab_session::Session;
-use lab_units::{Era, HostId, Name, VmId};
+use lab_units::{HostId, Name, VmId};
 use lab_view::vm::{VmState, VmView};
-use lab_world::Event;
+use lab_world::state::Vm;
+use lab_world::upkeep::{Upkeep, VmChange};
+use lab_world::{Event, World};
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::windows::guid::{Of, guid};
-use crate::cmdlet::windows::place::{answers, named, time_span};
+use crate::cmdlet::windows::place::{answers, keep_up, named, time_span};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 use crate::types::words;
@@ -101,7 +104,9 @@ pub(super) fn vm_object(session: &Session, vm: VmId) -> Option<Object> {
     let view = lab_view::vm::vm(session.world(), vm)?;
     let host = session.world().host_name(view.host);
     let machine = &session.world().vms[vm];
-    let version = session.world().hosts[view.host].era;
+    let config = &machine.config;
+    let (least, most) = super::vm_settings::limits(machine);
+    let heartbeat = if session.world().is_hung(vm) { "LostCommunication" } else { "OkApplicationsHealthy" };
     let has_memory = !matches!(view.state, VmState::Off | VmState::Saved | VmState::Failed);
     Some(
         Object::new("VirtualMachine")
@@ -109,30 +114,32 @@ pub(super) fn vm_object(session: &Session, vm: VmId) -> Option<Object> {
             .with("State", words::VM_STATE.value(view.state.word()))
             .with("CPUUsage", 0_i64)
             .with("MemoryAssigned", if has_memory { view.memory.0 } else { 0 })
-            .with("MemoryStartup", view.memory.0)
+            .with("MemoryStartup", machine.memory.0)
+            .with("MemoryMinimum", least.0)
+            .with("MemoryMaximum", most.0)
+            .with("MemoryDemand", if has_memory { config.demand.unwrap_or(view.memory).0 } else { 0 })
+            .with("Heartbeat", has_memory.then_some(heartbeat))
+            .with("ParentSnapshotName", machine.files.checkpoints.last().map(|(name, _)| name.as_str()))
             .with("Uptime", uptime(session, &view))
-            .with("Status", "Operating normally")
+            .with("Status", status(session.world(), &view))
             .with("IsClustered", view.clustered)
             .with("Path", view.path.as_str())
             .with("ComputerName", host.as_str())
-            .with("Generation", 1_i64)
+            .with("Generation", 1 + i64::from(config.is_generation_2))
             .with("ProcessorCount", 1_i64)
-            .with_if(configuration_version(version).is_some(), "Version", configuration_version(version))
-            .with("DynamicMemoryEnabled", false)
+            .with_if(config.version > 0, "Version", format!("{}.0", config.version))
+            .with("DynamicMemoryEnabled", config.dynamic.is_some())
             .with("CompatibilityForMigrationEnabled", machine.compatible)
             .with("Id", guid(session.world().seed, Of::Vm, vm.0)),
     )
 }
 
-/// The version that a host gives the configuration of a new VM (facts: versions §7); those of 2012 and before are
-/// unsourced.
-fn configuration_version(era: Era) -> Option<&'static str> {
-    match era {
-        Era::Ws2008 | Era::Ws2008R2 | Era::Ws2012 => None,
-        Era::Ws2012R2 => Some("5.0"),
-        Era::Ws2016 => Some("8.0"),
-        Era::Ws2019 => Some("9.0"),
-        Era::Ws2022 => Some("10.0"),
+/// The Status column.
+fn status(world: &World, vm: &VmView) -> &'static str {
+    match world.hold_on(vm.id) {
+        _ if vm.state == VmState::Critical => "Disk(s) encountered critical IO errors",
+        Some(VmFailure::Locked) => "Backing up virtual machine",
+        Some(_) | None => "Operating normally",
     }
 }
 
@@ -145,4 +152,25 @@ fn uptime(session: &Session, view: &VmView) -> TimeSpan {
     });
     let span = since.filter(|_| runs).map(|since| session.now().since(since));
     time_span(span.unwrap_or(lab_kernel::SimDuration::ZERO))
+}
+
+/// `-VMName`, for the cmdlets of a VM's parts.
+pub(super) const OF_VM: Param =
+    Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
+        .at(0)
+        .required()
+        .from_pipe(Pipe::Either)
+        .alias(&["VM"]);
+
+/// Changes each VM that `param` names.
+pub(super) fn change_each(
+    run: &mut Invocation<'_>,
+    param: &str,
+    change: &dyn Fn(&Invocation<'_>, &Vm) -> VmChange,
+) -> Result<(), ErrorRecord> {
+    for id in chosen(run, param)? {
+        let vm = &run.world().vms[id];
+        keep_up(run, &vm.name.to_string(), Upkeep::Vm(id, change(run, vm)))?;
+    }
+    Ok(())
 }

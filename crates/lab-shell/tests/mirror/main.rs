@@ -1,12 +1,14 @@
 //! Every command has a console line and back: the line, run in the same lab, journals the same command. A whole run
 //! exported as a script and imported again is the same run.
 
+mod looking;
+
 use std::collections::BTreeSet;
 
 use lab_cluster::{DrainPlan, Failback, GroupKind, MoveKind, Order, Property, Setting, StartMode, Witness};
 use lab_kernel::SimDuration;
 use lab_session::{Session, Start};
-use lab_shell::{Shell, mirror};
+use lab_shell::Shell;
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
     ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, NetworkId, NicId,
@@ -23,61 +25,7 @@ use lab_world::preset::{Preset, Step, WitnessKind};
 use lab_world::state::{NetworkRole, Power};
 use lab_world::transport::Transport;
 
-/// Mirrors commands and checks each.
-struct Looking {
-    session: Session,
-    parser: tree_sitter::Parser,
-    seen: BTreeSet<String>,
-    wrong: Vec<String>,
-}
-
-impl Looking {
-    fn at(preset: Preset) -> Looking {
-        let mut parser = tree_sitter::Parser::new();
-        parser.set_language(&tree_sitter_powershell::LANGUAGE.into()).expect("the grammar fits the library");
-        let session = Session::new(Start { preset, seed: 7 });
-        Looking { session, parser, seen: BTreeSet::new(), wrong: Vec::new() }
-    }
-
-    /// Runs the line of an accepted command in a copy of the lab, then gives the command itself.
-    fn give(&mut self, command: Command) {
-        if let Err(refusal) = self.session.admit(&command) {
-            self.wrong.push(format!("{command:?} was refused: {refusal}"));
-            return;
-        }
-        let line = mirror::line(self.session.world(), &command);
-        let tree = self.parser.parse(&line, None).expect("no time limit is set");
-        if tree.root_node().has_error() {
-            self.wrong.push(format!("not PowerShell: {line}"));
-        }
-        let mut copy = self.session.clone();
-        let before = copy.journal().len();
-        let outcome = Shell::new().run(&format!("$LabWaitPreference = 'None'\n{line}"), &mut copy);
-        let journaled: Vec<&Command> = copy.journal()[before..].iter().map(|entry| &*entry.command).collect();
-        if journaled != [&command] {
-            let said = outcome.lines().join("\n");
-            self.wrong.push(format!("{line}\n  gave {journaled:?}\n  not  {command:?}\n{said}"));
-        }
-        self.seen.insert(kind(&command));
-        self.session.submit(command).expect("it was admitted");
-    }
-
-    fn wait(&mut self, seconds: u64) {
-        self.session.advance_by(SimDuration::from_secs(seconds));
-    }
-
-    fn done(self) -> BTreeSet<String> {
-        assert!(self.wrong.is_empty(), "{} wrong:\n{}", self.wrong.len(), self.wrong.join("\n"));
-        self.seen
-    }
-}
-
-/// The variant's name, that of an order too.
-fn kind(command: &Command) -> String {
-    let shown = format!("{command:?}");
-    let inner = shown.strip_prefix("Cluster(").unwrap_or(&shown);
-    inner.split(|c: char| !c.is_ascii_alphanumeric()).next().unwrap_or_default().to_string()
-}
+use looking::Looking;
 
 fn check_preset(preset: Preset) {
     let mut looking = Looking::at(Preset::Empty);
@@ -510,9 +458,13 @@ fn faults(look: &mut Looking) {
         look.give(Command::InjectAt { at, faults: vec![crash, dark] });
         look.give(Command::InjectAt { at, faults: vec![dark] });
     }
-    // A service crashes only in a guest. Its line is checked with the scenarios, like the other commands for guests.
-    for kind in fault::ALL.iter().filter(|kind| kind.name != "ServiceCrash") {
+    // A service crashes only in a guest. Its line is checked with the scenarios, like the other commands for guests
+    // and everyday trouble.
+    for kind in
+        fault::ALL.iter().filter(|kind| kind.name != "ServiceCrash" && !fault::TROUBLE.contains(&kind.name))
+    {
         let struck = match kind.strikes {
+            StruckKind::Cluster => Struck::Cluster(ClusterId::FIRST),
             StruckKind::Witness => Struck::Witness(ClusterId::FIRST),
             StruckKind::Array => Struck::Array(ArrayId(0)),
             StruckKind::Host => Struck::Host(HostId(1)),
@@ -588,7 +540,7 @@ fn cluster() -> BTreeSet<String> {
     look.give(Command::Cluster(Order::Resume(NodeId(1))));
     look.wait(10);
     for setting in Setting::ALL {
-        look.give(Command::Cluster(Order::SetGroup(role, setting, setting.most())));
+        look.give(Command::Cluster(Order::SetGroup(role, setting, setting.bounds().1)));
     }
     look.give(Command::Cluster(Order::SetProperty(Property::MoveTypeThreshold, 3_001)));
     look.wait(1);

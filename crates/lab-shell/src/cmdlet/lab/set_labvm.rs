@@ -1,0 +1,59 @@
+//! `Set-LabVM`.
+
+use lab_world::upkeep::{Upkeep, VmChange};
+
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::keep_up;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::find;
+use crate::lab::Names;
+
+/// `Set-LabVM`.
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Set-LabVM",
+    aliases: &[],
+    synopsis: "Sets what goes on inside a VM: the memory it wants, how long it takes to start, and whether it is a domain controller.",
+    signature: &[
+        Param::new("VM", Kind::List(&Kind::Name(Names::Vm)), "The VMs.")
+            .at(0)
+            .required()
+            .from_pipe(Pipe::Either),
+        Param::new(
+            "MemoryDemand",
+            Kind::Size,
+            "What its guest wants until it is restarted; dynamic memory follows.",
+        ),
+        Param::new("StartupTime", Kind::Duration, "How long it takes to come online; 2s by default."),
+        Param::new("DomainController", Kind::Bool, "Once a VM is one, the domain has none outside the VMs."),
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nSet-LabVM APP -StartupTime 4m\nInvoke-LabFault GuestCrash -Target APP\nWait-Lab 200s\n(Get-LabEvent | Where-Object Id -eq 1069)[-1].Message",
+        output: "APP failed: it did not finish starting or stopping within PendingTimeout.",
+    }],
+    run,
+};
+
+fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let startup =
+        run.duration("StartupTime").map(|given| VmChange::Startup(super::span(given).unwrap_or_default()));
+    let changes = [
+        run.bytes("MemoryDemand").map(VmChange::Demand),
+        startup,
+        run.truth("DomainController").map(VmChange::Controller),
+    ];
+    if changes.iter().all(Option::is_none) {
+        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NothingToSet", "No setting was given.")
+            .hint("Give -MemoryDemand, -StartupTime or -DomainController."));
+    }
+    for name in run.texts("VM") {
+        let vm = find::vm(run.world(), &name)?;
+        changes
+            .iter()
+            .flatten()
+            .try_for_each(|change| keep_up(run, &name, Upkeep::Vm(vm, change.clone())))?;
+    }
+    Ok(())
+}

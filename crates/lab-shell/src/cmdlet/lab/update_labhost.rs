@@ -1,0 +1,43 @@
+//! `Update-LabHost`.
+
+use lab_world::state::Power;
+use lab_world::upkeep::Upkeep;
+
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::keep_up;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::lab::Names;
+
+/// `Update-LabHost`.
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Update-LabHost",
+    aliases: &[],
+    synopsis: "Installs another version of Windows on a drained or evicted host, and waits until it is back.",
+    signature: &[
+        Param::new("Name", Kind::Name(Names::Host), "The host.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Era", Kind::Text, "The version, such as 2025.").at(1).required(),
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nSuspend-ClusterNode N2 -Drain -Wait | Out-Null\nUpdate-LabHost N2 -Era 2025\nGet-ClusterNode | Format-Table Name, State, BuildNumber",
+        output: "Name  State BuildNumber\n----  ----- -----------\nN1       Up       20348\nN2   Paused       26100",
+    }],
+    run,
+};
+
+fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let name = run.word("Name");
+    let host = find::host(run.world(), &name)?;
+    keep_up(run, &name, Upkeep::Upgrade(host, find::era(&run.word("Era"))?))?;
+    run.wait_until(lab_world::timing::UPDATE_RESTART, |session| {
+        let (world, machine) = (session.world(), &session.world().hosts[host]);
+        machine.power == Power::On
+            && machine
+                .service()
+                .is_none_or(|service| service.is_quorate() && world.told_by(host).is_stored_everywhere())
+    })
+    .map(drop)
+}

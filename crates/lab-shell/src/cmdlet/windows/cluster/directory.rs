@@ -1,0 +1,150 @@
+//! The cluster's computer object and its DNS record (facts: directory §1).
+
+use super::member::{CLUSTER, info, known, node_name};
+use super::resource::{CLUSTER_NAME, emit_resource};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::{DOMAIN, emit_named, keep_up};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::find;
+use crate::value::Object;
+use lab_cluster::CORE_GROUP;
+use lab_units::Name;
+use lab_view::migration::failure_sentence;
+use lab_world::Command;
+use lab_world::fault::{Fault, NAME_DELETED, Struck, StruckKind};
+use lab_world::upkeep::{NameAction, NameState, Upkeep};
+
+const IDENTITY: Param =
+    Param::new("Identity", Kind::Text, "The name of a cluster.").at(0).required().from_pipe(Pipe::Either);
+
+/// `Get-ADComputer`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-ADComputer",
+    aliases: &[],
+    synopsis: "Lists the computer objects of hosts and clusters.",
+    signature: &[Param::new("Identity", Kind::List(&Kind::Text), "Only these names; wildcards are allowed.")
+        .at(0)
+        .alias(&["Filter"])],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nGet-ADComputer -Filter *",
+        output: "Name     DNSHostName           Enabled\n----     -----------           -------\nN1       N1.lab.wolfpack          True\nN2       N2.lab.wolfpack          True\nCLUSTER1 CLUSTER1.lab.wolfpack    True",
+    }],
+    run: list,
+};
+
+/// `Remove-ADComputer`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-ADComputer",
+    aliases: &[],
+    synopsis: "Deletes the computer object of a cluster.",
+    signature: &[IDENTITY],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-ADComputer CLUSTER1\nGet-ClusterResource 'Cluster Name'",
+        output: "Name         State  OwnerGroup    ResourceType\n----         -----  ----------    ------------\nCluster Name Failed Cluster Group Network Name",
+    }],
+    run: |run| on_object(run, Command::Inject),
+};
+
+/// `Restore-ADObject`.
+pub(super) const RESTORE: Cmdlet = Cmdlet {
+    name: "Restore-ADObject",
+    aliases: &[],
+    synopsis: "Brings the deleted computer object of a cluster back.",
+    signature: &[IDENTITY],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-ADComputer CLUSTER1\nRestore-ADObject CLUSTER1\nGet-ADComputer CLUSTER1",
+        output: "Name     DNSHostName           Enabled\n----     -----------           -------\nCLUSTER1 CLUSTER1.lab.wolfpack    True",
+    }],
+    run: |run| on_object(run, Command::Clear),
+};
+
+/// `Repair-ClusterNameAccount`.
+pub(super) const REPAIR: Cmdlet = Cmdlet {
+    name: "Repair-ClusterNameAccount",
+    aliases: &[],
+    synopsis: "Resets the password of the cluster's computer object, and brings the name online.",
+    signature: &[CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-ADComputer CLUSTER1\nRestore-ADObject CLUSTER1\nRepair-ClusterNameAccount",
+        output: "Name         State  OwnerGroup    ResourceType\n----         -----  ----------    ------------\nCluster Name Online Cluster Group Network Name",
+    }],
+    run: |run| act_on_name(run, NameAction::Repair),
+};
+
+/// `Resolve-DnsName`.
+pub(super) const RESOLVE: Cmdlet = Cmdlet {
+    name: "Resolve-DnsName",
+    aliases: &[],
+    synopsis: "Shows which machine answers to the name of a host or cluster.",
+    signature: &[Param::new("Name", Kind::Text, "The name.").at(0).required().from_pipe(Pipe::Either)],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nResolve-DnsName CLUSTER1",
+        output: "Name                  NameHost\n----                  --------\nCLUSTER1.lab.wolfpack N1",
+    }],
+    run: resolve,
+};
+
+fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let world = run.world();
+    let is_there = |id| !world.faults.contains(&Fault { name: NAME_DELETED, struck: Struck::Cluster(id) });
+    let clusters = world
+        .clusters
+        .iter()
+        .filter(|(id, it)| is_there(*id) && it.nodes.values().all(|host| world.hosts[*host].domain));
+    let hosts = world.hosts.with_guests().values().filter(|host| host.domain).map(|host| &host.name);
+    let enabled = hosts.chain(clusters.map(|(_, it)| &it.name)).map(|name| (name, true));
+    let object = |(name, is_enabled): (&Name, bool)| {
+        Object::new("ADComputer")
+            .with("Name", name.as_str())
+            .with("DNSHostName", format!("{name}.{DOMAIN}"))
+            .with("Enabled", is_enabled)
+    };
+    let all = enabled.chain(world.disabled_accounts.iter().map(|name| (name, false))).map(object).collect();
+    emit_named(run, "Identity", "computer object", all)
+}
+
+fn on_object(run: &mut Invocation<'_>, command: fn(Fault) -> Command) -> Result<(), ErrorRecord> {
+    let name = run.word("Identity");
+    let struck = find::struck(run.world(), StruckKind::Cluster, &name)?;
+    run.carry_out(&name, command(Fault { name: NAME_DELETED, struck })).map(drop)
+}
+
+pub(super) fn act_on_name(run: &mut Invocation<'_>, action: NameAction) -> Result<(), ErrorRecord> {
+    keep_up(run, CLUSTER_NAME, Upkeep::Name(action))?;
+    let NameState::Failed(failure) = info(run.world())?.name_state else {
+        return emit_resource(run, CLUSTER_NAME);
+    };
+    let message = format!("{CLUSTER_NAME} could not be brought online: {}", failure_sentence(failure));
+    Err(ErrorRecord::refusal(Category::InvalidOperation, "NameFailed", message)
+        .hint("Remove the cause, then run Repair-ClusterNameAccount.")
+        .rule("facts: directory §1"))
+}
+
+/// The lab gives a cluster no address of its own, so the answer names the node.
+fn resolve(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (world, given) = (run.world(), run.word("Name"));
+    let name = given.split('.').next().unwrap_or_default();
+    let machine = match world.find_cluster(&|cluster| cluster.name.is(name)) {
+        Some(cluster) => {
+            world.admit_by_name(cluster).map_err(|refusal| ErrorRecord::from(&refusal))?;
+            let world = world.about(Some(cluster));
+            node_name(&world, known(&world)?.groups[&CORE_GROUP].owner)
+        }
+        None => world.host_name(find::host(world, name)?),
+    };
+    run.emit(
+        Object::new("DnsRecord").with("Name", format!("{name}.{DOMAIN}")).with("NameHost", machine.as_str()),
+    );
+    Ok(())
+}

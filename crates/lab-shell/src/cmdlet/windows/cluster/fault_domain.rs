@@ -1,0 +1,155 @@
+//! Sites, racks and chassis (facts: sites §1).
+
+use lab_cluster::{Database, DomainChange, DomainKind, Order};
+use lab_units::Name;
+
+use super::member::{CLUSTER, database, node_name};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::emit_named;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::value::Object;
+
+const PARENT: Param = Param::new("Parent", Kind::Text, "The domain that it lies in; an empty text for none.")
+    .alias(&["FaultDomain"]);
+
+/// `New-ClusterFaultDomain`.
+pub(super) const NEW: Cmdlet = Cmdlet {
+    name: "New-ClusterFaultDomain",
+    aliases: &[],
+    synopsis: "Creates a site, a rack or a chassis.",
+    signature: &[
+        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
+        Param::new("Type", Kind::Choice(&["Site", "Rack", "Chassis"]), "Its kind.")
+            .at(1)
+            .required()
+            .alias(&["FaultDomainType"]),
+        PARENT,
+        Param::new("Description", Kind::Text, "Accepted; the lab does not keep it."),
+        Param::new("Location", Kind::Text, "Accepted; the lab does not keep it."),
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site",
+        output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {}",
+    }],
+    run: create,
+};
+
+/// `Get-ClusterFaultDomain`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-ClusterFaultDomain",
+    aliases: &[],
+    synopsis: "Lists the fault domains, nodes included.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        Param::new("Type", Kind::Choice(&["Site", "Rack", "Chassis", "Node"]), "Only this kind."),
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nGet-ClusterFaultDomain",
+        output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {}\nN1   Node            {}\nN2   Node            {}",
+    }],
+    run: list,
+};
+
+/// `Set-ClusterFaultDomain`.
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-ClusterFaultDomain",
+    aliases: &[],
+    synopsis: "Puts nodes, chassis or racks into a larger fault domain.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "The nodes or fault domains.")
+            .at(0)
+            .required()
+            .from_pipe(Pipe::Property),
+        PARENT.required(),
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nSet-ClusterFaultDomain N1 -Parent East\nGet-ClusterFaultDomain",
+        output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {N1}\nN1   Node East       {}\nN2   Node            {}",
+    }],
+    run: put,
+};
+
+/// `Remove-ClusterFaultDomain`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-ClusterFaultDomain",
+    aliases: &[],
+    synopsis: "Deletes an empty fault domain.",
+    signature: &[
+        Param::new("Name", Kind::Text, "The fault domain.").at(0).required().from_pipe(Pipe::Property),
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nRemove-ClusterFaultDomain East\nGet-ClusterFaultDomain",
+        output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nN1   Node            {}\nN2   Node            {}",
+    }],
+    run: |run| change(run, DomainChange::Delete(run.word("Name").into())).map(drop),
+};
+
+fn change(run: &mut Invocation<'_>, change: DomainChange) -> Result<bool, ErrorRecord> {
+    run.arrange(&run.texts("Name").join(", "), Order::ChangeDomain(change))
+}
+
+fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let kind = match run.text("Type") {
+        Some("Site") => DomainKind::Site,
+        Some("Rack") => DomainKind::Rack,
+        _ => DomainKind::Chassis,
+    };
+    if !change(run, DomainChange::Create(run.word("Name").into(), kind))? {
+        return Ok(());
+    }
+    if run.value("Parent").is_some() {
+        put(run)?;
+    }
+    list(run)
+}
+
+fn put(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let parent = run.text("Parent").filter(|name| !name.is_empty()).map(Name::from);
+    for name in run.texts("Name") {
+        let step = match find::node(run.world(), &name) {
+            Ok(node) => DomainChange::Assign(node, parent.clone()),
+            Err(_) => DomainChange::Nest(name.into(), parent.clone()),
+        };
+        change(run, step)?;
+    }
+    Ok(())
+}
+
+fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let Database { domains, nodes, .. } = database(run)?;
+    let larger = domains.all.iter().map(|it| (it.name.clone(), format!("{:?}", it.kind), domains.parent(it)));
+    let rows: Vec<_> = larger
+        .chain(
+            nodes
+                .keys()
+                .map(|node| (node_name(run.world(), *node), "Node".to_owned(), domains.around(*node).next())),
+        )
+        .collect();
+    let asked = rows.iter().filter(|(_, kind, _)| run.text("Type").is_none_or(|asked| asked == kind));
+    let all = asked
+        .map(|(name, kind, parent)| {
+            let children =
+                rows.iter().filter(|(.., parent)| parent.is_some_and(|parent| parent.name == *name));
+            Object::new("ClusterFaultDomain")
+                .with("Name", name.as_str())
+                .with("Type", kind.as_str())
+                .with("ParentName", parent.map(|parent| parent.name.as_str()))
+                .with("ChildrenNames", children.map(|(name, ..)| name.to_string()).collect::<Vec<_>>())
+        })
+        .collect();
+    emit_named(run, "Name", "fault domain", all)
+}

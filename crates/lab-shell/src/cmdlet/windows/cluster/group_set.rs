@@ -1,0 +1,241 @@
+//! Group sets, which give roles a start order (facts: roles §10).
+
+use lab_cluster::{GroupSet, Order, SetChange, Startup};
+use lab_units::{GroupId, Name};
+use lab_world::World;
+
+use super::member::{CLUSTER, database};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::{FORCE, emit_named};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::lab::Names;
+use crate::value::Object;
+
+const NAME: Param = Param::new("Name", Kind::Text, "The set.").at(0).required().from_pipe(Pipe::Property);
+const GROUP: Param = Param::new("Group", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(1);
+const PROVIDER: Param =
+    Param::new("Provider", Kind::Text, "The set that starts first.").at(1).alias(&["ProviderSet"]);
+
+/// `New-ClusterGroupSet`.
+pub(super) const NEW: Cmdlet = Cmdlet {
+    name: "New-ClusterGroupSet",
+    aliases: &[],
+    synopsis: "Creates a set of roles that can start before or after another set.",
+    signature: &[NAME, GROUP, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
+    }],
+    run: create,
+};
+
+/// `Get-ClusterGroupSet`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-ClusterGroupSet",
+    aliases: &[],
+    synopsis: "Lists the group sets.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nGet-ClusterGroupSet",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
+    }],
+    run: list,
+};
+
+/// `Set-ClusterGroupSet`.
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-ClusterGroupSet",
+    aliases: &[],
+    synopsis: "Sets when a group set counts as ready.",
+    signature: &[
+        NAME,
+        Param::new(
+            "StartupSetting",
+            Kind::Choice(&["Delay", "Online"]),
+            "Whether its roles must have begun to start, or be online.",
+        )
+        .alias(&["StartupDelayTrigger"]),
+        Param::new("StartupCount", Kind::IntIn(0, u32::MAX as i64), "How many of them; all by default.")
+            .alias(&["Count"]),
+        Param::new(
+            "StartupDelay",
+            Kind::IntIn(0, u32::MAX as i64),
+            "Seconds to wait after that; 20 by default.",
+        )
+        .alias(&["Delay"]),
+        Param::new("IsGlobal", Kind::Bool, "It starts before all sets that are not global."),
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nSet-ClusterGroupSet Apps -StartupSetting Online -StartupDelay 5\nGet-ClusterGroupSet",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Online                         5 False",
+    }],
+    run: set,
+};
+
+/// `Remove-ClusterGroupSet`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-ClusterGroupSet",
+    aliases: &[],
+    synopsis: "Deletes a group set. Its roles stay.",
+    signature: &[NAME, FORCE, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nRemove-ClusterGroupSet Data\nGet-ClusterGroupSet",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
+    }],
+    run: |run| change(run, SetChange::Delete),
+};
+
+/// `Add-ClusterGroupToSet`.
+pub(super) const ADD_GROUP: Cmdlet = Cmdlet {
+    name: "Add-ClusterGroupToSet",
+    aliases: &[],
+    synopsis: "Adds roles to a group set.",
+    signature: &[NAME, GROUP.required(), CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps | Out-Null\nAdd-ClusterGroupToSet Apps -Group APP\nGet-ClusterGroupSet",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
+    }],
+    run: |run| groups(run)?.into_iter().try_for_each(|group| change(run, SetChange::Add(group))),
+};
+
+/// `Remove-ClusterGroupFromSet`.
+pub(super) const REMOVE_GROUP: Cmdlet = Cmdlet {
+    name: "Remove-ClusterGroupFromSet",
+    aliases: &[],
+    synopsis: "Removes roles from a group set.",
+    signature: &[NAME, GROUP.required(), CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nRemove-ClusterGroupFromSet Apps -Group APP\nGet-ClusterGroupSet",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {}         {}            Delay                         20 False",
+    }],
+    run: |run| groups(run)?.into_iter().try_for_each(|group| change(run, SetChange::Remove(group))),
+};
+
+/// `Add-ClusterGroupSetDependency`.
+pub(super) const ADD_DEPENDENCY: Cmdlet = Cmdlet {
+    name: "Add-ClusterGroupSetDependency",
+    aliases: &[],
+    synopsis: "Makes a group set start after another one.",
+    signature: &[NAME, PROVIDER.required(), CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {Data}        Delay                         20 False\nData {SQL}      {}            Delay                         20 False",
+    }],
+    run: |run| change(run, SetChange::Provider(Some(run.word("Provider").into()))),
+};
+
+/// `Remove-ClusterGroupSetDependency`.
+pub(super) const REMOVE_DEPENDENCY: Cmdlet = Cmdlet {
+    name: "Remove-ClusterGroupSetDependency",
+    aliases: &[],
+    synopsis: "Lets a group set start without waiting for another one.",
+    signature: &[NAME, PROVIDER, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nRemove-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False\nData {SQL}      {}            Delay                         20 False",
+    }],
+    run: release,
+};
+
+/// `Get-ClusterGroupSetDependency`.
+pub(super) const GET_DEPENDENCY: Cmdlet = Cmdlet {
+    name: "Get-ClusterGroupSetDependency",
+    aliases: &[],
+    synopsis: "Lists the group sets that depend on another one.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSetDependency",
+        output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {Data}        Delay                         20 False",
+    }],
+    run: |run| list_if(run, |set| set.provider.is_some()),
+};
+
+fn change(run: &mut Invocation<'_>, change: SetChange) -> Result<(), ErrorRecord> {
+    let name = run.word("Name");
+    run.arrange(&name, Order::ChangeSet(name.as_str().into(), change)).map(drop)
+}
+
+fn groups(run: &Invocation<'_>) -> Result<Vec<GroupId>, ErrorRecord> {
+    run.texts("Group").iter().map(|name| find::group(run.world(), name)).collect()
+}
+
+fn known<'r>(run: &'r Invocation<'_>) -> Option<&'r GroupSet> {
+    run.world().database()?.sets.named(&run.word("Name").into())
+}
+
+fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let groups = groups(run)?;
+    change(run, SetChange::Create)?;
+    groups.into_iter().try_for_each(|group| change(run, SetChange::Add(group)))?;
+    known(run).map(|set| object(run.world(), set)).into_iter().for_each(|set| run.emit(set));
+    Ok(())
+}
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let now = known(run).map_or(Startup::NEW, |set| set.startup);
+    let startup = Startup {
+        online: run.text("StartupSetting").map_or(now.online, |word| word == "Online"),
+        count: run.count("StartupCount").unwrap_or(now.count),
+        delay: run.count("StartupDelay").unwrap_or(now.delay),
+        is_global: run.truth("IsGlobal").unwrap_or(now.is_global),
+    };
+    change(run, SetChange::Startup(startup))
+}
+
+fn release(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if let Some((set, given)) = known(run).zip(run.text("Provider")) {
+        find::pick("provider of this set", given, set.provider.iter().map(|name| ((), name.clone())), "")?;
+    }
+    change(run, SetChange::Provider(None))
+}
+
+fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    list_if(run, |_| true)
+}
+
+fn list_if(run: &mut Invocation<'_>, fits: fn(&GroupSet) -> bool) -> Result<(), ErrorRecord> {
+    let all =
+        database(run)?.sets.0.iter().filter(|set| fits(set)).map(|set| object(run.world(), set)).collect();
+    emit_named(run, "Name", "group set", all)
+}
+
+fn object(world: &World, set: &GroupSet) -> Object {
+    Object::new("ClusterGroupSet")
+        .with("Name", set.name.as_str())
+        .with(
+            "GroupNames",
+            set.groups.iter().map(|group| world.group_name(*group).to_string()).collect::<Vec<_>>(),
+        )
+        .with("ProviderNames", set.provider.iter().map(Name::to_string).collect::<Vec<_>>())
+        .with("StartupDelayTrigger", if set.startup.online { "Online" } else { "Delay" })
+        .with("StartupCount", set.startup.count)
+        .with("IsGlobal", set.startup.is_global)
+        .with("StartupDelay", set.startup.delay)
+}

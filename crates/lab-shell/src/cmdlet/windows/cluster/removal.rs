@@ -1,0 +1,155 @@
+//! Removes roles, resources and clusters, and what a cluster left on a host (facts: roles §12).
+
+use lab_world::refusal::UpkeepRefusal;
+use lab_world::upkeep::Upkeep;
+use lab_world::{Command, Refusal};
+
+use super::get_clustergroup::role_of;
+use super::member::{CLUSTER, database, info};
+use super::resource::{RESOURCE as RESOURCE_NAME, find_resource};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::cluster::member::find_row;
+use crate::cmdlet::windows::place::{FORCE, host_name, keep_up, on_each_host};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::find;
+use crate::lab::Names;
+
+/// `Remove-ClusterGroup`.
+pub(super) const GROUP: Cmdlet = Cmdlet {
+    name: "Remove-ClusterGroup",
+    aliases: &[],
+    synopsis: "Removes a role. Its VM stays on its node, and its disks go to Available Storage.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(0).from_pipe(Pipe::Either),
+        Param::new("VMId", Kind::Text, "The role of the VM with this identifier."),
+        Param::new(
+            "RemoveResources",
+            Kind::Switch,
+            "Removes its resources too; a role that has some needs this.",
+        ),
+        FORCE,
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nRemove-ClusterGroup APP -RemoveResources -Force\nGet-VM APP -ComputerName N1 | Format-Table Name, State, IsClustered",
+        output: "Name   State IsClustered\n----   ----- -----------\nAPP  Running       False",
+    }],
+    run: remove_groups,
+};
+
+/// `Remove-ClusterResource`.
+pub(super) const RESOURCE: Cmdlet = Cmdlet {
+    name: "Remove-ClusterResource",
+    aliases: &[],
+    synopsis: "Removes a disk of Available Storage, a VM or a service from the cluster.",
+    signature: &[RESOURCE_NAME, FORCE, CLUSTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nRemove-ClusterResource 'Virtual Machine APP' -Force",
+        output: "WARNING: The lab removed the whole role APP. Windows keeps the rest of it.",
+    }],
+    run: remove_resource,
+};
+
+/// `Remove-Cluster`.
+pub(super) const WHOLE: Cmdlet = Cmdlet {
+    name: "Remove-Cluster",
+    aliases: &[],
+    synopsis: "Destroys a cluster that has no roles. Its disks stay, offline.",
+    signature: &[
+        CLUSTER.at(0),
+        Param::new(
+            "CleanupAD",
+            Kind::Switch,
+            "Deletes its computer object, which is otherwise only disabled.",
+        ),
+        FORCE,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-Cluster -Force\nGet-ADComputer CLUSTER1",
+        output: "Name     DNSHostName           Enabled\n----     -----------           -------\nCLUSTER1 CLUSTER1.lab.wolfpack   False",
+    }],
+    run: |run| {
+        keep_up(run, &info(run.world())?.name.to_string(), Upkeep::RemoveCluster(run.flag("CleanupAD")))
+    },
+};
+
+/// `Clear-ClusterNode`.
+pub(super) const CLEAR: Cmdlet = Cmdlet {
+    name: "Clear-ClusterNode",
+    aliases: &[],
+    synopsis: "Deletes the cluster configuration from a host that was off when it was evicted.",
+    signature: &[
+        Param::new(
+            "Name",
+            Kind::List(&Kind::Name(Names::Host)),
+            "The hosts; without it the host entered with Enter-PSSession.",
+        )
+        .at(0)
+        .from_pipe(Pipe::Either),
+        FORCE,
+        CLUSTER,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 3 -Era 2022\nStop-LabHost N3\nWait-Lab 1m\nRemove-ClusterNode N3\nStart-LabHost N3\nWait-Lab 2m\nClear-ClusterNode N3 -Force\nAdd-ClusterNode N3",
+        output: "Name ID State Type\n---- -- ----- ----\nN3    3 Up    Node",
+    }],
+    run: |run| {
+        on_each_host(run, "Name", |run, host| keep_up(run, &host_name(run, host), Upkeep::ClearNode(host)))
+    },
+};
+
+fn remove_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (world, database) = (run.world(), database(run)?);
+    let by_id = run.text("VMId").map(|id| role_of(world, database, id));
+    let rows: Vec<_> = run
+        .texts("Name")
+        .iter()
+        .map(|name| find_row(world, database, name))
+        .chain(by_id)
+        .collect::<Result<_, _>>()?;
+    if rows.is_empty() {
+        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NoRoleNamed", "No role was named.")
+            .hint("Give -Name or -VMId."));
+    }
+    for row in rows {
+        let group = row
+            .groups
+            .first()
+            .ok_or_else(|| ErrorRecord::from(&Refusal::from(UpkeepRefusal::NotARole(row.name.clone()))))?;
+        run.admit(&Command::Upkeep(Upkeep::RemoveRole(*group)))?;
+        if !run.flag("RemoveResources") {
+            let error = ErrorRecord::refusal(
+                Category::InvalidOperation,
+                "GroupNotEmpty",
+                format!("{} still has resources.", row.name),
+            );
+            return Err(error.hint("Add -RemoveResources.").rule("facts: roles §12"));
+        }
+        keep_up(run, row.name.as_str(), Upkeep::RemoveRole(*group))?;
+    }
+    Ok(())
+}
+
+fn remove_resource(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let resource = find_resource(run.world(), database(run)?, &run.word("Name"))?;
+    let name = resource.name.as_str();
+    if let Ok(lun) = find::cluster_disk(run.world(), name) {
+        return keep_up(run, name, Upkeep::RemoveDisk(lun));
+    }
+    if run.carry_out(name, Command::Upkeep(Upkeep::RemoveRole(resource.group)))? {
+        run.warn(format!(
+            "The lab removed the whole role {}. Windows keeps the rest of it.",
+            resource.owner_group
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,218 @@
+//! Full clusters under random trouble. Beside the invariants, the log is held to three rules: nothing preempts its
+//! equal, nothing starts without its provider, and balancing never moves a VM to and fro.
+
+use lab_cluster::{Decision, GroupState, Note, Wait, Wanted};
+use lab_kernel::{Rng, SimDuration};
+use lab_session::{Session, Start};
+use lab_shell::Shell;
+use lab_units::GroupId;
+use lab_units::map::{Map, Set};
+use lab_world::preset::Preset;
+use lab_world::{Command, Event, invariant};
+
+/// The memory in GB and the priority of V0 to V7. Together they fill two and a half of three nodes. V0 depends on V1.
+const ROLES: [(u32, u32); 8] = [
+    (20, 2_000),
+    (30, 2_000),
+    (120, 3_000),
+    (100, 3_000),
+    (110, 1_000),
+    (60, 1_000),
+    (90, 2_000),
+    (70, 2_000),
+];
+
+const TROUBLE: &[&str] = &[
+    "Stop-LabHost $node -TurnOff",
+    "Stop-LabHost $node",
+    "Start-LabHost $node",
+    "Start-LabHost $node",
+    "Suspend-ClusterNode $node -Drain",
+    "Resume-ClusterNode $node -Failback Immediate",
+    "Disable-LabNic $node Public",
+    "Enable-LabNic $node Public",
+    "Set-LabHost $node -Clock '+9m'",
+    "Start-ClusterGroup $vm",
+    "Stop-ClusterGroup $vm",
+    "Move-ClusterGroup $vm",
+    "Move-ClusterVirtualMachineRole $vm -Node $node",
+    "Invoke-LabFault GuestCrash -Target $vm",
+    "Invoke-LabFault GuestHung -Target $vm",
+    "Invoke-LabFault VmStuck -Target $vm",
+    "Invoke-LabFault ResourceDeadlock -Target $vm",
+    "Invoke-LabFault BackupRunning -Target $vm",
+    "Invoke-LabFault NameDeleted -Target CLUSTER1",
+    "Invoke-LabFault DnsDenied -Target CLUSTER1",
+    "Invoke-LabFault DirectoryDown -Target CLUSTER1",
+    "Set-LabVM $vm -MemoryDemand 130GB",
+    "Set-LabVM $vm -MemoryDemand 10GB",
+    "Set-LabVMDiskLoad $vm 100Mbps",
+    "Set-ClusterOwnerNode -Group $vm -Owners $node; (Get-ClusterGroup $vm).AutoFailbackType = 1",
+    "(Get-ClusterGroup $vm).AntiAffinityClassNames = 'Apart'",
+    "Remove-ClusterGroup V7 -RemoveResources",
+    "Add-ClusterVirtualMachineRole V7",
+    "Update-LabHost $node -Era 2025",
+    "Invoke-CauRun -AsJob",
+];
+
+const REPAIRS: &[&str] = &[
+    "Start-LabHost $node",
+    "Enable-LabNic $node Public",
+    "Set-LabHost $node -Clock 0s",
+    "Resume-ClusterNode $node",
+    "Repair-ClusterNameAccount",
+    "Stop-CauRun",
+];
+
+struct Night {
+    session: Session,
+    shell: Shell,
+    script: String,
+}
+
+impl Night {
+    fn new(seed: u64) -> Self {
+        let session = Session::new(Start { preset: Preset::Empty, seed });
+        let mut night = Self { session, shell: Shell::new(), script: String::new() };
+        night.run(&format!(
+            "Use-LabPreset cluster -Nodes 3 -Era {} -Seed {seed}",
+            ["2016", "2022"][seed as usize % 2]
+        ));
+        for (at, (memory, priority)) in ROLES.into_iter().enumerate() {
+            night.run(&format!(
+                "New-LabRole V{at} -Node N{} -Memory {memory}GB -Priority {priority}",
+                at % 3 + 1
+            ));
+        }
+        night.run("New-ClusterGroupSet App -Group V0; New-ClusterGroupSet Data -Group V1");
+        night.run("Add-ClusterGroupSetDependency App Data; Set-VMMemory V5 -DynamicMemoryEnabled $true -ComputerName N3");
+        night
+            .run(&format!("(Get-Cluster).AutoBalancerLevel = {}; $LabWaitPreference = 'None'", seed % 3 + 1));
+        night
+    }
+
+    /// Many lines are refused, as they would be for a person.
+    fn run(&mut self, line: &str) {
+        self.script += &format!("{line}\n");
+        self.shell.run(line, &mut self.session);
+    }
+
+    fn wait(&mut self, seconds: u64) -> Result<(), String> {
+        self.script += &format!("Wait-Lab {seconds}s\n");
+        let mut seen = 0;
+        self.session.advance_until(self.session.now() + SimDuration::from_secs(seconds), |session| {
+            std::mem::replace(&mut seen, session.log().len()) != seen
+                && !invariant::broken(session.world()).is_empty()
+        });
+        invariant::broken(self.session.world())
+            .first()
+            .map_or(Ok(()), |it| Err(format!("{}: {}", it.name, it.by)))
+    }
+
+    fn play(&mut self, mut rng: Rng) -> Result<(), String> {
+        let begin = self.session.log().len();
+        for _ in 0..30 {
+            let line = TROUBLE[rng.below(TROUBLE.len() as u32) as usize];
+            self.run(
+                &line
+                    .replace("$node", &format!("N{}", rng.below(3) + 1))
+                    .replace("$vm", &format!("V{}", rng.below(8))),
+            );
+            self.wait([0, 1, 15, 100, 900][rng.below(5) as usize])?;
+        }
+        // A host may still be shutting down, or in quarantine.
+        (0..4).try_for_each(|_| self.repair())?;
+        let quiet = self.session.log().len();
+        self.wait(4 * 3_600)?;
+        self.only_lower_gave_way()?;
+        self.started_in_order(begin)?;
+        self.balanced_once(quiet)?;
+        self.all_run_that_can()
+    }
+
+    fn repair(&mut self) -> Result<(), String> {
+        for fault in self.session.world().faults.clone() {
+            self.run(&lab_shell::mirror::line(self.session.world(), &Command::Clear(fault)));
+        }
+        for node in ["N1", "N2", "N3"] {
+            REPAIRS.iter().for_each(|line| self.run(&line.replace("$node", node)));
+        }
+        self.wait(3_600)
+    }
+
+    fn notes(&self, from: usize) -> impl Iterator<Item = &Note> {
+        self.session
+            .log()
+            .iter_from(from)
+            .filter_map(|it| if let Event::Cluster { note, .. } = &it.event { Some(note) } else { None })
+    }
+
+    fn number(&self, group: GroupId) -> Option<usize> {
+        self.session.world().group_name(group).as_str().strip_prefix('V')?.parse().ok()
+    }
+
+    fn only_lower_gave_way(&self) -> Result<(), String> {
+        let priority = |group: &GroupId| self.number(*group).map(|at| ROLES[at].1);
+        none(self.notes(0).find(|note| matches!(note, Note::Role(victim, Decision::PreemptedBy(by)) if priority(victim) >= priority(by))))
+    }
+
+    /// The second half of a quick migration is no start.
+    fn started_in_order(&self, from: usize) -> Result<(), String> {
+        let (mut states, mut is_overdue) = (Map::new(), false);
+        none(self.notes(from).find(|note| {
+            is_overdue |= matches!(note, Note::Role(_, Decision::ProviderOverdue));
+            let Note::GroupState { group, state } = note else { return false };
+            let was_moving = states.insert(self.number(*group), *state) == Some(GroupState::OfflinePending);
+            let starts = self.number(*group) == Some(0) && *state == GroupState::OnlinePending && !was_moving;
+            starts
+                && !std::mem::take(&mut is_overdue)
+                && matches!(states.get(&Some(1)), Some(GroupState::Offline | GroupState::Failed))
+        }))
+    }
+
+    /// While nobody does anything, no role leaves the same node twice.
+    fn balanced_once(&self, from: usize) -> Result<(), String> {
+        let mut left = Set::new();
+        none(self.notes(from).find(
+            |note| matches!(note, Note::GroupOwner { group, from, .. } if !left.insert((*group, *from))),
+        ))
+    }
+
+    fn all_run_that_can(&self) -> Result<(), String> {
+        let world = self.session.world();
+        let most = world.hosts.values().map(|host| host.free_memory()).max().unwrap_or_default();
+        none(world.database().ok_or("the cluster is down")?.groups.values().find(|group| match group.waits {
+            Some(Wait::Memory | Wait::Preempted) => group.kind.memory() <= most,
+            _ => {
+                group.wanted == Wanted::Online
+                    && group.kind.vms().any(|vm| world.running_on(vm).is_empty() || world.is_hung(vm))
+            }
+        }))
+    }
+}
+
+fn none(found: Option<impl std::fmt::Debug>) -> Result<(), String> {
+    found.map_or(Ok(()), |it| Err(format!("{it:?}")))
+}
+
+#[test]
+fn roles_give_way_start_in_order_and_settle_after_any_night() {
+    let runs = std::env::var("SWARM_RUNS").ok().and_then(|it| it.parse().ok()).unwrap_or(20);
+    let (mut seen, mut failed) = ([false; 3], Vec::new());
+    for seed in 0..runs {
+        let mut night = Night::new(seed);
+        failed.extend(
+            night
+                .play(Rng::stream(seed, "pressure"))
+                .err()
+                .map(|why| format!("# Seed {seed}: {why}\n{}", night.script)),
+        );
+        for note in night.notes(0) {
+            seen[0] |= matches!(note, Note::Role(_, Decision::PreemptedBy(_)));
+            seen[1] |= matches!(note, Note::Role(_, Decision::Waits(Wait::Provider, _)));
+            seen[2] |= matches!(note, Note::Role(_, Decision::Balanced(_)));
+        }
+    }
+    assert!(failed.is_empty(), "{}", failed.join("\n"));
+    assert_eq!(seen, [true; 3], "each of the three rules was put to the test");
+}
