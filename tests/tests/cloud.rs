@@ -111,17 +111,20 @@ fn each_seeded_bug_is_found_by_its_invariant() {
 }
 
 #[test]
-fn the_exported_script_of_every_cloud_scenario_gives_the_same_run() {
+fn the_exported_script_of_a_scenario_gives_the_same_run() {
+    const FOLDERS: [&str; 6] = ["cloud/", "placement/", "health/", "trouble/", "upgrade/", "removal/"];
     let played = |script: &str| {
         let mut session = lab_session::Session::new(lab_session::Start { preset: Preset::Empty, seed: 1 });
         lab_shell::Shell::new().run(script, &mut session);
         session
     };
-    for (name, text) in lab_tests::scenario::ALL.iter().filter(|(name, _)| name.contains("cloud/")) {
+    for (name, text) in
+        lab_tests::scenario::ALL.iter().filter(|(name, _)| FOLDERS.iter().any(|folder| name.contains(folder)))
+    {
         let scripts: Vec<&str> =
             text.split("\n\n").filter_map(|block| Some(block.split_once("\n----\n")?.0)).collect();
         let first = played(&scripts.join("\n"));
-        assert!(first.world().cloud.is_some() && first.played() > 0, "{name}");
+        assert!(first.played() > 0, "{name}");
         assert_eq!(played(&lab_shell::scenario::write(&first)).digest(), first.digest(), "{name}");
     }
 }

@@ -25,7 +25,7 @@
 //! Where to read: `regroup` and `verdict` (membership), [`quorum`] (votes), [`arbitration`] and `witness` (the tie
 //! breaker), `update` and `votes` (changes, and changes of votes in two steps), `leader`, `placement` and `orders`
 //! (decisions), `role`, `disks` and `migrate` (their execution), `leave`, `pulse`, [`rules`](mod@rules) (what differs
-//! by version).
+//! by version). Where and when a role runs: `placement`, `start`, `preempt`, `balance`, `failback`, `sets`, `domains`.
 
 mod affinity;
 pub mod arbitration;

@@ -193,8 +193,7 @@ fn a_new_disk_is_prepared_in_one_pipeline() {
 
 #[test]
 fn a_gap_of_the_lab_is_not_called_a_typing_error() {
-    check_part(ROLES, "Format-Volume R -FileSystem ReFS", "The lab does not model ReFS.");
-    check_part(ROLES, "New-VM X -Generation 2", "The lab does not model VMs of generation 2.");
+    check_part(ROLES, "Enable-ClusterS2D", "The lab has no Storage Spaces");
     check(ROLES, "(New-VM X -Generation 1).Generation", "1");
 }
 

@@ -333,7 +333,7 @@ fn names_of_the_lab_are_offered_where_they_fit() {
         completion.candidates.into_iter().map(|candidate| candidate.text).collect::<Vec<_>>()
     };
     assert_eq!(offered("Stop-LabHost h"), ["HV1", "HV2"]);
-    assert_eq!(offered("Invoke-LabFault Guest"), ["GuestCrash"]);
+    assert_eq!(offered("Invoke-LabFault Guest"), ["GuestCrash", "GuestHung"]);
     assert_eq!(offered("Invoke-LabFault GuestCrash -Target W"), ["WEB1", "Witness"]);
     assert_eq!(offered("Disable-LabNetwork "), ["Public", "iSCSI", "Heartbeat", "Management"]);
     assert_eq!(offered("Get-ClusterGroup c"), ["'Cluster Group'", "'Cluster Disk 2'"]);

@@ -225,7 +225,12 @@ mod tests {
             .flat_map(|a| Era::ALL.into_iter().map(move |b| (a, b)))
             .filter(|(a, b)| a < b && may_be_mixed(*a, *b))
             .collect();
-        let expected = [(Era::Ws2012R2, Era::Ws2016), (Era::Ws2016, Era::Ws2019), (Era::Ws2019, Era::Ws2022)];
+        let expected = [
+            (Era::Ws2012R2, Era::Ws2016),
+            (Era::Ws2016, Era::Ws2019),
+            (Era::Ws2019, Era::Ws2022),
+            (Era::Ws2022, Era::Ws2025),
+        ];
         assert_eq!(mixed, expected);
     }
 

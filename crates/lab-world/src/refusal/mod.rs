@@ -10,6 +10,7 @@ use lab_units::{Bytes, Era, Name};
 pub(crate) fn admitted<T>(asked: Result<T, Refusal>) -> T {
     match asked {
         Ok(answer) => answer,
+        Err(_) if cfg!(target_arch = "wasm32") => panic!("it was admitted"),
         Err(refusal) => panic!("it was admitted: {refusal}"),
     }
 }

@@ -21,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nResize-LabLun Volume1 5TB\n(Get-LabLun Volume1).Size / 1TB",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nResize-LabLun Volume1 5TB\n(Get-LabLun Volume1).Size / 1tb",
         output: "5",
     }],
     run,

@@ -29,7 +29,7 @@ pub(super) const SET_MEMORY: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nSet-VMMemory APP -DynamicMemoryEnabled $true -MaximumBytes 16GB -ComputerName N1\nSet-LabVM APP -MemoryDemand 20GB\n(Get-VM APP -ComputerName N1).MemoryAssigned / 1GB",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nSet-VMMemory APP -DynamicMemoryEnabled $true -MaximumBytes 16GB -ComputerName N1\nSet-LabVM APP -MemoryDemand 20GB\n(Get-VM APP -ComputerName N1).MemoryAssigned / 1gb",
         output: "16",
     }],
     run: set_memory,

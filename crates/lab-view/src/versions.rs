@@ -1,0 +1,245 @@
+//! What differs by version of Windows Server, read from the tables that the simulation uses.
+//! `www/docs/versions.html` is generated from it.
+//!
+//! The tables are destructured without `..`, so a new column does not compile until it is named here.
+
+use lab_cluster::rules::MissedBeats;
+use lab_cluster::{HostRules, Policy, Properties, Property, Rules, Setting, host_rules, rules};
+use lab_kernel::SimDuration;
+use lab_units::{Bytes, Era};
+
+use crate::text::count;
+
+/// The value of one rule in one version.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Fact {
+    /// The heading that it belongs under.
+    pub topic: &'static str,
+    /// The rule.
+    pub rule: &'static str,
+    /// Its value.
+    pub value: String,
+    /// No source gives the value, or the sources disagree.
+    pub is_assumed: bool,
+}
+
+const NODES: &str = "Nodes and heartbeats";
+const QUORUM: &str = "Quorum";
+const PLACEMENT: &str = "Placement and health";
+const MIGRATION: &str = "Migration";
+const STORAGE: &str = "Storage";
+const UPDATES: &str = "Updates and upgrades";
+const HOSTS: &str = "Hosts";
+const VMS: &str = "Virtual machines";
+const SETTINGS: &str = "Properties and their defaults";
+const TOPICS: [&str; 9] = [NODES, QUORUM, PLACEMENT, MIGRATION, STORAGE, UPDATES, HOSTS, VMS, SETTINGS];
+
+const NONE: &str = "–";
+
+/// The rules in which two versions differ, each with its value in both.
+#[must_use]
+pub fn differences(here: Era, there: Era) -> Vec<(Fact, Fact)> {
+    facts(here).into_iter().zip(facts(there)).filter(|(a, b)| a.value != b.value).collect()
+}
+
+/// `2012 R2`.
+#[must_use]
+pub fn year(era: Era) -> String {
+    era.to_string().split_off("Windows Server ".len())
+}
+
+/// Every version gives the same rules in the same order.
+fn facts(era: Era) -> Vec<Fact> {
+    let all = [of_cluster(era), of_host(era), settings(era)].concat();
+    TOPICS.iter().flat_map(|topic| all.iter().filter(move |it| it.topic == *topic)).cloned().collect()
+}
+
+#[rustfmt::skip]
+fn of_cluster(era: Era) -> Vec<Fact> {
+    let Rules {
+        era: _, max_nodes, heartbeat_delay, missed_beats, missed_beats_without_hyper_v, resiliency_period,
+        hang_stops_windows, starts_without_directory, dynamic_quorum, dynamic_witness, tie_breaker,
+        force_resiliency, cloud_witness, arbitration_max, priorities, placed_by_memory, waits_for_its_node,
+        affinity_rules, group_sets, fault_domains, vm_monitoring, protected_network, live_migration,
+        simultaneous_migrations, queues_migrations, drain, drain_on_shutdown, csv, csv_needs_enabling,
+        csv_spread, csv_state, csv_retry, aware_updating, level,
+    } = *rules(era);
+    vec![
+        fact(NODES, "Most nodes in a cluster", number(max_nodes)),
+        fact(NODES, "Time between heartbeats", time(heartbeat_delay)),
+        fact(NODES, "Missed heartbeats until a route is down (same / other subnet)", beats(missed_beats)),
+        fact(NODES, "Missed heartbeats on nodes without Hyper-V", beats(missed_beats_without_hyper_v)),
+        fact(NODES, "Time for which an isolated node keeps its VMs", time(resiliency_period)),
+        fact(NODES, "A hung cluster service crashes Windows", yes(hang_stops_windows)).assumed_if(era == Era::Ws2008),
+        fact(NODES, "The cluster starts without a domain controller", yes(starts_without_directory)),
+        fact(QUORUM, "Dynamic quorum: nodes that leave lose their vote", yes(dynamic_quorum)),
+        fact(QUORUM, "Dynamic witness: it votes only to make the total odd", yes(dynamic_witness)),
+        fact(QUORUM, "Tie-breaker for an even split", yes(tie_breaker)),
+        fact(QUORUM, "A force-started partition wins over the other", yes(force_resiliency)),
+        fact(QUORUM, "Cloud witness", yes(cloud_witness)),
+        fact(QUORUM, "Longest quorum arbitration", time(arbitration_max)),
+        fact(PLACEMENT, "Role priorities and pre-emption", yes(priorities)),
+        fact(PLACEMENT, "Free memory decides where a VM goes", yes(placed_by_memory)),
+        fact(PLACEMENT, "At a cluster start, a role waits for its node", yes(waits_for_its_node)),
+        fact(PLACEMENT, "Affinity rules", yes(affinity_rules)),
+        fact(PLACEMENT, "Start order by group sets", yes(group_sets)),
+        fact(PLACEMENT, "Sites and fault domains", yes(fault_domains)),
+        fact(PLACEMENT, "Monitoring of services inside a VM", yes(vm_monitoring)),
+        fact(PLACEMENT, "A VM leaves a host that has lost its network", yes(protected_network)),
+        fact(MIGRATION, "Live migration", yes(live_migration)),
+        fact(MIGRATION, "Live migrations at once per host (MaximumParallelMigrations overrides it)", number(simultaneous_migrations)),
+        fact(MIGRATION, "Further live migrations wait in a queue", yes(queues_migrations)).assumed_if(queues_migrations),
+        fact(MIGRATION, "Draining a node", yes(drain)),
+        fact(MIGRATION, "A node drains when it shuts down", yes(drain_on_shutdown)),
+        fact(STORAGE, "Cluster Shared Volumes (CSV)", yes(csv)),
+        fact(STORAGE, "CSV must be enabled first", yes(csv_needs_enabling)),
+        fact(STORAGE, "CSV ownership is spread over the nodes", yes(csv_spread)),
+        fact(STORAGE, "Each node reports how it reaches a CSV", yes(csv_state)),
+        fact(STORAGE, "Longest wait before a failed CSV is tried again", if csv { time(csv_retry) } else { NONE.to_owned() }),
+        fact(UPDATES, "Cluster-Aware Updating", yes(aware_updating)),
+        fact(UPDATES, "Cluster functional level", number(level)).assumed_if(era >= Era::Ws2019),
+    ]
+}
+
+#[rustfmt::skip]
+fn of_host(era: Era) -> Vec<Fact> {
+    let HostRules {
+        era: _, build, only_64_bit, processors, memory, standard_clusters, hyper_v_server_clusters,
+        workgroup_clusters, takes_next_version, vm_versions, compares_steppings, compresses_migrations,
+        migrates_in_workgroup, takes_partly_shared_disks, smb_and_storage_migration, redirects_blocks, refs,
+        refs_in_clusters, storage_resiliency, virtual_disk, vhdx, shared_vhdx, vhd_sets,
+        filter_swallows_heartbeats, clusters_running_vms, generation_2, proposes_generation_2,
+        dynamic_memory,
+    } = *host_rules(era);
+    vec![
+        fact(HOSTS, "Build number", build.to_string()),
+        fact(HOSTS, "Needs a 64-bit processor", yes(only_64_bit)),
+        fact(HOSTS, "Most logical processors in a host", number(processors)).assumed_if(era == Era::Ws2008),
+        fact(HOSTS, "Most memory in a host", size(memory)).assumed_if(era == Era::Ws2008),
+        fact(HOSTS, "Clustering in the Standard edition", yes(standard_clusters)),
+        fact(HOSTS, "Clustering in the free Hyper-V Server", yes(hyper_v_server_clusters)),
+        fact(HOSTS, "Clusters without a domain", yes(workgroup_clusters)),
+        fact(UPDATES, "Rolling upgrade to the next version", yes(takes_next_version)).assumed_if(era == Era::Ws2025),
+        fact(UPDATES, "VM configuration versions", range(vm_versions)),
+        fact(MIGRATION, "Processors must have the same stepping", yes(compares_steppings)),
+        fact(MIGRATION, "Live migration compresses memory", yes(compresses_migrations)),
+        fact(MIGRATION, "Live migration without a domain", yes(migrates_in_workgroup)),
+        fact(STORAGE, "Cluster disks that only some nodes see", yes(takes_partly_shared_disks)),
+        fact(STORAGE, "VMs on SMB, virtual Fibre Channel, storage migration", yes(smb_and_storage_migration)),
+        fact(STORAGE, "Block-level redirection for CSV", yes(redirects_blocks)),
+        fact(STORAGE, "ReFS", yes(refs)),
+        fact(STORAGE, "ReFS on a CSV or a disk witness", yes(refs_in_clusters)),
+        fact(STORAGE, "A VM that loses its disks pauses instead of crashing", yes(storage_resiliency)),
+        fact(VMS, "Largest virtual disk", size(virtual_disk)),
+        fact(VMS, "VHDX files", yes(vhdx)),
+        fact(VMS, "Shared VHDX for guest clusters", yes(shared_vhdx)),
+        fact(VMS, "VHD Sets for guest clusters", yes(vhd_sets)),
+        fact(VMS, "The host's performance filter drops heartbeats of guest clusters", yes(filter_swallows_heartbeats)),
+        fact(VMS, "A running VM can be made highly available", yes(clusters_running_vms)),
+        fact(VMS, "Generation 2 VMs", yes(generation_2)),
+        fact(VMS, "The wizard proposes generation 2", yes(proposes_generation_2)),
+        fact(VMS, "Dynamic memory", yes(dynamic_memory)),
+    ]
+}
+
+fn settings(era: Era) -> Vec<Fact> {
+    let defaults = Properties::of(era);
+    let of_cluster = Property::ALL.map(|it| (it.name(), it.since(), defaults.get(it)));
+    let of_role = Setting::ALL.map(|it| (it.name(), it.since(), Policy::NEW.get(it)));
+    let row = |(name, since, default): (_, Era, u32)| {
+        fact(SETTINGS, name, if era >= since { default.to_string() } else { NONE.to_owned() })
+    };
+    of_cluster.into_iter().chain(of_role).map(row).collect()
+}
+
+fn fact(topic: &'static str, rule: &'static str, value: String) -> Fact {
+    Fact { topic, rule, value, is_assumed: false }
+}
+
+impl Fact {
+    fn assumed_if(self, is_assumed: bool) -> Self {
+        Self { is_assumed, ..self }
+    }
+}
+
+fn yes(is_so: bool) -> String {
+    if is_so { "yes" } else { "no" }.to_owned()
+}
+
+fn number(value: u32) -> String {
+    if value == 0 { NONE.to_owned() } else { count(value.into()) }
+}
+
+fn time(span: SimDuration) -> String {
+    match span.as_millis() / 1_000 {
+        0 => NONE.to_owned(),
+        seconds if seconds > 60 && seconds % 60 == 0 => format!("{} min", seconds / 60),
+        seconds => format!("{seconds} s"),
+    }
+}
+
+fn size(bytes: Bytes) -> String {
+    match bytes.0 >> 30 {
+        gb if gb % 1_024 == 0 => format!("{} TB", count(gb / 1_024)),
+        gb => format!("{} GB", count(gb)),
+    }
+}
+
+fn beats(MissedBeats { same_subnet, cross_subnet }: MissedBeats) -> String {
+    format!("{same_subnet} / {cross_subnet}")
+}
+
+fn range((oldest, newest): (u32, u32)) -> String {
+    if oldest == newest { number(newest) } else { format!("{oldest}–{newest}") }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    /// One rule in all versions; nothing if it is the same in all.
+    fn row(cells: &[&Fact]) -> Option<String> {
+        let is_new = |at: usize| at > 0 && cells[at].value != cells[at - 1].value;
+        let cell = |at: usize| {
+            let text = format!("{}{}", cells[at].value, if cells[at].is_assumed { "*" } else { "" });
+            if is_new(at) { format!("<td><b>{text}</b></td>") } else { format!("<td>{text}</td>") }
+        };
+        let values: String = (0..cells.len()).map(cell).collect();
+        (0..cells.len())
+            .any(is_new)
+            .then(|| format!("<tr><th scope=\"row\">{}</th>{values}</tr>\n", cells[0].rule))
+    }
+
+    fn table(topic: &str) -> String {
+        let all = Era::ALL.map(facts);
+        let head = Era::ALL.map(|era| format!("<th>{}</th>", year(era))).concat();
+        let of_topic = (0..all[0].len()).filter(|at| all[0][*at].topic == topic);
+        let rows: String = of_topic.filter_map(|at| row(&all.each_ref().map(|facts| &facts[at]))).collect();
+        format!(
+            "<h2>{topic}</h2>\n<div role=\"group\" tabindex=\"0\" aria-label=\"{topic}\"><table>\n\
+             <thead><tr><th>Rule</th>{head}</tr></thead>\n<tbody>\n{rows}</tbody>\n</table></div>\n"
+        )
+    }
+
+    #[test]
+    fn the_page_of_versions_is_the_tables() {
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/docs/versions.html");
+        let kept = fs::read_to_string(path).expect("it is there");
+        let (head, _) = kept.split_once("<h2>").expect("the tables follow an introduction");
+        let made = format!("{head}{}</main>\n</div>\n</body>\n</html>\n", TOPICS.map(table).concat());
+        if std::env::var_os("UPDATE_EXPECT").is_some() {
+            return fs::write(path, made).expect("it can be written");
+        }
+        assert!(kept == made, "run this test with UPDATE_EXPECT=1");
+    }
+
+    #[test]
+    fn a_comparison_lists_only_what_differs() {
+        assert_eq!(differences(Era::Ws2022, Era::Ws2022), []);
+        let all = differences(Era::Ws2022, Era::Ws2019);
+        let (here, there) = all.iter().find(|(it, _)| it.rule == "Affinity rules").expect("they are new");
+        assert_eq!((here.value.as_str(), there.value.as_str()), ("yes", "no"));
+    }
+}
