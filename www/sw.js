@@ -22,6 +22,7 @@ const EXTRAS = [
   "docs/docs.css",
   "docs/lessons.html",
   "docs/rules.html",
+  "docs/versions.html",
   "docs/scripts/sql1.lesson.md",
   "docs/scripts/s1-two-node-csv.ps1",
 ];

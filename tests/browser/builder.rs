@@ -11,6 +11,14 @@ pub(super) fn rack(tab: &Tab) {
     tab.wait_until("the first step is offered", |tab| tab.has("button", "New network…"));
 }
 
+/// The same with the version of the first document.
+pub(super) fn rack_of_2008_r2(tab: &Tab) {
+    rack(tab);
+    tab.find("button", "Version: 2022").click();
+    tab.find("button", "Start with 2008 R2").click();
+    tab.find("button", "Version: 2008 R2");
+}
+
 /// Goes through the open wizard with what it proposes, and presses its last button.
 pub(super) fn through(tab: &Tab, verb: &str) {
     for _ in 0..6 {
@@ -69,7 +77,7 @@ fn choose(tab: &Tab, name: &str, option: &str) {
 #[test]
 fn s1_26_the_first_documents_cluster_is_built_by_mouse() {
     in_browser(|tab| {
-        rack(tab);
+        rack_of_2008_r2(tab);
         tab.screenshot("builder-empty");
         build_cluster(tab);
         tab.find("region", "Build").find("button", "Add a Cluster Shared Volume…").click();

@@ -5,7 +5,7 @@ use std::cell::Cell;
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::builder::{next, rack, through};
+use super::builder::{next, rack_of_2008_r2, through};
 
 /// Whether what has the focus is in the window and looks so.
 const FOCUS: &str = "
@@ -227,7 +227,7 @@ fn lines_about(tab: &Tab, name: &str) -> Vec<String> {
 #[test]
 fn s1_26_the_first_documents_cluster_is_built_by_mouse_keys_and_console_by_turns() {
     in_browser(|tab| {
-        rack(tab);
+        rack_of_2008_r2(tab);
         let keys = Keys::of(tab);
         for _ in 0..4 {
             next(tab, "New network…", "Add network");

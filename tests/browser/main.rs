@@ -20,6 +20,7 @@ mod lessons;
 mod memory;
 mod offline;
 mod page;
+mod placement;
 mod platform;
 mod quorum;
 mod screens;

@@ -43,7 +43,7 @@ fn a_lab_starts_again_with_another_version_and_the_run_before_stays() {
         broken(tab);
         cut_power(tab, 1);
         tab.find("button", "Version: 2022").click();
-        tab.find("button", "Windows Server 2008 R2").click();
+        tab.find("button", "Start with 2008 R2").click();
         tab.find("heading", "Two nodes, one CSV · Windows Server 2008 R2");
         tab.find("button", "Pause").click();
         cut_power(tab, 0);

@@ -10,6 +10,7 @@ use lab_world::cloud::CloudCommand;
 use lab_world::command::VmAction;
 use lab_world::fault::{self, Fault, Struck, StruckKind};
 use lab_world::service::Service;
+use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, Refusal, World};
 
 use crate::thing::Thing;
@@ -88,7 +89,7 @@ pub fn deeds(world: &World, thing: Thing) -> Vec<Deed> {
         }
         Thing::Array(_) | Thing::Lun(_) => Vec::new(),
     };
-    deeds.extend(failures(world, thing));
+    deeds.extend(failures(world, thing, false));
     if let Thing::Vm(vm) = thing {
         // Last, because there is one more of them while it moves.
         deeds.extend(hosts_under(world, vm).into_iter().map(|host| {
@@ -227,7 +228,8 @@ fn hosts_under(world: &World, vm: VmId) -> Vec<HostId> {
 pub(crate) const HAS_ITS_BUTTON: &str = "HostPowerLost";
 
 /// The failures of the catalogue that strike this thing, or an adapter of this host.
-fn failures(world: &World, thing: Thing) -> Vec<Deed> {
+/// Everyday trouble is listed apart from the others.
+pub(crate) fn failures(world: &World, thing: Thing, is_trouble: bool) -> Vec<Deed> {
     let of_kind = |kind: &'static fault::Kind| {
         struck(world, thing, kind.strikes).into_iter().flat_map(|(struck, adapter)| {
             let fault = Fault { name: kind.name, struck };
@@ -240,8 +242,9 @@ fn failures(world: &World, thing: Thing) -> Vec<Deed> {
     };
     // Pulling the plug has a button of its own.
     let others = fault::ALL.iter().filter(|kind| kind.name != HAS_ITS_BUTTON);
-    let has_guest = matches!(thing, Thing::Vm(vm) if world.vms[vm].guest.is_some());
-    let others = others.filter(|kind| has_guest || kind.name != "ServiceCrash");
+    let others = others.filter(|kind| fault::TROUBLE.contains(&kind.name) == is_trouble);
+    let has_service = matches!(thing, Thing::Vm(vm) if world.vms[vm].guest.is_some() || !world.vms[vm].config.monitored.is_empty());
+    let others = others.filter(|kind| has_service || kind.name != "ServiceCrash");
     others.flat_map(of_kind).flatten().collect()
 }
 
@@ -252,6 +255,7 @@ fn struck(world: &World, thing: Thing, kind: StruckKind) -> Vec<(Struck, String)
         (StruckKind::Vm, Thing::Vm(id)) => Struck::Vm(id),
         (StruckKind::Array, Thing::Array(id)) => Struck::Array(id),
         (StruckKind::Network, Thing::Network(id)) => Struck::Network(id),
+        (StruckKind::Cluster, Thing::Cluster(id)) => Struck::Cluster(id),
         (StruckKind::Witness, Thing::Cluster(id)) => Struck::Witness(id),
         (StruckKind::Nic, Thing::Host(host)) => {
             let nics = world.nics.iter().filter(|(_, nic)| nic.host == host);
@@ -262,6 +266,7 @@ fn struck(world: &World, thing: Thing, kind: StruckKind) -> Vec<(Struck, String)
             | StruckKind::Vm
             | StruckKind::Array
             | StruckKind::Witness
+            | StruckKind::Cluster
             | StruckKind::Network
             | StruckKind::Nic,
             _,
@@ -301,6 +306,7 @@ pub fn takes_time(world: &World, command: &Command) -> Option<Thing> {
             world.cloud_vm(world.cloud.as_ref()?.server.find(name.as_str())?).map(Thing::Vm)
         }
         Command::Cluster(order) | Command::ClusterAt { order, .. } => ordered(world, order),
+        Command::Upkeep(command) => of_upkeep(world, command),
         Command::AddHost(_)
         | Command::RemoveHost(_)
         | Command::Guest(_)
@@ -364,6 +370,28 @@ pub fn takes_time(world: &World, command: &Command) -> Option<Thing> {
     }
 }
 
+/// The same for upkeep.
+fn of_upkeep(world: &World, command: &Upkeep) -> Option<Thing> {
+    match command {
+        Upkeep::Upgrade(host, _) => Some(Thing::Host(*host)),
+        Upkeep::Update(_) | Upkeep::RemoveRole(_) => {
+            world.cluster().map(|_| Thing::Cluster(world.cluster_id()))
+        }
+        Upkeep::TestDisk(lun) | Upkeep::RemoveDisk(lun) => Some(Thing::Lun(*lun)),
+        Upkeep::Vm(vm, VmChange::Resume) => Some(Thing::Vm(*vm)),
+        Upkeep::CreateVm(..)
+        | Upkeep::Vm(..)
+        | Upkeep::RemoveVm(_)
+        | Upkeep::Trust(..)
+        | Upkeep::Name(_)
+        | Upkeep::FormatRefs(..)
+        | Upkeep::SetLetter(..)
+        | Upkeep::ExtendLun(..)
+        | Upkeep::RemoveCluster(_)
+        | Upkeep::ClearNode(_) => None,
+    }
+}
+
 /// The same for what is told to the running cluster.
 fn ordered(world: &World, order: &Order) -> Option<Thing> {
     match order {
@@ -376,6 +404,7 @@ fn ordered(world: &World, order: &Order) -> Option<Thing> {
         | Order::ClearQuarantine(node) => world.host_of(*node).map(Thing::Host),
         Order::Online(group)
         | Order::Offline(group)
+        | Order::OnlineAlone(group)
         | Order::Move { group, .. }
         | Order::CancelMove(group)
         | Order::MoveAlone { group, .. }
@@ -394,7 +423,10 @@ fn ordered(world: &World, order: &Order) -> Option<Thing> {
         | Order::SetMigrationLimit(..)
         | Order::SetGroup(..)
         | Order::SetClasses(..)
-        | Order::SetRule(..) => None,
+        | Order::SetRule(..)
+        | Order::ChangeSet(..)
+        | Order::ChangeDomain(_)
+        | Order::RaiseLevel(_) => None,
     }
 }
 
@@ -408,7 +440,7 @@ fn of_group(world: &World, group: GroupId) -> Option<Thing> {
 /// What a failure strikes, as one can select it.
 fn of_struck(world: &World, struck: Struck) -> Thing {
     match struck {
-        Struck::Witness(id) => Thing::Cluster(id),
+        Struck::Cluster(id) | Struck::Witness(id) => Thing::Cluster(id),
         Struck::Array(id) => Thing::Array(id),
         Struck::Host(id) => Thing::Host(id),
         Struck::Vm(id) => Thing::Vm(id),

@@ -67,8 +67,8 @@ pub struct Lab {
 }
 
 thread_local! {
-    /// The version of the ready-made labs, until the page is loaded again.
-    pub(crate) static VERSION: Cell<Era> = const { Cell::new(Era::Ws2022) };
+    /// The version that the reader has chosen, until the page is loaded again.
+    pub(crate) static VERSION: Cell<Option<Era>> = const { Cell::new(None) };
     static LABS: Cell<u64> = const { Cell::new(0) };
 }
 
@@ -86,22 +86,23 @@ impl Lab {
 
     /// What the lab begins with that a wish asks for; `None` for the front page, and for a link, which says so itself.
     pub fn start(wish: &Wish) -> Option<Start> {
+        let for_guests = VERSION.get().map_or(Era::Ws2012R2, |era| era.max(Era::Ws2012R2));
         let preset = match wish {
             Wish::Front | Wish::Link(_) | Wish::Lesson(_) | Wish::Sheet(_) => return None,
-            Wish::Watch | Wish::Break | Wish::Free => Preset::TwoNodeCsv(VERSION.get()),
+            Wish::Watch | Wish::Break | Wish::Free => Preset::TwoNodeCsv(chosen_version()),
             Wish::Build => Preset::Empty,
             Wish::Guests => Preset::GuestCluster {
                 hosts: 3,
                 nodes: 2,
                 storage: GuestStorage::SharedVhdx,
                 witness: WitnessKind::Disk,
-                era: Era::Ws2012R2,
+                era: for_guests,
             },
             Wish::Cloud => Preset::Cloud(Some(lab_cloud::Version::Clustering)),
-            Wish::Designs => Preset::ThreeDesigns(Era::Ws2012R2),
+            Wish::Designs => Preset::ThreeDesigns(for_guests),
             Wish::Room(nodes) => {
                 let vms = if *nodes > 16 { 8_000 } else { 200 };
-                Preset::Datacenter { nodes: *nodes, luns: 64, vms, era: Era::Ws2022 }
+                Preset::Datacenter { nodes: *nodes, luns: 64, vms, era: chosen_version().max(Era::Ws2012) }
             }
         };
         Some(Start { preset, seed: 1 })
@@ -117,10 +118,11 @@ impl Lab {
         Some(lab)
     }
 
-    /// The version of Windows Server, in the labs that offer a choice. A link has made its own.
-    pub fn version(&self) -> Option<Era> {
-        let Preset::TwoNodeCsv(era) = self.session.start().preset else { return None };
-        matches!(self.wish, Wish::Watch | Wish::Break | Wish::Free).then_some(era)
+    /// The version of Windows Server whose rules apply. In an empty rack it is the one proposed for the first host.
+    pub fn version(&self) -> Era {
+        let world = self.session.world();
+        let host = world.node_hosts().next().or(world.hosts.ids().next());
+        host.map_or(chosen_version(), |host| world.level_of(host))
     }
 
     /// A lab around a session that is there already; time is paused.
@@ -310,6 +312,11 @@ impl Lab {
             }
         }
     }
+}
+
+/// The version of new labs and hosts.
+pub(crate) fn chosen_version() -> Era {
+    VERSION.get().unwrap_or(Era::Ws2022)
 }
 
 /// A lab that was built by hand: its cluster, or what there is of one.

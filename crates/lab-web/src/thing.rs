@@ -90,6 +90,17 @@ impl Thing {
         }
     }
 
+    /// Its role, if it is a clustered VM or service.
+    pub fn role(self, world: &World) -> Option<lab_units::GroupId> {
+        match self {
+            Thing::Vm(id) => world.vms.get(id)?.group,
+            Thing::Service(id) => {
+                world.services.get(id)?.group.filter(|it| world.cluster_of_group(*it).is_some())
+            }
+            Thing::Cluster(_) | Thing::Host(_) | Thing::Network(_) | Thing::Array(_) | Thing::Lun(_) => None,
+        }
+    }
+
     /// The lab with that cluster in focus.
     pub fn in_focus(self, world: &World) -> std::borrow::Cow<'_, World> {
         world.about(self.cluster(world))
@@ -108,7 +119,8 @@ pub fn use_selected() -> Option<Thing> {
 pub fn use_cluster() -> ClusterId {
     let selected = use_selected();
     use_lab_still(selected, |lab, thing| {
-        thing.and_then(|it| it.cluster(lab.session.world())).unwrap_or(ClusterId::FIRST)
+        let world = lab.session.world();
+        thing.and_then(|it| it.cluster(world)).or(world.clusters.ids().next()).unwrap_or(ClusterId::FIRST)
     })
 }
 

@@ -61,9 +61,6 @@ fn phone_tools() -> Html {
             { on("Redo", Icon::Redo, |page| page.act(keys::Action::Redo)) }
             { on("Share", Icon::Share, Page::share) }
             { on("Export", Icon::Export, |page| page.desk.write(|d| d.dialogue = Some(Dialogue::Export))) }
-            if page().is_some_and(|page| page.lab.read(Lab::version).is_some()) {
-                { on("Version", Icon::Cluster, |page| page.desk.write(|d| d.dialogue = Some(Dialogue::Version))) }
-            }
             { on("Next theme", Icon::Theme, Page::next_theme) }
             { on("Help and keys", Icon::Help, |page| page.act(keys::Action::Help)) }
         </div>

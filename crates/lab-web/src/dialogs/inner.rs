@@ -1,6 +1,7 @@
 //! What the dialogs say: the keys, the link to this run, why an event happened.
 
 use lab_kernel::EventId;
+use lab_view::choice::{Choice, behind};
 use lab_view::explain::{Further, Step};
 use lab_view::rules::cited;
 use lab_view::text::clock;
@@ -30,11 +31,12 @@ pub(crate) fn Inner() -> Html {
     let letters = use_store((), |d: &Desk, ()| d.letters);
     let steps = use_lab(dialogue.clone(), steps);
     let summary = crate::lab::use_lab_still(dialogue.clone(), summary);
+    let choices = crate::lab::use_lab_still(dialogue.clone(), choices);
     match &dialogue {
         None => Html::default(),
         Some(Dialogue::Help) => help(&desk, letters),
         Some(Dialogue::Share(link, branches)) => share(link, *branches),
-        Some(Dialogue::Why(_)) => why(&steps, summary),
+        Some(Dialogue::Why(_)) => why(&steps, &choices, summary),
         Some(Dialogue::Wizard(ask)) => html! { <WizardView ask={*ask} /> },
         Some(Dialogue::Palette(begun)) => html! { <Palette begun={*begun} /> },
         Some(Dialogue::Menu(key, _)) => html! { <Menu thing={key.clone()} /> },
@@ -54,6 +56,15 @@ pub(crate) fn Inner() -> Html {
 fn steps(lab: &Lab, dialogue: &Option<Dialogue>) -> Vec<Step> {
     let asked = dialogue.as_ref().and_then(Dialogue::explained);
     asked.map(|serial| chain(&lab.session, serial)).unwrap_or_default()
+}
+
+/// For each step, the choice of a node that is behind it.
+fn choices(lab: &Lab, dialogue: &Option<Dialogue>) -> Vec<Option<Choice>> {
+    let of_step = |step: &Step| {
+        let record = lab.session.log().get(step.event.id.0 as usize)?;
+        behind(lab.session.world(), &record.event).map(|(_, choice)| choice)
+    };
+    steps(lab, dialogue).iter().map(of_step).collect()
 }
 
 /// The whole story in one sentence, if the event is part of a service's outage.
@@ -89,7 +100,7 @@ fn help(desk: &Store<Desk>, letters: bool) -> Html {
     }
 }
 
-fn why(steps: &[Step], summary: Option<String>) -> Html {
+fn why(steps: &[Step], choices: &[Option<Choice>], summary: Option<String>) -> Html {
     if steps.is_empty() {
         return html! { <p>{ "This event belongs to a branch that is not open." }</p> };
     }
@@ -114,6 +125,7 @@ fn why(steps: &[Step], summary: Option<String>) -> Html {
                         <p class="quiet small">{ format!("{} {}{number}", clock(step.event.time), step.event.who) }</p>
                         <p class="status-line">{ dot(mark) }{ &step.event.sentence }</p>
                         { for step.waited.iter().map(|words| html! { <p class="quiet small">{ words }</p> }) }
+                        { for choices.get(i).and_then(Option::as_ref).map(crate::widget::choice::choice) }
                         if let Some(words) = step.rule {
                             <p class="small">{ "Rule: " }{ rule(words) }</p>
                             { for cited(words).iter().map(|rule| html! { <p class="quiet small">{ rule.says }</p> }) }

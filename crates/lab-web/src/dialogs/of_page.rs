@@ -60,7 +60,7 @@ pub(super) fn of_page(lab: &Lab) -> Vec<Offer> {
         Offer::new("Reset the layout of the page", "", Act::Reset),
     ];
     let worlds = WORLDS.map(|(words, fragment)| Offer::new(words, "", Act::Go(fragment)));
-    let versions = super::version::offered().filter(|_| lab.version().is_some());
+    let versions = super::version::offered(lab).into_iter();
     let versions =
         versions.map(|era| Offer::new(format!("Open this lab with {era}"), "version", Act::Version(era)));
     keys.chain(panels)

@@ -1,42 +1,117 @@
-//! The ready-made cluster of two nodes, with another version of Windows Server.
+//! The lab's version of Windows Server: how the others differ, and the same lab with one of them.
 
 use lab_units::Era;
+use lab_view::versions::{Fact, differences, year};
 use yew::prelude::*;
 
+use crate::address::Wish;
 use crate::app::{Page, page};
 use crate::autosave::here;
 use crate::lab::{Lab, VERSION};
 use crate::widget::action::Action;
+use crate::widget::table::table;
 
-/// The newest first. The cluster has a shared volume, which came with 2008 R2.
-pub(super) fn offered() -> impl Iterator<Item = Era> {
-    Era::ALL.into_iter().rev().filter(|era| *era >= Era::Ws2008R2)
+/// The oldest version that this lab can start with, if it offers a choice, and the reason.
+fn limit(lab: &Lab) -> (Option<Era>, &'static str) {
+    const LESSON: &str = "You cannot change the version here, because the lesson's answers depend on it.";
+    match lab.wish {
+        _ if lab.lesson.is_some() => (None, LESSON),
+        Wish::Lesson(_) | Wish::Sheet(_) | Wish::Front => (None, LESSON),
+        Wish::Link(_) => {
+            (None, "You cannot change the version here, because a link replays a run as it was recorded.")
+        }
+        Wish::Cloud => {
+            (None, "You cannot change the version here, because CloudStack's agent needs 2012 R2.")
+        }
+        Wish::Build => (Some(Era::Ws2008), "You can also choose a version for each host that you add."),
+        Wish::Watch | Wish::Break | Wish::Free => {
+            (Some(Era::Ws2008R2), "This lab has a shared volume, which needs 2008 R2 or later.")
+        }
+        Wish::Room(_) => {
+            (Some(Era::Ws2012), "The large labs start at 2012, which raised the limit to 64 nodes.")
+        }
+        Wish::Guests | Wish::Designs => {
+            (Some(Era::Ws2012R2), "These guests share a virtual disk, which needs 2012 R2 or later.")
+        }
+    }
+}
+
+/// The versions that this lab can start with, the newest first.
+pub(super) fn offered(lab: &Lab) -> Vec<Era> {
+    Era::ALL.into_iter().rev().filter(|era| limit(lab).0.is_some_and(|oldest| *era >= oldest)).collect()
 }
 
 /// The dialog.
 pub(super) fn choice() -> Html {
     let Some(page) = page() else { return Html::default() };
-    let present = page.lab.read(Lab::version);
-    let button = |era: Era| {
+    let (present, offered, (_, reason)) = page.lab.read(|lab| (lab.version(), offered(lab), limit(lab)));
+    let row = |era: Era| {
         let page = page.clone();
-        let action = Action::text(era.to_string(), Callback::from(move |()| start_with(&page, era)));
-        Action { pressed: Some(present == Some(era)), ..action }.html()
+        let start = Action::text(
+            format!("Start with {}", year(era)),
+            Callback::from(move |()| start_with(&page, era)),
+        );
+        html! { <li>{ comparison(present, era) } if era != present && offered.contains(&era) { { start.html() } }</li> }
     };
     html! {
         <div class="stack">
-            <p>{ "Versions differ in what they do after a failure. From 2012 on, the cluster adjusts its votes. From 2016 on, it waits four minutes for a lost host before it restarts that host's VMs." }</p>
-            <div class="actions-list">{ for offered().map(button) }</div>
-            <p class="quiet">{ "The lab starts again with the version that you choose. If you have given commands, you can reopen that run from the front page." }</p>
+            <p>{ "Versions differ in their features and in what they do after a failure. " }{ reason }</p>
+            <ul class="version-list">{ for Era::ALL.into_iter().rev().map(row) }</ul>
+            if !offered.is_empty() {
+                <p class="quiet">{ "The lab starts again with the version that you choose. If you have given commands, you can reopen that run from the front page." }</p>
+            }
+            <p><a href="docs/versions.html" target="_blank">{ "All versions side by side" }</a></p>
         </div>
+    }
+}
+
+fn comparison(present: Era, other: Era) -> Html {
+    let name = html! { <strong>{ year(other) }</strong> };
+    if other == present {
+        return html! { <p>{ name }{ " is the version of this lab" }</p> };
+    }
+    let all = differences(present, other);
+    let cell = |fact: &Fact| html! { <td>{ &fact.value } if fact.is_assumed { <p class="quiet">{ "assumed" }</p> }</td> };
+    let rows = all.iter().map(
+        |(here, there)| html! { <tr><th scope="row">{ here.rule }</th>{ cell(here) }{ cell(there) }</tr> },
+    );
+    html! {
+        <details>
+            <summary>{ name }{ " " }<span class="quiet small">{ lab_charts::text::counted(all.len(), "difference") }</span></summary>
+            { table("Differences", &["Rule", &year(present), &year(other)], rows.collect()) }
+        </details>
     }
 }
 
 /// Opens the lab of this address again, as a new run.
 pub(super) fn start_with(page: &Page, era: Era) {
     let wish = page.lab.read(|lab| lab.wish.clone());
-    VERSION.set(era);
-    if let Some(lab) = Lab::open(&wish) {
-        here::forget(&wish);
-        page.open(lab);
+    VERSION.set(Some(era));
+    let shown = page.clone();
+    let enter = move |lab: Lab| {
+        here::forget(&lab.wish);
+        shown.open(lab);
+    };
+    if let (Wish::Room(_), Some(start)) = (&wish, Lab::start(&wish)) {
+        page.rest();
+        crate::opening::build_room(wish, start, enter);
+    } else if let Some(lab) = Lab::open(&wish) {
+        enter(lab);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lab_starts_with_every_version_that_it_offers() {
+        for wish in [Wish::Free, Wish::Build, Wish::Guests, Wish::Designs, Wish::Room(16)] {
+            let open = || Lab::open(&wish).expect("it is a lab");
+            for era in offered(&open()) {
+                VERSION.set(Some(era));
+                assert_eq!(open().version(), era, "{wish:?}");
+            }
+        }
     }
 }

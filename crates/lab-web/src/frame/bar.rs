@@ -45,8 +45,8 @@ pub struct Bar {
     pub onshare: Callback<()>,
     /// Export.
     pub onexport: Callback<()>,
-    /// The version of Windows Server, if this lab offers a choice.
-    pub version: Option<Era>,
+    /// The version of Windows Server.
+    pub version: Era,
     /// Another one is asked for.
     pub onversion: Callback<()>,
     /// The invariants.
@@ -67,8 +67,8 @@ impl Bar {
                     <button type="button" class="button plain home" onclick={self.onhome.reform(|_: MouseEvent| ())} title="To the front page">
                         { mark() }<span class="name">{ "Wolfpack" }</span>
                     </button>
-                    <h1 class={if self.version.is_some() { "unseen" } else { "scenario" }} title={self.scenario.clone()}>{ &self.scenario }</h1>
-                    { for self.version.map(|era| self.version(era)) }
+                    <h1 class="scenario" title={self.scenario.clone()}>{ &self.scenario }</h1>
+                    { self.version() }
                     { for self.light.map(|(all, broken)| self.light(all, broken)) }
                 </div>
                 { self.time() }
@@ -77,10 +77,14 @@ impl Bar {
         }
     }
 
-    /// It takes the place of the title.
-    fn version(&self, era: Era) -> Html {
-        let label = format!("Version:{}", era.to_string().trim_start_matches("Windows Server"));
-        Action { class: "version wide-only", ..Action::text(label, self.onversion.clone()) }.html()
+    fn version(&self) -> Html {
+        let year = lab_view::versions::year(self.version);
+        let onclick = self.onversion.reform(|_: MouseEvent| ());
+        html! {
+            <button type="button" class="button version" {onclick} aria-label={format!("Version: {year}")}>
+                <span>{ "Version: " }</span>{ year }
+            </button>
+        }
     }
 
     fn light(&self, all: usize, broken: usize) -> Html {

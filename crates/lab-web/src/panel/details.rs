@@ -39,7 +39,8 @@ pub fn Selected() -> Html {
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let desk = use_context::<Store<Desk>>().expect("the page provides the desk");
     // With nothing selected it is about the cluster, if there is one.
-    let thing = use_selected().or(Some(Thing::FIRST_CLUSTER));
+    let cluster = crate::thing::use_cluster();
+    let thing = use_selected().or(Some(Thing::Cluster(cluster)));
     let view = use_lab_still(thing, look);
     let offers = use_lab_still(thing, offers);
     let failed = use_lab_still(thing, failed);

@@ -313,7 +313,7 @@ mod tests {
         for name in names.split(' ') {
             play(&mut session, name, None, &[]);
         }
-        play(&mut session, "csv", None, &[("read", "true")]);
+        play(&mut session, "csv", None, &[]);
         play(&mut session, "vm", None, &[]);
         Lab::around(session, &Wish::Build)
     }
@@ -347,7 +347,8 @@ mod tests {
         let (2, News::Told(words)) = told(&lab) else { panic!("{:?}", told(&lab)) };
         assert!(words.starts_with("The host of VM1 has lost power."), "{words}");
         let starts = News::Waits(Mark::Moving, "VM1 starts.".into());
-        for _ in 0..60 {
+        // The cluster first waits four minutes for the lost host.
+        for _ in 0..300 {
             pass(&mut lab, 1);
             let (done, news) = told(&lab);
             assert!(done == 2 && (matches!(news, News::Told(_)) || news == starts), "{news:?}");
@@ -383,7 +384,7 @@ mod tests {
         go_on(&mut lab);
         pass(&mut lab, 120);
         go_on(&mut lab);
-        pass(&mut lab, 120);
+        pass(&mut lab, 360);
         lab.submit(turn_off).expect("it runs");
         lab.is_running = true;
         pass(&mut lab, 600);

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use lab_cluster::{Database, Wait};
 use lab_units::{HostId, ServiceId};
 use lab_view::cluster;
 use lab_view::roles::{self, RoleView};
@@ -44,14 +45,26 @@ struct Row {
 const ROLES: [&str; 4] = ["Name", "Status", "Owner", "Priority"];
 const NODES: [&str; 4] = ["Name", "Status", "Assigned vote", "Current vote"];
 
-fn role(world: &World, view: &RoleView) -> Row {
+/// The status of a role that the cluster holds back.
+fn held_back(wait: Wait) -> (Mark, &'static str) {
+    match wait {
+        Wait::Memory => (Mark::Warn, "Waits for memory"),
+        Wait::Preempted => (Mark::Warn, "Pre-empted"),
+        Wait::Affinity => (Mark::Warn, "Blocked by affinity"),
+        Wait::Provider => (Mark::Warn, "Waits for a group set"),
+        Wait::Administrator => (Mark::Off, "Needs a manual start"),
+        Wait::Retry => (Mark::Bad, "Failed, no restarts left"),
+    }
+}
+
+fn role(world: &World, database: &Database, view: &RoleView) -> Row {
     let owner = view.owner.map(|host| world.host_name(host).to_string()).unwrap_or_default();
     let inside = world.vms[view.vm].guest.and_then(|guest| world.cluster_of(guest));
     let inside = inside.map(|id| format!(" (in {})", world.clusters[id].name)).unwrap_or_default();
     Row {
         thing: Thing::Vm(view.vm),
         name: format!("{}{inside}", view.name),
-        state: (vm_mark(view.vm_state).0, view.status),
+        state: database.groups[&view.group].waits.map_or((vm_mark(view.vm_state).0, view.status), held_back),
         more: [owner, roles::priority_word(view.priority).to_owned()],
     }
 }
@@ -63,7 +76,7 @@ fn service(world: &World, id: ServiceId) -> Option<Row> {
     Some(Row {
         thing: Thing::Service(id),
         name: service.spec.name.to_string(),
-        state: crate::show::service_mark(service),
+        state: role.waits.map_or(crate::show::service_mark(service), held_back),
         more: [with_host(world, world.host_of(role.owner)?), roles::priority_word(role.priority).to_owned()],
     })
 }
@@ -79,8 +92,9 @@ fn with_host(world: &World, machine: HostId) -> String {
 
 fn rows(world: &World, nodes: bool) -> Vec<Row> {
     if !nodes {
+        let Some(database) = cluster::known(world) else { return Vec::new() };
         let services = world.services.ids().filter_map(|id| service(world, id));
-        return roles::roles(world).iter().map(|view| role(world, view)).chain(services).collect();
+        return roles::roles(world).iter().map(|view| role(world, database, view)).chain(services).collect();
     }
     let all = cluster::cluster(world).map(|cluster| cluster.nodes).unwrap_or_default();
     let row = |node: &cluster::NodeRow| Row {

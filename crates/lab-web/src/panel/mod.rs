@@ -12,6 +12,7 @@ mod guide;
 pub mod lists;
 pub mod migration;
 pub(crate) mod offers;
+pub mod placement;
 pub mod quorum;
 mod result;
 pub mod services;
@@ -69,6 +70,7 @@ pub const LATER: &[Panel] = &[
     storage::PANEL,
     quorum::PANEL,
     availability::PANEL,
+    placement::PANEL,
     services::PANEL,
     cloud::PANEL,
     timeline::PANEL,

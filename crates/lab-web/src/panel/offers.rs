@@ -5,10 +5,12 @@ mod deeds;
 mod fix;
 #[cfg(test)]
 mod tests;
+pub(super) mod upkeep;
 
 use lab_units::HostId;
 use lab_view::san;
-use lab_world::World;
+use lab_world::upkeep::NameState;
+use lab_world::{Command, World};
 use yew::prelude::*;
 
 use self::deeds::deeds;
@@ -19,7 +21,7 @@ use crate::desk::{Ask, Desk, Dialogue};
 use crate::lab::{Lab, reason, use_lab, use_lab_still};
 use crate::store::Store;
 use crate::thing::Thing;
-use crate::widget::action::{Action, Reason};
+use crate::widget::action::{Action, Reason, Weight};
 use crate::wizard::named;
 
 #[derive(Properties, Clone, PartialEq)]
@@ -43,7 +45,9 @@ fn offers(lab: &Lab, thing: &Thing) -> Vec<Offer> {
     };
     // What the buttons above cannot do now is said here, too: there is room for the reason and the way out.
     let above = deed::offers(&lab.session, *thing).into_iter().filter(|one| one.refused.is_some());
-    above.map(|one| one.deed).chain(deeds(world, *thing)).map(offer).collect()
+    let all = above.map(|one| one.deed).chain(deeds(world, *thing)).map(offer);
+    // There is nothing to say about undoing a failure that has not happened.
+    all.filter(|it| it.refused.is_none() || !it.deed.instead).collect()
 }
 
 /// The deeds behind these offers, for the menu and the palette.
@@ -60,12 +64,33 @@ fn facts(lab: &Lab, thing: &Thing) -> Vec<(String, String)> {
     match thing {
         Thing::Lun(lun) => san::facts_of_lun(world, *lun),
         Thing::Array(array) => san::facts_of_array(world, *array),
-        Thing::Cluster(id) => warnings(world, &lab.about(*id).node_hosts().collect::<Vec<_>>()),
+        Thing::Cluster(id) => facts_of_cluster(&lab.about(*id)),
         Thing::Service(id) => {
             warnings(world, &world.services.get(*id).map(|it| world.members_of(it)).unwrap_or_default())
         }
-        Thing::Host(_) | Thing::Vm(_) | Thing::Network(_) => Vec::new(),
+        Thing::Vm(id) => world.vms.get(*id).map(facts_of_vm).unwrap_or_default(),
+        Thing::Host(_) | Thing::Network(_) => Vec::new(),
     }
+}
+
+fn facts_of_cluster(world: &World) -> Vec<(String, String)> {
+    let mut facts = warnings(world, &world.node_hosts().collect::<Vec<_>>());
+    if world.cluster().is_some_and(|it| it.name_state != NameState::Online) {
+        facts.push(("Warning".into(), "The cluster name is not online.".into()));
+    }
+    facts
+}
+
+fn facts_of_vm(vm: &lab_world::state::Vm) -> Vec<(String, String)> {
+    let mut facts = vec![("Generation".into(), if vm.config.is_generation_2 { "2" } else { "1" }.into())];
+    facts.extend((vm.config.version > 0).then(|| ("VM version".into(), format!("{}.0", vm.config.version))));
+    facts
+}
+
+/// Leads from a role to the tables that explain its node.
+fn placement_button(desk: &Store<Desk>) -> Html {
+    let desk = desk.clone();
+    Action::text("Show its placement", Callback::from(move |()| desk.write(|d| d.open("placement")))).html()
 }
 
 /// The offers.
@@ -78,6 +103,10 @@ pub(super) fn Offers(props: &OffersProps) -> Html {
     let facts = use_lab_still(thing, facts);
     let (refused, open): (Vec<Offer>, Vec<Offer>) =
         use_lab_still(thing, offers).into_iter().partition(|offer| offer.refused.is_some());
+    let (trouble, open): (Vec<Offer>, Vec<Offer>) = open
+        .into_iter()
+        .partition(|offer| matches!(offer.deed.command.inner(), Command::Inject(_) | Command::Clear(_)));
+    let is_role = lab.read(|lab| thing.role(lab.session.world()).is_some());
     let wizards = lab
         .read(|lab| wizards(lab.session.world(), thing))
         .into_iter()
@@ -85,6 +114,12 @@ pub(super) fn Offers(props: &OffersProps) -> Html {
         .map(|wizard| wizard.about(Some(thing)));
     html! {
         <>
+            if !trouble.is_empty() {
+                <details class="refused">
+                    <summary>{ format!("Everyday trouble ({})", trouble.len()) }</summary>
+                    <div class="actions-list">{ for trouble.iter().map(|offer| do_button(&offer.deed, &lab, &desk)) }</div>
+                </details>
+            }
             if !facts.is_empty() {
                 <dl class="properties">{ for facts.iter().map(|(name, value)| html! { <><dt>{ name }</dt><dd>{ value }</dd></> }) }</dl>
             }
@@ -92,6 +127,7 @@ pub(super) fn Offers(props: &OffersProps) -> Html {
             <div class="actions-list">
                 { for open.iter().map(|offer| do_button(&offer.deed, &lab, &desk)) }
                 { for wizards.map(|ask| ask_button(&desk, ask)) }
+                if is_role && !is_lesson { { placement_button(&desk) } }
             </div>
             // In a lesson this list would name the cure before anything was tried.
             if !refused.is_empty() && !is_lesson {
@@ -118,7 +154,8 @@ fn do_button(deed: &Deed, lab: &Store<Lab>, desk: &Store<Desk>) -> Html {
         Ok(()) => crate::dom::focus_id("selected"),
         Err(reason) => desk.write(|d| d.refuse(&reason)),
     });
-    Action { once: true, ..Action::text(deed.label.clone(), onpress) }.html()
+    let weight = if deed.breaks { Weight::Danger } else { Weight::Normal };
+    Action { weight, once: true, ..Action::text(deed.label.clone(), onpress) }.html()
 }
 
 fn refused_row(offer: &Offer, lab: &Store<Lab>, desk: &Store<Desk>) -> Html {

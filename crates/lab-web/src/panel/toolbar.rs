@@ -208,11 +208,7 @@ mod tests {
         let mut session = empty();
         let mut names = Vec::new();
         while let Some((name, _)) = next_step(session.world()) {
-            let answers: &[(&'static str, &str)] = match name {
-                "csv" => &[("read", "true")],
-                _ => &[],
-            };
-            play(&mut session, name, None, answers);
+            play(&mut session, name, None, &[]);
             names.push(name);
             assert!(names.len() < 30, "it goes in a circle: {names:?}");
         }

@@ -29,6 +29,14 @@ pub struct Details {
 
 /// The details of a thing; `None` if it is gone.
 pub fn details(session: &Session, thing: Thing) -> Option<Details> {
+    let (world, mut details) = (session.world(), of_thing(session, thing)?);
+    if let Some(wait) = thing.role(world).and_then(|group| world.group(group)?.waits) {
+        details.properties.insert(0, ("Held back", capital(lab_view::explain::wait_words(wait))));
+    }
+    Some(details)
+}
+
+fn of_thing(session: &Session, thing: Thing) -> Option<Details> {
     let world = session.world();
     match thing {
         Thing::Cluster(id) => {

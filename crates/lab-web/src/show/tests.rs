@@ -113,7 +113,10 @@ fn every_failure_of_the_catalogue_is_offered_somewhere() {
     let mut all = Vec::new();
     for session in [two_nodes(), guests] {
         let things = rows(session.world(), &Set::new()).into_iter().filter_map(|row| Thing::of(&row.key));
-        all.extend(things.flat_map(|thing| deeds(session.world(), thing)));
+        for thing in things {
+            all.extend(deeds(session.world(), thing));
+            all.extend(crate::panel::offers::more_deeds(session.world(), thing));
+        }
     }
     let listed = |kind: &&lab_world::fault::Kind| kind.name != crate::deed::HAS_ITS_BUTTON;
     assert!(all.iter().any(|deed| deed.label.starts_with("Cut power of")));

@@ -175,7 +175,12 @@ impl Lines<'_> {
             self.some(
                 Folder::Pools,
                 at,
-                world.arrays.ids().filter(|_| id == ClusterId::FIRST).map(Thing::Array).collect(),
+                world
+                    .arrays
+                    .ids()
+                    .filter(|_| Some(id) == world.clusters.ids().next())
+                    .map(Thing::Array)
+                    .collect(),
             );
             self.some(Folder::Volumes, at, self.luns(Some(id), true));
         }

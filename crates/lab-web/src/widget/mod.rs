@@ -2,6 +2,7 @@
 
 pub mod action;
 pub mod chart;
+pub mod choice;
 pub mod console_view;
 pub(crate) mod copy;
 pub mod dialog;
@@ -14,6 +15,7 @@ pub mod room;
 pub mod rule;
 pub mod speed;
 pub mod status;
+pub mod table;
 pub mod term;
 pub mod toast;
 pub mod topology;

@@ -8,10 +8,11 @@ use lab_world::{Command, Refusal, World};
 use super::boxes::{lun_choices, lun_of};
 use super::entries::free_name;
 use super::rack::{chosen, hosts_field};
-use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
+use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard, role, upkeep};
 
 /// Those that change a cluster which exists.
-pub(super) static FOR_ONE: [&Wizard; 5] = [&CSV, &QUORUM, &FILE_SERVER, &MIGRATION, &RENAME];
+pub(super) static FOR_ONE: [&Wizard; 8] =
+    [&CSV, &QUORUM, &FILE_SERVER, &MIGRATION, &RENAME, &role::SETTINGS, &upkeep::BALANCER, &upkeep::UPGRADE];
 
 /// The tests that come before a cluster.
 pub(super) static VALIDATE: Wizard = Wizard {

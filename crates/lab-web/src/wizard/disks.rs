@@ -3,6 +3,7 @@
 use lab_units::{ArrayId, HostId, LunId, TargetId};
 use lab_world::command::ArrayKind;
 use lab_world::state::{Disk, Host};
+use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal, World};
 
 use super::boxes::about_array;
@@ -133,13 +134,14 @@ pub(super) static DISK: Wizard = Wizard {
             ),
             Step::new(
                 "The volume",
-                "Creates one NTFS partition over the whole disk. A full format writes every block, so a thin LUN then uses its full size in the pool.",
+                "Creates one partition over the whole disk. A full format writes every block, so a thin LUN then uses its full size in the pool.",
                 vec![
                     Field::choice("style", "Partition table", styles, String::new()),
                     Field::text("letter", "Drive letter", free.map(String::from).unwrap_or_default())
                         .help("Empty: none."),
                     Field::text("label", "Label", label.unwrap_or_default()),
                     Field::check("full", "Full format instead of a quick one", false),
+                    Field::check("refs", "ReFS instead of NTFS", false),
                 ],
             ),
         ]
@@ -149,7 +151,7 @@ pub(super) static DISK: Wizard = Wizard {
         let (disk, seen) = disk_of(world, entries).ok_or_else(|| entries.misfit("disk", "a disk"))?;
         let letter = letter(entries)?;
         let lun = &world.luns[seen.lun];
-        if done.iter().any(|command| matches!(command, Command::FormatVolume { .. })) {
+        if done.iter().any(|command| matches!(command, Command::FormatVolume { .. } | Command::Upkeep(_))) {
             return Ok(Todo::Done);
         }
         Ok(if !seen.online && !world.clustered(seen.lun) {
@@ -160,7 +162,11 @@ pub(super) static DISK: Wizard = Wizard {
             Todo::Do("letter", Command::CreatePartition { host, disk, letter })
         } else {
             let (label, full) = (entries.name("label"), entries.is("full"));
-            Todo::Do("disk", Command::FormatVolume { host, disk, label, full })
+            if entries.is("refs") {
+                Todo::Do("refs", Command::Upkeep(Upkeep::FormatRefs(host, disk, label, full)))
+            } else {
+                Todo::Do("disk", Command::FormatVolume { host, disk, label, full })
+            }
         })
     },
     reports: false,
@@ -212,6 +218,7 @@ pub(super) fn disk_words(world: &World, number: u32, disk: &Disk) -> String {
     let table = match (&lun.table, lun.volume()) {
         (None, _) => "RAW",
         (Some(_), None) => "initialised",
+        (Some(_), Some(_)) if lun.is_refs() => "ReFS",
         (Some(_), Some(_)) => "NTFS",
     };
     let state = match (world.clustered(disk.lun), disk.online) {

@@ -1,9 +1,10 @@
 //! What runs on a host: roles and features, virtual switches, virtual machines.
 
-use lab_cluster::Order;
+use lab_cluster::{Order, host_rules};
 use lab_units::{HostId, NetworkId, NicId, VmId};
 use lab_world::command::{Feature, SwitchKind, SwitchSpec, VmAction, VmSpec};
 use lab_world::state::{Host, InstanceState, Power, Vm};
+use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal, World};
 
 use super::disks::disk_words;
@@ -180,6 +181,7 @@ pub(super) static VM: Wizard = Wizard {
                     Field::text("name", "Name", free_name("VM", world.vms.values().map(|vm| &vm.name))),
                     Field::text("memory", "Memory", "1GB"),
                     Field::choice("switch", "Network", switches.chain([none]).collect(), first),
+                    generation(world, entries),
                 ],
             ),
             Step::new(
@@ -216,7 +218,11 @@ pub(super) static VM: Wizard = Wizard {
                 vhd,
                 switch: Some(entries.name("switch")).filter(|switch| !switch.as_str().is_empty()),
             };
-            return Ok(Todo::Do("name", Command::AddVm(spec)));
+            let command = match entries.number("generation") {
+                Some(2) => Command::Upkeep(Upkeep::CreateVm(spec, 2, None)),
+                _ => Command::AddVm(spec),
+            };
+            return Ok(Todo::Do("name", command));
         }
         let Some((id, vm)) = world.vms.iter().find(|(_, vm)| vm.name == name) else { return Ok(Todo::Done) };
         if entries.is("role") && vm.group.is_none() {
@@ -226,6 +232,16 @@ pub(super) static VM: Wizard = Wizard {
     },
     reports: false,
 };
+
+/// The generations that the chosen host has, and the one that its own wizard proposes.
+fn generation(world: &World, entries: &Entries) -> Field {
+    let host = entries.number("host").map(HostId).filter(|id| world.hosts.contains(*id));
+    let rules = host.map(|id| host_rules(world.level_of(id)));
+    let all = [(1, "1: BIOS, boots from IDE"), (2, "2: UEFI, boots from SCSI")];
+    let count = if rules.is_some_and(|it| it.generation_2) { 2 } else { 1 };
+    let proposed = if rules.is_some_and(|it| it.proposes_generation_2) { 2 } else { 1 };
+    Field::numbered("generation", "Generation", &all[..count], proposed)
+}
 
 /// A machine that is there becomes a role of the cluster.
 pub(super) static ROLE: Wizard = Wizard {
@@ -321,7 +337,7 @@ pub(super) static ATTACH: Wizard = Wizard {
         let controllers = controllers.map(|(value, label)| (value.to_owned(), label.to_owned())).to_vec();
         vec![Step::new(
             "The disk",
-            "The VM gets a whole disk of its host. The disk must be offline on the host. The VM can boot only from IDE.",
+            "The VM gets a whole disk of its host. The disk must be offline on the host. Generation 1 boots only from IDE. Generation 2 has only SCSI.",
             vec![
                 Field::choice("vm", "Virtual machine", vms, about),
                 Field::choice("disk", "Disk of its host", disks, String::new()),

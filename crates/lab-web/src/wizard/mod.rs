@@ -18,16 +18,19 @@ mod guests;
 mod machines;
 mod rack;
 mod rehearsal;
+mod role;
 mod run;
 #[cfg(test)]
 pub(crate) mod tests;
+mod upkeep;
 mod view;
 
 use lab_session::Session;
 use lab_world::{Command, Refusal, World};
 
-pub(crate) use entries::{Entries, settle};
+pub(crate) use entries::{Entries, free_name, settle};
 pub(crate) use rehearsal::Problem;
+pub(crate) use upkeep::{BALANCER_LEVELS, BALANCER_MODES};
 pub(crate) use view::WizardView;
 
 use crate::desk::Ask;
@@ -108,7 +111,7 @@ pub(crate) enum Todo {
 pub(crate) type Next = Result<Todo, Todo>;
 
 /// Every wizard, in the order in which a cluster is built.
-pub(crate) static ALL: [&Wizard; 31] = [
+pub(crate) static ALL: [&Wizard; 35] = [
     &rack::NETWORK,
     &rack::HOST,
     &rack::NIC,
@@ -130,6 +133,10 @@ pub(crate) static ALL: [&Wizard; 31] = [
     &machines::ATTACH,
     &cluster::MIGRATION,
     &cluster::FILE_SERVER,
+    &role::SETTINGS,
+    &upkeep::BALANCER,
+    &upkeep::UPGRADE,
+    &upkeep::ENLARGE,
     &guests::CLUSTER,
     &guests::BALANCED,
     &rack::FABRIC,
@@ -217,6 +224,16 @@ impl Field {
         let known = choices.iter().any(|(value, _)| *value == default);
         let default = if known { default } else { choices.first().map(|c| c.0.clone()).unwrap_or_default() };
         Field::new(name, label, FieldKind::Choice(choices), default)
+    }
+
+    /// A choice among numbers that have names. A present value without a name is offered too.
+    fn numbered(name: &'static str, label: &'static str, all: &[(u32, &str)], present: u32) -> Field {
+        let mut choices: Vec<Choice> =
+            all.iter().map(|(value, words)| rack::chosen(*value, *words)).collect();
+        if all.iter().all(|(value, _)| *value != present) {
+            choices.push(rack::chosen(present, present.to_string()));
+        }
+        Field::choice(name, label, choices, present.to_string())
     }
 
     /// All of them are ticked unless `default` says which.

@@ -78,7 +78,12 @@ pub(super) static HOST: Wizard = Wizard {
                 "A server that runs Windows. All nodes of a cluster should be alike, so the next host starts with the settings of the last one.",
                 vec![
                     Field::text("name", "Name", name),
-                    Field::choice("era", "System", eras, text(|host| host.era.short().into(), "2008R2")),
+                    Field::choice(
+                        "era",
+                        "System",
+                        eras,
+                        text(|host| host.era.short().into(), crate::lab::chosen_version().short()),
+                    ),
                     Field::choice(
                         "edition",
                         "Edition",

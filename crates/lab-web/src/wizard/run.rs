@@ -4,6 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use lab_units::Name;
+use lab_world::upkeep::Upkeep;
 use lab_world::{Command, World};
 use yew::prelude::*;
 
@@ -99,7 +100,13 @@ pub(super) fn made(world: &World, done: &[Command]) -> Option<Thing> {
         name(|command| if let Command::AddNetwork(spec) = command { Some(&spec.name) } else { None });
     let array = name(|command| if let Command::AddArray(spec) = command { Some(&spec.name) } else { None });
     let lun = name(|command| if let Command::AddLun(spec) = command { Some(&spec.name) } else { None });
-    let vm = name(|command| if let Command::AddVm(spec) = command { Some(&spec.name) } else { None });
+    let vm = name(|command| {
+        if let Command::AddVm(spec) | Command::Upkeep(Upkeep::CreateVm(spec, ..)) = command {
+            Some(&spec.name)
+        } else {
+            None
+        }
+    });
     let cluster = done.iter().any(|command| matches!(command, Command::CreateCluster { .. }));
     world
         .hosts

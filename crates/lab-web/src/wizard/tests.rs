@@ -69,7 +69,7 @@ fn racked() -> Session {
     for _ in 0..4 {
         play(&mut session, "network", None, &[]);
     }
-    play(&mut session, "host", None, &[("name", "CLUSTERNODE-1")]);
+    play(&mut session, "host", None, &[("name", "CLUSTERNODE-1"), ("era", "2008R2")]);
     play(&mut session, "host", None, &[("name", "CLUSTERNODE-2")]);
     play(&mut session, "array", None, &[]);
     play(&mut session, "lun", None, &[]);

@@ -28,7 +28,15 @@ struct Row {
     changed: &'static str,
 }
 
-const ROWS: [Row; 11] = [
+const ROWS: [Row; 12] = [
+    Row {
+        panel: "placement",
+        empty: "There is no cluster",
+        typical: "Placement of SQL1",
+        large: "Placement of VM1",
+        change: lose_hv2,
+        changed: "No node can take the role.",
+    },
     Row {
         panel: "services",
         empty: "There is no service yet",

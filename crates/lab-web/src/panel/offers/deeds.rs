@@ -24,7 +24,7 @@ pub(crate) fn wizards(world: &World, thing: Thing) -> Vec<&'static str> {
     let all: &[&'static str] = match thing {
         Thing::Cluster(id) if world.is_guest_cluster(id) => &["quorum", "rename", "file-server"],
         Thing::Host(id) if world.vm_of(id).is_some() => &[],
-        Thing::Service(_) => &["guest-cluster", "balanced"],
+        Thing::Service(_) => &["role-settings", "guest-cluster", "balanced"],
         Thing::Cluster(_) => &[
             "csv",
             "quorum",
@@ -36,16 +36,22 @@ pub(crate) fn wizards(world: &World, thing: Thing) -> Vec<&'static str> {
             "file-server",
             "guest-cluster",
             "validate",
+            "balancer",
+            "upgrade",
         ],
-        Thing::Host(_) => &["nic", "features", "switch", "connect", "disk", "folders", "vm", "cluster"],
-        Thing::Vm(_) => &["role", "attach"],
+        Thing::Host(_) => {
+            &["nic", "features", "switch", "connect", "disk", "folders", "vm", "cluster", "upgrade"]
+        }
+        Thing::Vm(_) => &["role", "role-settings", "attach"],
         Thing::Network(_) => &["nic", "zone"],
         Thing::Array(_) => &["lun", "connect"],
-        Thing::Lun(_) => &["grant", "connect", "disk", "csv", "rename", "lun"],
+        Thing::Lun(_) => &["grant", "connect", "disk", "csv", "rename", "enlarge", "lun"],
     };
     let is_role = matches!(thing, Thing::Vm(id) if world.vms.get(id).is_some_and(|vm| vm.group.is_some()));
     let fits = |name: &&&str| match **name {
         "role" => !is_role,
+        "role-settings" => thing.role(world).is_some(),
+        "upgrade" => thing.cluster(world).is_some(),
         "cluster" => thing.cluster(world).is_none(),
         "csv" | "rename" => world.cluster().is_some(),
         _ => true,
@@ -55,8 +61,11 @@ pub(crate) fn wizards(world: &World, thing: Thing) -> Vec<&'static str> {
 
 /// What can be done to the thing at once.
 pub(super) fn deeds(world: &World, thing: Thing) -> Vec<Deed> {
+    if !thing.is_in(world) {
+        return Vec::new();
+    }
     let world = &*thing.in_focus(world);
-    let deeds = match thing {
+    let mut deeds = match thing {
         Thing::Cluster(_) => of_cluster(world),
         Thing::Host(host) => of_host(world, host),
         Thing::Vm(vm) => of_vm(world, vm),
@@ -64,6 +73,8 @@ pub(super) fn deeds(world: &World, thing: Thing) -> Vec<Deed> {
         Thing::Array(array) => of_array(world, array),
         Thing::Lun(lun) => of_lun(world, lun),
     };
+    deeds.extend(super::upkeep::deeds(world, thing));
+    deeds.extend(crate::deed::failures(world, thing, true));
     crate::deed::addressed(world, deeds)
 }
 

@@ -116,3 +116,31 @@ fn every_deed_is_taken_or_refused_with_words() {
         }
     }
 }
+
+#[test]
+fn a_cluster_is_upgraded_to_2025_by_what_the_page_offers() {
+    let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(Era::Ws2022), seed: 3 });
+    for _ in 0..2 {
+        play(&mut session, "upgrade", None, &[]);
+        session.advance_by(SimDuration::from_secs(300));
+    }
+    press(&mut session, Thing::FIRST_CLUSTER, "Raise the functional level");
+    press(&mut session, Thing::Vm(VmId(2)), "Update the configuration version");
+    play(&mut session, "vm", None, &[]);
+    assert_eq!(session.world().vms[VmId(2)].config.version, 12);
+    assert!(session.world().vms[VmId(3)].config.is_generation_2);
+}
+
+#[test]
+fn wizards_of_upkeep_order_only_what_was_changed() {
+    let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(Era::Ws2022), seed: 3 });
+    let vm = Thing::Vm(VmId(0));
+    let answers = [("priority", "1000"), ("owners", "hv2, HV1"), ("FailbackWindowStart", "22")];
+    assert_eq!(play(&mut session, "role-settings", Some(vm), &answers).len(), 3);
+    assert_eq!(play(&mut session, "role-settings", Some(vm), &[("FailbackWindowStart", "")]).len(), 1);
+    assert_eq!(play(&mut session, "balancer", None, &[("level", "3")]).len(), 1);
+    assert_eq!(play(&mut session, "enlarge", Some(Thing::Lun(LunId(1))), &[]).len(), 1);
+    for label in ["Take a checkpoint", "Delete and merge Checkpoint1", "Move to the best node"] {
+        press(&mut session, vm, label);
+    }
+}

@@ -1,0 +1,99 @@
+//! Placement: what each node carries, why a role runs where it does, the balancer, updates and upgrades.
+
+mod nodes;
+mod roles;
+
+use lab_cluster::Database;
+use lab_world::World;
+use yew::prelude::*;
+
+use super::offers::ask_button;
+use super::{Panel, Place};
+use crate::deed::Deed;
+use crate::desk::Desk;
+use crate::frame::Tab;
+use crate::lab::{Lab, use_lab};
+use crate::store::Store;
+use crate::thing::{Thing, use_selected};
+use crate::widget::action::{Action, Reason};
+use crate::widget::icon::Icon;
+
+/// The panel.
+pub const PANEL: Panel = Panel {
+    tab: Tab { name: "placement", title: "Placement", icon: Icon::Host },
+    place: Place::Centre,
+    view: || html! { <Placement /> },
+};
+
+/// Drawings a second while time passes.
+const LOOKS: f64 = 4.0;
+
+/// What the cards are drawn from.
+struct Draw<'a> {
+    lab: &'a Lab,
+    world: &'a World,
+    database: &'a Database,
+    store: &'a Store<Lab>,
+    desk: &'a Store<Desk>,
+}
+
+#[component]
+fn Placement() -> Html {
+    let store = &use_context::<Store<Lab>>().expect("the page provides the lab");
+    let desk = &use_context::<Store<Desk>>().expect("the page provides the desk");
+    let (cluster, which) = super::which::use_which();
+    let selected = use_selected();
+    use_lab((), |lab, ()| {
+        (lab.given(), (!lab.is_running).then(|| lab.stamp()), crate::pump::beat(lab.is_running, LOOKS))
+    });
+    store.read(|lab| {
+        let world = &*lab.about(cluster);
+        let Some(database) = lab_view::cluster::known(world) else { return empty() };
+        let draw = Draw { lab, world, database, store, desk };
+        html! {
+            <div class="placement">
+                { for which }
+                <div class="stack">{ draw.nodes() }{ draw.role(selected) }</div>
+                <div class="stack">{ draw.waiting() }{ draw.balancer() }{ draw.updating() }</div>
+            </div>
+        }
+    })
+}
+
+fn empty() -> Html {
+    html! {
+        <div class="card empty">
+            <h2>{ "There is no cluster" }</h2>
+            <p>{ "Create one to see how it chooses a node for each role." }</p>
+        </div>
+    }
+}
+
+fn card(title: &str, tools: Html, body: Html) -> Html {
+    html! {
+        <section class="card">
+            <header class="card-head"><h2>{ title }</h2><div class="card-tools">{ tools }</div></header>
+            { body }
+        </section>
+    }
+}
+
+impl Draw<'_> {
+    /// Gives a command and lets time run.
+    fn button(&self, deed: Deed) -> Html {
+        let (store, desk, command) =
+            (self.store.clone(), self.desk.clone(), self.world.address(deed.command));
+        let refused = self.lab.refusal(&command);
+        let onrefused = Callback::from(move |reason: Reason| desk.write(|d| d.refuse(&reason)));
+        let onpress = Callback::from(move |()| {
+            store.write(|lab| lab.is_running |= lab.submit(command.clone()).is_ok())
+        });
+        Action { refused, onrefused, once: true, ..Action::text(deed.label, onpress) }.html()
+    }
+
+    /// Opens a wizard on a thing, or else on the cluster.
+    fn wizard(&self, name: &str, about: Option<Thing>) -> Html {
+        let about = about.or(Some(Thing::Cluster(self.world.cluster_id())));
+        crate::wizard::named(name).map(|it| ask_button(self.desk, it.about(about))).unwrap_or_default()
+    }
+}

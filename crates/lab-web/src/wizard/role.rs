@@ -1,0 +1,125 @@
+//! The settings of a role: priority, preferred owners, failback and the restart policy.
+
+use lab_cluster::policy::UNSET;
+use lab_cluster::{Group, GroupKind, Order, Setting, rules};
+use lab_units::{Era, GroupId, NodeId};
+use lab_view::record::node_name;
+use lab_view::roles::priority_word;
+use lab_world::{Command, World};
+
+use super::rack::chosen;
+use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
+
+/// It opens with the present settings, and orders only those that were changed.
+pub(super) static SETTINGS: Wizard = Wizard {
+    name: "role-settings",
+    title: "Change role settings",
+    verb: "Apply",
+    steps,
+    next,
+    reports: false,
+};
+
+fn role<'a>(world: &'a World, entries: &Entries) -> Option<(GroupId, &'a Group, Era)> {
+    let (id, database) = (GroupId(entries.number("role")?), world.database()?);
+    Some((id, database.groups.get(&id)?, database.era))
+}
+
+fn steps(world: &World, entries: &Entries) -> Vec<Step> {
+    let about = entries.about.and_then(|thing| thing.role(world));
+    let groups = world.database().into_iter().flat_map(|it| it.groups.iter());
+    let roles = groups.filter(|(id, group)| {
+        about.map_or(group.kind.is_role() || matches!(group.kind, GroupKind::Service(_)), |it| it == **id)
+    });
+    let roles = roles.map(|(id, _)| chosen(*id, world.group_name(*id).as_str())).collect();
+    let fields = vec![Field::choice("role", "Role", roles, String::new())];
+    let mut first = Step::new("Placement", "When the role starts, and which nodes it prefers.", fields);
+    let Some((_, group, era)) = role(world, entries) else { return vec![first] };
+    if rules(era).priorities {
+        let all = [3_000, 2_000, 1_000, 0].map(|value| (value, priority_word(value)));
+        first.fields.push(Field::numbered("priority", "Priority", &all, group.priority));
+    }
+    let owners: Vec<String> = group.preferred.iter().map(|node| node_name(world, *node)).collect();
+    first.fields.push(
+        Field::text("owners", "Preferred owners", owners.join(", "))
+            .help("Node names in order, separated by commas. Empty: no preference."),
+    );
+    vec![first, failback(group), failures(group, era)]
+}
+
+fn failback(group: &Group) -> Step {
+    let fields = vec![
+        one_of(group, Setting::AutoFailbackType, "Failback", &[(0, "Prevent"), (1, "Allow")]),
+        number(group, Setting::FailbackWindowStart, "From hour")
+            .help("0 to 23. Leave both hours empty to fail back at once."),
+        number(group, Setting::FailbackWindowEnd, "Until hour"),
+    ];
+    Step::new("Failback", "The role can return to a preferred owner when that node comes back.", fields)
+}
+
+fn failures(group: &Group, era: Era) -> Step {
+    let actions = [(2, "Restart, then fail over"), (1, "Restart on the same node"), (0, "Do not restart")];
+    let mut fields = vec![
+        one_of(group, Setting::RestartAction, "After a failure", &actions),
+        number(group, Setting::RestartThreshold, "Restarts allowed per period"),
+        number(group, Setting::RestartPeriod, "Restart period in milliseconds"),
+        number(group, Setting::FailoverThreshold, "Failovers allowed")
+            .help("Empty: one less than the number of nodes."),
+    ];
+    if group.kind.is_role() && era >= Setting::CheckHeartbeat.since() {
+        fields.push(one_of(
+            group,
+            Setting::CheckHeartbeat,
+            "Heartbeat monitoring",
+            &[(1, "On: a hung guest is a failure"), (0, "Off")],
+        ));
+    }
+    Step::new("Failures", "What the cluster does when the role fails.", fields)
+}
+
+fn one_of(group: &Group, setting: Setting, label: &'static str, all: &[(u32, &str)]) -> Field {
+    Field::numbered(setting.name(), label, all, group.policy.get(setting))
+}
+
+fn number(group: &Group, setting: Setting, label: &'static str) -> Field {
+    Field::text(
+        setting.name(),
+        label,
+        group.policy.chosen(setting).map(|it| it.to_string()).unwrap_or_default(),
+    )
+}
+
+fn next(world: &World, entries: &Entries, done: &[Command]) -> Next {
+    let missing = || Todo::Wrong("role", Problem::new("There is no running cluster with a role.", ""));
+    let (id, group, _) = role(world, entries).ok_or_else(missing)?;
+    let priority = entries.number("priority").filter(|it| *it != group.priority);
+    let mut changes = Vec::from_iter(priority.map(|it| ("priority", Order::SetPriority(id, it))));
+    let owners = owners(world, entries)?;
+    if owners != group.preferred {
+        changes.push(("owners", Order::SetPreferred(id, owners)));
+    }
+    for setting in Setting::ALL.into_iter().filter(|it| entries.has(it.name())) {
+        let field = setting.name();
+        let may_be_empty =
+            [&lab_cluster::Policy::NEW, &group.policy].iter().any(|it| it.get(setting) == UNSET);
+        let value = if may_be_empty && entries.text(field).trim().is_empty() {
+            UNSET
+        } else {
+            entries.whole(field)?
+        };
+        if value != group.policy.get(setting) {
+            changes.push((field, Order::SetGroup(id, setting, value)));
+        }
+    }
+    Ok(super::upkeep::apply(changes, done))
+}
+
+fn owners(world: &World, entries: &Entries) -> Result<Vec<NodeId>, Todo> {
+    let node = |name: &str| {
+        let host = world.node_hosts().find(|host| world.host_name(*host).is(name));
+        let unknown =
+            || Todo::Wrong("owners", Problem::new(format!("'{name}' is not a node of this cluster."), ""));
+        host.and_then(|host| world.node_of(host)).ok_or_else(unknown)
+    };
+    entries.text("owners").split(',').map(str::trim).filter(|name| !name.is_empty()).map(node).collect()
+}

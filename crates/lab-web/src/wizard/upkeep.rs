@@ -1,0 +1,142 @@
+//! Upkeep of a running cluster: the balancer, the upgrade of a node, a larger LUN.
+
+use lab_cluster::{Drain, Failback, Order, Properties, Property};
+use lab_units::{Era, HostId, LunId};
+use lab_world::upkeep::Upkeep;
+use lab_world::{Command, Refusal, World};
+
+use super::entries::choices;
+use super::rack::chosen;
+use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
+
+/// The values of AutoBalancerMode.
+pub(crate) const BALANCER_MODES: [(u32, &str); 3] =
+    [(0, "Off"), (1, "When a node joins"), (2, "When a node joins, and every 30 minutes")];
+/// The values of AutoBalancerLevel.
+pub(crate) const BALANCER_LEVELS: [(u32, &str); 3] =
+    [(1, "Above 80 % load"), (2, "Above 70 % load"), (3, "5 % above the average load")];
+
+/// When the cluster balances its nodes.
+pub(super) static BALANCER: Wizard = Wizard {
+    name: "balancer",
+    title: "Set the balancer",
+    verb: "Apply",
+    steps: balancer_steps,
+    next: balancer_next,
+    reports: false,
+};
+
+/// One step of a rolling upgrade.
+pub(super) static UPGRADE: Wizard = Wizard {
+    name: "upgrade",
+    title: "Upgrade a node",
+    verb: "Upgrade",
+    steps: upgrade_steps,
+    next: upgrade_next,
+    reports: false,
+};
+
+/// A LUN grows, and its volume with it.
+pub(super) static ENLARGE: Wizard = Wizard {
+    name: "enlarge",
+    title: "Enlarge a LUN",
+    verb: "Enlarge",
+    steps: enlarge_steps,
+    next: enlarge_next,
+    reports: false,
+};
+
+fn balancer_steps(world: &World, _: &Entries) -> Vec<Step> {
+    let defaults = Properties::of(Property::AutoBalancerMode.since());
+    let set = world.database().map_or(&defaults, |it| &it.properties);
+    let fields = vec![
+        Field::numbered("mode", "Mode", &BALANCER_MODES, set.get(Property::AutoBalancerMode)),
+        Field::numbered("level", "Level", &BALANCER_LEVELS, set.get(Property::AutoBalancerLevel)),
+    ];
+    vec![Step::new("The balancer", "It live-migrates VMs off nodes whose memory is too full.", fields)]
+}
+
+fn balancer_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
+    let mut changes = Vec::new();
+    for (field, property) in [("mode", Property::AutoBalancerMode), ("level", Property::AutoBalancerLevel)] {
+        let value = entries.whole(field)?;
+        if world.database().is_none_or(|it| it.properties.get(property) != value) {
+            changes.push((field, Order::SetProperty(property, value)));
+        }
+    }
+    Ok(apply(changes, done))
+}
+
+/// Orders each change once, and waits until the cluster has stored them all.
+pub(super) fn apply(changes: Vec<(&'static str, Order)>, done: &[Command]) -> Todo {
+    if changes.is_empty() {
+        return if done.is_empty() { Todo::Wrong("", (&Refusal::AlreadySo).into()) } else { Todo::Done };
+    }
+    let mut commands = changes.into_iter().map(|(field, order)| (field, Command::Cluster(order)));
+    let next = commands.find(|(_, command)| done.iter().all(|it| it.inner() != command));
+    next.map_or(Todo::Wait("the cluster has stored the settings"), |(field, command)| {
+        Todo::Do(field, command)
+    })
+}
+
+fn upgrade_steps(world: &World, entries: &Entries) -> Vec<Step> {
+    let era_of = |host: HostId| world.hosts[host].era;
+    let nodes =
+        world.node_hosts().map(|host| chosen(host, format!("{} ({})", world.host_name(host), era_of(host))));
+    let oldest = world.node_hosts().min_by_key(|host| era_of(*host));
+    let proposed = entries.about_a("host").parse().ok().or(oldest.map(|host| host.0)).unwrap_or_default();
+    let newer = Era::ALL.into_iter().filter(|era| oldest.is_some_and(|host| *era > era_of(host)));
+    let eras = newer.map(|era| (era.short().to_owned(), era.to_string())).collect();
+    let fields = vec![
+        Field::choice("host", "Node", nodes.collect(), proposed.to_string()),
+        Field::choice("era", "New version", eras, String::new()),
+    ];
+    let words = "The wizard drains the node, installs the new version and resumes the node. After the last node, raise the functional level.";
+    vec![Step::new("The node", words, fields)]
+}
+
+fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
+    let found = entries.number("host").map(HostId).and_then(|host| Some((host, world.node_of(host)?)));
+    let (host, node) = found.ok_or_else(|| Todo::Wrong("host", (&Refusal::NoCluster).into()))?;
+    let era = Era::from_short(entries.text("era"))
+        .ok_or_else(|| Todo::Wrong("era", Problem::new("The nodes already run the newest version.", "")))?;
+    let upgrade = Command::Upkeep(Upkeep::Upgrade(host, era));
+    let resume = Command::Cluster(Order::ResumeAnd { node, failback: Failback::Immediate });
+    let is_paused = world.database().is_some_and(|it| it.paused_nodes().contains(node));
+    let is_draining =
+        world.database().and_then(|it| it.nodes.get(&node)).is_some_and(|it| it.drain == Drain::InProgress);
+    let machine = &world.hosts[host];
+    let is_back = !machine.restarting
+        && machine.service().is_some_and(|it| it.is_quorate())
+        && world.is_stored_everywhere();
+    Ok(match done.last().map(Command::inner) {
+        Some(last) if *last == resume && is_paused => Todo::Wait("the node has resumed"),
+        Some(last) if *last == resume => Todo::Done,
+        Some(last) if *last == upgrade && is_back => Todo::Do("host", resume),
+        Some(last) if *last == upgrade => Todo::Wait("the node has joined again"),
+        // If the version does not fit, this refusal says so before anything is drained.
+        None if !lab_cluster::may_be_mixed(world.level_of(host), era) => Todo::Do("era", upgrade),
+        None if !is_paused => Todo::Do("host", Command::Cluster(Order::Pause { node, drain: true })),
+        _ if !is_paused || is_draining => Todo::Wait("the node is drained"),
+        _ => Todo::Do("host", upgrade),
+    })
+}
+
+fn enlarge_steps(world: &World, entries: &Entries) -> Vec<Step> {
+    let luns = choices(world.luns.iter().map(|(id, lun)| (id, &lun.name)));
+    let lun = entries.number("lun").and_then(|id| world.luns.get(LunId(id)));
+    let double = lun.map(|lun| format!("{}GB", (lun.size.0 * 2).div_ceil(1 << 30)));
+    let fields = vec![
+        Field::choice("lun", "LUN", luns, entries.about_a("lun")),
+        Field::text("size", "New size", double.unwrap_or_default()),
+    ];
+    vec![Step::new("The LUN", "The volume on it grows too, and stays online.", fields)]
+}
+
+fn enlarge_next(_: &World, entries: &Entries, done: &[Command]) -> Next {
+    let lun = entries
+        .number("lun")
+        .ok_or_else(|| Todo::Wrong("lun", Problem::new("There is no LUN.", "Create one first.")))?;
+    let command = Command::Upkeep(Upkeep::ExtendLun(LunId(lun), entries.size("size")?));
+    Ok(if done.is_empty() { Todo::Do("size", command) } else { Todo::Done })
+}

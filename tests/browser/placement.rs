@@ -1,0 +1,61 @@
+//! Placement, updating, removal and versions.
+
+use lab_tests::browser::in_browser;
+
+use crate::steps::{escape, press, type_line, wait_for_parts};
+
+#[test]
+fn a_cluster_explains_its_choice_is_updated_and_is_destroyed() {
+    in_browser(|tab| {
+        tab.goto("#free");
+        wait_for_parts(tab);
+        tab.css("#tab-placement").click();
+        tab.wait_for_text("The choice is HV2. It is the only other node.");
+        press(tab, "Start an updating run");
+        tab.wait_for_text("Waiting for its turn");
+        press(tab, "Stop the updating run");
+        tab.wait_for_text("The run was stopped here");
+        press(tab, "Pause");
+        tab.must_be_accessible();
+        type_line(
+            tab,
+            "Wait-Lab 5m; Get-ClusterGroup SQL1, WEB1, TEST1 | Remove-ClusterGroup -RemoveResources -Force",
+        );
+        tab.wait_for_text("This cluster has no roles.");
+        press(tab, "Destroy the cluster");
+        tab.wait_for_text("There is no cluster");
+        // A panic in any of them fails the test.
+        for panel in [
+            "datacenter",
+            "migration",
+            "lists",
+            "storage",
+            "quorum",
+            "availability",
+            "services",
+            "events",
+            "timeline",
+        ] {
+            tab.css(&format!("#tab-{panel}")).click();
+            tab.css(&format!("#panel-{panel}"));
+        }
+    });
+}
+
+#[test]
+fn a_phone_shows_the_version_and_what_another_would_change() {
+    in_browser(|tab| {
+        tab.goto("#cloud");
+        wait_for_parts(tab);
+        tab.resize(390, 844);
+        tab.find("button", "Version: 2012 R2").click();
+        tab.wait_for_text("You cannot change the version here");
+        tab.css(".version-list summary").click();
+        tab.wait_for_text("Live migration without a domain");
+        tab.must_be_accessible();
+        escape(tab);
+        tab.goto("docs/versions.html");
+        tab.wait_for_text("Cluster functional level");
+        tab.must_be_accessible();
+    });
+}
