@@ -34,6 +34,8 @@ const WASM_OPT: [&str; 8] = [
     "--reorder-functions-by-name",
     "--strip-producers",
 ];
+/// Shortens the first part's imports, and finds a better order for its functions than their names give.
+const ARRANGE: &str = "crates/xtask/tools/arrange.mjs";
 /// wasm-opt works on one core and needs little memory.
 const AT_ONCE: usize = 2;
 
@@ -81,6 +83,7 @@ pub(super) fn make(shop: &Workshop, profile: Profile) -> Done<Program> {
     shop.show("page-tools", shop.command(tools::PAGE_TOOLS).arg(form).arg(&wasm).arg(&folder))?;
     if profile == Profile::Release {
         make_small(shop, &folder)?;
+        arrange(shop, &folder)?;
     }
     fs::write(&note, made_from).map_err(|error| Trouble::unwritable(&note, &error))?;
     Ok(Program { stamp: stamp(&folder)?, folder })
@@ -121,12 +124,14 @@ fn remapped_paths(shop: &Workshop) -> Vec<String> {
 /// What the finished files follow from: the linked Wasm and the tools.
 fn made_from(shop: &Workshop, wasm: &Path) -> Done<String> {
     let tools = shop.bin().join(tools::PAGE_TOOLS);
-    let digests = [wasm, &tools].map(|path| read(path).map(|bytes| digest(&[bytes])));
-    let [wasm, tools] = digests;
+    let digests =
+        [wasm, &tools, &shop.root.join(ARRANGE)].map(|path| read(path).map(|bytes| digest(&[bytes])));
+    let [wasm, tools, arrange] = digests;
     Ok(format!(
-        "Wasm {}\npage-tools {}\nbinaryen {} {WASM_OPT:?}\nesbuild {}\n",
+        "Wasm {}\npage-tools {}\narrange {}\nbinaryen {} {WASM_OPT:?}\nesbuild {}\n",
         wasm?,
         tools?,
+        arrange?,
         pins::BINARYEN,
         pins::ESBUILD
     ))
@@ -154,6 +159,16 @@ fn make_small(shop: &Workshop, folder: &Path) -> Done {
         let workers: Vec<_> = (0..AT_ONCE).map(|_| scope.spawn(work)).collect();
         workers.into_iter().try_for_each(|worker| worker.join().expect("a worker does not panic"))
     })
+}
+
+/// Makes the first part compress better. It comes after wasm-opt, because it compares the finished functions.
+fn arrange(shop: &Workshop, folder: &Path) -> Done {
+    let [wasm, script] = ["_bg.wasm", ".js"].map(|ending| folder.join(format!("{PAGE}{ending}")));
+    shop.quietly("arrange", shop.command("node").arg(shop.root.join(ARRANGE)).arg(&wasm).arg(script))?;
+    let mut reorder = shop.command("wasm-opt");
+    // Without a level, wasm-opt would write out as locals what it had left on the stack the first time.
+    reorder.args(["--shrink-level=2", "--optimize-level=2", "--reorder-functions-by-name"]);
+    shop.quietly("wasm-opt order", reorder.arg(&wasm).arg("-o").arg(&wasm))
 }
 
 fn stamp(folder: &Path) -> Done<String> {
