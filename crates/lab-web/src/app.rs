@@ -132,29 +132,20 @@ impl Page {
 
     /// Does what a key or a button of the bar asks for.
     pub fn act(&self, action: keys::Action) {
-        let take = |step, nothing: &'static str| {
-            if !trip::take(&self.lab, step) {
-                self.desk.write(|d| d.refuse(&Reason { fact: nothing.into(), remedy: "".into() }));
-            }
-        };
         match action {
             keys::Action::RunPause => self.lab.write(|l| l.is_running = !l.is_running),
             keys::Action::Step => self.lab.write(|l| {
                 l.is_running = false;
                 l.step();
             }),
-            keys::Action::StepBack => {
-                trip::take(&self.lab, Step::Back);
-            }
+            keys::Action::StepBack => self.take(Step::Back),
             keys::Action::Slower => {
                 self.lab.write(|l| l.speed_permille = next_speed(l.speed_permille, false))
             }
             keys::Action::Faster => self.lab.write(|l| l.speed_permille = next_speed(l.speed_permille, true)),
-            keys::Action::NextEvent => {
-                trip::take(&self.lab, Step::NextEvent);
-            }
-            keys::Action::Undo => take(Step::Undo, NOTHING_TO_UNDO),
-            keys::Action::Redo => take(Step::Redo, NOTHING_TO_REDO),
+            keys::Action::NextEvent => self.take(Step::NextEvent),
+            keys::Action::Undo => self.take(Step::Undo),
+            keys::Action::Redo => self.take(Step::Redo),
             keys::Action::Present => {
                 self.desk.write(|d| (d.is_presenting, d.phone) = (!d.is_presenting, Part::Centre))
             }
@@ -167,6 +158,22 @@ impl Page {
             }),
         }
         self.keep_running();
+    }
+
+    /// Takes a step through the run, once what does that is here and unless another lab was opened meanwhile.
+    fn take(&self, step: Step) {
+        let serial = |page: &Page| page.lab.read(Lab::stamp).0;
+        let (page, asked_in) = (self.clone(), serial(self));
+        yew::platform::spawn_local(async move {
+            let nothing = if step == Step::Redo { NOTHING_TO_REDO } else { NOTHING_TO_UNDO };
+            let reason = match parts::steps().await {
+                _ if serial(&page) != asked_in => return,
+                Ok(take) if take(&page.lab, step) => return page.keep_running(),
+                Ok(_) => Reason { fact: nothing.into(), remedy: "".into() },
+                Err(missing) => missing.into(),
+            };
+            page.desk.write(|d| d.refuse(&reason));
+        });
     }
 
     /// Shows the link to this run.

@@ -4,11 +4,11 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use lab_cluster::{MoveKind, Order};
-use lab_kernel::{Advance, EventId, SimDuration};
+use lab_kernel::{Advance, Engine, EventId, SimDuration};
 use lab_session::{Session, Start};
 use lab_units::{ClusterId, Era, VmId};
 use lab_world::event::{LAB, Level};
-use lab_world::preset::{GuestStorage, Preset, WitnessKind};
+use lab_world::preset::{self, GuestStorage, Preset, WitnessKind};
 use lab_world::{Command, Event, Refusal, World};
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ use crate::desk::PauseOn;
 use crate::explore::Exploration;
 use crate::pump;
 use crate::rival::Rival;
-use crate::store::{Store, use_store};
+use crate::store::{Store, use_store, use_watch};
 use crate::thing::Thing;
 use crate::widget::action::Reason;
 
@@ -34,6 +34,8 @@ const BUILD: [&str; 2] = [
     "This rack is empty. The steps to your first live migration are above the diagram. The commands of each step appear here.",
     "To build with commands only, start with New-LabNetwork, New-LabHost and Add-LabNic. Get-Help and a name shows examples.",
 ];
+/// The line of the move that one watches, written out: the mirror knows every command, and is fetched later.
+const FIRST_MOVE: &str = "Move-ClusterVirtualMachineRole -Name SQL1 -Node HV2";
 const SHARED: &str = "You opened this run from a link. Export-LabScenario prints its commands.";
 
 /// A session as the page holds it.
@@ -110,12 +112,27 @@ impl Lab {
 
     /// The lab a wish asks for, at once; see [`Self::start`].
     pub fn open(wish: &Wish) -> Option<Lab> {
-        let mut lab = Lab::around(Session::new(Lab::start(wish)?), wish);
+        Some(Lab::begun(Session::new(Lab::start(wish)?), wish))
+    }
+
+    /// The same for the labs that come with the page: the two nodes, and the empty rack.
+    pub(crate) fn open_first(wish: &Wish) -> Option<Lab> {
+        let start = Lab::start(wish)?;
+        let engine = match start.preset {
+            Preset::Empty => Engine::new(World::new(start.seed)),
+            Preset::TwoNodeCsv(era) => preset::two_nodes(era, start.seed),
+            _ => return None,
+        };
+        Some(Lab::begun(Session::of(start, engine), wish))
+    }
+
+    fn begun(session: Session, wish: &Wish) -> Lab {
+        let mut lab = Lab::around(session, wish);
         if *wish == Wish::Watch {
             lab.begin_a_move();
         }
         lab.is_running = matches!(wish, Wish::Watch | Wish::Break | Wish::Guests);
-        Some(lab)
+        lab
     }
 
     /// The version of Windows Server whose rules apply. In an empty rack it is the one proposed for the first host.
@@ -181,8 +198,10 @@ impl Lab {
         });
         let admitted = moves.into_iter().find(|(_, command)| self.session.admit(command).is_ok());
         if let Some((vm, command)) = admitted
-            && self.submit(command).is_ok()
+            && self.session.submit(command).is_ok()
         {
+            let kind = if self.version() >= Some(Era::Ws2012) { " -MigrationType Live" } else { "" };
+            self.console.mirror(&format!("{FIRST_MOVE}{kind}"));
             self.subject = Some(vm);
             // The cluster takes a moment to begin, and until then the page would say that nothing moves.
             let limit = self.session.now() + LONGEST_STEP;
@@ -367,28 +386,21 @@ where
     T: PartialEq + Clone + 'static,
 {
     let store = use_context::<Store<Lab>>().expect("the page provides the lab");
-    let update = use_force_update();
     let kept = use_mut_ref(|| None::<(Stamp, D, T)>);
     let stamp = store.read(Lab::stamp);
     let known = kept.borrow().as_ref().filter(|k| k.0 == stamp && k.1 == deps).map(|k| k.2.clone());
     let now = known.unwrap_or_else(|| store.read(|lab| project(lab, &deps)));
     *kept.borrow_mut() = Some((stamp, deps.clone(), now.clone()));
-    use_effect_with((store, deps), move |(store, deps)| {
-        let (from, deps) = (store.clone(), deps.clone());
-        let check = Callback::from(move |()| {
-            let stamp = from.read(Lab::stamp);
-            let mut kept = kept.borrow_mut();
-            let Some(kept) = kept.as_mut().filter(|kept| kept.0 != stamp) else { return };
-            let new = from.read(|lab| project(lab, &deps));
-            let differs = kept.2 != new;
-            *kept = (stamp, deps.clone(), new);
-            if differs {
-                update.force_update();
-            }
-        });
-        check.emit(());
-        store.subscribe(check)
-    });
+    let is_stale = move |lab: &Lab| {
+        let stamp = lab.stamp();
+        let mut kept = kept.borrow_mut();
+        let Some(kept) = kept.as_mut().filter(|kept| kept.0 != stamp) else { return false };
+        let new = project(lab, &deps);
+        let differs = kept.2 != new;
+        *kept = (stamp, deps.clone(), new);
+        differs
+    };
+    use_watch(store, Box::new(is_stale));
     now
 }
 
@@ -400,4 +412,34 @@ pub fn use_slices(lab: &Store<Lab>, is_working: bool, go_on: fn(&mut Lab) -> boo
         let slices = is_working.then(|| Slices::new(move || lab.write(go_on)));
         move || drop(slices)
     });
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn versions() -> impl Iterator<Item = Era> {
+        Era::ALL.into_iter().filter(|era| Preset::TwoNodeCsv(*era).check().is_ok())
+    }
+
+    #[test]
+    fn the_labs_that_come_with_the_page_are_those_that_their_links_open() {
+        let state = |lab: Option<Lab>| lab.map(|lab| (lab.session.now(), lab.session.digest()));
+        for era in versions() {
+            VERSION.set(era);
+            for wish in [Wish::Watch, Wish::Break, Wish::Free, Wish::Build] {
+                assert_eq!(state(Lab::open_first(&wish)), state(Lab::open(&wish)), "{era}");
+            }
+        }
+    }
+
+    #[test]
+    fn the_line_of_the_first_move_is_what_the_mirror_says() {
+        for era in versions() {
+            VERSION.set(era);
+            let lab = Lab::open(&Wish::Watch).expect("it is a lab");
+            let line = lab_shell::mirror::line(lab.session.world(), &lab.session.journal()[0].command);
+            assert_eq!(lab.console.lines().last().map(|it| it.text.to_string()), Some(line), "{era}");
+        }
+    }
 }

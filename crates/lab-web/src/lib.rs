@@ -80,27 +80,28 @@ fn obey(page: &Rc<RefCell<Option<Page>>>) {
         Wish::Link(link) => follow(page.clone(), wish.clone(), Here::paused(link)),
         Wish::Lesson(_) => go_to_school(page.clone(), wish, None),
         Wish::Sheet(sheet) => show_sheet(page, *sheet),
-        Wish::Room(_) => fill(page.clone(), wish),
-        Wish::Front
-        | Wish::Watch
-        | Wish::Build
-        | Wish::Break
-        | Wish::Free
-        | Wish::Guests
-        | Wish::Designs
-        | Wish::Cloud => match Lab::open(&wish) {
+        Wish::Room(_) | Wish::Guests | Wish::Designs | Wish::Cloud => build(page.clone(), wish),
+        Wish::Front | Wish::Watch | Wish::Build | Wish::Break | Wish::Free => match Lab::open_first(&wish) {
             Some(lab) => enter(page, lab),
             None => rest(page),
         },
     }
 }
 
-/// Builds a large room, which takes seconds.
-fn fill(page: Rc<RefCell<Option<Page>>>, wish: Wish) {
+/// Builds a lab that does not come with the page, once its preset is here.
+fn build(page: Rc<RefCell<Option<Page>>>, wish: Wish) {
     rest(&page);
-    if let Some(start) = Lab::start(&wish) {
-        opening::build_room(wish, start, move |lab| enter(&page, lab));
-    }
+    front::say_busy("Loading the lab…");
+    yew::platform::spawn_local(async move {
+        match parts::presets().await {
+            _ if address::wish() != wish => (),
+            Ok(build) => {
+                front::say("");
+                build(wish, Box::new(move |lab| enter(&page, lab)));
+            }
+            Err(missing) => cannot_open("lab", &missing.into()),
+        }
+    });
 }
 
 /// Shows a lab, in place of the one that is shown.
@@ -133,16 +134,17 @@ fn follow(page: Rc<RefCell<Option<Page>>>, wish: Wish, run: Here) {
     front::say_busy("Opening the run…");
     crash::note_run("", &format!("#{}", run.link));
     yew::platform::spawn_local(async move {
-        let playing = parts::links().await.map_err(Reason::from).and_then(|links| links.open(&run.link));
+        let links = parts::links().await.map_err(Reason::from);
         if address::wish() != wish {
             return;
         }
-        match playing {
-            Ok(playing) => opening::play(wish, playing, move |mut lab, news| {
-                (lab.speed_permille, lab.is_running) = (run.speed_permille, run.is_running);
-                enter(&page, lab);
-                tell(&page, news);
-            }),
+        let arrive = move |mut lab: Lab, news: &[String]| {
+            (lab.speed_permille, lab.is_running) = (run.speed_permille, run.is_running);
+            enter(&page, lab);
+            tell(&page, news);
+        };
+        match links.and_then(|links| Ok((links.open(&run.link)?, links))) {
+            Ok((playing, links)) => links.play(wish, playing, Box::new(arrive)),
             Err(reason) => cannot_open("run", &reason),
         }
     });

@@ -5,7 +5,7 @@ use lab_world::preset::Building;
 
 use crate::address::{self, Wish};
 use crate::lab::Lab;
-use crate::share::{Arrived, Opening};
+use crate::share::{Arrived, Enter, Opening};
 use crate::work::{self, Job, Share, Slice};
 
 /// Commands and due entries handled between two looks at the wall clock.
@@ -19,10 +19,14 @@ struct Room {
     enter: Box<dyn FnOnce(Lab)>,
 }
 
-/// Builds a room, and enters it if it is still wished for.
-pub(crate) fn build_room(wish: Wish, start: Start, enter: impl FnOnce(Lab) + 'static) {
-    let building = start.preset.begin(start.seed);
-    work::carry_out(Box::new(Room { wish, start, building, enter: Box::new(enter) }));
+/// Builds the lab of a wish and enters it. A room takes seconds, and is entered only if it is still wished for.
+pub(crate) fn build(wish: Wish, enter: Box<dyn FnOnce(Lab)>) {
+    if let (Wish::Room(_), Some(start)) = (&wish, Lab::start(&wish)) {
+        let building = start.preset.begin(start.seed);
+        work::carry_out(Box::new(Room { wish, start, building, enter }));
+    } else if let Some(lab) = Lab::open(&wish) {
+        enter(lab);
+    }
 }
 
 impl Job for Room {
@@ -57,12 +61,9 @@ struct Shared {
     enter: Enter,
 }
 
-/// Shows the lab of a shared run, and says what has changed about the run since its link was made.
-type Enter = Box<dyn FnOnce(Lab, &[String])>;
-
 /// Plays a shared run, and enters it if it is still wished for.
-pub(crate) fn play(wish: Wish, playing: Box<dyn Opening>, enter: impl FnOnce(Lab, &[String]) + 'static) {
-    work::carry_out(Box::new(Shared { wish, playing, arrived: None, enter: Box::new(enter) }));
+pub(crate) fn play(wish: Wish, playing: Box<dyn Opening>, enter: Enter) {
+    work::carry_out(Box::new(Shared { wish, playing, arrived: None, enter }));
 }
 
 impl Job for Shared {

@@ -44,6 +44,12 @@ pub trait School {
 /// Draws a page without a lab.
 pub type ShowSheet = fn(crate::address::Sheet);
 
+/// Builds the lab of a wish, and hands it over.
+pub type BuildLab = fn(Wish, Box<dyn FnOnce(Lab)>);
+
+/// Takes a step through the run; answers whether there was one to take.
+pub type TakeStep = fn(&crate::store::Store<Lab>, crate::trip::Step) -> bool;
+
 /// How far a learner is, for the page around the lab.
 pub struct Score {
     /// The points so far, and of all checks.
@@ -91,6 +97,22 @@ pub async fn school() -> Result<Box<dyn School>, Missing> {
 pub async fn sheets() -> Result<ShowSheet, Missing> {
     dress().await;
     cut::sheets().await
+}
+
+/// What builds every preset. It comes with the picture, which those labs need at once.
+///
+/// # Errors
+/// The part could not be fetched.
+pub async fn presets() -> Result<BuildLab, Missing> {
+    cut::presets().await
+}
+
+/// Undo, redo and the steps in time. They come with the picture, which every lab fetches as it opens.
+///
+/// # Errors
+/// The part could not be fetched.
+pub async fn steps() -> Result<TakeStep, Missing> {
+    cut::steps().await
 }
 
 /// A new shell.
@@ -213,6 +235,16 @@ mod cut {
         Ok(Rc::new(super::Picture))
     }
 
+    #[wasm_split_helpers::wasm_split(picture, fallible)]
+    pub(super) fn presets() -> Result<super::BuildLab, Missing> {
+        Ok(crate::opening::build)
+    }
+
+    #[wasm_split_helpers::wasm_split(picture, fallible)]
+    pub(super) fn steps() -> Result<super::TakeStep, Missing> {
+        Ok(crate::trip::take)
+    }
+
     #[wasm_split_helpers::wasm_split(panels, fallible)]
     pub(super) fn panels() -> Result<Rc<dyn Panels>, Missing> {
         Ok(super::later_panels())
@@ -246,6 +278,14 @@ mod cut {
 
     pub(super) async fn picture() -> Result<Rc<dyn Panels>, Missing> {
         Ok(Rc::new(super::Picture))
+    }
+
+    pub(super) async fn presets() -> Result<super::BuildLab, Missing> {
+        Ok(crate::opening::build)
+    }
+
+    pub(super) async fn steps() -> Result<super::TakeStep, Missing> {
+        Ok(crate::trip::take)
     }
 
     pub(super) async fn panels() -> Result<Rc<dyn Panels>, Missing> {

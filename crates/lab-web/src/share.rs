@@ -3,10 +3,15 @@
 use lab_session::{Session, link};
 use lab_shell::scenario;
 
+use crate::address::Wish;
 use crate::app::Page;
 use crate::autosave::{Keep, Keeper};
+use crate::lab::Lab;
 use crate::widget::action::Reason;
 use crate::work::Share;
+
+/// Shows the lab of a shared run, and says what has changed about the run since its link was made.
+pub type Enter = Box<dyn FnOnce(Lab, &[String])>;
 
 /// What makes and reads links; where it comes from: [`crate::parts`].
 pub trait Links {
@@ -15,6 +20,11 @@ pub trait Links {
     /// # Errors
     /// What is wrong with the link.
     fn open(&self, fragment: &str) -> Result<Box<dyn Opening>, Reason>;
+
+    /// Plays a run that was read, and enters it if it is still wished for.
+    fn play(&self, wish: Wish, playing: Box<dyn Opening>, enter: Enter) {
+        crate::opening::play(wish, playing, enter);
+    }
 
     /// The fragment that holds the run, the moment included.
     ///

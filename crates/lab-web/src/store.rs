@@ -82,8 +82,7 @@ impl<S: 'static> Store<S> {
 /// The answer of `project` for the state in context, rendered anew only when the answer changes.
 ///
 /// The answer is computed while rendering, so it is never stale when `deps` change; the kept copy only
-/// decides whether a change deserves a render. It looks once more after subscribing, because the state may
-/// have moved between render and effect.
+/// decides whether a change deserves a render.
 #[hook]
 pub fn use_store<S, D, T>(deps: D, project: fn(&S, &D) -> T) -> T
 where
@@ -92,19 +91,32 @@ where
     T: PartialEq + Clone + 'static,
 {
     let store = use_context::<Store<S>>().expect("the page provides every store above its panels");
-    let update = use_force_update();
     let now = store.read(|s| project(s, &deps));
-    let shown = use_mut_ref(|| now.clone());
-    *shown.borrow_mut() = now.clone();
-    use_effect_with((store, deps), move |(store, deps)| {
-        let (from, deps) = (store.clone(), deps.clone());
+    let shown = now.clone();
+    use_watch(store, Box::new(move |s: &S| project(s, &deps) != shown));
+    now
+}
+
+/// Whether what was drawn last no longer shows the state.
+type IsStale<S> = Box<dyn Fn(&S) -> bool>;
+
+/// Renders anew after a change that makes the last render stale. It knows nothing of what is shown, so that its code is
+/// there once for each store and not once for each kind of answer.
+///
+/// It looks once more after subscribing, because the state may have moved between render and effect.
+#[hook]
+pub(crate) fn use_watch<S: 'static>(store: Store<S>, is_stale: IsStale<S>) {
+    let update = use_force_update();
+    let last = use_mut_ref(|| None);
+    *last.borrow_mut() = Some(is_stale);
+    use_effect_with(store, move |store| {
+        let from = store.clone();
         let check = Callback::from(move |()| {
-            if from.read(|s| project(s, &deps)) != *shown.borrow() {
+            if last.borrow().as_ref().is_some_and(|is_stale| from.read(is_stale)) {
                 update.force_update();
             }
         });
         check.emit(());
         store.subscribe(check)
     });
-    now
 }

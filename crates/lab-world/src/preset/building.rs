@@ -4,6 +4,7 @@ use lab_kernel::{Engine, SimDuration, SimTime};
 
 use super::Next;
 use super::Step;
+use crate::command::Command;
 use crate::preset::Tier;
 use crate::world::World;
 
@@ -18,6 +19,30 @@ pub struct Building {
     tiers: (Vec<Tier>, usize),
     /// The end of the wait under way.
     waits: Option<SimTime>,
+}
+
+/// The world after steps that need no tiers and no slices.
+pub(super) fn at_once(steps: Vec<Step>, seed: u64) -> Engine<World> {
+    let mut engine = Engine::new(World::new(seed));
+    for step in steps {
+        match step {
+            Step::Do(command) => give(&mut engine, command),
+            Step::Wait(span) => {
+                let until = engine.now() + span;
+                while engine.step_to(until) {}
+            }
+        }
+    }
+    engine
+}
+
+fn give(engine: &mut Engine<World>, command: Command) {
+    match engine.submit(command) {
+        Ok(_) => (),
+        // Saying why would bring the sentence of every refusal into the page's first load.
+        Err(_) if cfg!(target_arch = "wasm32") => panic!("a step of the preset was refused"),
+        Err(refusal) => panic!("a step of the preset was refused: {refusal}"),
+    }
 }
 
 impl Building {
@@ -40,11 +65,7 @@ impl Building {
                 continue;
             }
             match self.next_step() {
-                Some(Step::Do(command)) => {
-                    if let Err(refusal) = self.engine.submit(command) {
-                        panic!("a step of the preset was refused: {refusal}");
-                    }
-                }
+                Some(Step::Do(command)) => give(&mut self.engine, command),
                 Some(Step::Wait(span)) => self.waits = Some(self.engine.now() + span),
                 None => return true,
             }

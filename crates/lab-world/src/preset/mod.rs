@@ -276,6 +276,11 @@ impl Preset {
     }
 }
 
+/// What [`Preset::TwoNodeCsv`] starts with. Who calls only this does not link the code of the other presets.
+pub fn two_nodes(era: Era, seed: u64) -> Engine<World> {
+    building::at_once(two_node_csv::steps(era), seed)
+}
+
 fn check_csv(era: Era) -> Result<(), PresetError> {
     if lab_cluster::rules(era).csv { Ok(()) } else { Err(PresetError::NoCsv { era }) }
 }

@@ -153,7 +153,7 @@ fn virtual_machines() -> Vec<Step> {
                 vhd_path: Some(r"C:\ClusterStorage\Volume1\Hyper-V\Virtual Hard Disk".into()),
             })
         })
-        .to_vec();
+        .into();
     for (index, (name, memory, starts)) in (0_u32..).zip(VMS) {
         let (vm, host) = (VmId(index), HOSTS[0]);
         let switch = Some(SWITCH.into());
