@@ -22,7 +22,7 @@ pub(crate) struct Leader {
     pub(crate) tally: (u32, u32),
     /// Members that have not said yet what they host, and so may not have stored the view.
     awaited: NodeSet,
-    hosting: Map<GroupId, Vec<(NodeId, GroupState)>>,
+    hosting: Claims,
     /// Memory that each member has for VMs of the cluster, as far as it is known.
     pub(crate) memory: Map<NodeId, Bytes>,
     reconciled: bool,
@@ -66,6 +66,35 @@ pub(crate) struct Leader {
     pub(crate) pulse: u64,
 }
 
+/// Who says that it hosts a group, and in which state. Thousands come in no order, nearly always one for a group.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+struct Claims {
+    /// By the number of the group.
+    first: Vec<Option<(NodeId, GroupState)>>,
+    /// All of them, where there are several.
+    contested: Map<GroupId, Vec<(NodeId, GroupState)>>,
+}
+
+impl Claims {
+    fn add(&mut self, group: GroupId, claim: (NodeId, GroupState)) {
+        let place = group.0 as usize;
+        if self.first.len() <= place {
+            self.first.resize(place + 1, None);
+        }
+        match self.first[place] {
+            None => self.first[place] = Some(claim),
+            Some(first) => self.contested.entry(group).or_insert(vec![first]).push(claim),
+        }
+    }
+
+    fn on(&self, group: GroupId) -> &[(NodeId, GroupState)] {
+        match self.contested.get(&group) {
+            Some(all) => all,
+            None => self.first.get(group.0 as usize).map_or(&[], Option::as_slice),
+        }
+    }
+}
+
 /// A move that was ordered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Move {
@@ -99,7 +128,7 @@ impl Running {
         self.leader = Some(Box::new(Leader {
             awaited: self.members(),
             tally,
-            hosting: Map::new(),
+            hosting: Claims::default(),
             memory: Map::new(),
             reconciled: false,
             backlog: Vec::new(),
@@ -208,7 +237,7 @@ impl Running {
         leader.awaited = leader.awaited.without(from);
         leader.memory.extend(memory.map(|memory| (from, memory)));
         for (group, state) in groups {
-            leader.hosting.entry(group).or_default().push((from, state));
+            leader.hosting.add(group, (from, state));
         }
         if leader.awaited.is_empty() {
             self.reconcile(out);
@@ -226,7 +255,7 @@ impl Running {
         if leader.is_cold {
             self.hold_back(backlog.iter().any(|(_, request)| *request == Request::KeepOffline), out);
         }
-        self.doubt_sets(&|id| hosting.contains_key(&id), out);
+        self.doubt_sets(&|id| !hosting.on(id).is_empty(), out);
         // Disks before VMs, important ones first.
         let mut order: Vec<(std::cmp::Reverse<u32>, GroupId)> = Vec::with_capacity(self.db.groups.len());
         order.extend(
@@ -237,8 +266,7 @@ impl Running {
         );
         order.sort_unstable();
         for (_, id) in order {
-            let claims = hosting.get(&id).map_or(&[][..], Vec::as_slice);
-            self.reconcile_group(id, claims, came, out);
+            self.reconcile_group(id, hosting.on(id), came, out);
         }
         for (from, request) in backlog {
             self.on_request(from, request, out);
@@ -311,10 +339,7 @@ impl Running {
             Some(Wait::Retry) if !self.joined.contains(owner) => self.retry_later(id, out),
             None if state == GroupState::OnlinePending
                 && wanted == Wanted::Online
-                && !self.forbidden(id).contains(owner) =>
-            {
-                ()
-            }
+                && !self.forbidden(id).contains(owner) => {}
             None | Some(Wait::Retry) if self.starts_by_itself(id) => self.start_group(id, out),
             None | Some(_) => self.set_state(id, GroupState::Offline, out),
         }

@@ -142,8 +142,13 @@ impl Running {
 
     /// Leader: moves the groups of draining nodes off; what could not be moved stays (1137). The core group goes last.
     pub(crate) fn drain(&mut self, out: &mut Vec<Out>) {
-        let draining: Vec<NodeId> =
-            self.db.nodes.keys().copied().filter(|node| self.is_draining(*node)).collect();
+        let draining: Vec<NodeId> = self
+            .db
+            .nodes
+            .iter()
+            .filter(|(_, entry)| entry.drain == Drain::InProgress)
+            .map(|(node, _)| *node)
+            .collect();
         for node in draining {
             if !self.push_all_off(node, Why::Drain, out) {
                 self.end_drain(node, out);

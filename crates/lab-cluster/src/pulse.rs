@@ -92,7 +92,12 @@ impl Running {
             self.say_again_of(id, local, out);
         }
         self.say_off_again(out);
-        let missing = self.owned.iter().filter(|id| !self.local.contains_key(id));
+        // Both are in order, and mostly alike.
+        let mut here = self.local.keys().peekable();
+        let missing = self.owned.iter().filter(|id| {
+            while here.next_if(|other| other < id).is_some() {}
+            here.peek() != Some(id)
+        });
         let missing: Vec<(GroupId, GroupState)> =
             missing.filter_map(|id| Some((*id, self.state_of(*id)?))).collect();
         for (id, state) in missing {
@@ -114,8 +119,9 @@ impl Running {
     }
 
     fn say_again_of(&mut self, id: GroupId, local: Local, out: &mut Vec<Out>) {
-        let mine = self.owner_of(id) == Some(self.me);
-        match (local, self.state_of(id)) {
+        let group = self.db.groups.get(&id);
+        let mine = group.is_some_and(|group| group.owner == self.me);
+        match (local, group.map(|group| group.state)) {
             (Local::Running, Some(_)) if !mine => {
                 let to = self.me;
                 self.ask(Request::Moved { group: id, to }, out);

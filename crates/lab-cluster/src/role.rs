@@ -132,7 +132,7 @@ impl Owned {
 fn put(set: &mut Set<GroupId>, id: GroupId, belongs: bool) {
     if belongs {
         set.insert(id);
-    } else {
+    } else if set.last() >= Some(&id) {
         set.remove(&id);
     }
 }
@@ -154,8 +154,10 @@ impl Running {
     /// Does what the database says about a group.
     pub(crate) fn drive(&mut self, id: GroupId, out: &mut Vec<Out>) {
         self.drive_group(id, out);
-        self.keep_registered(id, out);
-        self.keep_disks(id, out);
+        if self.db.groups.get(&id).is_some_and(|group| !matches!(group.kind, GroupKind::Vm(..))) {
+            self.keep_registered(id, out);
+            self.keep_disks(id, out);
+        }
     }
 
     fn drive_group(&mut self, id: GroupId, out: &mut Vec<Out>) {

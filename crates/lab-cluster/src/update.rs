@@ -68,7 +68,8 @@ impl Running {
             self.everyone = Derived(self.db.all_nodes());
         }
         self.note_running(change);
-        if let Some(group) = change.group() {
+        let keeps_owner_and_disks = matches!(change, Change::State(..) | Change::Wanted(..));
+        if let Some(group) = change.group().filter(|_| !keeps_owner_and_disks) {
             self.owned.update(&self.db, self.me, group);
         }
     }
@@ -167,6 +168,7 @@ impl Running {
         let Some(before) = std::mem::take(&mut self.unchanged).0 else { return };
         let changes = Batch::new(std::mem::take(&mut self.batch), before, &self.db, self.pending);
         let changes = Arc::new(changes);
+        out.reserve(self.db.nodes.len());
         for to in self.members().without(self.me).iter() {
             let message = Message::Update { after: self.batch_after, changes: Arc::clone(&changes) };
             out.push(Out::Send { to, message });

@@ -20,6 +20,6 @@ pub use id::{
     ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, MigrationId, NetworkId, NicId, NodeId, NodeSet,
     ServiceId, SwitchId, TargetId, VmId,
 };
-pub use name::Name;
+pub use name::{Name, Names};
 pub use shared::Shared;
 pub use votes::Votes;

@@ -99,6 +99,8 @@ impl<V> Map<GroupId, V> {
     pub fn get(&self, id: &GroupId) -> Option<&V> {
         match self.0.get_indexed(self.place(id)) {
             Some((found, value)) if found == id => Some(value),
+            // Most news is of a role that is newer than all that a node has.
+            None if self.0.last()?.0 < id => None,
             Some(_) | None => self.0.get(id),
         }
     }

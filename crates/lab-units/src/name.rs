@@ -29,6 +29,40 @@ impl Name {
     }
 }
 
+/// Names in an order in which one is found quickly among thousands. Neither case nor blanks around a name count; one that
+/// was put in twice has to be taken out twice.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Names(crate::Shared<Vec<Name>>);
+
+impl Names {
+    /// Puts a name in.
+    pub fn insert(&mut self, name: Name) {
+        let (Ok(place) | Err(place)) = self.place(&name);
+        self.0.insert(place, name);
+    }
+
+    /// Takes out one that reads like `name`.
+    pub fn remove(&mut self, name: &Name) {
+        if let Ok(place) = self.place(name) {
+            self.0.remove(place);
+        }
+    }
+
+    /// One that reads like `name`.
+    pub fn like(&self, name: &Name) -> Option<&Name> {
+        self.0.get(self.place(name).ok()?)
+    }
+
+    /// Short ones first, so that numbered names are added at the end.
+    fn place(&self, name: &Name) -> Result<usize, usize> {
+        let name = name.0.trim_ascii();
+        self.0.binary_search_by(|other| {
+            let other = other.0.trim_ascii();
+            other.len().cmp(&name.len()).then_with(|| other.chars().map(small).cmp(name.chars().map(small)))
+        })
+    }
+}
+
 /// The lower case of Western European, Greek and Russian letters. The tables of all Unicode are too large for the page.
 fn small(letter: char) -> u32 {
     let is_capital = matches!(letter, 'A'..='Z' | 'À'..='Ö' | 'Ø'..='Þ' | 'Α'..='Ω' | 'А'..='Я');
@@ -73,6 +107,20 @@ mod tests {
         assert!(Name::from("HV1").is("hv1"));
         assert!(Name::from("BÜRO Ω Я").is("büro ω я"));
         assert!(!Name::from("HV1").is("HV2"));
+    }
+
+    #[test]
+    fn a_name_is_found_among_others_until_the_last_like_it_is_gone() {
+        let mut names = Names::default();
+        for name in ["VM10", "Büro", "vm2", " BÜRO ", "VM1"] {
+            names.insert(name.into());
+        }
+        assert_eq!(names.like(&"VM2 ".into()), Some(&"vm2".into()));
+        assert_eq!(names.like(&"VM3".into()), None);
+        for is_left in [true, false] {
+            names.remove(&"büro".into());
+            assert_eq!(names.like(&"Büro".into()).is_some(), is_left);
+        }
     }
 
     #[test]

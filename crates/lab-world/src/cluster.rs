@@ -380,14 +380,14 @@ impl World {
         }
     }
 
-    /// `said` is what was last said to another node.
+    /// `said` is what was last said to another node, if that was a report.
     fn carry_out(&mut self, host: HostId, out: Out, said: &mut Option<Arc<Message>>, cx: &mut Cx<'_>) {
         let run = self.hosts[host].membership.as_ref().map_or(0, |member| member.run);
         match out {
             Out::Send { to, message } => {
                 let again = said.take().filter(|last| is_same_report(last, &message));
                 let message = again.unwrap_or_else(|| Arc::new(message));
-                *said = Some(Arc::clone(&message));
+                *said = matches!(*message, Message::Report(_)).then(|| Arc::clone(&message));
                 self.send(host, to, message, cx);
             }
             Out::Disk { lun, command } => {

@@ -274,7 +274,10 @@ impl World {
     /// No two groups have the same name, and the two core groups are always there (facts: roles §1).
     pub(crate) fn admit_role_name(&self, name: &Name) -> Result<(), Refusal> {
         let cluster = self.cluster().ok_or(Refusal::NoCluster)?;
-        crate::hardware::admit_name(name, cluster.labels.values().chain([&"Available Storage".into()]))
+        crate::hardware::admit_name(
+            name,
+            cluster.labels.like(name).into_iter().chain([&"Available Storage".into()]),
+        )
     }
 
     pub(crate) fn admit_csv(&self, lun: LunId) -> Result<(), Refusal> {

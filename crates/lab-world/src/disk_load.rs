@@ -13,14 +13,13 @@ impl World {
     }
 
     pub(crate) fn set_disk_load(&mut self, vm: VmId, rate: BitsPerSec, cx: &mut Cx<'_>) {
-        self.vms[vm].disk_load = rate;
+        self.vms.set_disk_load(vm, rate);
         cx.emit(Event::DiskLoadSet { vm, rate });
         self.storage_changed(cx);
     }
 
     /// Guests that do I/O now, with their host.
     pub fn disk_loads(&self) -> Vec<(VmId, HostId)> {
-        let busy = self.vms.iter().filter(|(_, vm)| vm.disk_load.0 > 0);
-        busy.filter_map(|(id, _)| Some((id, *self.running_on(id).first()?))).collect()
+        self.vms.busy().filter_map(|id| Some((id, *self.running_on(id).first()?))).collect()
     }
 }

@@ -89,11 +89,13 @@ impl World {
 
     /// In a view: the clock of an isolation stops.
     pub(crate) fn note_membership(&mut self, host: HostId) {
-        let member = self.hosts.get_mut(host).and_then(|machine| machine.membership.as_mut());
+        let member = self.hosts.get(host).and_then(|machine| machine.membership.as_ref());
         let Some(member) = member.filter(|member| !member.joined || member.isolated.is_some()) else {
             return;
         };
-        if member.service.as_ref().is_some_and(|service| service.phase() == Phase::Member) {
+        if member.service.as_ref().is_some_and(|service| service.phase() == Phase::Member)
+            && let Some(member) = &mut self.hosts[host].membership
+        {
             (member.isolated, member.joined) = (None, true);
         }
     }

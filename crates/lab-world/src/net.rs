@@ -20,6 +20,9 @@ use crate::world::{Cx, World};
 /// Who listens, who is listened to, and where.
 pub(crate) type RouteKey = (HostId, HostId, NetworkId);
 
+/// The networks that a cluster uses, in the order in which it prefers them.
+const USED: [NetworkRole; 2] = [NetworkRole::ClusterOnly, NetworkRole::ClusterAndClient];
+
 /// A host at its end of a network.
 struct End {
     host: HostId,
@@ -71,15 +74,11 @@ impl World {
 
     /// Networks that the cluster uses, those without clients first.
     pub fn cluster_networks(&self) -> impl Iterator<Item = NetworkId> {
-        self.networks_of(self.focus.cluster)
-    }
-
-    fn networks_of(&self, cluster: ClusterId) -> impl Iterator<Item = NetworkId> {
         let of = move |role| {
-            let networks = self.clusters.get(cluster).into_iter().flat_map(|cluster| &cluster.networks);
+            let networks = self.cluster().into_iter().flat_map(|cluster| &cluster.networks);
             networks.filter(move |(_, its)| **its == role).map(|(id, _)| *id)
         };
-        [NetworkRole::ClusterOnly, NetworkRole::ClusterAndClient].into_iter().flat_map(of)
+        USED.into_iter().flat_map(of)
     }
 
     pub(crate) fn admit_cut_network(
@@ -321,11 +320,13 @@ impl World {
 
     /// The service tells the network driver what its copy of the database says about heartbeats.
     pub(crate) fn tell_driver(&mut self, host: HostId, cx: &mut Cx<'_>) {
-        let member = self.hosts.get_mut(host).and_then(|machine| machine.membership.as_mut());
+        let member = self.hosts.get(host).and_then(|machine| machine.membership.as_ref());
         let Some(member) = member else { return };
         let Some(database) = member.service.as_ref().and_then(|service| service.database()) else { return };
         let told = (database.heartbeats(), database.domains.in_other_sites(member.node));
-        if (member.heartbeats, member.remote) != told {
+        if (member.heartbeats, member.remote) != told
+            && let Some(member) = &mut self.hosts[host].membership
+        {
             (member.heartbeats, member.remote) = told;
             self.routes_of_changed(&[host], cx);
         }
@@ -395,7 +396,16 @@ impl World {
 
     /// A network on which `from` reaches `to` now, cluster-only networks first.
     pub(crate) fn working_network(&self, from: HostId, to: HostId) -> Option<NetworkId> {
-        self.networks_of(self.cluster_of(from)?).find(|network| self.path(from, to, *network))
+        // Asked twice for every message: plain loops are cheaper than `cluster_networks`.
+        let networks = &self.clusters.get(self.cluster_of(from)?)?.networks;
+        for role in USED {
+            for (network, its) in networks {
+                if *its == role && self.path(from, to, *network) {
+                    return Some(*network);
+                }
+            }
+        }
+        None
     }
 }
 

@@ -274,10 +274,12 @@ impl World {
 
     /// True if a host does all its I/O for a VM: for its files and for the disks that are its own.
     pub(crate) fn reaches_disks(&self, host: HostId, vm: VmId) -> bool {
-        let guest = &self.vms[vm];
-        !self.starves(vm)
-            && self.reaches_home(host, guest.home)
-            && guest.pass_through.iter().all(|disk| self.may_write(host, disk.lun))
+        self.reaches_home(host, self.vms[vm].home) && self.disks_take_writes(host, vm)
+    }
+
+    /// The same for a VM whose files `host` is known to reach.
+    pub(crate) fn disks_take_writes(&self, host: HostId, vm: VmId) -> bool {
+        !self.starves(vm) && self.vms[vm].pass_through.iter().all(|disk| self.may_write(host, disk.lun))
     }
 
     /// The number by which a VM on this host knows its pass-through disk.

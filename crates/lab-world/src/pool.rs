@@ -21,13 +21,12 @@ impl World {
     /// answer is assumed (facts: storage §2: unsourced).
     pub(crate) fn starves(&self, vm: VmId) -> bool {
         let guest = &self.vms[vm];
-        let home = self.lun_of(guest);
         let full = |lun: LunId| {
             let disk = &self.luns[lun];
             disk.thin && disk.allocated < disk.size && self.pool_free(disk.array) == Bytes::ZERO
         };
         guest.disk_load.0 > 0
-            && home.into_iter().chain(guest.pass_through.iter().map(|disk| disk.lun)).any(full)
+            && self.lun_of(guest).into_iter().chain(guest.pass_through.iter().map(|disk| disk.lun)).any(full)
     }
 
     /// So many bytes of a LUN have been written in all. What the pool does not have cannot be written: false then.

@@ -72,17 +72,15 @@ impl World {
 
     /// Lets an input wait if the service does not take it now.
     pub(crate) fn hold(&mut self, host: HostId, input: Input, cx: &mut Cx<'_>) -> Option<Input> {
-        let reaction = self.reaction(host);
-        let member = self.hosts.get_mut(host).and_then(|machine| machine.membership.as_mut())?;
-        let run = member.run;
-        match reaction {
+        let run = self.hosts.get(host)?.membership.as_ref()?.run;
+        match self.reaction(host) {
             Reaction::AtOnce => return Some(input),
             Reaction::After(delay) => {
                 cx.after(delay, Due::React { host, run });
             }
             Reaction::Never => (),
         }
-        member.held.push_back(input);
+        self.hosts[host].membership.as_mut()?.held.push_back(input);
         None
     }
 

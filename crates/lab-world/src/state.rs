@@ -664,7 +664,7 @@ pub struct ClusterInfo {
     /// The networks ticked for live migration, in order; empty: the cluster's own choice.
     pub migration_networks: Vec<NetworkId>,
     /// The name of each group.
-    pub labels: Shared<Map<GroupId, Name>>,
+    pub labels: Shared<crate::Labels>,
     /// The name of each clustered disk: `Cluster Disk 1` and so on.
     pub disks: Map<LunId, Name>,
     /// The disks of each VM as of the last refresh of its configuration.

@@ -64,6 +64,11 @@ impl World {
 
     pub(crate) fn share_out(&mut self, cx: &mut Cx<'_>) {
         self.shares_due = false;
+        let copies =
+            self.migrations.values().rev().any(|migration| migration.state == MigrationState::Running);
+        if !copies && self.transfers.is_empty() && self.vms.busy().next().is_none() {
+            return;
+        }
         let Flows { senders, flows, capacities } = self.flows();
         let rates = max_min(&flows, &capacities);
         let mut rates = rates.into_iter();

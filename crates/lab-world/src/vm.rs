@@ -88,7 +88,7 @@ impl World {
 
     pub(crate) fn admit_vm(&self, spec: &VmSpec) -> Result<(), Refusal> {
         let host = self.admit_has_feature(spec.host, Feature::HyperV)?;
-        admit_name(&spec.name, self.vms.values().map(|vm| &vm.name))?;
+        admit_name(&spec.name, self.vms.name_like(&spec.name).into_iter())?;
         admit_range(self.vms.len(), 0, MAX_VMS - 1, Quantity::Count)?;
         admit_range(spec.memory, Bytes::mib(32), MAX_MEMORY, Quantity::VmMemory)?;
         if let Some(size) = spec.vhd {

@@ -18,7 +18,7 @@ impl World {
     pub(crate) fn storage_changed(&mut self, cx: &mut Cx<'_>) {
         self.storage_changes += 1;
         self.tell_paths(cx);
-        self.disks_changed(|_| true, cx);
+        self.disks_changed(&|_| true, cx);
     }
 
     /// The same if no path has changed, only who may write to a LUN or coordinates the volume on it. Whole clusters
@@ -26,7 +26,7 @@ impl World {
     pub(crate) fn access_changed(&mut self, lun: LunId, cx: &mut Cx<'_>) {
         let csv = self.csvs.iter().find(|(_, csv)| csv.lun == lun).map(|(id, _)| id);
         let lies_there = |home| home == VmHome::Lun(lun) || csv.is_some_and(|csv| home == VmHome::Csv(csv));
-        self.disks_changed(|vm| lies_there(vm.home) || vm.uses(lun), cx);
+        self.disks_changed(&|vm| lies_there(vm.home) || vm.uses(lun), cx);
     }
 
     /// A coordinator is in another view: it carries the I/O of its members, and of nobody else.
@@ -38,24 +38,30 @@ impl World {
             .map(|(id, _)| id)
             .collect();
         if !carried.is_empty() {
-            self.disks_changed(|vm| matches!(vm.home, VmHome::Csv(csv) if carried.contains(&csv)), cx);
+            self.disks_changed(&|vm| matches!(vm.home, VmHome::Csv(csv) if carried.contains(&csv)), cx);
         }
     }
 
-    fn disks_changed(&mut self, concerns: impl Fn(&Vm) -> bool, cx: &mut Cx<'_>) {
+    fn disks_changed(&mut self, concerns: &dyn Fn(&Vm) -> bool, cx: &mut Cx<'_>) {
         // Guests reach their shared virtual disks through their hosts.
         self.storage_changes += u64::from(!self.vhds.is_empty());
-        let changed: Vec<(HostId, VmId, bool)> = self
-            .hosts
-            .iter()
-            .flat_map(|(host, machine)| {
-                machine.instances.iter().map(move |(vm, instance)| (host, *vm, *instance))
-            })
-            .filter(|(_, vm, instance)| instance.state.uses_disks() && concerns(&self.vms[*vm]))
-            .map(|(host, vm, instance)| (host, vm, instance, self.reaches_disks(host, vm)))
-            .filter(|(_, _, instance, reached)| instance.waiting.is_some() == *reached)
-            .map(|(host, vm, _, reached)| (host, vm, reached))
-            .collect();
+        let mut changed = Vec::new();
+        for (host, machine) in self.hosts.iter() {
+            // Neighbours mostly lie on the same volume.
+            let mut last = None;
+            for (&id, instance) in machine.instances.iter().filter(|(_, it)| it.state.uses_disks()) {
+                let vm = &self.vms[id];
+                if !concerns(vm) {
+                    continue;
+                }
+                last = last.filter(|(home, _)| *home == vm.home);
+                let (_, at_home) = *last.get_or_insert_with(|| (vm.home, self.reaches_home(host, vm.home)));
+                let reached = at_home && self.disks_take_writes(host, id);
+                if instance.waiting.is_some() == reached {
+                    changed.push((host, id, reached));
+                }
+            }
+        }
         for (host, vm, reached) in changed {
             if reached {
                 self.disks_are_back(vm, host, cx);

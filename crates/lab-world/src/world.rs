@@ -21,7 +21,7 @@ use crate::refusal::Refusal;
 use crate::route::Route;
 use crate::service::{Service, ServiceSpec};
 use crate::state::{
-    Array, ClusterInfo, Csv, Lun, Migrations, Network, Target, Transfer, ValidationReport, Vm, WitnessShare,
+    Array, ClusterInfo, Csv, Lun, Migrations, Network, Target, Transfer, ValidationReport, WitnessShare,
 };
 use crate::upkeep::UpkeepDue;
 
@@ -46,7 +46,7 @@ pub struct World {
     /// iSCSI targets.
     pub targets: Arena<TargetId, Target>,
     /// Virtual machines.
-    pub vms: Arena<VmId, Vm>,
+    pub vms: crate::Vms,
     /// Cluster Shared Volumes.
     pub csvs: Arena<CsvId, Csv>,
     /// Virtual disks for guests to share.
@@ -127,7 +127,7 @@ impl World {
             arrays: Arena::default(),
             luns: Arena::default(),
             targets: Arena::default(),
-            vms: Arena::default(),
+            vms: crate::Vms::default(),
             csvs: Arena::default(),
             migrations: Arena::default(),
             transfers: Map::new(),

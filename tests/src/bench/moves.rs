@@ -211,7 +211,7 @@ fn fill(run: &mut Engine<World>, vms_per_node: u32, memory: Bytes) {
                 switch: Some("Public Virtual Network".into()),
             }),
         );
-        let vm = run.model().vms.iter().last().expect("it was just made").0;
+        let vm = run.model().vms.ids().next_back().expect("it was just made");
         give(run, Command::AddVmRole(vm));
         let group = run.model().vms[vm].group.expect("it is a role");
         wait(run, SimDuration::from_millis(10));

@@ -23,9 +23,7 @@ impl World {
             SetChange::Provider(Some(provider)) => {
                 admit_provider(named(sets, name)?, named(sets, provider)?)?
             }
-            SetChange::Delete | SetChange::Remove(_) | SetChange::Provider(None) | SetChange::Startup(_) => {
-                ()
-            }
+            SetChange::Delete | SetChange::Remove(_) | SetChange::Provider(None) | SetChange::Startup(_) => {}
         }
         named(sets, name)?;
         let mut after = sets.clone();
