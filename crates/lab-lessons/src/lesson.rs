@@ -5,10 +5,11 @@ use std::fmt;
 use lab_units::Era;
 
 /// The panels that a lesson can open.
-pub const PANELS: [&str; 13] = [
+pub const PANELS: [&str; 14] = [
     "datacenter",
     "migration",
     "lists",
+    "placement",
     "storage",
     "quorum",
     "availability",
