@@ -1,0 +1,3 @@
+//! Arguments to parameters.
+
+pub mod signature;

@@ -1,0 +1,5 @@
+//! Cmdlets for files, CSV, JSON and HTML.
+
+use super::Cmdlet;
+
+pub(super) const ALL: &[&Cmdlet] = &[];

@@ -1,0 +1,5 @@
+//! Cmdlets that reach into the interpreter: blocks, variables, streams, help.
+
+use super::Cmdlet;
+
+pub(super) const ALL: &[&Cmdlet] = &[];

@@ -1,0 +1,96 @@
+//! Cmdlets. One description gives a cmdlet its binding, help, completion and tested examples.
+
+mod data;
+mod invocation;
+mod language;
+mod objects;
+mod text;
+
+pub use invocation::{Invocation, Phase};
+
+use crate::bind::signature::Param;
+use crate::error::ErrorRecord;
+use crate::eval::Task;
+
+/// The cmdlets of PowerShell itself.
+pub fn built_in() -> Vec<&'static Cmdlet> {
+    [language::ALL, objects::ALL, data::ALL, text::ALL].concat()
+}
+
+/// How a cmdlet meets the pipeline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Input {
+    /// It takes nothing from the pipeline.
+    None,
+    /// It runs once for each object, bound to its pipeline parameters.
+    Each,
+    /// It runs once with all objects.
+    All,
+    /// Like `Each`, and it also runs before the first object and after the last: see [`Invocation::phase`].
+    Stream,
+}
+
+/// A script and what it prints; run as a test.
+#[derive(Clone, Copy, Debug)]
+pub struct Example {
+    /// Console lines.
+    pub script: &'static str,
+    /// What they print, lines joined by line ends.
+    pub output: &'static str,
+}
+
+/// A command of the console, as data.
+#[derive(Debug)]
+pub struct Cmdlet<R: ?Sized = dyn Body> {
+    /// Verb and noun.
+    pub name: &'static str,
+    /// Short names.
+    pub aliases: &'static [&'static str],
+    /// One sentence.
+    pub synopsis: &'static str,
+    /// Its own parameters.
+    pub signature: &'static [Param],
+    /// How it meets the pipeline.
+    pub input: Input,
+    /// Changes the lab: it takes -WhatIf, and a read-only check may not call it.
+    pub changes: bool,
+    /// Shown by Get-Help, run by the tests.
+    pub examples: &'static [Example],
+    /// What it does.
+    pub run: R,
+}
+
+impl<R: ?Sized> Cmdlet<R> {
+    /// The part before the dash.
+    pub fn verb(&self) -> &'static str {
+        self.name.split_once('-').map_or(self.name, |(verb, _)| verb)
+    }
+
+    /// The part after the dash.
+    pub fn noun(&self) -> &'static str {
+        self.name.split_once('-').map_or("", |(_, noun)| noun)
+    }
+}
+
+/// What a cmdlet does. A host wraps the invocation to give its own cmdlets more.
+pub trait Body: Sync {
+    /// Starts one run.
+    fn start<'r>(&'r self, run: &'r mut Invocation<'_>) -> Task<'r>;
+}
+
+/// The body of a built-in cmdlet.
+pub enum Run {
+    /// It finishes at once.
+    Now(fn(&mut Invocation<'_>) -> Result<(), ErrorRecord>),
+    /// It runs script code, which may be suspended: `Run::Waits(|run| Box::pin(sort(run)))`.
+    Waits(for<'r> fn(&'r mut Invocation<'_>) -> Task<'r>),
+}
+
+impl Body for Run {
+    fn start<'r>(&'r self, run: &'r mut Invocation<'_>) -> Task<'r> {
+        match self {
+            Run::Now(body) => Box::pin(std::future::ready(body(run).map_err(Into::into))),
+            Run::Waits(body) => body(run),
+        }
+    }
+}

@@ -1,0 +1,5 @@
+//! Cmdlets for text, dates and random numbers.
+
+use super::Cmdlet;
+
+pub(super) const ALL: &[&Cmdlet] = &[];

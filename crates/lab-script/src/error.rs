@@ -1,0 +1,214 @@
+//! What went wrong, where, and what to do about it.
+
+use std::borrow::Cow;
+use std::fmt;
+use std::rc::Rc;
+
+use crate::lex::Span;
+use crate::value::Value;
+
+/// The kind of trouble, in PowerShell's words.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Category {
+    /// The text is not in the language.
+    ParserError,
+    /// A command, parameter or thing of that name does not exist.
+    ObjectNotFound,
+    /// One may not.
+    PermissionDenied,
+    /// A value does not fit where it stands.
+    InvalidArgument,
+    /// The thing cannot be done now.
+    InvalidOperation,
+    /// A value has the wrong type.
+    InvalidType,
+    /// A limit of the console was reached.
+    LimitsExceeded,
+    /// A script said so itself.
+    NotSpecified,
+}
+
+impl fmt::Display for Category {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Debug::fmt(self, f)
+    }
+}
+
+/// What an error puts an end to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ends {
+    /// Nothing: who was asked has refused, and the next object in the pipeline has its turn.
+    Nothing,
+    /// The statement in which it happened; the next one runs.
+    Statement,
+    /// The script: its text is not in the language, a limit was reached, or `-ErrorAction Stop` said so.
+    Script,
+}
+
+/// One error as the console shows it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ErrorRecord {
+    /// What is so, in one or two sentences.
+    pub message: String,
+    /// The kind of trouble.
+    pub category: Category,
+    /// Fully qualified id: stable, for tests and checks.
+    pub id: Cow<'static, str>,
+    /// Where in the source it happened, when known.
+    pub span: Option<Span>,
+    /// What to do about it.
+    pub hint: Option<String>,
+    /// The row of the fact base the refusal comes from.
+    pub rule: Option<Cow<'static, str>>,
+    /// What does not go on after it.
+    pub ends: Ends,
+    /// What `catch` sees; `None` for a plain RuntimeException.
+    pub thrown: Option<Rc<Thrown>>,
+}
+
+/// The .NET side of an error.
+#[derive(Clone, Debug, Default)]
+pub struct Thrown {
+    /// `$_.Exception`.
+    pub exception: Value,
+    /// `$_.TargetObject`.
+    pub target: Value,
+}
+
+impl PartialEq for Thrown {
+    fn eq(&self, other: &Self) -> bool {
+        self.exception.type_name() == other.exception.type_name()
+    }
+}
+
+impl ErrorRecord {
+    /// Gives it an exception of this .NET type. An exception that it had becomes the inner one.
+    pub fn exception(mut self, type_name: &'static str) -> Self {
+        let Thrown { exception: inner, target } = self.thrown.as_deref().cloned().unwrap_or_default();
+        let exception = crate::dotnet::exception(type_name, &self.message, inner);
+        self.thrown = Some(Rc::new(Thrown { exception, target }));
+        self
+    }
+
+    /// A mistake in the script itself: the statement ends here.
+    pub fn mistake(category: Category, id: impl Into<Cow<'static, str>>, message: impl Into<String>) -> Self {
+        let ends = match category {
+            Category::ParserError | Category::LimitsExceeded => Ends::Script,
+            _ => Ends::Statement,
+        };
+        ErrorRecord {
+            message: message.into(),
+            category,
+            id: id.into(),
+            span: None,
+            hint: None,
+            rule: None,
+            ends,
+            thrown: None,
+        }
+    }
+
+    /// A refusal by the thing asked: it is shown and everything goes on, as in PowerShell.
+    pub fn refusal(category: Category, id: impl Into<Cow<'static, str>>, message: impl Into<String>) -> Self {
+        Self::mistake(category, id, message).ending(Ends::Nothing)
+    }
+
+    /// The text is not in the language.
+    pub(crate) fn syntax(id: &'static str, span: Span, message: impl Into<String>) -> Self {
+        Self::mistake(Category::ParserError, id, message).at(span)
+    }
+
+    /// A construct PowerShell has and this console has not.
+    pub(crate) fn outside(what: &str, span: Span) -> Self {
+        Self::syntax("OutsideSubset", span, format!("{what} is outside the language of this console."))
+    }
+
+    /// A value of the wrong type.
+    pub(crate) fn wrong_type(id: &'static str, message: impl Into<String>) -> Self {
+        Self::mistake(Category::InvalidType, id, message)
+    }
+
+    /// Adds the place; an inner place already known stays.
+    #[must_use]
+    pub fn at(mut self, span: Span) -> Self {
+        self.span.get_or_insert(span);
+        self
+    }
+
+    /// Says what it ends.
+    #[must_use]
+    pub fn ending(self, ends: Ends) -> Self {
+        ErrorRecord { ends, ..self }
+    }
+
+    /// Adds what to do about it.
+    #[must_use]
+    pub fn hint(mut self, hint: impl Into<String>) -> Self {
+        self.hint = Some(hint.into());
+        self
+    }
+
+    /// Adds the row of the fact base.
+    #[must_use]
+    pub fn rule(mut self, rule: impl Into<Cow<'static, str>>) -> Self {
+        self.rule = Some(rule.into());
+        self
+    }
+
+    /// What the row of the fact base tells an administrator: the event or error code of Windows, and where the lab is
+    /// simpler.
+    pub fn in_windows(&self) -> Vec<String> {
+        let rule = self.rule.as_deref().unwrap_or_default();
+        rule.split([',', ';']).filter_map(|part| told(part.trim())).collect()
+    }
+
+    /// The text ended in the middle of something: a console may ask for another line.
+    pub fn wants_more(&self) -> bool {
+        self.id == INCOMPLETE
+    }
+}
+
+fn told(part: &str) -> Option<String> {
+    let is_event = part.len() >= 4 && part.bytes().all(|byte| byte.is_ascii_digit());
+    let about_the_lab = part.strip_prefix("that ");
+    let ends_in = |words: &str| about_the_lab.and_then(|text| text.strip_suffix(words));
+    if part.starts_with("0x") {
+        Some(format!("Windows reports the error {part}."))
+    } else if is_event {
+        Some(format!("Windows logs event {part}."))
+    } else if let Some(text) = ends_in(" is assumed") {
+        Some(format!("The lab assumes that {text}."))
+    } else {
+        ends_in(" is a simplification").map(|text| format!("The lab simplifies: {text}."))
+    }
+}
+
+/// Id of the errors that another line could mend.
+pub(crate) const INCOMPLETE: &str = "IncompleteInput";
+
+impl fmt::Display for ErrorRecord {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message)
+    }
+}
+
+impl std::error::Error for ErrorRecord {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn of_a_rule_only_what_an_administrator_knows_is_told() {
+        let told = |rule: &'static str| {
+            ErrorRecord::refusal(Category::InvalidOperation, "X", "No.").rule(rule).in_windows().join(" ")
+        };
+        assert_eq!(told("S1-36, facts: quorum §4"), "");
+        assert_eq!(told("facts: migration §7, 21502"), "Windows logs event 21502.");
+        assert_eq!(told("facts: migration §7, 0x80071398"), "Windows reports the error 0x80071398.");
+        assert_eq!(
+            told("facts: membership §2; that the last one stays is assumed"),
+            "The lab assumes that the last one stays."
+        );
+    }
+}

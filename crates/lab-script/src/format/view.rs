@@ -1,0 +1,112 @@
+//! How objects of a type are shown by default, and what else is known of the type.
+
+use crate::value::{Value, same_name};
+
+/// Table or list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Shape {
+    /// A row for each object.
+    Table,
+    /// A line for each property.
+    List,
+    /// A table of all properties, however many there are.
+    Wide,
+}
+
+/// A column or line of a view.
+#[derive(Debug)]
+pub struct Column {
+    /// Its heading.
+    pub title: &'static str,
+    /// The property that it shows.
+    pub property: &'static str,
+    /// Turns the property's value (second) of an object (first) into what is shown.
+    pub show: fn(&Value, Value) -> Value,
+}
+
+impl Column {
+    /// What the column shows of an object.
+    pub fn of(&self, item: &Value) -> Value {
+        (self.show)(item, item.member(self.property))
+    }
+
+    /// Shows the property in another form.
+    pub const fn shown(self, show: fn(&Value, Value) -> Value) -> Column {
+        Column { show, ..self }
+    }
+}
+
+/// What is known of a type of object.
+#[derive(Debug)]
+pub struct View {
+    /// The name of the type.
+    pub name: &'static str,
+    /// In a sentence: `a cluster node`.
+    pub what: &'static str,
+    /// Table or list.
+    pub shape: Shape,
+    /// What is shown by default; all properties if empty.
+    pub columns: &'static [Column],
+    /// Other names of properties, each with the property it means.
+    pub aliases: &'static [(&'static str, &'static str)],
+    /// Properties that the real object has and its model lacks, and why.
+    pub gaps: &'static [(&'static [&'static str], &'static str)],
+}
+
+impl View {
+    /// A view without aliases or gaps.
+    pub const fn new(
+        name: &'static str,
+        what: &'static str,
+        shape: Shape,
+        columns: &'static [Column],
+    ) -> View {
+        View { name, what, shape, columns, aliases: &[], gaps: &[] }
+    }
+
+    /// Adds other names of properties.
+    pub const fn aliases(self, aliases: &'static [(&'static str, &'static str)]) -> View {
+        View { aliases, ..self }
+    }
+
+    /// Adds the properties that are not modelled.
+    pub const fn gaps(self, gaps: &'static [(&'static [&'static str], &'static str)]) -> View {
+        View { gaps, ..self }
+    }
+
+    /// The property that another name means.
+    pub fn alias(&self, name: &str) -> Option<&'static str> {
+        self.aliases.iter().find(|(alias, _)| same_name(alias, name)).map(|(_, property)| *property)
+    }
+
+    /// Why a property is not modelled.
+    pub fn gap(&self, name: &str) -> Option<&'static str> {
+        let found = self.gaps.iter().find(|(names, _)| names.iter().any(|known| same_name(known, name)));
+        found.map(|(_, why)| *why)
+    }
+}
+
+/// A type that is shown as a table.
+pub const fn table(name: &'static str, what: &'static str, columns: &'static [Column]) -> View {
+    View::new(name, what, Shape::Table, columns)
+}
+
+/// A type that is shown as a list.
+pub const fn list(name: &'static str, what: &'static str, columns: &'static [Column]) -> View {
+    View::new(name, what, Shape::List, columns)
+}
+
+/// A type that is shown by its own properties.
+pub const fn plain(name: &'static str, what: &'static str) -> View {
+    table(name, what, &[])
+}
+
+/// A column named after its property.
+pub const fn same(name: &'static str) -> Column {
+    titled(name, name)
+}
+
+/// A column with a title of its own.
+pub const fn titled(title: &'static str, property: &'static str) -> Column {
+    Column { title, property, show: |_, value| value }
+}

@@ -1,0 +1,25 @@
+//! An interpreter of PowerShell that knows no cluster. A [`Host`] adds its own cmdlets, its clock and its objects.
+//!
+//! A script can be suspended anywhere, and cannot hang or exhaust the stack: steps, depth and sizes are limited.
+
+pub mod bind;
+pub mod cmdlet;
+pub mod dotnet;
+pub mod error;
+pub mod eval;
+pub mod files;
+pub mod format;
+pub mod help;
+mod json;
+pub mod lex;
+pub mod meter;
+pub mod ops;
+pub mod parse;
+pub mod suggest;
+pub mod transcript;
+pub mod value;
+
+pub use error::{Category, Ends, ErrorRecord};
+pub use lex::Span;
+pub use transcript::Item;
+pub use value::{DateTime, Object, TimeSpan, Value, Word};

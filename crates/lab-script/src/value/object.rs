@@ -1,0 +1,150 @@
+//! Objects: ordered properties, a type name, and perhaps a handle to a live thing.
+
+use std::any::Any;
+use std::borrow::Cow;
+use std::rc::Rc;
+
+use super::{Value, same_name};
+use crate::format::view::View;
+
+/// A named value of an object.
+#[derive(Clone, Debug)]
+pub struct Property {
+    /// As shown in headers.
+    pub name: Cow<'static, str>,
+    /// What it holds.
+    pub value: Value,
+    /// What the value means.
+    pub kind: Member,
+}
+
+/// The kinds of members that Add-Member adds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Member {
+    /// The value itself.
+    Note,
+    /// The name of another property.
+    Alias,
+    /// A block that computes the value from `$this`.
+    Script,
+}
+
+/// Something with named properties.
+#[derive(Clone, Debug, Default)]
+pub struct Object {
+    type_name: Cow<'static, str>,
+    pub(crate) properties: Vec<Property>,
+    /// Script methods by name.
+    pub(crate) methods: Vec<(Rc<str>, Value)>,
+    /// The classes of a script from which its own class derives.
+    pub(crate) bases: Vec<Rc<str>>,
+    /// Properties that only other versions have: they are blank.
+    absent: Vec<&'static str>,
+    handle: Option<Rc<dyn Any>>,
+    /// What `"$object"` gives, unless that is its name or its properties.
+    pub(crate) text: Option<Rc<str>>,
+    /// How it is shown by default.
+    pub view: Option<&'static View>,
+    /// It models a real object that may have more properties, so reading an unknown one is reported.
+    pub is_model: bool,
+    /// Only its name is here; the host supplies the rest on demand.
+    pub is_brief: bool,
+}
+
+/// Type name of objects made by scripts.
+pub(crate) const CUSTOM: &str = "System.Management.Automation.PSCustomObject";
+
+impl Object {
+    /// An object without properties.
+    pub fn new(type_name: impl Into<Cow<'static, str>>) -> Object {
+        Object { type_name: type_name.into(), ..Object::default() }
+    }
+
+    /// One made by a script.
+    pub fn custom() -> Object {
+        Object::new(CUSTOM)
+    }
+
+    /// A live thing that another one names: its owner, its cluster. It shows as its name.
+    pub fn brief(type_name: &'static str, name: &str, handle: impl Any) -> Object {
+        Object { is_brief: true, ..Object::new(type_name).with("Name", name).live(handle) }
+    }
+
+    /// Adds or replaces a property.
+    pub fn with(mut self, name: impl Into<Cow<'static, str>>, value: impl Into<Value>) -> Object {
+        self.set(name.into(), value.into());
+        self
+    }
+
+    /// Adds a property that only some versions have.
+    pub fn with_if(mut self, has: bool, name: &'static str, value: impl Into<Value>) -> Object {
+        if has {
+            return self.with(name, value);
+        }
+        self.absent.push(name);
+        self
+    }
+
+    /// Ties it to the thing that it stands for.
+    pub fn live(self, handle: impl Any) -> Object {
+        Object { handle: Some(Rc::new(handle)), ..self }
+    }
+
+    /// Sets what `"$object"` gives.
+    pub fn shown_as(self, text: impl Into<Rc<str>>) -> Object {
+        Object { text: Some(text.into()), ..self }
+    }
+
+    /// Sets its default view.
+    pub fn viewed(self, view: &'static View) -> Object {
+        Object { view: Some(view), ..self }
+    }
+
+    /// Adds or replaces a property.
+    pub fn set(&mut self, name: Cow<'static, str>, value: Value) {
+        match self.properties.iter_mut().find(|p| same_name(&p.name, &name)) {
+            Some(property) => (property.value, property.kind) = (value, Member::Note),
+            None => self.properties.push(Property { name, value, kind: Member::Note }),
+        }
+    }
+
+    /// The name of its type.
+    pub fn type_name(&self) -> &str {
+        &self.type_name
+    }
+
+    /// Whether a script made it.
+    pub fn is_custom(&self) -> bool {
+        self.type_name == CUSTOM
+    }
+
+    /// The thing that it stands for, if that is a `T`.
+    pub fn handle<T: Any>(&self) -> Option<&T> {
+        self.handle.as_deref()?.downcast_ref()
+    }
+
+    /// All properties in order.
+    pub fn properties(&self) -> &[Property] {
+        &self.properties
+    }
+
+    /// The property with this name or alias, in any case.
+    pub fn find(&self, name: &str) -> Option<&Property> {
+        let named = |name: &str| self.properties.iter().find(|p| same_name(&p.name, name));
+        match named(name) {
+            Some(alias) if alias.kind == Member::Alias => named(alias.value.as_str()?),
+            None => named(self.view?.alias(name)?),
+            found => found,
+        }
+    }
+
+    /// The value of a property.
+    pub fn get(&self, name: &str) -> Option<&Value> {
+        self.find(name).map(|property| &property.value)
+    }
+
+    /// Whether other versions have this property.
+    pub fn is_absent(&self, name: &str) -> bool {
+        self.absent.iter().any(|absent| same_name(absent, name))
+    }
+}
