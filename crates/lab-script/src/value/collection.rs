@@ -12,12 +12,14 @@ pub struct List {
     pub items: Vec<Value>,
     /// Its type; `None` for `Object[]`.
     pub of: Option<Type>,
+    /// The items of a set once more, as keys, to find them quickly.
+    pub(crate) keys: Option<Box<Map>>,
 }
 
 impl List {
     /// An `Object[]`.
     pub fn array(items: Vec<Value>) -> List {
-        List { items, of: None }
+        List { items, of: None, keys: None }
     }
 }
 
@@ -26,21 +28,18 @@ impl List {
 pub struct Map {
     entries: Vec<(Value, Value)>,
     index: BTreeMap<Key, usize>,
+    /// Its type; `None` for a Hashtable.
+    pub(crate) of: Option<Type>,
+    /// Whether keys of different case differ, as in a Dictionary.
+    pub(crate) minds_case: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
     Int(i64),
     Text(String),
-}
-
-impl Key {
-    fn of(value: &Value) -> Key {
-        match value {
-            Value::Int(i) => Key::Int(*i),
-            other => Key::Text(other.to_string().to_lowercase()),
-        }
-    }
+    Reference(usize),
+    Other(String),
 }
 
 impl Map {
@@ -49,24 +48,69 @@ impl Map {
         Map::default()
     }
 
+    /// An empty `[ordered]` one.
+    pub fn ordered() -> Map {
+        Map { of: Some(Type::known("ordered")), ..Map::default() }
+    }
+
     /// Keys and values in order.
     pub fn entries(&self) -> &[(Value, Value)] {
         &self.entries
     }
 
+    fn key(&self, value: &Value) -> Key {
+        let text = |text: &str| Key::Text(if self.minds_case { text.to_string() } else { text.to_lowercase() });
+        match value {
+            Value::Int(number) | Value::Whole(_, number) => Key::Int(*number),
+            Value::Str(name) => text(name),
+            Value::List(list) => Key::Reference(list.identity()),
+            Value::Map(map) => Key::Reference(map.identity()),
+            Value::Object(object) if !object.borrow().goes_by_name() => Key::Reference(object.identity()),
+            // What the host gives is found by its name as well.
+            Value::Object(_) | Value::Word(_) => text(&value.to_string()),
+            Value::Date(_) | Value::Float(_) | Value::Char(_) => Key::Other(format!("{value:?}")),
+            other => Key::Other(other.to_string()),
+        }
+    }
+
+    /// Where a key is among the entries.
+    pub(crate) fn place(&self, key: &Value) -> Option<usize> {
+        self.index.get(&self.key(key)).copied()
+    }
+
     /// The value of a key.
     pub fn get(&self, key: &Value) -> Option<&Value> {
-        self.index.get(&Key::of(key)).map(|at| &self.entries[*at].1)
+        self.place(key).map(|at| &self.entries[at].1)
     }
 
     /// Sets a key; a known one keeps its place.
     pub fn set(&mut self, key: Value, value: Value) {
-        match self.index.get(&Key::of(&key)) {
-            Some(at) => self.entries[*at].1 = value,
-            None => {
-                self.index.insert(Key::of(&key), self.entries.len());
-                self.entries.push((key, value));
-            }
+        self.set_at(self.entries.len(), key, value);
+    }
+
+    /// Sets a key; a new one goes to this place.
+    pub(crate) fn set_at(&mut self, at: usize, key: Value, value: Value) {
+        let folded = self.key(&key);
+        if let Some(known) = self.index.get(&folded) {
+            self.entries[*known].1 = value;
+            return;
         }
+        if at < self.entries.len() {
+            self.index.values_mut().filter(|later| **later >= at).for_each(|later| *later += 1);
+        }
+        self.index.insert(folded, at);
+        self.entries.insert(at, (key, value));
+    }
+
+    /// Takes a key out and gives its value.
+    pub fn remove(&mut self, key: &Value) -> Option<Value> {
+        let at = self.index.remove(&self.key(key))?;
+        self.index.values_mut().filter(|later| **later > at).for_each(|later| *later -= 1);
+        Some(self.entries.remove(at).1)
+    }
+
+    /// An empty one of the same kind.
+    pub(crate) fn emptied(&self) -> Map {
+        Map { of: self.of.clone(), minds_case: self.minds_case, ..Map::default() }
     }
 }

@@ -8,6 +8,7 @@ mod object;
 mod shared;
 mod show;
 mod timespan;
+mod width;
 mod word;
 
 use std::borrow::Cow;
@@ -19,7 +20,10 @@ pub use object::{Member, Object, Property};
 pub use shared::Shared;
 pub use show::{short_text, shown_bytes};
 pub use timespan::TimeSpan;
+pub use width::Width;
 pub use word::{Word, Words};
+pub(crate) use word::Enumeration;
+pub(crate) use show::flat_text;
 
 use crate::dotnet::{self, Native, Type};
 use crate::eval::Code;
@@ -36,6 +40,14 @@ pub enum Value {
     Int(i64),
     /// A Double.
     Float(f64),
+    /// A whole number of another type than `Int` would have. See [`Value::whole`] and [`Width::value`].
+    Whole(Width, i64),
+    /// A Single.
+    Single(f32),
+    /// A Decimal.
+    Decimal(rust_decimal::Decimal),
+    /// The value of a `[switch]`.
+    Switch(bool),
     /// One character.
     Char(char),
     /// Text.
@@ -59,6 +71,8 @@ pub enum Value {
     /// Any other object of .NET: a version, a regular expression, a stopwatch.
     Native(Rc<dyn Native>),
 }
+
+const _: () = assert!(size_of::<Value>() <= 24);
 
 impl Value {
     /// An array of these.
@@ -84,8 +98,10 @@ impl Value {
     pub fn is_true(&self) -> bool {
         match self {
             Value::Null => false,
-            Value::Bool(truth) => *truth,
-            Value::Int(number) => *number != 0,
+            Value::Bool(truth) | Value::Switch(truth) => *truth,
+            Value::Int(number) | Value::Whole(_, number) => *number != 0,
+            Value::Single(number) => *number != 0.0,
+            Value::Decimal(number) => !number.is_zero(),
             Value::Float(number) => *number != 0.0,
             Value::Char(c) => *c != '\0',
             Value::Str(text) => !text.is_empty(),
@@ -103,6 +119,11 @@ impl Value {
     /// Whether it is `$null`.
     pub fn is_null(&self) -> bool {
         matches!(self, Value::Null)
+    }
+
+    /// Whether it is a number of any type.
+    pub fn is_number(&self) -> bool {
+        matches!(self, Value::Int(_) | Value::Float(_) | Value::Whole(..) | Value::Single(_) | Value::Decimal(_))
     }
 
     /// The full name of its type.

@@ -118,6 +118,11 @@ impl Object {
         self.type_name == CUSTOM
     }
 
+    /// Whether it is a thing of the host, which shows and compares as its name.
+    pub(crate) fn goes_by_name(&self) -> bool {
+        self.is_model || self.is_brief
+    }
+
     /// The thing that it stands for, if that is a `T`.
     pub fn handle<T: Any>(&self) -> Option<&T> {
         self.handle.as_deref()?.downcast_ref()

@@ -29,6 +29,11 @@ impl<T: Default> Shared<T> {
         Rc::ptr_eq(&self.0, &other.0)
     }
 
+    /// Tells it from all others that are alive. It differs between runs, so it must not decide an order that shows.
+    pub(super) fn identity(&self) -> usize {
+        Rc::as_ptr(&self.0).addr()
+    }
+
     /// Whether this is the only reference.
     pub fn is_only(&self) -> bool {
         Rc::strong_count(&self.0) == 1

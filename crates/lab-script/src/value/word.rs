@@ -1,8 +1,9 @@
 //! Values of Windows' enumerations: a node's state is the word `Up` and the number 0 at once.
 
 use std::fmt;
+use std::rc::Rc;
 
-use super::number::{to_int, to_number};
+use super::number::to_int;
 use super::{Value, same_name};
 
 /// The words of one enumeration with their numbers.
@@ -14,11 +15,24 @@ pub struct Words {
     pub words: &'static [(&'static str, i64)],
 }
 
+/// An enumeration that is built in, or that a script declares.
+#[derive(Clone, Debug)]
+pub(crate) enum Enumeration {
+    Fixed(&'static Words),
+    Declared(Rc<Declared>),
+}
+
+#[derive(Debug)]
+pub(crate) struct Declared {
+    name: String,
+    words: Vec<(Rc<str>, i64)>,
+    is_flags: bool,
+}
+
 /// One value of an enumeration.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct Word {
-    of: &'static Words,
-    word: &'static str,
+    pub(crate) of: Enumeration,
     number: i64,
 }
 
@@ -26,48 +40,108 @@ impl Words {
     /// The value with this word. A word that Windows does not have stays text.
     pub fn value(&'static self, word: &str) -> Value {
         let found = self.words.iter().find(|(known, _)| *known == word);
-        found.map_or_else(
-            || word.into(),
-            |(word, number)| Value::Word(Word { of: self, word, number: *number }),
-        )
+        found.map_or_else(|| word.into(), |(_, number)| self.numbered(*number))
+    }
+
+    /// The value with this number.
+    pub fn numbered(&'static self, number: i64) -> Value {
+        Enumeration::Fixed(self).value(number)
+    }
+}
+
+impl Enumeration {
+    pub(crate) fn declare(name: &str, mut words: Vec<(Rc<str>, i64)>, is_flags: bool) -> Enumeration {
+        crate::ops::sort_by(&mut words, &mut |a, b| (a.1 as u64).cmp(&(b.1 as u64)));
+        Enumeration::Declared(Rc::new(Declared { name: name.to_string(), words, is_flags }))
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        match self {
+            Enumeration::Fixed(fixed) => fixed.name,
+            Enumeration::Declared(declared) => &declared.name,
+        }
+    }
+
+    /// Whether its words combine. .NET names such an enumeration in the plural.
+    pub(crate) fn is_flags(&self) -> bool {
+        match self {
+            Enumeration::Fixed(fixed) => ["Options", "Attributes", "Styles"].iter().any(|end| fixed.name.ends_with(end)),
+            Enumeration::Declared(declared) => declared.is_flags,
+        }
+    }
+
+    pub(crate) fn words(&self) -> impl DoubleEndedIterator<Item = (&str, i64)> {
+        let (fixed, declared) = match self {
+            Enumeration::Fixed(fixed) => (fixed.words, &[][..]),
+            Enumeration::Declared(declared) => (&[][..], &declared.words[..]),
+        };
+        fixed.iter().copied().chain(declared.iter().map(|(word, number)| (&**word, *number)))
+    }
+
+    pub(crate) fn value(&self, number: i64) -> Value {
+        Value::Word(Word { of: self.clone(), number })
+    }
+
+    pub(crate) fn word(&self, number: i64) -> Option<&str> {
+        self.words().find(|(_, known)| *known == number).map(|(word, _)| word)
+    }
+
+    pub(crate) fn number(&self, word: &str) -> Option<i64> {
+        self.words().find(|(known, _)| same_name(known, word)).map(|(_, number)| number)
+    }
+
+    /// Reads a number, a word, or several words with commas between them.
+    pub(crate) fn parse(&self, text: &str) -> Option<i64> {
+        let words = || text.split(',').try_fold(0, |all, word| Some(all | self.number(word.trim())?));
+        text.trim().parse().ok().or_else(words)
     }
 }
 
 impl Word {
     /// The name of its enumeration.
-    pub fn enumeration(self) -> &'static str {
-        self.of.name
+    pub fn enumeration(&self) -> &str {
+        self.of.name()
     }
 
-    /// Its word.
-    pub fn word(self) -> &'static str {
-        self.word
+    /// Its word; empty if no single word has its number.
+    pub fn word(&self) -> &str {
+        self.of.word(self.number).unwrap_or_default()
     }
 
     /// Its number.
-    pub fn number(self) -> i64 {
+    pub fn number(&self) -> i64 {
         self.number
     }
 
     /// The number of what it is compared with: a number, the text of one, or a word of the same enumeration.
-    pub fn number_of(self, other: &Value) -> Option<i64> {
-        let text = match other {
-            Value::Word(word) => word.word,
-            Value::Str(text) => text.trim(),
-            Value::Int(_) | Value::Float(_) | Value::Bool(_) => return to_int(other),
-            _ => return None,
-        };
-        let known = self.of.words.iter().find(|(word, _)| same_name(word, text));
-        known.map(|(_, number)| *number).or_else(|| match to_number(&text.into()) {
-            Some(Value::Int(number)) if !text.is_empty() => Some(number),
-            _ => None,
-        })
+    pub fn number_of(&self, other: &Value) -> Option<i64> {
+        match other {
+            Value::Word(word) if word.enumeration() == self.enumeration() => Some(word.number),
+            Value::Word(word) => self.of.number(word.word()),
+            Value::Str(text) => self.of.parse(text),
+            Value::Null => None,
+            _ => to_int(other),
+        }
+    }
+
+    fn flags(&self) -> Option<String> {
+        let (mut rest, mut words) = (self.number, Vec::new());
+        for (word, bits) in self.of.words().rev() {
+            if bits != 0 && rest & bits == bits {
+                rest &= !bits;
+                words.insert(0, word);
+            }
+        }
+        (self.of.is_flags() && rest == 0 && !words.is_empty()).then(|| words.join(", "))
     }
 }
 
 impl fmt::Display for Word {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.word)
+        match self.of.word(self.number) {
+            Some(word) => f.write_str(word),
+            None => f.write_str(&self.flags().unwrap_or_else(|| self.number.to_string())),
+        }
     }
 }
 
