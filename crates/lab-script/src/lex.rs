@@ -38,6 +38,12 @@ pub(crate) struct Scanner<'s> {
     plain_quotes: bool,
 }
 
+#[cfg(test)]
+thread_local! {
+    /// How often a character was looked at.
+    pub(crate) static STEPS: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
+}
+
 /// A place to come back to.
 #[derive(Clone, Copy)]
 pub(crate) struct Mark {
@@ -80,7 +86,7 @@ impl<'s> Scanner<'s> {
 
     /// The character here as a place.
     pub(crate) fn here(&self) -> Span {
-        let width = self.peek().map_or(0, char::len_utf8);
+        let width = self.rest().chars().next().map_or(0, char::len_utf8);
         Span { start: self.at as u32, end: (self.at + width) as u32, line: self.line, column: self.column }
     }
 
@@ -114,6 +120,8 @@ impl<'s> Scanner<'s> {
     }
 
     fn meaning(&self, c: char, next: Option<char>) -> char {
+        #[cfg(test)]
+        STEPS.set(STEPS.get() + 1);
         match c {
             '\r' if next != Some('\n') => '\n',
             '\u{2018}'..='\u{201b}' if !self.plain_quotes => '\'',
@@ -171,6 +179,9 @@ impl<'s> Scanner<'s> {
                     self.eat_while(|c| c != '\n');
                     self.bump();
                 }
+                Some('`') if self.peek_second().is_some_and(char::is_whitespace) => {
+                    self.bump();
+                }
                 Some('#') => {
                     self.eat_while(|c| c != '\n');
                 }
@@ -195,7 +206,7 @@ impl<'s> Scanner<'s> {
 }
 
 /// A backtick whose line ends right after it.
-fn continues_line(rest: &str) -> bool {
+pub(crate) fn continues_line(rest: &str) -> bool {
     rest.starts_with("`\n") || rest.starts_with("`\r")
 }
 

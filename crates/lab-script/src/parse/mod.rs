@@ -1,26 +1,208 @@
-//! Text to tree.
+//! Text to tree. The parser looks ahead over a word or over blanks, but never reads anything nested twice, so its
+//! work is linear in the length of the text.
 
 pub(crate) mod ast;
+mod class;
+mod command;
+mod control;
+mod expression;
+mod function;
+mod literal;
+mod mistake;
+mod operator;
+mod pasted;
+mod statement;
+mod text;
+mod walk;
 
-use crate::error::ErrorRecord;
-use crate::lex::Span;
-use crate::ops::BinaryOp;
+use std::collections::VecDeque;
+
+use crate::error::{ErrorRecord, INCOMPLETE};
+use crate::lex::{Blank, Mark, Scanner, Span, ends_word, is_name};
 pub use ast::ScriptBlock;
+use ast::{Attribute, Expr, ExprKind};
+pub use mistake::hint_for_command;
+use mistake::syntax;
+pub(crate) use operator::operator_by_word;
+pub use walk::first_change;
+
+/// Longest script text accepted, bytes: an exported run with tens of thousands of commands is one.
+pub const MAX_SOURCE_BYTES: usize = 4 << 20;
+/// How deep statements and expressions may nest; a pair of parentheses costs two. Tested on a small stack.
+const MAX_NESTING: u32 = 100;
+
+/// The error is boxed to keep the frames of the recursion small.
+type Parsed<T> = Result<T, Box<ErrorRecord>>;
 
 /// Parses a script, leaving out the prompts of a pasted transcript.
 pub fn parse_script(source: &str) -> Result<ScriptBlock, ErrorRecord> {
-    todo!()
+    check_length(source)?;
+    Parser::new(Scanner::new(&pasted::without_prompts(source))).script().map_err(|error| *error)
 }
+
 /// Parses a script in which curly quotes are ordinary characters.
 pub fn parse_with_plain_quotes(source: &str) -> Result<ScriptBlock, ErrorRecord> {
-    todo!()
+    check_length(source)?;
+    Parser::new(Scanner::with_plain_quotes(source)).script().map_err(|error| *error)
 }
-/// The operator with this word, without its dash.
-pub(crate) fn operator_by_word(word: &str) -> Option<BinaryOp> {
-    todo!()
+
+fn check_length(source: &str) -> Result<(), ErrorRecord> {
+    if source.len() <= MAX_SOURCE_BYTES {
+        return Ok(());
+    }
+    let message = format!("The script is longer than {MAX_SOURCE_BYTES} bytes.");
+    Err(*syntax("ScriptTooLong", Scanner::new(source).here(), &message))
 }
-/// The first place where a script may change more than variables: an assignment to a property or item, a command
-/// that is computed, or one for whose name `changes` is true and that the script does not define.
-pub fn first_change(script: &ScriptBlock, changes: &dyn Fn(&str) -> bool) -> Option<Span> {
-    todo!()
+
+struct Parser<'s> {
+    scan: Scanner<'s>,
+    depth: u32,
+    /// The bytes of source that script blocks have kept; nested ones each keep their own.
+    kept_bytes: usize,
+    /// Attributes that turned out to belong to what comes next, each with its end.
+    read_ahead: VecDeque<(Attribute, Mark)>,
+}
+
+impl<'s> Parser<'s> {
+    fn new(scan: Scanner<'s>) -> Self {
+        Parser { scan, depth: 0, kept_bytes: 0, read_ahead: VecDeque::new() }
+    }
+
+    fn script(&mut self) -> Parsed<ScriptBlock> {
+        let script = self.body()?;
+        if self.scan.at_end() { Ok(script) } else { Err(self.unexpected()) }
+    }
+
+    /// Runs a part one level deeper.
+    fn nested<T>(&mut self, part: impl FnOnce(&mut Self) -> Parsed<T>) -> Parsed<T> {
+        if self.depth >= MAX_NESTING {
+            return Err(self.too_deep());
+        }
+        self.depth += 1;
+        let result = part(self);
+        self.depth -= 1;
+        result
+    }
+
+    fn too_deep(&self) -> Box<ErrorRecord> {
+        self.wrong("NestingTooDeep", "Statements and expressions nest deeper than this console follows.")
+    }
+
+    /// What a part finds here, without moving on.
+    fn ahead<T>(&mut self, part: impl FnOnce(&mut Self) -> T) -> T {
+        let start = self.scan.mark();
+        let found = part(self);
+        self.scan.reset(start);
+        found
+    }
+
+    /// Skips blanks on this line.
+    fn blanks(&mut self) -> Parsed<()> {
+        self.skip(false)
+    }
+
+    /// Skips blanks and line ends.
+    fn lines(&mut self) -> Parsed<()> {
+        self.skip(true)
+    }
+
+    fn skip(&mut self, lines: bool) -> Parsed<()> {
+        match self.scan.skip_blanks(lines) {
+            Blank::Reached => Ok(()),
+            Blank::OpenComment => {
+                Err(self.missing("The terminator '#>' is missing from the multiline comment."))
+            }
+        }
+    }
+
+    /// Skips what separates statements or entries, and tells whether there is another.
+    fn has_next(&mut self) -> Parsed<bool> {
+        while self.take(";")? {}
+        self.lines()?;
+        Ok(!matches!(self.scan.peek(), None | Some(')' | '}')))
+    }
+
+    fn is_at(&self, c: char) -> bool {
+        self.scan.peek() == Some(c)
+    }
+
+    fn is_at_statement_end(&self) -> bool {
+        matches!(self.scan.peek(), None | Some('\n' | ';' | ')' | '}'))
+    }
+
+    /// Takes a sign if it comes next, on whichever line.
+    fn take(&mut self, sign: &str) -> Parsed<bool> {
+        let before = self.scan.mark();
+        self.lines()?;
+        let found = self.scan.eat(sign);
+        if !found {
+            self.scan.reset(before);
+        }
+        Ok(found)
+    }
+
+    /// Takes a keyword if it comes next, on whichever line.
+    fn take_keyword(&mut self, keyword: &str) -> Parsed<bool> {
+        let before = self.scan.mark();
+        self.lines()?;
+        let found = self.keyword().eq_ignore_ascii_case(keyword);
+        if !found {
+            self.scan.reset(before);
+        }
+        Ok(found)
+    }
+
+    /// Reads a name. It is no keyword, and so empty, if it is only the start of a word such as `ForEach-Object`.
+    fn keyword(&mut self) -> &'s str {
+        let word = self.scan.eat_while(is_name);
+        if self.scan.peek().is_none_or(|c| ends_word(c) || "[$@#`".contains(c)) { word } else { "" }
+    }
+
+    /// Takes a sign that must come next, and gives its place.
+    fn expect(&mut self, sign: &str, message: &str) -> Parsed<Span> {
+        self.lines()?;
+        let place = self.scan.here();
+        if self.scan.eat(sign) { Ok(place) } else { Err(self.missing(message)) }
+    }
+
+    /// Takes a closing sign. If the text ends first, the error points at the opening one.
+    fn close(&mut self, sign: &str, opened: Span, message: &str) -> Parsed<()> {
+        self.lines()?;
+        match self.scan.peek() {
+            _ if self.scan.eat(sign) => Ok(()),
+            None => Err(syntax(INCOMPLETE, opened, message)),
+            Some(_) => {
+                let mut error = self.missing(message);
+                error.hint.get_or_insert_with(|| {
+                    format!("It was opened in line {}, column {}.", opened.line, opened.column)
+                });
+                Err(error)
+            }
+        }
+    }
+
+    fn close_brace(&mut self, opened: Span) -> Parsed<()> {
+        self.close("}", opened, "Missing closing '}' in statement block or type definition.")
+    }
+
+    /// `(a, b)`, with any number of items.
+    fn in_parentheses(&mut self, what: &str, item: &mut dyn FnMut(&mut Self) -> Parsed<()>) -> Parsed<()> {
+        let opened = self.expect("(", &format!("Missing '(' in {what}."))?;
+        self.lines()?;
+        let mut has_more = !self.is_at_statement_end();
+        while has_more {
+            self.lines()?;
+            if self.is_at_statement_end() {
+                return Err(self.missing("Missing expression after ','."));
+            }
+            item(self)?;
+            has_more = self.take(",")?;
+        }
+        self.close(")", opened, &format!("Missing ')' in {what}."))
+    }
+
+    /// The expression that reaches from a mark to here.
+    fn expr(&self, start: Mark, kind: ExprKind) -> Expr {
+        Expr { kind, span: self.scan.span_from(start) }
+    }
 }

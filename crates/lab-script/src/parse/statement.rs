@@ -1,0 +1,234 @@
+//! Statements: keywords, assignments, pipelines.
+
+use super::ast::{Block, Expr, ExprKind, Label, Pipeline, Statement, StatementKind, Step};
+use super::{Parsed, Parser, syntax};
+use crate::error::ErrorRecord;
+use crate::lex::{ends_word, is_name, is_name_start};
+use crate::value::number::parse_number;
+
+/// Longest pipeline, stages.
+const MAX_STAGES: usize = 40;
+
+impl Parser<'_> {
+    /// Statements up to a closing sign, which is left unread, or the end of the text.
+    pub(super) fn statements(&mut self) -> Parsed<Block> {
+        let (mut traps, mut types, mut others) = (Vec::new(), Vec::new(), Vec::new());
+        while self.has_next()? {
+            let statement = self.statement()?;
+            self.end_of_statement(&statement)?;
+            let list = match statement.kind {
+                StatementKind::Trap(_) => &mut traps,
+                StatementKind::UsingNamespace(_) | StatementKind::Class(_) | StatementKind::Enum { .. } => {
+                    &mut types
+                }
+                _ => &mut others,
+            };
+            list.push(statement);
+        }
+        traps.append(&mut types);
+        traps.append(&mut others);
+        Ok(traps)
+    }
+
+    pub(super) fn end_of_statement(&mut self, done: &Statement) -> Parsed<()> {
+        self.blanks()?;
+        if self.is_at_statement_end() || ends_itself(done) {
+            Ok(())
+        } else if self.is_at('&') && !self.is_at_entity() {
+            Err(ErrorRecord::outside("A background job with &", self.scan.here()).into())
+        } else {
+            Err(self.unexpected())
+        }
+    }
+
+    pub(super) fn statement(&mut self) -> Parsed<Statement> {
+        self.placed(Self::statement_kind)
+    }
+
+    fn placed(&mut self, read: fn(&mut Self) -> Parsed<StatementKind>) -> Parsed<Statement> {
+        let start = self.scan.mark();
+        self.nested(read).map(|kind| Statement { kind, span: self.scan.span_from(start) })
+    }
+
+    fn statement_kind(&mut self) -> Parsed<StatementKind> {
+        let attributes = self.attributes_before(&["enum", "class"])?;
+        let start = self.scan.mark();
+        let label = self.label()?;
+        match self.keyword().to_ascii_lowercase().as_str() {
+            "if" => self.if_statement(),
+            "foreach" => self.foreach_loop(label),
+            "for" => self.for_loop(label),
+            "while" => self.while_loop(label),
+            "do" => self.do_loop(label),
+            "switch" => self.switch(label),
+            "try" => self.try_statement(),
+            "trap" => self.trap(),
+            "function" => self.function(false),
+            "filter" => self.function(true),
+            "class" => self.class(),
+            "enum" => self.enumeration(&attributes),
+            "using" => self.using(),
+            "break" => self.target_label().map(StatementKind::Break),
+            "continue" => self.target_label().map(StatementKind::Continue),
+            "return" => self.result().map(StatementKind::Return),
+            "throw" => self.result().map(StatementKind::Throw),
+            "exit" => self.result().map(StatementKind::Exit),
+            word @ ("configuration" | "data" | "dynamicparam" | "parallel" | "sequence" | "workflow") => {
+                Err(ErrorRecord::outside(&format!("The keyword '{word}'"), self.scan.span_from(start)).into())
+            }
+            _ => {
+                self.scan.reset(start);
+                let first = self.pipeline_or_assignment()?;
+                self.pipeline_chain(Statement { kind: first, span: self.scan.span_from(start) })
+            }
+        }
+    }
+
+    fn label(&mut self) -> Parsed<Label> {
+        if !(self.scan.peek_second().is_some_and(is_name_start) && self.scan.eat(":")) {
+            return Ok(None);
+        }
+        let name = self.scan.eat_while(is_name);
+        self.lines()?;
+        Ok(Some(name.into()))
+    }
+
+    fn target_label(&mut self) -> Parsed<Label> {
+        self.blanks()?;
+        if self.is_at_statement_end() {
+            return Ok(None);
+        }
+        let label = self.single_argument()?;
+        match label.kind {
+            ExprKind::Bare { text, .. } => Ok(Some(text)),
+            ExprKind::Literal(value) => Ok(value.as_str().map(Into::into)),
+            _ => Err(ErrorRecord::outside("A computed label", label.span).into()),
+        }
+    }
+
+    fn result(&mut self) -> Parsed<Option<Box<Statement>>> {
+        Ok(self.optional_statement()?.map(Box::new))
+    }
+
+    pub(super) fn optional_statement(&mut self) -> Parsed<Option<Statement>> {
+        self.blanks()?;
+        if self.is_at_statement_end() { Ok(None) } else { self.statement().map(Some) }
+    }
+
+    /// A statement on this line or a later one.
+    pub(super) fn required_statement(&mut self, message: &str) -> Parsed<Statement> {
+        self.lines()?;
+        if self.is_at_statement_end() { Err(self.missing(message)) } else { self.statement() }
+    }
+
+    fn using(&mut self) -> Parsed<StatementKind> {
+        if !self.take_keyword("namespace")? {
+            return Err(ErrorRecord::outside("'using' without 'namespace'", self.scan.here()).into());
+        }
+        self.name_after("namespace").map(|name| StatementKind::UsingNamespace(name.into()))
+    }
+
+    fn pipeline_chain(&mut self, first: Statement) -> Parsed<StatementKind> {
+        let mut rest = Vec::new();
+        loop {
+            let on_success = self.scan.eat("&&");
+            if !on_success && !self.scan.eat("||") {
+                break;
+            }
+            self.lines()?;
+            if self.is_at_statement_end() {
+                return Err(self.missing("A pipeline chain operator must be followed by a pipeline."));
+            }
+            rest.push((on_success, self.placed(Self::pipeline_or_assignment)?));
+        }
+        Ok(if rest.is_empty() { first.kind } else { StatementKind::Chain(Box::new(first), rest) })
+    }
+
+    fn pipeline_or_assignment(&mut self) -> Parsed<StatementKind> {
+        if !self.starts_expression() {
+            return self.pipeline(None);
+        }
+        let first = self.expression()?;
+        if self.ahead(Self::assignment_operator).is_some() {
+            self.assignment(first)
+        } else {
+            self.pipeline(Some(first))
+        }
+    }
+
+    fn assignment(&mut self, target: Expr) -> Parsed<StatementKind> {
+        if !is_target(&target) {
+            let message = "The assignment expression is not valid. The input to an assignment operator must be an \
+                object that is able to accept assignments, such as a variable or a property.";
+            return Err(self.with_hint(syntax("InvalidLeftHandSide", target.span, message)));
+        }
+        let start = self.scan.mark();
+        let op = self.assignment_operator().flatten();
+        let sign = self.scan.text_from(start);
+        self.lines()?;
+        let value = self.result()?.ok_or_else(|| self.missing_value(sign))?;
+        Ok(StatementKind::Assign { target, op, value })
+    }
+
+    fn pipeline(&mut self, first: Option<Expr>) -> Parsed<StatementKind> {
+        let (mut commands, mut redirections) = (Vec::new(), Vec::new());
+        if first.is_none() {
+            commands.push(self.command()?);
+        }
+        while self.redirection(&mut redirections)? {}
+        while !self.scan.starts_with("||") && self.take("|")? {
+            if commands.len() >= MAX_STAGES {
+                return Err(
+                    self.wrong("PipelineTooLong", &format!("A pipeline has at most {MAX_STAGES} stages."))
+                );
+            }
+            self.lines()?;
+            if self.starts_expression() {
+                let message = "Expressions are only allowed as the first element of a pipeline.";
+                return Err(self.wrong("ExpressionsMustBeFirst", message));
+            }
+            commands.push(self.command()?);
+        }
+        Ok(match first {
+            Some(alone) if commands.is_empty() && redirections.is_empty() => StatementKind::Expr(alone),
+            _ => StatementKind::Pipeline(Pipeline {
+                first: first.map(|first| (first, redirections)),
+                commands,
+            }),
+        })
+    }
+
+    /// Whether an expression starts here rather than the name of a command, which may be `7z` or `-eq`.
+    fn starts_expression(&mut self) -> bool {
+        if self.starts_number() {
+            return parse_number(self.ahead(Self::number_text)).is_some();
+        }
+        let is_lone_dollar =
+            self.is_at('$') && self.scan.peek_second().is_none_or(|c| ends_word(c) && !"({".contains(c));
+        !is_lone_dollar && self.starts_operand()
+    }
+}
+
+/// Another statement may follow it without a semicolon.
+fn ends_itself(statement: &Statement) -> bool {
+    use StatementKind::*;
+    match &statement.kind {
+        Assign { value, .. } => ends_itself(value),
+        If { .. } | ForEach { .. } | Loop(_) | Switch(_) | Try { .. } | Trap(_) => true,
+        Function(..) | Enum { .. } | Class(_) => true,
+        _ => false,
+    }
+}
+
+/// Whether it can be given a value.
+pub(super) fn is_target(target: &Expr) -> bool {
+    match &target.kind {
+        ExprKind::Variable(_) => true,
+        ExprKind::Cast(_, inner) | ExprKind::Checked(_, inner) => is_target(inner),
+        ExprKind::Postfix(_, steps) => {
+            matches!(steps.last(), Some(Step::Member { args: None, .. } | Step::Index(_)))
+        }
+        ExprKind::List(items) => items.iter().all(is_target),
+        _ => false,
+    }
+}
