@@ -1,10 +1,11 @@
 //! What the console says, in order.
 
 use std::collections::BTreeSet;
+use std::mem::take;
 use std::rc::Rc;
 
 use crate::error::{Ends, ErrorRecord};
-use crate::format::render;
+use crate::format::printer::{Piece, Printer};
 use crate::value::Value;
 
 /// One thing the console says; the page gives each kind its own look.
@@ -65,33 +66,44 @@ fn error_lines(error: &ErrorRecord) -> Vec<String> {
     lines
 }
 
-/// Collects items; objects wait so that equal ones share a table.
+/// Collects items. The rows of a table wait, with whatever follows them, until its widths are known.
 #[derive(Clone, Default)]
 pub(crate) struct Transcript {
+    printer: Printer,
     items: Vec<Item>,
-    pending: Vec<Value>,
     /// A line for people that is not at its end.
     begun: String,
-    width: usize,
+    /// Blank lines that are written only if something follows them.
+    gaps: usize,
+    /// The script has printed something.
+    has_printed: bool,
+    /// Rows of an earlier statement wait.
+    is_overdue: bool,
     /// What a statement says only once.
     told: BTreeSet<String>,
 }
 
 impl Transcript {
     pub(crate) fn set_width(&mut self, width: usize) {
-        self.width = width;
+        self.printer.set_width(width);
     }
 
     pub(crate) fn put(&mut self, value: Value) {
-        self.pending.push(value);
+        match &value {
+            Value::Null => {}
+            Value::Str(_) | Value::Int(_) if !self.begun.is_empty() => {
+                return self.write(&value.to_string(), true);
+            }
+            _ => self.end_line(),
+        }
+        self.printer.print(&value);
     }
 
     /// Writes for people: a line, or a part of one.
     pub(crate) fn write(&mut self, text: &str, ends_line: bool) {
         self.begun.push_str(text);
         if ends_line {
-            let line = std::mem::take(&mut self.begun);
-            self.say(Item::Host(line));
+            self.printer.say(Item::Host(take(&mut self.begun)));
         }
     }
 
@@ -104,34 +116,32 @@ impl Transcript {
 
     /// The script has ended; the next one starts on a clean page.
     pub(crate) fn end(&mut self) {
-        self.flush();
         self.end_line();
+        self.printer.end();
+        self.collect();
+        (self.gaps, self.has_printed) = (0, false);
     }
 
     /// What is complete so far, in the middle of a statement. Rows that may share a table stay.
     pub(crate) fn take_ready(&mut self) -> Vec<Item> {
-        std::mem::take(&mut self.items)
+        if take(&mut self.is_overdue) || !self.printer.is_after_row() {
+            self.printer.settle();
+        }
+        self.collect();
+        take(&mut self.items)
     }
 
     pub(crate) fn error(&mut self, error: ErrorRecord) {
         self.say(Item::Error(error));
     }
 
-    /// Says something after the objects that came before it.
+    /// Says something after the objects that came before it. An error never waits for a table.
     pub(crate) fn say(&mut self, item: Item) {
-        self.flush();
         self.end_line();
-        self.items.push(item);
-    }
-
-    fn flush(&mut self) {
-        if self.pending.is_empty() {
-            return;
+        if matches!(item, Item::Error(_)) {
+            self.printer.settle();
         }
-        self.end_line();
-        let values = std::mem::take(&mut self.pending);
-        let lines = render(&values, self.width);
-        self.items.push(Item::Objects { values: values.into(), lines });
+        self.printer.say(item);
     }
 
     /// Whether this was not told yet in the statement.
@@ -139,10 +149,43 @@ impl Transcript {
         self.told.insert(told)
     }
 
-    /// Everything said since the last time.
+    /// Everything said since the last time, up to a table of the script's own objects: later statements may widen it.
     pub(crate) fn take(&mut self) -> Vec<Item> {
         self.told.clear();
-        self.flush();
-        std::mem::take(&mut self.items)
+        self.printer.end_statement();
+        self.collect();
+        self.is_overdue = self.printer.is_waiting();
+        take(&mut self.items)
+    }
+
+    /// Makes items of what the printer has ready.
+    fn collect(&mut self) {
+        let (mut values, mut lines) = (Vec::new(), Vec::new());
+        for piece in self.printer.take() {
+            if matches!(piece, Piece::Gap | Piece::Said(_)) {
+                self.add_objects(take(&mut values), take(&mut lines));
+            }
+            match piece {
+                Piece::Line(line) => lines.push(line),
+                Piece::Shown(value) => values.push(value),
+                Piece::Gap => self.gaps += usize::from(self.has_printed),
+                Piece::Said(item) => self.add(*item),
+            }
+        }
+        self.add_objects(values, lines);
+    }
+
+    fn add_objects(&mut self, values: Vec<Value>, lines: Vec<String>) {
+        if !lines.is_empty() {
+            self.add(Item::Objects { values: values.into(), lines });
+        } else if !values.is_empty() {
+            self.items.push(Item::Objects { values: values.into(), lines });
+        }
+    }
+
+    fn add(&mut self, item: Item) {
+        self.items.extend(vec![Item::Host(String::new()); take(&mut self.gaps)]);
+        self.items.push(item);
+        self.has_printed = true;
     }
 }

@@ -1,13 +1,53 @@
 //! Objects to lines.
 
+pub(crate) mod cell;
+mod list;
+pub(crate) mod look;
+pub(crate) mod printer;
+pub(crate) mod report;
+pub(crate) mod table;
 pub mod view;
 
 use crate::value::Value;
+use printer::{Piece, Printer};
 
 /// Width of a console that does not say.
 pub const DEFAULT_WIDTH: usize = 120;
 
-/// The lines a console prints for these values.
+/// No line is laid out wider, whatever a script asks for.
+pub(crate) const MAX_WIDTH: usize = 8_192;
+
+/// Output is cut off after so many bytes at a time: a few references can stand for a great deal of text.
+const MAX_BYTES: usize = 32 << 20;
+
+/// What a line or a cell costs beside its text.
+const OVERHEAD: usize = 16;
+
+/// Stands for what was cut off.
+const CUT_OFF: &str = "… (the rest is too long to show)";
+
+/// The lines a console prints for these values, without blank lines before the first table and after the last.
 pub fn render(values: &[Value], width: usize) -> Vec<String> {
-    values.iter().map(Value::to_string).collect()
+    let mut pieces = printed(values, width);
+    while matches!(pieces.last(), Some(Piece::Gap)) {
+        pieces.pop();
+    }
+    pieces.into_iter().skip_while(|piece| matches!(piece, Piece::Gap)).map(Piece::into_line).collect()
+}
+
+/// The same with those blank lines, as Out-String gives them.
+pub(crate) fn render_spaced(values: &[Value], width: usize) -> Vec<String> {
+    printed(values, width).into_iter().map(Piece::into_line).collect()
+}
+
+fn printed(mut values: &[Value], width: usize) -> Vec<Piece> {
+    let mut printer = Printer::default();
+    printer.set_width(width);
+    while !values.is_empty() && !printer.is_full() {
+        let (shown, used) = report::refitted(values, width).unwrap_or_else(|| (values[..1].to_vec(), 1));
+        shown.iter().for_each(|value| printer.print(value));
+        values = &values[used..];
+    }
+    printer.end();
+    printer.take().into_iter().filter(|piece| matches!(piece, Piece::Line(_) | Piece::Gap)).collect()
 }

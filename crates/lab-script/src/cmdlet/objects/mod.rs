@@ -1,5 +1,108 @@
 //! Cmdlets that select, sort, group, measure and show objects.
 
-use super::Cmdlet;
+mod add_member;
+mod compare;
+mod format;
+mod get_member;
+mod measure;
+mod out;
+mod select;
+mod selector;
+mod sort;
 
-pub(super) const ALL: &[&Cmdlet] = &[];
+use super::{Cmdlet, Invocation};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::error::{Category, ErrorRecord};
+use crate::ops::{Case, like};
+use crate::value::Value;
+use crate::value::number::to_count;
+
+pub(super) const ALL: &[&Cmdlet] = &[
+    &add_member::ADD_MEMBER,
+    &compare::COMPARE,
+    &compare::UNIQUE,
+    &format::LIST,
+    &format::TABLE,
+    &format::WIDE,
+    &get_member::GET_MEMBER,
+    &measure::MEASURE,
+    &out::DEFAULT,
+    &out::HOST,
+    &out::STRING,
+    &select::SELECT,
+    &sort::GROUP,
+    &sort::SORT,
+];
+
+const COUNT: Kind = Kind::IntIn(0, i32::MAX as i64);
+const POSITIVE: Kind = Kind::IntIn(1, i32::MAX as i64);
+
+const INPUT: Param =
+    Param::new("InputObject", Kind::Any, "One object, in place of the pipeline.").from_pipe(Pipe::Value);
+const PROPERTY: Param =
+    Param::new("Property", Kind::List(&Kind::Any), "Names, wildcards, or @{ n = 'Label'; e = { … } }.").at(0);
+const CASE_SENSITIVE: Param = switch("CaseSensitive", "Letters of different case differ.");
+const CASE_INSENSITIVE: Param = switch("CaseInsensitive", "Letters of different case are the same.");
+const CULTURE: Param = Param::new("Culture", Kind::Text, "Has no effect: the culture is always en-US.");
+
+const fn switch(name: &'static str, about: &'static str) -> Param {
+    Param::new(name, Kind::Switch, about)
+}
+
+fn count(run: &Invocation<'_>, name: &str) -> Option<usize> {
+    run.value(name).map(to_count)
+}
+
+fn case(run: &Invocation<'_>) -> Case {
+    if run.flag("CaseSensitive") { Case::Sensitive } else { Case::Ignored }
+}
+
+/// The input without nulls, which all of these cmdlets pass over.
+fn objects(run: &mut Invocation<'_>) -> Vec<Value> {
+    run.take_input().into_iter().filter(|item| !item.is_null()).collect()
+}
+
+fn fits_any(run: &mut Invocation<'_>, name: &str, patterns: &[String]) -> Result<bool, ErrorRecord> {
+    for pattern in patterns {
+        if like(name, pattern, Case::Ignored, run.meter())? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The text of a value, charged for.
+fn text_of(run: &mut Invocation<'_>, value: &Value) -> Result<String, ErrorRecord> {
+    let text = value.to_string();
+    run.meter().text(text.len())?;
+    Ok(text)
+}
+
+/// Refuses one of these parameters together with one of those.
+fn keep_apart(run: &Invocation<'_>, these: &[&str], those: &[&str]) -> Result<(), ErrorRecord> {
+    let is_given = |name: &&&str| run.value(name).is_some();
+    let (Some(this), Some(that)) = (these.iter().find(is_given), those.iter().find(is_given)) else {
+        return Ok(());
+    };
+    let message = "Parameter set cannot be resolved using the specified named parameters. One or more parameters \
+                   issued cannot be used together or an insufficient number of parameters were provided.";
+    Err(unbound("AmbiguousParameterSet", message.to_string())
+        .hint(format!("Give -{this} or -{that}, not both.")))
+}
+
+fn missing(name: &str) -> ErrorRecord {
+    let message =
+        format!("Cannot process command because of one or more missing mandatory parameters: {name}.");
+    unbound("MissingMandatoryParameter", message)
+}
+
+fn null_given(name: &str) -> ErrorRecord {
+    let message = format!("Cannot bind argument to parameter '{name}' because it is null.");
+    ErrorRecord::mistake(Category::InvalidArgument, "ParameterArgumentValidationErrorNullNotAllowed", message)
+        .exception("System.Management.Automation.ParameterBindingValidationException")
+}
+
+fn unbound(id: &'static str, message: String) -> ErrorRecord {
+    ErrorRecord::mistake(Category::InvalidArgument, id, message)
+        .exception("System.Management.Automation.ParameterBindingException")
+}

@@ -1,0 +1,147 @@
+//! `Add-Member`.
+
+use super::{INPUT, missing, null_given, switch, unbound};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::{Category, ErrorRecord};
+use crate::value::{Member, Property, Value, same_name, shown_bytes};
+
+pub(super) const ADD_MEMBER: Cmdlet<Run> = Cmdlet {
+    name: "Add-Member",
+    aliases: &[],
+    synopsis: "Adds a property or a method to an object.",
+    signature: &[
+        Param::new("MemberType", Kind::Any, "NoteProperty, AliasProperty, ScriptProperty or ScriptMethod.")
+            .at(0)
+            .alias(&["Type"]),
+        Param::new("Name", Kind::Any, "The name of the member.").at(1),
+        Param::new("Value", Kind::Any, "Its value, its block, or the property that an alias means.").at(2),
+        Param::new("SecondValue", Kind::Any, "Has no effect: a script property can only be read.").at(3),
+        Param::new("NotePropertyName", Kind::Text, "The name of a plain property."),
+        Param::new("NotePropertyValue", Kind::Any, "Its value."),
+        Param::new("NotePropertyMembers", Kind::Any, "A hashtable of plain properties."),
+        Param::new("TypeName", Kind::Text, "A further name for the object's type."),
+        switch("Force", "Replaces a member of the same name."),
+        switch("PassThru", "Yields the object."),
+        INPUT,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "[pscustomobject]@{ Name = 'N1' } | Add-Member Rack 4 -PassThru",
+        output: "Name Rack\n---- ----\nN1      4",
+    }],
+    run: Run::Now(add_member),
+};
+
+/// The kinds of property; `None` is a method.
+const KINDS: &[(&str, Option<Member>)] = &[
+    ("NoteProperty", Some(Member::Note)),
+    ("AliasProperty", Some(Member::Alias)),
+    ("ScriptProperty", Some(Member::Script)),
+    ("ScriptMethod", None),
+];
+
+struct Addition {
+    name: String,
+    value: Value,
+    kind: Option<Member>,
+}
+
+fn add_member(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let target = run.value("InputObject").cloned().ok_or_else(|| missing("InputObject"))?;
+    if target.is_null() {
+        return Err(null_given("InputObject"));
+    }
+    for addition in additions(run)? {
+        run.charge(1 + (addition.name.len() + shown_bytes(&target) / 16) / 16)?;
+        if let Err(error) = add(&target, addition, run.flag("Force")) {
+            run.write_error(error.exception("System.InvalidOperationException"));
+        }
+    }
+    if let (Some(name), Value::Object(object)) = (run.value("TypeName"), &target) {
+        object.borrow_mut().bases.push(name.as_str().unwrap_or_default().into());
+    }
+    if run.flag("PassThru") {
+        run.emit(target);
+    }
+    Ok(())
+}
+
+/// The first value without a name is a kind of member, a hashtable, or the name of a plain property.
+fn additions(run: &Invocation<'_>) -> Result<Vec<Addition>, ErrorRecord> {
+    let given = |names: &[&str]| names.iter().find_map(|name| run.value(name)).cloned();
+    let note = |name: &Value, value: Option<Value>| Addition {
+        name: name.to_string(),
+        value: value.into(),
+        kind: Some(Member::Note),
+    };
+    if let Some(name) = run.value("NotePropertyName") {
+        return Ok(vec![note(name, given(&["NotePropertyValue", "MemberType"]))]);
+    }
+    let first = match given(&["NotePropertyMembers", "MemberType"]) {
+        Some(Value::Map(map)) => {
+            return Ok(map
+                .borrow()
+                .entries()
+                .iter()
+                .map(|(name, value)| note(name, Some(value.clone())))
+                .collect());
+        }
+        Some(first) => first,
+        None if run.value("TypeName").is_some() => return Ok(Vec::new()),
+        None => return Err(missing("MemberType")),
+    };
+    let (word, value) = (first.to_string().to_lowercase(), given(&["Value"]));
+    let means =
+        |name: &str| same_name(name, &word) || (value.is_some() && name.to_lowercase().starts_with(&word));
+    match KINDS.iter().find(|(name, _)| means(name)) {
+        Some((_, kind)) => {
+            Ok(vec![member(*kind, given(&["Name"]).ok_or_else(|| missing("Name"))?, value.into())?])
+        }
+        None if value.is_none() => Ok(vec![note(&first, given(&["NotePropertyValue", "Name"]))]),
+        None => Err(unbound("CannotAddMemberType", format!("Cannot add a member with type \"{first}\"."))
+            .hint("Choose one of NoteProperty, AliasProperty, ScriptProperty, ScriptMethod.")),
+    }
+}
+
+fn member(kind: Option<Member>, name: Value, value: Value) -> Result<Addition, ErrorRecord> {
+    if matches!(kind, None | Some(Member::Script)) && !matches!(value, Value::Block(_)) {
+        let (from, to) = (value.type_name(), "System.Management.Automation.ScriptBlock");
+        let message = format!("Cannot convert the \"{value}\" value of type \"{from}\" to type \"{to}\".");
+        return Err(ErrorRecord::wrong_type("ConvertToFinalInvalidCastException", message));
+    }
+    Ok(Addition { name: name.to_string(), value, kind })
+}
+
+fn add(target: &Value, Addition { name, value, kind }: Addition, replaces: bool) -> Result<(), ErrorRecord> {
+    let mut object = match target {
+        Value::Object(object) => object.borrow_mut(),
+        // A hashtable has no members here, but a key is read in the same way.
+        Value::Map(map) if kind == Some(Member::Note) => {
+            map.borrow_mut().set(name.into(), value);
+            return Ok(());
+        }
+        other => {
+            let message = format!("This console cannot add members to a {}.", other.type_name());
+            return Err(ErrorRecord::refusal(Category::InvalidOperation, "CannotAddMember", message)
+                .hint("Put the value into an object: [pscustomobject]@{ Value = … }."));
+        }
+    };
+    if !replaces
+        && (object.find(&name).is_some() || object.methods.iter().any(|(known, _)| same_name(known, &name)))
+    {
+        let message = format!(
+            "Cannot add a member with the name \"{name}\" because a member with that name already exists. \
+             To overwrite the member anyway, add the Force parameter to your command."
+        );
+        return Err(ErrorRecord::refusal(Category::InvalidOperation, "MemberAlreadyExists", message));
+    }
+    object.properties.retain(|property| !same_name(&property.name, &name));
+    object.methods.retain(|(known, _)| !same_name(known, &name));
+    match kind {
+        Some(kind) => object.properties.push(Property { name: name.into(), value, kind }),
+        None => object.methods.push((name.into(), value)),
+    }
+    Ok(())
+}

@@ -1,0 +1,149 @@
+//! `Get-Member`: what an object has.
+
+use std::collections::BTreeSet;
+
+use super::{INPUT, fits_any, objects, switch};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::dotnet;
+use crate::error::{Category, ErrorRecord};
+use crate::format::cell::plain_text;
+use crate::format::look;
+use crate::ops::sort_by;
+use crate::value::{Member, Object, Property, Value};
+
+const KINDS: Kind = Kind::Choice(&[
+    "AliasProperty",
+    "CodeProperty",
+    "Property",
+    "NoteProperty",
+    "ScriptProperty",
+    "Properties",
+    "Method",
+    "ScriptMethod",
+    "Methods",
+    "Event",
+    "All",
+]);
+
+pub(super) const GET_MEMBER: Cmdlet<Run> = Cmdlet {
+    name: "Get-Member",
+    aliases: &["gm"],
+    synopsis: "Lists the properties and methods of objects, once for each type.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only members with these names; wildcards.").at(0),
+        Param::new("MemberType", Kind::List(&KINDS), "Only members of these kinds.").alias(&["Type"]),
+        switch("Force", "Has no effect: no member is hidden."),
+        INPUT,
+    ],
+    input: Input::All,
+    changes: false,
+    examples: &[Example {
+        script: "([pscustomobject]@{ Name = 'N1'; Votes = 1 } | Get-Member -MemberType Properties).Definition",
+        output: "string Name=N1\nint Votes=1",
+    }],
+    run: Run::Now(get_member),
+};
+
+/// The methods that everything has.
+const COMMON_METHODS: &[(&str, &str)] = &[
+    ("Equals", "bool Equals(System.Object obj)"),
+    ("GetHashCode", "int GetHashCode()"),
+    ("GetType", "type GetType()"),
+    ("ToString", "string ToString()"),
+];
+
+/// The kind of a member, its name and its definition.
+type Described = (&'static str, String, String);
+
+fn get_member(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (mut items, names, kinds) = (objects(run), run.texts("Name"), run.texts("MemberType"));
+    if items.is_empty() {
+        let message = "You must specify an object for the Get-Member cmdlet.";
+        return Err(ErrorRecord::refusal(Category::InvalidOperation, "NoObjectInGetMember", message)
+            .exception("System.InvalidOperationException"));
+    }
+    let mut seen = BTreeSet::new();
+    items.retain(|item| seen.insert(item.type_name().to_string()));
+    for item in items {
+        for (kind, name, definition) in members(run, &item)? {
+            let is_asked = kinds.is_empty() || kinds.iter().any(|asked| covers(asked, kind));
+            if is_asked && (names.is_empty() || fits_any(run, &name, &names)?) {
+                let member = Object::new(look::MEMBER)
+                    .shown_as(definition.as_str())
+                    .with("TypeName", &*item.type_name());
+                run.emit(member.with("Name", name).with("MemberType", kind).with("Definition", definition));
+            }
+        }
+    }
+    Ok(())
+}
+
+fn covers(asked: &str, kind: &str) -> bool {
+    match asked {
+        "All" => true,
+        "Properties" => kind.ends_with("Property"),
+        "Methods" => kind.ends_with("Method"),
+        _ => asked == kind,
+    }
+}
+
+/// By kind, then by name.
+fn members(run: &mut Invocation<'_>, item: &Value) -> Result<Vec<Described>, ErrorRecord> {
+    let mut all: Vec<Described> =
+        COMMON_METHODS.iter().map(|&(name, text)| ("Method", name.into(), text.into())).collect();
+    all.extend(dotnet::methods(item).into_iter().map(|name| ("Method", name.into(), format!("{name}(…)"))));
+    if let Value::Object(object) = item {
+        let object = object.borrow();
+        let kind = if object.is_custom() { "ScriptMethod" } else { "Method" };
+        all.extend(
+            object
+                .methods
+                .iter()
+                .map(|(name, _)| (kind, name.to_string(), format!("System.Object {name}();"))),
+        );
+        for property in object.properties() {
+            let described = described(property, object.is_custom());
+            run.meter().text(described.2.len())?;
+            all.push(described);
+        }
+    } else {
+        all.extend(dotnet::properties(item).iter().map(|(name, value)| typed(name, value)));
+    }
+    run.charge(all.len())?;
+    let key = |(kind, name, _): &Described| (*kind, name.to_lowercase());
+    sort_by(&mut all, &mut |left, right| key(left).cmp(&key(right)));
+    all.dedup_by_key(|member| key(member));
+    Ok(all)
+}
+
+fn described(Property { name, value, kind }: &Property, is_custom: bool) -> Described {
+    let (kind, definition) = match kind {
+        Member::Alias => ("AliasProperty", format!("{name} = {value}")),
+        Member::Script => ("ScriptProperty", format!("System.Object {name} {{get={value};}}")),
+        _ if !is_custom => return typed(name, value),
+        _ if value.is_null() => ("NoteProperty", format!("object {name}=null")),
+        _ => ("NoteProperty", format!("{} {name}={}", short_type(value), plain_text(value))),
+    };
+    (kind, name.to_string(), definition)
+}
+
+fn typed(name: &str, value: &Value) -> Described {
+    ("Property", name.to_string(), format!("{} {name} {{get;}}", short_type(value)))
+}
+
+fn short_type(value: &Value) -> String {
+    let name = value.type_name();
+    match name.trim_start_matches("System.") {
+        _ if value.is_null() => "System.Object".into(),
+        "Int32" => "int".into(),
+        "Int64" => "long".into(),
+        "Boolean" => "bool".into(),
+        "Object[]" => "Object[]".into(),
+        "Collections.Hashtable" => "hashtable".into(),
+        short @ ("String" | "Double" | "Decimal" | "Char" | "DateTime" | "TimeSpan" | "Version" | "Guid") => {
+            short.to_lowercase()
+        }
+        _ => name.to_string(),
+    }
+}

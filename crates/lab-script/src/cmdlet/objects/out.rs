@@ -1,0 +1,85 @@
+//! `Out-String`, `Out-Host` and `Out-Default`.
+
+use std::rc::Rc;
+
+use super::{INPUT, count, objects, switch};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::eval::Stop;
+use crate::format::report::Edge;
+use crate::format::{look, render_spaced};
+use crate::value::Value;
+
+pub(super) const STRING: Cmdlet<Run> = Cmdlet {
+    name: "Out-String",
+    aliases: &[],
+    synopsis: "Yields what the console would show as one text.",
+    signature: &[
+        Param::new("Width", Kind::IntIn(2, i32::MAX as i64), "Characters in a line."),
+        switch("Stream", "One text for each line."),
+        switch("NoNewline", "Joins the lines without line ends."),
+        INPUT,
+    ],
+    input: Input::All,
+    changes: false,
+    examples: &[Example { script: "(1..3 | Out-String) -replace '\\s+', '-'", output: "1-2-3-" }],
+    run: Run::Waits(|run| Box::pin(out_string(run))),
+};
+
+pub(super) const HOST: Cmdlet<Run> = Cmdlet {
+    name: "Out-Host",
+    aliases: &["oh"],
+    synopsis: "Shows objects at once, in a table of their own, and yields nothing.",
+    signature: &[switch("Paging", "Has no effect: the console scrolls."), INPUT],
+    input: Input::All,
+    changes: false,
+    examples: &[Example { script: "$kept = 'shown' | Out-Host; $null -eq $kept", output: "shown\nTrue" }],
+    run: Run::Waits(|run| Box::pin(out_host(run))),
+};
+
+pub(super) const DEFAULT: Cmdlet<Run> = Cmdlet {
+    name: "Out-Default",
+    aliases: &[],
+    synopsis: "Shows objects as the end of a pipeline does.",
+    signature: &[switch("Transcript", "Has no effect."), INPUT],
+    input: Input::All,
+    changes: false,
+    examples: &[Example { script: "1, 2 | Out-Default", output: "1\n2" }],
+    run: Run::Waits(|run| Box::pin(out_host(run))),
+};
+
+/// The input as it is shown: collections opened, script properties computed.
+pub(super) async fn shown_input(run: &mut Invocation<'_>) -> Result<Vec<Value>, Stop> {
+    let mut shown = Vec::new();
+    for item in objects(run) {
+        let parts = look::parts(&item).unwrap_or_else(|| vec![item]);
+        run.charge(parts.len())?;
+        for part in parts.into_iter().filter(|part| !part.is_null()) {
+            shown.push(run.settled(part).await?);
+        }
+    }
+    run.charge_shown(&shown)?;
+    Ok(shown)
+}
+
+async fn out_string(run: &mut Invocation<'_>) -> Result<(), Stop> {
+    let lines = render_spaced(&shown_input(run).await?, count(run, "Width").unwrap_or(run.width()));
+    let bytes = lines.iter().map(|line| line.len() + 1).sum();
+    if run.flag("Stream") {
+        run.charge(lines.len() + bytes / 16)?;
+        lines.into_iter().for_each(|line| run.emit(line));
+        return Ok(());
+    }
+    run.meter().text(bytes)?;
+    let end = if run.flag("NoNewline") { "" } else { "\n" };
+    run.emit(lines.into_iter().map(|line| line + end).collect::<String>());
+    Ok(())
+}
+
+async fn out_host(run: &mut Invocation<'_>) -> Result<(), Stop> {
+    let items = shown_input(run).await?;
+    let fence = |edge| (!items.iter().all(look::is_plain)).then(|| Value::Native(Rc::new(edge)));
+    let (before, after) = (fence(Edge::Fresh), fence(Edge::Done));
+    before.into_iter().chain(items).chain(after).for_each(|item| run.show(item));
+    Ok(())
+}

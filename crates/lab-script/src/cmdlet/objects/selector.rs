@@ -1,0 +1,181 @@
+//! Which properties: names with wildcards, blocks, and calculated ones `@{ n = …; e = … }`.
+
+use std::rc::Rc;
+
+use crate::cmdlet::Invocation;
+use crate::dotnet;
+use crate::error::{Category, ErrorRecord};
+use crate::eval::{Code, Stop};
+use crate::format::cell::Align;
+use crate::ops::{Case, like};
+use crate::value::number::to_count;
+use crate::value::{Map, Value, same_name};
+
+/// One property asked for.
+#[derive(Clone, Default)]
+pub(super) struct Selector {
+    /// The name or pattern; for a block, its text.
+    name: Rc<str>,
+    block: Option<Rc<Code>>,
+    label: Option<Rc<str>>,
+    pub(super) is_descending: Option<bool>,
+    /// `N1` or `{0:N1} GB`.
+    pub(super) format: Option<Rc<str>>,
+    pub(super) align: Option<Align>,
+    pub(super) width: Option<usize>,
+}
+
+/// Reads a parameter such as `-Property`.
+pub(super) fn selectors(run: &mut Invocation<'_>, parameter: &str) -> Result<Vec<Selector>, ErrorRecord> {
+    let items = run.items(parameter);
+    run.charge_shown(&items)?;
+    let read = |item: &Value| match item {
+        Value::Map(map) => calculated(&map.borrow()),
+        other => Ok(Selector::of(other)),
+    };
+    items.iter().map(read).collect()
+}
+
+/// Keys may be shortened to their first letters.
+fn calculated(map: &Map) -> Result<Selector, ErrorRecord> {
+    let (mut selector, mut source) = (Selector::default(), None);
+    for (key, value) in map.entries() {
+        let short = key.to_string().to_lowercase();
+        match short.as_str() {
+            key if "expression".starts_with(key) => source = Some(Selector::of(value)),
+            key if "name".starts_with(key) || "label".starts_with(key) => {
+                selector.label = Some(value.to_string().into())
+            }
+            key if "formatstring".starts_with(key) => selector.format = Some(value.to_string().into()),
+            key if "width".starts_with(key) => {
+                selector.width = Some(to_count(value)).filter(|width| *width > 0)
+            }
+            key if "alignment".starts_with(key) && value.as_str().is_some() => {
+                selector.align = Some(alignment(value)?)
+            }
+            key if "ascending".starts_with(key) => selector.is_descending = Some(!value.is_true()),
+            key if "descending".starts_with(key) => selector.is_descending = Some(value.is_true()),
+            _ => return Err(miswritten("DictionaryKeyIllegal", format!("The {key} key is not valid."))),
+        }
+    }
+    let source = source
+        .ok_or_else(|| miswritten("NoExpression", "A calculated property has no expression.".into()))?;
+    Ok(Selector { name: source.name, block: source.block, ..selector })
+}
+
+fn alignment(value: &Value) -> Result<Align, ErrorRecord> {
+    let word = value.to_string().to_lowercase();
+    let known = [("left", Align::Left), ("center", Align::Center), ("right", Align::Right)];
+    known.iter().find(|(name, _)| name.starts_with(&word)).map(|(_, align)| *align).ok_or_else(|| {
+        miswritten(
+            "AlignmentIllegalValue",
+            format!("The value \"{value}\" is not valid for the alignment key."),
+        )
+        .hint("Choose one of Left, Center, Right.")
+    })
+}
+
+fn miswritten(id: &'static str, message: String) -> ErrorRecord {
+    ErrorRecord::mistake(Category::InvalidArgument, id, message)
+        .exception("System.NotSupportedException")
+        .hint("It is written @{ n = 'Label'; e = { $_.Name } }.")
+}
+
+impl Selector {
+    pub(super) fn named(name: &str) -> Selector {
+        Selector { name: name.into(), ..Selector::default() }
+    }
+
+    fn of(source: &Value) -> Selector {
+        match source {
+            Value::Block(block) => Selector { block: Some(block.clone()), ..Selector::named(block.text()) },
+            other => Selector::named(&other.to_string()),
+        }
+    }
+
+    pub(super) fn label(&self) -> &str {
+        self.label.as_ref().unwrap_or(&self.name)
+    }
+
+    pub(super) fn is_calculated(&self) -> bool {
+        self.block.is_some() || self.label.is_some()
+    }
+
+    fn is_pattern(&self) -> bool {
+        self.block.is_none() && self.name.contains(['*', '?', '['])
+    }
+
+    /// Whether the object lacks the property. A model tells that in its own words when it is read.
+    pub(super) fn is_missing(&self, item: &Value) -> bool {
+        match item {
+            _ if self.block.is_some() => false,
+            Value::Object(object) => {
+                let object = object.borrow();
+                !object.is_model && !object.is_brief && object.find(&self.name).is_none()
+            }
+            other => dotnet::property(other, &self.name).is_none(),
+        }
+    }
+
+    pub(super) async fn value(&self, run: &mut Invocation<'_>, item: &Value) -> Result<Value, Stop> {
+        run.charge(1 + self.label().len() / 16)?;
+        match &self.block {
+            Some(block) => Ok(Value::from_output(run.call(block, item.clone()).await?)),
+            // Unlike `$item.Name`, this neither looks into the items of an array nor minds strict mode.
+            None if self.is_missing(item) && !matches!(item, Value::Native(_)) => Ok(Value::Null),
+            None => run.member(item, &self.name).await,
+        }
+    }
+}
+
+/// The selectors for one object: patterns become the names that fit, and names are spelled as the object does.
+pub(super) fn resolved(
+    run: &mut Invocation<'_>,
+    asked: &[Selector],
+    item: &Value,
+) -> Result<Vec<Selector>, ErrorRecord> {
+    let (names, mut found) = (names_of(item), Vec::new());
+    for selector in asked {
+        run.charge(names.len() / 16)?;
+        let renamed = |name: &str| Selector { name: name.into(), ..selector.clone() };
+        match names.iter().find(|name| same_name(name, &selector.name)) {
+            Some(name) => found.push(renamed(name)),
+            None if selector.is_pattern() => {
+                run.charge(names.len())?;
+                for name in &names {
+                    if like(name, &selector.name, Case::Ignored, run.meter())? {
+                        found.push(renamed(name));
+                    }
+                }
+            }
+            None => found.push(selector.clone()),
+        }
+    }
+    Ok(found)
+}
+
+/// What an object is sorted, grouped or compared by: these properties, or else itself.
+pub(super) async fn keys(
+    run: &mut Invocation<'_>,
+    by: &[Selector],
+    item: &Value,
+) -> Result<Vec<Value>, Stop> {
+    let mut keys = if by.is_empty() { vec![item.clone()] } else { Vec::new() };
+    for selector in by {
+        let fitting = if selector.is_pattern() {
+            resolved(run, std::slice::from_ref(selector), item)?
+        } else {
+            Vec::new()
+        };
+        keys.push(fitting.first().unwrap_or(selector).value(run, item).await?);
+    }
+    run.charge_shown(&keys)?;
+    Ok(keys)
+}
+
+fn names_of(item: &Value) -> Vec<String> {
+    match item {
+        Value::Map(map) => map.borrow().entries().iter().map(|(key, _)| key.to_string()).collect(),
+        other => dotnet::properties(other).into_iter().map(|(name, _)| name).collect(),
+    }
+}

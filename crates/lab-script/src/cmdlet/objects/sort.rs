@@ -1,0 +1,148 @@
+//! `Sort-Object`, and `Group-Object`, which sorts to find its groups.
+
+use std::cmp::Ordering;
+
+use super::selector::{keys, selectors};
+use super::{CASE_SENSITIVE, CULTURE, INPUT, POSITIVE, case, count, keep_apart, objects, switch};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::ErrorRecord;
+use crate::eval::Stop;
+use crate::format::cell::cell_text;
+use crate::format::look;
+use crate::ops::{Case, sort_by, sort_order};
+use crate::value::{Map, Object, Value};
+
+pub(super) const SORT: Cmdlet<Run> = Cmdlet {
+    name: "Sort-Object",
+    aliases: &["sort"],
+    synopsis: "Sorts objects by properties; equal ones keep their order.",
+    signature: &[
+        Param::new("Property", Kind::List(&Kind::Any), "Names or blocks, the most important first.").at(0),
+        switch("Descending", "The largest first."),
+        switch("Unique", "One of those that are equal."),
+        Param::new("Top", POSITIVE, "Only so many from the start."),
+        Param::new("Bottom", POSITIVE, "Only so many from the end."),
+        switch("Stable", "Equal ones keep their order; they always do."),
+        CASE_SENSITIVE.alias(&["C"]),
+        CULTURE,
+        INPUT,
+    ],
+    input: Input::All,
+    changes: false,
+    examples: &[
+        Example { script: "3, 1, 2 | Sort-Object -Descending", output: "3\n2\n1" },
+        Example { script: "'bb', 'a', 'ccc' | Sort-Object Length | Select-Object -Last 1", output: "ccc" },
+    ],
+    run: Run::Waits(|run| Box::pin(sort(run))),
+};
+
+pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
+    name: "Group-Object",
+    aliases: &["group"],
+    synopsis: "Puts objects with equal properties together; the groups are sorted.",
+    signature: &[
+        Param::new("Property", Kind::List(&Kind::Any), "What to group by; by default the whole object.")
+            .at(0),
+        switch("NoElement", "Counts only."),
+        switch("AsHashTable", "Yields one hashtable of the groups.").alias(&["AHT"]),
+        switch("AsString", "The keys of that hashtable are text."),
+        CASE_SENSITIVE,
+        CULTURE,
+        INPUT,
+    ],
+    input: Input::All,
+    changes: false,
+    examples: &[Example {
+        script: "'Up', 'Down', 'Up' | Group-Object -NoElement",
+        output: "Count Name\n----- ----\n    1 Down\n    2 Up",
+    }],
+    run: Run::Waits(|run| Box::pin(group(run))),
+};
+
+struct Keyed {
+    keys: Vec<Value>,
+    item: Value,
+}
+
+struct Order {
+    /// For each key.
+    is_descending: Vec<bool>,
+    case: Case,
+}
+
+impl Order {
+    fn of(&self, left: &Keyed, right: &Keyed) -> Ordering {
+        let pairs = left.keys.iter().zip(&right.keys).zip(&self.is_descending);
+        let mut orders = pairs.map(|((left, right), is_descending)| {
+            let order = sort_order(left, right, self.case);
+            if *is_descending { order.reverse() } else { order }
+        });
+        orders.find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
+    }
+}
+
+async fn sorted(run: &mut Invocation<'_>, descending: bool) -> Result<(Vec<Keyed>, Order), Stop> {
+    let by = selectors(run, "Property")?;
+    let mut keyed = Vec::new();
+    for item in objects(run) {
+        let keys = keys(run, &by, &item).await?;
+        // Each is compared with a handful of others.
+        (0..3).try_for_each(|_| run.charge_shown(&keys))?;
+        keyed.push(Keyed { keys, item });
+    }
+    let turned = by.iter().map(|selector| selector.is_descending.unwrap_or(descending));
+    let order = Order { is_descending: turned.chain([descending]).collect(), case: case(run) };
+    sort_by(&mut keyed, &mut |left, right| order.of(left, right));
+    Ok((keyed, order))
+}
+
+async fn sort(run: &mut Invocation<'_>) -> Result<(), Stop> {
+    keep_apart(run, &["Top"], &["Bottom"])?;
+    let (mut keyed, order) = sorted(run, run.flag("Descending")).await?;
+    if run.flag("Unique") {
+        keyed.dedup_by(|next, kept| order.of(kept, next).is_eq());
+    }
+    keyed.truncate(count(run, "Top").unwrap_or(usize::MAX));
+    let skipped = count(run, "Bottom").map_or(0, |bottom| keyed.len().saturating_sub(bottom));
+    keyed.into_iter().skip(skipped).for_each(|keyed| run.emit(keyed.item));
+    Ok(())
+}
+
+async fn group(run: &mut Invocation<'_>) -> Result<(), Stop> {
+    let (keyed, order) = sorted(run, false).await?;
+    let mut table = Map::new();
+    for group in keyed.chunk_by(|left, right| order.of(left, right).is_eq()) {
+        let keys = group[0].keys.clone();
+        let name = Value::from(group_name(run, &keys)?);
+        let items: Vec<Value> = group.iter().map(|keyed| keyed.item.clone()).collect();
+        if run.flag("AsHashTable") {
+            let is_text = run.flag("AsString") || keys.len() > 1 || keys[0].is_null();
+            table.set(if is_text { name } else { keys[0].clone() }, Value::list(items));
+            continue;
+        }
+        let (kind, items) =
+            if run.flag("NoElement") { (look::GROUP_COUNT, Vec::new()) } else { (look::GROUP, items) };
+        run.emit(
+            Object::new(kind)
+                .with("Values", keys)
+                .with("Count", group.len() as u64)
+                .with("Group", items)
+                .with("Name", name),
+        );
+    }
+    if !table.entries().is_empty() {
+        run.emit(table);
+    }
+    Ok(())
+}
+
+fn group_name(run: &mut Invocation<'_>, keys: &[Value]) -> Result<String, ErrorRecord> {
+    let mut parts = Vec::new();
+    for key in keys.iter().filter(|key| !key.is_null()) {
+        let text = cell_text(key, usize::MAX);
+        run.meter().text(text.len())?;
+        parts.push(text);
+    }
+    Ok(parts.join(", "))
+}

@@ -1,0 +1,151 @@
+//! What is shown of a value when a script does not say.
+
+use super::cell::{Align, is_number};
+use super::table::Heading;
+use super::view::{Column, Shape, View, plain};
+use crate::dotnet;
+use crate::value::{Object, Value};
+
+/// Up to so many properties an object without a view is shown in a table, else as a list.
+const TABLE_PROPERTIES: usize = 4;
+
+pub(crate) const GROUP: &str = "Microsoft.PowerShell.Commands.GroupInfo";
+pub(crate) const GROUP_COUNT: &str = "Microsoft.PowerShell.Commands.GroupInfoNoElement";
+pub(crate) const MEMBER: &str = "Microsoft.PowerShell.Commands.MemberDefinition";
+pub(crate) const TEXT_MEASURE: &str = "Microsoft.PowerShell.Commands.TextMeasureInfo";
+const ENTRY: &str = "System.Collections.DictionaryEntry";
+
+/// Marks what Select-Object picked from an object of the host: it too gets a table in each statement.
+pub(crate) static SELECTED: View = plain("Selected", "a selection of properties");
+
+/// The tables that PowerShell has for its own types: properties and widths, 0 for as wide as the text.
+const TABLES: &[(&str, &[(&str, usize)])] = &[
+    (ENTRY, &[("Name", 30), ("Value", 0)]),
+    ("System.Management.Automation.PSVariable", &[("Name", 30), ("Value", 0)]),
+    (GROUP, &[("Count", 5), ("Name", 25), ("Group", 0)]),
+    (GROUP_COUNT, &[("Count", 5), ("Name", 25)]),
+    (MEMBER, &[("Name", 0), ("MemberType", 0), ("Definition", 0)]),
+    ("System.Version", &[("Major", 6), ("Minor", 6), ("Build", 6), ("Revision", 8)]),
+    ("System.RuntimeType", &[("IsPublic", 8), ("IsSerial", 8), ("Name", 40), ("BaseType", 0)]),
+    ("System.Guid", &[("Guid", 0)]),
+];
+
+/// Types that have properties and are shown as their text all the same.
+const AS_TEXT: &[&str] =
+    &[".MatchInfo", ".ErrorRecord", ".WarningRecord", ".VerboseRecord", ".DebugRecord", ".InformationRecord"];
+
+/// A column, and where its values come from.
+#[derive(Clone)]
+pub(crate) struct Field {
+    pub(crate) heading: Heading,
+    column: Option<&'static Column>,
+}
+
+impl Field {
+    fn new(title: &str, align: Align, width: Option<usize>) -> Field {
+        Field { heading: Heading { title: title.to_string(), align, width }, column: None }
+    }
+
+    pub(crate) fn of(&self, item: &Value) -> Value {
+        match (self.column, item, self.heading.title.as_str()) {
+            (Some(column), ..) => column.of(item),
+            (None, Value::Type(_), "IsSerial") => item.member("IsSerializable"),
+            (None, _, name) => item.member(name),
+        }
+    }
+}
+
+/// Whether it is shown as text, even between the rows of a table.
+pub(crate) fn is_plain(value: &Value) -> bool {
+    match value {
+        Value::Date(_) | Value::Duration(_) | Value::Type(_) | Value::Map(_) => false,
+        Value::Object(_) | Value::Native(_) if AS_TEXT.iter().any(|end| value.type_name().ends_with(end)) => {
+            true
+        }
+        Value::Object(object) => object.borrow().properties().is_empty(),
+        Value::Native(native) => is_number(value) || native.class().properties.is_empty(),
+        _ => true,
+    }
+}
+
+/// Whether it is an object of the host, or a selection from one.
+pub(crate) fn is_hosts(value: &Value) -> bool {
+    let Value::Object(object) = value else { return false };
+    let (is_model, has_view) = (object.borrow().is_model, object.borrow().view.is_some());
+    is_model || (has_view && own_table(value).is_none())
+}
+
+pub(super) fn is_selection(value: &Value) -> bool {
+    view(value).is_some_and(|view| std::ptr::eq(view, &SELECTED))
+}
+
+fn view(value: &Value) -> Option<&'static View> {
+    if let Value::Object(object) = value { object.borrow().view } else { None }
+}
+
+pub(super) fn own_table(value: &Value) -> Option<&'static [(&'static str, usize)]> {
+    let name = value.type_name();
+    TABLES.iter().find(|(known, _)| *known == name).map(|(_, columns)| *columns)
+}
+
+/// Whether a value with so many fields is shown as a table.
+pub(super) fn is_table(value: &Value, fields: usize) -> bool {
+    match view(value) {
+        Some(view) if view.shape == Shape::Wide || !view.columns.is_empty() => view.shape != Shape::List,
+        _ => fields <= TABLE_PROPERTIES,
+    }
+}
+
+/// The columns of its type, else its properties.
+pub(crate) fn fields(value: &Value) -> Vec<Field> {
+    if let Some(columns) = own_table(value) {
+        let align = |name| if name == "Count" { Align::Right } else { Align::Left };
+        return columns
+            .iter()
+            .map(|&(name, width)| Field::new(name, align(name), (width > 0).then_some(width)))
+            .collect();
+    }
+    let is_absent = |name| matches!(value, Value::Object(object) if object.borrow().is_absent(name));
+    let columns = view(value).into_iter().flat_map(|view| view.columns);
+    let viewed: Vec<Field> =
+        columns.filter(|column| !is_absent(column.property)).map(|column| viewed(column, value)).collect();
+    if !viewed.is_empty() {
+        return viewed;
+    }
+    dotnet::properties(value).iter().map(|(name, value)| Field::new(name, Align::of(value), None)).collect()
+}
+
+/// In a view only numbers stand to the right.
+fn viewed(column: &'static Column, first: &Value) -> Field {
+    let align = if is_number(&column.of(first)) { Align::Right } else { Align::Left };
+    Field { column: Some(column), ..Field::new(column.title, align, None) }
+}
+
+/// What Format-List shows.
+pub(crate) fn listed(value: &Value) -> Vec<(String, Value)> {
+    let names = match &*value.type_name() {
+        ENTRY => "Name Value",
+        GROUP => "Name Count Group Values",
+        "System.TimeSpan" => {
+            "Days Hours Minutes Seconds Milliseconds Ticks TotalDays TotalHours TotalMinutes TotalSeconds TotalMilliseconds"
+        }
+        _ => return dotnet::properties(value),
+    };
+    names.split(' ').map(|name| (name.to_string(), value.member(name))).collect()
+}
+
+/// What is shown in place of a collection: its items, or the entries of a hashtable.
+pub(crate) fn parts(value: &Value) -> Option<Vec<Value>> {
+    let entry = |(key, value): &(Value, Value)| {
+        Object::new(ENTRY)
+            .with("Name", key.clone())
+            .with("Key", key.clone())
+            .with("Value", value.clone())
+            .into()
+    };
+    match value {
+        Value::List(list) => Some(list.borrow().items.clone()),
+        Value::Map(map) => Some(map.borrow().entries().iter().map(entry).collect()),
+        _ => None,
+    }
+}

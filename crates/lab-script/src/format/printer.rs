@@ -1,0 +1,331 @@
+//! Default output. As in PowerShell, the first object decides how the later ones are shown; only the host's objects
+//! get a table for each type. A value becomes text at once, because the script may change it afterwards.
+
+use std::mem::take;
+
+use super::cell::{SHOWN_ITEMS, cell_text, plain_text};
+use super::list::list_lines;
+use super::look::{self, Field};
+use super::report::Edge;
+use super::table::{Overflow, Table};
+use super::{CUT_OFF, DEFAULT_WIDTH, MAX_BYTES, MAX_WIDTH, OVERHEAD};
+use crate::ops::format::formatted;
+use crate::transcript::Item;
+use crate::value::Value;
+
+/// Collections inside collections are opened so deep.
+const OPENED_LEVELS: u32 = 3;
+
+/// A part of the output.
+#[derive(Clone)]
+pub(crate) enum Piece {
+    Line(String),
+    /// A blank line around a table or list.
+    Gap,
+    /// The value that the lines before it show.
+    Shown(Value),
+    /// Something else that the console says.
+    Said(Box<Item>),
+}
+
+impl Piece {
+    pub(super) fn into_line(self) -> String {
+        if let Piece::Line(line) = self { line } else { String::new() }
+    }
+}
+
+/// Output that waits until the widths of the open table are known.
+#[derive(Clone)]
+enum Waiting {
+    Header,
+    Row(Vec<String>),
+    Other(Piece),
+}
+
+#[derive(Clone)]
+enum Form {
+    Table(Table, Vec<Field>),
+    List,
+    Dates,
+}
+
+/// The table or list that later objects join.
+#[derive(Clone)]
+struct Open {
+    form: Form,
+    /// The kind of object that it is for; `None` for any.
+    kind: Option<String>,
+    is_hosts: bool,
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct Printer {
+    width: Option<usize>,
+    open: Option<Open>,
+    waiting: Vec<Waiting>,
+    ready: Vec<Piece>,
+    /// The last thing printed was an object of a list, so a blank line is due.
+    after_list: bool,
+    /// The last thing printed was a row.
+    after_row: bool,
+    /// The statement has printed values, and said nothing since.
+    after_values: bool,
+    /// Of what was printed and not yet taken.
+    bytes: usize,
+}
+
+impl Printer {
+    pub(crate) fn set_width(&mut self, width: usize) {
+        self.width = Some(width.clamp(1, MAX_WIDTH));
+    }
+
+    fn width(&self) -> usize {
+        self.width.unwrap_or(DEFAULT_WIDTH)
+    }
+
+    pub(super) fn is_full(&self) -> bool {
+        self.bytes > MAX_BYTES
+    }
+
+    /// Whether a table waits for its widths.
+    pub(crate) fn is_waiting(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
+    pub(crate) fn is_after_row(&self) -> bool {
+        self.after_row
+    }
+
+    pub(crate) fn print(&mut self, value: &Value) {
+        self.value(value, OPENED_LEVELS);
+        if value.native::<Edge>().is_none() && !self.is_full() {
+            self.push(Piece::Shown(match value {
+                Value::Object(object) if !object.is_only() => object.borrow().clone().into(),
+                Value::Map(map) if !map.is_only() => map.borrow().clone().into(),
+                other => other.clone(),
+            }));
+        }
+    }
+
+    pub(crate) fn say(&mut self, item: Item) {
+        self.interrupt();
+        self.after_values = false;
+        self.push(Piece::Said(Box::new(item)));
+    }
+
+    pub(crate) fn end_statement(&mut self) {
+        self.close_hosts();
+        self.after_values = false;
+    }
+
+    /// Ends the open table or list with its blank line.
+    pub(crate) fn end(&mut self) {
+        self.after_list |= self.open.is_some();
+        self.close();
+        self.after_values = false;
+    }
+
+    /// What does not wait any more.
+    pub(crate) fn take(&mut self) -> Vec<Piece> {
+        if self.is_full() {
+            self.settle();
+            self.ready.push(Piece::Line(CUT_OFF.to_string()));
+        }
+        if !self.is_waiting() {
+            self.bytes = 0;
+        }
+        take(&mut self.ready)
+    }
+
+    /// Lays out the rows that wait. The table stays open, and widens if a later row needs it.
+    pub(crate) fn settle(&mut self) {
+        let Some(Open { form: Form::Table(table, _), .. }) = &self.open else { return };
+        let widths = table.widths(self.width());
+        for waiting in take(&mut self.waiting) {
+            match waiting {
+                Waiting::Header => {
+                    self.ready.extend(table.header(&widths).take(DEFAULT_WIDTH).map(Piece::Line))
+                }
+                Waiting::Row(row) => self.ready.extend(table.row(&row, &widths).map(Piece::Line)),
+                Waiting::Other(piece) => self.ready.push(piece),
+            }
+        }
+    }
+
+    fn value(&mut self, value: &Value, levels: u32) {
+        if self.is_full() || value.is_null() {
+            return;
+        }
+        if let Some(parts) = (levels > 0).then(|| look::parts(value)).flatten() {
+            self.bytes += parts.len() * OVERHEAD;
+            return parts.iter().for_each(|part| self.value(part, levels - 1));
+        }
+        if let Some(edge) = value.native() {
+            return self.edge(edge);
+        }
+        match value {
+            Value::Date(_) => self.date(value),
+            Value::Duration(_) | Value::Map(_) => self.text(&plain_text(value)),
+            Value::Object(object) if object.borrow().is_custom() && look::is_plain(value) => self.text(""),
+            _ if look::is_plain(value) => self.text(&plain_text(value)),
+            _ => self.object(value),
+        }
+    }
+
+    fn edge(&mut self, edge: &Edge) {
+        match edge {
+            Edge::Fresh => self.close(),
+            Edge::Done => self.end(),
+            Edge::Start { .. } | Edge::End => {
+                self.close();
+                self.push(Piece::Gap);
+            }
+        }
+    }
+
+    fn text(&mut self, text: &str) {
+        self.interrupt();
+        text.split('\n').for_each(|line| self.line(line.trim_end_matches('\r').to_string()));
+    }
+
+    fn date(&mut self, date: &Value) {
+        self.interrupt();
+        if self.open.is_none() {
+            self.push(Piece::Gap);
+            self.open = Some(Open { form: Form::Dates, kind: None, is_hosts: false });
+        }
+        self.line(formatted(date, "F").unwrap_or_default());
+    }
+
+    fn object(&mut self, value: &Value) {
+        let (is_hosts, kind) = (look::is_hosts(value), kind_of(value));
+        let stands_alone = is_hosts || value.type_name() == look::MEMBER;
+        let joins = |open: &Open| open.kind.as_ref() == Some(&kind) || !(stands_alone || open.is_hosts);
+        if !self.open.as_ref().is_some_and(joins) {
+            self.start(value, &kind, is_hosts);
+        }
+        match &mut self.open {
+            Some(Open { form: Form::Table(table, fields), kind: only, .. })
+                if only.as_ref().is_none_or(|only| *only == kind) =>
+            {
+                let row: Vec<String> =
+                    fields.iter().map(|field| counted(&field.of(value), &mut self.bytes)).collect();
+                table.measure(&row);
+                self.row(row);
+            }
+            Some(Open { form: Form::List, .. }) if is_hosts => {
+                let fields = look::fields(value).into_iter();
+                self.list(
+                    fields.map(|field| (field.heading.title.clone(), field.of(value))).collect(),
+                    false,
+                );
+            }
+            Some(Open { form: Form::List, .. }) => self.list(look::listed(value), false),
+            _ => self.list(crate::dotnet::properties(value), true),
+        }
+    }
+
+    fn start(&mut self, first: &Value, kind: &str, is_hosts: bool) {
+        self.close();
+        if is_hosts && self.after_values {
+            self.line(String::new());
+        } else if !is_hosts || look::is_selection(first) {
+            self.push(Piece::Gap);
+        }
+        if first.type_name() == look::MEMBER {
+            self.text(&format!("   TypeName: {}\n", first.member("TypeName")));
+        }
+        let fields = look::fields(first);
+        let form = if look::is_table(first, fields.len()) {
+            self.waiting.push(Waiting::Header);
+            let overflow = if is_hosts { Overflow::CutWidest } else { Overflow::CutLast };
+            Form::Table(
+                Table::new(fields.iter().map(|field| field.heading.clone()).collect(), overflow),
+                fields,
+            )
+        } else {
+            Form::List
+        };
+        let kind = (is_hosts || look::own_table(first).is_some()).then(|| kind.to_string());
+        self.open = Some(Open { form, kind, is_hosts });
+    }
+
+    fn row(&mut self, row: Vec<String>) {
+        self.end_list();
+        self.bytes += self.width();
+        self.waiting.push(Waiting::Row(row));
+        (self.after_row, self.after_values) = (true, true);
+    }
+
+    /// One object as a list. A stray one, which does not fit the open table, has blank lines of its own.
+    fn list(&mut self, properties: Vec<(String, Value)>, is_stray: bool) {
+        if take(&mut self.after_list) {
+            self.line(String::new());
+        }
+        if is_stray {
+            self.push(Piece::Gap);
+        }
+        let texts: Vec<_> =
+            properties.into_iter().map(|(name, value)| (name, counted(&value, &mut self.bytes))).collect();
+        for line in list_lines(&texts, self.width()) {
+            if self.is_full() {
+                break;
+            }
+            self.line(line);
+        }
+        self.after_list = true;
+    }
+
+    fn line(&mut self, line: String) {
+        self.bytes += line.len() + OVERHEAD;
+        (self.after_row, self.after_values) = (false, true);
+        self.push(Piece::Line(line));
+    }
+
+    fn push(&mut self, piece: Piece) {
+        if self.is_waiting() { self.waiting.push(Waiting::Other(piece)) } else { self.ready.push(piece) }
+    }
+
+    /// Something that is no object comes next.
+    fn interrupt(&mut self) {
+        self.close_hosts();
+        self.end_list();
+        self.after_row = false;
+    }
+
+    fn end_list(&mut self) {
+        if take(&mut self.after_list) {
+            self.push(Piece::Gap);
+        }
+    }
+
+    fn close_hosts(&mut self) {
+        if self.open.as_ref().is_some_and(|open| open.is_hosts) {
+            self.close();
+        }
+    }
+
+    fn close(&mut self) {
+        self.settle();
+        self.after_list &= !self.open.take().is_some_and(|open| open.is_hosts);
+        self.end_list();
+    }
+}
+
+/// Objects of the same kind share a table.
+fn kind_of(value: &Value) -> String {
+    match value.type_name() {
+        name if name == look::MEMBER => format!("members of {}", value.member("TypeName")),
+        _ if look::is_selection(value) => {
+            look::fields(value).into_iter().map(|field| field.heading.title + ",").collect()
+        }
+        name => name.into_owned(),
+    }
+}
+
+/// The text of a cell, while the limit allows.
+fn counted(value: &Value, bytes: &mut usize) -> String {
+    let text = if *bytes > MAX_BYTES { String::new() } else { cell_text(value, SHOWN_ITEMS) };
+    *bytes += text.len() + OVERHEAD;
+    text
+}

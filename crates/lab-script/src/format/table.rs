@@ -1,0 +1,118 @@
+//! Tables: a header, dashes, rows.
+
+use super::MAX_WIDTH;
+use super::cell::{Align, length, wrapped};
+
+/// Where columns share a loss, none is cut below this many characters.
+const MIN_WIDTH: usize = 3;
+
+/// The top of a column.
+#[derive(Clone, Debug)]
+pub(crate) struct Heading {
+    pub(crate) title: String,
+    pub(crate) align: Align,
+    /// `None` for as wide as its text.
+    pub(crate) width: Option<usize>,
+}
+
+/// What becomes of text that is too wide for the console.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Overflow {
+    /// The columns on the right are cut or left out, as in PowerShell.
+    CutLast,
+    /// The widest columns share the loss, so that a narrow console still shows the state of the host's things.
+    CutWidest,
+    /// It goes on in the next line.
+    Wrap,
+}
+
+/// The columns of a table.
+#[derive(Clone, Debug)]
+pub(crate) struct Table {
+    headings: Vec<Heading>,
+    overflow: Overflow,
+    /// The longest text of each column so far.
+    longest: Vec<usize>,
+}
+
+impl Table {
+    pub(crate) fn new(headings: Vec<Heading>, overflow: Overflow) -> Table {
+        let longest = headings.iter().map(|heading| length(&heading.title)).collect();
+        Table { headings, overflow, longest }
+    }
+
+    /// Makes room for a row.
+    pub(super) fn measure(&mut self, row: &[String]) {
+        for (longest, text) in self.longest.iter_mut().zip(row) {
+            *longest = length(text).max(*longest);
+        }
+    }
+
+    /// The widths of the columns that fit into a console.
+    pub(super) fn widths(&self, console: usize) -> Vec<usize> {
+        let console = console.clamp(1, MAX_WIDTH);
+        let columns = self.headings.iter().zip(&self.longest);
+        let wanted = columns.map(|(heading, longest)| heading.width.unwrap_or(*longest).clamp(1, console));
+        if self.overflow == Overflow::CutWidest {
+            return self.shared(wanted.take(console).collect(), console);
+        }
+        let granted = wanted.scan(console, |left, wanted| {
+            let width = wanted.min(*left);
+            *left = left.saturating_sub(width + 1);
+            (width > 0).then_some(width)
+        });
+        granted.collect()
+    }
+
+    /// Columns whose titles cannot fit are left out from the right; then the widest are cut.
+    fn shared(&self, mut widths: Vec<usize>, console: usize) -> Vec<usize> {
+        let least: Vec<usize> =
+            self.headings.iter().map(|heading| length(&heading.title).max(MIN_WIDTH)).collect();
+        while widths.len() > 1 && total(&least[..widths.len()]) > console {
+            widths.pop();
+        }
+        while total(&widths) > console {
+            let over = total(&widths) - console;
+            let widest = (0..widths.len()).filter(|at| widths[*at] > least[*at]).max_by_key(|at| widths[*at]);
+            let Some(at) = widest else { break };
+            // Not below the next widest one, so that columns of like width share the loss.
+            let now = widths[at];
+            let next = widths.iter().copied().filter(|width| *width < now).max().unwrap_or(0);
+            widths[at] = now.saturating_sub(over).max(least[at]).max(next).min(now - 1);
+        }
+        widths
+    }
+
+    /// Titles and dashes.
+    pub(super) fn header(&self, widths: &[usize]) -> impl Iterator<Item = String> {
+        let columns = || self.headings.iter().zip(widths);
+        let titles = columns().map(|(heading, width)| wrapped(&heading.title, *width));
+        let dashes = columns().map(|(heading, width)| vec!["-".repeat(length(&heading.title).min(*width))]);
+        self.lines(titles.collect(), widths).chain(self.lines(dashes.collect(), widths))
+    }
+
+    /// The lines of a row. They are made on demand, so that the caller can stop at its limit.
+    pub(super) fn row(&self, row: &[String], widths: &[usize]) -> impl Iterator<Item = String> {
+        let cells =
+            row.iter().zip(widths).zip(&self.headings).map(|((text, width), heading)| match self.overflow {
+                Overflow::Wrap => wrapped(text, *width),
+                Overflow::CutLast => vec![heading.align.cut(text, *width)],
+                Overflow::CutWidest => vec![Align::Left.cut(&text.replace(['\n', '\r', '\t'], " "), *width)],
+            });
+        self.lines(cells.collect(), widths)
+    }
+
+    fn lines(&self, cells: Vec<Vec<String>>, widths: &[usize]) -> impl Iterator<Item = String> {
+        (0..cells.iter().map(Vec::len).max().unwrap_or(0)).map(move |at| {
+            let columns = cells.iter().zip(widths).zip(&self.headings);
+            let padded = columns.map(|((cell, width), heading)| {
+                heading.align.pad(cell.get(at).map_or("", |text| text), *width)
+            });
+            padded.collect::<Vec<_>>().join(" ").trim_end().to_string()
+        })
+    }
+}
+
+fn total(widths: &[usize]) -> usize {
+    widths.iter().sum::<usize>() + widths.len().saturating_sub(1)
+}
