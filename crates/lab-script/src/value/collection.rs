@@ -14,12 +14,14 @@ pub struct List {
     pub of: Option<Type>,
     /// The items of a set once more, as keys, to find them quickly.
     pub(crate) keys: Option<Box<Map>>,
+    /// The item that an enumerator has moved to.
+    pub(crate) current: Value,
 }
 
 impl List {
     /// An `Object[]`.
     pub fn array(items: Vec<Value>) -> List {
-        List { items, of: None, keys: None }
+        List { items, ..List::default() }
     }
 }
 
@@ -59,7 +61,8 @@ impl Map {
     }
 
     fn key(&self, value: &Value) -> Key {
-        let text = |text: &str| Key::Text(if self.minds_case { text.to_string() } else { text.to_lowercase() });
+        let text =
+            |text: &str| Key::Text(if self.minds_case { text.to_string() } else { text.to_lowercase() });
         match value {
             Value::Int(number) | Value::Whole(_, number) => Key::Int(*number),
             Value::Str(name) => text(name),

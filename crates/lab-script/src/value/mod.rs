@@ -18,12 +18,12 @@ pub use collection::{List, Map};
 pub use date::DateTime;
 pub use object::{Member, Object, Property};
 pub use shared::Shared;
+pub(crate) use show::flat_text;
 pub use show::{short_text, shown_bytes};
 pub use timespan::TimeSpan;
 pub use width::Width;
-pub use word::{Word, Words};
 pub(crate) use word::Enumeration;
-pub(crate) use show::flat_text;
+pub use word::{Word, Words};
 
 use crate::dotnet::{self, Native, Type};
 use crate::eval::Code;
@@ -123,12 +123,15 @@ impl Value {
 
     /// Whether it is a number of any type.
     pub fn is_number(&self) -> bool {
-        matches!(self, Value::Int(_) | Value::Float(_) | Value::Whole(..) | Value::Single(_) | Value::Decimal(_))
+        matches!(
+            self,
+            Value::Int(_) | Value::Float(_) | Value::Whole(..) | Value::Single(_) | Value::Decimal(_)
+        )
     }
 
     /// The full name of its type.
     pub fn type_name(&self) -> Cow<'static, str> {
-        todo!()
+        if self.is_null() { "Null".into() } else { Type::of(self).full_name() }
     }
 
     /// The text, when it is text.

@@ -11,7 +11,8 @@ const SIZES: &[(&str, i64)] =
 const RATES: &[(&str, i64)] =
     &[("kbps", 1_000), ("mbps", 1_000_000), ("gbps", 1_000_000_000), ("tbps", 1_000_000_000_000), ("bps", 1)];
 
-const SUFFIXES: &[(&str, Width)] = &[("ul", Width::UInt64), ("uy", Width::Byte), ("l", Width::Int64), ("u", Width::UInt32)];
+const SUFFIXES: &[(&str, Width)] =
+    &[("ul", Width::UInt64), ("uy", Width::Byte), ("l", Width::Int64), ("u", Width::UInt32)];
 
 /// Reads `12`, `-0.5`, `1e3`, `0x1F`, `4GB`, `5L`, `1.5d`. A whole number too large for 64 bits is a Decimal or a Double.
 pub fn parse_number(text: &str) -> Option<Value> {
@@ -131,7 +132,9 @@ pub(crate) fn to_decimal(value: &Value) -> Option<Decimal> {
     match to_typed(value)? {
         Value::Decimal(number) => Some(number),
         Value::Float(number) if number.abs() < 1e-28 => Some(Decimal::ZERO),
-        float @ (Value::Float(_) | Value::Single(_)) => parse_decimal(&float.to_string().parse::<f64>().ok()?.to_string()),
+        float @ (Value::Float(_) | Value::Single(_)) => {
+            parse_decimal(&float.to_string().parse::<f64>().ok()?.to_string())
+        }
         whole => Decimal::try_from_i128_with_scale(whole.whole()?.1, 0).ok(),
     }
 }

@@ -21,7 +21,9 @@ impl fmt::Display for Value {
 /// Stops once the text is so long that it is refused wherever it would be kept.
 fn joined(parts: &mut dyn Iterator<Item = String>, between: &str) -> String {
     let mut text = parts.next().unwrap_or_default();
-    while text.len() <= MAX_TEXT_BYTES && let Some(part) = parts.next() {
+    while text.len() <= MAX_TEXT_BYTES
+        && let Some(part) = parts.next()
+    {
         text.push_str(between);
         text.push_str(&part);
     }
@@ -46,7 +48,7 @@ pub fn short_text(value: &Value) -> String {
         Value::List(_) | Value::Map(_) => value.type_name().into_owned(),
         Value::Object(object) => object_text(&object.borrow()),
         Value::Block(code) => code.text().to_string(),
-        Value::Type(of) => of.name(),
+        Value::Type(of) => of.short_name(),
         Value::Native(native) => native.to_string(),
     }
 }
@@ -68,7 +70,12 @@ fn label(object: &Object) -> String {
     match (&object.text, object.get("Name")) {
         (Some(text), _) => text.to_string(),
         _ if object.is_custom() => String::new(),
-        (_, Some(name)) if object.goes_by_name() && !matches!(name, Value::Object(_)) => short_text(name),
+        (_, Some(name))
+            if object.goes_by_name()
+                && !matches!(name, Value::Object(_) | Value::List(_) | Value::Map(_)) =>
+        {
+            short_text(name)
+        }
         _ => object.type_name().to_string(),
     }
 }
@@ -88,7 +95,9 @@ pub fn shown_bytes(value: &Value) -> usize {
     match value {
         Value::List(list) => list.borrow().items.iter().map(of).fold(0, add),
         Value::Map(map) => map.borrow().entries().iter().map(|(key, value)| of(key) + of(value)).fold(0, add),
-        Value::Object(object) => object.borrow().properties().iter().map(|p| p.name.len() + of(&p.value)).fold(0, add),
+        Value::Object(object) => {
+            object.borrow().properties().iter().map(|p| p.name.len() + of(&p.value)).fold(0, add)
+        }
         single => of(single),
     }
 }

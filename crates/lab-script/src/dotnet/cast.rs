@@ -1,0 +1,109 @@
+//! `[type]value`.
+
+use super::types::{Kind, class_of};
+use super::{
+    Class, Outcome, RUNTIME, Type, arrays, basics, enums, exception, exceptions, failure, lists, maps,
+    numbers, text,
+};
+use crate::error::{Category, ErrorRecord};
+use crate::meter::Meter;
+use crate::ops::operands;
+use crate::value::{Value, short_text};
+
+impl Type {
+    /// `[type]value`.
+    pub fn cast(&self, value: &Value, meter: &mut Meter) -> Outcome {
+        match (&self.0, value) {
+            (Kind::Class(class), _) if std::ptr::eq(*class, class_of(value)) => Ok(value.clone()),
+            (Kind::Class(_) | Kind::Generic(_), _) => self.cast_to_class(self.class(), value, meter),
+            (Kind::Enum(words), _) => enums::cast(words, value),
+            _ if value.is_null() || self.holds(value) => Ok(value.clone()),
+            (Kind::Array(item), Value::Str(letters)) if item.is(&text::CHAR) => {
+                meter.charge(letters.len() as u64)?;
+                lists::filled(self, letters.chars().map(Value::Char).collect(), meter)
+            }
+            (Kind::Array(_), _) => lists::filled(self, operands(value, meter)?, meter),
+            (Kind::Objects(name), _) => match (exceptions::names().find(|known| *known == **name), value) {
+                (Some(name), Value::Str(message)) => Ok(exception(name, message, Value::Null)),
+                _ => Err(impossible(value, name)),
+            },
+        }
+    }
+
+    fn cast_to_class(&self, class: &'static Class, value: &Value, meter: &mut Meter) -> Outcome {
+        match value {
+            _ if self.is(&basics::OBJECT) || self.is(&basics::PS_OBJECT) => Ok(value.clone()),
+            _ if self.is(&text::STRING) => {
+                let text = value.to_string();
+                meter.text(text.len())?;
+                Ok(if value.is_number() { text.replace('∞', "Infinity") } else { text }.into())
+            }
+            _ if numbers::is_class(class) => numbers::cast(class, value),
+            Value::Null if matches!(class.name, "System.DateTime" | "System.TimeSpan" | "System.Guid") => {
+                Err(invalid(
+                    "nullToObjectInvalidCast",
+                    format!("Cannot convert null to type \"{}\".", class.name),
+                    None,
+                ))
+            }
+            Value::Null if !self.is(&basics::REFERENCE) => Ok(self.blank()),
+            Value::Map(map) if self.is(&basics::CUSTOM_OBJECT) => basics::custom_object(&map.borrow(), meter),
+            _ if self.is(&basics::CUSTOM_OBJECT) || self.holds(value) => Ok(value.clone()),
+            _ if self.is(&basics::NULLABLE) => self.fit(0, value, meter),
+            _ if self.is(&arrays::ARRAY) => operands(value, meter).map(Value::list),
+            Value::Map(map) if maps::is_class(class) => {
+                maps::filled(maps::empty(self), map.borrow().entries(), meter)
+            }
+            _ if lists::is_class(class)
+                && (matches!(value, Value::List(_)) || !self.arguments().is_empty()) =>
+            {
+                lists::filled(self, operands(value, meter)?, meter)
+            }
+            _ => (class.cast)(value).ok_or_else(|| unreadable(value, &self.full_name())),
+        }
+    }
+
+    /// The value as the type at this place in the brackets, if there is one.
+    pub(super) fn fit(&self, at: usize, value: &Value, meter: &mut Meter) -> Outcome {
+        self.arguments().get(at).map_or_else(|| Ok(value.clone()), |of| of.cast(value, meter))
+    }
+}
+
+/// A cast has failed, perhaps because of another error.
+pub(super) fn invalid(id: &'static str, message: String, cause: Option<ErrorRecord>) -> ErrorRecord {
+    ErrorRecord {
+        thrown: cause.and_then(|cause| cause.thrown),
+        ..ErrorRecord::mistake(Category::InvalidArgument, id, message)
+    }
+    .exception("System.Management.Automation.PSInvalidCastException")
+    .exception(RUNTIME)
+}
+
+/// There is a conversion, but not of this value.
+pub(super) fn failed(id: &'static str, value: &Value, to: &str, cause: ErrorRecord) -> ErrorRecord {
+    invalid(id, format!("Cannot convert value \"{value}\" to type \"{to}\". Error: \"{cause}\""), Some(cause))
+}
+
+/// There is no conversion between the two types.
+pub(super) fn impossible(value: &Value, to: &str) -> ErrorRecord {
+    let (text, from) = (short_text(value), value.type_name());
+    invalid(
+        "ConvertToFinalInvalidCastException",
+        format!("Cannot convert the \"{text}\" value of type \"{from}\" to type \"{to}\"."),
+        None,
+    )
+}
+
+fn unreadable(value: &Value, to: &str) -> ErrorRecord {
+    let Value::Str(text) = value else { return impossible(value, to) };
+    let why = match to.rsplit('.').next().unwrap_or(to) {
+        name @ ("DateTime" | "TimeSpan") => format!("String '{text}' was not recognized as a valid {name}."),
+        "Char" => "String must be exactly one character long.".into(),
+        "Guid" => "Unrecognized Guid format.".into(),
+        "IPAddress" => "An invalid IP address was specified.".into(),
+        "Regex" => format!("Invalid pattern '{text}'."),
+        "Version" => "Version string portion was too short or too long. (Parameter 'input')".into(),
+        _ => return impossible(value, to),
+    };
+    failed("InvalidCastParseTargetInvocation", value, to, failure("System.FormatException", why))
+}
