@@ -26,11 +26,30 @@ pub enum Category {
     LimitsExceeded,
     /// A script said so itself.
     NotSpecified,
+    /// A script has thrown it.
+    OperationStopped,
+    /// Another of PowerShell's categories.
+    Other(&'static str),
+}
+
+impl Category {
+    /// The category that a script names.
+    pub(crate) fn named(name: &str) -> Category {
+        const OTHERS: &str = "OpenError CloseError DeviceError DeadlockDetected InvalidData InvalidResult MetadataError \
+            NotImplemented NotInstalled OperationTimeout SyntaxError ResourceBusy ResourceExists ResourceUnavailable \
+            ReadError WriteError SecurityError ProtocolError ConnectionError AuthenticationError QuotaExceeded NotEnabled \
+            ParserError ObjectNotFound PermissionDenied InvalidArgument InvalidOperation InvalidType LimitsExceeded \
+            OperationStopped";
+        OTHERS
+            .split(' ')
+            .find(|known| known.eq_ignore_ascii_case(name))
+            .map_or(Category::NotSpecified, Category::Other)
+    }
 }
 
 impl fmt::Display for Category {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(self, f)
+        if let Category::Other(name) = self { f.write_str(name) } else { fmt::Debug::fmt(self, f) }
     }
 }
 

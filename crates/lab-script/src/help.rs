@@ -6,7 +6,7 @@ use crate::cmdlet::{Cmdlet, Example};
 /// The first page.
 pub fn overview() -> Vec<String> {
     [
-        "This console speaks a subset of PowerShell. Cmdlets whose noun begins with Lab build and break",
+        "This console runs PowerShell scripts. Cmdlets whose noun begins with Lab build and break",
         "the simulated world; the others are those of Windows.",
         "",
         "  Get-Command              lists every cmdlet",
@@ -94,4 +94,10 @@ fn syntax_of(param: &Param) -> String {
         (kind, None) => format!("{name} <{}>", kind.word()),
     };
     if param.required { text } else { format!("[{text}]") }
+}
+
+/// Text between single quotes. Every kind of single quote inside it is doubled.
+pub fn quoted(text: &str) -> String {
+    let doubled = |c| std::iter::repeat_n(c, if matches!(c, '\'' | '\u{2018}'..='\u{201b}') { 2 } else { 1 });
+    format!("'{}'", text.chars().flat_map(doubled).collect::<String>())
 }

@@ -4,12 +4,15 @@
 
 pub mod bind;
 pub mod cmdlet;
+pub mod complete;
 pub mod dotnet;
 pub mod error;
 pub mod eval;
 pub mod files;
 pub mod format;
 pub mod help;
+mod host;
+mod interpreter;
 mod json;
 pub mod lex;
 pub mod meter;
@@ -20,6 +23,8 @@ pub mod transcript;
 pub mod value;
 
 pub use error::{Category, Ends, ErrorRecord};
+pub use host::{Host, NoHost};
+pub use interpreter::{Before, Interpreter, IsOver, Outcome, Run};
 pub use lex::Span;
 pub use transcript::Item;
 pub use value::{DateTime, Object, TimeSpan, Value, Word};

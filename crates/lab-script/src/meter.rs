@@ -2,21 +2,19 @@
 
 use crate::error::{Category, ErrorRecord};
 
-/// Steps a script may take unless told otherwise; an ordinary statement takes a handful.
-pub const DEFAULT_STEP_LIMIT: u64 = 2_000_000;
-
-/// A due entry takes a fraction of what an ordinary step of a script takes; an estimate.
-pub const ENTRIES_PER_STEP: u64 = 8;
+/// Steps a script may take unless told otherwise; a statement takes one, and so does each item or 16 bytes of text
+/// that it makes. So the steps limit its memory, too.
+pub const DEFAULT_STEP_LIMIT: u64 = 10_000_000;
 
 /// Longest text a script may build, bytes.
 pub const MAX_TEXT_BYTES: usize = 1 << 20;
 
-/// How deep blocks and expressions may run inside each other. Measured with the large frames of a debug build:
-/// the worst script stays below one MiB of stack, the size a page gives.
-const MAX_DEPTH: u32 = 100;
+/// How deep statements and expressions may run inside each other. The worst script stays below one MiB of stack, the
+/// size a page gives.
+const MAX_DEPTH: u32 = 800;
 
-/// A script block called by a cmdlet costs the stack of so many expressions.
-pub const CALL_WEIGHT: u32 = 6;
+/// The deepest text takes the parser as much stack as this many levels.
+pub(crate) const PARSER_DEPTH: u32 = MAX_DEPTH / 2;
 
 /// Counts what a script uses up.
 #[derive(Clone, Debug)]
@@ -27,33 +25,22 @@ pub struct Meter {
 }
 
 impl Meter {
+    /// A meter for this many steps.
     pub fn new(limit: u64) -> Meter {
         Meter { steps_left: limit, limit, depth: 0 }
     }
 
+    /// What is left.
     pub fn steps_left(&self) -> u64 {
         self.steps_left
     }
 
-    pub fn set_steps_left(&mut self, steps: u64) {
-        self.steps_left = steps;
-        self.depth = 0;
-    }
-
-    /// Takes back or adds steps in the middle of a statement.
-    pub fn correct(&mut self, steps: u64) {
-        self.steps_left = steps;
-    }
-
-    /// Nothing more may be done.
-    pub fn use_up(&mut self) {
-        self.steps_left = 0;
-    }
-
+    /// What there was at the start.
     pub fn limit(&self) -> u64 {
         self.limit
     }
 
+    /// Uses steps up, or ends the script.
     pub fn charge(&mut self, steps: u64) -> Result<(), ErrorRecord> {
         match self.steps_left.checked_sub(steps) {
             Some(left) => {
@@ -78,17 +65,17 @@ impl Meter {
         self.charge(bytes as u64 / 16)
     }
 
-    pub fn enter(&mut self, weight: u32) -> Result<(), ErrorRecord> {
+    pub(crate) fn enter(&mut self, weight: u32) -> Result<(), ErrorRecord> {
         if self.depth + weight > MAX_DEPTH {
-            let message = "Blocks and expressions run deeper inside each other than this console follows.";
+            let message = "The script failed due to call depth overflow.";
             return Err(ErrorRecord::mistake(Category::LimitsExceeded, "CallDepthOverflow", message)
-                .hint("A script block may be calling itself."));
+                .hint("A function may be calling itself without end."));
         }
         self.depth += weight;
         Ok(())
     }
 
-    pub fn leave(&mut self, weight: u32) {
+    pub(crate) fn leave(&mut self, weight: u32) {
         self.depth -= weight;
     }
 }

@@ -1,3 +1,332 @@
-//! Arguments to parameters.
+//! Arguments to parameters: by name or its unique beginning, by place, from the pipeline.
 
+mod common;
+mod convert;
 pub mod signature;
+
+use std::rc::Rc;
+
+pub(crate) use common::Common;
+pub(crate) use convert::{Misfit, Raw, convert};
+use signature::{CHANGING, COMMON, Kind, Param, Pipe};
+
+use crate::cmdlet::Cmdlet;
+use crate::error::{Category, ErrorRecord};
+use crate::host::Host;
+use crate::lex::Span;
+use crate::meter::Meter;
+use crate::suggest::nearest;
+use crate::value::Value;
+
+/// An argument of a command, evaluated.
+#[derive(Clone, Debug)]
+pub(crate) enum Argument {
+    /// `-Name` or `-Name:value`.
+    Named { name: Rc<str>, span: Span, value: Option<Raw> },
+    /// A value, for the parameter before it or by place.
+    Value(Raw),
+}
+
+impl Argument {
+    /// The value of a named argument: what follows its colon, true for a switch, otherwise the next argument.
+    pub(crate) fn value_after(
+        own: Option<Raw>,
+        is_switch: bool,
+        span: Span,
+        rest: &mut std::iter::Peekable<std::vec::IntoIter<Argument>>,
+    ) -> Option<Raw> {
+        if own.is_some() || is_switch {
+            return own.or(Some(Raw::plain(Value::Bool(true), span)));
+        }
+        match rest.next_if(|next| matches!(next, Argument::Value(_)))? {
+            Argument::Value(raw) => Some(raw),
+            Argument::Named { .. } => None,
+        }
+    }
+}
+
+pub(crate) fn binding_error(id: &'static str, message: String) -> ErrorRecord {
+    ErrorRecord::mistake(Category::InvalidArgument, id, message)
+        .exception("System.Management.Automation.ParameterBindingException")
+}
+
+/// The values of a cmdlet's parameters for one run.
+#[derive(Clone, Debug)]
+pub(crate) struct Bound {
+    values: Vec<Option<Value>>,
+    pub(crate) common: Common,
+}
+
+impl Bound {
+    /// Adds the values of `$PSDefaultParameterValues` for the parameters that were not given.
+    pub(crate) fn with_defaults(
+        mut self,
+        cmdlet: &Cmdlet,
+        defaults: &Value,
+        meter: &mut Meter,
+    ) -> Result<Bound, ErrorRecord> {
+        let Value::Map(defaults) = defaults else { return Ok(self) };
+        for (key, value) in defaults.borrow().entries() {
+            meter.charge(1)?;
+            let key = key.to_string();
+            let Some((pattern, name)) = key.split_once(':') else { continue };
+            let Some(at) = all_params(cmdlet).position(|param| param.is_called(name)) else { continue };
+            let param = find_param(cmdlet, name)?;
+            let is_given =
+                self.values.get(at).is_some_and(Option::is_some) || self.common.get(param.name).is_some();
+            if !is_given && crate::ops::like(cmdlet.name, pattern, crate::ops::Case::Ignored, meter)? {
+                set(cmdlet, &mut self, param, &Raw::plain(value.clone(), Span::default()))?;
+            }
+        }
+        Ok(self)
+    }
+
+    pub(crate) fn get(&self, cmdlet: &Cmdlet, name: &str) -> Option<&Value> {
+        let at = cmdlet.signature.iter().position(|param| param.name == name);
+        debug_assert!(at.is_some(), "{} has no parameter {name}", cmdlet.name);
+        self.values[at?].as_ref()
+    }
+}
+
+/// All parameters of a cmdlet, its own first.
+pub(crate) fn all_params(cmdlet: &Cmdlet) -> impl Iterator<Item = &'static Param> {
+    let changing: &'static [Param] = if cmdlet.changes { CHANGING } else { &[] };
+    cmdlet.signature.iter().chain(COMMON).chain(changing)
+}
+
+/// The parameter a name or its beginning means. A cmdlet's own parameters come before the common ones.
+pub(crate) fn find_param(cmdlet: &Cmdlet, name: &str) -> Result<&'static Param, ErrorRecord> {
+    if let Some(param) = all_params(cmdlet).find(|param| param.is_called(name)) {
+        return Ok(param);
+    }
+    let own = by_beginning(name, &cmdlet.signature.iter().map(|param| param.name).collect::<Vec<_>>())?;
+    let by_alias =
+        || cmdlet.signature.iter().find(|param| param.aliases.iter().any(|alias| begins(alias, name)));
+    let found =
+        own.map(|at| &cmdlet.signature[at]).or_else(|| Common::find(name, cmdlet.changes)).or_else(by_alias);
+    found.ok_or_else(|| unknown_param(cmdlet, name))
+}
+
+pub(crate) fn begins(name: &str, begun: &str) -> bool {
+    name.to_lowercase().starts_with(&begun.to_lowercase())
+}
+
+/// The one name that begins so.
+pub(crate) fn by_beginning(begun: &str, names: &[&str]) -> Result<Option<usize>, ErrorRecord> {
+    let found: Vec<&str> = names.iter().copied().filter(|name| begins(name, begun)).collect();
+    if found.len() > 1 {
+        let message = format!(
+            "The parameter name '{begun}' is ambiguous. Possible matches include: -{}.",
+            found.join(" -")
+        );
+        return Err(binding_error("AmbiguousParameter", message));
+    }
+    Ok(names.iter().position(|name| found.contains(name)))
+}
+
+fn unknown_param(cmdlet: &Cmdlet, name: &str) -> ErrorRecord {
+    let message = format!("{} has no parameter that matches the name '{name}'.", cmdlet.name);
+    let error = binding_error("NamedParameterNotFound", message);
+
+    let own: Vec<&str> = cmdlet.signature.iter().map(|p| p.name).collect();
+    match nearest(name, all_params(cmdlet).map(|p| p.name)) {
+        Some(near) => error.hint(format!("Did you mean -{near}?")),
+        None if own.is_empty() => error.hint("It takes no parameters."),
+        None => error.hint(format!("It takes -{}.", own.join(", -"))),
+    }
+}
+
+/// Binds what is written on the command line.
+pub(crate) fn bind(
+    cmdlet: &'static Cmdlet,
+    arguments: Vec<Argument>,
+    host: &dyn Host,
+) -> Result<Bound, ErrorRecord> {
+    let mut bound = Bound { values: vec![None; cmdlet.signature.len()], common: Common::default() };
+    let takes_words = cmdlet.verb() == "Write" && cmdlet.signature.iter().any(|param| param.rest);
+    let mut loose = Vec::new();
+    let mut arguments = arguments.into_iter().peekable();
+    while let Some(argument) = arguments.next() {
+        match argument {
+            Argument::Value(raw) => loose.push(raw),
+            Argument::Named { name, span, value } => match find_param(cmdlet, &name) {
+                Ok(param) => {
+                    let raw = Argument::value_after(value, param.kind == Kind::Switch, span, &mut arguments);
+                    set(cmdlet, &mut bound, param, &raw.ok_or_else(|| missing_argument(param).at(span))?)
+                        .map_err(|error| error.at(span))?;
+                }
+                Err(_) if takes_words => {
+                    loose.extend([Raw::plain(format!("-{name}").into(), span)].into_iter().chain(value))
+                }
+                Err(error) => {
+                    return Err(match host.lacks_parameter(cmdlet.name, &name) {
+                        Some(why) => error.hint(why),
+                        None => error,
+                    }
+                    .at(span));
+                }
+            },
+        }
+    }
+    bind_by_place(cmdlet, &mut bound, loose)?;
+    Ok(bound)
+}
+
+fn missing_argument(param: &Param) -> ErrorRecord {
+    let message = format!("-{} needs a value of type {}.", param.name, param.kind.word());
+    let error = binding_error("MissingArgument", message);
+    match param.kind.example() {
+        Some(example) => error.hint(example),
+        None => error,
+    }
+}
+
+fn set(cmdlet: &Cmdlet, bound: &mut Bound, param: &Param, raw: &Raw) -> Result<(), ErrorRecord> {
+    let Some(at) = cmdlet.signature.iter().position(|known| known.name == param.name) else {
+        return bound.common.set(cmdlet.name, param, raw);
+    };
+    let value =
+        convert(raw, param.kind).map_err(|why| misfit_error(cmdlet.name, param, &why).at(raw.span))?;
+    match bound.values[at].replace(value) {
+        Some(_) => {
+            Err(binding_error("ParameterAlreadyBound", format!("-{} is given more than once.", param.name)))
+        }
+        None => Ok(()),
+    }
+}
+
+pub(crate) fn misfit_error(command: &str, param: &Param, why: &Misfit) -> ErrorRecord {
+    let who = format!("{command} -{}", param.name);
+    let (id, message) = match why {
+        Misfit::Null => ("ParameterArgumentNull", format!("{who} cannot take null.")),
+        Misfit::Type { shown, kind } => {
+            ("CannotConvertArgument", format!("{who} cannot convert \"{shown}\" to {}.", kind.word()))
+        }
+        Misfit::NotInSet { shown, allowed } => (
+            "ParameterArgumentValidationError",
+            format!("{who} does not accept \"{shown}\". The set is \"{}\".", allowed.join(",")),
+        ),
+        Misfit::OutOfRange { value, least, most } => (
+            "ParameterArgumentValidationError",
+            format!("{who} does not accept {value}. It goes from {least} to {most}."),
+        ),
+    };
+    let error = binding_error(id, message);
+    let near = match why {
+        Misfit::NotInSet { shown, allowed } => nearest(shown, allowed.iter().copied()),
+        Misfit::Null | Misfit::Type { .. } | Misfit::OutOfRange { .. } => None,
+    };
+    match (near, param.kind.example()) {
+        (Some(near), _) => error.hint(format!("Did you mean {near}?")),
+        (None, Some(example)) if !matches!(why, Misfit::NotInSet { .. }) => error.hint(example),
+        _ => error,
+    }
+}
+
+fn bind_by_place(cmdlet: &Cmdlet, bound: &mut Bound, loose: Vec<Raw>) -> Result<(), ErrorRecord> {
+    let mut places: Vec<(u8, usize)> = cmdlet
+        .signature
+        .iter()
+        .enumerate()
+        .filter(|(at, _)| bound.values[*at].is_none())
+        .filter_map(|(at, param)| Some((param.position?, at)))
+        .collect();
+    places.sort_unstable();
+    let mut places = places.into_iter();
+    let mut loose = loose.into_iter();
+    while let Some(raw) = loose.next() {
+        let Some((_, at)) = places.next() else {
+            let message = format!("{} takes no further value such as '{}'.", cmdlet.name, raw.value);
+            let error = binding_error("PositionalParameterNotFound", message);
+            return Err(error.at(raw.span).hint(format!("Get-Help {} shows what it takes.", cmdlet.name)));
+        };
+        let param = &cmdlet.signature[at];
+        let raw = if param.rest { gather(raw, loose.by_ref()) } else { raw };
+        set(cmdlet, bound, param, &raw)?;
+    }
+    Ok(())
+}
+
+/// All values left over as one list; a single one stays itself.
+fn gather(first: Raw, rest: impl Iterator<Item = Raw>) -> Raw {
+    let span = first.span;
+    let mut parts = vec![first];
+    parts.extend(rest);
+    if parts.len() == 1 {
+        return parts.remove(0);
+    }
+    let value = Value::list(parts.iter().map(|part| part.value.clone()).collect());
+    Raw { value, word: None, parts, span }
+}
+
+/// Adds to `bound` what one object from the pipeline gives.
+pub(crate) fn bind_object(
+    cmdlet: &Cmdlet,
+    bound: &Bound,
+    object: &Value,
+    span: Span,
+) -> Result<Bound, ErrorRecord> {
+    let mut filled = bound.clone();
+    let mut used = false;
+    let by_type = cmdlet.signature.iter().position(|param| takes_type(param, object));
+    for (at, param) in cmdlet.signature.iter().enumerate() {
+        let is_meant = by_type.is_none_or(|by_type| by_type == at);
+        if bound.values[at].is_some() || param.pipe == Pipe::No || !is_meant {
+            continue;
+        }
+        let Some(value) = piece_for(param, object) else { continue };
+        let converted = convert(&Raw::plain(value, span), param.kind);
+        filled.values[at] = Some(converted.map_err(|why| misfit_error(cmdlet.name, param, &why).at(span))?);
+        used = true;
+    }
+    if used {
+        return Ok(filled);
+    }
+    let message = format!("{} has no use for the {} from the pipeline.", cmdlet.name, object.type_name());
+    Err(binding_error("InputObjectNotBound", message).at(span))
+}
+
+/// Whether a parameter is for objects of this type.
+fn takes_type(param: &Param, object: &Value) -> bool {
+    matches!(param.pipe, Pipe::Type(types) if types.contains(&&*object.type_name()))
+}
+
+/// What of an object a parameter takes.
+fn piece_for(param: &Param, object: &Value) -> Option<Value> {
+    if takes_type(param, object) {
+        return Some(object.clone());
+    }
+    let by_property = match (param.pipe, object) {
+        (Pipe::Property | Pipe::Either, Value::Object(o)) => {
+            let of = |name: &str| o.borrow().get(name).cloned();
+            of(param.name).or_else(|| param.aliases.iter().find_map(|alias| of(alias)))
+        }
+        _ => None,
+    };
+    // A property that says nothing gives nothing: a partition may have no letter.
+    let by_property = by_property.filter(|value| !matches!(value, Value::Null));
+    match (by_property, param.pipe) {
+        (Some(value), _) => Some(value),
+        (None, Pipe::Value | Pipe::Either) => Some(object.clone()),
+        (None, Pipe::Property | Pipe::Type(_) | Pipe::No) => None,
+    }
+}
+
+/// Refuses a run without its required parameters.
+pub(crate) fn check_required(cmdlet: &Cmdlet, bound: &Bound, may_be_piped: bool) -> Result<(), ErrorRecord> {
+    let missing: Vec<&str> = cmdlet
+        .signature
+        .iter()
+        .zip(&bound.values)
+        .filter(|(param, value)| {
+            param.required && value.is_none() && !(may_be_piped && param.pipe != Pipe::No)
+        })
+        .map(|(param, _)| param.name)
+        .collect();
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let message = format!("{} needs -{}.", cmdlet.name, missing.join(" and -"));
+    Err(binding_error("MissingMandatoryParameter", message)
+        .hint(format!("Get-Help {} shows examples.", cmdlet.name)))
+}

@@ -32,6 +32,8 @@ pub enum Kind {
     Duration,
     /// Anything.
     Any,
+    /// Anything; a number stays as it was written, such as `1GB`.
+    Written,
     /// Code in braces.
     Block,
     /// One of these words.
@@ -54,7 +56,7 @@ impl Kind {
             Kind::Size => "Size".to_string(),
             Kind::Rate => "Bandwidth".to_string(),
             Kind::Duration => "Duration".to_string(),
-            Kind::Any => "Object".to_string(),
+            Kind::Any | Kind::Written => "Object".to_string(),
             Kind::Block => "ScriptBlock".to_string(),
             Kind::Choice(words) => format!("{{{}}}", words.join(" | ")),
             Kind::List(of) => format!("{}[]", of.word()),
@@ -77,6 +79,7 @@ impl Kind {
             | Kind::IntIn(..)
             | Kind::Number
             | Kind::Any
+            | Kind::Written
             | Kind::Name(_) => None,
         }
     }
@@ -119,6 +122,12 @@ pub struct Param {
 }
 
 impl Param {
+    /// Whether this is its name or one of its aliases.
+    pub(crate) fn is_called(&self, name: &str) -> bool {
+        self.name.eq_ignore_ascii_case(name)
+            || self.aliases.iter().any(|alias| alias.eq_ignore_ascii_case(name))
+    }
+
     /// An optional parameter given by name.
     pub const fn new(name: &'static str, kind: Kind, about: &'static str) -> Param {
         Param {
@@ -183,6 +192,13 @@ pub const COMMON: &[Param] = &[
     .alias(&["ea"]),
     Param::new("WarningAction", PREFERENCE, "Whether warnings are shown.").alias(&["wa"]),
     Param::new("Verbose", Kind::Switch, "Tells what is done.").alias(&["vb"]),
+    Param::new("Debug", Kind::Switch, "Shows debug messages.").alias(&["db"]),
+    Param::new("InformationAction", PREFERENCE, "Whether information messages are shown.").alias(&["infa"]),
+    Param::new("ErrorVariable", Kind::Text, "A variable for the errors; +name appends.").alias(&["ev"]),
+    Param::new("WarningVariable", Kind::Text, "A variable for the warnings.").alias(&["wv"]),
+    Param::new("InformationVariable", Kind::Text, "A variable for the information messages.").alias(&["iv"]),
+    Param::new("OutVariable", Kind::Text, "A variable for a copy of the output.").alias(&["ov"]),
+    Param::new("PipelineVariable", Kind::Text, "A variable for the current object.").alias(&["pv"]),
 ];
 
 /// Parameters of every cmdlet that changes something.

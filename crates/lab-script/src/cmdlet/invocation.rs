@@ -1,150 +1,334 @@
-//! One run of a cmdlet.
-#![allow(unused)]
-use crate::error::ErrorRecord;
-use crate::eval::{Code, Stop};
-use crate::files::Files;
-use crate::meter::Meter;
-use crate::value::DateTime;
-use crate::value::Value;
+//! One run of a cmdlet: its input, and what it may do.
+
+use std::any::Any;
 use std::rc::Rc;
 
-/// Which run.
+use super::Cmdlet;
+use crate::bind::Bound;
+use crate::error::{Ends, ErrorRecord};
+use crate::eval::pipeline::Stage;
+use crate::eval::stream::{Action, Message, Sink, Stream};
+use crate::eval::{Code, Machine, Stop};
+use crate::files::Files;
+use crate::host::Host;
+use crate::lex::Span;
+use crate::meter::Meter;
+use crate::parse::ScriptBlock;
+use crate::parse::ast::Variable;
+use crate::value::{DateTime, Value, shown_bytes};
+
+/// Which run of a cmdlet this is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /** Before. */
+    /// Before the first object.
     Begin,
-    /** One object, or none at the head of a pipeline. */
+    /// For one object, or for none at the head of a pipeline.
     Process,
-    /** After. */
+    /// After the last object.
     End,
 }
 
-/// One run.
-pub struct Invocation<'i>(&'i mut ());
+/// One run of a cmdlet. What it says is passed on when it ends: messages, then errors, then output.
+pub struct Invocation<'i> {
+    pub(crate) machine: &'i mut Machine,
+    stage: &'i Stage,
+    /// What is run.
+    pub cmdlet: &'static Cmdlet,
+    pub(super) bound: Bound,
+    phase: Phase,
+    input: Vec<Value>,
+    memory: Option<Box<dyn Any>>,
+    messages: Vec<(Message, Action)>,
+    /// What it has reported so far.
+    pub errors: Vec<ErrorRecord>,
+    output: Vec<Value>,
+    shown: Vec<Value>,
+    has_enough: bool,
+}
 
-impl Invocation<'_> {
-    /// The value of a parameter, if given.
-    pub fn value(&self, name: &str) -> Option<&Value> {
-        todo!()
+impl<'i> Invocation<'i> {
+    pub(crate) fn new(
+        machine: &'i mut Machine,
+        stage: &'i Stage,
+        cmdlet: &'static Cmdlet,
+        bound: Bound,
+        phase: Phase,
+        input: Vec<Value>,
+    ) -> Self {
+        let (messages, errors, output, shown) = Default::default();
+        Invocation {
+            machine,
+            stage,
+            cmdlet,
+            bound,
+            phase,
+            input,
+            memory: stage.memory.take(),
+            messages,
+            errors,
+            output,
+            shown,
+            has_enough: false,
+        }
     }
-    /// Its text, if given.
-    pub fn text(&self, name: &str) -> Option<&str> {
-        todo!()
+
+    pub(crate) async fn run(&mut self) -> Result<(), Stop> {
+        match self.cmdlet.run.start(self).await {
+            Err(Stop::Error(error)) => self.errors.push(*error),
+            other => other?,
+        }
+        self.stage.memory.set(self.memory.take());
+        if !(self.messages.is_empty() && self.errors.is_empty() && self.shown.is_empty()) {
+            Box::pin(self.speak()).await?;
+        }
+        for value in std::mem::take(&mut self.output) {
+            self.machine.put(value, &self.stage.out).await?;
+        }
+        if self.has_enough { Err(Stop::Enough(self.stage.at)) } else { Ok(()) }
     }
-    /// Its text, or empty.
-    pub fn word(&self, name: &str) -> String {
-        todo!()
+
+    async fn speak(&mut self) -> Result<(), Stop> {
+        for (message, action) in std::mem::take(&mut self.messages) {
+            self.machine.tell(message, action).await?;
+        }
+        for error in std::mem::take(&mut self.errors) {
+            if error.ends != Ends::Nothing {
+                return Err(self.machine.weighed(self.cmdlet, error).into());
+            }
+            self.machine
+                .report(error.at(self.span()), self.bound.common.action(Stream::Error, self.machine))
+                .await?;
+        }
+        self.machine.put_items(Some(Value::list(std::mem::take(&mut self.shown))), &Sink::Console).await
     }
-    /// Its whole number, if given.
-    pub fn int(&self, name: &str) -> Option<i64> {
-        todo!()
+
+    /// Where the command stands in the script.
+    pub fn span(&self) -> Span {
+        self.stage.span
     }
-    /// Whether a switch is on.
-    pub fn flag(&self, name: &str) -> bool {
-        todo!()
-    }
-    /// Its items.
-    pub fn items(&self, name: &str) -> Vec<Value> {
-        todo!()
-    }
-    /// Its items as text.
-    pub fn texts(&self, name: &str) -> Vec<String> {
-        todo!()
-    }
-    /// Its block.
-    pub fn block(&self, name: &str) -> Option<Rc<Code>> {
-        todo!()
-    }
-    /// What came down the pipeline (may hold nulls); at the head of a pipeline, the value of -InputObject as one item.
-    pub fn take_input(&mut self) -> Vec<Value> {
-        todo!()
-    }
-    /// For `Input::Stream`.
+
+    /// Which run this is, for [`super::Input::Stream`].
     pub fn phase(&self) -> Phase {
-        todo!()
+        self.phase
     }
+
+    /// What came down the pipeline.
+    pub fn input(&self) -> &[Value] {
+        &self.input
+    }
+
+    /// Takes what came down the pipeline. At its head, that is the value of `-InputObject` as one item.
+    pub fn take_input(&mut self) -> Vec<Value> {
+        let is_due = self.phase == Phase::Process || self.cmdlet.input == super::Input::All;
+        if !self.stage.has_input && is_due && self.takes("InputObject") {
+            return self.value("InputObject").cloned().into_iter().collect();
+        }
+        std::mem::take(&mut self.input)
+    }
+
     /// What the cmdlet keeps between its runs in one pipeline.
     pub fn memory<T: Default + 'static>(&mut self) -> &mut T {
-        todo!()
+        self.memory
+            .get_or_insert_with(|| Box::new(T::default()))
+            .downcast_mut()
+            .expect("a cmdlet keeps one type")
     }
-    /// Stops the commands before this one (`Select-Object -First`).
+
+    /// Stops the commands before this one.
     pub fn enough(&mut self) {
-        todo!()
+        self.has_enough = true;
     }
-    /// Yields one value, not unrolled; it goes on when this run ends.
+
+    /// Yields one value to the next stage.
     pub fn emit(&mut self, value: impl Into<Value>) {
-        todo!()
+        self.output.push(value.into());
     }
-    /// Of the console.
-    pub fn width(&self) -> usize {
-        todo!()
+
+    /// Sends a value straight to the console.
+    pub fn show(&mut self, value: Value) {
+        self.shown.push(value);
     }
-    /// Limits.
-    pub fn meter(&mut self) -> &mut Meter {
-        todo!()
-    }
-    /// Charges steps.
-    pub fn charge(&mut self, steps: usize) -> Result<(), ErrorRecord> {
-        todo!()
-    }
-    /// Charges for turning values into text.
-    pub fn charge_shown(&mut self, values: &[Value]) -> Result<(), ErrorRecord> {
-        todo!()
-    }
-    /// Drive C:.
-    pub fn files(&mut self) -> &mut Files {
-        todo!()
-    }
-    /// The entries of a folder that belongs to the host (C:\ClusterStorage); `None` for other paths.
-    pub fn mounted(&mut self, path: &str) -> Option<Result<Vec<Value>, ErrorRecord>> {
-        todo!()
-    }
-    /// The clock.
-    pub fn now(&self) -> DateTime {
-        todo!()
-    }
-    /// State for `dotnet::next_random`.
-    pub fn random(&mut self) -> &mut u64 {
-        todo!()
-    }
-    /// Reads a variable.
-    pub fn variable(&self, name: &str) -> Value {
-        todo!()
-    }
-    /// Sets one in the caller's scope.
-    pub fn set_variable(&mut self, name: &str, value: Value) -> Result<(), ErrorRecord> {
-        todo!()
-    }
+
     /// Writes a line for people.
     pub fn host(&mut self, text: impl Into<String>) {
-        todo!()
+        self.write(text.into(), true);
     }
-    /// Sends a value straight to the console (Out-Host).
-    pub fn show(&mut self, value: Value) {
-        todo!()
+
+    pub(super) fn write(&mut self, text: String, ends_line: bool) {
+        self.messages.push((Message { stream: Stream::Information, text, ends_line }, Action::Continue));
     }
+
+    pub(super) fn tell(&mut self, stream: Stream, text: String) {
+        self.messages.push((
+            Message { stream, text, ends_line: true },
+            self.bound.common.action(stream, self.machine),
+        ));
+    }
+
     /// Writes a warning.
     pub fn warn(&mut self, text: impl Into<String>) {
-        todo!()
+        self.tell(Stream::Warning, text.into());
     }
-    /// Reports an error and goes on.
+
+    /// Tells what is done, if `-Verbose` asks for it.
+    pub fn verbose(&mut self, text: impl Into<String>) {
+        self.tell(Stream::Verbose, text.into());
+    }
+
+    /// Reports an error and goes on; `-ErrorAction` decides at the end of the run.
     pub fn write_error(&mut self, error: ErrorRecord) {
-        todo!()
+        self.errors.push(error);
     }
-    /// -WhatIf; for `changes: true`.
+
+    /// Whether to do it: with `-WhatIf` it only says what would be done to the target.
     pub fn should_process(&mut self, target: &str) -> bool {
-        todo!()
+        let what_if = self
+            .bound
+            .common
+            .get("WhatIf")
+            .map_or_else(|| self.variable("WhatIfPreference").is_true(), Value::is_true);
+        if what_if {
+            self.host(format!(
+                "What if: Performing operation \"{}\" on Target \"{target}\".",
+                self.cmdlet.name
+            ));
+        }
+        !what_if
     }
-    /// Runs a block with `$_` set.
+
+    /// The console's width in characters.
+    pub fn width(&self) -> usize {
+        self.machine.state.width
+    }
+
+    /// What the script may still use.
+    pub fn meter(&mut self) -> &mut Meter {
+        &mut self.machine.meter
+    }
+
+    /// Charges steps for work in proportion to something large.
+    pub fn charge(&mut self, steps: usize) -> Result<(), ErrorRecord> {
+        self.meter().charge(steps as u64)
+    }
+
+    /// Charges for turning these values into text.
+    pub fn charge_shown(&mut self, values: &[Value]) -> Result<(), ErrorRecord> {
+        values.iter().try_for_each(|value| self.charge(1 + shown_bytes(value) / 16))
+    }
+
+    /// Drive C:.
+    pub fn files(&mut self) -> &mut Files {
+        &mut self.machine.state.kept.files
+    }
+
+    /// The entries of a folder that belongs to the host; `None` for other paths.
+    pub fn mounted(&mut self, path: &str) -> Option<Result<Vec<Value>, ErrorRecord>> {
+        self.machine.state.host.mounted(path)
+    }
+
+    /// The host's clock.
+    pub fn now(&self) -> DateTime {
+        self.machine.state.host.now()
+    }
+
+    /// The state of the console's random numbers.
+    pub fn random(&mut self) -> &mut u64 {
+        &mut self.machine.state.kept.random
+    }
+
+    /// The host, for its own cmdlets.
+    pub fn outside<H: Host>(&self) -> &H {
+        self.machine.state.host()
+    }
+
+    /// The host, to change it.
+    pub fn outside_mut<H: Host>(&mut self) -> &mut H {
+        self.machine.state.host_mut()
+    }
+
+    /// Reads a variable.
+    pub fn variable(&self, name: &str) -> Value {
+        self.machine.frame.scope.value(name)
+    }
+
+    /// Sets a variable in the caller's scope.
+    pub fn set_variable(&mut self, name: &str, value: Value) -> Result<(), ErrorRecord> {
+        self.machine.set_variable(&Variable::new(name, None), Some(value)).map(drop)
+    }
+
+    /// Gives a variable another value until the answer is dropped.
+    pub fn shadow(&mut self, name: &'static str, value: Value) -> crate::eval::Shadow {
+        self.machine.frame.scope.shadow(name, value)
+    }
+
+    /// For the rest of this run, a mistake ends the block that it calls, as inside `try`.
+    pub fn catch_mistakes(&mut self) {
+        self.machine.frame.is_caught = true;
+    }
+
+    /// Whether the host runs the script in slices.
+    pub fn is_sliced(&self) -> bool {
+        self.machine.is_sliced()
+    }
+
+    /// Suspends the script if its slice is over. `permille` says how far the wait has come.
+    pub async fn give_way(&mut self, permille: u32) {
+        if self.machine.is_over() == Some(true) {
+            self.machine.pause(permille).await;
+        }
+    }
+
+    /// Runs a block in the caller's scope with `$_` set, and returns what it yields.
     pub async fn call(&mut self, block: &Rc<Code>, item: Value) -> Result<Vec<Value>, Stop> {
-        todo!()
+        self.machine.call(block, item).await
     }
-    /// `$item.name` as a script gets it; reports what a model lacks.
+
+    /// The same, but what it yields goes straight to the next stage.
+    pub(super) async fn pass(&mut self, block: &Code, item: Value) -> Result<(), Stop> {
+        self.machine.pass(block, item, &self.stage.out).await
+    }
+
+    /// Runs a block in a scope of its own, where this cmdlet's `-ErrorAction` applies.
+    pub async fn invoke(&mut self, block: &Code, args: &[Value]) -> Result<Vec<Value>, Stop> {
+        let action =
+            self.bound.common.get("ErrorAction").map(|action| ("ErrorActionPreference", action.clone()));
+        self.machine.invoke(block, args, action).await
+    }
+
+    /// Runs a script without showing its output. After an error, `goes_on` says whether the next statement runs.
+    pub async fn play(
+        &mut self,
+        script: &ScriptBlock,
+        goes_on: &mut dyn FnMut(&ErrorRecord) -> bool,
+    ) -> Result<(), Stop> {
+        for statement in &script.end {
+            match self.machine.statement(statement, &script.end, &Sink::Nowhere).await {
+                Err(Stop::Error(error)) if goes_on(&error) => (),
+                other => other?,
+            }
+            self.give_way(0).await;
+        }
+        Ok(())
+    }
+
+    /// `$item.name`, as a script gets it.
     pub async fn member(&mut self, item: &Value, name: &str) -> Result<Value, Stop> {
-        todo!()
+        let _action = self
+            .bound
+            .common
+            .get("ErrorAction")
+            .cloned()
+            .map(|action| self.shadow("ErrorActionPreference", action));
+        let span = Some(self.span());
+        match self.machine.property(item, name, span).await {
+            // Strict mode is about what scripts write, not about cmdlets.
+            Err(Stop::Error(error)) if error.id == "PropertyNotFoundStrict" => Ok(Value::Null),
+            found => Ok(found?.unwrap_or_default()),
+        }
     }
+
     /// A copy of an object in which script and alias properties are plain values.
     pub async fn settled(&mut self, item: Value) -> Result<Value, Stop> {
-        todo!()
+        self.machine.settled(item).await
     }
 }

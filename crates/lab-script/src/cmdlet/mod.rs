@@ -1,5 +1,6 @@
 //! Cmdlets. One description gives a cmdlet its binding, help, completion and tested examples.
 
+mod arguments;
 mod data;
 mod invocation;
 mod language;
@@ -13,8 +14,14 @@ use crate::error::ErrorRecord;
 use crate::eval::Task;
 
 /// The cmdlets of PowerShell itself.
-pub fn built_in() -> Vec<&'static Cmdlet> {
-    [language::ALL, objects::ALL, data::ALL, text::ALL].concat()
+pub fn built_in() -> &'static [&'static Cmdlet] {
+    static ALL: std::sync::LazyLock<Vec<&Cmdlet>> = std::sync::LazyLock::new(|| [language::ALL, objects::ALL, data::ALL, text::ALL].concat());
+    &ALL
+}
+
+/// A cmdlet by name or alias, in any case.
+pub fn find(cmdlets: &[&'static Cmdlet], word: &str) -> Option<&'static Cmdlet> {
+    cmdlets.iter().find(|cmdlet| cmdlet.is_called(word)).copied()
 }
 
 /// How a cmdlet meets the pipeline.
@@ -61,6 +68,11 @@ pub struct Cmdlet<R: ?Sized = dyn Body> {
 }
 
 impl<R: ?Sized> Cmdlet<R> {
+    /// Whether this is its name or one of its aliases.
+    pub fn is_called(&self, word: &str) -> bool {
+        self.name.eq_ignore_ascii_case(word) || self.aliases.iter().any(|alias| alias.eq_ignore_ascii_case(word))
+    }
+
     /// The part before the dash.
     pub fn verb(&self) -> &'static str {
         self.name.split_once('-').map_or(self.name, |(verb, _)| verb)

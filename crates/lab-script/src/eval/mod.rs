@@ -1,22 +1,60 @@
-//! Runs scripts.
+//! Runs scripts. Everything that can reach a cmdlet is `async`, so a script can be suspended wherever it is.
 
+mod assign;
+mod class;
+mod command;
+mod control;
+pub(crate) mod errors;
+mod expression;
+mod function;
+mod intrinsic;
+mod member;
+pub(crate) mod parameters;
+pub(crate) mod pipeline;
+mod quick;
+pub(crate) mod scope;
+pub(crate) mod state;
+mod statement;
+pub(crate) mod stream;
+mod validate;
+
+use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
+use std::task::Poll;
 
-use crate::error::ErrorRecord;
+pub use member::not_modelled;
+use scope::Scope;
+pub use scope::Shadow;
+use state::State;
+use stream::{Routes, Sink};
+
+use crate::error::{Category, Ends, ErrorRecord};
+use crate::interpreter::IsOver;
+use crate::lex::Span;
+use crate::meter::Meter;
 use crate::parse::ScriptBlock;
+use crate::transcript::{Item, Transcript};
+
+/// Turns of a loop between two looks at the host's clock.
+const TURNS: u32 = 256;
 
 /// A script block as a value.
 #[derive(Debug)]
 pub struct Code {
     pub(crate) block: Rc<ScriptBlock>,
+    /// The variables that `GetNewClosure()` captured.
+    closure: Option<Scope>,
+    /// The body of a class's method.
+    is_method: bool,
 }
 
 impl Code {
     /// A block without a closure.
     pub fn new(block: Rc<ScriptBlock>) -> Rc<Code> {
-        Rc::new(Code { block })
+        Rc::new(Code { block, closure: None, is_method: false })
     }
+
     /// The text between the braces.
     pub fn text(&self) -> &str {
         &self.block.text
@@ -25,8 +63,22 @@ impl Code {
 
 /// Why code did not run to its end. Cmdlets only pass it on.
 pub enum Stop {
-    /** An error. */
+    /// An error.
     Error(Box<ErrorRecord>),
+    /// An error that ends the function, and then only the statement that called it.
+    Fail(Box<ErrorRecord>),
+    /// `break`.
+    Break(Option<Rc<str>>),
+    /// `continue`.
+    Continue(Option<Rc<str>>),
+    /// `return`.
+    Return,
+    /// `exit`.
+    Exit(i64),
+    /// The stage at this place needs no more input.
+    Enough(usize),
+    /// A later stage of the pipeline with this number has stopped. Earlier stages cannot catch that.
+    Downstream(u32, Box<Stop>),
 }
 
 impl From<ErrorRecord> for Stop {
@@ -35,5 +87,158 @@ impl From<ErrorRecord> for Stop {
     }
 }
 
+impl Stop {
+    fn at(mut self, span: Span) -> Stop {
+        if let Stop::Error(error) = &mut self {
+            error.span.get_or_insert(span);
+        }
+        self
+    }
+
+    /// The error, where `break` and the like have nothing left to leave.
+    pub fn into_error(self) -> Option<ErrorRecord> {
+        match self {
+            Stop::Error(error) | Stop::Fail(error) => Some(*error),
+            _ => None,
+        }
+    }
+}
+
 /// Work that can be suspended.
 pub type Task<'t, T = ()> = Pin<Box<dyn Future<Output = Result<T, Stop>> + 't>>;
+
+/// What a running script and its host tell each other.
+#[derive(Default)]
+pub(crate) struct Exchange {
+    /// `None`: the script is suspended after each statement, and nowhere else.
+    pub(crate) is_over: Option<IsOver>,
+    pub(crate) said: Vec<Item>,
+    /// Top-level statements that are done.
+    pub(crate) next: usize,
+    /// Progress of the wait in the current one.
+    pub(crate) permille: u32,
+    pub(crate) exit_code: i64,
+}
+
+/// Where code runs. Each stage of a pipeline has its own.
+#[derive(Clone)]
+pub(crate) struct Frame {
+    pub(crate) scope: Scope,
+    routes: Rc<Routes>,
+    /// Inside `try` or below a `trap`, an error ends more than its statement.
+    pub(crate) is_caught: bool,
+}
+
+/// One running script.
+pub(crate) struct Machine {
+    pub(crate) state: State,
+    /// Where the state is while the script is suspended.
+    home: Rc<RefCell<State>>,
+    exchange: Rc<RefCell<Exchange>>,
+    pub(crate) frame: Frame,
+    pub(crate) meter: Meter,
+    pub(crate) transcript: Transcript,
+    /// The error of the `catch` that is running.
+    handling: Option<ErrorRecord>,
+    /// Errors reported so far, from which `$?` follows.
+    failures: u32,
+    pipelines: u32,
+    turns: u32,
+}
+
+impl Machine {
+    pub(crate) fn new(home: Rc<RefCell<State>>, exchange: Rc<RefCell<Exchange>>) -> Machine {
+        let frame = Frame { scope: home.borrow().global.clone(), routes: Rc::default(), is_caught: false };
+        let meter = Meter::new(home.borrow().step_limit);
+        let (state, transcript) = (State::empty(), Transcript::default());
+        Machine {
+            state,
+            home,
+            exchange,
+            frame,
+            meter,
+            transcript,
+            handling: None,
+            failures: 0,
+            pipelines: 0,
+            turns: 0,
+        }
+    }
+
+    /// Runs a script in the global scope; the answer is the error that ended it.
+    pub(crate) async fn script(mut self, script: Rc<ScriptBlock>) -> Option<ErrorRecord> {
+        self.swap_state();
+        self.transcript.set_width(self.state.width);
+        let stop = self.top_level(&script).await.err();
+        if let Some(Stop::Exit(code)) = stop {
+            self.exchange.borrow_mut().exit_code = code;
+        }
+        let error = stop.and_then(Stop::into_error).map(|error| error.ending(Ends::Script));
+        if let Some(error) = &error {
+            self.remember(error);
+            self.state.succeeded = false;
+            self.transcript.error(error.clone());
+        }
+        self.transcript.end();
+        self.exchange.borrow_mut().said.extend(self.transcript.take());
+        self.swap_state();
+        error
+    }
+
+    async fn top_level(&mut self, script: &Rc<ScriptBlock>) -> Result<(), Stop> {
+        if !script.params.is_empty() {
+            self.bind_function("The script", script, Vec::new(), false).await?;
+        }
+        self.block(&script.begin, &Sink::Console).await?;
+        self.block(script.process.as_deref().unwrap_or_default(), &Sink::Console).await?;
+        for (at, statement) in script.end.iter().enumerate() {
+            if at > 0 {
+                self.exchange.borrow_mut().said.extend(self.transcript.take());
+                if self.is_over() != Some(false) {
+                    self.pause(0).await;
+                }
+            }
+            self.statement(statement, &script.end, &Sink::Console).await?;
+            self.exchange.borrow_mut().next = at + 1;
+        }
+        Ok(())
+    }
+
+    fn swap_state(&mut self) {
+        std::mem::swap(&mut self.state, &mut self.home.borrow_mut());
+    }
+
+    /// Whether the host runs the script in slices.
+    pub(crate) fn is_sliced(&self) -> bool {
+        self.exchange.borrow().is_over.is_some()
+    }
+
+    /// Whether the slice is over, if there are slices.
+    pub(crate) fn is_over(&self) -> Option<bool> {
+        self.exchange.borrow().is_over.as_ref().map(|is_over| is_over())
+    }
+
+    /// Counts a turn of a loop, and says whether to pause.
+    fn is_due(&mut self) -> bool {
+        self.turns = self.turns.wrapping_add(1);
+        self.turns.is_multiple_of(TURNS) && self.is_over() == Some(true)
+    }
+
+    /// Suspends the script until the host resumes it.
+    pub(crate) async fn pause(&mut self, permille: u32) {
+        self.exchange.borrow_mut().said.extend(self.transcript.take_ready());
+        self.exchange.borrow_mut().permille = permille;
+        self.swap_state();
+        let mut was_polled = false;
+        std::future::poll_fn(|_| {
+            if std::mem::replace(&mut was_polled, true) { Poll::Ready(()) } else { Poll::Pending }
+        })
+        .await;
+        self.swap_state();
+    }
+}
+
+/// An error that ends its statement.
+pub(crate) fn invalid(id: &'static str, message: impl Into<String>) -> ErrorRecord {
+    ErrorRecord::mistake(Category::InvalidOperation, id, message)
+}

@@ -1,5 +1,42 @@
 //! Cmdlets that reach into the interpreter: blocks, variables, streams, help.
 
-use super::Cmdlet;
+mod blocks;
+mod commands;
+mod get_help;
+mod variables;
+mod write;
 
-pub(super) const ALL: &[&Cmdlet] = &[];
+use super::{Cmdlet, Invocation};
+
+pub(super) const ALL: &[&Cmdlet] = &[
+    &blocks::EXPRESSION,
+    &blocks::FOR_EACH,
+    &blocks::MEASURE,
+    &blocks::NEW_OBJECT,
+    &blocks::WHERE,
+    &commands::ALIASES,
+    &commands::GET,
+    &get_help::CMDLET,
+    &variables::ALIAS,
+    &variables::CLEAR,
+    &variables::GET,
+    &variables::NEW,
+    &variables::REMOVE,
+    &variables::SET,
+    &variables::STRICT,
+    &write::CLEAR,
+    &write::DEBUG,
+    &write::ERROR,
+    &write::HOST,
+    &write::INFORMATION,
+    &write::NULL,
+    &write::OUTPUT,
+    &write::PROGRESS,
+    &write::VERBOSE,
+    &write::WARNING,
+];
+
+/// The values of `-Name`, or a wildcard for everything.
+fn patterns(run: &Invocation<'_>) -> Vec<String> {
+    Some(run.texts("Name")).filter(|names| !names.is_empty()).unwrap_or_else(|| vec!["*".to_owned()])
+}

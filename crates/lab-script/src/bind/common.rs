@@ -1,0 +1,59 @@
+//! The parameters that every cmdlet and advanced function has.
+
+use std::borrow::Cow;
+
+use super::signature::{CHANGING, COMMON, PREFERENCE, PREFERENCES, Param};
+use super::{Raw, begins, binding_error, convert, misfit_error};
+use crate::error::ErrorRecord;
+use crate::eval::Machine;
+use crate::eval::stream::{Action, Stream};
+use crate::value::Value;
+
+/// Those that were given.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Common(Vec<(&'static str, Value)>);
+
+impl Common {
+    pub(crate) fn find(name: &str, changes: bool) -> Option<&'static Param> {
+        let mut all = COMMON.iter().chain(if changes { CHANGING } else { &[] });
+        all.find(|param| param.is_called(name) || begins(param.name, name))
+    }
+
+    pub(crate) fn all(&self) -> &[(&'static str, Value)] {
+        &self.0
+    }
+
+    pub(crate) fn get(&self, name: &str) -> Option<&Value> {
+        self.0.iter().rfind(|(known, _)| *known == name).map(|(_, value)| value)
+    }
+
+    pub(crate) fn set(&mut self, command: &str, param: &Param, raw: &Raw) -> Result<(), ErrorRecord> {
+        let value = convert(&named_preference(param, raw), param.kind)
+            .map_err(|why| misfit_error(command, param, &why).at(raw.span))?;
+        if param.name == "Confirm" && value.is_true() {
+            let message = "This console never prompts, so -Confirm is not supported.".to_owned();
+            return Err(
+                binding_error("ConfirmNotSupported", message).hint("Use -WhatIf to see what would be done.")
+            );
+        }
+        self.0.push((param.name, value));
+        Ok(())
+    }
+
+    /// What becomes of a stream's messages: the parameter decides, otherwise the preference variable.
+    pub(crate) fn action(&self, stream: Stream, machine: &Machine) -> Action {
+        self.get(stream.preference().0).map_or_else(|| machine.preference(stream), Action::of)
+    }
+}
+
+/// `-ErrorAction 0` is short for SilentlyContinue.
+fn named_preference<'r>(param: &Param, raw: &'r Raw) -> Cow<'r, Raw> {
+    let number = match raw.value {
+        Value::Int(number) if param.kind == PREFERENCE => usize::try_from(number).ok(),
+        _ => None,
+    };
+    match number.and_then(|number| PREFERENCES.get(number)) {
+        Some(name) => Cow::Owned(Raw::plain((*name).into(), raw.span)),
+        None => Cow::Borrowed(raw),
+    }
+}

@@ -1,0 +1,74 @@
+//! What a cmdlet was given.
+
+use std::rc::Rc;
+
+use super::Invocation;
+use crate::eval::Code;
+use crate::value::{TimeSpan, Value};
+
+impl Invocation<'_> {
+    /// Whether the cmdlet has a parameter of this name.
+    pub fn takes(&self, name: &str) -> bool {
+        self.cmdlet.signature.iter().any(|param| param.name == name)
+    }
+
+    /// The value of a parameter, if given.
+    pub fn value(&self, name: &str) -> Option<&Value> {
+        self.bound.get(self.cmdlet, name)
+    }
+
+    /// The text of a parameter, if given.
+    pub fn text(&self, name: &str) -> Option<&str> {
+        self.value(name).and_then(Value::as_str)
+    }
+
+    /// The text of a parameter that must be given.
+    pub fn word(&self, name: &str) -> String {
+        self.text(name).unwrap_or_default().to_string()
+    }
+
+    /// The whole number of a parameter, if given.
+    pub fn int(&self, name: &str) -> Option<i64> {
+        self.value(name).and_then(crate::value::number::to_int)
+    }
+
+    /// The span of time of a parameter, if given.
+    pub fn duration(&self, name: &str) -> Option<TimeSpan> {
+        self.value(name).and_then(crate::value::number::to_time_span)
+    }
+
+    /// Whether a switch is on or a truth value is true.
+    pub fn flag(&self, name: &str) -> bool {
+        self.value(name).is_some_and(Value::is_true)
+    }
+
+    /// The items of a list parameter; none when it is not given.
+    pub fn items(&self, name: &str) -> Vec<Value> {
+        self.value(name).cloned().map(Value::into_items).unwrap_or_default()
+    }
+
+    /// The texts of a list parameter; none when it is not given.
+    pub fn texts(&self, name: &str) -> Vec<String> {
+        self.items(name).iter().map(Value::to_string).collect()
+    }
+
+    /// The script block of a parameter, if one is given.
+    pub fn block(&self, name: &str) -> Option<Rc<Code>> {
+        match self.value(name) {
+            Some(Value::Block(block)) => Some(block.clone()),
+            Some(_) | None => None,
+        }
+    }
+
+    /// A Boolean parameter, if it was given.
+    #[must_use]
+    pub fn truth(&self, name: &str) -> Option<bool> {
+        self.value(name).map(Value::is_true)
+    }
+
+    /// A parameter that counts something, if it was given.
+    #[must_use]
+    pub fn count(&self, name: &str) -> Option<u32> {
+        self.int(name).map(|number| u32::try_from(number).unwrap_or(u32::MAX))
+    }
+}

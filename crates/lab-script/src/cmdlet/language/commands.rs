@@ -1,0 +1,117 @@
+//! What commands there are.
+
+use crate::bind::signature::{Kind, Names, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::{Ends, ErrorRecord};
+use crate::format::view::{View, same, table};
+use crate::ops::{Case, like};
+use crate::value::Object;
+
+static COMMAND: View =
+    table("CommandInfo", "a command", &[same("CommandType"), same("Name"), same("Synopsis")]);
+static ALIAS: View = table("AliasInfo", "an alias", &[same("CommandType"), same("Name"), same("Definition")]);
+
+fn info(view: &'static View, kind: &str, name: &str) -> Object {
+    Object::new(view.name).viewed(view).shown_as(name).with("CommandType", kind).with("Name", name)
+}
+
+/// Whether a text matches the wildcards of a parameter, if that was given.
+fn fits(run: &mut Invocation<'_>, param: &str, text: &str) -> Result<bool, ErrorRecord> {
+    let pattern = run.text(param).unwrap_or("*").to_owned();
+    like(text, &pattern, Case::Ignored, run.meter())
+}
+
+pub(super) const GET: Cmdlet<Run> = Cmdlet {
+    name: "Get-Command",
+    aliases: &["gcm"],
+    synopsis: "Lists the cmdlets and functions of this console.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Name(Names::COMMANDS)), "Names or aliases, with wildcards.")
+            .at(0)
+            .from_pipe(Pipe::Either),
+        Param::new("Verb", Kind::Text, "The part before the dash, with wildcards."),
+        Param::new("Noun", Kind::Text, "The part after the dash, with wildcards."),
+        Param::new("Module", Kind::Text, "The module, such as FailoverClusters or Hyper-V."),
+        Param::new("CommandType", Kind::Choice(&["Cmdlet", "Function"]), "Only this kind."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "(Get-Command -Verb Sort).Name", output: "Sort-Object" }],
+    run: Run::Now(get),
+};
+
+fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (functions, cmdlets) = (run.machine.frame.scope.functions(), run.machine.state.cmdlets);
+    for wanted in super::patterns(run) {
+        run.charge(functions.len() + cmdlets.len())?;
+        let mut is_found = false;
+        for (name, cmdlet) in functions
+            .iter()
+            .map(|slot| (&*slot.name, None))
+            .chain(cmdlets.iter().map(|cmdlet| (cmdlet.name, Some(*cmdlet))))
+        {
+            let (verb, noun) = name.split_once('-').unwrap_or((name, ""));
+            let (kind, module) =
+                cmdlet.map_or(("Function", ""), |_| ("Cmdlet", run.machine.state.host.module_of(name)));
+            let is_named = like(name, &wanted, Case::Ignored, run.meter())?
+                || cmdlet.is_some_and(|cmdlet| cmdlet.is_called(&wanted));
+            if is_named
+                && fits(run, "Verb", verb)?
+                && fits(run, "Noun", noun)?
+                && fits(run, "Module", module)?
+                && fits(run, "CommandType", kind)?
+            {
+                let (synopsis, aliases) =
+                    cmdlet.map(|cmdlet| (cmdlet.synopsis, cmdlet.aliases)).unwrap_or_default();
+                run.emit(
+                    info(&COMMAND, kind, name)
+                        .with("Synopsis", synopsis)
+                        .with("Aliases", aliases.to_vec())
+                        .with("Source", module),
+                );
+                is_found = true;
+            }
+        }
+        if !is_found && !wanted.contains(['*', '?', '[']) {
+            run.write_error(not_found(run, &wanted));
+        }
+    }
+    Ok(())
+}
+
+/// The error for a name that no command has.
+pub(super) fn not_found(run: &Invocation<'_>, wanted: &str) -> ErrorRecord {
+    let message = format!("There is no cmdlet or alias named '{wanted}'.");
+    ErrorRecord { message, ends: Ends::Nothing, ..run.machine.state.unknown_command(wanted) }
+}
+
+pub(super) const ALIASES: Cmdlet<Run> = Cmdlet {
+    name: "Get-Alias",
+    aliases: &["gal"],
+    synopsis: "Lists aliases.",
+    signature: &[
+        Param::new("Name", Kind::Text, "The alias, with wildcards.").at(0),
+        Param::new("Definition", Kind::Text, "The command that it stands for."),
+    ],
+    input: Input::None,
+    changes: false,
+    examples: &[Example { script: "(Get-Alias gcm).Definition", output: "Get-Command" }],
+    run: Run::Now(aliases),
+};
+
+fn aliases(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let state = &run.machine.state;
+    let own =
+        state.kept.aliases.entries().iter().map(|(name, command)| (name.to_string(), command.to_string()));
+    let built_in = state
+        .cmdlets
+        .iter()
+        .flat_map(|cmdlet| cmdlet.aliases.iter().map(|alias| (alias.to_string(), cmdlet.name.to_owned())));
+    for (name, command) in own.chain(built_in).collect::<Vec<_>>() {
+        run.charge(1)?;
+        if fits(run, "Name", &name)? && fits(run, "Definition", &command)? {
+            run.emit(info(&ALIAS, "Alias", &name).with("Definition", command));
+        }
+    }
+    Ok(())
+}

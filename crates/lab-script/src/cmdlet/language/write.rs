@@ -1,0 +1,244 @@
+//! Cmdlets that write to the output and to the streams beside it.
+
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::{Ends, ErrorRecord};
+use crate::eval::errors::{described, error_from};
+use crate::eval::stream::{Stream, handle_of, unrolled};
+use crate::value::Value;
+
+pub(super) const OUTPUT: Cmdlet<Run> = Cmdlet {
+    name: "Write-Output",
+    aliases: &["echo", "write"],
+    synopsis: "Yields what it is given.",
+    signature: &[
+        Param::new("InputObject", Kind::Any, "The values to return; arrays are returned item by item.")
+            .at(0)
+            .required()
+            .rest()
+            .from_pipe(Pipe::Value),
+        Param::new("NoEnumerate", Kind::Switch, "Returns an array as one value."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Write-Output one two", output: "one\ntwo" }],
+    run: Run::Now(output),
+};
+
+fn output(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let value = run.value("InputObject").cloned();
+    let items = if run.flag("NoEnumerate") { value.into_iter().collect() } else { unrolled(value) };
+    items.into_iter().for_each(|item| run.emit(item));
+    Ok(())
+}
+
+pub(super) const NULL: Cmdlet<Run> = Cmdlet {
+    name: "Out-Null",
+    aliases: &[],
+    synopsis: "Discards its input.",
+    signature: &[Param::new("InputObject", Kind::Any, "The object.").from_pipe(Pipe::Value)],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "1..3 | Out-Null; 'done'", output: "done" }],
+    run: Run::Now(|_| Ok(())),
+};
+
+/// The colours of a Windows console; here all lines have the colour of their kind.
+const COLOURS: Kind = Kind::Choice(&[
+    "Black",
+    "DarkBlue",
+    "DarkGreen",
+    "DarkCyan",
+    "DarkRed",
+    "DarkMagenta",
+    "DarkYellow",
+    "Gray",
+    "DarkGray",
+    "Blue",
+    "Green",
+    "Cyan",
+    "Red",
+    "Magenta",
+    "Yellow",
+    "White",
+]);
+
+pub(super) const HOST: Cmdlet<Run> = Cmdlet {
+    name: "Write-Host",
+    aliases: &[],
+    synopsis: "Writes a line for people; nothing goes down the pipeline.",
+    signature: &[
+        Param::new("Object", Kind::Written, "The values to write, separated by spaces.")
+            .at(0)
+            .rest()
+            .from_pipe(Pipe::Value)
+            .alias(&["Message", "Msg"]),
+        Param::new("NoNewline", Kind::Switch, "The next output continues on the same line."),
+        Param::new("Separator", Kind::Any, "The separator between values; a space by default."),
+        Param::new("ForegroundColor", COLOURS, "Accepted; the console has its own colours."),
+        Param::new("BackgroundColor", COLOURS, "Accepted; the console has its own colours."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Write-Host 3 nodes up -NoNewline; Write-Host ', none down' -ForegroundColor Green",
+        output: "3 nodes up, none down",
+    }],
+    run: Run::Now(host),
+};
+
+fn host(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let between = run.value("Separator").map_or_else(|| " ".to_owned(), Value::to_string);
+    let (mut words, mut rest) = (Vec::new(), vec![run.value("Object").cloned().unwrap_or_default()]);
+    while let Some(value) = rest.pop() {
+        run.charge_shown(std::slice::from_ref(&value))?;
+        run.meter().text(between.len())?;
+        match value {
+            Value::List(_) => rest.extend(value.into_items().into_iter().rev()),
+            Value::Map(map) => {
+                words.extend(map.borrow().entries().iter().map(|(key, value)| format!("[{key}, {value}]")))
+            }
+            other => words.push(other.to_string()),
+        }
+    }
+    run.write(words.join(&between), !run.flag("NoNewline"));
+    Ok(())
+}
+
+const MESSAGE: Param = Param::new("Message", Kind::Written, "The message.")
+    .at(0)
+    .required()
+    .from_pipe(Pipe::Value)
+    .alias(&["Msg", "MessageData"]);
+
+fn tell(run: &mut Invocation<'_>, stream: Stream) -> Result<(), ErrorRecord> {
+    run.tell(stream, run.value("Message").map(Value::to_string).unwrap_or_default());
+    Ok(())
+}
+
+pub(super) const WARNING: Cmdlet<Run> = Cmdlet {
+    name: "Write-Warning",
+    aliases: &[],
+    synopsis: "Writes a warning; nothing goes down the pipeline.",
+    signature: &[MESSAGE],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Write-Warning 'one vote left'", output: "WARNING: one vote left" }],
+    run: Run::Now(|run| tell(run, Stream::Warning)),
+};
+
+pub(super) const VERBOSE: Cmdlet<Run> = Cmdlet {
+    name: "Write-Verbose",
+    aliases: &[],
+    synopsis: "Writes a message that appears with -Verbose.",
+    signature: &[MESSAGE],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Write-Verbose 'one vote left' -Verbose",
+        output: "VERBOSE: one vote left",
+    }],
+    run: Run::Now(|run| tell(run, Stream::Verbose)),
+};
+
+pub(super) const DEBUG: Cmdlet<Run> = Cmdlet {
+    name: "Write-Debug",
+    aliases: &[],
+    synopsis: "Writes a message that appears with -Debug.",
+    signature: &[MESSAGE],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Write-Debug 'one vote left' -Debug", output: "DEBUG: one vote left" }],
+    run: Run::Now(|run| tell(run, Stream::Debug)),
+};
+
+pub(super) const INFORMATION: Cmdlet<Run> = Cmdlet {
+    name: "Write-Information",
+    aliases: &[],
+    synopsis: "Writes a message that appears with -InformationAction Continue.",
+    signature: &[MESSAGE],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Write-Information 'one vote left' -InformationAction Continue",
+        output: "one vote left",
+    }],
+    run: Run::Now(|run| tell(run, Stream::Information)),
+};
+
+pub(super) const ERROR: Cmdlet<Run> = Cmdlet {
+    name: "Write-Error",
+    aliases: &[],
+    synopsis: "Writes an error; the script goes on unless -ErrorAction Stop says otherwise.",
+    signature: &[
+        Param::new("Message", Kind::Any, "The message, or an error that was caught.")
+            .at(0)
+            .from_pipe(Pipe::Value)
+            .alias(&["Msg", "ErrorRecord"]),
+        Param::new("Exception", Kind::Any, "The exception."),
+        Param::new("Category", Kind::Text, "The kind of error, such as ObjectNotFound."),
+        Param::new("ErrorId", Kind::Text, "An id that scripts can test."),
+        Param::new("TargetObject", Kind::Any, "What the error is about."),
+        Param::new("RecommendedAction", Kind::Text, "What to do about it."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Write-Error 'no vote left'; 'goes on'",
+        output: "ERROR: no vote left\n  line 1, column 1: NotSpecified, WriteErrorException\ngoes on",
+    }],
+    run: Run::Now(error),
+};
+
+fn error(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let given = |name| run.value(name).cloned().unwrap_or_default();
+    let error = handle_of(&given("Message")).unwrap_or_else(|| {
+        let id = run.text("ErrorId").unwrap_or("WriteErrorException").to_owned();
+        let plain = || {
+            crate::dotnet::exception(
+                "Microsoft.PowerShell.Commands.WriteErrorException",
+                &given("Message").to_string(),
+                Value::Null,
+            )
+        };
+        let mut error = error_from(&run.value("Exception").cloned().unwrap_or_else(plain));
+        error.message = run.value("Message").map_or(error.message, Value::to_string);
+        error.hint = run.text("RecommendedAction").map(str::to_owned);
+        described(error, id, &given("Category"), given("TargetObject"))
+    });
+    Err(error.ending(Ends::Nothing))
+}
+
+pub(super) const PROGRESS: Cmdlet<Run> = Cmdlet {
+    name: "Write-Progress",
+    aliases: &[],
+    synopsis: "Accepted, but shows nothing: the console has its own progress bar.",
+    signature: &[
+        Param::new("Activity", Kind::Any, "What is being done.").at(0),
+        Param::new("Status", Kind::Any, "Its state.").at(1),
+        Param::new("Id", Kind::Int, "The number of the bar.").at(2),
+        Param::new("ParentId", Kind::Int, "The bar above it."),
+        Param::new("PercentComplete", Kind::Any, "From 0 to 100."),
+        Param::new("SecondsRemaining", Kind::Any, "An estimate."),
+        Param::new("CurrentOperation", Kind::Any, "The current step."),
+        Param::new("Completed", Kind::Switch, "The work is done."),
+    ],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "Write-Progress Draining -PercentComplete 50; 'half way'",
+        output: "half way",
+    }],
+    run: Run::Now(|_| Ok(())),
+};
+
+pub(super) const CLEAR: Cmdlet<Run> = Cmdlet {
+    name: "Clear-Host",
+    aliases: &["cls", "clear"],
+    synopsis: "Accepted, but a script does not erase what the console has shown.",
+    signature: &[],
+    input: Input::None,
+    changes: false,
+    examples: &[Example { script: "Clear-Host; 'Report'", output: "Report" }],
+    run: Run::Now(|_| Ok(())),
+};

@@ -1,0 +1,227 @@
+//! Candidates for the word at the cursor: commands, parameters, values, variables.
+
+mod words;
+
+use std::ops::Range;
+
+use words::{Line, Word, line_before};
+
+use crate::bind::signature::{Kind, Names, Param};
+use crate::bind::{all_params, begins, find_param};
+use crate::cmdlet::{self, Cmdlet};
+use crate::eval::state::State;
+use crate::value::same_name;
+
+/// What a candidate is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum What {
+    /// A cmdlet.
+    Command,
+    /// A parameter's name.
+    Parameter,
+    /// A value of a parameter.
+    Value,
+    /// A variable.
+    Variable,
+}
+
+/// One thing the word could become.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Candidate {
+    /// Replaces the word.
+    pub text: String,
+    /// One sentence, empty when there is nothing to say.
+    pub about: String,
+    /// What it is.
+    pub what: What,
+}
+
+/// Candidates and the bytes of the text they replace.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Completion {
+    /// Byte range to replace.
+    pub span: Range<usize>,
+    /// In the order to offer them.
+    pub candidates: Vec<Candidate>,
+}
+
+pub(crate) fn complete(
+    state: &State,
+    names: &dyn Fn(Names) -> Vec<String>,
+    text: &str,
+    cursor: usize,
+) -> Completion {
+    let mut cursor = cursor.min(text.len());
+    while !text.is_char_boundary(cursor) {
+        cursor -= 1;
+    }
+    let line = line_before(&text[..cursor]);
+    let asker = Asker { state, names };
+    let mut span = line.current.start..cursor;
+    let candidates = if line.in_comment {
+        Vec::new()
+    } else if line.current.text.starts_with('$') {
+        asker.variables(&line.current.text[1..])
+    } else {
+        match line.words.split_first() {
+            None => asker.commands(&line.current.text),
+            Some((name, arguments)) => match cmdlet::find(state.cmdlets, &name.text) {
+                None => asker.function_parameters(&name.text, &line.current.text),
+                Some(cmdlet) => asker.argument(cmdlet, arguments, &line, &mut span),
+            },
+        }
+    };
+    Completion { span, candidates }
+}
+
+struct Asker<'a> {
+    state: &'a State,
+    names: &'a dyn Fn(Names) -> Vec<String>,
+}
+
+impl Asker<'_> {
+    fn variables(&self, begun: &str) -> Vec<Candidate> {
+        if let Some((path, member)) = begun.rsplit_once('.') {
+            return self.members(path, member);
+        }
+        let fitting = self.state.global.variables().into_iter().filter(|slot| begins(&slot.name, begun));
+        fitting.map(|slot| candidate(format!("${}", slot.name), "", What::Variable)).collect()
+    }
+
+    /// The properties and methods of `$path`, which is read without running any code.
+    fn members(&self, path: &str, begun: &str) -> Vec<Candidate> {
+        let mut names = path.split('.');
+        let variable = self.state.global.value(names.next().unwrap_or_default());
+        let value = names.fold(variable, |value, name| value.member(name));
+        let properties = crate::dotnet::properties(&value).into_iter().map(|(name, _)| name);
+        let all = properties.chain(crate::dotnet::methods(&value).into_iter().map(|name| format!("{name}(")));
+        all.filter(|name| begins(name, begun))
+            .map(|name| candidate(format!("${path}.{name}"), "", What::Variable))
+            .collect()
+    }
+
+    fn commands(&self, begun: &str) -> Vec<Candidate> {
+        let functions = self.state.global.functions();
+        let all = functions
+            .iter()
+            .map(|slot| (&*slot.name, ""))
+            .chain(self.state.cmdlets.iter().map(|cmdlet| (cmdlet.name, cmdlet.synopsis)));
+        all.filter(|(name, _)| begins(name, begun))
+            .map(|(name, about)| candidate(name.to_string(), about, What::Command))
+            .collect()
+    }
+
+    fn function_parameters(&self, name: &str, word: &str) -> Vec<Candidate> {
+        let Some(code) = self.state.global.function(name).filter(|_| word.starts_with('-')) else {
+            return Vec::new();
+        };
+        let all = code.block.params.iter().map(|param| format!("-{}", param.variable.name));
+        all.filter(|name| begins(name, word)).map(|name| candidate(name, "", What::Parameter)).collect()
+    }
+
+    fn argument(
+        &self,
+        cmdlet: &'static Cmdlet,
+        before: &[Word],
+        line: &Line,
+        span: &mut Range<usize>,
+    ) -> Vec<Candidate> {
+        let word = &line.current;
+        if let Some((name, value)) = word.text.strip_prefix('-').and_then(|rest| rest.split_once(':')) {
+            span.start += name.len() + 2;
+            let param = find_param(cmdlet, name).ok();
+            return param.map_or_else(Vec::new, |param| self.values(param.kind, value, word.quote));
+        }
+        if word.text.starts_with('-') && !word.quote {
+            return parameters(cmdlet, before, &word.text[1..]);
+        }
+        let param = asked_by(cmdlet, before, word.continues_list);
+        param.map_or_else(Vec::new, |param| self.values(param.kind, &word.text, word.quote))
+    }
+
+    fn values(&self, kind: Kind, begun: &str, quote: bool) -> Vec<Candidate> {
+        let known: Vec<String> = match kind {
+            Kind::Choice(words) => words.iter().map(|word| word.to_string()).collect(),
+            Kind::Bool | Kind::Switch => vec!["$true".to_string(), "$false".to_string()],
+            Kind::Name(Names::COMMANDS) => {
+                self.state.cmdlets.iter().map(|cmdlet| cmdlet.name.to_string()).collect()
+            }
+            Kind::Name(kind) => (self.names)(kind),
+            Kind::List(of) => return self.values(*of, begun, quote),
+            Kind::Text
+            | Kind::Int
+            | Kind::IntIn(..)
+            | Kind::Number
+            | Kind::Size
+            | Kind::Rate
+            | Kind::Duration
+            | Kind::Any
+            | Kind::Written
+            | Kind::Block => Vec::new(),
+        };
+        let fitting = known.into_iter().filter(|name| begins(name, begun));
+        fitting.map(|name| candidate(quoted(name, quote), "", What::Value)).collect()
+    }
+}
+
+fn candidate(text: String, about: &str, what: What) -> Candidate {
+    Candidate { text, about: about.to_string(), what }
+}
+
+/// Quotes what would not be one word.
+fn quoted(name: String, quote: bool) -> String {
+    let plain = name.starts_with('$')
+        || !name.chars().any(|c| crate::lex::ends_word(c) || matches!(c, '$' | '`' | '#' | '@'));
+    if plain && !quote { name } else { crate::help::quoted(&name) }
+}
+
+/// Parameters that fit and are not given yet.
+fn parameters(cmdlet: &'static Cmdlet, before: &[Word], begun: &str) -> Vec<Candidate> {
+    let given: Vec<&'static str> =
+        before.iter().filter_map(|word| named_by(cmdlet, word)).map(|p| p.name).collect();
+    all_params(cmdlet)
+        .filter(|param| begins(param.name, begun) && !given.contains(&param.name))
+        .map(|param| candidate(format!("-{}", param.name), param.about, What::Parameter))
+        .collect()
+}
+
+fn named_by(cmdlet: &'static Cmdlet, word: &Word) -> Option<&'static Param> {
+    let name = word.text.strip_prefix('-').filter(|name| name.starts_with(|c: char| c.is_alphabetic()))?;
+    let name = name.split(':').next().unwrap_or(name);
+    find_param(cmdlet, name).ok()
+}
+
+/// The parameter that the word after these would belong to.
+fn asked_by(cmdlet: &'static Cmdlet, before: &[Word], continues_list: bool) -> Option<&'static Param> {
+    let mut waiting: Option<&'static Param> = None;
+    let mut named = Vec::new();
+    let mut loose = 0;
+    for word in before {
+        if word.continues_list {
+            continue;
+        }
+        if let Some(param) = named_by(cmdlet, word) {
+            named.push(param.name);
+            waiting = Some(param).filter(|param| param.kind != Kind::Switch && !word.text.contains(':'));
+        } else if waiting.take().is_none() {
+            loose += 1;
+        }
+    }
+    if continues_list {
+        // The list began with the word before: ask as if that one were being typed.
+        let started = before.iter().rposition(|word| !word.continues_list)?;
+        return asked_by(cmdlet, &before[..started], false);
+    }
+    waiting.or_else(|| {
+        let mut places: Vec<&Param> = cmdlet
+            .signature
+            .iter()
+            .filter(|param| param.position.is_some() && !named.iter().any(|name| same_name(name, param.name)))
+            .collect();
+        places.sort_by_key(|param| param.position);
+        match places.get(loose) {
+            Some(param) => Some(*param),
+            None => places.last().copied().filter(|param| param.rest),
+        }
+    })
+}

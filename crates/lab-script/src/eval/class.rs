@@ -1,0 +1,230 @@
+//! Classes and enumerations that scripts declare.
+
+use std::rc::Rc;
+
+use super::{Code, Machine, Stop, Task, invalid};
+use crate::dotnet::Type;
+use crate::error::ErrorRecord;
+use crate::parse::ast::{Class, ClassMethod, Expr, Key, Parameter, TypeName};
+use crate::value::number::to_int;
+use crate::value::{Object, Value, same_name};
+
+/// The longest line of classes that derive from each other.
+const MOST_BASES: usize = 16;
+
+/// A class that has been declared.
+pub(super) struct Defined {
+    class: Rc<Class>,
+    /// An object with its static properties.
+    statics: Value,
+}
+
+impl Machine {
+    pub(super) async fn declare_enum(
+        &mut self,
+        name: &str,
+        is_flags: bool,
+        words: &[(Rc<str>, Option<Expr>)],
+    ) -> Result<(), Stop> {
+        let (mut numbered, mut next) = (Vec::new(), 0);
+        for (word, number) in words {
+            if let Some(number) = number {
+                let number = to_int(&self.value(number).await?);
+                next = number.ok_or_else(|| {
+                    invalid("CannotConvertValue", "Cannot convert the value to type \"int\".")
+                })?;
+            }
+            numbered.push((word.clone(), next));
+            next = next.saturating_add(1);
+        }
+        self.state.kept.types.insert(Key::of(name), Type::enumeration(name, numbered, is_flags));
+        Ok(())
+    }
+
+    pub(super) async fn declare_class(&mut self, class: &Rc<Class>) -> Result<(), Stop> {
+        let (key, statics) = (Key::of(&class.name), Value::from(Object::custom()));
+        self.state.kept.types.insert(key, Type::of_objects(&class.name));
+        self.state
+            .kept
+            .classes
+            .insert(key, Rc::new(Defined { class: class.clone(), statics: statics.clone() }));
+        self.add_properties(&statics, &class.statics).await
+    }
+
+    async fn add_properties(&mut self, this: &Value, properties: &[Parameter]) -> Result<(), Stop> {
+        let Value::Object(object) = this else { return Ok(()) };
+        for property in properties {
+            self.meter.charge(4)?;
+            // Unlike a parameter, a text property starts as null.
+            let value = Some(self.default_of(property).await?)
+                .filter(|value| property.default.is_some() || value.as_str().is_none());
+            object.borrow_mut().set(property.variable.name.to_string().into(), value.into());
+        }
+        Ok(())
+    }
+
+    pub(super) fn class(&self, name: &str) -> Option<Rc<Defined>> {
+        self.state.kept.classes.get(&Key::of(name)).cloned()
+    }
+
+    /// A class and those that it derives from.
+    fn lineage(&self, name: &str) -> Vec<Rc<Defined>> {
+        std::iter::successors(self.class(name), |defined| self.class(defined.class.base.as_ref()?))
+            .take(MOST_BASES)
+            .collect()
+    }
+
+    /// The object that holds a static property of a script's class.
+    pub(super) fn statics(&self, of: &Value, name: &str) -> Option<Value> {
+        let class = if let Value::Type(of) = of { of.name() } else { of.type_name().into_owned() };
+        let has = |defined: &Rc<Defined>| {
+            defined.class.statics.iter().any(|property| same_name(&property.variable.name, name))
+        };
+        self.lineage(&class).into_iter().find(has).map(|defined| defined.statics.clone())
+    }
+
+    pub(super) fn property_type(&self, whole: &Value, name: &str) -> Option<TypeName> {
+        let lineage = self.lineage(&whole.type_name());
+        lineage
+            .iter()
+            .flat_map(|defined| &defined.class.properties)
+            .find(|property| same_name(&property.variable.name, name))?
+            .of
+            .clone()
+    }
+
+    /// `[of]::new(args)` for a script's class.
+    pub(super) fn construct<'t>(&'t mut self, of: &'t Type, args: &'t [Value]) -> Task<'t, Value> {
+        Box::pin(async move {
+            let lineage = self.lineage(&of.name());
+            let mut object = Object::new(of.name()).shown_as(of.name());
+            for base in lineage.iter().filter_map(|defined| defined.class.base.as_ref()) {
+                object.bases.push(self.state.find_type(base)?.name().into());
+            }
+            let this = Value::from(object);
+            for defined in &lineage {
+                self.add_properties(&this, &defined.class.properties).await?;
+            }
+            for (constructor, args) in
+                self.constructors(&this, &lineage, args.to_vec()).await?.into_iter().rev()
+            {
+                self.run_method(constructor, Some(&this), &args).await?;
+            }
+            Ok(this)
+        })
+    }
+
+    /// The constructor of each class in a line, with its arguments.
+    async fn constructors<'l>(
+        &mut self,
+        this: &Value,
+        lineage: &'l [Rc<Defined>],
+        mut args: Vec<Value>,
+    ) -> Result<Vec<(&'l ClassMethod, Vec<Value>)>, Stop> {
+        let mut found = Vec::new();
+        for Defined { class, .. } in lineage.iter().map(Rc::as_ref) {
+            let all: Vec<_> = class
+                .methods
+                .iter()
+                .filter(|method| !method.is_static && same_name(&method.name, &class.name))
+                .collect();
+            if all.is_empty() && args.is_empty() {
+                continue;
+            }
+            let constructor = self.overload(all, "new", &args)?;
+            let inner = self.frame.scope.child(false);
+            constructor
+                .body
+                .params
+                .iter()
+                .zip(&args)
+                .for_each(|(param, arg)| inner.define(&param.variable.name, arg.clone()));
+            let outer = std::mem::replace(&mut self.frame.scope, inner);
+            let for_base = self.values(&constructor.base).await;
+            self.frame.scope = outer;
+            found.push((constructor, std::mem::replace(&mut args, for_base?)));
+        }
+        // What is left goes to a base of .NET, which in scripts is an exception.
+        if let (Value::Object(object), Some(message)) = (this, args.first()) {
+            object.borrow_mut().set("Message".into(), message.clone());
+        }
+        Ok(found)
+    }
+
+    /// Of the methods that take this many arguments, the first one that needs the fewest conversions.
+    fn overload<'m>(
+        &mut self,
+        all: Vec<&'m ClassMethod>,
+        name: &str,
+        args: &[Value],
+    ) -> Result<&'m ClassMethod, ErrorRecord> {
+        let mut fits = |param: &Parameter, arg| {
+            param.of.as_ref().is_none_or(|of| self.state.find_type(of).is_ok_and(|of| of.holds(arg)))
+        };
+        let fitting = all.into_iter().filter(|method| method.body.params.len() == args.len());
+        let best = fitting.min_by_key(|method| {
+            method.body.params.iter().zip(args).filter(|(param, arg)| !fits(param, arg)).count()
+        });
+        best.ok_or_else(|| {
+            invalid(
+                "MethodCountCouldNotFindBest",
+                format!("Cannot find an overload for \"{name}\" and the argument count: \"{}\".", args.len()),
+            )
+        })
+    }
+
+    /// Calls a method that Add-Member or a class has given to an object.
+    pub(super) async fn script_method(
+        &mut self,
+        whole: &Value,
+        name: &str,
+        args: &[Value],
+    ) -> Result<Option<Value>, Stop> {
+        let Value::Object(object) = whole else { return Ok(None) };
+        let added = object.borrow().methods.iter().find(|(known, _)| same_name(known, name)).cloned();
+        match added {
+            Some((_, Value::Block(code))) => {
+                Ok(Some(Value::from_output(self.invoke(&code, args, Some(("this", whole.clone()))).await?)))
+            }
+            _ => self.class_method(&whole.type_name(), Some(whole), name, args).await,
+        }
+    }
+
+    /// Without `this`, a static method.
+    pub(super) async fn class_method(
+        &mut self,
+        class: &str,
+        this: Option<&Value>,
+        name: &str,
+        args: &[Value],
+    ) -> Result<Option<Value>, Stop> {
+        let lineage = self.lineage(class);
+        let methods = lineage.iter().flat_map(|defined| &defined.class.methods);
+        let all: Vec<_> = methods
+            .filter(|method| method.is_static == this.is_none() && same_name(&method.name, name))
+            .collect();
+        if all.is_empty() {
+            return Ok(None);
+        }
+        let method = self.overload(all, name, args)?;
+        self.run_method(method, this, args).await.map(Some)
+    }
+
+    /// Only what follows `return` leaves a method, and every error ends it.
+    async fn run_method(
+        &mut self,
+        method: &ClassMethod,
+        this: Option<&Value>,
+        args: &[Value],
+    ) -> Result<Value, Stop> {
+        let was_caught = std::mem::replace(&mut self.frame.is_caught, true);
+        let code = Rc::new(Code { block: method.body.clone(), closure: None, is_method: true });
+        let result = self.invoke(&code, args, this.map(|this| ("this", this.clone()))).await;
+        self.frame.is_caught = was_caught;
+        let value = Value::from_output(result?);
+        match method.returns.as_ref().filter(|of| !same_name(of, "void")) {
+            Some(of) => Ok(self.state.find_type(of)?.cast(&value, &mut self.meter)?),
+            None => Ok(Value::Null),
+        }
+    }
+}

@@ -1,0 +1,149 @@
+//! Finds a command, and binds what is written after it.
+
+use std::rc::Rc;
+
+use super::function::Binding;
+use super::scope::Scope;
+use super::{Code, Machine, Stop};
+use crate::bind::{Argument, Bound, Common, Raw, bind};
+use crate::cmdlet::{self, Cmdlet};
+use crate::error::{Ends, ErrorRecord};
+use crate::lex::Span;
+use crate::parse::ast::{Command, Element, Expr, ExprKind};
+use crate::value::Value;
+
+/// A command that is ready to run.
+pub(super) enum Callee {
+    Cmdlet(&'static Cmdlet, Bound),
+    Function(Function),
+}
+
+pub(super) struct Function {
+    pub(super) code: Rc<Code>,
+    pub(super) binding: Binding,
+    pub(super) scope: Scope,
+    /// `exit` ends only the file.
+    pub(super) is_file: bool,
+}
+
+impl Callee {
+    pub(super) fn common(&self) -> &Common {
+        match self {
+            Callee::Cmdlet(_, bound) => &bound.common,
+            Callee::Function(function) => &function.binding.matched.common,
+        }
+    }
+}
+
+impl Machine {
+    /// As in PowerShell: aliases first, then functions, cmdlets and files.
+    pub(super) async fn callee(&mut self, command: &Command, has_input: bool) -> Result<Callee, Stop> {
+        let given = self.value(&command.name).await?;
+        if let Value::Block(code) = given {
+            return self.function("", code, command, has_input).await;
+        }
+        let name = self.state.kept.aliases.get(&given).unwrap_or(&given).to_string();
+        if let Some(code) = self.frame.scope.function(&name) {
+            return self.function(&name, code, command, has_input).await;
+        }
+        if is_file(&name) {
+            let text = self.state.kept.files.read(&name).map_err(|error| error.ending(Ends::Statement))?;
+            let code = self.compile(&text)?;
+            return self.function(&name, code, command, has_input).await;
+        }
+        // `Hyper-V\Get-VM` names the module.
+        let cmdlet = cmdlet::find(self.state.cmdlets, name.rsplit('\\').next().unwrap_or(&name));
+        let cmdlet = cmdlet.ok_or_else(|| self.not_found(&name, command))?;
+        let arguments = self.arguments(command).await?;
+        let defaults = self.frame.scope.value("PSDefaultParameterValues");
+        let bound = bind(cmdlet, arguments, &*self.state.host)
+            .and_then(|bound| bound.with_defaults(cmdlet, &defaults, &mut self.meter));
+        Ok(Callee::Cmdlet(cmdlet, bound.map_err(|error| self.weighed(cmdlet, error))?))
+    }
+
+    /// A mistake in a cmdlet that the rest of the script depends on ends the script.
+    pub(crate) fn weighed(&self, cmdlet: &Cmdlet, error: ErrorRecord) -> ErrorRecord {
+        if self.state.host.is_vital(cmdlet.name) { error.ending(Ends::Script) } else { error }
+    }
+
+    fn not_found(&self, name: &str, command: &Command) -> ErrorRecord {
+        let error = self.state.unknown_command(name);
+        match command.elements.first() {
+            Some(Element::Argument(Expr { kind: ExprKind::Bare { text, .. }, .. })) if &**text == "=" => {
+                error.hint(format!("A variable starts with a dollar sign: ${name} = …"))
+            }
+            _ => error,
+        }
+    }
+
+    async fn function(
+        &mut self,
+        name: &str,
+        code: Rc<Code>,
+        command: &Command,
+        has_input: bool,
+    ) -> Result<Callee, Stop> {
+        let arguments = self.arguments(command).await?;
+        let inner = self.scope_for(&code, command.is_dotted, is_file(name));
+        let outer = std::mem::replace(&mut self.frame.scope, inner);
+        let binding = self.bind_function(name, &code.block, arguments, has_input).await;
+        let scope = std::mem::replace(&mut self.frame.scope, outer);
+        Ok(Callee::Function(Function { code, binding: binding?, scope, is_file: is_file(name) }))
+    }
+
+    async fn arguments(&mut self, command: &Command) -> Result<Vec<Argument>, Stop> {
+        let mut arguments = Vec::new();
+        for element in &command.elements {
+            match element {
+                Element::Parameter { name, span, value } => {
+                    let value = match value {
+                        Some(value) => Some(self.raw(value).await?),
+                        None => None,
+                    };
+                    arguments.push(Argument::Named { name: name.clone(), span: *span, value });
+                }
+                Element::Argument(expression) => arguments.push(Argument::Value(self.raw(expression).await?)),
+                Element::Splat(variable, span) => {
+                    arguments.extend(splatted(self.read(variable)?.unwrap_or_default(), *span))
+                }
+            }
+        }
+        self.meter.charge(arguments.len() as u64)?;
+        Ok(arguments)
+    }
+
+    async fn raw(&mut self, expression: &Expr) -> Result<Raw, Stop> {
+        let written = |expression: &Expr, value| match &expression.kind {
+            ExprKind::Bare { text, .. } => {
+                Raw { word: Some(text.clone()), ..Raw::plain(value, expression.span) }
+            }
+            _ => Raw::plain(value, expression.span),
+        };
+        let mut raw = written(expression, self.value(expression).await?);
+        if let ExprKind::List(items) = &expression.kind {
+            raw.parts = items
+                .iter()
+                .zip(raw.value.clone().into_items())
+                .map(|(item, value)| written(item, value))
+                .collect();
+        }
+        Ok(raw)
+    }
+}
+
+fn is_file(name: &str) -> bool {
+    name.to_ascii_lowercase().ends_with(".ps1")
+}
+
+/// `@params`: a hashtable gives named arguments, an array gives values by position.
+fn splatted(value: Value, span: Span) -> Vec<Argument> {
+    let named = |(key, value): &(Value, Value)| Argument::Named {
+        name: key.to_string().into(),
+        span,
+        value: Some(Raw::plain(value.clone(), span)),
+    };
+    match value {
+        Value::Map(map) => map.borrow().entries().iter().map(named).collect(),
+        other => other.into_items().into_iter().map(|item| Argument::Value(Raw::plain(item, span))).collect(),
+    }
+}

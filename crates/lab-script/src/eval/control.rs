@@ -1,0 +1,142 @@
+//! Conditions and loops.
+
+use super::stream::{Sink, unrolled};
+use super::{Machine, Stop, invalid};
+use crate::ops::BinaryOp;
+use crate::parse::ast::{Block, Label, Loop, Statement, Switch, Variable};
+use crate::value::{Value, same_name};
+
+/// Whether a loop goes on after a turn that ended so.
+fn goes_on(turn: Result<(), Stop>, own: &Label) -> Result<bool, Stop> {
+    let is_mine = |label: &Label| {
+        label.as_ref().is_none_or(|label| own.as_ref().is_some_and(|own| same_name(own, label)))
+    };
+    match turn {
+        Ok(()) => Ok(true),
+        Err(Stop::Continue(label)) if is_mine(&label) => Ok(true),
+        Err(Stop::Break(label)) if is_mine(&label) => Ok(false),
+        Err(other) => Err(other),
+    }
+}
+
+impl Machine {
+    async fn holds(&mut self, condition: &Statement) -> Result<bool, Stop> {
+        match self.quick_value(condition) {
+            Some(value) => Ok(value.is_true()),
+            None => Ok(self.value_of(condition).await?.is_some_and(|value| value.is_true())),
+        }
+    }
+
+    pub(super) async fn if_statement(
+        &mut self,
+        arms: &[(Statement, Block)],
+        otherwise: &Block,
+        sink: &Sink,
+    ) -> Result<(), Stop> {
+        for (condition, block) in arms {
+            if self.holds(condition).await? {
+                return self.block(block, sink).await;
+            }
+        }
+        self.block(otherwise, sink).await
+    }
+
+    /// One turn of a loop, or one call. This is where a script that only computes can be suspended.
+    pub(super) async fn turn(&mut self, body: &[Statement], sink: &Sink) -> Result<(), Stop> {
+        self.meter.charge(1)?;
+        if self.is_due() {
+            self.pause(0).await;
+        }
+        self.block(body, sink).await
+    }
+
+    pub(super) async fn foreach(
+        &mut self,
+        label: &Label,
+        variable: &Variable,
+        source: &Statement,
+        body: &Block,
+        sink: &Sink,
+    ) -> Result<(), Stop> {
+        let source = self.value_of(source).await?.unwrap_or_default();
+        let items = source.clone().into_items();
+        let count = items.len();
+        self.meter.charge(count as u64 / 16)?;
+        for item in items {
+            if self.quick_store(variable, &item).is_none() {
+                self.set_variable(variable, Some(item))?;
+            }
+            if !goes_on(self.turn(body, sink).await, label)? {
+                break;
+            }
+            if matches!(&source, Value::List(list) if list.borrow().items.len() != count) {
+                let error = invalid(
+                    "CollectionModified",
+                    "Collection was modified; enumeration operation may not execute.",
+                );
+                return Err(error
+                    .hint("Loop over a copy: @($list).")
+                    .exception("System.InvalidOperationException")
+                    .into());
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) async fn repeat(&mut self, it: &Loop, sink: &Sink) -> Result<(), Stop> {
+        if let Some(first) = &it.first {
+            self.part(first, &Sink::Nowhere).await?;
+        }
+        let mut condition = it.condition.as_ref().filter(|_| !it.tests_last);
+        loop {
+            if let Some(condition) = condition
+                && self.holds(condition).await? == it.is_until
+            {
+                return Ok(());
+            }
+            if !goes_on(self.turn(&it.body, sink).await, &it.label)? {
+                return Ok(());
+            }
+            if let Some(next) = &it.next
+                && self.quick_statement(next).is_none()
+            {
+                self.part(next, &Sink::Nowhere).await?;
+            }
+            condition = it.condition.as_ref();
+        }
+    }
+
+    pub(super) async fn switch(&mut self, it: &Switch, sink: &Sink) -> Result<(), Stop> {
+        let items = match self.value_of(&it.source).await? {
+            Some(path) if it.is_file => {
+                self.state.kept.files.read(&path.to_string())?.lines().map(Value::from).collect()
+            }
+            source => unrolled(source),
+        };
+        for item in items {
+            let _item = self.frame.scope.shadow("_", item.clone());
+            if !goes_on(self.arms(it, &item, sink).await, &it.label)? {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Every arm that matches runs.
+    async fn arms(&mut self, it: &Switch, item: &Value, sink: &Sink) -> Result<(), Stop> {
+        let mut has_matched = false;
+        for (pattern, body) in &it.arms {
+            let op = BinaryOp::Compare(it.comparison, it.case);
+            let answer = match self.value(pattern).await? {
+                Value::Block(test) => Value::from_output(self.call(&test, item.clone()).await?),
+                number @ Value::Int(_) if matches!(item, Value::Word(_)) => self.binary(op, item, &number)?,
+                pattern => self.binary(op, &item.to_string().into(), &pattern.to_string().into())?,
+            };
+            if answer.is_true() {
+                has_matched = true;
+                self.turn(body, sink).await?;
+            }
+        }
+        if has_matched { Ok(()) } else { self.turn(&it.default, sink).await }
+    }
+}

@@ -1,0 +1,218 @@
+//! Errors as scripts see them: records, `try`, `trap` and `throw`.
+
+use std::rc::Rc;
+
+use super::stream::{Action, Sink, Stream, handle_of};
+use super::{Machine, Stop};
+use crate::dotnet::{self, Type};
+use crate::error::{Category, Ends, ErrorRecord, Thrown};
+use crate::lex::Span;
+use crate::parse::ast::{Catch, Statement, StatementKind};
+use crate::value::{Object, Value};
+
+pub(crate) const RECORD: &str = "System.Management.Automation.ErrorRecord";
+const RUNTIME: &str = "System.Management.Automation.RuntimeException";
+
+/// `$MaximumErrorCount`.
+const MOST_REMEMBERED: usize = 256;
+
+/// `$_` in a `catch`.
+pub(crate) fn record(error: &ErrorRecord) -> Value {
+    let Thrown { exception, target } = thrown(error);
+    let reason = exception.type_name().rsplit('.').next().unwrap_or_default().to_owned();
+    let category = Object::new("System.Management.Automation.ErrorCategoryInfo")
+        .shown_as(format!("{}: ({target}:) [], {reason}", error.category))
+        .with("Category", error.category.to_string())
+        .with("Reason", reason)
+        .with("TargetName", target.to_string());
+    let Span { line, column, .. } = error.span.unwrap_or_default();
+    let place = Object::new("System.Management.Automation.InvocationInfo")
+        .with("ScriptLineNumber", line)
+        .with("OffsetInLine", column)
+        .with("PositionMessage", format!("At line:{line} char:{column}"));
+    Object::new(RECORD)
+        .with("Exception", exception)
+        .with("TargetObject", target)
+        .with("CategoryInfo", category)
+        .with("FullyQualifiedErrorId", &*error.id)
+        .with("ErrorDetails", Value::Null)
+        .with("InvocationInfo", place)
+        .with("ScriptStackTrace", format!("at <ScriptBlock>, <No file>: line {line}"))
+        .shown_as(error.message.as_str())
+        .live(error.clone())
+        .into()
+}
+
+fn thrown(error: &ErrorRecord) -> Thrown {
+    let plain =
+        || Thrown { exception: dotnet::exception(RUNTIME, &error.message, Value::Null), target: Value::Null };
+    error.thrown.as_deref().cloned().unwrap_or_else(plain)
+}
+
+/// The error for what a script throws: a record, an exception, or any other value.
+pub(crate) fn error_from(value: &Value) -> ErrorRecord {
+    if let Some(error) = handle_of(value) {
+        return error;
+    }
+    let is_exception = Type::known("System.Exception").holds(value);
+    let message = match value {
+        Value::Null => "ScriptHalted".to_owned(),
+        _ if is_exception => value.member("Message").to_string(),
+        _ => value.to_string(),
+    };
+    let thrown = match is_exception {
+        true => Thrown { exception: value.clone(), target: Value::Null },
+        false => {
+            Thrown { exception: dotnet::exception(RUNTIME, &message, Value::Null), target: value.clone() }
+        }
+    };
+    ErrorRecord {
+        thrown: Some(Rc::new(thrown)),
+        ..ErrorRecord::mistake(Category::OperationStopped, message.clone(), message)
+    }
+}
+
+/// An error with the id, category and target that a script gives it.
+pub(crate) fn described(error: ErrorRecord, id: String, category: &Value, target: Value) -> ErrorRecord {
+    let thrown = Some(Rc::new(Thrown { target, ..thrown(&error) }));
+    ErrorRecord { id: id.into(), category: Category::named(&category.to_string()), thrown, ..error }
+}
+
+/// A script cannot catch its way past a limit of the console.
+pub(super) fn is_limit(error: &ErrorRecord) -> bool {
+    error.category == Category::LimitsExceeded && error.thrown.is_none()
+}
+
+pub(super) fn traps(block: &[Statement]) -> impl Iterator<Item = &Catch> {
+    block.iter().map_while(
+        |statement| if let StatementKind::Trap(trap) = &statement.kind { Some(&**trap) } else { None },
+    )
+}
+
+impl Machine {
+    /// Adds an error to `$Error`.
+    pub(super) fn remember(&mut self, error: &ErrorRecord) -> Value {
+        let record = record(error);
+        self.frame.routes.record(Stream::Error, &record);
+        let errors = &mut self.state.errors.borrow_mut().items;
+        errors.insert(0, record.clone());
+        errors.truncate(MOST_REMEMBERED);
+        record
+    }
+
+    /// Reports an error after which the script goes on, unless the action is Stop.
+    pub(crate) async fn report(&mut self, error: ErrorRecord, action: Action) -> Result<(), Stop> {
+        self.failures += 1;
+        self.state.succeeded = false;
+        let record = match action {
+            Action::Stop => return Err(error.ending(Ends::Script).into()),
+            Action::Ignore => return Ok(()),
+            Action::Silent | Action::Continue => self.remember(&error),
+        };
+        self.meter.text(1_024 + error.message.len())?;
+        if action == Action::Silent {
+            return Ok(());
+        }
+        let sink = self.frame.routes.sink(Stream::Error).unwrap_or(Sink::Console);
+        self.put(record, &sink).await
+    }
+
+    /// Deals with the error that has ended a statement of this block.
+    pub(super) async fn recover(
+        &mut self,
+        error: ErrorRecord,
+        block: &[Statement],
+        sink: &Sink,
+    ) -> Result<(), Stop> {
+        if let Some((trap, error)) = self.handler(&error, traps(block).collect())? {
+            let inner = self.frame.scope.child(false);
+            let outer = std::mem::replace(&mut self.frame.scope, inner);
+            let result = self.handle(trap, &error, sink).await;
+            self.frame.scope = outer;
+            return match result {
+                Err(Stop::Continue(_)) => Ok(()),
+                Err(Stop::Break(_)) => Err(error.ending(Ends::Script).into()),
+                Ok(()) | Err(Stop::Return) => {
+                    self.report(error.ending(Ends::Statement), Action::Continue).await
+                }
+                other => other,
+            };
+        }
+        if self.frame.is_caught || error.ends == Ends::Script {
+            return Err(error.into());
+        }
+        self.report(error, self.preference(Stream::Error)).await
+    }
+
+    /// The handler for an error, and the error with the exception that it asked for. Those with a type come first.
+    fn handler<'c>(
+        &mut self,
+        error: &ErrorRecord,
+        handlers: Vec<&'c Catch>,
+    ) -> Result<Option<(&'c Catch, ErrorRecord)>, ErrorRecord> {
+        if handlers.is_empty() || is_limit(error) {
+            return Ok(None);
+        }
+        let Thrown { exception, target } = thrown(error);
+        let inner = if exception.type_name().starts_with("System.Management.") {
+            exception.member("InnerException")
+        } else {
+            Value::Null
+        };
+        for handler in &handlers {
+            for name in &handler.types {
+                let wanted = self.state.find_type(name)?;
+                if let Some(exception) =
+                    [&exception, &inner].into_iter().find(|exception| wanted.holds(exception))
+                {
+                    let thrown = Some(Rc::new(Thrown { exception: exception.clone(), target }));
+                    return Ok(Some((handler, ErrorRecord { thrown, ..error.clone() })));
+                }
+            }
+        }
+        Ok(handlers
+            .into_iter()
+            .find(|handler| handler.types.is_empty())
+            .map(|handler| (handler, error.clone())))
+    }
+
+    async fn handle(&mut self, handler: &Catch, error: &ErrorRecord, sink: &Sink) -> Result<(), Stop> {
+        self.meter.charge(64)?;
+        let record = self.remember(error);
+        let _item = self.frame.scope.shadow("_", record);
+        let outer = self.handling.replace(error.clone());
+        self.state.succeeded = false;
+        let result = self.block(&handler.body, sink).await;
+        self.handling = outer;
+        result
+    }
+
+    pub(super) async fn try_statement(
+        &mut self,
+        body: &[Statement],
+        catches: &[Catch],
+        finally: &[Statement],
+        sink: &Sink,
+    ) -> Result<(), Stop> {
+        let was_caught = std::mem::replace(&mut self.frame.is_caught, true);
+        let mut result = self.block(body, sink).await;
+        self.frame.is_caught = was_caught;
+        if let Err(Stop::Error(error)) = &result {
+            if is_limit(error) {
+                return result;
+            }
+            if let Some((catch, error)) = self.handler(error, catches.iter().collect())? {
+                result = self.handle(catch, &error, sink).await;
+            }
+        }
+        self.block(finally, sink).await.and(result)
+    }
+
+    pub(super) async fn throw(&mut self, value: Option<&Statement>) -> Result<(), Stop> {
+        let error = match value {
+            Some(value) => error_from(&self.value_of(value).await?.unwrap_or_default()),
+            None => self.handling.clone().unwrap_or_else(|| error_from(&Value::Null)),
+        };
+        Err(error.ending(Ends::Script).into())
+    }
+}

@@ -1,0 +1,308 @@
+//! Calls of functions and script blocks.
+
+use std::rc::Rc;
+
+use super::intrinsic::Caller;
+use super::parameters::Matched;
+use super::scope::{Scope, Slot};
+use super::stream::{Sink, Stream};
+use super::{Code, Machine, Stop, Task};
+use crate::bind::{Argument, Raw, binding_error};
+use crate::dotnet;
+use crate::error::{Category, Ends, ErrorRecord};
+use crate::lex::Span;
+use crate::parse::ScriptBlock;
+use crate::parse::ast::{Parameter, Statement};
+use crate::value::{Map, Object, Value};
+
+/// A call takes the stack of this many expressions.
+const CALL_DEPTH: u32 = 3;
+
+/// A function whose arguments are bound.
+pub(super) struct Binding {
+    pub(super) matched: Matched,
+    set: String,
+}
+
+impl Machine {
+    /// The scope for one call of a block.
+    pub(super) fn scope_for(&self, code: &Code, is_dotted: bool, is_script: bool) -> Scope {
+        let outer = code.closure.as_ref().unwrap_or(&self.frame.scope);
+        if is_dotted { outer.clone() } else { outer.child(is_script) }
+    }
+
+    /// Gives the parameters their values in the current scope.
+    pub(super) async fn bind_function(
+        &mut self,
+        name: &str,
+        block: &ScriptBlock,
+        arguments: Vec<Argument>,
+        has_input: bool,
+    ) -> Result<Binding, Stop> {
+        self.meter.charge(4 + (arguments.len() * block.params.len()) as u64 / 4)?;
+        let matched = Matched::of(name, block, arguments)?;
+        let (set, mut bound) = (matched.set(block)?, Map::new());
+        for (at, raw) in &matched.given {
+            let param = &block.params[*at];
+            bound.set(Value::Str(param.variable.name.clone()), self.bind_value(param, raw, &set).await?);
+        }
+        for (_, param) in block.params.iter().enumerate().filter(|(at, _)| !matched.has(*at)) {
+            if param.is_mandatory(&set) && !(has_input && param.is_piped()) {
+                return Err(missing(param).into());
+            }
+            let value = self.default_of(param).await?;
+            self.define_parameter(param, value)?;
+        }
+        for (parameter, value) in matched.common.all() {
+            bound.set((*parameter).into(), value.clone());
+        }
+        let binding = Binding { matched, set };
+        self.define_automatic(name, block, &binding, bound.into(), has_input);
+        Ok(binding)
+    }
+
+    fn define_automatic(
+        &self,
+        name: &str,
+        block: &ScriptBlock,
+        Binding { matched, set }: &Binding,
+        bound: Value,
+        has_input: bool,
+    ) {
+        let scope = &self.frame.scope;
+        let command =
+            Object::new("System.Management.Automation.FunctionInfo").with("Name", name).shown_as(name);
+        let invocation: Value = Object::new("System.Management.Automation.InvocationInfo")
+            .with("MyCommand", command)
+            .with("InvocationName", name)
+            .with("BoundParameters", bound.clone())
+            .with("ExpectingInput", has_input)
+            .into();
+        scope.define("args", Value::list(matched.rest.clone()));
+        scope.define("PSBoundParameters", bound);
+        scope.define("MyInvocation", invocation.clone());
+        if block.is_advanced() {
+            let cmdlet = Object::new("System.Management.Automation.PSScriptCmdlet")
+                .with("ParameterSetName", set.as_str())
+                .with("MyInvocation", invocation);
+            scope.define("PSCmdlet", cmdlet.live(Caller(name.into())).into());
+        }
+        for (parameter, variable) in Stream::ALL.map(Stream::preference) {
+            match matched.common.get(parameter) {
+                Some(Value::Bool(on)) => {
+                    scope.define(variable, if *on { "Continue" } else { "SilentlyContinue" }.into())
+                }
+                Some(action) => scope.define(variable, action.clone()),
+                None => (),
+            }
+        }
+        matched.common.get("WhatIf").into_iter().for_each(|on| scope.define("WhatIfPreference", on.clone()));
+    }
+
+    pub(super) async fn default_of(&mut self, param: &Parameter) -> Result<Value, Stop> {
+        let of = param.of.as_ref().map(|of| self.state.find_type(of)).transpose()?;
+        match (&param.default, of) {
+            (Some(default), Some(of)) => {
+                let value = self.value(default).await?;
+                self.cast(&of, value).await
+            }
+            (Some(default), None) => self.value(default).await,
+            (None, of) => {
+                Ok(of.and_then(|of| of.cast(&Value::Null, &mut self.meter).ok()).unwrap_or_default())
+            }
+        }
+    }
+
+    fn define_parameter(&mut self, param: &Parameter, value: Value) -> Result<(), ErrorRecord> {
+        let of = param.of.as_ref().map(|of| self.state.find_type(of)).transpose()?;
+        self.frame.scope.put(Slot { of, ..Slot::new(&param.variable.name, value) });
+        Ok(())
+    }
+
+    /// Converts and validates an argument, and sets its variable.
+    async fn bind_value(&mut self, param: &Parameter, raw: &Raw, set: &str) -> Result<Value, Stop> {
+        let name = &param.variable.name;
+        let value = match self.converted(param, raw).await {
+            Err(Stop::Error(error)) if error.ends != Ends::Script => {
+                let message =
+                    format!("Cannot process argument transformation on parameter '{name}'. {error}");
+                return Err(refused(
+                    "ParameterArgumentTransformationError",
+                    message,
+                    "System.Management.Automation.ParameterBindingArgumentTransformationException",
+                ));
+            }
+            other => other?,
+        };
+        let invalid = |message| {
+            refused(
+                "ParameterArgumentValidationError",
+                message,
+                "System.Management.Automation.ParameterBindingValidationException",
+            )
+        };
+        for attribute in &param.attributes {
+            if let Some(why) = Box::pin(self.objection(attribute, &value)).await? {
+                return Err(invalid(format!("Cannot validate argument on parameter '{name}'. {why}")));
+            }
+        }
+        if let Some(what) = emptiness(param, &value).filter(|_| param.is_mandatory(set)) {
+            return Err(invalid(format!("Cannot bind argument to parameter '{name}' because it is {what}.")));
+        }
+        self.define_parameter(param, value.clone())?;
+        Ok(value)
+    }
+
+    async fn converted(&mut self, param: &Parameter, raw: &Raw) -> Result<Value, Stop> {
+        let Some(of) = &param.of else { return Ok(raw.value.clone()) };
+        let wanted = self.state.find_type(of)?;
+        match (wanted.name().as_str(), &raw.value) {
+            ("System.Boolean", Value::Str(_)) => Err(super::invalid(
+                "InvalidCast",
+                "Boolean parameters accept only Boolean values and numbers, such as $True, $False, 1 or 0.",
+            )
+            .into()),
+            ("System.String" | "System.String[]", _) => self.cast(&wanted, raw.as_written()).await,
+            _ => self.cast(&wanted, raw.value.clone()).await,
+        }
+    }
+
+    /// Gives the parameters that take pipeline input their values from one object.
+    pub(super) async fn bind_input(
+        &mut self,
+        block: &ScriptBlock,
+        binding: &Binding,
+        item: &Value,
+    ) -> Result<(), Stop> {
+        let mut is_used = !block.is_advanced();
+        for (_, param) in block
+            .params
+            .iter()
+            .enumerate()
+            .filter(|(at, param)| param.is_piped() && !binding.matched.has(*at))
+        {
+            match self.piece_for(param, item) {
+                Some(piece) => {
+                    let value =
+                        self.bind_value(param, &Raw::plain(piece, Span::default()), &binding.set).await?;
+                    if let Value::Map(bound) = self.frame.scope.value("PSBoundParameters") {
+                        bound.borrow_mut().set(Value::Str(param.variable.name.clone()), value);
+                    }
+                    is_used = true;
+                }
+                None if param.is_mandatory(&binding.set) => return Err(missing(param).into()),
+                None => {
+                    let value = self.default_of(param).await?;
+                    self.define_parameter(param, value)?;
+                }
+            }
+        }
+        let unused = || {
+            binding_error(
+                "InputObjectNotBound",
+                "The input object cannot be bound to any parameters for the command.".to_owned(),
+            )
+        };
+        if is_used { Ok(()) } else { Err(unused().into()) }
+    }
+
+    /// The object itself if it has the right type, otherwise its property, otherwise the object to be converted.
+    fn piece_for(&mut self, param: &Parameter, item: &Value) -> Option<Value> {
+        let whole = param.is("ValueFromPipeline").then(|| item.clone());
+        let fits = param.of.as_ref().is_none_or(|of| self.state.find_type(of).is_ok_and(|of| of.holds(item)));
+        let by_name = param.is("ValueFromPipelineByPropertyName") && !(fits && whole.is_some());
+        param.names().filter(|_| by_name).find_map(|name| dotnet::property(item, &name)).or(whole)
+    }
+
+    /// Runs one of the named blocks of a function; `return` ends it.
+    pub(super) async fn body(&mut self, body: &[Statement], sink: &Sink) -> Result<(), Stop> {
+        self.meter.enter(CALL_DEPTH)?;
+        let result = self.turn(body, sink).await;
+        self.meter.leave(CALL_DEPTH);
+        match result {
+            Err(Stop::Return) => Ok(()),
+            other => other,
+        }
+    }
+
+    async fn whole(&mut self, block: &ScriptBlock, sink: &Sink) -> Result<(), Stop> {
+        for body in
+            [Some(&block.begin).filter(|begin| !begin.is_empty()), block.process.as_ref(), Some(&block.end)]
+                .into_iter()
+                .flatten()
+        {
+            self.body(body, sink).await?;
+        }
+        Ok(())
+    }
+
+    /// Runs a block in the current scope, with `$_` set.
+    pub(crate) fn pass<'t>(&'t mut self, code: &'t Code, item: Value, sink: &'t Sink) -> Task<'t> {
+        Box::pin(async move {
+            let inner = self.scope_for(code, true, false);
+            let _item = inner.shadow("_", item);
+            let outer = std::mem::replace(&mut self.frame.scope, inner);
+            let result = self.whole(&code.block, sink).await;
+            self.frame.scope = outer;
+            result
+        })
+    }
+
+    /// The same, and returns what it yields.
+    pub(crate) async fn call(&mut self, code: &Code, item: Value) -> Result<Vec<Value>, Stop> {
+        let sink = Sink::collector();
+        self.pass(code, item, &sink).await.map(|()| sink.take())
+    }
+
+    /// Runs a block in a scope of its own, with arguments by position and perhaps one more variable.
+    pub(crate) fn invoke<'t>(
+        &'t mut self,
+        code: &'t Code,
+        args: &'t [Value],
+        with: Option<(&'static str, Value)>,
+    ) -> Task<'t, Vec<Value>> {
+        Box::pin(async move {
+            self.meter.enter(CALL_DEPTH)?;
+            let (inner, results) = (self.scope_for(code, false, false), Sink::collector());
+            let sink = if code.is_method { Sink::Method(Rc::new(results.clone())) } else { results.clone() };
+            with.into_iter().for_each(|(name, value)| inner.define(name, value));
+            let outer = std::mem::replace(&mut self.frame.scope, inner);
+            let arguments =
+                args.iter().map(|arg| Argument::Value(Raw::plain(arg.clone(), Span::default()))).collect();
+            let result = match self.bind_function("", &code.block, arguments, false).await {
+                Ok(_) => self.whole(&code.block, &sink).await,
+                Err(stop) => Err(stop),
+            };
+            self.frame.scope = outer;
+            self.meter.leave(CALL_DEPTH);
+            result.map(|()| results.take())
+        })
+    }
+}
+
+fn refused(id: &'static str, message: String, exception: &'static str) -> Stop {
+    ErrorRecord::mistake(Category::InvalidArgument, id, message).exception(exception).into()
+}
+
+fn missing(param: &Parameter) -> ErrorRecord {
+    let message = format!(
+        "Cannot process command because of one or more missing mandatory parameters: {}.",
+        param.variable.name
+    );
+    binding_error("MissingMandatoryParameter", message).hint(
+        "The console cannot prompt. Pass the value, or give the parameter a default instead of Mandatory.",
+    )
+}
+
+/// What a mandatory parameter does not accept.
+fn emptiness(param: &Parameter, value: &Value) -> Option<&'static str> {
+    let (what, unless) = match value {
+        Value::Null => ("null", "AllowNull"),
+        Value::Str(text) if text.is_empty() && param.of.is_some() => ("an empty string", "AllowEmptyString"),
+        Value::List(list) if list.borrow().items.is_empty() && param.of.is_some() => {
+            ("an empty array", "AllowEmptyCollection")
+        }
+        _ => return None,
+    };
+    (!param.has(unless)).then_some(what)
+}

@@ -1,0 +1,304 @@
+//! Properties, items and method calls.
+
+use super::intrinsic::{adapted, member_named};
+use super::stream::{Stream, gathered};
+use super::{Machine, Stop, Task, invalid};
+use crate::dotnet::{self, Call};
+use crate::error::{Category, ErrorRecord};
+use crate::lex::Span;
+use crate::parse::ast::{Expr, Step};
+use crate::suggest::nearest;
+use crate::value::{Member, Object, Value, same_name};
+
+/// Properties that remoting adds to what comes from another machine.
+const OF_REMOTING: [&str; 3] = ["PSComputerName", "PSShowComputerName", "RunspaceId"];
+
+/// One of the ways into .NET.
+type Entry = fn(&mut Call<'_>) -> Option<Result<Value, ErrorRecord>>;
+
+/// The error for a property that a model lacks, whether it is read or set.
+pub fn not_modelled(property: &str, what: &str) -> ErrorRecord {
+    ErrorRecord::refusal(
+        Category::ObjectNotFound,
+        "PropertyNotModelled",
+        format!("The lab does not model {property} of {what}."),
+    )
+}
+
+fn is_count(name: &str) -> bool {
+    same_name(name, "Count") || same_name(name, "Length")
+}
+
+impl Machine {
+    pub(super) async fn postfix(&mut self, base: &Expr, steps: &[Step]) -> Result<Option<Value>, Stop> {
+        let mut current = self.maybe(base).await?;
+        let mut steps = steps.iter();
+        while let Some(step) = steps.next() {
+            let was_nothing = current.is_none();
+            let whole = current.unwrap_or_default();
+            current = match step {
+                Step::UnlessNull => {
+                    if whole.is_null() {
+                        steps.next();
+                    }
+                    Some(whole)
+                }
+                Step::Index(index) => {
+                    let index = self.value(index).await?;
+                    Some(
+                        member_named(&whole, &index)
+                            .map_or_else(|| dotnet::item(&whole, &index, &mut self.meter), Ok)?,
+                    )
+                }
+                Step::Member { name, is_static, args } => {
+                    let found = self.member_step(&whole, name, *is_static, args.as_deref()).await?;
+                    found.filter(|value| !(was_nothing && value.is_null()))
+                }
+            };
+        }
+        Ok(current)
+    }
+
+    async fn member_step(
+        &mut self,
+        whole: &Value,
+        name: &Expr,
+        is_static: bool,
+        args: Option<&[Expr]>,
+    ) -> Result<Option<Value>, Stop> {
+        let (key, span) = (self.value(name).await?, name.span);
+        let name = key.to_string();
+        let Some(args) = args else {
+            return match whole {
+                _ if is_static => Ok(Some(self.static_property(whole, &name)?)),
+                Value::Map(_) if key.as_str().is_none() => {
+                    Ok(Some(dotnet::item(whole, &key, &mut self.meter)?))
+                }
+                _ => self.property(whole, &name, Some(span)).await,
+            };
+        };
+        let args = self.values(args).await?;
+        let result = if is_static {
+            self.static_method(whole, &name, &args)
+        } else {
+            self.method(whole, &name, &args)
+        }
+        .await?;
+        Ok(Some(result).filter(|result| !result.is_null()))
+    }
+
+    /// `whole.name`. A collection that lacks the property answers with those of its items.
+    pub(crate) fn property<'t>(
+        &'t mut self,
+        whole: &'t Value,
+        name: &'t str,
+        span: Option<Span>,
+    ) -> Task<'t, Option<Value>> {
+        Box::pin(async move {
+            if let Some(found) = self.own_property(whole, name, span).await? {
+                return Ok(Some(found));
+            }
+            if let Value::List(_) = whole {
+                return self.properties_of_items(whole, name, span).await;
+            }
+            if self.frame.scope.strict() >= 2 && !(is_count(name) && matches!(whole, Value::Object(_))) {
+                return Err(invalid("PropertyNotFoundStrict", format!("The property '{name}' cannot be found on this object. Verify that the property exists.")).into());
+            }
+            Ok(Some(is_count(name).then(|| i64::from(!whole.is_null())).into()))
+        })
+    }
+
+    async fn properties_of_items(
+        &mut self,
+        list: &Value,
+        name: &str,
+        span: Option<Span>,
+    ) -> Result<Option<Value>, Stop> {
+        let (mut values, mut rest) = (Vec::new(), vec![list.clone()]);
+        while let Some(item) = rest.pop() {
+            let before = values.len() + rest.len();
+            match item {
+                Value::List(_) => rest.extend(item.into_items().into_iter().rev()),
+                _ => values
+                    .extend(self.own_property(&item, name, span).await?.unwrap_or_default().into_items()),
+            }
+            self.meter.charge((values.len() + rest.len() - before) as u64)?;
+        }
+        Ok(gathered(values))
+    }
+
+    async fn own_property(
+        &mut self,
+        whole: &Value,
+        name: &str,
+        span: Option<Span>,
+    ) -> Result<Option<Value>, Stop> {
+        if let Some(Value::Block(getter)) = script_property(whole, name) {
+            return Ok(Some(Value::from_output(
+                self.invoke(&getter, &[], Some(("this", whole.clone()))).await?,
+            )));
+        }
+        if let Some(found) = dotnet::property(whole, name).or_else(|| adapted(whole, name)) {
+            // Keys and Values are copies.
+            if let (Value::Map(_), Value::List(list)) = (whole, &found)
+                && list.is_only()
+            {
+                self.meter.charge(list.borrow().items.len() as u64)?;
+            }
+            return Ok(Some(found));
+        }
+        let Value::Object(object) = self.opened(whole.clone()) else {
+            return Ok(self.dotnet(dotnet::computed_property, whole, name, &[])?);
+        };
+        let found = object.borrow().get(name).cloned();
+        let error = if found.is_none() { self.lacking(&object.borrow(), name) } else { None };
+        if let Some(error) = error {
+            self.report(ErrorRecord { span, ..error }, self.preference(Stream::Error)).await?;
+        }
+        Ok(found)
+    }
+
+    /// A blank where Windows has a value would be a false answer, so each statement reports it once.
+    fn lacking(&mut self, object: &Object, name: &str) -> Option<ErrorRecord> {
+        let may_lack = !object.is_model
+            || object.is_absent(name)
+            || is_count(name)
+            || OF_REMOTING.iter().any(|known| same_name(known, name));
+        if may_lack || !self.transcript.is_new(format!("{}.{}", object.type_name(), name.to_lowercase())) {
+            return None;
+        }
+        let error = not_modelled(name, object.view.map_or(object.type_name(), |view| view.what));
+        let near = nearest(name, object.properties().iter().map(|property| &*property.name));
+        Some(match (object.view.and_then(|view| view.gap(name)), near) {
+            (Some(why), _) => error.hint(why),
+            (None, Some(near)) => error.hint(format!("Did you mean {near}?")),
+            (None, None) => error.hint("Get-Member lists what there is."),
+        })
+    }
+
+    /// The whole of an object of which only the name is here.
+    pub(super) fn opened(&self, value: Value) -> Value {
+        let whole = match &value {
+            Value::Object(object) if object.borrow().is_brief => self.state.host.open(&object.borrow()),
+            _ => None,
+        };
+        whole.unwrap_or(value)
+    }
+
+    /// A copy of an object in which script and alias properties are plain values.
+    pub(crate) async fn settled(&mut self, value: Value) -> Result<Value, Stop> {
+        let Value::Object(object) = &value else { return Ok(value) };
+        let mut copy = object.borrow().clone();
+        for property in copy.properties.iter_mut().filter(|property| property.kind != Member::Note) {
+            property.value = self.property(&value, &property.name, None).await?.unwrap_or_default();
+            property.kind = Member::Note;
+        }
+        Ok(copy.into())
+    }
+
+    fn dotnet(
+        &mut self,
+        entry: Entry,
+        this: &Value,
+        name: &str,
+        args: &[Value],
+    ) -> Result<Option<Value>, ErrorRecord> {
+        let (now, random) = (self.state.host.now(), &mut self.state.kept.random);
+        let result =
+            entry(&mut Call { name, this, args, meter: &mut self.meter, now, random }).transpose()?;
+        args.iter().try_for_each(|arg| self.write_back(arg))?;
+        Ok(result)
+    }
+
+    /// `whole.name(args)`. A collection that lacks the method calls it on its items.
+    pub(crate) fn method<'t>(
+        &'t mut self,
+        whole: &'t Value,
+        name: &'t str,
+        args: &'t [Value],
+    ) -> Task<'t, Value> {
+        Box::pin(async move {
+            if let Some(result) = self.own_method(whole, name, args).await? {
+                return Ok(result);
+            }
+            let Value::List(_) = whole else { return Err(no_method(whole, name).into()) };
+            let mut results = Vec::new();
+            for item in whole.clone().into_items() {
+                self.meter.charge(1)?;
+                results.extend(
+                    self.own_method(&item, name, args)
+                        .await?
+                        .ok_or_else(|| no_method(&item, name))?
+                        .into_items(),
+                );
+            }
+            Ok(Value::from_output(results))
+        })
+    }
+
+    pub(crate) async fn own_method(
+        &mut self,
+        whole: &Value,
+        name: &str,
+        args: &[Value],
+    ) -> Result<Option<Value>, Stop> {
+        if let Some(result) = self.script_method(whole, name, args).await? {
+            return Ok(Some(result));
+        }
+        match self.intrinsic(whole, name, args).await? {
+            None if !whole.is_null() => Ok(self.dotnet(dotnet::call, whole, name, args)?),
+            result => Ok(result),
+        }
+    }
+
+    fn static_property(&mut self, of: &Value, name: &str) -> Result<Value, ErrorRecord> {
+        match self.statics(of, name) {
+            Some(statics) => Ok(statics.member(name)),
+            None => Ok(self.dotnet(dotnet::static_property, of, name, &[])?.unwrap_or_default()),
+        }
+    }
+
+    /// `[of]::name(args)`.
+    pub(crate) fn static_method<'t>(
+        &'t mut self,
+        of: &'t Value,
+        name: &'t str,
+        args: &'t [Value],
+    ) -> Task<'t, Value> {
+        Box::pin(async move {
+            if let Value::Type(class) = of
+                && let Some(result) = self.static_intrinsic(class, name, args).await?
+            {
+                return Ok(result);
+            }
+            Ok(self.dotnet(dotnet::call_static, of, name, args)?.ok_or_else(|| no_method(of, name))?)
+        })
+    }
+}
+
+fn script_property(whole: &Value, name: &str) -> Option<Value> {
+    let Value::Object(object) = whole else { return None };
+    object
+        .borrow()
+        .find(name)
+        .filter(|property| property.kind == Member::Script)
+        .map(|property| property.value.clone())
+}
+
+fn no_method(whole: &Value, name: &str) -> ErrorRecord {
+    let of = match whole {
+        Value::Null => {
+            return invalid("InvokeMethodOnNull", "You cannot call a method on a null-valued expression.");
+        }
+        Value::Type(of) => of.name(),
+        other => other.type_name().into_owned(),
+    };
+    let error = invalid(
+        "MethodNotFound",
+        format!("Method invocation failed because [{of}] does not contain a method named '{name}'."),
+    );
+    match nearest(name, dotnet::methods(whole).into_iter()) {
+        Some(near) => error.hint(format!("Did you mean {near}?")),
+        None => error.hint("The console has the common methods of .NET, not all. Get-Member lists them."),
+    }
+}

@@ -1,0 +1,223 @@
+//! Which argument of a call belongs to which parameter of a function.
+
+use crate::bind::signature::{Kind, Param};
+use crate::bind::{Argument, Common, Raw, binding_error, by_beginning};
+use crate::error::ErrorRecord;
+use crate::lex::Span;
+use crate::parse::ScriptBlock;
+use crate::parse::ast::{Attribute, Expr, ExprKind, Parameter};
+use crate::value::number::to_int;
+use crate::value::{Value, same_name};
+
+/// The arguments of attributes are constants.
+fn constant(expression: &Expr) -> Value {
+    match &expression.kind {
+        ExprKind::Literal(value) => value.clone(),
+        ExprKind::Variable(variable) => same_name(&variable.name, "true").into(),
+        _ => Value::Null,
+    }
+}
+
+fn called<'a>(attributes: &'a [Attribute], name: &'a str) -> impl Iterator<Item = &'a Attribute> {
+    attributes.iter().filter(move |attribute| same_name(&attribute.name, name))
+}
+
+impl Attribute {
+    fn get(&self, key: &str) -> Option<Value> {
+        self.named.iter().find(|(name, _)| same_name(name, key)).map(|(_, value)| constant(value))
+    }
+
+    fn is_for(&self, set: &str) -> bool {
+        self.get("ParameterSetName").is_none_or(|own| same_name(&own.to_string(), set))
+    }
+}
+
+impl Parameter {
+    fn settings(&self) -> impl Iterator<Item = &Attribute> {
+        called(&self.attributes, "Parameter")
+    }
+
+    pub(super) fn has(&self, attribute: &str) -> bool {
+        called(&self.attributes, attribute).next().is_some()
+    }
+
+    /// Whether `[Parameter()]` turns this on.
+    pub(super) fn is(&self, key: &str) -> bool {
+        self.settings().filter_map(|it| it.get(key)).any(|value| value.is_true())
+    }
+
+    pub(super) fn is_piped(&self) -> bool {
+        self.is("ValueFromPipeline") || self.is("ValueFromPipelineByPropertyName")
+    }
+
+    pub(super) fn is_mandatory(&self, set: &str) -> bool {
+        self.settings().any(|it| it.is_for(set) && it.get("Mandatory").is_some_and(|value| value.is_true()))
+    }
+
+    fn is_in(&self, set: &str) -> bool {
+        !self.has("Parameter") || self.settings().any(|it| it.is_for(set))
+    }
+
+    fn is_switch(&self) -> bool {
+        self.of.as_ref().is_some_and(|of| same_name(of, "switch") || of.ends_with("SwitchParameter"))
+    }
+
+    fn position(&self) -> Option<i64> {
+        self.settings().find_map(|it| to_int(&it.get("Position")?))
+    }
+
+    /// Its name and its aliases.
+    pub(super) fn names(&self) -> impl Iterator<Item = String> {
+        let aliases = called(&self.attributes, "Alias")
+            .flat_map(|it| &it.values)
+            .map(|alias| constant(alias).to_string());
+        std::iter::once(self.variable.name.to_string()).chain(aliases)
+    }
+}
+
+impl ScriptBlock {
+    /// An advanced function has the common parameters, and no `$args`.
+    pub(super) fn is_advanced(&self) -> bool {
+        called(&self.attributes, "CmdletBinding").next().is_some()
+            || self.params.iter().any(|param| param.has("Parameter"))
+    }
+
+    fn binding(&self, key: &str) -> Option<Value> {
+        called(&self.attributes, "CmdletBinding").find_map(|it| it.get(key))
+    }
+}
+
+/// The arguments of one call, sorted.
+#[derive(Default)]
+pub(super) struct Matched {
+    /// Each with the index of its parameter.
+    pub(super) given: Vec<(usize, Raw)>,
+    pub(super) common: Common,
+    /// `$args`.
+    pub(super) rest: Vec<Value>,
+}
+
+impl Matched {
+    pub(super) fn of(
+        function: &str,
+        block: &ScriptBlock,
+        arguments: Vec<Argument>,
+    ) -> Result<Matched, ErrorRecord> {
+        let (mut matched, mut loose) = (Matched::default(), Vec::new());
+        let mut arguments = arguments.into_iter().peekable();
+        while let Some(argument) = arguments.next() {
+            let (name, span, value) = match argument {
+                Argument::Value(raw) => {
+                    loose.push((true, raw));
+                    continue;
+                }
+                Argument::Named { name, span, value } => (name, span, value),
+            };
+            let mut take = |is_switch| Argument::value_after(value.clone(), is_switch, span, &mut arguments);
+            let missing = || {
+                binding_error("MissingArgument", format!("Missing an argument for parameter '{name}'."))
+                    .at(span)
+            };
+            if let Some(at) = own(block, &name)? {
+                if matched.has(at) {
+                    return Err(binding_error(
+                        "ParameterAlreadyBound",
+                        format!(
+                            "Cannot bind parameter because parameter '{name}' is specified more than once."
+                        ),
+                    ));
+                }
+                matched.given.push((at, take(block.params[at].is_switch()).ok_or_else(missing)?));
+            } else if let Some(param) = common(block, &name) {
+                matched.common.set(
+                    function,
+                    param,
+                    &take(param.kind == Kind::Switch).ok_or_else(missing)?,
+                )?;
+            } else if block.is_advanced() && remaining(block).is_none() {
+                return Err(binding_error(
+                    "NamedParameterNotFound",
+                    format!("A parameter cannot be found that matches parameter name '{name}'."),
+                )
+                .at(span));
+            } else {
+                let colon = if value.is_some() { ":" } else { "" };
+                loose.push((false, Raw::plain(format!("-{name}{colon}").into(), span)));
+                loose.extend(take(false).map(|raw| (false, raw)));
+            }
+        }
+        matched.by_position(block, loose)?;
+        Ok(matched)
+    }
+
+    pub(super) fn has(&self, at: usize) -> bool {
+        self.given.iter().any(|(given, _)| *given == at)
+    }
+
+    /// A loose value has no position if it follows an unknown name.
+    fn by_position(&mut self, block: &ScriptBlock, loose: Vec<(bool, Raw)>) -> Result<(), ErrorRecord> {
+        let are_numbered = block.params.iter().any(|param| param.position().is_some())
+            || block.binding("PositionalBinding").is_some_and(|on| !on.is_true());
+        let takes_rest = remaining(block).filter(|at| !self.has(*at));
+        for (has_position, raw) in loose {
+            let open = block.params.iter().enumerate().filter(|(at, param)| {
+                has_position
+                    && !self.has(*at)
+                    && Some(*at) != takes_rest
+                    && if are_numbered { param.position().is_some() } else { !param.is_switch() }
+            });
+            match open.min_by_key(|(_, param)| param.position()) {
+                Some((at, _)) => self.given.push((at, raw)),
+                None => self.rest.push(raw.value),
+            }
+        }
+        match (takes_rest, self.rest.first()) {
+            (Some(at), Some(_)) => {
+                let all = Value::from_output(std::mem::take(&mut self.rest)).into_items();
+                self.given.push((at, Raw::plain(Value::list(all), Span::default())));
+            }
+            (None, Some(extra)) if block.is_advanced() => {
+                return Err(binding_error(
+                    "PositionalParameterNotFound",
+                    format!("A positional parameter cannot be found that accepts argument '{extra}'."),
+                ));
+            }
+            _ => (),
+        }
+        Ok(())
+    }
+
+    /// The parameter set that has all given parameters; the default one if there is a choice.
+    pub(super) fn set(&self, block: &ScriptBlock) -> Result<String, ErrorRecord> {
+        let named =
+            block.params.iter().flat_map(Parameter::settings).filter_map(|it| it.get("ParameterSetName"));
+        let sets =
+            block.binding("DefaultParameterSetName").into_iter().chain(named).map(|set| set.to_string());
+        sets.chain(["__AllParameterSets".to_owned()])
+            .find(|set| self.given.iter().all(|(at, _)| block.params[*at].is_in(set)))
+            .ok_or_else(|| {
+                binding_error(
+                    "AmbiguousParameterSet",
+                    "Parameter set cannot be resolved using the specified named parameters.".to_owned(),
+                )
+            })
+    }
+}
+
+fn remaining(block: &ScriptBlock) -> Option<usize> {
+    block.params.iter().position(|param| param.is("ValueFromRemainingArguments"))
+}
+
+fn own(block: &ScriptBlock, name: &str) -> Result<Option<usize>, ErrorRecord> {
+    match block.params.iter().position(|param| param.names().any(|known| same_name(&known, name))) {
+        Some(at) => Ok(Some(at)),
+        None => {
+            by_beginning(name, &block.params.iter().map(|param| &*param.variable.name).collect::<Vec<_>>())
+        }
+    }
+}
+
+fn common(block: &ScriptBlock, name: &str) -> Option<&'static Param> {
+    let changes = block.binding("SupportsShouldProcess").is_some_and(|on| on.is_true());
+    Common::find(name, changes).filter(|_| block.is_advanced())
+}

@@ -1,0 +1,319 @@
+//! Pipelines: each object passes through all stages before the next one starts.
+
+use std::any::Any;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use super::command::{Callee, Function};
+use super::state::array_list;
+use super::stream::{Sink, Stream};
+use super::{Frame, Machine, Stop, Task};
+use crate::bind::{Bound, Common, bind_object, check_required};
+use crate::cmdlet::{Cmdlet, Input, Invocation, Phase};
+use crate::error::{Ends, ErrorRecord};
+use crate::format::render;
+use crate::lex::Span;
+use crate::parse::ast::{Pipeline, Redirection};
+use crate::value::{List, Shared, Value};
+
+/// A stage takes the stack of this many expressions.
+const STAGE_DEPTH: u32 = 2;
+
+/// One command of a running pipeline.
+pub(crate) struct Stage {
+    pipeline: u32,
+    pub(crate) at: usize,
+    pub(crate) has_input: bool,
+    pub(crate) span: Span,
+    pub(crate) out: Sink,
+    callee: Callee,
+    frame: Frame,
+    has_begun: Cell<bool>,
+    /// Input for a command that takes all of it at the end.
+    waiting: RefCell<Vec<Value>>,
+    pub(crate) memory: Cell<Option<Box<dyn Any>>>,
+}
+
+/// Output on its way to a file.
+struct ToFile {
+    path: String,
+    appends: bool,
+    sink: Sink,
+}
+
+impl Machine {
+    pub(super) async fn pipeline(&mut self, pipeline: &Pipeline, sink: &Sink) -> Result<(), Stop> {
+        self.pipelines = self.pipelines.wrapping_add(1);
+        let (id, mut files) = (self.pipelines, Vec::new());
+        self.meter.enter(STAGE_DEPTH)?;
+        let stages = Box::pin(self.stages(id, pipeline, sink, &mut files)).await;
+        self.meter.leave(STAGE_DEPTH);
+        let stages = stages?;
+        let mut result = self.start(pipeline, &stages, sink, &mut files).await;
+        let mut next = 0;
+        let result = loop {
+            match result.map_err(|stop| match stop {
+                Stop::Downstream(of, stop) if of == id => *stop,
+                other => other,
+            }) {
+                Ok(()) => (),
+                Err(Stop::Enough(at)) => next = next.max(at),
+                failed => break failed,
+            }
+            let Some(stage) = stages.get(next) else { break Ok(()) };
+            next += 1;
+            result = self.enter(stage, Phase::End, None).await;
+        };
+        files.iter().try_for_each(|file| self.write_file(file))?;
+        result
+    }
+
+    /// Binds the commands from the first to the last, and connects them from the last to the first.
+    async fn stages(
+        &mut self,
+        id: u32,
+        pipeline: &Pipeline,
+        sink: &Sink,
+        files: &mut Vec<ToFile>,
+    ) -> Result<Vec<Rc<Stage>>, Stop> {
+        let has_input = |at| at > 0 || pipeline.first.is_some();
+        let mut callees = Vec::new();
+        for (at, command) in pipeline.commands.iter().enumerate() {
+            callees
+                .push(self.callee(command, has_input(at)).await.map_err(|stop| stop.at(command.name.span))?);
+        }
+        let mut stages = Vec::new();
+        for (at, (command, callee)) in pipeline.commands.iter().zip(callees).enumerate().rev() {
+            let (mut frame, out) =
+                self.redirected(&command.redirections, entrance(&stages, sink), files).await?;
+            let out = self.watched(callee.common(), &mut frame, out);
+            if let Callee::Function(function) = &callee {
+                frame.scope = function.scope.clone();
+            }
+            let (has_begun, waiting, memory) = Default::default();
+            stages.insert(
+                0,
+                Rc::new(Stage {
+                    pipeline: id,
+                    at,
+                    has_input: has_input(at),
+                    span: command.name.span,
+                    out,
+                    callee,
+                    frame,
+                    has_begun,
+                    waiting,
+                    memory,
+                }),
+            );
+        }
+        Ok(stages)
+    }
+
+    async fn redirected(
+        &mut self,
+        redirections: &[Redirection],
+        mut out: Sink,
+        files: &mut Vec<ToFile>,
+    ) -> Result<(Frame, Sink), Stop> {
+        let mut frame = self.frame.clone();
+        // `2>&1` follows the output into its file, whichever is written first.
+        let (to_files, merged): (Vec<_>, Vec<_>) = redirections.iter().partition(|it| it.file.is_some());
+        for it in to_files.into_iter().chain(merged) {
+            let sink = match &it.file {
+                None => out.clone(),
+                Some(file) => match self.value(file).await? {
+                    Value::Null => Sink::Nowhere,
+                    path => {
+                        let sink = Sink::collector();
+                        files.push(ToFile {
+                            path: path.to_string(),
+                            appends: it.appends,
+                            sink: sink.clone(),
+                        });
+                        sink
+                    }
+                },
+            };
+            let streams = Stream::ALL
+                .into_iter()
+                .filter(|stream| it.stream.is_none_or(|number| number == *stream as u8));
+            Rc::make_mut(&mut frame.routes).redirected.extend(streams.map(|stream| (stream, sink.clone())));
+            if it.stream.is_none_or(|number| number == 1) {
+                out = sink;
+            }
+        }
+        Ok((frame, out))
+    }
+
+    fn write_file(&mut self, file: &ToFile) -> Result<(), ErrorRecord> {
+        let values: Vec<Value> = file
+            .sink
+            .take()
+            .into_iter()
+            .map(|value| if value.type_name().ends_with("Record") { value.to_string().into() } else { value })
+            .collect();
+        values
+            .iter()
+            .try_for_each(|value| self.meter.charge(crate::value::shown_bytes(value) as u64 / 16))?;
+        let text: String = render(&values, self.state.width).into_iter().map(|line| line + "\r\n").collect();
+        self.state.kept.files.write(&file.path, &text, file.appends)
+    }
+
+    /// Connects `-ErrorVariable` and its kin.
+    fn watched(&self, common: &Common, frame: &mut Frame, mut out: Sink) -> Sink {
+        for (parameter, stream) in [
+            ("ErrorVariable", Stream::Error),
+            ("WarningVariable", Stream::Warning),
+            ("InformationVariable", Stream::Information),
+        ] {
+            if let Some(name) = common.get(parameter) {
+                Rc::make_mut(&mut frame.routes)
+                    .recorded
+                    .push((stream, self.list_variable(&name.to_string())));
+            }
+        }
+        if let Some(name) = common.get("PipelineVariable") {
+            out = Sink::Name(frame.scope.clone(), name.to_string().into(), Rc::new(out));
+        }
+        match common.get("OutVariable") {
+            Some(name) => Sink::Tee(self.list_variable(&name.to_string()), Rc::new(out)),
+            None => out,
+        }
+    }
+
+    /// `+name` appends.
+    fn list_variable(&self, name: &str) -> Shared<List> {
+        let list = array_list(
+            name.strip_prefix('+').map(|name| self.frame.scope.value(name).into_items()).unwrap_or_default(),
+        );
+        self.frame.scope.define(name.trim_start_matches('+'), Value::List(list.clone()));
+        list
+    }
+
+    /// Begins all stages, and sends the input through them.
+    async fn start(
+        &mut self,
+        pipeline: &Pipeline,
+        stages: &[Rc<Stage>],
+        sink: &Sink,
+        files: &mut Vec<ToFile>,
+    ) -> Result<(), Stop> {
+        let mut input = None;
+        if let Some((first, redirections)) = &pipeline.first {
+            let (frame, out) = self.redirected(redirections, entrance(stages, sink), files).await?;
+            let outer = std::mem::replace(&mut self.frame, frame);
+            let value = self.maybe(first).await;
+            self.frame = outer;
+            input = Some((value?, out));
+        }
+        for stage in stages.iter().filter(|stage| !stage.has_begun.replace(true)) {
+            self.enter(stage, Phase::Begin, None).await?;
+        }
+        match (input, stages.first()) {
+            (Some((value, out)), _) => self.put_items(value, &out).await,
+            (None, Some(head)) => self.enter(head, Phase::Process, None).await,
+            (None, None) => Ok(()),
+        }
+    }
+
+    /// Sends one object into a stage.
+    pub(super) async fn feed(&mut self, stage: &Stage, value: Value) -> Result<(), Stop> {
+        if self.is_due() {
+            self.pause(0).await;
+        }
+        if !stage.has_begun.replace(true) {
+            self.enter(stage, Phase::Begin, None).await?;
+        }
+        self.enter(stage, Phase::Process, Some(value)).await
+    }
+
+    /// Runs one phase of a stage in its own frame.
+    fn enter<'t>(&'t mut self, stage: &'t Stage, phase: Phase, item: Option<Value>) -> Task<'t> {
+        Box::pin(async move {
+            self.meter.enter(STAGE_DEPTH)?;
+            let outer = std::mem::replace(&mut self.frame, stage.frame.clone());
+            let result = match &stage.callee {
+                Callee::Cmdlet(cmdlet, bound) => self.cmdlet_phase(stage, *cmdlet, bound, phase, item).await,
+                Callee::Function(function) => self.function_phase(stage, function, phase, item).await,
+            };
+            self.frame = outer;
+            self.meter.leave(STAGE_DEPTH);
+            result.map_err(|stop| match stop {
+                Stop::Downstream(..) => stop,
+                own => Stop::Downstream(stage.pipeline, Box::new(own.at(stage.span))),
+            })
+        })
+    }
+
+    async fn cmdlet_phase(
+        &mut self,
+        stage: &Stage,
+        cmdlet: &'static Cmdlet,
+        bound: &Bound,
+        phase: Phase,
+        item: Option<Value>,
+    ) -> Result<(), Stop> {
+        let (bound, input) = match (cmdlet.input, phase, item) {
+            (Input::All, _, Some(item)) => {
+                stage.waiting.borrow_mut().push(item);
+                return Ok(());
+            }
+            (Input::All, Phase::End, _) => (bound.clone(), stage.waiting.take()),
+            (Input::All, ..) | (Input::None | Input::Each, Phase::Begin | Phase::End, _) => return Ok(()),
+            (_, _, None) => (bound.clone(), Vec::new()),
+            (_, _, Some(item)) => match bind_object(cmdlet, bound, &item, stage.span) {
+                Ok(bound) => (bound, vec![item]),
+                Err(_) if item.is_null() => return Ok(()),
+                // The next object may fit.
+                Err(error) => {
+                    return Box::pin(
+                        self.report(error.ending(Ends::Nothing), bound.common.action(Stream::Error, self)),
+                    )
+                    .await;
+                }
+            },
+        };
+        let may_come = stage.has_input && phase != Phase::Process;
+        check_required(cmdlet, &bound, may_come).map_err(|error| self.weighed(cmdlet, error))?;
+        Invocation::new(self, stage, cmdlet, bound, phase, input).run().await
+    }
+
+    async fn function_phase(
+        &mut self,
+        stage: &Stage,
+        function: &Function,
+        phase: Phase,
+        item: Option<Value>,
+    ) -> Result<(), Stop> {
+        let (block, scope) = (&function.code.block, &function.scope);
+        if let Some(item) = &item {
+            if let Err(stop) = Box::pin(self.bind_input(block, &function.binding, item)).await {
+                let Stop::Error(error) = stop.at(stage.span) else { return Ok(()) };
+                return Box::pin(self.report(error.ending(Ends::Nothing), self.preference(Stream::Error)))
+                    .await;
+            }
+            stage.waiting.borrow_mut().push(item.clone());
+        }
+        let body = match (phase, &block.process) {
+            (Phase::Begin, _) => &block.begin,
+            (Phase::Process, Some(process)) => process,
+            (Phase::Process, None) => return Ok(()),
+            (Phase::End, _) => &block.end,
+        };
+        let _item = item.map(|item| scope.shadow("_", item));
+        let _input = scope.shadow("input", Value::list(stage.waiting.take()));
+        match self.body(body, &stage.out).await {
+            Err(Stop::Fail(error)) => Err(Stop::Error(error)),
+            Err(Stop::Exit(code)) if function.is_file => {
+                self.state.global.define("LASTEXITCODE", code.into());
+                Ok(())
+            }
+            other => other,
+        }
+    }
+}
+
+fn entrance(stages: &[Rc<Stage>], otherwise: &Sink) -> Sink {
+    stages.first().map_or_else(|| otherwise.clone(), |stage| Sink::Stage(stage.clone()))
+}

@@ -1,0 +1,185 @@
+//! Scopes. Code reads the variables of its callers, and writes its own.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use super::Code;
+use crate::dotnet::Type;
+use crate::parse::ast::{Attribute, Key, Prefix};
+use crate::value::{Shared, Value};
+
+/// A variable.
+#[derive(Clone, Default)]
+pub(crate) struct Slot {
+    pub(crate) name: Rc<str>,
+    /// `None` after a pipeline that yielded nothing. Unlike `$null`, that sends nothing down the next pipeline.
+    pub(crate) value: Option<Value>,
+    pub(crate) of: Option<Type>,
+    pub(crate) checks: Vec<Rc<Attribute>>,
+    pub(crate) is_constant: bool,
+}
+
+impl Slot {
+    pub(crate) fn new(name: &str, value: Value) -> Slot {
+        Slot { name: name.into(), value: Some(value), of: None, checks: Vec::new(), is_constant: false }
+    }
+}
+
+/// What one scope holds.
+#[derive(Clone, Default)]
+pub(crate) struct Locals {
+    variables: BTreeMap<Key, Slot>,
+    functions: BTreeMap<Key, Slot>,
+    parent: Option<Scope>,
+    is_script: bool,
+    /// The version of Set-StrictMode; 0 is off.
+    strict: u8,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Scope(Shared<Locals>);
+
+impl Scope {
+    pub(super) fn global() -> Scope {
+        Scope(Shared::new(Locals { is_script: true, ..Locals::default() }))
+    }
+
+    pub(crate) fn child(&self, is_script: bool) -> Scope {
+        Scope(Shared::new(Locals {
+            parent: Some(self.clone()),
+            is_script,
+            strict: self.strict(),
+            ..Locals::default()
+        }))
+    }
+
+    /// A copy of the local variables, which the closure reaches as `$script:`.
+    pub(super) fn closure(&self) -> Scope {
+        Scope(Shared::new(Locals {
+            parent: Some(self.named(Some(Prefix::Global))),
+            is_script: true,
+            ..self.locals()
+        }))
+    }
+
+    pub(crate) fn locals(&self) -> Locals {
+        self.0.borrow().clone()
+    }
+
+    pub(crate) fn restore(&self, locals: Locals) {
+        *self.0.borrow_mut() = locals;
+    }
+
+    pub(super) fn strict(&self) -> u8 {
+        self.0.borrow().strict
+    }
+
+    pub(crate) fn set_strict(&self, version: u8) {
+        self.0.borrow_mut().strict = version;
+    }
+
+    /// This scope and those of its callers.
+    pub(crate) fn outwards(&self) -> impl Iterator<Item = Scope> + use<> {
+        std::iter::successors(Some(self.clone()), |scope| scope.0.borrow().parent.clone())
+    }
+
+    /// The scope that a prefix names.
+    pub(crate) fn named(&self, prefix: Option<Prefix>) -> Scope {
+        let found = match prefix {
+            Some(Prefix::Global) => self.outwards().last(),
+            Some(Prefix::Script) => self.outwards().find(|scope| scope.0.borrow().is_script),
+            _ => None,
+        };
+        found.unwrap_or_else(|| self.clone())
+    }
+
+    /// Works on a variable of this very scope.
+    pub(crate) fn local<T>(&self, key: Key, work: impl FnOnce(&mut Slot) -> T) -> Option<T> {
+        self.0.borrow_mut().variables.get_mut(&key).map(work)
+    }
+
+    /// The nearest scope that has a variable.
+    pub(crate) fn owner(&self, key: Key) -> Option<Scope> {
+        self.outwards().find(|scope| scope.0.borrow().variables.contains_key(&key))
+    }
+
+    /// What the nearest variable of this name holds, if there is one.
+    pub(super) fn read(&self, key: Key) -> Option<Option<Value>> {
+        let locals = self.0.borrow();
+        match locals.variables.get(&key) {
+            Some(slot) => Some(slot.value.clone()),
+            None => locals.parent.as_ref()?.read(key),
+        }
+    }
+
+    pub(crate) fn value(&self, name: &str) -> Value {
+        self.read(Key::of(name)).flatten().unwrap_or_default()
+    }
+
+    /// Makes a variable, and returns the one that it replaces.
+    pub(crate) fn put(&self, slot: Slot) -> Option<Slot> {
+        self.0.borrow_mut().variables.insert(Key::of(&slot.name), slot)
+    }
+
+    pub(crate) fn define(&self, name: &str, value: Value) {
+        self.put(Slot::new(name, value));
+    }
+
+    pub(crate) fn remove(&self, name: &str) {
+        self.0.borrow_mut().variables.remove(&Key::of(name));
+    }
+
+    /// Gives a variable another value until the answer is dropped, even if the script is cancelled.
+    pub(crate) fn shadow(&self, name: &'static str, value: Value) -> Shadow {
+        Shadow { scope: self.clone(), name, hidden: self.put(Slot::new(name, value)) }
+    }
+
+    pub(crate) fn function(&self, name: &str) -> Option<Rc<Code>> {
+        let key = Key::of(name);
+        match self.outwards().find_map(|scope| scope.0.borrow().functions.get(&key)?.value.clone())? {
+            Value::Block(code) => Some(code),
+            _ => None,
+        }
+    }
+
+    pub(super) fn define_function(&self, name: &str, code: Value) {
+        self.0.borrow_mut().functions.insert(Key::of(name), Slot::new(name, code));
+    }
+
+    /// The variables that can be seen from here, by name.
+    pub(crate) fn variables(&self) -> Vec<Slot> {
+        self.visible(|locals| &locals.variables)
+    }
+
+    /// The functions that can be seen from here, by name.
+    pub(crate) fn functions(&self) -> Vec<Slot> {
+        self.visible(|locals| &locals.functions)
+    }
+
+    fn visible(&self, table: fn(&Locals) -> &BTreeMap<Key, Slot>) -> Vec<Slot> {
+        let mut seen = BTreeMap::new();
+        for scope in self.outwards() {
+            for slot in table(&scope.0.borrow()).values() {
+                seen.entry(slot.name.to_lowercase()).or_insert_with(|| slot.clone());
+            }
+        }
+        seen.into_values().collect()
+    }
+}
+
+/// Restores a variable when it is dropped.
+#[must_use]
+pub struct Shadow {
+    scope: Scope,
+    name: &'static str,
+    hidden: Option<Slot>,
+}
+
+impl Drop for Shadow {
+    fn drop(&mut self) {
+        match self.hidden.take() {
+            Some(slot) => drop(self.scope.put(slot)),
+            None => self.scope.remove(self.name),
+        }
+    }
+}

@@ -1,0 +1,164 @@
+//! What an interpreter keeps between scripts.
+
+use std::any::Any;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use super::class::Defined;
+use super::scope::{Scope, Slot};
+use crate::cmdlet::Cmdlet;
+use crate::dotnet::Type;
+use crate::error::{Category, ErrorRecord};
+use crate::files::Files;
+use crate::format::DEFAULT_WIDTH;
+use crate::host::{Host, NoHost};
+use crate::meter::{DEFAULT_STEP_LIMIT, Meter};
+use crate::parse::ast::Key;
+use crate::suggest::nearest_command;
+use crate::value::{List, Map, Shared, Value, same_name};
+
+const HOME: &str = r"C:\Users\Administrator";
+
+const ENVIRONMENT: [(&str, &str); 9] = [
+    ("OS", "Windows_NT"),
+    ("ProgramData", r"C:\ProgramData"),
+    ("SystemDrive", "C:"),
+    ("SystemRoot", r"C:\Windows"),
+    ("TEMP", r"C:\Temp"),
+    ("TMP", r"C:\Temp"),
+    ("USERNAME", "Administrator"),
+    ("USERPROFILE", HOME),
+    ("windir", r"C:\Windows"),
+];
+
+const VARIABLES: [(&str, &str); 10] = [
+    ("ConfirmPreference", "High"),
+    ("DebugPreference", "SilentlyContinue"),
+    ("ErrorActionPreference", "Continue"),
+    ("HOME", HOME),
+    ("InformationPreference", "SilentlyContinue"),
+    ("ProgressPreference", "Continue"),
+    ("PSCulture", "en-US"),
+    ("PSScriptRoot", HOME),
+    ("VerbosePreference", "SilentlyContinue"),
+    ("WarningPreference", "Continue"),
+];
+
+pub(crate) struct State {
+    pub(crate) host: Box<dyn Host>,
+    pub(crate) cmdlets: &'static [&'static Cmdlet],
+    pub(crate) global: Scope,
+    pub(crate) kept: Kept,
+    /// `$Error`, newest first.
+    pub(super) errors: Shared<List>,
+    /// `$?`.
+    pub(super) succeeded: bool,
+    pub(crate) width: usize,
+    pub(crate) step_limit: u64,
+}
+
+/// What scripts can change outside their scopes.
+#[derive(Clone, Default)]
+pub(crate) struct Kept {
+    pub(crate) files: Files,
+    pub(crate) random: u64,
+    /// From the alias to the command.
+    pub(crate) aliases: Map,
+    pub(super) environment: Map,
+    pub(super) namespaces: Vec<Rc<str>>,
+    /// Types that scripts have declared or used.
+    pub(super) types: BTreeMap<Key, Type>,
+    pub(super) classes: BTreeMap<Key, Rc<Defined>>,
+}
+
+impl State {
+    /// What stands in for the state while that is elsewhere.
+    pub(super) fn empty() -> State {
+        State {
+            host: Box::new(NoHost),
+            cmdlets: &[],
+            global: Scope::global(),
+            kept: Kept::default(),
+            errors: Shared::new(List::default()),
+            succeeded: true,
+            width: DEFAULT_WIDTH,
+            step_limit: DEFAULT_STEP_LIMIT,
+        }
+    }
+
+    pub(crate) fn new(host: Box<dyn Host>, cmdlets: &'static [&'static Cmdlet]) -> State {
+        let state = State { host, cmdlets, errors: array_list(Vec::new()), ..State::empty() };
+        for (name, value) in [("true", true.into()), ("false", false.into()), ("null", Value::Null)] {
+            state.global.put(Slot { is_constant: true, ..Slot::new(name, value) });
+        }
+        VARIABLES.iter().for_each(|(name, value)| state.global.define(name, (*value).into()));
+        state.global.define("Error", Value::List(state.errors.clone()));
+        state.global.define("WhatIfPreference", false.into());
+        state.global.define("PSDefaultParameterValues", Map::new().into());
+        state.global.define("PSVersionTable", version_table());
+        state
+    }
+
+    pub(crate) fn host<H: Host>(&self) -> &H {
+        (&*self.host as &dyn Any).downcast_ref().expect("a host's cmdlets run only in that host")
+    }
+
+    pub(crate) fn host_mut<H: Host>(&mut self) -> &mut H {
+        (&mut *self.host as &mut dyn Any).downcast_mut().expect("a host's cmdlets run only in that host")
+    }
+
+    pub(crate) fn environment(&self, name: &str) -> Value {
+        let usual = || {
+            ENVIRONMENT.iter().find(|(known, _)| same_name(known, name)).map(|(_, value)| value.to_string())
+        };
+        let set = self.kept.environment.get(&name.into()).cloned();
+        set.unwrap_or_else(|| self.host.environment(name).or_else(usual).into())
+    }
+
+    pub(crate) fn find_type(&mut self, name: &str) -> Result<Type, ErrorRecord> {
+        let declared = |name: &str| self.kept.types.get(&Key::of(name)).cloned();
+        if let Some(known) = declared(name) {
+            return Ok(known);
+        }
+        let found = Type::find(name, &self.kept.namespaces, &|name| {
+            declared(name).or_else(|| self.host.find_type(name))
+        })?;
+        self.kept.types.insert(Key::of(name), found.clone());
+        Ok(found)
+    }
+
+    /// The error for a command that is left out here, or that does not exist anywhere.
+    pub(crate) fn unknown_command(&self, name: &str) -> ErrorRecord {
+        let error = |message| {
+            ErrorRecord::mistake(Category::ObjectNotFound, "CommandNotFoundException", message)
+                .exception("System.Management.Automation.CommandNotFoundException")
+        };
+        if let Some(why) = self.host.lacks_command(name) {
+            return error(format!("Windows has {name}, but the lab does not.")).hint(why);
+        }
+        let error = error(format!("The term '{name}' is not recognized as the name of a cmdlet or alias."));
+        error.hint(match nearest_command(name, self.cmdlets.iter().map(|cmdlet| cmdlet.name)) {
+            _ if name == "=" => "To compare, write -eq instead of ==.".to_owned(),
+            _ if name.starts_with('-') => {
+                "To continue a command on the next line, end the line with a backtick.".to_owned()
+            }
+            Some(near) => format!("Did you mean {near}?"),
+            None => "Get-Command lists what there is.".to_owned(),
+        })
+    }
+}
+
+/// Scripts test for the version that comes with Windows Server.
+fn version_table() -> Value {
+    let version = Type::known("version").cast(&"5.1".into(), &mut Meter::new(DEFAULT_STEP_LIMIT));
+    let mut table = Map::new();
+    table.set("PSVersion".into(), version.unwrap_or_default());
+    table.set("PSEdition".into(), "Desktop".into());
+    table.into()
+}
+
+pub(super) fn array_list(items: Vec<Value>) -> Shared<List> {
+    let mut list = List::array(items);
+    list.of = Some(Type::known("System.Collections.ArrayList"));
+    Shared::new(list)
+}

@@ -1,0 +1,214 @@
+//! Where output and messages go.
+
+use std::rc::Rc;
+
+use super::pipeline::Stage;
+use super::scope::Scope;
+use super::{Machine, Stop, invalid};
+use crate::error::{Ends, ErrorRecord};
+use crate::transcript::Item;
+use crate::value::{List, Object, Shared, Value, shown_bytes};
+
+/// Where values go.
+#[derive(Clone)]
+pub(crate) enum Sink {
+    Console,
+    Nowhere,
+    Collect(Shared<List>),
+    Stage(Rc<Stage>),
+    /// Inside a method, where only `return` gets through.
+    Method(Rc<Sink>),
+    /// `-OutVariable`.
+    Tee(Shared<List>, Rc<Sink>),
+    /// `-PipelineVariable`.
+    Name(Scope, Rc<str>, Rc<Sink>),
+}
+
+impl Sink {
+    pub(crate) fn collector() -> Sink {
+        Sink::Collect(Shared::new(List::default()))
+    }
+
+    /// Takes what was collected.
+    pub(crate) fn take(&self) -> Vec<Value> {
+        if let Sink::Collect(list) = self { std::mem::take(&mut list.borrow_mut().items) } else { Vec::new() }
+    }
+}
+
+/// The streams beside the output, with their numbers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Stream {
+    Error = 2,
+    Warning,
+    Verbose,
+    Debug,
+    Information,
+}
+
+impl Stream {
+    pub(crate) const ALL: [Stream; 5] =
+        [Stream::Error, Stream::Warning, Stream::Verbose, Stream::Debug, Stream::Information];
+
+    /// The common parameter and the variable that say what becomes of its messages.
+    pub(crate) fn preference(self) -> (&'static str, &'static str) {
+        match self {
+            Stream::Error => ("ErrorAction", "ErrorActionPreference"),
+            Stream::Warning => ("WarningAction", "WarningPreference"),
+            Stream::Verbose => ("Verbose", "VerbosePreference"),
+            Stream::Debug => ("Debug", "DebugPreference"),
+            Stream::Information => ("InformationAction", "InformationPreference"),
+        }
+    }
+}
+
+/// What becomes of an error or a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(crate) enum Action {
+    Continue,
+    Silent,
+    Ignore,
+    Stop,
+}
+
+impl Action {
+    pub(crate) fn of(preference: &Value) -> Action {
+        match preference.to_string().to_ascii_lowercase().as_str() {
+            "silentlycontinue" | "0" | "false" => Action::Silent,
+            "ignore" | "4" => Action::Ignore,
+            "stop" | "1" => Action::Stop,
+            _ => Action::Continue,
+        }
+    }
+}
+
+/// The redirections in force; later ones win.
+#[derive(Clone, Default)]
+pub(super) struct Routes {
+    pub(super) redirected: Vec<(Stream, Sink)>,
+    /// `-ErrorVariable` and the like.
+    pub(super) recorded: Vec<(Stream, Shared<List>)>,
+}
+
+impl Routes {
+    pub(super) fn sink(&self, stream: Stream) -> Option<Sink> {
+        self.redirected.iter().rfind(|(of, _)| *of == stream).map(|(_, sink)| sink.clone())
+    }
+
+    pub(super) fn record(&self, stream: Stream, record: &Value) {
+        let lists = self.recorded.iter().filter(|(of, _)| *of == stream);
+        lists.for_each(|(_, list)| list.borrow_mut().items.push(record.clone()));
+    }
+}
+
+/// A line for people.
+#[derive(Clone)]
+pub(crate) struct Message {
+    pub(crate) stream: Stream,
+    pub(crate) text: String,
+    pub(crate) ends_line: bool,
+}
+
+impl Machine {
+    pub(crate) fn preference(&self, stream: Stream) -> Action {
+        Action::of(&self.frame.scope.value(stream.preference().1))
+    }
+
+    /// Sends one value.
+    pub(crate) async fn put(&mut self, value: Value, mut sink: &Sink) -> Result<(), Stop> {
+        self.meter.charge(1)?;
+        let value = self.opened(value);
+        loop {
+            match sink {
+                Sink::Console => return Box::pin(self.show(value)).await,
+                Sink::Nowhere | Sink::Method(_) => return Ok(()),
+                Sink::Collect(list) => {
+                    list.borrow_mut().items.push(value);
+                    return Ok(());
+                }
+                Sink::Stage(stage) => return self.feed(stage, value).await,
+                Sink::Tee(list, next) => {
+                    list.borrow_mut().items.push(value.clone());
+                    sink = next;
+                }
+                Sink::Name(scope, name, next) => {
+                    scope.define(name, value.clone());
+                    sink = next;
+                }
+            }
+        }
+    }
+
+    /// Sends a value, or the items of a collection one by one.
+    pub(crate) async fn put_items(&mut self, value: Option<Value>, sink: &Sink) -> Result<(), Stop> {
+        for item in unrolled(value) {
+            self.put(item, sink).await?;
+        }
+        Ok(())
+    }
+
+    /// Records that were redirected to the output appear as what they were.
+    async fn show(&mut self, value: Value) -> Result<(), Stop> {
+        self.meter.charge(4 + shown_bytes(&value) as u64 / 16)?;
+        if let Some(error) = handle_of::<ErrorRecord>(&value) {
+            self.transcript.error(error);
+        } else if let Some(message) = handle_of::<Message>(&value) {
+            self.print(message);
+        } else if !value.is_null() {
+            let value = self.settled(value).await?;
+            self.transcript.put(value);
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn tell(&mut self, message: Message, action: Action) -> Result<(), Stop> {
+        self.meter.text(64 + message.text.len())?;
+        let (stream, text) = (message.stream, Value::from(message.text.as_str()));
+        let property = if stream == Stream::Information { "MessageData" } else { "Message" };
+        let record = Object::new(format!("System.Management.Automation.{stream:?}Record"))
+            .with(property, text.clone());
+        let record = record.shown_as(message.text.as_str()).live(message.clone()).into();
+        self.frame.routes.record(stream, &record);
+        let is_shown = matches!(action, Action::Continue | Action::Stop);
+        match self.frame.routes.sink(stream) {
+            Some(sink) if is_shown || stream == Stream::Information => self.put(record, &sink).await?,
+            None if is_shown => self.print(message),
+            _ => (),
+        }
+        if action == Action::Stop {
+            let why = format!(
+                "The running command stopped because the preference variable \"{}\" or common parameter is set to Stop: {text}",
+                stream.preference().1
+            );
+            return Err(invalid("ActionPreferenceStop", why).ending(Ends::Script).into());
+        }
+        Ok(())
+    }
+
+    pub(crate) fn print(&mut self, Message { stream, text, ends_line }: Message) {
+        match stream {
+            Stream::Error | Stream::Warning => self.transcript.say(Item::Warning(text)),
+            Stream::Verbose => self.transcript.say(Item::Verbose(text)),
+            Stream::Debug => self.transcript.write(&format!("DEBUG: {text}"), true),
+            Stream::Information => self.transcript.write(&text, ends_line),
+        }
+    }
+}
+
+/// What a pipeline makes of a value. `$null` is one item.
+pub(crate) fn unrolled(value: Option<Value>) -> Vec<Value> {
+    match value {
+        None => Vec::new(),
+        Some(Value::Null) => vec![Value::Null],
+        Some(value) => value.into_items(),
+    }
+}
+
+/// The value of a pipeline that yielded these.
+pub(super) fn gathered(values: Vec<Value>) -> Option<Value> {
+    (!values.is_empty()).then(|| Value::from_output(values))
+}
+
+/// What an object stands for, if that is a `T`.
+pub(crate) fn handle_of<T: Clone + 'static>(value: &Value) -> Option<T> {
+    if let Value::Object(object) = value { object.borrow().handle().cloned() } else { None }
+}

@@ -1,0 +1,90 @@
+//! `[ValidateSet()]` and its kin.
+
+use super::{Machine, Stop};
+use crate::error::ErrorRecord;
+use crate::meter::Meter;
+use crate::ops::{self, Case};
+use crate::parse::ast::Attribute;
+use crate::value::number::{to_count, to_float};
+use crate::value::{Value, same_name};
+
+impl Machine {
+    /// Why an attribute rejects a value, in PowerShell's words.
+    pub(super) async fn objection(
+        &mut self,
+        attribute: &Attribute,
+        value: &Value,
+    ) -> Result<Option<String>, Stop> {
+        let name = attribute.name.to_ascii_lowercase();
+        let Some(rule) = name.strip_prefix("validate") else { return Ok(None) };
+        let (bounds, items) = (self.values(&attribute.values).await?, value.clone().into_items());
+        if let Some(why) = of_whole(rule, &bounds, value, &items) {
+            return Ok(Some(why));
+        }
+        for item in items {
+            self.meter.charge(1)?;
+            let why = match (rule, &bounds[..]) {
+                ("script", [Value::Block(test)]) => match self.call(test, item.clone()).await {
+                    Err(Stop::Error(error)) if !super::errors::is_limit(&error) => Some(error.message),
+                    answer => (!Value::from_output(answer?).is_true()).then(|| format!("The \"{}\" validation script for the argument with value \"{item}\" did not return a result of True. Determine why the validation script failed, and then try the command again.", test.text())),
+                },
+                _ => of_item(rule, &bounds, &item, &mut self.meter)?,
+            };
+            if why.is_some() {
+                return Ok(why);
+            }
+        }
+        Ok(None)
+    }
+}
+
+fn of_whole(rule: &str, bounds: &[Value], value: &Value, items: &[Value]) -> Option<String> {
+    let is_blank = |item: &Value| item.is_null() || item.as_str() == Some("");
+    match (rule, bounds) {
+        ("notnullorempty" | "notnullorwhitespace", _) if items.is_empty() || items.iter().any(is_blank) => {
+            Some("The argument is null or empty. Provide an argument that is not null or empty, and then try the command again.".to_owned())
+        }
+        _ if value.is_null() => Some("The argument is null. Provide a valid value for the argument, and then try running the command again.".to_owned()),
+        ("count", [least, most]) if !(to_count(least)..=to_count(most)).contains(&items.len()) => {
+            Some(format!("The parameter requires at least {least} value(s) and no more than {most} value(s) - {} value(s) were provided.", items.len()))
+        }
+        _ => None,
+    }
+}
+
+fn of_item(
+    rule: &str,
+    bounds: &[Value],
+    item: &Value,
+    meter: &mut Meter,
+) -> Result<Option<String>, ErrorRecord> {
+    let text = item.to_string();
+    let length = text.chars().count();
+    let why = match (rule, bounds) {
+        ("set", _) if !bounds.iter().any(|word| same_name(&word.to_string(), &text)) => {
+            let set = bounds.iter().map(Value::to_string).collect::<Vec<_>>().join(",");
+            format!(
+                "The argument \"{text}\" does not belong to the set \"{set}\" specified by the ValidateSet attribute. Supply an argument that is in the set"
+            )
+        }
+        ("range", [least, _]) if to_float(item) < to_float(least) => format!(
+            "The {text} argument is less than the minimum allowed range of {least}. Supply an argument that is greater than or equal to {least}"
+        ),
+        ("range", [_, most]) if to_float(item) > to_float(most) => format!(
+            "The {text} argument is greater than the maximum allowed range of {most}. Supply an argument that is less than or equal to {most}"
+        ),
+        ("length", [least, _]) if length < to_count(least) => format!(
+            "The character length ({length}) of the argument is too short. Specify an argument with a length that is greater than or equal to \"{least}\","
+        ),
+        ("length", [_, most]) if length > to_count(most) => format!(
+            "The character length of the {length} argument is too long. Shorten the character length of the argument so it is fewer than or equal to \"{most}\" characters,"
+        ),
+        ("pattern", [pattern]) if ops::text::find_match(&text, pattern, Case::Ignored, meter)?.is_none() => {
+            format!(
+                "The argument \"{text}\" does not match the \"{pattern}\" pattern. Supply an argument that matches \"{pattern}\""
+            )
+        }
+        _ => return Ok(None),
+    };
+    Ok(Some(format!("{why} and then try the command again.")))
+}

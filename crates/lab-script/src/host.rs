@@ -1,0 +1,78 @@
+//! What the interpreter asks of the program that runs it.
+
+use std::any::Any;
+
+use crate::dotnet::Type;
+use crate::error::ErrorRecord;
+use crate::value::{DateTime, Object, Value};
+
+/// The world outside the script.
+pub trait Host: Any {
+    /// The time.
+    fn now(&self) -> DateTime;
+
+    /// An environment variable that the script has not set.
+    fn environment(&self, _name: &str) -> Option<String> {
+        None
+    }
+
+    /// The whole of an object of which only the name is known.
+    fn open(&self, _brief: &Object) -> Option<Value> {
+        None
+    }
+
+    /// Sets a property of the thing that an object models. `variable` reads the script's preferences.
+    fn set_property(
+        &mut self,
+        _object: &Object,
+        _name: &str,
+        _value: &Value,
+        _variable: &dyn Fn(&str) -> Value,
+    ) -> Result<(), ErrorRecord> {
+        Ok(())
+    }
+
+    /// A type that the host adds.
+    fn find_type(&self, _name: &str) -> Option<Type> {
+        None
+    }
+
+    /// The entries of a folder that belongs to the host; `None` for other paths.
+    fn mounted(&self, _path: &str) -> Option<Result<Vec<Value>, ErrorRecord>> {
+        None
+    }
+
+    /// Why a real command is missing here, and what to use instead.
+    fn lacks_command(&self, _name: &str) -> Option<&'static str> {
+        None
+    }
+
+    /// Why a real parameter is missing here.
+    fn lacks_parameter(&self, _cmdlet: &str, _name: &str) -> Option<&'static str> {
+        None
+    }
+
+    /// The module that a cmdlet belongs to.
+    fn module_of(&self, _cmdlet: &str) -> &'static str {
+        ""
+    }
+
+    /// Whether the rest of a script is pointless if this cmdlet fails.
+    fn is_vital(&self, _cmdlet: &str) -> bool {
+        false
+    }
+}
+
+/// A host that adds nothing, and whose clock stands still.
+pub struct NoHost;
+
+impl NoHost {
+    /// Midnight before Monday, 5 January 2026.
+    pub const NOW: DateTime = DateTime(739_620 * 864_000_000_000);
+}
+
+impl Host for NoHost {
+    fn now(&self) -> DateTime {
+        Self::NOW
+    }
+}

@@ -1,0 +1,211 @@
+//! The interpreter as its host sees it.
+//!
+//! A running script is a future. While it is polled it holds the interpreter's [`State`], and it hands that back
+//! whenever it is suspended. So the host can look at everything in between, and cancelling a script is dropping it.
+
+use std::any::Any;
+use std::cell::{RefCell, RefMut};
+use std::pin::Pin;
+use std::rc::Rc;
+use std::task::{Context, Waker};
+
+use crate::bind::signature::Names;
+use crate::cmdlet::Cmdlet;
+use crate::complete::{Completion, complete};
+use crate::error::ErrorRecord;
+use crate::eval::scope::Locals;
+use crate::eval::state::{Kept, State};
+use crate::eval::{Exchange, Machine};
+use crate::files::Files;
+use crate::host::Host;
+use crate::lex::Span;
+use crate::parse::{ScriptBlock, parse_script};
+use crate::transcript::Item;
+use crate::value::Value;
+
+/// Says that a script should be suspended.
+pub type IsOver = Rc<dyn Fn() -> bool>;
+
+/// Keeps variables, functions and files from one script to the next.
+pub struct Interpreter {
+    state: Rc<RefCell<State>>,
+}
+
+/// An interpreter before it ran something.
+pub struct Before(Kept, Locals);
+
+impl Interpreter {
+    /// An interpreter with these cmdlets.
+    pub fn new(host: impl Host, cmdlets: &'static [&'static Cmdlet]) -> Interpreter {
+        Interpreter { state: Rc::new(RefCell::new(State::new(Box::new(host), cmdlets))) }
+    }
+
+    /// The host that it was made with.
+    pub fn host<H: Host>(&self) -> RefMut<'_, H> {
+        RefMut::map(self.state.borrow_mut(), State::host_mut)
+    }
+
+    /// Its drive C:.
+    pub fn files(&self) -> RefMut<'_, Files> {
+        RefMut::map(self.state.borrow_mut(), |state| &mut state.kept.files)
+    }
+
+    /// The cmdlets it knows.
+    pub fn cmdlets(&self) -> &'static [&'static Cmdlet] {
+        self.state.borrow().cmdlets
+    }
+
+    /// Sets the characters in a line.
+    pub fn set_width(&mut self, width: usize) {
+        self.state.borrow_mut().width = width.max(2);
+    }
+
+    /// Sets the steps a script may take.
+    pub fn set_step_limit(&mut self, steps: u64) {
+        self.state.borrow_mut().step_limit = steps;
+    }
+
+    /// The value of a global variable; null when there is none.
+    pub fn variable(&self, name: &str) -> Value {
+        self.state.borrow().global.value(name)
+    }
+
+    /// Prepares a script. Nothing runs yet.
+    pub fn start(&self, script: ScriptBlock) -> Run {
+        let (script, exchange) = (Rc::new(script), Rc::<RefCell<Exchange>>::default());
+        let machine = Machine::new(self.state.clone(), exchange.clone());
+        Run {
+            task: Some(Box::pin(machine.script(script.clone()))),
+            script,
+            exchange,
+            error: None,
+            permille: 0,
+        }
+    }
+
+    /// Runs a whole script.
+    pub fn run(&mut self, source: &str) -> Outcome {
+        match parse_script(source) {
+            Ok(script) => self.start(script).finish(),
+            Err(error) => Outcome::of(vec![Item::Error(error)]),
+        }
+    }
+
+    /// The interpreter as it is now, for [`Self::give_up`].
+    pub fn before(&self) -> Before {
+        let state = self.state.borrow();
+        Before(state.kept.clone(), state.global.locals())
+    }
+
+    /// Forgets what was assigned, defined and written since. Changes inside an older object stay.
+    pub fn give_up(&mut self, before: Before) {
+        let mut state = self.state.borrow_mut();
+        state.kept = before.0;
+        state.global.restore(before.1);
+    }
+
+    /// Candidates for the word at the cursor, a byte offset. `names` lists the host's things.
+    pub fn complete(&self, text: &str, cursor: usize, names: &dyn Fn(Names) -> Vec<String>) -> Completion {
+        complete(&self.state.borrow(), names, text, cursor)
+    }
+}
+
+/// Yields the error that ended the script.
+type Running = Pin<Box<dyn Future<Output = Option<ErrorRecord>>>>;
+
+/// A script that has been started.
+pub struct Run {
+    script: Rc<ScriptBlock>,
+    task: Option<Running>,
+    exchange: Rc<RefCell<Exchange>>,
+    error: Option<ErrorRecord>,
+    permille: u32,
+}
+
+impl Run {
+    /// Whether nothing is left to run.
+    pub fn is_done(&self) -> bool {
+        self.task.is_none()
+    }
+
+    /// The share of the script that is done, in thousandths. It never goes back.
+    pub fn permille(&self) -> u32 {
+        self.permille
+    }
+
+    /// The error that ended the script, if one did.
+    pub fn error(&self) -> Option<&ErrorRecord> {
+        self.error.as_ref()
+    }
+
+    /// The number after `exit`; otherwise 0.
+    pub fn exit_code(&self) -> i64 {
+        self.exchange.borrow().exit_code
+    }
+
+    /// Where the next statement stands.
+    pub fn next_span(&self) -> Option<Span> {
+        self.script.end.get(self.exchange.borrow().next).map(|statement| statement.span)
+    }
+
+    /// Runs the next statement, and returns what it said.
+    pub fn step(&mut self) -> Vec<Item> {
+        self.resume(None)
+    }
+
+    /// Runs until the script is done or `is_over` says so, and returns what it said.
+    pub fn go_on(&mut self, is_over: &IsOver) -> Vec<Item> {
+        self.resume(Some(is_over.clone()))
+    }
+
+    /// Runs the rest.
+    pub fn finish(mut self) -> Outcome {
+        let mut items = Vec::new();
+        while !self.is_done() {
+            items.extend(self.step());
+        }
+        Outcome::of(items)
+    }
+
+    fn resume(&mut self, is_over: Option<IsOver>) -> Vec<Item> {
+        let Some(task) = &mut self.task else { return Vec::new() };
+        self.exchange.borrow_mut().is_over = is_over;
+        if let std::task::Poll::Ready(error) = task.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+            (self.task, self.error) = (None, error);
+        }
+        let mut exchange = self.exchange.borrow_mut();
+        let done = exchange.next as u64 * 1_000 + u64::from(exchange.permille);
+        self.permille = self.permille.max((done / self.script.end.len().max(1) as u64).min(1_000) as u32);
+        std::mem::take(&mut exchange.said)
+    }
+}
+
+/// What a script said.
+#[derive(Clone, Debug)]
+pub struct Outcome {
+    /// In order.
+    pub items: Vec<Item>,
+    /// The first error that ended a statement of it, or all of it.
+    pub error: Option<ErrorRecord>,
+}
+
+impl Outcome {
+    /// The outcome of a script that said this.
+    pub fn of(items: Vec<Item>) -> Outcome {
+        Outcome { error: items.iter().find_map(Item::mistake).cloned(), items }
+    }
+
+    /// The lines a plain console prints.
+    pub fn lines(&self) -> Vec<String> {
+        self.items.iter().flat_map(Item::lines).collect()
+    }
+
+    /// Every value it yielded.
+    pub fn values(&self) -> Vec<Value> {
+        let values = self.items.iter().filter_map(|item| match item {
+            Item::Objects { values, .. } => Some(values.iter().cloned()),
+            Item::Error(_) | Item::Warning(_) | Item::Verbose(_) | Item::Host(_) => None,
+        });
+        values.flatten().collect()
+    }
+}
