@@ -1,49 +1,283 @@
 //! The console's drive C:, in memory.
 
+pub(crate) mod path;
+
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::error::ErrorRecord;
+use crate::error::{Category, ErrorRecord};
+use crate::meter::MAX_TEXT_BYTES;
+use crate::value::DateTime;
+
+const DRIVE_BYTES: usize = 16 << 20;
+const MAX_ENTRIES: usize = 2_000;
+const MAX_PATH_BYTES: usize = 260;
+/// Of the grids that nobody has taken, the latest are kept.
+const MAX_GRIDS: usize = 8;
+const FOLDERS: [&str; 6] =
+    [r"C:\Scripts", r"C:\Temp", r"C:\Windows\Temp", r"~\AppData\Local\Temp", r"~\Desktop", r"~\Documents"];
 
 /// Folders and text files. Cloning is cheap.
-#[derive(Clone, Default)]
-pub struct Files {}
+#[derive(Clone)]
+pub struct Files {
+    /// By full path in lower case.
+    entries: Rc<BTreeMap<String, Entry>>,
+    location: Rc<str>,
+    used_bytes: usize,
+    grids: Vec<Rc<Offer>>,
+    clock: Option<DateTime>,
+}
+
+/// A file or a folder.
+#[derive(Clone)]
+pub(crate) struct Entry {
+    pub(crate) path: Rc<str>,
+    /// `None` for a folder. It can grow in place, because logs are written line by line.
+    pub(crate) text: Option<Rc<String>>,
+    pub(crate) written: Option<DateTime>,
+    is_offered: bool,
+}
+
+impl Entry {
+    pub(crate) fn is_folder(&self) -> bool {
+        self.text.is_none()
+    }
+
+    pub(crate) fn name(&self) -> &str {
+        path::split(&self.path).1
+    }
+
+    pub(crate) fn bytes(&self) -> usize {
+        self.text.as_ref().map_or(0, |text| text.len())
+    }
+}
 
 /// Something that a script has made for the user to look at or save.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Offer {
     /// A file that was written.
     File {
-        /** Its full path. */
+        /// Its full path.
         path: String,
-        /** Its content. */
+        /// Its content.
         text: Rc<str>,
     },
     /// The table of Out-GridView.
     Grid {
-        /** Its title. */
+        /// Its title.
         title: String,
-        /** Its headings. */
+        /// Its headings.
         columns: Vec<String>,
-        /** Its cells. */
+        /// Its cells.
         rows: Vec<Vec<String>>,
     },
+}
+
+impl Default for Files {
+    fn default() -> Files {
+        let root = Entry { path: r"C:\".into(), text: None, written: None, is_offered: false };
+        let entries = Rc::new(BTreeMap::from([(root.path.to_lowercase(), root)]));
+        let mut files =
+            Files { entries, location: path::HOME.into(), used_bytes: 0, grids: Vec::new(), clock: None };
+        for folder in FOLDERS {
+            files.make_folder(folder).expect("an empty drive has room for the first folders");
+        }
+        files
+    }
 }
 
 impl Files {
     /// The current folder.
     pub fn location(&self) -> String {
-        todo!()
+        self.location.to_string()
     }
+
+    /// Sets the time that files get when they are written.
+    pub fn at(&mut self, now: DateTime) -> &mut Files {
+        self.clock = Some(now);
+        self
+    }
+
     /// The text of a file.
     pub fn read(&self, path: &str) -> Result<Rc<str>, ErrorRecord> {
-        todo!()
+        let entry = self.find(path).ok_or_else(|| self.not_found(path))?;
+        entry.text.as_ref().map(|text| text.as_str().into()).ok_or_else(|| denied(&entry.path))
     }
+
     /// Writes a file, or appends to it.
     pub fn write(&mut self, path: &str, text: &str, appends: bool) -> Result<(), ErrorRecord> {
-        todo!()
+        let before = match self.find(path) {
+            Some(entry) if entry.is_folder() => return Err(denied(&entry.path)),
+            entry => entry.map_or(0, Entry::bytes),
+        };
+        let after = text.len() + if appends { before } else { 0 };
+        let (used_bytes, now) = (self.used_bytes - before + after, self.clock);
+        if after > MAX_TEXT_BYTES || used_bytes > DRIVE_BYTES {
+            return Err(disk_full());
+        }
+        let entry = self.open(path)?;
+        match &mut entry.text {
+            Some(old) if appends => Rc::make_mut(old).push_str(text),
+            other => *other = Some(Rc::new(text.to_string())),
+        }
+        (entry.written, entry.is_offered) = (now, true);
+        self.used_bytes = used_bytes;
+        Ok(())
     }
+
     /// What was written or shown since the last call, and still exists.
     pub fn take_offers(&mut self) -> Vec<Offer> {
-        todo!()
+        let mut offers: Vec<Offer> = self.grids.drain(..).map(Rc::unwrap_or_clone).collect();
+        // Looking first keeps the entries shared with clones.
+        if self.entries.values().any(|entry| entry.is_offered) {
+            for entry in Rc::make_mut(&mut self.entries).values_mut() {
+                if let (true, Some(text)) = (std::mem::take(&mut entry.is_offered), &entry.text) {
+                    offers.push(Offer::File { path: entry.path.to_string(), text: text.as_str().into() });
+                }
+            }
+        }
+        offers
     }
+
+    pub(crate) fn offer_file(&mut self, file: &Entry) -> Result<(), ErrorRecord> {
+        self.open(&file.path).map(|entry| entry.is_offered = true)
+    }
+
+    pub(crate) fn offer_grid(&mut self, grid: Offer) {
+        if self.grids.len() == MAX_GRIDS {
+            self.grids.remove(0);
+        }
+        self.grids.push(Rc::new(grid));
+    }
+
+    pub(crate) fn count(&self) -> usize {
+        self.entries.len()
+    }
+
+    pub(crate) fn full(&self, path: &str) -> String {
+        path::full(&self.location, path)
+    }
+
+    pub(crate) fn find(&self, path: &str) -> Option<&Entry> {
+        self.entries.get(&self.full(path).to_lowercase())
+    }
+
+    pub(crate) fn set_location(&mut self, folder: &str) {
+        self.location = folder.into();
+    }
+
+    /// Everything in a folder at any depth; a folder comes before what it holds.
+    pub(crate) fn below(&self, folder: &str) -> Vec<Entry> {
+        let prefix = path::join(folder, "").to_lowercase();
+        let inside = self.entries.range(prefix.clone()..).take_while(|(key, _)| key.starts_with(&prefix));
+        inside.filter(|(key, _)| **key != prefix).map(|(_, entry)| entry.clone()).collect()
+    }
+
+    /// Makes a folder and those above it.
+    pub(crate) fn make_folder(&mut self, path: &str) -> Result<(), ErrorRecord> {
+        let full = path::join(&self.full(path), "");
+        if !full.starts_with("C:") {
+            return Err(self.not_found(path));
+        }
+        for (at, _) in full.match_indices('\\') {
+            let entry = self.open(&full[..=at])?;
+            if !entry.is_folder() {
+                return Err(exists(entry));
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes a file, or a folder with all that it holds.
+    pub(crate) fn remove(&mut self, entry: &Entry) -> Result<(), ErrorRecord> {
+        if is_within(&self.location, &entry.path) {
+            return Err(io_error(
+                "ItemInUse",
+                format!("Cannot remove the item at '{}' because it is in use.", entry.path),
+            ));
+        }
+        for each in self.below(&entry.path).iter().chain([entry]) {
+            let removed = Rc::make_mut(&mut self.entries).remove(&each.path.to_lowercase());
+            self.used_bytes -= removed.as_ref().map_or(0, Entry::bytes);
+        }
+        Ok(())
+    }
+
+    /// The entry of a path. A new one is a folder until it is given a text.
+    fn open(&mut self, path: &str) -> Result<&mut Entry, ErrorRecord> {
+        let path = match self.find(path) {
+            Some(known) => known.path.clone(),
+            None => self.new_path(&self.full(path))?.into(),
+        };
+        let new = Entry { path, text: None, written: self.clock, is_offered: false };
+        Ok(Rc::make_mut(&mut self.entries).entry(new.path.to_lowercase()).or_insert(new))
+    }
+
+    /// Checks that an entry can be made, and spells its folder as that was first written.
+    fn new_path(&self, full: &str) -> Result<String, ErrorRecord> {
+        let (folder, name) = path::split(full);
+        if !full.starts_with("C:") {
+            return Err(self.not_found(full).ending(crate::Ends::Statement));
+        }
+        if full.len() > MAX_PATH_BYTES || name.contains(|c: char| c.is_control() || "<>:\"|?*".contains(c)) {
+            let message =
+                format!("The filename, directory name, or volume label syntax is incorrect: '{full}'.");
+            return Err(io_error("FileOpenFailure", message));
+        }
+        let Some(folder) = self.find(folder).filter(|entry| entry.is_folder()) else {
+            let message = format!("Could not find a part of the path '{full}'.");
+            let error = failure("FileOpenFailure", "System.IO.DirectoryNotFoundException", message);
+            return Err(error.hint(format!("Make the folder first: mkdir '{folder}'")));
+        };
+        if self.entries.len() >= MAX_ENTRIES {
+            return Err(disk_full());
+        }
+        Ok(path::join(&folder.path, name))
+    }
+
+    pub(crate) fn not_found(&self, path: &str) -> ErrorRecord {
+        let full = self.full(path);
+        if let Some(drive) = path::split_drive(&full).0.filter(|drive| *drive != "C") {
+            let message = format!("Cannot find drive. A drive with the name '{drive}' does not exist.");
+            return ErrorRecord::refusal(Category::ObjectNotFound, "DriveNotFound", message)
+                .exception("System.Management.Automation.DriveNotFoundException")
+                .hint("This console has only the drive C:.");
+        }
+        let message = format!("Cannot find path '{full}' because it does not exist.");
+        ErrorRecord::refusal(Category::ObjectNotFound, "PathNotFound", message)
+            .exception("System.Management.Automation.ItemNotFoundException")
+    }
+}
+
+/// Whether a full path is this folder or lies in it.
+pub(crate) fn is_within(full: &str, folder: &str) -> bool {
+    path::join(full, "").to_lowercase().starts_with(&path::join(folder, "").to_lowercase())
+}
+
+pub(crate) fn failure(id: &'static str, exception: &'static str, message: String) -> ErrorRecord {
+    ErrorRecord::mistake(Category::InvalidOperation, id, message).exception(exception)
+}
+
+pub(crate) fn io_error(id: &'static str, message: String) -> ErrorRecord {
+    failure(id, "System.IO.IOException", message)
+}
+
+pub(crate) fn exists(entry: &Entry) -> ErrorRecord {
+    let path = &entry.path;
+    match entry.text {
+        Some(_) => io_error("NewItemIOError", format!("The file '{path}' already exists.")),
+        None => io_error("DirectoryExist", format!("An item with the specified name {path} already exists.")),
+    }
+}
+
+fn denied(folder: &str) -> ErrorRecord {
+    let message = format!("Access to the path '{folder}' is denied.");
+    failure("FileOpenFailure", "System.UnauthorizedAccessException", message).hint("It is a folder.")
+}
+
+fn disk_full() -> ErrorRecord {
+    let (drive, file) = (DRIVE_BYTES >> 20, MAX_TEXT_BYTES >> 20);
+    io_error("DiskFull", "There is not enough space on the disk.".into()).hint(format!(
+        "This drive holds {MAX_ENTRIES} items and {drive} MB, with at most {file} MB in a file."
+    ))
 }

@@ -1,1 +1,240 @@
-//! JSON.
+//! Values as JSON, in PowerShell's layout.
+
+mod read;
+
+pub(crate) use read::from_json;
+
+use crate::dotnet;
+use crate::error::ErrorRecord;
+use crate::meter::{DEFAULT_STEP_LIMIT, Meter};
+use crate::ops::format::formatted;
+use crate::value::Value;
+use crate::value::number::float_text;
+
+/// How deep [`Value::to_json`] looks.
+const FULL_DEPTH: u16 = 80;
+
+/// How the text is laid out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Layout {
+    /// One line, for programs that read the output of the lab: it does not follow PowerShell in every detail.
+    Plain,
+    /// One line.
+    Compact,
+    /// Two blanks a level.
+    Indented,
+}
+
+/// What a word of an enumeration becomes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Words {
+    /// Its number, as ConvertTo-Json writes it.
+    Numbers,
+    /// The word.
+    Text,
+}
+
+/// JSON, and whether something in it lay too deep.
+pub(crate) struct Json {
+    pub(crate) text: String,
+    pub(crate) is_truncated: bool,
+}
+
+/// The value as JSON; containers deeper than `depth` become their text.
+pub(crate) fn to_json(
+    value: &Value,
+    (layout, words): (Layout, Words),
+    depth: u16,
+    meter: &mut Meter,
+) -> Result<Json, ErrorRecord> {
+    let mut writer = Writer { text: String::new(), layout, words, depth, is_truncated: false, meter };
+    writer.value(value, 0)?;
+    let (text, is_truncated) = (writer.text, writer.is_truncated);
+    meter.text(text.len())?;
+    Ok(Json { text, is_truncated })
+}
+
+impl Value {
+    /// The value as JSON on one line, to the full depth; refused beyond a MiB.
+    pub fn to_json(&self) -> Result<String, ErrorRecord> {
+        let mut meter = Meter::new(DEFAULT_STEP_LIMIT);
+        to_json(self, (Layout::Plain, Words::Text), FULL_DEPTH, &mut meter).map(|json| json.text)
+    }
+}
+
+/// The entries of a hashtable, or the properties of anything else.
+pub(crate) fn fields(value: &Value, meter: &mut Meter) -> Result<Vec<(String, Value)>, ErrorRecord> {
+    let mut charged = |(name, value): (String, Value)| meter.text(name.len() + 16).map(|()| (name, value));
+    match value {
+        Value::Map(map) => map
+            .borrow()
+            .entries()
+            .iter()
+            .map(|(key, value)| charged((key.to_string(), value.clone())))
+            .collect(),
+        other => dotnet::properties(other).into_iter().map(charged).collect(),
+    }
+}
+
+fn check_keys(value: &Value) -> Result<(), ErrorRecord> {
+    if !matches!(value, Value::Map(map) if map.borrow().entries().iter().any(|(key, _)| matches!(key, Value::Int(_) | Value::Whole(..) | Value::Float(_) | Value::Bool(_))))
+    {
+        return Ok(());
+    }
+    let name = value.type_name();
+    let message = format!(
+        "The type '{name}' is not supported for serialization or deserialization of a dictionary. \
+        Keys must be strings."
+    );
+    Err(ErrorRecord::wrong_type("NonStringKeyInDictionary", message))
+}
+
+struct Writer<'m> {
+    text: String,
+    layout: Layout,
+    words: Words,
+    depth: u16,
+    is_truncated: bool,
+    meter: &'m mut Meter,
+}
+
+impl Writer<'_> {
+    fn value(&mut self, value: &Value, level: u16) -> Result<(), ErrorRecord> {
+        self.meter.charge(1)?;
+        match value {
+            Value::Null => self.text.push_str("null"),
+            Value::Bool(b) | Value::Switch(b) => self.text.push_str(if *b { "true" } else { "false" }),
+            Value::Int(_) | Value::Whole(..) => self.text.push_str(&value.to_string()),
+            Value::Decimal(_) => self.with_fraction(&value.to_string()),
+            Value::Single(f) => self.float(f.to_string().parse().unwrap_or(f64::NAN)),
+            Value::Float(f) => self.float(*f),
+            Value::Str(text) => self.string(text),
+            Value::Date(_) => {
+                let text = formatted(value, "yyyy-MM-ddTHH:mm:ss.fffffff")?;
+                self.string(text.trim_end_matches('0').trim_end_matches('.'));
+            }
+            Value::Duration(_) if self.layout == Layout::Plain => self.string(&value.to_string()),
+            Value::Native(native) if ["System.Guid", "System.Uri"].contains(&native.class().name) => {
+                self.string(&value.to_string())
+            }
+            Value::Char(_) | Value::Type(_) | Value::Block(_) => self.string(&value.to_string()),
+            Value::Word(word) if self.words == Words::Numbers => {
+                self.text.push_str(&word.number().to_string())
+            }
+            Value::Word(word) => self.string(&word.to_string()),
+            // What only names another thing is that name.
+            Value::Object(object) if object.borrow().is_brief => self.string(&value.to_string()),
+            _ if level > self.depth => {
+                self.is_truncated = true;
+                self.string(&value.to_string());
+            }
+            Value::List(list) => {
+                let list = list.borrow();
+                let items = list.items.iter().map(|item| (None, item));
+                self.container(['[', ']'], items, level)?;
+            }
+            Value::Map(_) | Value::Object(_) | Value::Duration(_) | Value::Native(_) => {
+                if self.layout != Layout::Plain {
+                    check_keys(value)?;
+                }
+                let properties = fields(value, self.meter)?;
+                let entries = properties.iter().map(|(name, value)| (Some(name.as_str()), value));
+                self.container(['{', '}'], entries, level)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn container<'v>(
+        &mut self,
+        [open, close]: [char; 2],
+        entries: impl Iterator<Item = (Option<&'v str>, &'v Value)>,
+        level: u16,
+    ) -> Result<(), ErrorRecord> {
+        self.text.push(open);
+        let mut is_empty = true;
+        for (name, value) in entries {
+            if !is_empty {
+                self.text.push(',');
+            }
+            is_empty = false;
+            self.line(level + 1);
+            if let Some(name) = name {
+                self.string(name);
+                self.text.push_str(if self.layout != Layout::Indented { ":" } else { ": " });
+            }
+            self.value(value, level + 1)?;
+            if self.text.len() > crate::meter::MAX_TEXT_BYTES {
+                return self.meter.text(self.text.len());
+            }
+        }
+        if !is_empty {
+            self.line(level);
+        }
+        self.text.push(close);
+        Ok(())
+    }
+
+    fn line(&mut self, level: u16) {
+        if self.layout == Layout::Indented {
+            self.text.push('\n');
+            (0..level).for_each(|_| self.text.push_str("  "));
+        }
+    }
+
+    fn float(&mut self, f: f64) {
+        let is_plain = self.layout == Layout::Plain;
+        let text = if is_plain && (1e-5..1.0).contains(&f.abs()) { f.to_string() } else { float_text(f) };
+        match f.is_finite() {
+            true => self.with_fraction(&text),
+            false if is_plain => self.string(&text),
+            false => self.string(&text.replace('∞', "Infinity")),
+        }
+    }
+
+    fn with_fraction(&mut self, number: &str) {
+        self.text.push_str(number);
+        if !number.contains(['.', 'E']) {
+            self.text.push_str(".0");
+        }
+    }
+
+    fn string(&mut self, text: &str) {
+        self.text.push('"');
+        for c in text.chars() {
+            match c {
+                '"' => self.text.push_str("\\\""),
+                '\\' => self.text.push_str("\\\\"),
+                '\n' => self.text.push_str("\\n"),
+                '\r' => self.text.push_str("\\r"),
+                '\t' => self.text.push_str("\\t"),
+                c if (c as u32) < 0x20 => self.text.push_str(&format!("\\u{:04x}", c as u32)),
+                c => self.text.push(c),
+            }
+        }
+        self.text.push('"');
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_written_reads_back_with_another_parser() {
+        let odd = "quote \" backslash \\ line\n bell \u{7} é 🐺";
+        let value = Value::list(vec![
+            odd.into(),
+            Value::Float(3.0),
+            Value::Float(1e20),
+            Value::Null,
+            Value::Bool(true),
+        ]);
+        for layout in [Layout::Compact, Layout::Indented] {
+            let json = to_json(&value, (layout, Words::Numbers), 2, &mut Meter::new(1_000))
+                .expect("a small value fits");
+            let read: serde_json::Value = serde_json::from_str(&json.text).expect("it is JSON");
+            assert_eq!(read, serde_json::json!([odd, 3.0, 1e20, null, true]));
+        }
+    }
+}

@@ -135,8 +135,10 @@ impl Parser<'_> {
                     file = Some(self.single_argument()?);
                 }
                 _ => {
-                    return Err(self
-                        .wrong("InvalidSwitchFlag", &format!("The switch statement has no option -{word}.")));
+                    return Err(self.wrong(
+                        "InvalidSwitchFlag",
+                        &format!("The switch statement has no option -{word}."),
+                    ));
                 }
             }
         }

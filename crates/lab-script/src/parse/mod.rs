@@ -12,6 +12,8 @@ mod mistake;
 mod operator;
 mod pasted;
 mod statement;
+#[cfg(test)]
+mod tests;
 mod text;
 mod walk;
 

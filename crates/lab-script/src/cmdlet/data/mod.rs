@@ -1,5 +1,139 @@
 //! Cmdlets for files, CSV, JSON and HTML.
 
-use super::Cmdlet;
+mod content;
+mod csv;
+mod find;
+mod html;
+mod items;
+mod json;
+mod paths;
+mod table;
 
-pub(super) const ALL: &[&Cmdlet] = &[];
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::eval::Stop;
+use crate::files::Files;
+use crate::files::exists;
+use crate::meter::MAX_TEXT_BYTES;
+use crate::meter::Meter;
+use crate::value::Value;
+
+pub(super) const ALL: &[&Cmdlet] = &[
+    &json::CONVERTTO_JSON,
+    &json::CONVERTFROM_JSON,
+    &json::CONVERTFROM_STRINGDATA,
+    &csv::CONVERTTO_CSV,
+    &csv::EXPORT_CSV,
+    &csv::CONVERTFROM_CSV,
+    &csv::IMPORT_CSV,
+    &table::OUT_GRIDVIEW,
+    &html::CONVERTTO_HTML,
+    &content::GET_CONTENT,
+    &content::SET_CONTENT,
+    &content::ADD_CONTENT,
+    &content::CLEAR_CONTENT,
+    &content::OUT_FILE,
+    &content::TEE_OBJECT,
+    &find::GET_ITEM,
+    &find::GET_CHILDITEM,
+    &items::NEW_ITEM,
+    &items::MKDIR,
+    &items::REMOVE_ITEM,
+    &items::COPY_ITEM,
+    &items::MOVE_ITEM,
+    &items::RENAME_ITEM,
+    &items::INVOKE_ITEM,
+    &paths::TEST_PATH,
+    &paths::JOIN_PATH,
+    &paths::SPLIT_PATH,
+    &paths::RESOLVE_PATH,
+    &paths::GET_LOCATION,
+    &paths::SET_LOCATION,
+];
+
+type Done = Result<(), ErrorRecord>;
+
+const TEXTS: Kind = Kind::List(&Kind::Text);
+const COUNT: Kind = Kind::IntIn(0, i32::MAX as i64);
+const PATH: Param = Param::new("Path", TEXTS, "The path of a file or folder.")
+    .at(0)
+    .from_pipe(Pipe::Either)
+    .alias(&["LiteralPath"]);
+const INPUT: Param = Param::new("InputObject", Kind::Any, "What would otherwise come down the pipeline.")
+    .from_pipe(Pipe::Value);
+const ENCODING: Param = Param::new("Encoding", Kind::Any, "Accepted; files are always UTF-8 here.");
+const FORCE: Param = Param::new("Force", Kind::Switch, "Goes ahead even if something is in the way.");
+const APPEND: Param = Param::new("Append", Kind::Switch, "Adds to the end of the file.");
+const NO_CLOBBER: Param = Param::new("NoClobber", Kind::Switch, "Does not replace a file that exists.");
+const PASS_THRU: Param = Param::new("PassThru", Kind::Switch, "Passes the result on.");
+
+/// The drive, ready to be written to.
+fn drive<'r>(run: &'r mut Invocation<'_>) -> &'r mut Files {
+    let now = run.now();
+    run.files().at(now)
+}
+
+/// Writes a file as -Append and -NoClobber say.
+fn save(run: &mut Invocation<'_>, path: &str, text: &str) -> Done {
+    let (appends, keeps) = (run.flag("Append"), run.flag("NoClobber"));
+    run.meter().text(path.len())?;
+    match run.files().find(path) {
+        Some(entry) if keeps && !appends => Err(exists(entry)),
+        _ => drive(run).write(path, text, appends),
+    }
+}
+
+/// The input, with its script properties computed.
+async fn settled_input(run: &mut Invocation<'_>) -> Result<Vec<Value>, Stop> {
+    let mut items = Vec::new();
+    for each in run.take_input() {
+        items.push(run.settled(each).await?);
+    }
+    Ok(items)
+}
+
+/// The values, with the items of arrays in place of the arrays.
+fn unrolled(values: &[Value], meter: &mut Meter) -> Result<Vec<Value>, ErrorRecord> {
+    let mut all = Vec::new();
+    for value in values {
+        let mut items = value.clone().into_items();
+        meter.charge(items.len() as u64)?;
+        all.append(&mut items);
+    }
+    Ok(all)
+}
+
+/// The values as one text, with `end` after each.
+fn lines_text(values: &[Value], end: &str, meter: &mut Meter) -> Result<String, ErrorRecord> {
+    let mut text = String::new();
+    for value in unrolled(values, meter)? {
+        push(&mut text, &(table::cell_text(&value) + end), meter)?;
+    }
+    Ok(text)
+}
+
+/// Adds to a text that must not grow too long, and charges only for what is new.
+fn push(text: &mut String, more: &str, meter: &mut Meter) -> Done {
+    let whole = text.len() + more.len();
+    meter.text(if whole > MAX_TEXT_BYTES { whole } else { more.len() })?;
+    text.push_str(more);
+    Ok(())
+}
+
+fn delimiter(run: &Invocation<'_>, default: char) -> Result<char, ErrorRecord> {
+    let Some(text) = run.text("Delimiter") else { return Ok(default) };
+    text.parse().map_err(|_| {
+        let message = format!(
+            "Cannot bind parameter 'Delimiter'. Cannot convert value \"{text}\" to type \"System.Char\". \
+            Error: \"String must be exactly one character long.\""
+        );
+        ErrorRecord::mistake(Category::InvalidArgument, "CannotConvertArgumentNoMessage", message)
+    })
+}
+
+fn missing(parameter: &str) -> ErrorRecord {
+    let message =
+        format!("Cannot process command because of one or more missing mandatory parameters: {parameter}.");
+    ErrorRecord::mistake(Category::InvalidArgument, "MissingMandatoryParameter", message)
+}

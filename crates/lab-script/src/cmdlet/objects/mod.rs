@@ -7,7 +7,7 @@ mod get_member;
 mod measure;
 mod out;
 mod select;
-mod selector;
+pub(super) mod selector;
 mod sort;
 
 use super::{Cmdlet, Invocation};

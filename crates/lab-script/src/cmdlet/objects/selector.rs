@@ -13,7 +13,7 @@ use crate::value::{Map, Value, same_name};
 
 /// One property asked for.
 #[derive(Clone, Default)]
-pub(super) struct Selector {
+pub(crate) struct Selector {
     /// The name or pattern; for a block, its text.
     name: Rc<str>,
     block: Option<Rc<Code>>,
@@ -26,7 +26,7 @@ pub(super) struct Selector {
 }
 
 /// Reads a parameter such as `-Property`.
-pub(super) fn selectors(run: &mut Invocation<'_>, parameter: &str) -> Result<Vec<Selector>, ErrorRecord> {
+pub(crate) fn selectors(run: &mut Invocation<'_>, parameter: &str) -> Result<Vec<Selector>, ErrorRecord> {
     let items = run.items(parameter);
     run.charge_shown(&items)?;
     let read = |item: &Value| match item {
@@ -93,7 +93,7 @@ impl Selector {
         }
     }
 
-    pub(super) fn label(&self) -> &str {
+    pub(crate) fn label(&self) -> &str {
         self.label.as_ref().unwrap_or(&self.name)
     }
 
@@ -117,7 +117,7 @@ impl Selector {
         }
     }
 
-    pub(super) async fn value(&self, run: &mut Invocation<'_>, item: &Value) -> Result<Value, Stop> {
+    pub(crate) async fn value(&self, run: &mut Invocation<'_>, item: &Value) -> Result<Value, Stop> {
         run.charge(1 + self.label().len() / 16)?;
         match &self.block {
             Some(block) => Ok(Value::from_output(run.call(block, item.clone()).await?)),
@@ -129,7 +129,7 @@ impl Selector {
 }
 
 /// The selectors for one object: patterns become the names that fit, and names are spelled as the object does.
-pub(super) fn resolved(
+pub(crate) fn resolved(
     run: &mut Invocation<'_>,
     asked: &[Selector],
     item: &Value,

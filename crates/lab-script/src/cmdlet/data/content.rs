@@ -1,0 +1,183 @@
+//! Reading and writing the text of files.
+
+use super::find::{each_entry, each_path};
+use super::{
+    APPEND, COUNT, Done, ENCODING, FORCE, INPUT, NO_CLOBBER, PASS_THRU, PATH, drive, save, settled_input,
+};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::eval::Stop;
+use crate::files::Entry;
+use crate::format::render;
+use crate::value::Value;
+
+const FILE_PATH: Param =
+    Param::new("FilePath", Kind::Text, "The file.").at(0).alias(&["Path", "LiteralPath"]);
+const NO_NEWLINE: Param = Param::new("NoNewline", Kind::Switch, "Without line ends.");
+const WRITING: &[Param] = &[
+    PATH.required().from_pipe(Pipe::No),
+    Param::new("Value", Kind::Any, "What is written, a line for each item.").at(1).from_pipe(Pipe::Value),
+    NO_NEWLINE,
+    PASS_THRU,
+    FORCE,
+    ENCODING,
+];
+
+pub(super) const GET_CONTENT: Cmdlet<Run> = Cmdlet {
+    name: "Get-Content",
+    aliases: &["gc", "cat", "type"],
+    synopsis: "Reads the lines of a file.",
+    signature: &[
+        PATH.required(),
+        Param::new("Raw", Kind::Switch, "The whole file as one text."),
+        Param::new("TotalCount", COUNT, "Only so many lines from the start.").alias(&["First", "Head"]),
+        Param::new("Tail", COUNT, "Only so many lines from the end.").alias(&["Last"]),
+        FORCE,
+        ENCODING,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "1..3 | Set-Content a.txt; Get-Content a.txt -Tail 1", output: "3" }],
+    run: Run::Now(|run| each_entry(run, read)),
+};
+
+fn read(run: &mut Invocation<'_>, entry: &Entry) -> Done {
+    run.meter().text(entry.bytes())?;
+    let text = run.files().read(&entry.path)?;
+    if run.flag("Raw") && !text.is_empty() {
+        run.emit(Value::Str(text));
+        return Ok(());
+    }
+    let all = text.lines().count();
+    let count = |name| run.int(name).map_or(all, |count| all.min(count as usize));
+    for line in text.lines().take(count("TotalCount")).skip(all - count("Tail")) {
+        run.charge(1)?;
+        run.emit(line);
+    }
+    Ok(())
+}
+
+pub(super) const SET_CONTENT: Cmdlet<Run> = Cmdlet {
+    name: "Set-Content",
+    aliases: &[],
+    synopsis: "Replaces the text of a file.",
+    signature: WRITING,
+    input: Input::All,
+    changes: true,
+    examples: &[Example { script: "Set-Content a.txt 'N1'; Get-Content a.txt", output: "N1" }],
+    run: Run::Now(|run| write(run, false)),
+};
+
+pub(super) const ADD_CONTENT: Cmdlet<Run> = Cmdlet {
+    name: "Add-Content",
+    aliases: &["ac"],
+    synopsis: "Adds lines to a file.",
+    signature: WRITING,
+    input: Input::All,
+    changes: true,
+    examples: &[Example {
+        script: "Add-Content a.log 'N1'; Add-Content a.log 'N2'; Get-Content a.log",
+        output: "N1\nN2",
+    }],
+    run: Run::Now(|run| write(run, true)),
+};
+
+fn write(run: &mut Invocation<'_>, appends: bool) -> Done {
+    let values = run.value("Value").cloned().map_or_else(|| run.take_input(), Value::into_items);
+    let text = super::lines_text(&values, line_end(run), run.meter())?;
+    each_path(run, &|run, path| {
+        run.meter().text(text.len())?;
+        if run.should_process(path) { drive(run).write(path, &text, appends) } else { Ok(()) }
+    })?;
+    if run.flag("PassThru") {
+        values.into_iter().for_each(|value| run.emit(value));
+    }
+    Ok(())
+}
+
+fn line_end(run: &Invocation<'_>) -> &'static str {
+    if run.flag("NoNewline") { "" } else { "\n" }
+}
+
+pub(super) const CLEAR_CONTENT: Cmdlet<Run> = Cmdlet {
+    name: "Clear-Content",
+    aliases: &["clc"],
+    synopsis: "Empties a file.",
+    signature: &[PATH.required(), FORCE],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Set-Content a.txt 'N1'; Clear-Content a.txt; (Get-Item a.txt).Length",
+        output: "0",
+    }],
+    run: Run::Now(|run| each_entry(run, clear)),
+};
+
+fn clear(run: &mut Invocation<'_>, entry: &Entry) -> Done {
+    if run.should_process(&entry.path) { drive(run).write(&entry.path, "", false) } else { Ok(()) }
+}
+
+pub(super) const OUT_FILE: Cmdlet<Run> = Cmdlet {
+    name: "Out-File",
+    aliases: &[],
+    synopsis: "Writes objects to a file as the console would show them.",
+    signature: &[
+        FILE_PATH.required(),
+        ENCODING.at(1),
+        INPUT,
+        APPEND,
+        NO_CLOBBER,
+        NO_NEWLINE,
+        FORCE,
+        Param::new("Width", Kind::IntIn(2, i32::MAX as i64), "The width of a line."),
+    ],
+    input: Input::All,
+    changes: true,
+    examples: &[Example { script: "'N1' | Out-File a.txt; Get-Content a.txt", output: "N1" }],
+    run: Run::Waits(|run| Box::pin(out_file(run))),
+};
+
+async fn out_file(run: &mut Invocation<'_>) -> Result<(), Stop> {
+    let (items, path) = (settled_input(run).await?, run.word("FilePath"));
+    if run.should_process(&path) {
+        save_shown(run, &path, &items)?;
+    }
+    Ok(())
+}
+
+fn save_shown(run: &mut Invocation<'_>, path: &str, items: &[Value]) -> Done {
+    let items = super::unrolled(items, run.meter())?;
+    run.charge_shown(&items)?;
+    let width = run.int("Width").map_or(crate::format::DEFAULT_WIDTH, |width| width as usize);
+    let lines: Vec<Value> = render(&items, width).into_iter().map(Value::from).collect();
+    let text = super::lines_text(&lines, line_end(run), run.meter())?;
+    save(run, path, &text)
+}
+
+pub(super) const TEE_OBJECT: Cmdlet<Run> = Cmdlet {
+    name: "Tee-Object",
+    aliases: &["tee"],
+    synopsis: "Keeps objects in a variable or a file, and passes them on.",
+    signature: &[
+        FILE_PATH,
+        Param::new("Variable", Kind::Text, "The name of the variable, without $."),
+        INPUT,
+        APPEND,
+        ENCODING,
+    ],
+    input: Input::All,
+    changes: false,
+    examples: &[Example { script: "1, 2 | Tee-Object -Variable kept | Out-Null; $kept.Count", output: "2" }],
+    run: Run::Now(tee),
+};
+
+fn tee(run: &mut Invocation<'_>) -> Done {
+    let items = run.take_input();
+    match (run.word("Variable").as_str(), run.word("FilePath").as_str()) {
+        ("", "") => return Err(super::missing("FilePath")),
+        ("", path) => save_shown(run, path, &items)?,
+        (name, _) => run.set_variable(name, Value::from_output(items.clone()))?,
+    }
+    items.into_iter().for_each(|each| run.emit(each));
+    Ok(())
+}

@@ -1,0 +1,228 @@
+//! Finding files and folders, and the objects that stand for them.
+
+use super::{COUNT, Done, FORCE, PATH, TEXTS};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::{Category, Ends, ErrorRecord};
+use crate::files::Entry;
+use crate::files::path;
+use crate::format::view::{Column, View, same, table};
+use crate::ops::Case;
+use crate::ops::like;
+use crate::value::{Object, Value, same_name};
+
+const WILDCARDS: [char; 3] = ['*', '?', '['];
+const COLUMNS: &[Column] = &[same("Mode"), same("LastWriteTime"), same("Length"), same("Name")];
+/// Folders have it too, so that they share a table with files.
+static VIEW: View = table("System.IO.FileSystemInfo", "a file or folder", COLUMNS);
+
+pub(super) const FILTER: Param = Param::new("Filter", Kind::Text, "Only names that match this pattern.");
+pub(super) const INCLUDE: Param =
+    Param::new("Include", TEXTS, "Only names that match one of these patterns.");
+pub(super) const EXCLUDE: Param =
+    Param::new("Exclude", TEXTS, "Not the names that match one of these patterns.");
+pub(super) const RECURSE: Param = Param::new("Recurse", Kind::Switch, "With all that is in folders.");
+
+pub(super) fn item(run: &Invocation<'_>, entry: &Entry) -> Object {
+    let (is_folder, (folder, name)) = (entry.is_folder(), path::split(&entry.path));
+    let (base, extension) = path::split_extension(name);
+    Object::new(if is_folder { "System.IO.DirectoryInfo" } else { "System.IO.FileInfo" })
+        .with("Name", name)
+        .with("FullName", &*entry.path)
+        .with("BaseName", if is_folder { name } else { base })
+        .with("Extension", extension)
+        .with_if(!is_folder, "Length", entry.bytes() as u64)
+        .with_if(!is_folder, "DirectoryName", folder)
+        .with("LastWriteTime", Value::Date(entry.written.unwrap_or(run.now())))
+        .with("Mode", if is_folder { "d----" } else { "-a---" })
+        .with("PSIsContainer", is_folder)
+        .with("Exists", true)
+        .shown_as(entry.path.clone())
+        .viewed(&VIEW)
+}
+
+/// Reports the failure of one item so that the next has its turn.
+fn go_on(run: &mut Invocation<'_>, result: Done) -> Done {
+    match result {
+        Err(error) if error.ends != Ends::Script => {
+            run.write_error(error.ending(Ends::Nothing));
+            Ok(())
+        }
+        other => other,
+    }
+}
+
+/// Does something with each full path of -Path, or with the current folder.
+pub(super) fn each_path(run: &mut Invocation<'_>, act: &dyn Fn(&mut Invocation<'_>, &str) -> Done) -> Done {
+    let paths = if run.value("Path").is_some() { run.texts("Path") } else { vec![".".into()] };
+    for path in paths {
+        if path.is_empty() {
+            let message = "Cannot bind argument to parameter 'Path' because it is an empty string.";
+            return Err(ErrorRecord::mistake(
+                Category::InvalidArgument,
+                "ParameterArgumentValidationError",
+                message,
+            ));
+        }
+        run.charge(4 + path.len() / 16)?;
+        let full = run.files().full(&path);
+        let result = act(run, &full);
+        go_on(run, result)?;
+    }
+    Ok(())
+}
+
+/// Does something with each file or folder that -Path means.
+pub(super) fn each_entry(run: &mut Invocation<'_>, act: fn(&mut Invocation<'_>, &Entry) -> Done) -> Done {
+    each_path(run, &|run, path| {
+        for entry in existing(run, path)? {
+            if is_chosen(run, entry.name())? {
+                let result = act(run, &entry);
+                go_on(run, result)?;
+            }
+        }
+        Ok(())
+    })
+}
+
+/// A pattern may match nothing, but a plain path must exist.
+fn existing(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry>, ErrorRecord> {
+    let found = matching(run, path)?;
+    if found.is_empty() && !path.contains(WILDCARDS) { Err(run.files().not_found(path)) } else { Ok(found) }
+}
+
+/// The entry with this very path, or else those that its wildcards match.
+pub(super) fn matching(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry>, ErrorRecord> {
+    let full = run.files().full(path);
+    let mut found = Vec::from_iter(run.files().find(&full).cloned());
+    let Some(at) = full.find(WILDCARDS).filter(|_| found.is_empty()) else { return Ok(found) };
+    let level = level_of(&full);
+    for entry in children(run, path::split(&full[..=at]).0, usize::MAX)? {
+        if level_of(&entry.path) == level && like(&entry.path, &full, Case::Ignored, run.meter())? {
+            found.push(entry);
+        }
+    }
+    Ok(found)
+}
+
+fn level_of(full: &str) -> usize {
+    full.trim_end_matches('\\').matches('\\').count()
+}
+
+/// What is in a folder and up to `depth` levels further down: folder by folder, with files last in each.
+pub(super) fn children(
+    run: &mut Invocation<'_>,
+    folder: &str,
+    depth: usize,
+) -> Result<Vec<Entry>, ErrorRecord> {
+    let below = run.files().below(folder);
+    run.charge(below.len() * 4)?;
+    let deepest = depth.saturating_add(level_of(folder) + 1);
+    let mut found: Vec<Entry> = below.into_iter().filter(|entry| level_of(&entry.path) <= deepest).collect();
+    let key = |entry: &Entry| (path::split(&entry.path).0.to_lowercase(), !entry.is_folder());
+    crate::ops::sort_by(&mut found, &mut |a, b| key(a).cmp(&key(b)));
+    Ok(found)
+}
+
+/// Whether a name passes -Filter, -Include and -Exclude.
+pub(super) fn is_chosen(run: &mut Invocation<'_>, name: &str) -> Result<bool, ErrorRecord> {
+    for (parameter, wanted) in [("Filter", true), ("Include", true), ("Exclude", false)] {
+        let (patterns, mut is_match) = (run.texts(parameter), false);
+        for pattern in &patterns {
+            is_match |= like(name, pattern, Case::Ignored, run.meter())?;
+        }
+        if !patterns.is_empty() && is_match != wanted {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
+/// What the host lists under this full path in the folder above it.
+pub(super) fn mounted_item(run: &mut Invocation<'_>, full: &str) -> Option<Value> {
+    let (folder, name) = path::split(full);
+    run.mounted(folder)?.ok()?.into_iter().find(|each| same_name(&each.member("Name").to_string(), name))
+}
+
+pub(super) const GET_ITEM: Cmdlet<Run> = Cmdlet {
+    name: "Get-Item",
+    aliases: &["gi"],
+    synopsis: "Gets a file or a folder.",
+    signature: &[PATH.required(), FORCE],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "(Get-Item C:\\Temp).Name", output: "Temp" }],
+    run: Run::Now(|run| each_path(run, &get)),
+};
+
+fn get(run: &mut Invocation<'_>, full: &str) -> Done {
+    match mounted_item(run, full) {
+        Some(found) => run.emit(found),
+        None => existing(run, full)?.iter().for_each(|entry| run.emit(item(run, entry))),
+    }
+    Ok(())
+}
+
+pub(super) const GET_CHILDITEM: Cmdlet<Run> = Cmdlet {
+    name: "Get-ChildItem",
+    aliases: &["dir", "gci", "ls"],
+    synopsis: "Lists what is in a folder.",
+    signature: &[
+        PATH,
+        FILTER.at(1),
+        INCLUDE,
+        EXCLUDE,
+        RECURSE,
+        Param::new("Depth", COUNT, "How many levels of folders are entered."),
+        Param::new("File", Kind::Switch, "Only files."),
+        Param::new("Directory", Kind::Switch, "Only folders."),
+        Param::new("Name", Kind::Switch, "Only the names."),
+        FORCE,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Get-ChildItem C:\\Windows -Name", output: "Temp" }],
+    run: Run::Now(|run| each_path(run, &list)),
+};
+
+fn list(run: &mut Invocation<'_>, full: &str) -> Done {
+    if let Some(entries) = run.mounted(full) {
+        for each in entries? {
+            let name = each.member("Name").to_string();
+            emit_if_chosen(run, each, &name)?;
+        }
+        return Ok(());
+    }
+    let depth =
+        run.int("Depth").map_or(if run.flag("Recurse") { usize::MAX } else { 0 }, |depth| depth as usize);
+    let (folders, pattern) = match run.files().find(full) {
+        Some(entry) if entry.is_folder() => (full, "*"),
+        _ => {
+            existing(run, full)?;
+            path::split(full)
+        }
+    };
+    for folder in existing(run, folders)? {
+        for entry in children(run, &folder.path, depth)? {
+            if same_name(entry.name(), pattern) || like(entry.name(), pattern, Case::Ignored, run.meter())? {
+                let relative =
+                    entry.path.strip_prefix(&*folder.path).unwrap_or_default().trim_start_matches('\\');
+                emit_if_chosen(run, item(run, &entry).into(), relative)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+fn emit_if_chosen(run: &mut Invocation<'_>, found: Value, relative: &str) -> Done {
+    run.charge(10)?;
+    let other_kind = if is_folder(&found) { "File" } else { "Directory" };
+    if !run.flag(other_kind) && is_chosen(run, path::split(relative).1)? {
+        run.emit(if run.flag("Name") { relative.into() } else { found });
+    }
+    Ok(())
+}
+
+pub(super) fn is_folder(found: &Value) -> bool {
+    found.member("PSIsContainer").is_true() || found.member("Mode").to_string().starts_with('d')
+}

@@ -1,0 +1,147 @@
+//! JSON, and lines of `name = value`.
+
+use super::{Done, INPUT, settled_input};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::{Category, ErrorRecord};
+use crate::eval::Stop;
+use crate::json::{Layout, Words, from_json, to_json};
+use crate::value::{Map, Value};
+
+pub(super) const CONVERTTO_JSON: Cmdlet<Run> = Cmdlet {
+    name: "ConvertTo-Json",
+    aliases: &[],
+    synopsis: "Writes objects as JSON; below -Depth an object is written as text, with a warning.",
+    signature: &[
+        INPUT.at(0),
+        Param::new(
+            "Depth",
+            Kind::IntIn(0, 100),
+            "How deep objects inside objects are written; 2 by default.",
+        ),
+        Param::new("Compress", Kind::Switch, "Without blanks and line ends."),
+        Param::new("AsArray", Kind::Switch, "An array even for one object."),
+        Param::new(
+            "EnumsAsStrings",
+            Kind::Switch,
+            "Writes a state such as Up as its word, not as its number.",
+        ),
+    ],
+    input: Input::All,
+    changes: false,
+    examples: &[Example { script: "1..3 | ConvertTo-Json -Compress", output: "[1,2,3]" }],
+    run: Run::Waits(|run| Box::pin(write(run))),
+};
+
+async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
+    let input = settled_input(run).await?;
+    let value = match input.len() {
+        0 => return Ok(()),
+        _ if run.flag("AsArray") => Value::list(input),
+        _ => Value::from_output(input),
+    };
+    let layout = if run.flag("Compress") { Layout::Compact } else { Layout::Indented };
+    let depth = run.int("Depth").and_then(|depth| u16::try_from(depth).ok()).unwrap_or(2);
+    let words = if run.flag("EnumsAsStrings") { Words::Text } else { Words::Numbers };
+    let json = to_json(&value, (layout, words), depth, run.meter())?;
+    if json.is_truncated {
+        run.warn(format!(
+            "Resulting JSON is truncated as serialization has exceeded the set depth of {depth}."
+        ));
+    }
+    run.emit(json.text);
+    Ok(())
+}
+
+pub(super) const CONVERTFROM_JSON: Cmdlet<Run> = Cmdlet {
+    name: "ConvertFrom-Json",
+    aliases: &[],
+    synopsis: "Makes objects from JSON.",
+    signature: &[
+        INPUT.at(0),
+        Param::new("AsHashtable", Kind::Switch, "Makes hashtables instead of objects."),
+        Param::new("NoEnumerate", Kind::Switch, "Passes an array on as one object."),
+        Param::new("Depth", Kind::Int, "Accepted; about 100 levels are read."),
+    ],
+    input: Input::All,
+    changes: false,
+    examples: &[Example { script: "('{ \"Votes\": 3 }' | ConvertFrom-Json).Votes", output: "3" }],
+    run: Run::Now(read),
+};
+
+fn read(run: &mut Invocation<'_>) -> Done {
+    let (mut texts, as_maps) = (run.take_input(), run.flag("AsHashtable"));
+    // Several texts are documents of their own if the first is one, and otherwise the lines of one document.
+    if texts.len() > 1 && from_json(&texts[0].to_string(), as_maps, run.meter()).is_err() {
+        texts = vec![super::lines_text(&texts, "\n", run.meter())?.into()];
+    }
+    for text in texts.iter().map(Value::to_string) {
+        run.meter().text(text.len())?;
+        if text.trim().is_empty() {
+            continue;
+        }
+        match from_json(&text, as_maps, run.meter())? {
+            list @ Value::List(_) if !run.flag("NoEnumerate") => {
+                list.into_items().into_iter().for_each(|each| run.emit(each))
+            }
+            value => run.emit(value),
+        }
+    }
+    Ok(())
+}
+
+pub(super) const CONVERTFROM_STRINGDATA: Cmdlet<Run> = Cmdlet {
+    name: "ConvertFrom-StringData",
+    aliases: &[],
+    synopsis: "Makes a hashtable from lines of the form name = value.",
+    signature: &[
+        Param::new("StringData", Kind::Text, "The lines.").at(0).required().from_pipe(Pipe::Value),
+        Param::new("Delimiter", Kind::Text, "What separates name and value; = by default.").at(1),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "(ConvertFrom-StringData 'Owner = N1').Owner", output: "N1" }],
+    run: Run::Now(read_pairs),
+};
+
+fn read_pairs(run: &mut Invocation<'_>) -> Done {
+    let invalid = |message| ErrorRecord::mistake(Category::InvalidOperation, "InvalidOperation", message);
+    let (text, delimiter) = (run.word("StringData"), super::delimiter(run, '=')?);
+    run.meter().text(text.len())?;
+    let mut map = Map::new();
+    for line in text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')) {
+        run.charge(1)?;
+        let pair = line.split_once(delimiter).filter(|(name, _)| !name.is_empty());
+        let (name, value) =
+            pair.ok_or_else(|| invalid(format!("Data line '{line}' is not in 'name=value' format.")))?;
+        let name = Value::from(name.trim());
+        if map.get(&name).is_some() {
+            return Err(invalid(format!("Data item '{name}' in line '{line}' is already defined.")));
+        }
+        let value = unescaped(value.trim()).ok_or_else(|| {
+            invalid(format!("Unrecognized escape sequence in line '{line}'."))
+                .hint("Write a backslash twice.")
+        })?;
+        map.set(name, value.into());
+    }
+    run.emit(map);
+    Ok(())
+}
+
+fn unescaped(text: &str) -> Option<String> {
+    let (mut plain, mut chars) = (String::new(), text.chars());
+    while let Some(c) = chars.next() {
+        plain.push(if c != '\\' {
+            c
+        } else {
+            match chars.next()? {
+                'n' => '\n',
+                'r' => '\r',
+                't' => '\t',
+                c if c.is_alphanumeric() => return None,
+                c => c,
+            }
+        });
+    }
+    Some(plain)
+}

@@ -1,0 +1,186 @@
+//! Paths and the current folder.
+
+use super::find::is_folder;
+use super::find::{each_entry, matching, mounted_item};
+use super::{Done, PASS_THRU, PATH, TEXTS};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::files::path;
+use crate::value::{Object, same_name};
+
+pub(super) const TEST_PATH: Cmdlet<Run> = Cmdlet {
+    name: "Test-Path",
+    aliases: &[],
+    synopsis: "Tells whether a file or a folder exists.",
+    signature: &[
+        PATH,
+        Param::new("PathType", Kind::Choice(&["Any", "Container", "Leaf"]), "Only a folder, or only a file.")
+            .alias(&["Type"]),
+        Param::new("IsValid", Kind::Switch, "Only checks how the path is written."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Test-Path C:\\Temp", output: "True" }],
+    run: Run::Now(test),
+};
+
+fn test(run: &mut Invocation<'_>) -> Done {
+    run.value("Path").ok_or_else(|| super::missing("Path"))?;
+    let kind = run.word("PathType");
+    let fits = |is_folder| !same_name(&kind, if is_folder { "Leaf" } else { "Container" });
+    for given in run.texts("Path") {
+        run.charge(1 + given.len() / 16)?;
+        let full = run.files().full(&given);
+        let answer = match path::split_drive(&given) {
+            _ if given.trim().is_empty() => false,
+            (_, rest) if run.flag("IsValid") => !rest.contains(['<', '>', '|', '"', ':']),
+            (Some(prefix), name) if same_name(prefix, "variable") => {
+                !run.variable(name.trim_start_matches(path::SEPARATORS)).is_null()
+            }
+            _ => match (mounted_item(run, &full), run.mounted(&full)) {
+                (Some(found), _) => fits(is_folder(&found)),
+                (None, Some(entries)) => entries.is_ok() && fits(true),
+                (None, None) => matching(run, &full)?.iter().any(|entry| fits(entry.is_folder())),
+            },
+        };
+        run.emit(answer);
+    }
+    Ok(())
+}
+
+pub(super) const JOIN_PATH: Cmdlet<Run> = Cmdlet {
+    name: "Join-Path",
+    aliases: &[],
+    synopsis: "Joins the parts of a path with backslashes.",
+    signature: &[
+        PATH.required(),
+        Param::new("ChildPath", Kind::Text, "What is added.").at(1).required(),
+        Param::new("AdditionalChildPath", TEXTS, "Further parts.").at(2).rest(),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Join-Path C:\\Temp a.txt", output: "C:\\Temp\\a.txt" }],
+    run: Run::Now(join),
+};
+
+fn join(run: &mut Invocation<'_>) -> Done {
+    let parts = [run.texts("ChildPath"), run.texts("AdditionalChildPath")].concat();
+    for mut joined in run.texts("Path") {
+        for part in &parts {
+            run.meter().text(joined.len() + part.len() + 16)?;
+            joined = path::join(&joined, part);
+        }
+        run.emit(joined);
+    }
+    Ok(())
+}
+
+pub(super) const SPLIT_PATH: Cmdlet<Run> = Cmdlet {
+    name: "Split-Path",
+    aliases: &[],
+    synopsis: "Gives a part of a path; by default its folder.",
+    signature: &[
+        PATH.required(),
+        Param::new("Parent", Kind::Switch, "The folder."),
+        Param::new("Leaf", Kind::Switch, "The last name."),
+        Param::new("LeafBase", Kind::Switch, "The last name without its extension."),
+        Param::new("Extension", Kind::Switch, "The extension."),
+        Param::new("Qualifier", Kind::Switch, "The drive."),
+        Param::new("NoQualifier", Kind::Switch, "All but the drive."),
+        Param::new("IsAbsolute", Kind::Switch, "Whether it starts with a drive."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Split-Path C:\\Temp\\a.txt -Leaf", output: "a.txt" }],
+    run: Run::Now(split),
+};
+
+fn split(run: &mut Invocation<'_>) -> Done {
+    for given in run.texts("Path") {
+        run.meter().text(given.len())?;
+        let ((folder, leaf), (prefix, rest)) = (path::split(&given), path::split_drive(&given));
+        let (base, extension) = path::split_extension(leaf);
+        let qualifier = &given[..given.len() - rest.len()];
+        let parts = [
+            ("Leaf", leaf),
+            ("LeafBase", base),
+            ("Extension", extension),
+            ("Qualifier", qualifier),
+            ("NoQualifier", rest),
+        ];
+        match parts.into_iter().find(|(name, _)| run.flag(name)) {
+            Some((_, part)) => run.emit(part),
+            None if run.flag("IsAbsolute") => run.emit(prefix.is_some()),
+            None => run.emit(folder.replace('/', "\\")),
+        }
+    }
+    Ok(())
+}
+
+pub(super) const RESOLVE_PATH: Cmdlet<Run> = Cmdlet {
+    name: "Resolve-Path",
+    aliases: &["rvpa"],
+    synopsis: "Gives the full paths of what exists under a path or pattern.",
+    signature: &[PATH.required()],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "(Resolve-Path C:\\Te*).Path", output: "C:\\Temp" }],
+    run: Run::Now(|run| {
+        each_entry(run, |run, entry| {
+            run.emit(path_info(&entry.path));
+            Ok(())
+        })
+    }),
+};
+
+pub(super) const GET_LOCATION: Cmdlet<Run> = Cmdlet {
+    name: "Get-Location",
+    aliases: &["gl", "pwd"],
+    synopsis: "Gives the current folder.",
+    signature: &[],
+    input: Input::None,
+    changes: false,
+    examples: &[Example { script: "(Get-Location).Path", output: "C:\\Users\\Administrator" }],
+    run: Run::Now(|run| {
+        let location = run.files().location();
+        run.emit(path_info(&location));
+        Ok(())
+    }),
+};
+
+pub(super) const SET_LOCATION: Cmdlet<Run> = Cmdlet {
+    name: "Set-Location",
+    aliases: &["sl", "cd", "chdir"],
+    synopsis: "Changes the current folder.",
+    signature: &[
+        Param::new("Path", Kind::Text, "The folder; the home folder by default.")
+            .at(0)
+            .from_pipe(Pipe::Either)
+            .alias(&["LiteralPath"]),
+        PASS_THRU,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "(Set-Location C:\\Temp -PassThru).Path", output: "C:\\Temp" }],
+    run: Run::Now(set_location),
+};
+
+fn set_location(run: &mut Invocation<'_>) -> Done {
+    let given = run.text("Path").unwrap_or(path::HOME).to_string();
+    let mut full = run.files().full(&given);
+    if run.mounted(&full).transpose()?.is_none() {
+        full = match matching(run, &full)?.as_slice() {
+            [only] if only.is_folder() => only.path.to_string(),
+            _ => return Err(run.files().not_found(&full)),
+        };
+    }
+    run.files().set_location(&full);
+    if run.flag("PassThru") {
+        run.emit(path_info(&full));
+    }
+    Ok(())
+}
+
+fn path_info(full: &str) -> Object {
+    Object::new("System.Management.Automation.PathInfo").with("Path", full).shown_as(full)
+}
