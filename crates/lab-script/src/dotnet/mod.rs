@@ -1,0 +1,40 @@
+//! The types of .NET that scripts use, with their casts, properties and methods. Nothing here runs script code.
+
+mod arrays;
+mod basics;
+mod cast;
+mod class;
+mod convert;
+mod enums;
+mod exceptions;
+mod index;
+mod lists;
+pub(crate) mod maps;
+mod math;
+mod member;
+pub(crate) mod numbers;
+mod sets;
+pub(crate) mod text;
+pub(crate) mod time;
+mod types;
+
+pub use class::{Call, Class, Method, Native, computed, method, next_random};
+pub use exceptions::exception;
+pub(crate) use exceptions::{RUNTIME, failure};
+pub use index::{item, set_item};
+pub use member::{
+    call, call_static, computed_property, methods, properties, property, set_property, static_property,
+    statics,
+};
+pub use types::Type;
+
+/// What a method, a cast or an index gives.
+type Outcome<T = crate::Value> = Result<T, crate::ErrorRecord>;
+
+/// Every class, the most used ones first.
+fn classes() -> impl Iterator<Item = &'static Class> {
+    static OTHERS: &[&Class] =
+        &[&math::MATH, &arrays::ARRAY, &convert::CONVERT, &convert::BIT_CONVERTER, &enums::ENUM];
+    let families = [basics::ALL, OTHERS, text::ALL, time::ALL, maps::ALL, lists::ALL, sets::ALL];
+    numbers::ALL.iter().chain(families.into_iter().flatten().copied())
+}

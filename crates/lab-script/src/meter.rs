@@ -1,0 +1,81 @@
+//! Limits that keep any script finite: steps, nesting, sizes.
+
+use crate::error::{Category, ErrorRecord};
+
+/// Steps a script may take unless told otherwise; a statement takes one, and so does each item or 16 bytes of text
+/// that it makes. So the steps limit its memory, too.
+pub const DEFAULT_STEP_LIMIT: u64 = 10_000_000;
+
+/// Longest text a script may build, bytes.
+pub const MAX_TEXT_BYTES: usize = 1 << 20;
+
+/// How deep statements and expressions may run inside each other. The worst script stays below one MiB of stack, the
+/// size a page gives.
+const MAX_DEPTH: u32 = 800;
+
+/// The deepest text takes the parser as much stack as this many levels.
+pub(crate) const PARSER_DEPTH: u32 = MAX_DEPTH / 2;
+
+/// Counts what a script uses up.
+#[derive(Clone, Debug)]
+pub struct Meter {
+    steps_left: u64,
+    limit: u64,
+    depth: u32,
+}
+
+impl Meter {
+    /// A meter for this many steps.
+    pub fn new(limit: u64) -> Meter {
+        Meter { steps_left: limit, limit, depth: 0 }
+    }
+
+    /// What is left.
+    pub fn steps_left(&self) -> u64 {
+        self.steps_left
+    }
+
+    /// What there was at the start.
+    pub fn limit(&self) -> u64 {
+        self.limit
+    }
+
+    /// Uses steps up, or ends the script.
+    pub fn charge(&mut self, steps: u64) -> Result<(), ErrorRecord> {
+        match self.steps_left.checked_sub(steps) {
+            Some(left) => {
+                self.steps_left = left;
+                Ok(())
+            }
+            None => {
+                self.steps_left = 0;
+                let message = format!("The script took more than {} steps and was stopped.", self.limit);
+                Err(ErrorRecord::mistake(Category::LimitsExceeded, "StepLimit", message)
+                    .hint("A loop may never end, or walks over more than it needs."))
+            }
+        }
+    }
+
+    /// Charges for a text of that length and refuses one that is too long.
+    pub fn text(&mut self, bytes: usize) -> Result<(), ErrorRecord> {
+        if bytes > MAX_TEXT_BYTES {
+            let message = format!("A text would grow beyond {MAX_TEXT_BYTES} bytes.");
+            return Err(ErrorRecord::mistake(Category::LimitsExceeded, "TextTooLong", message));
+        }
+        self.charge(bytes as u64 / 16)
+    }
+
+    pub(crate) fn enter(&mut self, weight: u32) -> Result<(), ErrorRecord> {
+        if self.depth + weight > MAX_DEPTH {
+            let message = "The script failed due to call depth overflow.";
+            return Err(ErrorRecord::mistake(Category::LimitsExceeded, "CallDepthOverflow", message)
+                .hint("A function may be calling itself without end."));
+        }
+        self.depth += weight;
+        Ok(())
+    }
+
+    pub(crate) fn leave(&mut self, weight: u32) {
+        self.depth -= weight;
+    }
+}
