@@ -10,7 +10,7 @@ use lab_world::fault::{Struck, StruckKind};
 use lab_world::refusal::GuestRefusal;
 use lab_world::{Refusal, World};
 
-use crate::error::{Category, ErrorRecord};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::suggest::nearest;
 
 /// Names listed in an error before it says "and others".
@@ -20,7 +20,7 @@ const MOST_LISTED: usize = 8;
 pub(crate) fn host(world: &World, given: &str) -> Result<HostId, ErrorRecord> {
     let all = world.hosts.with_guests().iter().map(|(id, host)| (id, host.name.clone()));
     pick("host", given, all, "New-LabHost makes one.").map_err(|error| match vm(world, given) {
-        Ok(vm) => ErrorRecord::from(&Refusal::from(GuestRefusal::NoGuest(world.vms[vm].name.clone()))),
+        Ok(vm) => error_of(&Refusal::from(GuestRefusal::NoGuest(world.vms[vm].name.clone()))),
         Err(_) => error,
     })
 }

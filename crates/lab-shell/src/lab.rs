@@ -8,9 +8,10 @@ use lab_world::Focus;
 use lab_world::state::NetworkRole;
 use lab_world::{Command, Refusal, World, fault, preset::Preset};
 
+use crate::bind::signature::Kind;
 use crate::cmdlet::deed::Before;
 use crate::cmdlet::side::{addressed, seen};
-use crate::error::{Category, ErrorRecord};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::value::number::{to_bool, to_int};
 use crate::value::{Value, same_name};
 use crate::{find, types};
@@ -34,13 +35,24 @@ pub enum Handle {
     At(Focus, Box<Handle>),
 }
 
+impl Handle {
+    /// The live thing that a value stands for.
+    pub(crate) fn of(value: &Value) -> Option<Handle> {
+        if let Value::Object(object) = value { object.borrow().handle().cloned() } else { None }
+    }
+
+    /// The cluster that was asked, and the thing in it.
+    pub(crate) fn parts(&self) -> (Option<Focus>, &Handle) {
+        if let Handle::At(focus, thing) = self { (Some(*focus), thing) } else { (None, self) }
+    }
+}
+
 pub(crate) use crate::cmdlet::open;
 
 /// Kinds of names the console can list while someone types.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Names {
-    /// Cmdlets and aliases: answered by the console itself.
-    Cmdlet,
+    
     /// Machines in the rack.
     Host,
     /// Members of the cluster.
@@ -77,6 +89,14 @@ pub enum Names {
     Feature,
 }
 
+impl Names {
+    /// In the order of their numbers.
+    pub(crate) const ALL: &[Names] = &[Names::Host, Names::Node, Names::Vm, Names::Role, Names::Network, Names::Nic, Names::Switch, Names::Array, Names::Lun, Names::Target, Names::ClusterDisk, Names::Csv, Names::Fault, Names::Struck, Names::Preset, Names::Branch, Names::Feature];
+
+    /// A parameter that takes such a name.
+    pub const fn kind(self) -> Kind { Kind::Name(crate::bind::signature::Names(self as u8)) }
+}
+
 /// Sets a property of a live thing, or says why not. As on Windows every member has stored the value when the next line
 /// is read, unless no time shall pass.
 pub(crate) fn set_property(
@@ -86,17 +106,14 @@ pub(crate) fn set_property(
     value: &Value,
     waits: bool,
 ) -> Result<(), ErrorRecord> {
-    let (asked, thing) = match thing {
-        Handle::At(focus, thing) => (Some(*focus), &**thing),
-        thing => (None, thing),
-    };
+    let (asked, thing) = thing.parts();
     let command = command_for(&seen(session, asked), thing, property, value)?;
     let command = addressed(session.world(), asked, command)?;
     let before = Before::of(&seen(session, asked));
     match session.submit(command.clone()) {
         Ok(()) => (),
         Err(Refusal::AlreadySo) => return Ok(()),
-        Err(refusal) => return Err(ErrorRecord::from(&refusal)),
+        Err(refusal) => return Err(error_of(&refusal)),
     }
     if waits
         && matches!(
@@ -253,11 +270,11 @@ fn truth(property: &str, value: &Value) -> Result<bool, ErrorRecord> {
     to_bool(value).filter(|_| fits).ok_or_else(|| unfit(property, &value.to_string()).hint("Give 0 or 1."))
 }
 
-/// The names of that kind, for completion; those of cmdlets are the console's own.
+/// The names of that kind, for completion.
 pub(crate) fn names(session: &Session, kind: Names) -> Vec<String> {
     let world = session.world();
     let listed: Vec<Name> = match kind {
-        Names::Cmdlet => Vec::new(),
+        
         Names::Host => world.hosts.with_guests().values().map(|host| host.name.clone()).collect(),
         Names::Node => find::node_names(world),
         Names::Vm => world.vms.values().map(|vm| vm.name.clone()).collect(),

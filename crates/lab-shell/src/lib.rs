@@ -1,7 +1,4 @@
-//! A PowerShell-like console: text to statements, statements to values, values to lines.
-//!
-//! The language is a subset of PowerShell; what lies outside is refused by name, with line and column.
-//! A script cannot hang or run out of stack: steps, nesting and sizes are limited.
+//! The lab's console: the cmdlets of Windows and of the lab, run by the interpreter in `lab-script`.
 //!
 //! ```
 //! use lab_session::{Session, Start};
@@ -13,36 +10,22 @@
 //! ```
 
 pub mod absent;
-pub mod bind;
 pub mod cmdlet;
-pub mod complete;
 pub mod error;
-mod eval;
 pub mod file_text;
 mod find;
 pub mod format;
-pub mod help;
-mod json;
+mod host;
 pub mod lab;
-mod lex;
-pub mod meter;
 pub mod mirror;
-mod ops;
-mod pace;
-pub mod parse;
 pub mod scenario;
-mod selector;
 pub mod shell;
-mod suggest;
-pub mod transcript;
 mod types;
-pub mod value;
 
 pub use cmdlet::weak_point;
-pub use error::{Category, Ends, ErrorRecord};
 pub use lab::{Handle, Names};
-pub use lex::Span;
-pub use pace::IsOver;
-pub use shell::{Before, Outcome, Run, Shell};
-pub use transcript::Item;
-pub use value::{Object, TimeSpan, Value, Word};
+pub use lab_script::files::Offer;
+pub use lab_script::{Category, Ends, ErrorRecord, IsOver, Item, Object, Outcome, Run, Span, TimeSpan, Value, Word};
+pub use lab_script::{bind, complete, help, value};
+use lab_script::{ops, suggest};
+pub use shell::{Before, Shell};

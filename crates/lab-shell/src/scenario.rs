@@ -1,7 +1,7 @@
 //! A run as a script that plays it again, to the nanosecond: the start, every command, and the time between them.
 
-use std::rc::Rc;
 
+use lab_script::parse::{ScriptBlock, parse_script, parse_with_plain_quotes};
 use lab_session::link::{Ending, Opened};
 use lab_session::{Entry, Session};
 use lab_view::text;
@@ -9,16 +9,11 @@ use lab_world::Refusal;
 
 use crate::cmdlet::Invocation;
 use crate::error::{Category, ErrorRecord};
-use crate::eval::{Flow, Sink};
-use crate::meter::CALL_WEIGHT;
 use crate::mirror;
-use crate::parse::parse_script;
 use crate::value::Value;
 
-/// The variable by which a script says that only Wait-Lab lets time pass.
-const WAITS: &str = "labwaitpreference";
 /// What an error does that does not end the script.
-pub(crate) const ON_ERROR: &str = "erroractionpreference";
+pub(crate) const ON_ERROR: &str = "ErrorActionPreference";
 
 /// So begins a comment at the head of an exported script, of every version: by it, it is told from one that somebody has written.
 const BEGINNING: &str = "# Only Wait-Lab lets time pass here";
@@ -29,7 +24,7 @@ pub const NO_WAITS: &str = "$LabWaitPreference = 'None'";
 /// The first line of an exported script.
 const HEAD: &str = "# Only Wait-Lab lets time pass here: every command comes at its moment.";
 /// The first line when curly quotes in a name were ordinary characters.
-pub(crate) const HEAD_BEFORE_CURLY_QUOTES: &str =
+const HEAD_BEFORE_CURLY_QUOTES: &str =
     "# Only Wait-Lab lets time pass here, so that every command comes at its moment.";
 
 /// Whether one of the comments before the first command begins so: the page writes another one above.
@@ -112,46 +107,28 @@ fn one_line(line: &str, refusal: &Refusal) -> String {
 impl Invocation<'_> {
     /// Plays a script in place of the present run; if it cannot be played to its end, the present run stays. Of an exported
     /// run, what today's rules refuse is left out and told, and the rest goes on.
-    pub(crate) fn play(&mut self, text: &str) -> Result<(), ErrorRecord> {
+    pub(crate) async fn play_scenario(&mut self, text: &str) -> Result<(), ErrorRecord> {
         let is_exported = has_at_its_head(text, BEGINNING);
-        let script = parse_script(text).map_err(in_scenario)?;
-        self.cx().state.meter.enter(CALL_WEIGHT)?;
+        let script = parse(text).map_err(in_scenario)?;
         let before = self.session().clone();
-        let waits = self.swap_variable(WAITS, None);
-        let on_error = self.swap_variable(ON_ERROR, Some("Stop".into()));
-        let (mut said, mut left_out) = (Vec::new(), Vec::new());
-        let played = script.statements.iter().try_for_each(|statement| {
-            match self.cx().statement(statement, &mut Sink::Collect(&mut said)) {
-                Err(Flow::Error(error)) if is_exported && error.category != Category::LimitsExceeded => {
-                    left_out.push(*error);
-                    Ok(())
-                }
-                other => other,
-            }
-        });
-        self.swap_variable(WAITS, waits);
-        self.swap_variable(ON_ERROR, on_error);
-        self.cx().state.meter.leave(CALL_WEIGHT);
-        match played.or_else(Flow::into_error) {
-            Ok(()) => {
-                left_out.into_iter().for_each(|error| self.warn(format!("Left out: {}", in_scenario(error))));
-                Ok(())
-            }
-            Err(error) => {
-                self.session().replace_with(before);
-                Err(in_scenario(error))
-            }
+        let _preferences = (self.shadow(crate::host::WAITS, Value::Null), self.shadow(ON_ERROR, "Stop".into()));
+        let mut left_out = Vec::new();
+        let mut goes_on = |error: &ErrorRecord| {
+            left_out.push(error.clone());
+            is_exported && error.category != Category::LimitsExceeded
+        };
+        if let Some(error) = self.play(&script, &mut goes_on).await.err().and_then(lab_script::eval::Stop::into_error) {
+            self.session().replace_with(before);
+            return Err(in_scenario(error));
         }
+        left_out.into_iter().for_each(|error| self.warn(format!("Left out: {}", in_scenario(error))));
+        Ok(())
     }
+}
 
-    /// Sets or takes away a variable, and gives back what it was.
-    pub(crate) fn swap_variable(&mut self, name: &str, value: Option<Value>) -> Option<Value> {
-        let variables = &mut self.cx().state.variables;
-        match value {
-            Some(value) => variables.insert(Rc::from(name), value),
-            None => variables.remove(name),
-        }
-    }
+/// Parses a script. Early exports used curly quotes as ordinary characters.
+pub(crate) fn parse(source: &str) -> Result<ScriptBlock, ErrorRecord> {
+    if has_at_its_head(source, HEAD_BEFORE_CURLY_QUOTES) { parse_with_plain_quotes(source) } else { parse_script(source) }
 }
 
 /// Says that the place is one in the scenario.

@@ -3,7 +3,7 @@
 use lab_cluster::Order;
 use lab_session::{Session, Start};
 use lab_shell::bind::signature::{Kind, Param, Pipe};
-use lab_shell::cmdlet::{self, Cmdlet, Input, Invocation};
+use lab_shell::cmdlet::{self, AnyCmdlet, Cmdlet, Input, Invocation, Run};
 use lab_shell::{Category, Ends, ErrorRecord, Handle, Object, Shell};
 use lab_units::{Era, GroupId};
 use lab_world::Command;
@@ -21,7 +21,7 @@ const GET: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: false,
     examples: &[],
-    run: get,
+    run: Run::Now(get),
 };
 
 fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -55,7 +55,7 @@ const MOVE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[],
-    run: move_group,
+    run: Run::Now(move_group),
 };
 
 fn move_group(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -74,7 +74,7 @@ fn move_group(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-const CMDLETS: &[&Cmdlet] = &[&GET, &MOVE];
+const CMDLETS: &[&AnyCmdlet] = &[&GET, &MOVE];
 
 fn check(script: &str, expected: &[&str]) {
     let outcome = Shell::with_cmdlets(CMDLETS).run(script, &mut lab());

@@ -235,7 +235,10 @@ fn bind_by_place(cmdlet: &Cmdlet, bound: &mut Bound, loose: Vec<Raw>) -> Result<
     let mut places = places.into_iter();
     let mut loose = loose.into_iter();
     while let Some(raw) = loose.next() {
-        let Some((_, at)) = places.next() else {
+        // `Invoke-Command { … }` leaves out the names before the block.
+        let is_block = matches!(raw.value, Value::Block(_));
+        let for_block = places.clone().position(|(_, at)| is_block && cmdlet.signature[at].kind == Kind::Block);
+        let Some((_, at)) = places.nth(for_block.unwrap_or(0)) else {
             let message = format!("{} takes no further value such as '{}'.", cmdlet.name, raw.value);
             let error = binding_error("PositionalParameterNotFound", message);
             return Err(error.at(raw.span).hint(format!("Get-Help {} shows what it takes.", cmdlet.name)));

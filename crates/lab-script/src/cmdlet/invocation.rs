@@ -72,8 +72,9 @@ impl<'i> Invocation<'i> {
         }
     }
 
-    pub(crate) async fn run(&mut self) -> Result<(), Stop> {
-        match self.cmdlet.run.start(self).await {
+    /// Ends the run, and passes on what it has said.
+    pub async fn finish(&mut self, result: Result<(), Stop>) -> Result<(), Stop> {
+        match result {
             Err(Stop::Error(error)) => self.errors.push(*error),
             other => other?,
         }

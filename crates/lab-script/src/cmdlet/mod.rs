@@ -86,8 +86,8 @@ impl<R: ?Sized> Cmdlet<R> {
 
 /// What a cmdlet does. A host wraps the invocation to give its own cmdlets more.
 pub trait Body: Sync {
-    /// Starts one run.
-    fn start<'r>(&'r self, run: &'r mut Invocation<'_>) -> Task<'r>;
+    /// Starts one run, which ends with [`Invocation::finish`].
+    fn start<'r>(&'r self, run: Invocation<'r>) -> Task<'r>;
 }
 
 /// The body of a built-in cmdlet.
@@ -99,10 +99,13 @@ pub enum Run {
 }
 
 impl Body for Run {
-    fn start<'r>(&'r self, run: &'r mut Invocation<'_>) -> Task<'r> {
-        match self {
-            Run::Now(body) => Box::pin(std::future::ready(body(run).map_err(Into::into))),
-            Run::Waits(body) => body(run),
-        }
+    fn start<'r>(&'r self, mut run: Invocation<'r>) -> Task<'r> {
+        Box::pin(async move {
+            let result = match self {
+                Run::Now(body) => body(&mut run).map_err(Into::into),
+                Run::Waits(body) => body(&mut run).await,
+            };
+            run.finish(result).await
+        })
     }
 }

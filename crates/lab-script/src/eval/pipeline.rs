@@ -276,7 +276,7 @@ impl Machine {
         };
         let may_come = stage.has_input && phase != Phase::Process;
         check_required(cmdlet, &bound, may_come).map_err(|error| self.weighed(cmdlet, error))?;
-        Invocation::new(self, stage, cmdlet, bound, phase, input).run().await
+        cmdlet.run.start(Invocation::new(self, stage, cmdlet, bound, phase, input)).await
     }
 
     async fn function_phase(

@@ -1,5 +1,7 @@
 //! What a cmdlet does to the lab: give a command, let time pass, stand on a host.
 
+use std::ops::Range;
+
 use lab_cluster::{Order, Phase, Witness};
 use lab_kernel::{Advance, SimDuration, SimTime};
 use lab_session::explore::COPY;
@@ -8,12 +10,9 @@ use lab_session::{Session, Start};
 use lab_units::{HostId, Name};
 use lab_world::{Command, Focus, Refusal, World};
 
-use super::{Invocation, side};
-use crate::error::{Category, ErrorRecord};
+use super::{Invocation, Run, side};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
-use crate::meter::ENTRIES_PER_STEP;
-use crate::pace::Work;
-use crate::parse::ast::ScriptBlock;
 use crate::scenario;
 use crate::value::{Object, Value};
 
@@ -25,13 +24,13 @@ const FEW: u64 = 16;
 const A_COPY_AND_MORE: u64 = 2 * COPY;
 /// Simulated time that costs as much as one step: a script that waits in a loop without an end is stopped after some
 /// years.
-const MILLIS_PER_STEP: u64 = 60_000;
+const MILLIS_PER_STEP: u64 = 60_000 / super::invocation::LAB_STEP;
 const MILLIS_PER_DAY: u64 = 86_400_000;
 /// A regroup is over, or will not succeed, well before (facts: membership §4).
 const REGROUP: SimDuration = SimDuration::from_secs(30);
 
-/// What lets time pass, and answers whether what was waited for is so.
-type Wait<'w, R> = dyn FnMut(&mut R) -> Result<bool, ErrorRecord> + 'w;
+/// A due entry takes a fraction of a step of work; an estimate.
+const ENTRIES_PER_STEP: u64 = 8;
 
 /// How the witness was before a call to the cluster.
 #[derive(Clone, Copy)]
@@ -69,39 +68,46 @@ fn configured(world: &World) -> Option<Witness> {
 impl Invocation<'_> {
     /// Runs the cmdlet. One that changes a cluster waits while its members regroup, before and after, and until every
     /// member has stored the change: as in Windows a call blocks meanwhile instead of failing or promising too much.
-    pub(crate) fn run(&mut self) -> Result<(), ErrorRecord> {
+    pub(super) async fn in_step_with_cluster(&mut self, body: &Run) -> Result<(), ErrorRecord> {
         self.asked = side::asked(self)?;
         let on_cluster = self.cmdlet.changes && self.cmdlet.noun().starts_with("Cluster");
         if !on_cluster {
-            return (self.cmdlet.run)(self);
+            return self.perform(body).await;
         }
-        self.await_regroup()?;
+        self.await_regroup().await?;
         let before = Before::of(self.world());
         let given = self.session().journal().len();
-        (self.cmdlet.run)(self)?;
+        self.perform(body).await?;
         if self.session().journal().len() > given {
             let asked = self.asked;
-            self.wait_until(REGROUP, |session| before.is_stored(&side::seen(session, asked)))?;
+            self.wait_until(REGROUP, |session| before.is_stored(&side::seen(session, asked))).await?;
         }
-        self.await_regroup()
+        self.await_regroup().await
     }
 
-    fn await_regroup(&mut self) -> Result<(), ErrorRecord> {
+    async fn perform(&mut self, body: &Run) -> Result<(), ErrorRecord> {
+        match body {
+            Run::Now(body) => body(self),
+            Run::Waits(body) => body(self).await,
+        }
+    }
+
+    async fn await_regroup(&mut self) -> Result<(), ErrorRecord> {
         let regroups = |world: &World| {
             let mut services = world.cluster_services();
             world.answering().is_none() && services.any(|service| service.phase() == Phase::Regrouping)
         };
         let asked = self.asked;
-        self.wait_until(REGROUP, |session| !regroups(&side::seen(session, asked))).map(drop)
+        self.wait_until(REGROUP, |session| !regroups(&side::seen(session, asked))).await.map(drop)
     }
 
     /// Gives a command to the lab.
     pub fn submit(&mut self, command: Command) -> Result<(), ErrorRecord> {
         self.charge(8)?;
-        let command = side::addressed(self.cx.session.world(), self.asked, command)?;
+        let command = side::addressed(self.lab().session.world(), self.asked, command)?;
         let outcome = self.session().submit(command);
         self.refused |= outcome.is_err();
-        outcome.map_err(|refusal| ErrorRecord::from(&refusal))
+        outcome.map_err(|refusal| error_of(&refusal))
     }
 
     /// Gives a command to the lab unless `-WhatIf` only asks; whether it did.
@@ -114,20 +120,20 @@ impl Invocation<'_> {
 
     /// Whether the lab would take a command now.
     pub fn admit(&self, command: &Command) -> Result<(), ErrorRecord> {
-        self.refusal_of(command)?.map_or(Ok(()), |refusal| Err(ErrorRecord::from(&refusal)))
+        self.refusal_of(command)?.map_or(Ok(()), |refusal| Err(error_of(&refusal)))
     }
 
     /// Why the lab would not take a command now.
     pub fn refusal_of(&self, command: &Command) -> Result<Option<Refusal>, ErrorRecord> {
-        let command = side::addressed(self.cx.session.world(), self.asked, command.clone())?;
-        Ok(self.cx.session.admit(&command).err())
+        let command = side::addressed(self.lab().session.world(), self.asked, command.clone())?;
+        Ok(self.lab().session.admit(&command).err())
     }
 
     /// Lets time pass up to a moment. The time is charged, not what happens in it: so a wait that is too long is refused
     /// before it begins, and not after minutes of work.
-    pub fn advance_to(&mut self, time: SimTime) -> Result<(), ErrorRecord> {
+    pub async fn advance_to(&mut self, time: SimTime) -> Result<(), ErrorRecord> {
         let steps = 1 + time.since(self.session().now()).as_millis() / MILLIS_PER_STEP;
-        let meter = &mut self.cx().state.meter;
+        let meter = self.meter();
         if steps > meter.steps_left() {
             let days = meter.limit() * MILLIS_PER_STEP / MILLIS_PER_DAY;
             let message = format!("One script lets about {days} days pass at most, and this would be more.");
@@ -135,147 +141,91 @@ impl Invocation<'_> {
                 .hint("Wait for a shorter time."));
         }
         meter.charge(steps)?;
-        let mut wait = |run: &mut Self| {
-            while run.advance_some(time)?.0 == Advance::OutOfBudget {}
-            Ok(true)
-        };
-        self.paced(time, &mut wait).map(drop)
-    }
-
-    /// Waits, in slices if somebody runs the statement so.
-    fn paced(&mut self, until: SimTime, wait: &mut Wait<'_, Self>) -> Result<bool, ErrorRecord> {
-        if self.cx().is_waiting() {
-            // A wait inside of a wait is gone through at once.
-            let pace = self.cx().state.pace.take();
-            let answer = wait(self);
-            self.cx().state.pace = pace;
-            return answer;
-        }
-        if let Some(known) = self.cx().enter_wait(until) {
-            return Ok(known);
-        }
-        let answer = wait(self);
-        self.cx().leave_wait(answer.as_ref().ok().copied());
-        answer
+        let whole = self.session().now()..time;
+        while self.advance_some(time, &whole).await.0 == Advance::OutOfBudget {}
+        Ok(())
     }
 
     /// Puts another lab in place of this one.
-    pub(crate) fn start_anew(&mut self, start: Start) -> Result<(), ErrorRecord> {
-        let begin = || Work::Building(Box::new(start.preset.begin(start.seed)));
-        self.put_in_place(&begin, &|run, work| {
-            if let Work::Building(building) = work {
-                run.session().replace_with(Session::of(start, building.finish()));
-            }
-        })
+    pub(crate) async fn start_over(&mut self, start: Start) -> Result<(), ErrorRecord> {
+        self.admit_other_lab()?;
+        let mut building = Box::new(start.preset.begin(start.seed));
+        while !building.go_on(FEW) {
+            self.give_way(building.permille()).await;
+        }
+        self.session().replace_with(Session::of(start, building.finish()));
+        Ok(())
     }
 
     /// Puts the run of a link in place of this one, and warns of what has changed about it since the link was made.
-    pub(crate) fn open(&mut self, recipe: &Recipe) -> Result<(), ErrorRecord> {
-        let begin = || Work::Opening(Box::new(recipe.clone().begin()), None);
-        self.put_in_place(&begin, &|run, work| {
-            if let Work::Opening(_, Some(opened)) = work {
-                scenario::news(&opened).into_iter().for_each(|line| run.warn(line));
-                run.session().replace_with(opened.session);
+    pub(crate) async fn open(&mut self, recipe: &Recipe) -> Result<(), ErrorRecord> {
+        self.admit_other_lab()?;
+        let mut playing = Box::new(recipe.clone().begin());
+        loop {
+            if let Some(opened) = playing.go_on(FEW) {
+                scenario::news(&opened).into_iter().for_each(|line| self.warn(line));
+                self.session().replace_with(opened.session);
+                return Ok(());
             }
-        })
+            self.give_way(playing.share().1).await;
+        }
     }
 
-    fn put_in_place(
-        &mut self,
-        begin: &dyn Fn() -> Work,
-        finish: &dyn Fn(&mut Self, Work),
-    ) -> Result<(), ErrorRecord> {
+    fn admit_other_lab(&mut self) -> Result<(), ErrorRecord> {
         if self.session().is_frozen() {
-            let refusal =
-                ErrorRecord::refusal(Category::InvalidOperation, "InLesson", "A lesson keeps its own lab.");
+            let refusal = ErrorRecord::refusal(Category::InvalidOperation, "InLesson", "A lesson keeps its own lab.");
             return Err(refusal.hint("Open Free lab from the front page to start another one."));
         }
-        let now = self.session().now();
-        let mut build = |run: &mut Self| {
-            let mut work = run.cx().take_work().unwrap_or_else(begin);
-            while !work.go_on(FEW) {
-                if run.cx().is_slice_over() {
-                    return Err(run.cx().break_off(Some(work)));
-                }
-            }
-            finish(run, work);
-            Ok(true)
-        };
-        self.paced(now, &mut build).map(drop)
+        Ok(())
     }
 
-    /// Works on copies of the lab, and gives back what `tell` makes of that when it is done. What happens in the copies
-    /// is charged.
-    pub(crate) fn try_out(
-        &mut self,
-        begin: &dyn Fn(&Session) -> Result<Work, ErrorRecord>,
-        tell: &dyn Fn(&World, &Work) -> Vec<Object>,
-    ) -> Result<Vec<Object>, ErrorRecord> {
-        let now = self.session().now();
-        let mut found = None;
-        let mut search = |run: &mut Self| {
-            let begun = run.cx().take_work();
-            let mut work = begun.map_or_else(|| begin(run.session()), Ok)?;
-            while !work.go_on(A_COPY_AND_MORE) {
-                run.charge((A_COPY_AND_MORE / ENTRIES_PER_STEP) as usize)?;
-                if run.cx().is_slice_over() {
-                    return Err(run.cx().break_off(Some(work)));
-                }
-            }
-            found = Some(tell(run.world(), &work));
-            Ok(true)
-        };
-        self.paced(now, &mut search)?;
-        Ok(self.cx().found(found))
+    /// Works on copies of the lab. `work` takes a budget, and says how far it has come in thousandths until it is done.
+    pub(crate) async fn try_out(&mut self, work: &mut dyn FnMut(u64) -> Option<u32>) -> Result<(), ErrorRecord> {
+        while let Some(permille) = work(A_COPY_AND_MORE) {
+            self.charge((A_COPY_AND_MORE / ENTRIES_PER_STEP) as usize)?;
+            self.give_way(permille).await;
+        }
+        Ok(())
     }
 
     /// Lets time pass until `done` says so, instant by instant, and answers true; or for `limit`, and answers false.
-    /// What happens on the way is charged. With `$LabWaitPreference = 'None'` no time passes.
-    pub fn wait_until(
-        &mut self,
-        limit: SimDuration,
-        mut done: impl FnMut(&Session) -> bool,
-    ) -> Result<bool, ErrorRecord> {
-        let limit = if self.waits() { limit } else { SimDuration::ZERO };
-        let deadline = self.session().now() + limit;
-        self.wait_until_moment(deadline, |run| Ok(done(run.session())))
+    /// With `$LabWaitPreference = 'None'` no time passes.
+    pub async fn wait_until(&mut self, limit: SimDuration, mut done: impl FnMut(&Session) -> bool) -> Result<bool, ErrorRecord> {
+        let now = self.session().now();
+        let whole = now..if self.waits() { now + limit } else { now };
+        while !done(self.session()) {
+            if !self.next_instant(&whole).await? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
     }
 
-    /// Like [`Self::wait_until`], up to a moment, whatever the preference is, and `done` may use the console.
-    pub fn wait_until_moment(
-        &mut self,
-        deadline: SimTime,
-        mut done: impl FnMut(&mut Self) -> Result<bool, ErrorRecord>,
-    ) -> Result<bool, ErrorRecord> {
-        let mut wait = |run: &mut Self| {
-            while !done(run)? {
-                if run.session().now() >= deadline {
-                    return Ok(false);
-                }
-                let next = run.session().next_event_time().map_or(deadline, |next| next.min(deadline));
-                let (_, handled) = run.advance_some(next)?;
-                run.cx().state.meter.charge(1 + handled / ENTRIES_PER_STEP).map_err(|error| {
-                    error.hint("The condition is checked after every step. Let time pass with Wait-Lab first, then wait for the condition.")
-                })?;
-            }
-            Ok(true)
-        };
-        self.paced(deadline, &mut wait)
+    /// Goes to the next instant of a wait at which something happens, and charges that; false if the wait is over.
+    pub(crate) async fn next_instant(&mut self, whole: &Range<SimTime>) -> Result<bool, ErrorRecord> {
+        if self.session().now() >= whole.end {
+            return Ok(false);
+        }
+        let next = self.session().next_event_time().map_or(whole.end, |next| next.min(whole.end));
+        let (_, handled) = self.advance_some(next, whole).await;
+        let hint = "The condition is checked after every step. Let time pass with Wait-Lab first, then wait for the condition.";
+        self.charge(1 + (handled / ENTRIES_PER_STEP) as usize).map(|()| true).map_err(|error| error.hint(hint))
     }
 
     /// Lets time pass until much has happened; how far that is, and how many due entries were handled.
-    fn advance_some(&mut self, time: SimTime) -> Result<(Advance, u64), ErrorRecord> {
-        let cx = self.cx();
-        let before = cx.session.steps();
-        let slice = if cx.state.pace.is_some() { FEW } else { SLICE };
+    async fn advance_some(&mut self, time: SimTime, whole: &Range<SimTime>) -> (Advance, u64) {
+        let before = self.session().steps();
+        let slice = if self.is_sliced() { FEW } else { SLICE };
         loop {
-            let reached = cx.session.advance_to(time, slice);
-            let handled = cx.session.steps() - before;
-            if handled > 0 && cx.is_slice_over() {
-                return Err(cx.break_off(None));
+            let reached = self.session().advance_to(time, slice);
+            let handled = self.session().steps().saturating_sub(before);
+            if handled > 0 {
+                let share = |time: SimTime| time.max(whole.start).since(whole.start).as_millis();
+                let permille = share(self.session().now()) * 1_000 / share(whole.end).max(1);
+                self.give_way(permille.min(1_000) as u32).await;
             }
             if reached == Advance::Reached || handled >= SLICE {
-                return Ok((reached, handled));
+                return (reached, handled);
             }
         }
     }
@@ -283,33 +233,18 @@ impl Invocation<'_> {
     /// Whether cmdlets that wait on Windows let time pass; a script that says itself when time passes sets
     /// `$LabWaitPreference = 'None'`.
     pub fn waits(&self) -> bool {
-        self.state().waits()
+        crate::host::waits(&self.variable(crate::host::WAITS))
     }
 
     /// The host the console stands on, if it stands on one.
     pub fn entered(&self) -> Option<HostId> {
-        let name = self.state().entered.as_ref()?;
-        find::host(self.world(), name.as_str()).ok()
+        self.lab().entered_host()
     }
 
     /// Puts the console on a host, or back on the management station.
     pub fn enter(&mut self, host: Option<HostId>) {
         let name: Option<Name> = host.map(|host| self.world().host_name(host));
-        self.cx().state.entered = name;
-    }
-
-    /// Runs a script block as if the console stood on a host.
-    pub fn call_on(
-        &mut self,
-        host: HostId,
-        block: &ScriptBlock,
-        item: Value,
-    ) -> Result<Vec<Value>, ErrorRecord> {
-        let before = self.cx().state.entered.clone();
-        self.enter(Some(host));
-        let result = self.call(block, item);
-        self.cx().state.entered = before;
-        result
+        self.outside_mut::<crate::host::Lab>().entered = name;
     }
 
     /// The hosts that a cmdlet acts on: those of the parameter, else the one the console stands on.
@@ -326,9 +261,9 @@ impl Invocation<'_> {
     }
 
     /// Gives an order, and waits until every member has stored it, so that the next order can build on it.
-    pub(crate) fn arrange(&mut self, target: &str, order: Order) -> Result<bool, ErrorRecord> {
+    pub(crate) async fn arrange(&mut self, target: &str, order: Order) -> Result<bool, ErrorRecord> {
         let (given, asked) = (self.carry_out(target, Command::Cluster(order))?, self.asked);
-        self.wait_until(REGROUP, |session| side::seen(session, asked).is_stored_everywhere())?;
+        self.wait_until(REGROUP, |session| side::seen(session, asked).is_stored_everywhere()).await?;
         Ok(given)
     }
 }

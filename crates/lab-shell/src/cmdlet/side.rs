@@ -9,7 +9,7 @@ use lab_world::{Command, Focus, Refusal, World};
 
 use super::Invocation;
 use crate::bind::signature::{Param, Pipe};
-use crate::error::{Category, ErrorRecord};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Handle;
 
@@ -31,7 +31,7 @@ pub(super) fn asked(run: &Invocation<'_>) -> Result<Option<Focus>, ErrorRecord> 
     }
     let Some(given) = given(run) else {
         return Ok(match run.handle() {
-            Some(Handle::At(focus, _)) => Some(*focus),
+            Some(Handle::At(focus, _)) => Some(focus),
             Some(_) => None,
             None => focus_on(run.entered().and_then(|host| world.cluster_of(host))),
         });
@@ -39,7 +39,7 @@ pub(super) fn asked(run: &Invocation<'_>) -> Result<Option<Focus>, ErrorRecord> 
     if let Some(cluster) = world.find_cluster(&|cluster| cluster.name.is(given)) {
         // The cmdlets that mend the name have to reach a second cluster, too.
         if !matches!(run.cmdlet.name, "Start-ClusterResource" | "Repair-ClusterNameAccount") && run.waits() {
-            world.admit_by_name(cluster).map_err(|refusal| ErrorRecord::from(&refusal))?;
+            world.admit_by_name(cluster).map_err(|refusal| error_of(&refusal))?;
         }
         return Ok(focus_on(Some(cluster)));
     }
@@ -71,7 +71,7 @@ fn through_node(world: &World, host: HostId) -> Result<Option<Focus>, ErrorRecor
     let Some(first) = world.answering().and_then(|first| world.hosts[first].service()) else {
         return Ok(focus_on(Some(cluster)));
     };
-    world.told_by(host).answering().ok_or_else(|| ErrorRecord::from(&Refusal::ClusterNotAnswering))?;
+    world.told_by(host).answering().ok_or_else(|| error_of(&Refusal::ClusterNotAnswering))?;
     let is_with_first = world.node_of(host).is_some_and(|node| first.members().contains(node));
     Ok(if is_with_first { focus_on(Some(cluster)) } else { Some(Focus { cluster, host: Some(host) }) })
 }

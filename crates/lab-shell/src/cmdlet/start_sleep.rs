@@ -2,7 +2,7 @@
 
 use lab_kernel::SimDuration;
 
-use super::{Cmdlet, Example, Input, Invocation};
+use super::{Cmdlet, Run, Example, Input, Invocation};
 use crate::bind::signature::{Kind, Param};
 use crate::error::{Category, ErrorRecord};
 
@@ -24,10 +24,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nStart-Sleep -Seconds 30\nStop-LabHost HV1 -TurnOff\n(Get-LabEvent -About HV1)[-1].Time",
         output: "00:00:30",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let amount = |name| run.int(name).and_then(|amount| u64::try_from(amount).ok());
     let span = match (amount("Seconds"), amount("Milliseconds")) {
         (Some(seconds), None) => SimDuration::from_secs(seconds),
@@ -42,5 +42,5 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Ok(());
     }
     let until = run.session().now() + span;
-    run.advance_to(until)
+    run.advance_to(until).await
 }

@@ -2,6 +2,7 @@
 
 use std::fmt::{Display, Write as _};
 
+pub(crate) use lab_script::help::quoted;
 use lab_units::{BitsPerSec, Bytes, HostId, Name};
 use lab_world::World;
 
@@ -89,16 +90,6 @@ pub(crate) fn word(name: &str) -> String {
     let plain = name.starts_with(|c: char| c.is_ascii_alphabetic())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_');
     if plain { name.to_string() } else { quoted(name) }
-}
-
-/// A name in quotes. Whatever PowerShell reads as a single quote stands there twice.
-pub(crate) fn quoted(name: &str) -> String {
-    let mut quoted = String::from("'");
-    for c in name.chars() {
-        let twice = matches!(c, '\'' | '\u{2018}'..='\u{201b}');
-        quoted.extend(std::iter::repeat_n(c, if twice { 2 } else { 1 }));
-    }
-    quoted + "'"
 }
 
 /// Names in quotes with commas between; one stands alone.

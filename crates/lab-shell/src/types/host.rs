@@ -1,10 +1,10 @@
 //! What the cmdlets of one host yield: Hyper-V, disks, the initiator, network adapters (facts: powershell §1).
 
-use super::{Column, Show, Type, list, plain, same, size, table, titled};
+use super::{Column, View, list, plain, same, size, table, titled};
 
 const UNREAD: &str = "Nothing in the lab reads or writes it.";
 
-pub(super) const ALL: &[Type] = &[
+pub(super) const ALL: &[View] = &[
     table(
         "VMNetworkAdapter",
         "a network adapter of a VM",
@@ -26,7 +26,7 @@ pub(super) const ALL: &[Type] = &[
         &[
             same("Name"),
             same("LogicalProcessorCount"),
-            Column { title: "MemoryCapacity(M)", property: "MemoryCapacity", show: Show::Megabytes },
+            titled("MemoryCapacity(M)", "MemoryCapacity").shown(super::megabytes),
             same("VirtualMachinePath"),
         ],
     )
@@ -44,7 +44,7 @@ pub(super) const ALL: &[Type] = &[
             same("Name"),
             same("State"),
             titled("CPUUsage(%)", "CPUUsage"),
-            Column { title: "MemoryAssigned(M)", property: "MemoryAssigned", show: Show::Megabytes },
+            titled("MemoryAssigned(M)", "MemoryAssigned").shown(super::megabytes),
             same("Uptime"),
             same("Status"),
             same("Version"),
@@ -150,9 +150,9 @@ pub(super) const ALL: &[Type] = &[
         &[
             same("VMName"),
             same("DynamicMemoryEnabled"),
-            Column { title: "Minimum(M)", property: "Minimum", show: Show::Megabytes },
-            Column { title: "Startup(M)", property: "Startup", show: Show::Megabytes },
-            Column { title: "Maximum(M)", property: "Maximum", show: Show::Megabytes },
+            titled("Minimum(M)", "Minimum").shown(super::megabytes),
+            titled("Startup(M)", "Startup").shown(super::megabytes),
+            titled("Maximum(M)", "Maximum").shown(super::megabytes),
         ],
     ),
 ];

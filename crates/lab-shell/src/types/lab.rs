@@ -1,8 +1,8 @@
 //! What the Lab verbs yield.
 
-use super::{Type, plain, same, size, table};
+use super::{View, plain, same, size, table};
 
-pub(super) const ALL: &[Type] = &[
+pub(super) const ALL: &[View] = &[
     table("LabArray", "an array", &[same("Name"), same("Kind"), size("Pool", "Pool"), same("Network")]),
     table("LabBranch", "a branch", &[same("Name"), same("Current"), same("Commands"), same("Horizon")]),
     table("LabCause", "a cause", &[same("Time"), same("Computer"), same("Message"), same("Rule")]),
@@ -152,5 +152,5 @@ pub(super) const ALL: &[Type] = &[
     plain("LabVMDiskLoad", "the disk load of a virtual machine"),
     plain("LabWitnessShare", "the share of a witness"),
     plain("LabZone", "a zone"),
-    Type::new("LabPlacement", "a node in a choice", super::Shape::Wide, &[]),
+    View::new("LabPlacement", "a node in a choice", super::Shape::Wide, &[]),
 ];

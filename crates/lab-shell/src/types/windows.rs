@@ -1,13 +1,13 @@
 //! What the cmdlets of a cluster yield (facts: powershell §1, §2).
 
-use super::{Column, Show, Type, list, plain, same, size, table, titled};
+use super::{Column, View, list, plain, same, size, table, titled};
 
-const STATE: Column = Column { title: "State", property: "State", show: Show::State };
+const STATE: Column = titled("State", "State").shown(super::state);
 
 /// Why several things have no description and no monitor.
 const UNREAD: &str = "Nothing in the lab reads or writes it.";
 
-pub(super) const ALL: &[Type] = &[
+pub(super) const ALL: &[View] = &[
     table(
         "ClusterAffinityRule",
         "an affinity rule",

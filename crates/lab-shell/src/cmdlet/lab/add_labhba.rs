@@ -5,7 +5,7 @@ use lab_world::Command;
 use lab_world::command::HbaSpec;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -17,12 +17,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Plugs a host bus adapter into a host and a fabric. Disable-LabNic pulls its cable.",
     signature: &[
-        Param::new("Host", Kind::List(&Kind::Name(Names::Host)), "In which hosts.")
+        Param::new("Host", Kind::List(&Names::Host.kind()), "In which hosts.")
             .at(0)
             .required()
             .alias(&["ComputerName"])
             .from_pipe(Pipe::Either),
-        Param::new("Fabric", Kind::Name(Names::Network), "On which fabric.").at(1).required(),
+        Param::new("Fabric", Names::Network.kind(), "On which fabric.").at(1).required(),
         Param::new("Name", Kind::Text, "Its name; that of the fabric by default."),
         Param::new("Wwpn", Kind::Text, "Its world-wide port name; one is made up by default."),
         Param::new("Npiv", Kind::Switch, "The adapter gives VMs their own ports (NPIV)."),
@@ -33,7 +33,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nNew-LabFabric FabricA | Out-Null\nAdd-LabHba HV1 -Fabric FabricA -Name HBA1",
         output: "Host   : HV1\nName   : HBA1\nFabric : FabricA\nWwpn   : 21:00:00:24:ff:00:00:00\nNpiv   : False",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

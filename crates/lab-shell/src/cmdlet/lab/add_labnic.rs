@@ -6,7 +6,7 @@ use lab_world::command::NicSpec;
 
 use super::on_unless_off;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -18,12 +18,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Plugs a network adapter into a host and a network.",
     signature: &[
-        Param::new("Host", Kind::List(&Kind::Name(Names::Host)), "In which hosts.")
+        Param::new("Host", Kind::List(&Names::Host.kind()), "In which hosts.")
             .at(0)
             .required()
             .alias(&["ComputerName"])
             .from_pipe(Pipe::Either),
-        Param::new("Network", Kind::Name(Names::Network), "On which network.").at(1).required(),
+        Param::new("Network", Names::Network.kind(), "On which network.").at(1).required(),
         Param::new("Name", Kind::Text, "Its name in Windows; the network's by default."),
         Param::new(
             "IPAddress",
@@ -39,7 +39,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nNew-LabNetwork Public -Subnet 10.0.1.0/24 | Out-Null\nAdd-LabNic HV1 -Network Public",
         output: "Host Name   Network IPAddress\n---- ----   ------- ---------\nHV1  Public Public  10.0.1.11",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

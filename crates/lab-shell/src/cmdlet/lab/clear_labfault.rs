@@ -5,8 +5,8 @@ use lab_world::{Command, Refusal};
 
 use super::invoke_labfault::named;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 
@@ -16,10 +16,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Clears failures, including those planned for a migration. Without a name it clears all.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Fault), "Which failure.").at(0),
+        Param::new("Name", Names::Fault.kind(), "Which failure.").at(0),
         Param::new(
             "Target",
-            Kind::List(&Kind::Name(Names::Struck)),
+            Kind::List(&Names::Struck.kind()),
             "The target of the failure; all by default.",
         )
         .at(1),
@@ -30,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nInvoke-LabFault StoragePathLost -Target HV1\nClear-LabFault StoragePathLost\nClear-LabFault StoragePathLost -Target HV1",
         output: "ERROR: This failure is not active.\n  List what is active with Get-LabFault.\n  line 4, column 1: InvalidOperation, FaultNotActive",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -54,7 +54,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
     };
     if faults.is_empty() {
-        return Err(ErrorRecord::from(&Refusal::FaultNotActive));
+        return Err(error_of(&Refusal::FaultNotActive));
     }
     for fault in faults {
         let target = lab_view::record::struck(run.world(), fault.struck);

@@ -7,7 +7,7 @@ use lab_world::cloud::CloudCommand;
 
 use super::cloud_setup::name;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -25,7 +25,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     signature: &[
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
         Param::new("Offering", Kind::Text, "Its compute offering.").required(),
-        Param::new("HostName", Kind::Name(Names::Host), "Its host; by default the server chooses."),
+        Param::new("HostName", Names::Host.kind(), "Its host; by default the server chooses."),
     ],
     input: Input::None,
     changes: true,
@@ -33,7 +33,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nNew-LabCloudInstance WEB1 -Offering 'HA Offering'\n(Get-ClusterGroup i-4-7-VM).Priority",
         output: "2000",
     }],
-    run: deploy,
+    run: Run::Waits(|run| Box::pin(deploy(run))),
 };
 
 /// `Start-LabCloudInstance`.
@@ -48,7 +48,7 @@ pub(super) const START: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nStop-LabCloudInstance VM1\nStart-LabCloudInstance VM1\n(Get-LabCloudInstance VM1).State",
         output: "Running",
     }],
-    run: |run| act(run, Verb::Start),
+    run: Run::Waits(|run| Box::pin(act(run, Verb::Start))),
 };
 
 /// `Stop-LabCloudInstance`.
@@ -66,7 +66,7 @@ pub(super) const STOP: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nStop-LabCloudInstance VM1\n(Get-LabCloudInstance VM1).State",
         output: "Stopped",
     }],
-    run: |run| act(run, if run.flag("Forced") { Verb::ForceStop } else { Verb::Stop }),
+    run: Run::Waits(|run| Box::pin(act(run, if run.flag("Forced") { Verb::ForceStop } else { Verb::Stop }))),
 };
 
 /// `Move-LabCloudInstance`.
@@ -76,7 +76,7 @@ pub(super) const MOVE: Cmdlet = Cmdlet {
     synopsis: "Moves an instance live to another host of its cluster.",
     signature: &[
         INSTANCE,
-        Param::new("HostName", Kind::Name(Names::Host), "The destination.").at(1).required(),
+        Param::new("HostName", Names::Host.kind(), "The destination.").at(1).required(),
     ],
     input: Input::Each,
     changes: true,
@@ -84,7 +84,7 @@ pub(super) const MOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nMove-LabCloudInstance VM1 HV17\n(Get-LabCloudInstance VM1).HostName",
         output: "HV17",
     }],
-    run: |run| act(run, Verb::Migrate(find::host(run.world(), &run.word("HostName"))?)),
+    run: Run::Waits(|run| Box::pin(async move { act(run, Verb::Migrate(find::host(run.world(), &run.word("HostName"))?)).await })),
 };
 
 /// `Move-LabCloudVolume`.
@@ -99,7 +99,7 @@ pub(super) const VOLUME: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nAdd-LabCloudPrimaryStorage PS2 -Protocol SMB -Path '\\\\FS1\\Primary' -ClusterName CI1\nMove-LabCloudVolume VM1 PS2\n(Get-LabCloudInstance VM1).Storage",
         output: "PS2",
     }],
-    run: |run| act(run, Verb::MigrateVolume(name(run, "Storage"))),
+    run: Run::Waits(|run| Box::pin(act(run, Verb::MigrateVolume(name(run, "Storage"))))),
 };
 
 /// `Remove-LabCloudInstance`.
@@ -114,25 +114,25 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nRemove-LabCloudInstance VM1\n(Get-LabCloudInstance VM1).State",
         output: "Destroyed",
     }],
-    run: |run| act(run, Verb::Destroy),
+    run: Run::Waits(|run| Box::pin(act(run, Verb::Destroy))),
 };
 
-fn deploy(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn deploy(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let host = run.text("HostName").map(|host| find::host(run.world(), host)).transpose()?;
-    job(run, Call::Deploy(name(run, "Name"), name(run, "Offering"), host))
+    job(run, Call::Deploy(name(run, "Name"), name(run, "Offering"), host)).await
 }
 
-fn act(run: &mut Invocation<'_>, verb: Verb) -> Result<(), ErrorRecord> {
-    job(run, Call::Instance(name(run, "Name"), verb))
+async fn act(run: &mut Invocation<'_>, verb: Verb) -> Result<(), ErrorRecord> {
+    job(run, Call::Instance(name(run, "Name"), verb)).await
 }
 
 /// Waits for the end of the job, as CloudMonkey does.
-fn job(run: &mut Invocation<'_>, call: Call) -> Result<(), ErrorRecord> {
+async fn job(run: &mut Invocation<'_>, call: Call) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     let is_given = run.carry_out(&name, Command::Cloud(CloudCommand::Call(call)))?;
     let at = run.world().cloud.as_ref().and_then(|cloud| cloud.server.find(&name));
     let Some(at) = at.filter(|_| is_given && run.waits()) else { return Ok(()) };
-    run.wait_until(LIMIT, |lab| lab.world().cloud.iter().all(|cloud| !cloud.server.instance(at).is_busy()))?;
+    run.wait_until(LIMIT, |lab| lab.world().cloud.iter().all(|cloud| !cloud.server.instance(at).is_busy())).await?;
     let session = &*run.session();
     let failure = lab_view::cloud::failure(session.world(), session.log(), at);
     failure.map_or(Ok(()), |why| {

@@ -9,8 +9,8 @@ use lab_world::{Refusal, World};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::value::Object;
 
 /// `Get-LabCloud`.
@@ -25,7 +25,7 @@ pub(super) const CLOUD: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\n(Get-LabCloud).Version",
         output: "Clustering",
     }],
-    run: cloud,
+    run: Run::Now(cloud),
 };
 
 /// `Get-LabCloudHost`.
@@ -40,7 +40,7 @@ pub(super) const HOSTS: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudHost",
         output: "Name Id State ClusterName\n---- -- ----- -----------\nHV13  1 Up    CI1\nHV17  2 Up    CI1",
     }],
-    run: hosts,
+    run: Run::Now(hosts),
 };
 
 /// `Get-LabCloudInstance`.
@@ -55,7 +55,7 @@ pub(super) const INSTANCES: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudInstance",
         output: "Name  InternalName Zone      State   HostName Offering\n----  ------------ ----      -----   -------- --------\nVM1   i-4-3-VM     HVCluster Running HV13     Small\nHAVM1 i-4-5-VM     HVCluster Running HV17     HA Offering\nHAVM2 i-4-6-VM     HVCluster Running HV17     HA Offering",
     }],
-    run: instances,
+    run: Run::Now(instances),
 };
 
 /// `Get-LabCloudSetting`.
@@ -70,7 +70,7 @@ pub(super) const SETTINGS: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nGet-LabCloudSetting ping.interval",
         output: "Name          Value Description\n----          ----- -----------\nping.interval 60    Seconds between two reports of a host.",
     }],
-    run: settings,
+    run: Run::Now(settings),
 };
 
 /// `Get-LabCloudLog`.
@@ -85,7 +85,7 @@ pub(super) const LOG: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nStop-LabHost HV17 -TurnOff\nWait-Lab 1m\n(Get-LabCloudLog)[-1].Message",
         output: "NoRouteToHostException for https://10.102.192.17:8250.",
     }],
-    run: log,
+    run: Run::Now(log),
 };
 
 /// `Compare-LabCloud`.
@@ -100,11 +100,11 @@ pub(super) const COMPARE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nStop-LabHost HV17 -TurnOff\nWait-Lab 30s\nCompare-LabCloud HAVM1",
         output: "Name  Believed        Truth           Agree AgeSeconds\n----  --------        -----           ----- ----------\nHAVM1 Running on HV17 Running on HV13 False         32",
     }],
-    run: compare,
+    run: Run::Now(compare),
 };
 
 fn installed(world: &World) -> Result<&Cloud, ErrorRecord> {
-    world.cloud.as_deref().ok_or_else(|| ErrorRecord::from(&Refusal::from(Denial::NoServer)))
+    world.cloud.as_deref().ok_or_else(|| error_of(&Refusal::from(Denial::NoServer)))
 }
 
 /// The API answers only while the service runs.
@@ -113,7 +113,7 @@ fn server(world: &World) -> Result<&Server, ErrorRecord> {
     cloud
         .is_running
         .then_some(&cloud.server)
-        .ok_or_else(|| ErrorRecord::from(&Refusal::from(Denial::Stopped)))
+        .ok_or_else(|| error_of(&Refusal::from(Denial::Stopped)))
 }
 
 fn list(run: &mut Invocation<'_>, what: &str, all: Vec<(Name, Object)>) -> Result<(), ErrorRecord> {

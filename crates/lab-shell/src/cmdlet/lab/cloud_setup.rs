@@ -6,8 +6,8 @@ use lab_world::cloud::CloudCommand;
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 
@@ -17,7 +17,7 @@ pub(super) const INSTALL: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Installs a CloudStack management server.",
     signature: &[
-        Param::new("Network", Kind::Name(Names::Network), "The network over which it reaches the hosts.")
+        Param::new("Network", Names::Network.kind(), "The network over which it reaches the hosts.")
             .required(),
         Param::new("Version", Kind::Choice(&["4.3", "4.4", "Clustering"]), "Clustering by default."),
     ],
@@ -27,7 +27,7 @@ pub(super) const INSTALL: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -CloudStack None -Seed 1\nInstall-LabCloud -Network Management\n(Get-LabCloud).State",
         output: "Running",
     }],
-    run: install,
+    run: Run::Now(install),
 };
 
 /// `Set-LabCloud`.
@@ -44,7 +44,7 @@ pub(super) const RUN: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nSet-LabCloud Stopped\n(Get-LabCloud).State",
         output: "Stopped",
     }],
-    run: |run| give(run, CloudCommand::Run(run.word("State") == "Running")),
+    run: Run::Now(|run| give(run, CloudCommand::Run(run.word("State") == "Running"))),
 };
 
 /// `Install-LabCloudAgent`.
@@ -52,14 +52,14 @@ pub(super) const AGENT: Cmdlet = Cmdlet {
     name: "Install-LabCloudAgent",
     aliases: &[],
     synopsis: "Installs the CloudStack agent on hosts.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Name(Names::Host)), "The hosts.").at(0).required()],
+    signature: &[Param::new("Name", Kind::List(&Names::Host.kind()), "The hosts.").at(0).required()],
     input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cloud -CloudStack None -Seed 1\nInstall-LabCloud -Network Management\nInstall-LabCloudAgent HV13\n(Get-LabEvent)[-1].Message",
         output: "The agent on HV13 started.",
     }],
-    run: |run| on_hosts(run, |_, host| CloudCommand::InstallAgent(host)),
+    run: Run::Now(|run| on_hosts(run, |_, host| CloudCommand::InstallAgent(host))),
 };
 
 /// `Set-LabCloudAgent`.
@@ -68,7 +68,7 @@ pub(super) const HANG: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Makes the agent of hosts hang, or restarts it.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Host)), "The hosts.").at(0).required(),
+        Param::new("Name", Kind::List(&Names::Host.kind()), "The hosts.").at(0).required(),
         Param::new("State", Kind::Choice(&["Running", "Hung"]), "The new state.").at(1).required(),
     ],
     input: Input::None,
@@ -77,7 +77,7 @@ pub(super) const HANG: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nSet-LabCloudAgent HV17 Hung\nWait-Lab 5m\n(Get-LabCloudHost).State",
         output: "Up\nDown",
     }],
-    run: |run| on_hosts(run, |run, host| CloudCommand::HangAgent(host, run.word("State") == "Hung")),
+    run: Run::Now(|run| on_hosts(run, |run, host| CloudCommand::HangAgent(host, run.word("State") == "Hung"))),
 };
 
 /// `New-LabCloudZone`.
@@ -92,7 +92,7 @@ pub(super) const ZONE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nNew-LabCloudZone Z2\n(Get-LabCloud).Zones",
         output: "HVCluster\nZ2",
     }],
-    run: |run| call(run, Call::CreateZone(name(run, "Name"))),
+    run: Run::Now(|run| call(run, Call::CreateZone(name(run, "Name")))),
 };
 
 /// `New-LabCloudPod`.
@@ -110,7 +110,7 @@ pub(super) const POD: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nNew-LabCloudPod P2 -Zone HVCluster\n(Get-LabCloud).Pods",
         output: "P1\nP2",
     }],
-    run: |run| call(run, Call::CreatePod(name(run, "Name"), name(run, "Zone"))),
+    run: Run::Now(|run| call(run, Call::CreatePod(name(run, "Name"), name(run, "Zone")))),
 };
 
 /// `Add-LabCloudCluster`.
@@ -128,7 +128,7 @@ pub(super) const CLUSTER: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nAdd-LabCloudCluster CI2 -Pod P1\n(Get-LabCloud).Clusters",
         output: "CI1\nCI2",
     }],
-    run: |run| call(run, Call::AddCluster(name(run, "Name"), name(run, "Pod"))),
+    run: Run::Now(|run| call(run, Call::AddCluster(name(run, "Name"), name(run, "Pod")))),
 };
 
 /// `Add-LabCloudHost`.
@@ -137,7 +137,7 @@ pub(super) const ADD_HOST: Cmdlet = Cmdlet {
     aliases: &["addHost"],
     synopsis: "Adds hosts to a cloud cluster. They should be in their failover cluster first.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Host)), "The hosts.").at(0).required(),
+        Param::new("Name", Kind::List(&Names::Host.kind()), "The hosts.").at(0).required(),
         Param::new("ClusterName", Kind::Text, "The cloud cluster.").required(),
     ],
     input: Input::None,
@@ -146,7 +146,7 @@ pub(super) const ADD_HOST: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nStop-LabCloudInstance VM1\nRemove-LabCloudHost HV13\nAdd-LabCloudHost HV13 -ClusterName CI1\n(Get-LabCloudHost).State",
         output: "Up\nUp",
     }],
-    run: add_hosts,
+    run: Run::Now(add_hosts),
 };
 
 /// `Remove-LabCloudHost`.
@@ -154,14 +154,14 @@ pub(super) const REMOVE_HOST: Cmdlet = Cmdlet {
     name: "Remove-LabCloudHost",
     aliases: &["deleteHost"],
     synopsis: "Takes hosts out of the cloud.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Name(Names::Host)), "The hosts.").at(0).required()],
+    signature: &[Param::new("Name", Kind::List(&Names::Host.kind()), "The hosts.").at(0).required()],
     input: Input::None,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cloud -Seed 1\nStop-LabCloudInstance VM1\nRemove-LabCloudHost HV13\n(Get-LabCloudHost).Name",
         output: "HV17",
     }],
-    run: |run| on_hosts(run, |_, host| CloudCommand::Call(Call::DeleteHost(host))),
+    run: Run::Now(|run| on_hosts(run, |_, host| CloudCommand::Call(Call::DeleteHost(host)))),
 };
 
 /// `Add-LabCloudPrimaryStorage`.
@@ -183,7 +183,7 @@ pub(super) const PRIMARY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nAdd-LabCloudPrimaryStorage PS2 -Protocol SMB -Path '\\\\FS1\\Primary' -Zone HVCluster\n(Get-LabCloud).PrimaryStorage",
         output: "PS1\nPS2",
     }],
-    run: primary,
+    run: Run::Now(primary),
 };
 
 /// `Add-LabCloudSecondaryStorage`.
@@ -201,7 +201,7 @@ pub(super) const SECONDARY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nAdd-LabCloudSecondaryStorage '\\\\FS1\\Primary' -Zone HVCluster\n(Get-LabCloud).SecondaryStorage",
         output: "\\\\FS1\\Secondary\n\\\\FS1\\Primary",
     }],
-    run: |run| call(run, Call::AddImageStore(name(run, "Path"), name(run, "Zone"))),
+    run: Run::Now(|run| call(run, Call::AddImageStore(name(run, "Path"), name(run, "Zone")))),
 };
 
 /// `New-LabCloudOffering`.
@@ -220,7 +220,7 @@ pub(super) const OFFERING: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nNew-LabCloudOffering Large -Memory 8GB -OfferHA\n(Get-LabCloud).Offerings",
         output: "Small\nHA Offering\nLarge",
     }],
-    run: offering,
+    run: Run::Now(offering),
 };
 
 /// `Set-LabCloudSetting`.
@@ -238,7 +238,7 @@ pub(super) const SETTING: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nSet-LabCloudSetting ping.timeout 1.5\n(Get-LabCloudSetting ping.timeout).Value",
         output: "1.5",
     }],
-    run: setting,
+    run: Run::Now(setting),
 };
 
 pub(super) fn version(given: Option<&str>) -> Option<Version> {
@@ -326,6 +326,6 @@ fn setting(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     )?;
     let value = setting
         .parse(&run.word("Value"))
-        .ok_or_else(|| ErrorRecord::from(&Refusal::from(Denial::Value(setting))))?;
+        .ok_or_else(|| error_of(&Refusal::from(Denial::Value(setting))))?;
     call(run, Call::Configure(setting, value))
 }

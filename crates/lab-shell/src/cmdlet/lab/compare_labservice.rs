@@ -1,6 +1,6 @@
 //! `Compare-LabService`: the same blows against every service.
 
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::pace::Work;
 use crate::value::Object;
@@ -22,16 +22,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset three-designs -Seed 1\nCompare-LabService | Where-Object Failure -eq 'Guest crash'",
         output: "Failure     Service   Seconds Clients Back Causes\n-------     -------   ------- ------- ---- ------\nGuest crash SINGLE       34.5 100 %   True VM or host down 2.5 s, Windows restart 30 s, service start 2 s\nGuest crash CLUSTERED   11.21 100 %   True detection 9.2 s, service start 2 s\nGuest crash BALANCED       10 50 %    True detection 10 s",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let begin = |session: &Session| Ok(Work::Contrast(Box::new(Contrast::new(session))));
     let tell = |world: &World, work: &Work| match work {
         Work::Contrast(contrast) => contrast.finished().iter().flat_map(|trial| rows(world, trial)).collect(),
         _ => Vec::new(),
     };
-    let rows = run.try_out(&begin, &tell)?;
+    let rows = run.try_out(&begin, &tell).await?;
     if rows.is_empty() {
         return Err(ErrorRecord::refusal(
             Category::InvalidOperation,

@@ -4,8 +4,8 @@ use lab_world::command::Licence;
 use lab_world::target_software::CONSOLE_PORT;
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
@@ -19,7 +19,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Logs in at the console of target software, on the storage server or from elsewhere, and shows how it is set up. Set-LabArray changes it.",
     signature: &[
-        Param::new("Array", Kind::Name(Names::Array), "Which array.").at(0).required(),
+        Param::new("Array", Names::Array.kind(), "Which array.").at(0).required(),
         Param::new(
             "Address",
             Kind::Text,
@@ -34,7 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabNetwork LAN -Subnet 10.0.2.0/24 | Out-Null\nNew-LabArray STORE1 -Kind iSCSI -Pool 500GB -Network LAN | Out-Null\nSet-LabArray STORE1 -HomeMade\nConnect-LabArray STORE1 -User root -Password starwind",
         output: "Console   : 127.0.0.1:3261\nLicence   : None\nOpenPorts : {}\nCache     : False\nTargets   : {}",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -44,7 +44,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let login = (run.word("User"), run.word("Password"));
     world
         .admit_console(array, address != HERE, (login.0.as_str(), login.1.as_str()))
-        .map_err(|refusal| ErrorRecord::from(&refusal))?;
+        .map_err(|refusal| error_of(&refusal))?;
     let software = world.arrays[array].software.clone().unwrap_or_default();
     let licence = match software.licence {
         Licence::None => "None",

@@ -5,7 +5,7 @@ use lab_world::Command;
 use lab_world::command::GuestSan;
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -16,8 +16,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Connects a running guest to a LUN by itself: over a fabric on which it has a port, or with the iSCSI initiator inside over a virtual switch. Twice over different ways is MPIO in the guest.",
     signature: &[
-        Param::new("VMName", Kind::Name(Names::Vm), "Which VM.").at(0).required().alias(&["Name"]),
-        Param::new("Lun", Kind::Name(Names::Lun), "Which LUN; Grant-LabLun -ToVM unmasks it.")
+        Param::new("VMName", Names::Vm.kind(), "Which VM.").at(0).required().alias(&["Name"]),
+        Param::new("Lun", Names::Lun.kind(), "Which LUN; Grant-LabLun -ToVM unmasks it.")
             .at(1)
             .required(),
         Param::new("Over", Kind::Text, "The fabric, or the virtual switch.").at(2).required(),
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nConnect-LabGuestDisk SQL1 -Lun Data -Over iSCSI",
         output: "ERROR: SQL1 has no path to the LUN Data.\n  Grant the LUN to the host and connect its target.\n  line 3, column 1: InvalidOperation, LunUnreachable",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

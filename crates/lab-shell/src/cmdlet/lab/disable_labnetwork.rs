@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -14,9 +14,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Cuts a network, wholly or between two groups of hosts.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Network), "Which network.").at(0).required(),
-        Param::new("Between", Kind::List(&Kind::Name(Names::Host)), "One side; the rest goes on as before."),
-        Param::new("And", Kind::List(&Kind::Name(Names::Host)), "The other side."),
+        Param::new("Name", Names::Network.kind(), "Which network.").at(0).required(),
+        Param::new("Between", Kind::List(&Names::Host.kind()), "One side; the rest goes on as before."),
+        Param::new("And", Kind::List(&Names::Host.kind()), "The other side."),
     ],
     input: Input::None,
     changes: true,
@@ -24,7 +24,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2019 -Seed 1\nforeach ($network in 'Heartbeat', 'Public') { Disable-LabNetwork $network -Between N1 -And 'N2', 'N3' }\nWait-Lab 1m\nGet-LabClusterTruth | Format-Table Name, ClusterService, Quorate, Members",
         output: "Name ClusterService Quorate Members\n---- -------------- ------- -------\nN1   Isolated         False {}\nN2   Up                True {N2, N3}\nN3   Up                True {N2, N3}",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -13,7 +13,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Enable-LabNetwork",
     aliases: &[],
     synopsis: "Repairs every cut in a network.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Name(Names::Network)), "Which networks.")
+    signature: &[Param::new("Name", Kind::List(&Names::Network.kind()), "Which networks.")
         .at(0)
         .required()
         .from_pipe(Pipe::Either)],
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabNetwork Public -Subnet 10.0.1.0/24 | Out-Null\nDisable-LabNetwork Public\nEnable-LabNetwork Public\nEnable-LabNetwork Public",
         output: "ERROR: Nothing is cut on the network Public.\n  Nothing needs to be mended.\n  line 4, column 1: InvalidOperation, NetworkWhole",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -1,6 +1,6 @@
 //! `Export-LabScenario`: the run as a script.
 
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::scenario;
 
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 -Era 2019 | Out-Null\nWait-Lab 90s\nStop-LabHost HV1 -TurnOff\nExport-LabScenario",
         output: "# Only Wait-Lab lets time pass here: every command comes at its moment.\n$LabWaitPreference = 'None'\nUse-LabPreset empty -Seed 1\nNew-LabHost HV1 -Era 2019 -Edition Datacenter -Processor 'Xeon E5-2640' -Stepping 7 -Cores 16 -Memory 64GB\nWait-Lab 90s\nStop-LabHost HV1 -TurnOff\n$LabWaitPreference = $null",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -6,7 +6,7 @@ use lab_world::World;
 
 use super::{seconds, span};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::pace::Work;
@@ -37,10 +37,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nFind-LabWeakPoint -Service WEB1 -LongerThan 5m",
         output: "Failure               Service DownSeconds Back\n-------               ------- ----------- ----\nArrayDown ARRAY1      WEB1            600 False\nNetworkDown iSCSI     WEB1            600 False\nNetworkFlapping iSCSI WEB1            600 False",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let asked = run.duration("For").and_then(span);
     let tolerated = run.duration("LongerThan").and_then(span);
     let plan = Plan {
@@ -56,7 +56,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         Work::WeakPoints(search) => search.found().iter().map(|point| row(world, point)).collect(),
         _ => Vec::new(),
     };
-    let rows = run.try_out(&begin, &tell)?;
+    let rows = run.try_out(&begin, &tell).await?;
     rows.into_iter().for_each(|row| run.emit(row));
     Ok(())
 }

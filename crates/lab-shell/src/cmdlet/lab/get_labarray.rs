@@ -2,7 +2,7 @@
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Lists the arrays with what is taken of their pools.",
     signature: &[Param::new(
         "Name",
-        Kind::List(&Kind::Name(Names::Array)),
+        Kind::List(&Names::Array.kind()),
         "Only these; wildcards are allowed.",
     )
     .at(0)
@@ -25,7 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabArray | Format-Table Name, Pool, Allocated",
         output: "Name            Pool    Allocated\n----            ----    ---------\nARRAY1 4398046511104 537944653824",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_view::availability::{AvailabilityView, Cause, availability};
 
 use super::seconds;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -18,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Shows how long VMs were up since their first start, and how many seconds were lost to which cause.",
     signature: &[Param::new(
         "Name",
-        Kind::List(&Kind::Name(Names::Vm)),
+        Kind::List(&Names::Vm.kind()),
         "Which VMs or services; all VMs that ever ran by default.",
     )
     .at(0)
@@ -30,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nMove-ClusterVirtualMachineRole WEB1 -Node HV2 -MigrationType Quick | Out-Null\nGet-LabAvailability | Format-Table Name, LostSeconds, PlannedSeconds",
         output: "Name LostSeconds PlannedSeconds\n---- ----------- --------------\nSQL1           0              0\nWEB1 38.19549564    38.19549564",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

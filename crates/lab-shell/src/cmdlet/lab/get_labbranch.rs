@@ -1,7 +1,7 @@
 //! `Get-LabBranch`: the branches of the run.
 
 use super::time_of;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -17,7 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabBranch other\nGet-LabBranch",
         output: "Name  Current Commands Horizon\n----  ------- -------- -------\nmain  False          0 00:00:00\nother True           0 00:00:00",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_units::VmId;
 
 use super::{seconds, span, time_of};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -19,7 +19,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "VMName",
-            Kind::List(&Kind::Name(Names::Vm)),
+            Kind::List(&Names::Vm.kind()),
             "Of which VMs; all that are reached from outside by default.",
         )
         .at(0)
@@ -37,7 +37,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nMove-ClusterVirtualMachineRole WEB1 -Node HV2 -MigrationType Quick | Out-Null\nGet-LabClient WEB1 | Format-List VMName, PingsLost, LongestOutageSeconds, Session, SessionBreaks, HeartbeatAlarms",
         output: "VMName               : WEB1\nPingsLost            : 39\nLongestOutageSeconds : 38.19549564\nSession              : Connected\nSessionBreaks        : 1\nHeartbeatAlarms      : 1",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -8,8 +8,8 @@ use lab_world::{Refusal, World};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
@@ -20,7 +20,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Shows what every node really is and believes, whether or not anyone can see it.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Node)), "Which nodes; all by default.").at(0),
+        Param::new("Name", Kind::List(&Names::Node.kind()), "Which nodes; all by default.").at(0),
         CLUSTER,
     ],
     input: Input::None,
@@ -29,12 +29,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness Disk -Era 2019 -Seed 1\nGet-LabClusterTruth | Format-Table Name, PowerState, ClusterService, Quorate, NodeWeight, DynamicWeight, WitnessDynamicWeight, OwnsWitness",
         output: "Name PowerState ClusterService Quorate NodeWeight DynamicWeight WitnessDynamicWeight OwnsWitness\n---- ---------- -------------- ------- ---------- ------------- -------------------- -----------\nN1   On         Up                True          1             1                    0        True\nN2   On         Up                True          1             1                    0       False\nN3   On         Up                True          1             1                    0       False",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let world = run.world();
-    let cluster = world.cluster().ok_or_else(|| ErrorRecord::from(&Refusal::NoCluster))?;
+    let cluster = world.cluster().ok_or_else(|| error_of(&Refusal::NoCluster))?;
     let mut wanted = Vec::new();
     for name in run.texts("Name") {
         wanted.push(find::node(world, &name)?);

@@ -5,7 +5,7 @@ use lab_view::explain::{EventView, is_about, view};
 
 use super::{level_word, span, time_of};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nWait-Lab 10s\nStop-LabHost HV1 -TurnOff\nGet-LabEvent -Since 10s -About HV1",
         output: "Number Time     Computer Id Level    Message\n------ ----     -------- -- -----    -------\n     1 00:00:10 HV1         Critical The power of HV1 was cut.",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -4,7 +4,7 @@ use lab_world::fault;
 
 use super::invoke_labfault::target_word;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -17,7 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Lists the failures that can be injected, and where each is active or planned.",
     signature: &[Param::new(
         "Name",
-        Kind::List(&Kind::Name(Names::Fault)),
+        Kind::List(&Names::Fault.kind()),
         "Which failures; all by default.",
     )
     .at(0)
@@ -34,7 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "Active  : {}\nWaiting : {HV2 at StopAndCopy}",
         },
     ],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

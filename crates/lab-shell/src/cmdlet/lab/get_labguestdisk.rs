@@ -1,7 +1,7 @@
 //! `Get-LabGuestDisk`: what guests reach over the SAN by themselves.
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -12,7 +12,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-LabGuestDisk",
     aliases: &[],
     synopsis: "Lists a guest's paths to its own LUNs, and whether each path works.",
-    signature: &[Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "Which VMs.")
+    signature: &[Param::new("VMName", Kind::List(&Names::Vm.kind()), "Which VMs.")
         .at(0)
         .required()
         .alias(&["Name"])
@@ -20,7 +20,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: false,
     examples: &[Example { script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabGuestDisk SQL1", output: "" }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

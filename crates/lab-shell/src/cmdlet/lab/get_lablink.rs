@@ -2,7 +2,7 @@
 
 use lab_session::link;
 
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 
 /// `Get-LabLink`.
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     input: Input::None,
     changes: false,
     examples: &[Example { script: "(Get-LabLink) -like '#r1.*'", output: "True" }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

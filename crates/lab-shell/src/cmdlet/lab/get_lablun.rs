@@ -2,7 +2,7 @@
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Lists the LUNs with what they take of their pool and the hosts that reach them.",
     signature: &[Param::new(
         "Name",
-        Kind::List(&Kind::Name(Names::Lun)),
+        Kind::List(&Names::Lun.kind()),
         "Only these; wildcards are allowed.",
     )
     .at(0)
@@ -25,7 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabLun Volume1 | Format-List Name, Allocated, Purpose, ReachedBy, Damaged",
         output: "Name      : Volume1\nAllocated : 536870912000\nPurpose   : Cluster Shared Volume\nReachedBy : {HV1, HV2}\nDamaged   : False",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_units::MigrationId;
 use lab_world::precopy::Pass;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-LabMigration",
     aliases: &[],
     synopsis: "Shows live migrations, under way and ended, with every pass of the memory copy.",
-    signature: &[Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "Of which VMs; all by default.")
+    signature: &[Param::new("VMName", Kind::List(&Names::Vm.kind()), "Of which VMs; all by default.")
         .at(0)
         .alias(&["Name", "VM"])
         .from_pipe(Pipe::Either)],
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nMove-ClusterVirtualMachineRole SQL1 -Node HV2 | Out-Null\n$migration = Get-LabMigration SQL1\n$migration | Format-Table State, TotalTimeSeconds, BlackoutSeconds, TransferredBytes\n$migration.Passes",
         output: "State     TotalTimeSeconds BlackoutSeconds TransferredBytes\n-----     ---------------- --------------- ----------------\nCompleted     43.749430173     0.544384948       4918414176\nNumber   Pages Bytes        Seconds DirtiedPages\n------   ----- -----        ------- ------------\n     1 1048576 4 GB    36.266089772       115410\n     2  115410 452 MB   3.991574689        27392\n     3   27392 107 MB   0.947380764         7066\n     4    7066 27.7 MB  0.244384948            0",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -3,7 +3,7 @@
 use lab_world::multipath::PathState;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-LabPath",
     aliases: &[],
     synopsis: "Lists the paths of a host to LUNs, over iSCSI or Fibre Channel: the network of the portal or the fabric, and its state.",
-    signature: &[Param::new("Host", Kind::List(&Kind::Name(Names::Host)), "Of these hosts.")
+    signature: &[Param::new("Host", Kind::List(&Names::Host.kind()), "Of these hosts.")
         .at(0)
         .required()
         .alias(&["ComputerName"])
@@ -25,7 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabPath HV1",
         output: "Host Lun     Network State\n---- ---     ------- -----\nHV1  Quorum  iSCSI   Active\nHV1  Volume1 iSCSI   Active",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

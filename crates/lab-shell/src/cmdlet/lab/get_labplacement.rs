@@ -2,8 +2,8 @@
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Shows, node by node and rule by rule, why the cluster chose the owner of a role.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Role), "The role.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Name", Names::Role.kind(), "The role.").at(0).required().from_pipe(Pipe::Either),
         Param::new("Next", Kind::Switch, "Shows where it would go now, if it had to leave its owner."),
         CLUSTER,
     ],
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-LabRole SQL -Node N2 -Memory 64GB | Out-Null\nStop-LabHost N1 -TurnOff\nWait-Lab 5m\nGet-LabPlacement APP",
         output: "When APP was placed: The choice is N3. It has the most free memory.\nNode Chosen Free      Up Most free memory\n---- ------ ----      -- ----------------\nN1    False        False\nN2    False 192 GB  True False\nN3     True 256 GB  True True",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -40,7 +40,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     };
     let choice = last
         .or_else(|| choice::next(run.world(), group))
-        .ok_or_else(|| ErrorRecord::from(&Refusal::ClusterNotAnswering))?;
+        .ok_or_else(|| error_of(&Refusal::ClusterNotAnswering))?;
     run.host(format!("{lead} {}", choice.sentence));
     for node in choice.nodes {
         let object = Object::new("LabPlacement")

@@ -7,8 +7,8 @@ use lab_view::record::node_name;
 use lab_world::World;
 
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::pace::Work;
 use crate::value::{Object, Value};
 
@@ -30,14 +30,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "All at once: 1 of 3 votes left, 2 needed (R9). One after another: alive in 1 of 2 orders, such as N1, then N3; else down, such as N3, then N1: 0 of 1 vote left, 1 needed (R7).",
         },
     ],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let cluster = run.world().cluster_id();
     let begin = |session: &Session| match Explorer::of(session, cluster) {
         Ok(explorer) => Ok(Work::Quorum(Box::new(explorer))),
-        Err(refusal) => Err(ErrorRecord::from(&refusal)),
+        Err(refusal) => Err(error_of(&refusal)),
     };
     let tell = |world: &World, work: &Work| match work {
         Work::Quorum(explorer) => {
@@ -46,7 +46,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
         _ => Vec::new(),
     };
-    let rows = run.try_out(&begin, &tell)?;
+    let rows = run.try_out(&begin, &tell).await?;
     rows.into_iter().for_each(|row| run.emit(row));
     Ok(())
 }

@@ -3,7 +3,7 @@
 use lab_units::VmId;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-LabRoleTruth",
     aliases: &[],
     synopsis: "Shows where roles really run, whatever the cluster believes.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Name(Names::Vm)), "Which roles; all by default.")
+    signature: &[Param::new("Name", Kind::List(&Names::Vm.kind()), "Which roles; all by default.")
         .at(0)
         .from_pipe(Pipe::Either)],
     input: Input::Each,
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-LabRoleTruth",
         output: "Name  RunsOn State\n----  ------ -----\nSQL1  {HV1}  Running\nWEB1  {HV1}  Running\nTEST1 {}     Off",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -3,7 +3,7 @@
 use super::seconds;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 use lab_session::Session;
@@ -22,7 +22,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset three-designs -Seed 1\nGet-LabService",
         output: "Name      Design         State   RunsOn       LostSeconds Causes\n----      ------         -----   ------       ----------- ------\nSINGLE    Host HA        Running {VM1}                  0\nCLUSTERED Guest cluster  Running {G2}                   0\nBALANCED  Load balancing Running {WEB1, WEB2}           0",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -1,6 +1,6 @@
 //! `Get-LabVMDiskLoad`: what guests want of their disks, and what goes through.
 
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabVMDiskLoad WEB1 80Mbps\nWait-Lab 1s\nGet-LabVMDiskLoad",
         output: "VMName Wanted  Carried Mode\n------ ------  ------- ----\nWEB1   80 Mbps 80 Mbps Direct",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -6,14 +6,14 @@ use lab_world::fault::Struck;
 use lab_world::state::Zone;
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
 
 /// `-Fabric` of the cmdlets about zones.
 pub(super) const FABRIC: Param =
-    Param::new("Fabric", Kind::Name(Names::Network), "On which fabric.").at(1).required();
+    Param::new("Fabric", Names::Network.kind(), "On which fabric.").at(1).required();
 
 /// `Get-LabZone`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -27,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nNew-LabFabric FabricA | Out-Null\nAdd-LabHba HV1 -Fabric FabricA | Out-Null\nNew-LabArray ARRAY1 -Kind FibreChannel -Pool 4TB -Network FabricA | Out-Null\nNew-LabZone Z1 -Fabric FabricA -Initiator HV1 -Array ARRAY1 | Out-Null\nGet-LabZone",
         output: "Name Fabric  Initiator     Target\n---- ------  ---------     ------\nZ1   FabricA {HV1/FabricA} {ARRAY1}",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -4,7 +4,7 @@ use lab_world::Command;
 use lab_world::command::GuestSan;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,13 +15,13 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Unmasks a LUN, so that hosts may see it.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Lun)), "Which LUNs.")
+        Param::new("Name", Kind::List(&Names::Lun.kind()), "Which LUNs.")
             .at(0)
             .required()
             .alias(&["Lun"])
             .from_pipe(Pipe::Either),
-        Param::new("To", Kind::List(&Kind::Name(Names::Host)), "The hosts.").at(1),
-        Param::new("ToVM", Kind::List(&Kind::Name(Names::Vm)), "VMs that reach the LUN by themselves."),
+        Param::new("To", Kind::List(&Names::Host.kind()), "The hosts.").at(1),
+        Param::new("ToVM", Kind::List(&Names::Vm.kind()), "VMs that reach the LUN by themselves."),
         Param::new(
             "OnlyAddressSetA",
             Kind::Switch,
@@ -34,7 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "'HV1', 'HV2' | % { New-LabHost $_ } | Out-Null\nNew-LabArray ARRAY1 -Kind FibreChannel -Pool 4TB | Out-Null\nNew-LabLun ARRAY1 -Name Volume1 -Size 500GB | Grant-LabLun -To 'HV1', 'HV2'",
         output: "",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

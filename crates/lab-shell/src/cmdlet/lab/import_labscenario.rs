@@ -3,7 +3,7 @@
 use lab_session::link;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::value::Value;
 
@@ -21,10 +21,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\n$scenario = Export-LabScenario\nUse-LabPreset empty\nImport-LabScenario $scenario\n(Get-LabEvent)[-1].Message",
         output: "HV1 was added to the rack.",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let piped = run.take_input();
     let lines: Vec<String> =
         if piped.is_empty() { run.texts("Scenario") } else { piped.iter().map(Value::to_string).collect() };
@@ -39,10 +39,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let is_wrapped_link = || !text.trim().contains(char::is_whitespace) && link::decode(&text).is_ok();
     if !link::is_link(&text) && !is_wrapped_link() {
-        return run.play(&text);
+        return run.play_scenario(&text).await;
     }
     let recipe = link::decode(&text).map_err(|error| {
         ErrorRecord::refusal(Category::InvalidArgument, "LinkUnreadable", error.to_string())
     })?;
-    run.open(&recipe)
+    run.open(&recipe).await
 }

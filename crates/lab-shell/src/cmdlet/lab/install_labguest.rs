@@ -4,7 +4,7 @@ use lab_world::Command;
 use lab_world::guest_os::GuestCommand;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Installs a system in a running VM from the medium in its drive. It takes a quarter of an hour. With -Era it deploys Windows Server at once, and the VM becomes a machine that you can enter and cluster.",
     signature: &[
-        Param::new("VM", Kind::Name(Names::Vm), "Which VM.")
+        Param::new("VM", Names::Vm.kind(), "Which VM.")
             .at(0)
             .required()
             .alias(&["Name"])
@@ -33,7 +33,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nInstall-LabGuest SQL1",
         output: "ERROR: There is no medium in the DVD drive of SQL1.\n  Attach an ISO or the host's drive with Set-VMDvdDrive.\n  line 2, column 1: InvalidOperation, NoMedium",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -4,7 +4,7 @@ use lab_world::command::Feature;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::{install, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Installs the latest hotfixes on hosts; they work after a restart. All nodes of a cluster should have the same.",
     signature: &[
-        Param::new("Host", Kind::List(&Kind::Name(Names::Host)), "Which hosts.")
+        Param::new("Host", Kind::List(&Names::Host.kind()), "Which hosts.")
             .at(0)
             .required()
             .alias(&["ComputerName"])
@@ -27,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nInstall-LabHotfix HV1 -Restart",
         output: "Success Restart Needed Exit Code Feature Result\n------- -------------- --------- --------------\nTrue    No             Success   {Latest hotfixes}",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_world::fault::{self, Fault, Moment, Struck, StruckKind};
 use lab_world::{Command, World};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -16,10 +16,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Injects a failure, or several at the same instant.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Fault), "Which failure; Get-LabFault lists them.")
+        Param::new("Name", Names::Fault.kind(), "Which failure; Get-LabFault lists them.")
             .at(0)
             .required(),
-        Param::new("Target", Kind::List(&Kind::Name(Names::Struck)), "The target of the failure.").at(1),
+        Param::new("Target", Kind::List(&Names::Struck.kind()), "The target of the failure.").at(1),
         Param::new(
             "At",
             Kind::Text,
@@ -39,7 +39,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "Name        Strikes     Active    Waiting About\n----        -------     ------    ------- -----\nWitnessLost the witness {Witness} {}      The cluster keeps running without this vote, but survives fewer failures.",
         },
     ],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

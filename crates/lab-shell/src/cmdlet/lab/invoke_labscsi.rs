@@ -6,7 +6,7 @@ use lab_world::command::{ScsiAction, ScsiSpec};
 use lab_world::scsi::{Data, Reply};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -62,8 +62,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Sends one SCSI command from one host to a LUN and shows the answer.",
     signature: &[
-        Param::new("Lun", Kind::Name(Names::Lun), "To which LUN.").at(0).required(),
-        Param::new("From", Kind::Name(Names::Host), "From which host.").at(1).required(),
+        Param::new("Lun", Names::Lun.kind(), "To which LUN.").at(0).required(),
+        Param::new("From", Names::Host.kind(), "From which host.").at(1).required(),
         Param::new("Action", Kind::Choice(WORDS), "What.").at(2).required(),
         Param::new("Key", Kind::Int, "The sender's own key; 0 by default."),
         Param::new("ServiceKey", Kind::Int, "The key to register, or of whom to preempt; 0 by default."),
@@ -75,7 +75,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nNew-LabArray ARRAY1 -Kind FibreChannel -Pool 4TB | Out-Null\nNew-LabLun ARRAY1 -Name L1 -Size 1GB | Grant-LabLun -To HV1\nInvoke-LabScsi L1 -From HV1 -Action Register -ServiceKey 0xA1\nInvoke-LabScsi L1 -From HV1 -Action Reserve -Key 0xA1 -Type WriteExclusive\nInvoke-LabScsi L1 -From HV1 -Action ReadKeys\nInvoke-LabScsi L1 -From HV1 -Action ReadReservation",
         output: "Status Sense Keys Holder Type Generation\n------ ----- ---- ------ ---- ----------\nGOOD\nStatus Sense Keys Holder Type Generation\n------ ----- ---- ------ ---- ----------\nGOOD\nStatus Sense Keys  Holder Type Generation\n------ ----- ----  ------ ---- ----------\nGOOD         {161}                      1\nStatus Sense Keys Holder Type           Generation\n------ ----- ---- ------ ----           ----------\nGOOD                 161 WriteExclusive          1",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 /// The word for an action.

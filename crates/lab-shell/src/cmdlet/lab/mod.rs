@@ -197,15 +197,6 @@ pub(super) const ALL: &[&Cmdlet] = &[
 
 pub use find_labweakpoint::row as weak_point;
 
-/// Those that work on copies of the lab for long, though they change nothing.
-const TRIES: [&str; 3] =
-    [compare_labservice::CMDLET.name, find_labweakpoint::CMDLET.name, get_labquorummatrix::CMDLET.name];
-
-/// Whether a cmdlet may keep its caller waiting: time passes in the lab, or in copies of it.
-pub(crate) fn takes_long(cmdlet: &Cmdlet) -> bool {
-    cmdlet.changes || TRIES.contains(&cmdlet.name)
-}
-
 /// A tick that is set unless it was taken back.
 fn on_unless_off(run: &Invocation<'_>, param: &str) -> bool {
     run.value(param).is_none() || run.flag(param)

@@ -4,7 +4,7 @@ use lab_world::Command;
 use lab_world::command::{ArrayKind, ArraySpec};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -21,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Pool", Kind::Size, "The capacity of its pool.").required(),
         Param::new(
             "Network",
-            Kind::Name(Names::Network),
+            Names::Network.kind(),
             "The network of its portal; iSCSI and SMB need one.",
         ),
     ],
@@ -31,7 +31,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabNetwork Storage -Subnet 10.0.2.0/24 | Out-Null\nNew-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network Storage",
         output: "Name   Kind  Pool Network\n----   ----  ---- -------\nARRAY1 iSCSI 4 TB Storage",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 /// The word for how an array is reached.

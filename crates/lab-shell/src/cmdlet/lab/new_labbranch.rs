@@ -2,7 +2,7 @@
 
 use super::branch_error;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `New-LabBranch`.
@@ -17,7 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabBranch 'without witness'\nNew-LabBranch main",
         output: "ERROR: A branch is named 'main' already. Choose another name.\n  line 2, column 1: InvalidOperation, BranchNameTaken",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_world::Command;
 use lab_world::command::{Edition, HostAccess, HostSpec};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Object;
@@ -35,7 +35,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 -Era 2008R2 -Processor 'Xeon 5550' -Stepping 5 -Cores 8 -Memory 48GB",
         output: "Name Era    Edition    Processor Cores Memory\n---- ---    -------    --------- ----- ------\nHV1  2008R2 Datacenter Xeon 5550     8 48 GB",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 /// Editions as the console writes them, in the order of [`Edition::ALL`].

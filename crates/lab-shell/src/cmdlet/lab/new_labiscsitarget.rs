@@ -4,8 +4,8 @@ use lab_world::command::TargetSpec;
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
@@ -16,8 +16,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Offers LUNs of an array under one iSCSI target.",
     signature: &[
-        Param::new("Array", Kind::Name(Names::Array), "Whose LUNs.").at(0).required(),
-        Param::new("Lun", Kind::List(&Kind::Name(Names::Lun)), "Which LUNs.").at(1).required(),
+        Param::new("Array", Names::Array.kind(), "Whose LUNs.").at(0).required(),
+        Param::new("Lun", Kind::List(&Names::Lun.kind()), "Which LUNs.").at(1).required(),
         Param::new(
             "AllowMultipleConnections",
             Kind::Switch,
@@ -31,7 +31,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabNetwork Storage -Subnet 10.0.2.0/24 | Out-Null\nNew-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network Storage | Out-Null\nNew-LabLun ARRAY1 -Name Quorum -Size 1GB | Out-Null\nNew-LabIscsiTarget ARRAY1 -Lun Quorum -AllowMultipleConnections",
         output: "NodeAddress                            Lun      AllowMultipleConnections\n-----------                            ---      ------------------------\niqn.2009-10.lab.wolfpack:array1-quorum {Quorum}                     True",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -47,7 +47,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     // Made again it would be another target, with a number behind its name.
     let taken = first.filter(|_| !run.flag("Force")).and_then(|first| run.world().target_of(array, first));
     if let Some(taken) = taken {
-        return Err(ErrorRecord::from(&Refusal::NameTaken(taken))
+        return Err(error_of(&Refusal::NameTaken(taken))
             .hint("The LUN has a target already; -Force makes one more."));
     }
     if run.carry_out(&run.word("Array"), command)? {

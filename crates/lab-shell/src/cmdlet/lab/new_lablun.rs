@@ -5,7 +5,7 @@ use lab_world::command::LunSpec;
 
 use super::on_unless_off;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -17,7 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Carves a LUN out of an array's pool; no host sees it until it is granted.",
     signature: &[
-        Param::new("Array", Kind::Name(Names::Array), "On which array.").at(0).required(),
+        Param::new("Array", Names::Array.kind(), "On which array.").at(0).required(),
         Param::new("Name", Kind::Text, "Its name.").at(1).required(),
         Param::new("Size", Kind::Size, "Its size as hosts see it.").at(2).required(),
         Param::new("Thin", Kind::Switch, "Blocks are taken from the pool as they are written."),
@@ -34,7 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabArray ARRAY1 -Kind FibreChannel -Pool 4TB | Out-Null\nNew-LabLun ARRAY1 -Name Volume1 -Size 500GB",
         output: "Name    Array  Size   Thin  PersistentReservation\n----    -----  ----   ----  ---------------------\nVolume1 ARRAY1 500 GB False True",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_world::Command;
 use lab_world::command::NetworkSpec;
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::{Object, TimeSpan};
 
@@ -30,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabNetwork Heartbeat -Subnet 10.0.3.0/24 -Bandwidth 1Gbps",
         output: "Name      Subnet      Bandwidth Latency          LossPermille\n----      ------      --------- -------          ------------\nHeartbeat 10.0.3.0/24 1 Gbps    00:00:00.0001000            0",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -8,8 +8,8 @@ use lab_world::command::VmSpec;
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::{CLUSTER, lacks_memory};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::{Handle, Names};
 
@@ -25,7 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Makes a VM on the cluster's first shared volume, highly available, and starts it.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Its name; several make several.").at(0).required(),
-        Param::new("Node", Kind::Name(Names::Node), "Where it starts.").at(1).required(),
+        Param::new("Node", Names::Node.kind(), "Where it starts.").at(1).required(),
         Param::new("Memory", Kind::Size, "Its memory; 4GB by default."),
         Param::new(
             "Priority",
@@ -40,22 +40,22 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2019 -Seed 1\nNew-LabRole VM1 -Node N2 -Memory 2GB -Priority 3000",
         output: "Name OwnerNode State\n---- --------- -----\nVM1  N2        Online",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let node = find::node(run.world(), &run.word("Node"))?;
     let host = run.world().host_of(node).expect("a member of the cluster has a host");
-    run.world().admit_new_role_on(host).map_err(|refusal| ErrorRecord::from(&refusal))?;
+    run.world().admit_new_role_on(host).map_err(|refusal| error_of(&refusal))?;
     for name in run.texts("Name") {
         if run.should_process(&name) {
-            make(run, host, &name)?;
+            make(run, host, &name).await?;
         }
     }
     Ok(())
 }
 
-fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), ErrorRecord> {
+async fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), ErrorRecord> {
     let Some((_, csv)) = run.world().volumes().next() else {
         let message = "The cluster has no shared volume for the files of the VM.";
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "NoSharedVolume", message)
@@ -71,7 +71,7 @@ fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), ErrorR
         vhd: Some(Bytes::gib(40)),
         switch: run.world().hosts[host].switches.first().map(|switch| switch.name.clone()),
     };
-    run.world().admit_vm_role_name(&spec.name).map_err(|refusal| ErrorRecord::from(&refusal))?;
+    run.world().admit_vm_role_name(&spec.name).map_err(|refusal| error_of(&refusal))?;
     run.submit(Command::AddVm(spec))?;
     run.submit(Command::AddVmRole(vm))?;
     let group = registered(run, vm)?;
@@ -83,7 +83,7 @@ fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), ErrorR
     run.wait_until(STARTED, |session| {
         matches!(state(session), Some(GroupState::Online | GroupState::Failed))
             || lacks_memory(session.world(), group)
-    })?;
+    }).await?;
     let role = crate::lab::open(run.world(), &Handle::ClusterGroup(name.to_string()));
     role.into_iter().for_each(|role| run.emit(role));
     Ok(())

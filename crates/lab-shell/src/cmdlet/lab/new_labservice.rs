@@ -7,7 +7,7 @@ use lab_world::service::{ServiceKind, ServiceSpec};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::{CLUSTER, add_service_role};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -29,11 +29,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Duration,
             "How long it takes to start; by default 2s, 3s or 20s, by its kind.",
         ),
-        Param::new("Storage", Kind::Name(Names::ClusterDisk), "A disk of Available Storage for its data."),
-        Param::new("Share", Kind::Name(Names::Lun), "An SMB 3.0 share for its data, in place of a disk."),
+        Param::new("Storage", Names::ClusterDisk.kind(), "A disk of Available Storage for its data."),
+        Param::new("Share", Names::Lun.kind(), "An SMB 3.0 share for its data, in place of a disk."),
         Param::new(
             "ComputerName",
-            Kind::List(&Kind::Name(Names::Host)),
+            Kind::List(&Names::Host.kind()),
             "Runs it on these machines, outside any cluster.",
         ),
         CLUSTER,
@@ -44,7 +44,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset guest-cluster -Seed 1\nNew-LabService SQL1 -Kind Database -StartupTime 40s -Cluster GUEST1",
         output: "Name OwnerNode State\n---- --------- -----\nSQL1 G1        Online",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

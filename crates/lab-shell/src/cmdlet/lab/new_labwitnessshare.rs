@@ -4,7 +4,7 @@ use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -24,7 +24,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabWitnessShare Witness",
         output: "Name    Kind\n----    ----\nWitness FileShare",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

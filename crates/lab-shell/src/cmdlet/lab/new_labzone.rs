@@ -6,8 +6,8 @@ use lab_world::{Command, World};
 
 use super::get_labzone::{FABRIC, zone_object};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 
@@ -21,11 +21,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         FABRIC,
         Param::new(
             "Initiator",
-            Kind::List(&Kind::Name(Names::Host)),
+            Kind::List(&Names::Host.kind()),
             "Hosts with all their HBAs on the fabric, or single HBAs as HOST/HBA.",
         ),
-        Param::new("VM", Kind::List(&Kind::Name(Names::Vm)), "VMs with a port of their own on the fabric."),
-        Param::new("Array", Kind::List(&Kind::Name(Names::Array)), "The targets.").alias(&["Target"]),
+        Param::new("VM", Kind::List(&Names::Vm.kind()), "VMs with a port of their own on the fabric."),
+        Param::new("Array", Kind::List(&Names::Array.kind()), "The targets.").alias(&["Target"]),
     ],
     input: Input::None,
     changes: true,
@@ -33,7 +33,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nNew-LabFabric FabricA | Out-Null\nAdd-LabHba HV1 -Fabric FabricA -Name HBA1 | Out-Null\nNew-LabArray ARRAY1 -Kind FibreChannel -Pool 4TB -Network FabricA | Out-Null\nNew-LabZone HV1_ARRAY1 -Fabric FabricA -Initiator HV1 -Array ARRAY1",
         output: "Name       Fabric  Initiator  Target\n----       ------  ---------  ------\nHV1_ARRAY1 FabricA {HV1/HBA1} {ARRAY1}",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -53,7 +53,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     // A zone for nobody would take one away.
     if members == ZoneMembers::default() {
         let refusal = lab_world::refusal::StorageRefusal::ZoneOneSided(name.as_str().into());
-        return Err(ErrorRecord::from(&refusal.into()));
+        return Err(error_of(&refusal.into()));
     }
     let command = Command::SetZone { fabric, name: name.as_str().into(), members };
     if run.carry_out(&name, command)? {
@@ -82,7 +82,7 @@ fn initiators(world: &World, fabric: NetworkId, given: &str) -> Result<Vec<NicId
         .collect();
     if own.is_empty() {
         let refusal = lab_world::refusal::StorageRefusal::NotOnFabric(given.into());
-        return Err(ErrorRecord::from(&refusal.into()));
+        return Err(error_of(&refusal.into()));
     }
     Ok(own)
 }

@@ -1,7 +1,7 @@
 //! `Redo-Lab`: gives the command taken back last again.
 
 use super::given;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::mirror;
 
@@ -17,10 +17,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nUndo-Lab | Out-Null\nRedo-Lab",
         output: "Time     Command\n----     -------\n00:00:00 New-LabHost HV1 -Era 2019 -Edition Datacenter -Processor 'Xeon E5-2640' -Stepping 7 -Cores 16 -Memory 64GB",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process("the command taken back last") {
         return Ok(());
     }
@@ -28,7 +28,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let line = session.to_redo().map(|command| mirror::line(session.world(), command));
     match (line, run.session().begin_redo()) {
         (Some(line), Some((entry, goal))) => {
-            run.advance_to(goal)?;
+            run.advance_to(goal).await?;
             run.emit(given(entry.time, line));
             Ok(())
         }

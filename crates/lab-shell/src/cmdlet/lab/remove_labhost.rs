@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -13,7 +13,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Remove-LabHost",
     aliases: &[],
     synopsis: "Removes a host that is off from the rack, with its adapters and local VMs.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Name(Names::Host)), "Which hosts.")
+    signature: &[Param::new("Name", Kind::List(&Names::Host.kind()), "Which hosts.")
         .at(0)
         .required()
         .from_pipe(Pipe::Either)],
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nStop-LabHost HV1 -TurnOff\nRemove-LabHost HV1\nNew-LabHost HV1 | Format-Table Name, Era",
         output: "Name Era\n---- ---\nHV1  2019",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Deletes an iSCSI target that has no sessions. Its LUNs stay.",
     signature: &[Param::new(
         "NodeAddress",
-        Kind::List(&Kind::Name(Names::Target)),
+        Kind::List(&Names::Target.kind()),
         "The target's qualified name.",
     )
     .at(0)
@@ -27,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nRemove-LabIscsiTarget iqn.2009-10.lab.wolfpack:array1-quorum",
         output: "ERROR: A host is logged in at iqn.2009-10.lab.wolfpack:array1-quorum.\n  Log out first: Disconnect-IscsiTarget.\n  line 2, column 1: InvalidOperation, TargetInUse",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

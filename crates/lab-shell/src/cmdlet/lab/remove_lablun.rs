@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -13,7 +13,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Remove-LabLun",
     aliases: &[],
     synopsis: "Deletes a LUN that is granted to no host; its blocks go back to the pool.",
-    signature: &[Param::new("Name", Kind::List(&Kind::Name(Names::Lun)), "The LUNs.")
+    signature: &[Param::new("Name", Kind::List(&Names::Lun.kind()), "The LUNs.")
         .at(0)
         .required()
         .from_pipe(Pipe::Either)],
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabNetwork iSCSI -Subnet 10.0.2.0/24 -Bandwidth 1Gbps | Out-Null\nNew-LabHost HV1 | Out-Null\nNew-LabArray ARRAY1 -Kind iSCSI -Pool 1TB -Network iSCSI | Out-Null\nNew-LabLun ARRAY1 -Name Data -Size 500GB | Out-Null\nGrant-LabLun Data -To HV1\nRemove-LabLun Data\nRevoke-LabLun Data -From HV1\nRemove-LabLun Data\n(Get-LabLun).Count",
         output: "ERROR: The LUN Data is in use.\n  Take it from the cluster and its target, and mask it with Revoke-LabLun.\n  line 6, column 1: InvalidOperation, LunInUse\n0",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_world::command::ZoneMembers;
 
 use super::get_labzone::FABRIC;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 
@@ -21,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabFabric FabricA | Out-Null\nRemove-LabZone Z1 -Fabric FabricA",
         output: "ERROR: The fabric has no zone Z1.\n  List them with Get-LabZone.\n  line 2, column 1: InvalidOperation, NoZone",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

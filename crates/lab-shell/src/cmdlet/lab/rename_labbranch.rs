@@ -2,7 +2,7 @@
 
 use super::branch_error;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -12,7 +12,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Gives a branch of the run another name.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Branch), "Which branch.").at(0).required(),
+        Param::new("Name", Names::Branch.kind(), "Which branch.").at(0).required(),
         Param::new("NewName", Kind::Text, "Its new name.").at(1).required(),
     ],
     input: Input::None,
@@ -21,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabBranch other\nRename-LabBranch other 'without witness'\nGet-LabBranch",
         output: "Name            Current Commands Horizon\n----            ------- -------- -------\nmain            False          0 00:00:00\nwithout witness True           0 00:00:00",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

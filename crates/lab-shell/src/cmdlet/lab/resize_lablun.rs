@@ -4,7 +4,7 @@ use lab_world::upkeep::Upkeep;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::keep_up;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Enlarges a LUN, and the volume on it.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Lun), "The LUN.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Name", Names::Lun.kind(), "The LUN.").at(0).required().from_pipe(Pipe::Either),
         Param::new("Size", Kind::Size, "Its new size.").at(1).required(),
     ],
     input: Input::Each,
@@ -24,7 +24,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nResize-LabLun Volume1 5TB\n(Get-LabLun Volume1).Size / 1tb",
         output: "5",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -14,12 +14,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Masks a LUN, so that hosts see it no longer. The array does not ask whether one uses it.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Lun)), "Which LUNs.")
+        Param::new("Name", Kind::List(&Names::Lun.kind()), "Which LUNs.")
             .at(0)
             .required()
             .alias(&["Lun"])
             .from_pipe(Pipe::Either),
-        Param::new("From", Kind::List(&Kind::Name(Names::Host)), "The hosts.").at(1).required(),
+        Param::new("From", Kind::List(&Names::Host.kind()), "The hosts.").at(1).required(),
     ],
     input: Input::Each,
     changes: true,
@@ -27,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nRevoke-LabLun Volume1 -From HV2\n(Get-ClusterSharedVolumeState).StateInfo",
         output: "Direct\nBlockRedirected",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

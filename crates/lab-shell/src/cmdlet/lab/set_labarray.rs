@@ -4,7 +4,7 @@ use lab_world::Command;
 use lab_world::command::{ArrayChange, Licence};
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -17,7 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Makes an iSCSI array an ordinary computer with target software: its firewall, its licence, its cache. Gives any iSCSI array a further portal.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Array), "Which array.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Name", Names::Array.kind(), "Which array.").at(0).required().from_pipe(Pipe::Either),
         Param::new(
             "HomeMade",
             Kind::Switch,
@@ -37,7 +37,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Cache", Kind::Bool, "Caches its slow disks."),
         Param::new(
             "AddPortal",
-            Kind::Name(Names::Network),
+            Names::Network.kind(),
             "Any iSCSI array: one more portal, on this network.",
         ),
     ],
@@ -47,7 +47,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabNetwork iSCSI -Subnet 10.0.2.0/24 | Out-Null\nNew-LabArray STORE1 -Kind iSCSI -Pool 500GB -Network iSCSI | Out-Null\nNew-LabLun STORE1 -Name Quorum -Size 1GB | Out-Null\nSet-LabArray STORE1 -HomeMade -OpenPort 3260, 3261\nNew-LabIscsiTarget STORE1 -Lun Quorum",
         output: "ERROR: The target software of STORE1 has no valid licence.\n  Load one: Set-LabArray -Licence Valid.\n  line 5, column 1: InvalidOperation, NoLicence",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_world::command::{HostAccess, PathPolicy};
 use lab_world::upkeep::{TrustChange, Upkeep};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Sets a host's system drive, firewall, clock, delegation or multipath policy.",
     signature: &[
-        Param::new("Host", Kind::List(&Kind::Name(Names::Host)), "Which hosts.")
+        Param::new("Host", Kind::List(&Names::Host.kind()), "Which hosts.")
             .at(0)
             .required()
             .alias(&["ComputerName"]),
@@ -41,7 +41,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         ),
         Param::new(
             "LeastWeight",
-            Kind::Name(Names::Network),
+            Names::Network.kind(),
             "With WeightedPaths: the path over this network goes before the others.",
         ),
     ],
@@ -51,7 +51,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabHost HV2 -MigrationPort Blocked\nMove-ClusterVirtualMachineRole WEB1 -Node HV2",
         output: "ERROR: WEB1 was not moved to HV2: the firewall of the destination blocks TCP port 6600 (0x8007274C).\n  WEB1 stays where it was. Show-LabWhy 'WEB1' tells more.\n  Windows logs event 21502.\n  line 3, column 1: InvalidOperation, MoveFailed",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 /// The policies of Multipath I/O by name.

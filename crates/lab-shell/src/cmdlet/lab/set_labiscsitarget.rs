@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Gives a target a secret that initiators must know (one-way CHAP); without -ChapSecret it asks for none.",
     signature: &[
-        Param::new("NodeAddress", Kind::Name(Names::Target), "The target's qualified name.")
+        Param::new("NodeAddress", Names::Target.kind(), "The target's qualified name.")
             .at(0)
             .required()
             .from_pipe(Pipe::Either),
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabIscsiTarget iqn.2009-10.lab.wolfpack:array1-quorum -ChapSecret 'twelve letters'",
         output: "",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

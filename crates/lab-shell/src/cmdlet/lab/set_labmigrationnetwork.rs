@@ -4,7 +4,7 @@ use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Ticks the networks that live migrations may use, in order, as Live Migration Settings in the Failover Cluster Manager does; without names the cluster chooses again.",
     signature: &[
-        Param::new("Network", Kind::List(&Kind::Name(Names::Network)), "Which, the first choice first.")
+        Param::new("Network", Kind::List(&Names::Network.kind()), "Which, the first choice first.")
             .at(0),
         CLUSTER,
     ],
@@ -25,7 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabMigrationNetwork Management\nMove-ClusterVirtualMachineRole WEB1 -Node HV2 -Wait 3s | Out-Null\n(Get-LabEvent -About WEB1 | Where-Object Message -like '*Management*').Id",
         output: "WARNING: Moving WEB1 is not finished after 3 s. It goes on as time passes.\n20413",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

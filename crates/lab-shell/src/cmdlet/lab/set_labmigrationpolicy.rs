@@ -4,8 +4,8 @@ use lab_world::command::{PolicyChange, StopRuleName};
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 
 /// `Set-LabMigrationPolicy`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     input: Input::None,
     changes: true,
     examples: &[Example { script: "Set-LabMigrationPolicy -StopRule Qemu -DowntimeLimit 100ms", output: "" }],
-    run,
+    run: Run::Now(run),
 };
 
 /// The word for a stop rule.
@@ -44,7 +44,7 @@ pub(crate) const fn rule_word(rule: StopRuleName) -> &'static str {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let cap = run.bytes("MaxBandwidth").map(|bytes| bytes.0);
     if cap == Some(0) {
-        return Err(ErrorRecord::from(&Refusal::PolicyWithoutBandwidth));
+        return Err(error_of(&Refusal::PolicyWithoutBandwidth));
     }
     let rules = [StopRuleName::HyperV, StopRuleName::Xen, StopRuleName::Qemu, StopRuleName::Vmware];
     let change = PolicyChange {

@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -14,11 +14,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Ticks or clears the two Microsoft bindings of network adapters at once; other settings stay unchanged.",
     signature: &[
-        Param::new("Host", Kind::List(&Kind::Name(Names::Host)), "In which hosts.")
+        Param::new("Host", Kind::List(&Names::Host.kind()), "In which hosts.")
             .at(0)
             .required()
             .alias(&["ComputerName"]),
-        Param::new("Name", Kind::List(&Kind::Name(Names::Nic)), "Which adapters, by their name in Windows.")
+        Param::new("Name", Kind::List(&Names::Nic.kind()), "Which adapters, by their name in Windows.")
             .at(1)
             .required(),
         Param::new("ClientForMicrosoftNetworks", Kind::Bool, "Ticked or not."),
@@ -30,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabNic HV1 Heartbeat -ClientForMicrosoftNetworks $false -FileAndPrinterSharing $false",
         output: "",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -4,7 +4,7 @@ use lab_kernel::SimTime;
 
 use super::{span, time_of};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 
 /// `Set-LabTime`.
@@ -21,17 +21,17 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nWait-Lab 1m\nSet-LabTime 20s\nGet-LabBranch",
         output: "Name Current Commands Horizon\n---- ------- -------- -------\nmain True           1 00:01:00",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let time = run.duration("Time").and_then(span).map(|span| SimTime::ZERO + span);
     let (origin, horizon) = (run.session().origin(), run.session().horizon());
     match time.filter(|time| (origin..=horizon).contains(time)) {
         Some(time) => {
             if run.should_process("the lab") {
                 let goal = run.session().begin_seek(time);
-                run.advance_to(goal)?;
+                run.advance_to(goal).await?;
             }
             Ok(())
         }

@@ -4,7 +4,7 @@ use lab_world::upkeep::{Upkeep, VmChange};
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::keep_up;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Sets what goes on inside a VM: the memory it wants, how long it takes to start, and whether it is a domain controller.",
     signature: &[
-        Param::new("VM", Kind::List(&Kind::Name(Names::Vm)), "The VMs.")
+        Param::new("VM", Kind::List(&Names::Vm.kind()), "The VMs.")
             .at(0)
             .required()
             .from_pipe(Pipe::Either),
@@ -33,7 +33,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nSet-LabVM APP -StartupTime 4m\nInvoke-LabFault GuestCrash -Target APP\nWait-Lab 200s\n(Get-LabEvent | Where-Object Id -eq 1069)[-1].Message",
         output: "APP failed: it did not finish starting or stopping within PendingTimeout.",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -4,7 +4,7 @@ use lab_units::BitsPerSec;
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lets a guest read and write at a steady rate; it shares paths, LUN and array with all else that goes there.",
     signature: &[
-        Param::new("VM", Kind::Name(Names::Vm), "Which VM.")
+        Param::new("VM", Names::Vm.kind(), "Which VM.")
             .at(0)
             .required()
             .alias(&["Name"])
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabVMDiskLoad SQL1 80Mbps\nWait-Lab 1s\nGet-LabVMDiskLoad",
         output: "VMName Wanted  Carried Mode\n------ ------  ------- ----\nSQL1   80 Mbps 80 Mbps Direct",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

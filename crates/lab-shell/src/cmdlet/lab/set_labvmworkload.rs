@@ -6,7 +6,7 @@ use lab_world::command::WorkloadSpec;
 use lab_world::guest::{Pattern, Profile};
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -17,7 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Says what a guest does to its memory, in pages of 4,096 bytes; other settings stay unchanged.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Vm)), "Which VMs.")
+        Param::new("Name", Kind::List(&Names::Vm.kind()), "Which VMs.")
             .at(0)
             .required()
             .alias(&["VMName", "VM"])
@@ -38,7 +38,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-LabVMWorkload WEB1 -WorkingSetPages 20000 -PageWritesPerSecond 5000 -Pattern HotCold",
         output: "",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 /// Whatever the lab may then find too large.

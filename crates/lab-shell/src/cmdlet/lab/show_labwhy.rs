@@ -6,7 +6,7 @@ use lab_view::rules::cited;
 
 use super::time_of;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::value::number::to_int;
 use crate::value::{Object, Value};
@@ -30,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nStop-LabHost HV1 -TurnOff\nWait-Lab 1m\nShow-LabWhy WEB1",
         output: "Time             Computer Message                                              Rule\n----             -------- -------                                              ----\n00:03:26.2121000 HV2      WEB1 is online.\n00:03:26.2121000 HV2      WEB1 runs on HV2.\n00:03:24.2121000 HV2      WEB1 starts on HV2.                                  S1-25 — after a crash a VM restarts\n00:03:24.2121000 HV2        and Cluster Disk 2 is online.\n00:03:24.2111000 HV2          HV2 mounted Volume1.\n00:03:24.2071000 HV2          Cluster Disk 2 moved from HV1 to HV2.            facts: roles §5\n00:03:24.2071000 HV2      WEB1 moved from HV1 to HV2.                          facts: roles §5\n00:03:24.2071000 HV2      The node HV1 was removed from the active membership. facts: membership §4 — 1135\n00:03:13.0001000 HV2      HV2 heard nothing from HV1 on Management for 5 s.    facts: membership §1 — delay × threshold\n00:03:08         HV1      The power of HV1 was cut.",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

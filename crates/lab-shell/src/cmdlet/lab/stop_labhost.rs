@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Shuts hosts down in order, or cuts their power; all that are named at one instant.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Host)), "Which hosts.")
+        Param::new("Name", Kind::List(&Names::Host.kind()), "Which hosts.")
             .at(0)
             .required()
             .from_pipe(Pipe::Either),
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2019 -Seed 1\nStop-LabHost N3 -TurnOff\nWait-Lab 30s\nGet-LabClusterTruth",
         output: "Name PowerState ClusterService Quorate Members  DynamicWeight OwnsWitness\n---- ---------- -------------- ------- -------  ------------- -----------\nN1   On         Up             True    {N1, N2}             1 False\nN2   On         Up             True    {N1, N2}             0 False\nN3   Off        Stopped        False   {}                   0 False",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -1,7 +1,7 @@
 //! `Undo-Lab`: takes the last command back.
 
 use super::given;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::mirror;
 
@@ -17,10 +17,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nWait-Lab 5s\nStop-LabHost HV1 -TurnOff\nUndo-Lab",
         output: "Time     Command\n----     -------\n00:00:05 Stop-LabHost HV1 -TurnOff",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process("the last command") {
         return Ok(());
     }
@@ -28,7 +28,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let message = "There is nothing to undo.";
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "NothingToUndo", message));
     };
-    run.advance_to(entry.time)?;
+    run.advance_to(entry.time).await?;
     let line = mirror::line(run.world(), &entry.command);
     run.emit(given(entry.time, line));
     Ok(())

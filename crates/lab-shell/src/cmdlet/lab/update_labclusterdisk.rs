@@ -4,7 +4,7 @@ use lab_world::{Command, World};
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Rescans the volumes of a clustered disk, like Refresh in the storage node of Cluster Manager.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::ClusterDisk), "The disk.")
+        Param::new("Name", Names::ClusterDisk.kind(), "The disk.")
             .at(0)
             .required()
             .from_pipe(Pipe::Either),
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nUpdate-LabClusterDisk 'Cluster Disk 2'",
         output: "Name           Volumes\n----           -------\nCluster Disk 2 {\\\\?\\Volume{2-1}\\}",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

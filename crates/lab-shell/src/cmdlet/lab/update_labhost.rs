@@ -5,7 +5,7 @@ use lab_world::upkeep::Upkeep;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::keep_up;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Installs another version of Windows on a drained or evicted host, and waits until it is back.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Host), "The host.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Name", Names::Host.kind(), "The host.").at(0).required().from_pipe(Pipe::Either),
         Param::new("Era", Kind::Text, "The version, such as 2025.").at(1).required(),
     ],
     input: Input::Each,
@@ -25,10 +25,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nSuspend-ClusterNode N2 -Drain -Wait | Out-Null\nUpdate-LabHost N2 -Era 2025\nGet-ClusterNode | Format-Table Name, State, BuildNumber",
         output: "Name  State BuildNumber\n----  ----- -----------\nN1       Up       20348\nN2   Paused       26100",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     let host = find::host(run.world(), &name)?;
     keep_up(run, &name, Upkeep::Upgrade(host, find::era(&run.word("Era"))?))?;
@@ -38,6 +38,6 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             && machine
                 .service()
                 .is_none_or(|service| service.is_quorate() && world.told_by(host).is_stored_everywhere())
-    })
+    }).await
     .map(drop)
 }

@@ -5,7 +5,7 @@ use lab_units::Era;
 use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, Ends, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "Name",
-            Kind::Name(Names::Preset),
+            Names::Preset.kind(),
             "empty, two-node-csv, cluster, datacenter, guest-cluster, three-designs or cloud.",
         )
         .at(0)
@@ -55,7 +55,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Choice(&["4.3", "4.4", "Clustering", "None"]),
             "cloud: the version; Clustering by default. None leaves the cloud for you to build.",
         ),
-        Param::new("Era", Kind::Text, "The version of Windows, 2008R2 to 2022."),
+        Param::new("Era", Kind::Text, "The version of Windows, 2008R2 to 2025."),
         Param::new("Seed", Kind::Int, "The seed of all random streams; the present lab's by default."),
     ],
     input: Input::None,
@@ -64,10 +64,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 7\nGet-LabClusterTruth | Format-Table Name, ClusterService, OwnsWitness",
         output: "Name ClusterService OwnsWitness\n---- -------------- -----------\nN1   Up                    True\nN2   Up                   False",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     // Ends the script: its remaining lines were written for the other lab.
     let preset = chosen(run).map_err(|error| error.ending(Ends::Script))?;
     preset.check().map_err(|error| {
@@ -76,7 +76,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.int("Seed").map(i64::cast_unsigned);
     let seed = given.unwrap_or_else(|| run.session().start().seed);
     if run.should_process(&run.word("Name")) {
-        run.start_anew(Start { preset, seed })?;
+        run.start_over(Start { preset, seed }).await?;
         let steps = usize::try_from(run.session().steps()).unwrap_or(usize::MAX);
         run.enter(None);
         run.charge(steps)?;

@@ -2,9 +2,10 @@
 
 use lab_kernel::SimDuration;
 
+use crate::cmdlet::invocation::yielded;
 use super::span;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::scenario::ON_ERROR;
 use crate::value::{TimeSpan, Value};
@@ -34,15 +35,15 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "Name RunsOn State\n---- ------ -----\nSQL1 {HV2}  Running",
         },
     ],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let until = run.block("Until");
     let Some(limit) = run.duration("Duration").or_else(|| run.duration("Timeout")).map(sure).transpose()?
     else {
         return match until {
-            Some(_) => wait(run, TIMEOUT),
+            Some(_) => wait(run, TIMEOUT).await,
             None => Err(ErrorRecord::mistake(
                 Category::InvalidArgument,
                 "NothingToWaitFor",
@@ -51,25 +52,28 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             .hint("Write Wait-Lab 30s, or Wait-Lab -Until { … }.")),
         };
     };
-    wait(run, limit)
+    wait(run, limit).await
 }
 
-fn wait(run: &mut Invocation<'_>, limit: SimDuration) -> Result<(), ErrorRecord> {
+async fn wait(run: &mut Invocation<'_>, limit: SimDuration) -> Result<(), ErrorRecord> {
     if !run.should_process("the lab") {
         return Ok(());
     }
     let deadline = run.session().now() + limit;
-    let Some(block) = run.block("Until") else { return run.advance_to(deadline) };
+    let Some(block) = run.block("Until") else { return run.advance_to(deadline).await };
     // What is not there yet is no error to show at every instant.
-    let on_error = run.swap_variable(ON_ERROR, Some("SilentlyContinue".into()));
-    let was_asking = std::mem::replace(&mut run.cx().state.is_asking, true);
-    let outcome = run
-        .wait_until_moment(deadline, |run| Ok(Value::from_output(run.call(&block, Value::Null)?).is_true()));
-    run.cx().state.is_asking = was_asking;
-    run.swap_variable(ON_ERROR, on_error);
-    let done = outcome?;
-    if done {
-        return Ok(());
+    let _quiet = run.shadow(ON_ERROR, "Ignore".into());
+    // A mistake in the condition would stay.
+    run.catch_mistakes();
+    let whole = run.session().now()..deadline;
+    loop {
+        let item = run.variable("_");
+        if Value::from_output(yielded(run.call(&block, item).await)?).is_true() {
+            return Ok(());
+        }
+        if !run.next_instant(&whole).await? {
+            break;
+        }
     }
     let message = format!("The -Until condition was not met within {}.", lab_view::text::span(limit));
     Err(ErrorRecord::refusal(Category::InvalidOperation, "WaitTimeout", message)

@@ -4,9 +4,13 @@ pub(crate) mod cluster;
 mod guid;
 mod host;
 pub(super) mod place;
+mod remoting;
+mod shared_folder;
 
 pub(super) use cluster::ALL as CLUSTER;
 pub(crate) use cluster::witness_name;
 pub(super) use host::ALL as HOST;
 pub(super) use host::install;
 pub(super) use place::{named, on_each_host};
+pub(super) use remoting::ALL as REMOTING;
+pub(crate) use shared_folder::shared_folder;

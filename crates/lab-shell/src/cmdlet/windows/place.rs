@@ -8,11 +8,11 @@ use lab_world::{Command, Refusal, World};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::side::seen;
-use crate::error::{Ends, ErrorRecord};
+use crate::error::{Ends, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 use crate::ops::like;
-use crate::parse::ast::Case;
+use crate::ops::Case;
 use crate::value::{Object, TimeSpan, Value};
 
 /// The domain that is there from the beginning.
@@ -21,7 +21,7 @@ pub(super) const DOMAIN: &str = "lab.wolfpack";
 /// `-ComputerName`, as the cmdlets of Hyper-V and Server Manager have it.
 pub(super) const COMPUTER: Param = Param::new(
     "ComputerName",
-    Kind::List(&Kind::Name(Names::Host)),
+    Kind::List(&Names::Host.kind()),
     "The hosts; without it the host entered with Enter-PSSession.",
 )
 .alias(&["CimSession", "PSComputerName"])
@@ -30,7 +30,7 @@ pub(super) const COMPUTER: Param = Param::new(
 /// `-CimSession`, as the cmdlets of storage and network have it.
 pub(super) const CIM: Param = Param::new(
     "CimSession",
-    Kind::List(&Kind::Name(Names::Host)),
+    Kind::List(&Names::Host.kind()),
     "The hosts; without it the host entered with Enter-PSSession.",
 )
 .alias(&["PSComputerName"])
@@ -57,10 +57,27 @@ pub(in crate::cmdlet) fn on_each_host(
     Ok(())
 }
 
+/// The same for something that waits.
+pub(in crate::cmdlet) async fn wait_on_each_host(
+    run: &mut Invocation<'_>,
+    param: &str,
+    act: impl AsyncFn(&mut Invocation<'_>, HostId) -> Result<(), ErrorRecord>,
+) -> Result<(), ErrorRecord> {
+    let asked = run.world().cluster_id();
+    for host in run.hosts_or_entered(param)? {
+        run.turn_to(run.world().cluster_of(host).or(Some(asked)));
+        match act(run, host).await {
+            Err(error) if error.ends == Ends::Nothing => run.write_error(error),
+            other => other?,
+        }
+    }
+    Ok(())
+}
+
 /// Refuses a host that does not answer: one cannot look into it either.
 pub(super) fn answers(world: &World, host: HostId) -> Result<(), ErrorRecord> {
     let answer = world.admit_running(host).and_then(|_| world.admit_remote(host));
-    answer.map_err(|refusal| ErrorRecord::from(&refusal))
+    answer.map_err(|refusal| error_of(&refusal))
 }
 
 /// The name of a host.
@@ -74,14 +91,14 @@ pub(super) fn submit_unless_so(run: &mut Invocation<'_>, command: Command) -> Re
 }
 
 /// Waits as `-Wait` says, else at most so long; says so when it is not done by then.
-pub(super) fn wait_as_told(
+pub(super) async fn wait_as_told(
     run: &mut Invocation<'_>,
     at_most: SimDuration,
     what: &str,
     done: impl Fn(&World) -> bool,
 ) -> Result<(), ErrorRecord> {
     let limit = limit(run, at_most);
-    wait(run, limit, what, done)
+    wait(run, limit, what, done).await
 }
 
 /// How long to wait: as `-Wait` says, else at most so long.
@@ -94,14 +111,14 @@ pub(super) fn limit(run: &Invocation<'_>, at_most: SimDuration) -> SimDuration {
 }
 
 /// Waits at most so long; says so when it is not done by then.
-pub(super) fn wait(
+pub(super) async fn wait(
     run: &mut Invocation<'_>,
     at_most: SimDuration,
     what: &str,
     done: impl Fn(&World) -> bool,
 ) -> Result<(), ErrorRecord> {
     let asked = run.asked();
-    let is_done = run.wait_until(at_most, |session| done(&seen(session, asked)))?;
+    let is_done = run.wait_until(at_most, |session| done(&seen(session, asked))).await?;
     if !is_done && !at_most.is_zero() && run.waits() {
         let span = lab_view::text::span(at_most);
         run.warn(format!("{what} is not finished after {span}. It goes on as time passes."));
@@ -130,7 +147,7 @@ pub(in crate::cmdlet) fn named<T: Clone>(
     for pattern in wanted {
         let before = found.len();
         for (name, thing) in all {
-            if like(name.as_str(), &pattern, Case::Ignored, &mut run.cx().state.meter)? {
+            if like(name.as_str(), &pattern, Case::Ignored, run.meter())? {
                 found.push(thing.clone());
             }
         }

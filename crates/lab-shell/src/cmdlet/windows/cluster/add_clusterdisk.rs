@@ -9,7 +9,7 @@ use super::member::{CLUSTER, database};
 use super::resource::{find_resource, resource_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Value;
@@ -35,16 +35,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2012R2 -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1, N2\nUpdate-HostStorageCache -CimSession N1, N2\nGet-ClusterAvailableDisk | Add-ClusterDisk",
         output: "Name           State         OwnerGroup        ResourceType\n----           -----         ----------        ------------\nCluster Disk 2 OnlinePending Available Storage Physical Disk",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for given in run.items("InputObject") {
         let lun = lun_of(run.world(), &given)?;
         database(run)?;
         let name = run.world().luns[lun].name.to_string();
         if run.should_process(&name) {
-            add(run, lun, shown_name(&given))?;
+            add(run, lun, shown_name(&given)).await?;
         }
     }
     Ok(())
@@ -73,7 +73,7 @@ fn shown_name(given: &Value) -> Option<String> {
         .flatten()
 }
 
-fn add(run: &mut Invocation<'_>, lun: LunId, shown: Option<String>) -> Result<(), ErrorRecord> {
+async fn add(run: &mut Invocation<'_>, lun: LunId, shown: Option<String>) -> Result<(), ErrorRecord> {
     run.submit(Command::AddClusterDisk(lun))?;
     if let Some(name) = shown.map(Name::from) {
         let rename = Command::RenameDisk { lun, name };
@@ -86,7 +86,7 @@ fn add(run: &mut Invocation<'_>, lun: LunId, shown: Option<String>) -> Result<()
     let known = |world: &World| {
         world.database().is_some_and(|database| find_resource(world, database, &name).is_ok())
     };
-    wait(run, LIMIT, &format!("Adding {name}"), known)?;
+    wait(run, LIMIT, &format!("Adding {name}"), known).await?;
     let object = resource_object(run.world(), &find_resource(run.world(), database(run)?, &name)?);
     run.emit(object);
     Ok(())

@@ -4,7 +4,7 @@ use lab_world::Command;
 
 use super::member::{CLUSTER, database};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Makes a clustered file server of a disk in Available Storage. A Cluster Shared Volume is none: on 2008 R2 that is for Hyper-V only.",
     signature: &[
-        Param::new("Storage", Kind::Name(Names::ClusterDisk), "The disk.").at(0).required(),
+        Param::new("Storage", Names::ClusterDisk.kind(), "The disk.").at(0).required(),
         Param::new("Name", Kind::Text, "The role's name.").required(),
         CLUSTER,
     ],
@@ -25,7 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nAdd-ClusterFileServerRole -Storage 'Cluster Disk 2' -Name FILES",
         output: "ERROR: Volume1 is a Cluster Shared Volume, which only virtual machines may use here.\n  Give the role a disk of Available Storage.\n  line 2, column 1: InvalidOperation, CsvForHyperV",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

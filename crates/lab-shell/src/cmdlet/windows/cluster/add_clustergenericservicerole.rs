@@ -8,7 +8,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, emit_role, is_settled};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -21,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new("ServiceName", Kind::Text, "The service.").required(),
         Param::new("Name", Kind::Text, "The role's name; that of the service by default.").at(0),
-        Param::new("Storage", Kind::Name(Names::ClusterDisk), "A disk of Available Storage for its data."),
+        Param::new("Storage", Names::ClusterDisk.kind(), "A disk of Available Storage for its data."),
         CLUSTER,
     ],
     input: Input::None,
@@ -30,18 +30,18 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset guest-cluster -Seed 1\nAdd-ClusterGenericServiceRole -ServiceName Spooler -Name PRINT1 -Cluster GUEST1",
         output: "Name   OwnerNode State\n----   --------- -----\nPRINT1 G1        Online",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.text("Name").map_or_else(|| run.word("ServiceName"), str::to_owned);
     let disk = run.text("Storage").map(|disk| find::cluster_disk(run.world(), disk)).transpose()?;
     let spec = ServiceSpec::clustered(name.as_str().into(), ServiceKind::Generic, disk);
-    add_service_role(run, &name, Command::AddService(spec))
+    add_service_role(run, &name, Command::AddService(spec)).await
 }
 
 /// Gives the command that adds a service to the cluster, waits for its role and shows it.
-pub(crate) fn add_service_role(
+pub(crate) async fn add_service_role(
     run: &mut Invocation<'_>,
     name: &str,
     command: Command,
@@ -54,6 +54,6 @@ pub(crate) fn add_service_role(
         let role = world.services[id].group.and_then(|group| world.group(group));
         role.is_some_and(|role| matches!(role.kind, GroupKind::Service(_)) && is_settled(role.state))
     };
-    wait(run, SimDuration::from_secs(30), &format!("Adding {name}"), is_there)?;
+    wait(run, SimDuration::from_secs(30), &format!("Adding {name}"), is_there).await?;
     emit_role(run, name)
 }

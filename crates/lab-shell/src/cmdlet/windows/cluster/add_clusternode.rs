@@ -8,8 +8,9 @@ use lab_world::{Command, Refusal, World};
 
 use super::member::{CLUSTER, database, emit_node};
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::wait_on_each_host;
 use crate::cmdlet::windows::place::{host_name, on_each_host, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -24,7 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "Name",
-            Kind::List(&Kind::Name(Names::Host)),
+            Kind::List(&Names::Host.kind()),
             "The hosts; without it the host entered with Enter-PSSession.",
         )
         .at(0)
@@ -37,30 +38,30 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2012R2 -Seed 1\nRemove-ClusterNode N3 -Force\nAdd-ClusterNode N3",
         output: "Name ID State\n---- -- -----\nN3    3 Up",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "Name", |run, host| {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    wait_on_each_host(run, "Name", async |run, host| {
         database(run)?;
         let name = host_name(run, host);
-        await_eviction(run, host)?;
+        await_eviction(run, host).await?;
         if run.carry_out(&name, Command::AddNode(host))? {
-            wait(run, LIMIT, &format!("Adding {name}"), |world| is_member(world, host))?;
+            wait(run, LIMIT, &format!("Adding {name}"), |world| is_member(world, host)).await?;
             run.world().node_of(host).into_iter().for_each(|node| emit_node(run, node));
         }
         Ok(())
-    })
+    }).await
 }
 
 /// After an eviction the next node waits (facts: membership §6, AddEvictDelay).
-fn await_eviction(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+async fn await_eviction(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let command = run.world().address(Command::AddNode(host));
     let refused = run.session().admit(&command);
     match refused {
         Err(Refusal::Cluster(ClusterRefusal::AfterEviction(left))) if run.waits() => {
             let then = run.session().now() + left;
-            run.advance_to(then)
+            run.advance_to(then).await
         }
         Ok(()) | Err(_) => Ok(()),
     }

@@ -6,7 +6,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, database, emit_role};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -20,7 +20,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Makes a virtual machine highly available. Its files must be on cluster storage.",
     signature: &[
-        Param::new("VMName", Kind::Name(Names::Vm), "The virtual machine.")
+        Param::new("VMName", Names::Vm.kind(), "The virtual machine.")
             .at(0)
             .required()
             .alias(&["VirtualMachine", "VM"])
@@ -33,10 +33,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nNew-VM APP1 2GB -Path 'C:\\ClusterStorage\\Volume1\\Hyper-V' -ComputerName HV1 | Out-Null\nAdd-ClusterVirtualMachineRole APP1",
         output: "Name OwnerNode State\n---- --------- -----\nAPP1 HV1       Offline",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let vm = find::vm(run.world(), run.text("VMName").unwrap_or_default())?;
     database(run)?;
     let name = run.world().vms[vm].name.to_string();
@@ -49,7 +49,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         group.is_some_and(|group| {
             world.database().is_some_and(|database| database.groups.contains_key(&group))
         })
-    })?;
+    }).await?;
     let world = run.world();
     let Some(group) = world.vms[vm].group else { return Ok(()) };
     let role = world.group_name(group).to_string();

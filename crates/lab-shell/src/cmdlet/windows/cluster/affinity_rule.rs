@@ -7,7 +7,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, database};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::emit_named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,9 +15,9 @@ use crate::value::Object;
 
 const NAME: Param = Param::new("Name", Kind::Text, "The rule.").at(0).required().from_pipe(Pipe::Property);
 const GROUPS: Param =
-    Param::new("Groups", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(1).required();
+    Param::new("Groups", Kind::List(&Names::Role.kind()), "The roles.").at(1).required();
 const VOLUMES: Param =
-    Param::new("ClusterSharedVolumes", Kind::List(&Kind::Name(Names::Csv)), "The volumes.").at(1).required();
+    Param::new("ClusterSharedVolumes", Kind::List(&Names::Csv.kind()), "The volumes.").at(1).required();
 const TYPES: Kind = Kind::Choice(&["SameFaultDomain", "SameNode", "DifferentFaultDomain", "DifferentNode"]);
 
 /// `New-ClusterAffinityRule`.
@@ -32,7 +32,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule Apart -RuleType DifferentNode",
         output: "Name  RuleType      Groups Enabled\n----  --------      ------ -------\nApart DifferentNode {}           1",
     }],
-    run: create,
+    run: Run::Now(create),
 };
 
 /// `Get-ClusterAffinityRule`.
@@ -50,7 +50,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nGet-ClusterAffinityRule",
         output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {}           1",
     }],
-    run: list,
+    run: Run::Now(list),
 };
 
 /// `Set-ClusterAffinityRule`.
@@ -65,7 +65,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nSet-ClusterAffinityRule R1 -Enabled 0\nGet-ClusterAffinityRule",
         output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {}           0",
     }],
-    run: |run| change(run, RuleChange::Enable(run.flag("Enabled"))).map(drop),
+    run: Run::Now(|run| change(run, RuleChange::Enable(run.flag("Enabled"))).map(drop)),
 };
 
 /// `Remove-ClusterAffinityRule`.
@@ -80,7 +80,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nRemove-ClusterAffinityRule R1\n@(Get-ClusterAffinityRule).Count",
         output: "0",
     }],
-    run: |run| change(run, RuleChange::Delete).map(drop),
+    run: Run::Now(|run| change(run, RuleChange::Delete).map(drop)),
 };
 
 /// `Add-ClusterGroupToAffinityRule`.
@@ -95,7 +95,7 @@ pub(super) const ADD_GROUP: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterGroupToAffinityRule R1 -Groups SQL1, SQL2\nGet-ClusterAffinityRule",
         output: "Name RuleType Groups       Enabled\n---- -------- ------       -------\nR1   SameNode {SQL1, SQL2}       1",
     }],
-    run: |run| change_members(run, &GROUPS, RuleChange::Add),
+    run: Run::Now(|run| change_members(run, &GROUPS, RuleChange::Add)),
 };
 
 /// `Remove-ClusterGroupFromAffinityRule`.
@@ -110,7 +110,7 @@ pub(super) const REMOVE_GROUP: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterGroupToAffinityRule R1 -Groups SQL1, SQL2\nRemove-ClusterGroupFromAffinityRule R1 -Groups SQL1\nGet-ClusterAffinityRule",
         output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {SQL2}       1",
     }],
-    run: |run| change_members(run, &GROUPS, RuleChange::Remove),
+    run: Run::Now(|run| change_members(run, &GROUPS, RuleChange::Remove)),
 };
 
 /// `Add-ClusterSharedVolumeToAffinityRule`.
@@ -125,7 +125,7 @@ pub(super) const ADD_VOLUME: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterSharedVolumeToAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nGet-ClusterAffinityRule",
         output: "Name RuleType Groups           Enabled\n---- -------- ------           -------\nR1   SameNode {Cluster Disk 1}       1",
     }],
-    run: |run| change_members(run, &VOLUMES, RuleChange::Add),
+    run: Run::Now(|run| change_members(run, &VOLUMES, RuleChange::Add)),
 };
 
 /// `Remove-ClusterSharedVolumeFromAffinityRule`.
@@ -140,7 +140,7 @@ pub(super) const REMOVE_VOLUME: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nAdd-ClusterSharedVolumeToAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nRemove-ClusterSharedVolumeFromAffinityRule R1 -ClusterSharedVolumes 'Cluster Disk 1'\nGet-ClusterAffinityRule",
         output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {}           1",
     }],
-    run: |run| change_members(run, &VOLUMES, RuleChange::Remove),
+    run: Run::Now(|run| change_members(run, &VOLUMES, RuleChange::Remove)),
 };
 
 fn change(run: &mut Invocation<'_>, change: RuleChange) -> Result<bool, ErrorRecord> {

@@ -5,8 +5,8 @@ use lab_world::command::{ScsiAction, ScsiSpec};
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::lab::Names;
 
 /// `Clear-ClusterDiskReservation`.
@@ -20,7 +20,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             .required(),
         Param::new(
             "Node",
-            Kind::List(&Kind::Name(Names::Host)),
+            Kind::List(&Names::Host.kind()),
             "The nodes; without it the host entered with Enter-PSSession.",
         ),
         Param::new("Force", Kind::Switch, "Skips the prompt; this console never prompts."),
@@ -31,7 +31,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nStop-Cluster\nClear-ClusterDiskReservation -Disk 1 -Node HV1 -Force\n(Invoke-LabScsi Quorum -From HV1 -Action ReadKeys).Keys.Count",
         output: "0",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -64,5 +64,5 @@ fn clear(run: &mut Invocation<'_>, host: HostId, lun: LunId) -> Result<(), Error
 fn lun(run: &Invocation<'_>, host: HostId, disk: u32) -> Result<LunId, ErrorRecord> {
     let world = run.world();
     let found = world.hosts[host].disks.get(&disk).map(|known| known.lun);
-    found.ok_or_else(|| ErrorRecord::from(&Refusal::NoSuchDisk { host: world.host_name(host), disk }))
+    found.ok_or_else(|| error_of(&Refusal::NoSuchDisk { host: world.host_name(host), disk }))
 }

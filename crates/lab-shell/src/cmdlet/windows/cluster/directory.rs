@@ -4,8 +4,8 @@ use super::member::{CLUSTER, info, known, node_name};
 use super::resource::{CLUSTER_NAME, emit_resource};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{DOMAIN, emit_named, keep_up};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::value::Object;
 use lab_cluster::CORE_GROUP;
@@ -32,7 +32,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nGet-ADComputer -Filter *",
         output: "Name     DNSHostName           Enabled\n----     -----------           -------\nN1       N1.lab.wolfpack          True\nN2       N2.lab.wolfpack          True\nCLUSTER1 CLUSTER1.lab.wolfpack    True",
     }],
-    run: list,
+    run: Run::Now(list),
 };
 
 /// `Remove-ADComputer`.
@@ -47,7 +47,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-ADComputer CLUSTER1\nGet-ClusterResource 'Cluster Name'",
         output: "Name         State  OwnerGroup    ResourceType\n----         -----  ----------    ------------\nCluster Name Failed Cluster Group Network Name",
     }],
-    run: |run| on_object(run, Command::Inject),
+    run: Run::Now(|run| on_object(run, Command::Inject)),
 };
 
 /// `Restore-ADObject`.
@@ -62,7 +62,7 @@ pub(super) const RESTORE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-ADComputer CLUSTER1\nRestore-ADObject CLUSTER1\nGet-ADComputer CLUSTER1",
         output: "Name     DNSHostName           Enabled\n----     -----------           -------\nCLUSTER1 CLUSTER1.lab.wolfpack    True",
     }],
-    run: |run| on_object(run, Command::Clear),
+    run: Run::Now(|run| on_object(run, Command::Clear)),
 };
 
 /// `Repair-ClusterNameAccount`.
@@ -77,7 +77,7 @@ pub(super) const REPAIR: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-ADComputer CLUSTER1\nRestore-ADObject CLUSTER1\nRepair-ClusterNameAccount",
         output: "Name         State  OwnerGroup    ResourceType\n----         -----  ----------    ------------\nCluster Name Online Cluster Group Network Name",
     }],
-    run: |run| act_on_name(run, NameAction::Repair),
+    run: Run::Now(|run| act_on_name(run, NameAction::Repair)),
 };
 
 /// `Resolve-DnsName`.
@@ -92,7 +92,7 @@ pub(super) const RESOLVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nResolve-DnsName CLUSTER1",
         output: "Name                  NameHost\n----                  --------\nCLUSTER1.lab.wolfpack N1",
     }],
-    run: resolve,
+    run: Run::Now(resolve),
 };
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -137,7 +137,7 @@ fn resolve(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = given.split('.').next().unwrap_or_default();
     let machine = match world.find_cluster(&|cluster| cluster.name.is(name)) {
         Some(cluster) => {
-            world.admit_by_name(cluster).map_err(|refusal| ErrorRecord::from(&refusal))?;
+            world.admit_by_name(cluster).map_err(|refusal| error_of(&refusal))?;
             let world = world.about(Some(cluster));
             node_name(&world, known(&world)?.groups[&CORE_GROUP].owner)
         }

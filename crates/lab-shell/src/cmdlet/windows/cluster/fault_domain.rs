@@ -6,7 +6,7 @@ use lab_units::Name;
 use super::member::{CLUSTER, database, node_name};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::emit_named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Object;
@@ -36,7 +36,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site",
         output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {}",
     }],
-    run: create,
+    run: Run::Waits(|run| Box::pin(create(run))),
 };
 
 /// `Get-ClusterFaultDomain`.
@@ -55,7 +55,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nGet-ClusterFaultDomain",
         output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {}\nN1   Node            {}\nN2   Node            {}",
     }],
-    run: list,
+    run: Run::Now(list),
 };
 
 /// `Set-ClusterFaultDomain`.
@@ -77,7 +77,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nSet-ClusterFaultDomain N1 -Parent East\nGet-ClusterFaultDomain",
         output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {N1}\nN1   Node East       {}\nN2   Node            {}",
     }],
-    run: put,
+    run: Run::Waits(|run| Box::pin(put(run))),
 };
 
 /// `Remove-ClusterFaultDomain`.
@@ -95,36 +95,36 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nRemove-ClusterFaultDomain East\nGet-ClusterFaultDomain",
         output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nN1   Node            {}\nN2   Node            {}",
     }],
-    run: |run| change(run, DomainChange::Delete(run.word("Name").into())).map(drop),
+    run: Run::Waits(|run| Box::pin(async move { change(run, DomainChange::Delete(run.word("Name").into())).await.map(drop) })),
 };
 
-fn change(run: &mut Invocation<'_>, change: DomainChange) -> Result<bool, ErrorRecord> {
-    run.arrange(&run.texts("Name").join(", "), Order::ChangeDomain(change))
+async fn change(run: &mut Invocation<'_>, change: DomainChange) -> Result<bool, ErrorRecord> {
+    run.arrange(&run.texts("Name").join(", "), Order::ChangeDomain(change)).await
 }
 
-fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let kind = match run.text("Type") {
         Some("Site") => DomainKind::Site,
         Some("Rack") => DomainKind::Rack,
         _ => DomainKind::Chassis,
     };
-    if !change(run, DomainChange::Create(run.word("Name").into(), kind))? {
+    if !change(run, DomainChange::Create(run.word("Name").into(), kind)).await? {
         return Ok(());
     }
     if run.value("Parent").is_some() {
-        put(run)?;
+        put(run).await?;
     }
     list(run)
 }
 
-fn put(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn put(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let parent = run.text("Parent").filter(|name| !name.is_empty()).map(Name::from);
     for name in run.texts("Name") {
         let step = match find::node(run.world(), &name) {
             Ok(node) => DomainChange::Assign(node, parent.clone()),
             Err(_) => DomainChange::Nest(name.into(), parent.clone()),
         };
-        change(run, step)?;
+        change(run, step).await?;
     }
     Ok(())
 }

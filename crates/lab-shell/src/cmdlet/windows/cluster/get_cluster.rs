@@ -11,7 +11,7 @@ use super::member::{CLUSTER, CLUSTER_NAME, database, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::DOMAIN;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Handle;
@@ -36,7 +36,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "QuorumArbitrationTimeMax  : 20\nDynamicQuorum             : 1\nLowerQuorumPriorityNodeID : 0\nSameSubnetDelay           : 1000\nSameSubnetThreshold       : 10",
         },
     ],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -6,7 +6,7 @@ use lab_world::state::Lun;
 
 use super::member::{CLUSTER, database, info};
 use crate::cmdlet::windows::guid::{Of, guid};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -22,7 +22,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2012R2 -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1, N2\nUpdate-HostStorageCache -CimSession N1, N2\nGet-ClusterAvailableDisk",
         output: "Cluster     : CLUSTER1\nId          : {7d018929-eea0-4fab-b46e-3cf518a6f937}\nName        : Cluster Disk 2\nNumber      : 2\nScsiAddress : 16777217\nSize        : 10737418240\nPartitions  : {}",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -8,7 +8,7 @@ use super::member::{CLUSTER, Row, database, find_row, group_object, node_name, r
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 
@@ -18,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the roles and core groups of the cluster, with the node that owns each.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Role)), "Only these; wildcards are allowed.").at(0),
+        Param::new("Name", Kind::List(&Names::Role.kind()), "Only these; wildcards are allowed.").at(0),
         Param::new(
             "InputObject",
             Kind::Any,
@@ -40,7 +40,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "N1",
         },
     ],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -9,7 +9,7 @@ use lab_world::state::Power;
 
 use super::member::{CLUSTER, info};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Makes a log file of each node that has power; the Content property holds the text.",
     signature: &[
-        Param::new("Node", Kind::List(&Kind::Name(Names::Node)), "Of these nodes; all by default.").at(0),
+        Param::new("Node", Kind::List(&Names::Node.kind()), "Of these nodes; all by default.").at(0),
         Param::new(
             "Destination",
             Kind::Text,
@@ -46,7 +46,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nStop-LabHost N2 -TurnOff\nWait-Lab 1m\n(Get-ClusterLog N1 -TimeSpan 1).Content[0]",
         output: "00:06:10.000  Warning N1 heard nothing from N2 on Heartbeat for 10 s.",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -68,7 +68,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let span = minutes.map(|minutes| SimDuration::from_secs(60) * minutes);
         let lines = said_by(run.session(), host, span);
         let bytes: usize = lines.iter().map(|line| line.len() + 2).sum();
-        run.cx().state.meter.text(bytes)?;
+        run.meter().text(bytes)?;
         let object = Object::new("ClusterLogFile")
             .with("Mode", "-a----")
             .with("LastWriteTime", clock(run.session().now()))

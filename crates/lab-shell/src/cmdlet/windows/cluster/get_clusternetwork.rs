@@ -12,7 +12,7 @@ use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::{Handle, Names};
 use crate::types::words;
@@ -24,7 +24,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the networks of the cluster and what they are used for; the Role can be set: 0, 1 or 3.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Network)), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Network.kind()), "Only these; wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         CLUSTER,
@@ -35,7 +35,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\n(Get-ClusterNetwork Management).Role = 1\nGet-ClusterNetwork | Format-Table Name, State, Role, Address",
         output: "Name       State             Role Address\n----       -----             ---- -------\nPublic        Up ClusterAndClient 10.0.1.0\niSCSI         Up             None 10.0.2.0\nHeartbeat     Up          Cluster 10.0.3.0\nManagement    Up          Cluster 10.0.4.0",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -8,7 +8,7 @@ use super::member::{CLUSTER, database, node_name};
 use super::network::{interfaces, networks};
 use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -21,9 +21,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the network adapters of the nodes on the networks of the cluster.",
     signature: &[
-        Param::new("Node", Kind::Name(Names::Node), "Only those of this node.")
+        Param::new("Node", Names::Node.kind(), "Only those of this node.")
             .from_pipe(Pipe::Type(&["ClusterNode"])),
-        Param::new("Network", Kind::Name(Names::Network), "Only those on this network.")
+        Param::new("Network", Names::Network.kind(), "Only those on this network.")
             .from_pipe(Pipe::Type(&["ClusterNetwork"])),
         CLUSTER,
     ],
@@ -33,7 +33,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-ClusterNetworkInterface -Node HV1",
         output: "Name             Node Network    State\n----             ---- -------    -----\nHV1 - Public     HV1  Public     Up\nHV1 - iSCSI      HV1  iSCSI      Up\nHV1 - Heartbeat  HV1  Heartbeat  Up\nHV1 - Management HV1  Management Up",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_units::{Name, NodeId};
 use super::member::{CLUSTER, database, node_name, node_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the nodes of the cluster as the node that answers sees them.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Node)), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Node.kind()), "Only these; wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         CLUSTER,
@@ -32,7 +32,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "Name NodeWeight DynamicWeight\n---- ---------- -------------\nN1            1             1\nN2            1             0",
         },
     ],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

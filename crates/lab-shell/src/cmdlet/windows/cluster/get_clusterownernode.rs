@@ -2,7 +2,7 @@
 
 use super::member::CLUSTER;
 use super::owners::{GROUP, OBJECT, RESOURCE, owned, owners_object};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Get-ClusterOwnerNode`.
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "ClusterObject OwnerNodes\n------------- ----------\nSQL1          {HV2}",
         },
     ],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

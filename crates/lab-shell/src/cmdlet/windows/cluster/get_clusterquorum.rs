@@ -7,7 +7,7 @@ use lab_world::World;
 use super::member::{CLUSTER, database};
 use super::resource::witness_name;
 use super::thing;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-ClusterQuorum",
         output: "Cluster  QuorumResource QuorumType\n-------  -------------- ----------\nCLUSTER1 Cluster Disk 1 NodeAndDiskMajority",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -6,7 +6,7 @@ use super::member::{CLUSTER, database, type_of};
 use super::resource::{Resource, emit_resource, resource_object, resources};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Value;
 
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-ClusterResource",
         output: "Name                                State   OwnerGroup    ResourceType\n----                                -----   ----------    ------------\nCluster Disk 1                      Online  Cluster Group Physical Disk\nCluster IP Address                  Online  Cluster Group IP Address\nCluster Name                        Online  Cluster Group Network Name\nVirtual Machine Configuration SQL1  Online  SQL1          Virtual Machine Configuration\nVirtual Machine Configuration TEST1 Online  TEST1         Virtual Machine Configuration\nVirtual Machine Configuration WEB1  Online  WEB1          Virtual Machine Configuration\nVirtual Machine SQL1                Online  SQL1          Virtual Machine\nVirtual Machine TEST1               Offline TEST1         Virtual Machine\nVirtual Machine WEB1                Online  WEB1          Virtual Machine",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 /// Any other input is the name of a resource.

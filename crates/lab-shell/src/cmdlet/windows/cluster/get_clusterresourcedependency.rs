@@ -5,7 +5,7 @@ use lab_world::World;
 use super::member::{CLUSTER, database};
 use super::resource::{RESOURCE, Resource, find_resource};
 use super::thing;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Object;
@@ -22,7 +22,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-ClusterResourceDependency 'Virtual Machine SQL1'",
         output: "Resource             DependencyExpression\n--------             --------------------\nVirtual Machine SQL1 ([Virtual Machine Configuration SQL1])",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

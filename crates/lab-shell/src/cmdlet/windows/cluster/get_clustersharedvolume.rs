@@ -4,7 +4,7 @@ use super::member::{CLUSTER, database, group_owner};
 use super::volume::{volume_object, volumes};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,10 +15,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the Cluster Shared Volumes with the node that coordinates each.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Csv)), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Csv.kind()), "Only these; wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
-        Param::new("InputObject", Kind::Name(Names::Node), "A node, for the volumes it coordinates.")
+        Param::new("InputObject", Names::Node.kind(), "A node, for the volumes it coordinates.")
             .from_pipe(Pipe::Type(&["ClusterNode"])),
         CLUSTER,
     ],
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-ClusterSharedVolume",
         output: "Name           State  Node\n----           -----  ----\nCluster Disk 2 Online HV1",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

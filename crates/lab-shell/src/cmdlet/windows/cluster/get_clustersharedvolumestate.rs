@@ -9,8 +9,8 @@ use super::thing;
 use super::volume::{device_name, volumes};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::lab::Names;
 use crate::types::words;
 use crate::value::Object;
@@ -21,10 +21,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Shows for each node whether it reaches a Cluster Shared Volume directly or through the coordinator.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Csv)), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Csv.kind()), "Only these; wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
-        Param::new("Node", Kind::Name(Names::Node), "Only for this node."),
+        Param::new("Node", Names::Node.kind(), "Only for this node."),
         CLUSTER,
     ],
     input: Input::Each,
@@ -33,12 +33,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nGet-ClusterSharedVolumeState | Format-Table Name, Node, StateInfo",
         output: "Name           Node StateInfo\n----           ---- ---------\nCluster Disk 2 HV1     Direct\nCluster Disk 2 HV2     Direct",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let nodes: Vec<NodeId> = database(run)?.nodes.keys().copied().collect();
-    run.world().admit_volume_state().map_err(|refusal| ErrorRecord::from(&refusal))?;
+    run.world().admit_volume_state().map_err(|refusal| error_of(&refusal))?;
     let only = run.text("Node").map(|name| crate::find::node(run.world(), name)).transpose()?;
     let all = volumes(run.world());
     for csv in named(run, "Name", "Cluster Shared Volume", &all)? {

@@ -7,14 +7,14 @@ use lab_world::World;
 use super::member::{CLUSTER, database};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{FORCE, emit_named};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
 
 const NAME: Param = Param::new("Name", Kind::Text, "The set.").at(0).required().from_pipe(Pipe::Property);
-const GROUP: Param = Param::new("Group", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(1);
+const GROUP: Param = Param::new("Group", Kind::List(&Names::Role.kind()), "The roles.").at(1);
 const PROVIDER: Param =
     Param::new("Provider", Kind::Text, "The set that starts first.").at(1).alias(&["ProviderSet"]);
 
@@ -30,7 +30,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
-    run: create,
+    run: Run::Waits(|run| Box::pin(create(run))),
 };
 
 /// `Get-ClusterGroupSet`.
@@ -48,7 +48,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
-    run: list,
+    run: Run::Now(list),
 };
 
 /// `Set-ClusterGroupSet`.
@@ -81,7 +81,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nSet-ClusterGroupSet Apps -StartupSetting Online -StartupDelay 5\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Online                         5 False",
     }],
-    run: set,
+    run: Run::Waits(|run| Box::pin(set(run))),
 };
 
 /// `Remove-ClusterGroupSet`.
@@ -96,7 +96,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nRemove-ClusterGroupSet Data\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
-    run: |run| change(run, SetChange::Delete),
+    run: Run::Waits(|run| Box::pin(change(run, SetChange::Delete))),
 };
 
 /// `Add-ClusterGroupToSet`.
@@ -111,7 +111,7 @@ pub(super) const ADD_GROUP: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps | Out-Null\nAdd-ClusterGroupToSet Apps -Group APP\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
-    run: |run| groups(run)?.into_iter().try_for_each(|group| change(run, SetChange::Add(group))),
+    run: Run::Waits(|run| Box::pin(async move { groups(run)?.into_iter().try_for_each(|group| change(run, SetChange::Add(group)).await) })),
 };
 
 /// `Remove-ClusterGroupFromSet`.
@@ -126,7 +126,7 @@ pub(super) const REMOVE_GROUP: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nRemove-ClusterGroupFromSet Apps -Group APP\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {}         {}            Delay                         20 False",
     }],
-    run: |run| groups(run)?.into_iter().try_for_each(|group| change(run, SetChange::Remove(group))),
+    run: Run::Waits(|run| Box::pin(async move { groups(run)?.into_iter().try_for_each(|group| change(run, SetChange::Remove(group)).await) })),
 };
 
 /// `Add-ClusterGroupSetDependency`.
@@ -141,7 +141,7 @@ pub(super) const ADD_DEPENDENCY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {Data}        Delay                         20 False\nData {SQL}      {}            Delay                         20 False",
     }],
-    run: |run| change(run, SetChange::Provider(Some(run.word("Provider").into()))),
+    run: Run::Waits(|run| Box::pin(change(run, SetChange::Provider(Some(run.word("Provider").into()))))),
 };
 
 /// `Remove-ClusterGroupSetDependency`.
@@ -156,7 +156,7 @@ pub(super) const REMOVE_DEPENDENCY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nRemove-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False\nData {SQL}      {}            Delay                         20 False",
     }],
-    run: release,
+    run: Run::Waits(|run| Box::pin(release(run))),
 };
 
 /// `Get-ClusterGroupSetDependency`.
@@ -174,12 +174,12 @@ pub(super) const GET_DEPENDENCY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSetDependency",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {Data}        Delay                         20 False",
     }],
-    run: |run| list_if(run, |set| set.provider.is_some()),
+    run: Run::Now(|run| list_if(run, |set| set.provider.is_some())),
 };
 
-fn change(run: &mut Invocation<'_>, change: SetChange) -> Result<(), ErrorRecord> {
+async fn change(run: &mut Invocation<'_>, change: SetChange) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
-    run.arrange(&name, Order::ChangeSet(name.as_str().into(), change)).map(drop)
+    run.arrange(&name, Order::ChangeSet(name.as_str().into(), change)).await.map(drop)
 }
 
 fn groups(run: &Invocation<'_>) -> Result<Vec<GroupId>, ErrorRecord> {
@@ -190,15 +190,15 @@ fn known<'r>(run: &'r Invocation<'_>) -> Option<&'r GroupSet> {
     run.world().database()?.sets.named(&run.word("Name").into())
 }
 
-fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let groups = groups(run)?;
-    change(run, SetChange::Create)?;
-    groups.into_iter().try_for_each(|group| change(run, SetChange::Add(group)))?;
+    change(run, SetChange::Create).await?;
+    groups.into_iter().try_for_each(|group| change(run, SetChange::Add(group)).await)?;
     known(run).map(|set| object(run.world(), set)).into_iter().for_each(|set| run.emit(set));
     Ok(())
 }
 
-fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let now = known(run).map_or(Startup::NEW, |set| set.startup);
     let startup = Startup {
         online: run.text("StartupSetting").map_or(now.online, |word| word == "Online"),
@@ -206,14 +206,14 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         delay: run.count("StartupDelay").unwrap_or(now.delay),
         is_global: run.truth("IsGlobal").unwrap_or(now.is_global),
     };
-    change(run, SetChange::Startup(startup))
+    change(run, SetChange::Startup(startup)).await
 }
 
-fn release(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn release(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if let Some((set, given)) = known(run).zip(run.text("Provider")) {
         find::pick("provider of this set", given, set.provider.iter().map(|name| ((), name.clone())), "")?;
     }
-    change(run, SetChange::Provider(None))
+    change(run, SetChange::Provider(None)).await
 }
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

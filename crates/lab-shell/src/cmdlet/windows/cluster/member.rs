@@ -13,7 +13,7 @@ use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::windows::guid::{Of, guid};
-use crate::error::ErrorRecord;
+use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::{Handle, Names};
 use crate::types::words;
@@ -32,12 +32,12 @@ pub(super) const CLUSTER_NAME: Param =
 
 /// `-Name` of the cmdlets that do something to a node.
 pub(super) const fn optional_node(about: &'static str) -> Param {
-    Param::new("Name", Kind::List(&Kind::Name(Names::Node)), about).at(0).from_pipe(Pipe::Either)
+    Param::new("Name", Kind::List(&Names::Node.kind()), about).at(0).from_pipe(Pipe::Either)
 }
 
 /// `-Name` of the cmdlets that do something to a role.
 pub(super) const ROLE: Param =
-    Param::new("Name", Kind::Name(Names::Role), "The role.").at(0).required().from_pipe(Pipe::Either);
+    Param::new("Name", Names::Role.kind(), "The role.").at(0).required().from_pipe(Pipe::Either);
 
 /// Medium: what a new role has (facts: roles §4).
 const DEFAULT_PRIORITY: u32 = 2_000;
@@ -47,7 +47,7 @@ pub(super) const AVAILABLE_STORAGE: &str = "Available Storage";
 
 /// The cluster, as far as its hosts know of it without a running service.
 pub(super) fn info(world: &World) -> Result<&ClusterInfo, ErrorRecord> {
-    world.cluster().ok_or_else(|| ErrorRecord::from(&Refusal::NoCluster))
+    world.cluster().ok_or_else(|| error_of(&Refusal::NoCluster))
 }
 
 /// The database as the node knows it that answers.
@@ -58,7 +58,7 @@ pub(super) fn database<'r>(run: &'r Invocation<'_>) -> Result<&'r Database, Erro
 /// The database as the node knows it that answers.
 pub(super) fn known(world: &World) -> Result<&Database, ErrorRecord> {
     info(world)?;
-    world.database().ok_or_else(|| ErrorRecord::from(&Refusal::ClusterNotAnswering))
+    world.database().ok_or_else(|| error_of(&Refusal::ClusterNotAnswering))
 }
 
 /// The nodes given by name, in their order.
@@ -71,7 +71,7 @@ pub(super) fn nodes_or_entered(run: &Invocation<'_>) -> Result<Vec<NodeId>, Erro
     let world = run.world();
     info(world)?;
     let of = |host: HostId| {
-        let missing = || ErrorRecord::from(&Refusal::NotANode(world.host_name(host)));
+        let missing = || error_of(&Refusal::NotANode(world.host_name(host)));
         world.node_of(host).ok_or_else(missing)
     };
     match run.value("Name") {
@@ -90,7 +90,7 @@ pub(super) fn emit_node(run: &mut Invocation<'_>, node: NodeId) {
 
 /// The host of a node of the cluster.
 pub(super) fn host_of(world: &World, node: NodeId) -> Result<HostId, ErrorRecord> {
-    world.host_of(node).ok_or_else(|| ErrorRecord::from(&Refusal::Gone))
+    world.host_of(node).ok_or_else(|| error_of(&Refusal::Gone))
 }
 
 /// The name of a node; its number once it is evicted.

@@ -5,13 +5,13 @@ use lab_world::upkeep::{Upkeep, VmChange};
 use super::member::CLUSTER;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::keep_up;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
 
-const VM: Param = Param::new("VirtualMachine", Kind::Name(Names::Vm), "The clustered VM.")
+const VM: Param = Param::new("VirtualMachine", Names::Vm.kind(), "The clustered VM.")
     .at(0)
     .required()
     .from_pipe(Pipe::Either)
@@ -31,7 +31,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nAdd-ClusterVMMonitoredItem -VirtualMachine APP -Service Spooler\nInvoke-LabFault ServiceCrash -Target APP\nWait-Lab 2m\n(Get-LabEvent | Where-Object Id -eq 1250).Message",
         output: "A health check found APP failed: a monitored service in its guest has failed.",
     }],
-    run: |run| monitor(run, true),
+    run: Run::Now(|run| monitor(run, true)),
 };
 
 /// `Remove-ClusterVMMonitoredItem`.
@@ -46,7 +46,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nAdd-ClusterVMMonitoredItem -VirtualMachine APP -Service Spooler\nRemove-ClusterVMMonitoredItem APP -Service Spooler\n@(Get-ClusterVMMonitoredItem APP).Count",
         output: "0",
     }],
-    run: |run| monitor(run, false),
+    run: Run::Now(|run| monitor(run, false)),
 };
 
 /// `Get-ClusterVMMonitoredItem`.
@@ -61,7 +61,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nAdd-ClusterVMMonitoredItem -VirtualMachine APP -Service Spooler\nGet-ClusterVMMonitoredItem APP",
         output: "Name\n----\nSpooler",
     }],
-    run: list,
+    run: Run::Now(list),
 };
 
 fn monitor(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {

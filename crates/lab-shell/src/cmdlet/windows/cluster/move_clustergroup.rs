@@ -11,14 +11,14 @@ use super::member::{
 use super::order::{give, role};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
 
 /// `-Node` of the cmdlets that move a role.
 pub(super) const TO: Param =
-    Param::new("Node", Kind::Name(Names::Node), "Where to; the cluster chooses by default.").at(1);
+    Param::new("Node", Names::Node.kind(), "Where to; the cluster chooses by default.").at(1);
 
 /// `-IgnoreAffinityRule` of the same cmdlets.
 pub(super) const ALONE: Param = Param::new(
@@ -45,16 +45,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "Name          OwnerNode State\n----          --------- -----\nCluster Group HV2       Online",
         },
     ],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let group = role(run)?.1.first().and_then(|group| run.world().group(*group));
-    move_role(run, group.map_or(MoveKind::Quick, |group| group.policy.offline_action()))
+    move_role(run, group.map_or(MoveKind::Quick, |group| group.policy.offline_action())).await
 }
 
 /// Moves the role given by `-Name` to the node given by `-Node`.
-pub(super) fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), ErrorRecord> {
+pub(super) async fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), ErrorRecord> {
     let (name, groups) = role(run)?;
     let to = run.text("Node").map(|node| find::node(run.world(), node)).transpose()?;
     if !run.should_process(&name) {
@@ -87,7 +87,7 @@ pub(super) fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), 
                 && group_owner(world, group) != before
                 && group_state(world, group).is_some_and(is_settled)
         },
-    )?;
+    ).await?;
     if alone.is_some() {
         run.warn(format!("The affinity rules were ignored for this move of {name}."));
     }

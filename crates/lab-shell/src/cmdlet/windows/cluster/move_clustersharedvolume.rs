@@ -9,7 +9,7 @@ use super::move_clustergroup::check_destination;
 use super::volume::{group, volume_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{WAIT, wait_as_told};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -23,8 +23,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Gives the coordination of a Cluster Shared Volume to another node.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Csv), "The volume.").at(0).required().from_pipe(Pipe::Either),
-        Param::new("Node", Kind::Name(Names::Node), "The new coordinator; by default the cluster chooses.")
+        Param::new("Name", Names::Csv.kind(), "The volume.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Node", Names::Node.kind(), "The new coordinator; by default the cluster chooses.")
             .at(1),
         WAIT,
         CLUSTER,
@@ -35,10 +35,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nMove-ClusterSharedVolume 'Cluster Disk 2' -Node HV2",
         output: "Name           State  Node\n----           -----  ----\nCluster Disk 2 Online HV2",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.text("Name").unwrap_or_default().to_string();
     database(run)?;
     let csv = find::csv(run.world(), &name)?;
@@ -63,7 +63,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let owner = group_owner(world, group);
         let has_arrived = if node.is_some() { owner == node } else { owner != before };
         settled && has_arrived && world.csvs[csv].coordinator.is_some()
-    })?;
+    }).await?;
     let object = volume_object(run.world(), database(run)?, csv);
     run.emit(object);
     Ok(())

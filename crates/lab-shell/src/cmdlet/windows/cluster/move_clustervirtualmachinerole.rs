@@ -7,7 +7,7 @@ use super::move_clustergroup::{TO, move_role};
 use super::order::{give, role};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 
 /// `Move-ClusterVirtualMachineRole`.
@@ -40,10 +40,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "WARNING: Moving SQL1 is not finished after 5 s. It goes on as time passes.\nName OwnerNode State\n---- --------- -----\nSQL1 HV1       Online",
         },
     ],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (name, groups) = role(run)?;
     if groups.iter().any(|group| run.world().vms_of(*group).next().is_none()) || groups.is_empty() {
         let message = format!("{name} is not a virtual machine.");
@@ -57,7 +57,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Some("TurnOff") => MoveKind::TurnOff,
             Some(_) | None => MoveKind::Live,
         };
-        return move_role(run, kind);
+        return move_role(run, kind).await;
     }
     if !run.should_process(&name) {
         return Ok(());
@@ -65,7 +65,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let outcome =
         give(run, &format!("Cancelling the move of {name}"), &groups, Order::CancelMove, |world, group| {
             group_state(world, group).is_some_and(is_settled)
-        });
+        }).await;
     match outcome {
         // That the move failed is what was asked for.
         Err(error) if error.id == "MoveFailed" => emit_role(run, &name),

@@ -11,7 +11,7 @@ use super::get_cluster::cluster_object;
 use super::member::known;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
         Param::new(
             "Node",
-            Kind::List(&Kind::Name(Names::Host)),
+            Kind::List(&Names::Host.kind()),
             "Its hosts, in the order of their node ids.",
         )
         .required(),
@@ -50,10 +50,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset empty -Seed 1\nNew-LabNetwork Public -Subnet 10.0.1.0/24 -Bandwidth 1Gbps | Out-Null\n'HV1', 'HV2' | ForEach-Object { New-LabHost $_; Add-LabNic $_ -Network Public; Install-WindowsFeature Failover-Clustering -ComputerName $_ } | Out-Null\nNew-Cluster CLUSTER1 -Node HV1, HV2 -StaticAddress 10.0.1.100",
         output: "Name\n----\nCLUSTER1",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.text("Name").unwrap_or_default().to_string();
     let hosts = find::hosts(run.world(), &run.texts("Node"))?;
     let ignored = ignored(run)?;
@@ -71,7 +71,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let no_storage = run.flag("NoStorage");
     run.submit(Command::CreateCluster { name: Name::from(name.as_str()), hosts: hosts.clone(), no_storage })?;
     run.turn_to(run.world().cluster_of(hosts[0]));
-    wait(run, LIMIT, &format!("Making {name}"), |world| is_formed(world, &hosts))?;
+    wait(run, LIMIT, &format!("Making {name}"), |world| is_formed(world, &hosts)).await?;
     let object = cluster_object(run.world(), known(run.world())?)?;
     run.emit(object);
     Ok(())

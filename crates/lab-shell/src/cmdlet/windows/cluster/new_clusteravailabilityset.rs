@@ -5,7 +5,7 @@ use lab_world::Command;
 
 use super::member::{CLUSTER, database};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -17,7 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Keeps roles on different nodes by giving them one anti-affinity class name, as Virtual Machine Manager does. Windows has this cmdlet in 2025; the lab takes it in every version.",
     signature: &[
         Param::new("Name", Kind::Text, "The name of the set.").at(0).required(),
-        Param::new("Group", Kind::List(&Kind::Name(Names::Role)), "Its roles.").at(1).required(),
+        Param::new("Group", Kind::List(&Names::Role.kind()), "Its roles.").at(1).required(),
         CLUSTER,
     ],
     input: Input::None,
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAvailabilitySet Database -Group SQL1, SQL2\n(Get-ClusterGroup SQL2).AntiAffinityClassNames",
         output: "Database",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

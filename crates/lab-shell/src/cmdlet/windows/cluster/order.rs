@@ -25,7 +25,7 @@ pub(super) fn role(run: &Invocation<'_>) -> Result<(String, Vec<GroupId>), Error
 
 /// Gives an order to each group of a role, waits as `-Wait` says until each has reached its goal, and tells what went
 /// wrong.
-pub(super) fn give(
+pub(super) async fn give(
     run: &mut Invocation<'_>,
     what: &str,
     groups: &[GroupId],
@@ -45,7 +45,7 @@ pub(super) fn give(
             || world.database().is_none()
             || !world.orders_are_open()
                 && groups.iter().all(|group| reached(world, *group) || lacks_memory(world, *group))
-    })?;
+    }).await?;
     database(run)?;
     if let Some(error) = said.moved {
         return Err(error);

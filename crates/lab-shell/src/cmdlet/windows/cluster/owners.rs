@@ -14,7 +14,7 @@ use crate::value::Object;
 
 /// `-Group`.
 pub(super) const GROUP: Param =
-    Param::new("Group", Kind::Name(Names::Role), "The role, for the nodes it prefers.");
+    Param::new("Group", Names::Role.kind(), "The role, for the nodes it prefers.");
 /// `-Resource`.
 pub(super) const RESOURCE: Param =
     Param::new("Resource", Kind::Text, "The resource, for the nodes it may run on.");

@@ -8,11 +8,11 @@ use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::cluster::resource::find_resource;
 use crate::cmdlet::windows::place::{named, submit_unless_so};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::ops::like;
-use crate::parse::ast::Case;
+use crate::ops::Case;
 use crate::value::Object;
 use lab_cluster::Order;
 use lab_units::{GroupId, Name};
@@ -53,7 +53,7 @@ pub(super) const GET_TYPE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nGet-ClusterResourceType Virtual*",
         output: "Name\n----\nVirtual Machine\nVirtual Machine Configuration",
     }],
-    run: |run| {
+    run: Run::Now(|run| {
         let has_cloud = lab_cluster::rules(database(run)?.era).cloud_witness;
         let known = TYPES.into_iter().filter(|name| has_cloud || *name != CLOUD_WITNESS);
         let all: Vec<(Name, &str)> = known.map(|name| (name.into(), name)).collect();
@@ -61,7 +61,7 @@ pub(super) const GET_TYPE: Cmdlet = Cmdlet {
             run.emit(thing::resource_type(name));
         }
         Ok(())
-    },
+    }),
 };
 
 /// `Get-ClusterParameter`.
@@ -76,10 +76,10 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nGet-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MoveTypeThreshold",
         output: "Object          Name              Value Type\n------          ----              ----- ----\nVirtual Machine MoveTypeThreshold  2000 UInt32",
     }],
-    run: |run| {
+    run: Run::Now(|run| {
         for (name, value, _) in parameters(run)? {
             let asked = run.text("Name").unwrap_or("*").to_string();
-            if like(name, &asked, Case::Ignored, &mut run.cx().state.meter)? {
+            if like(name, &asked, Case::Ignored, run.meter())? {
                 let object = Object::new("ClusterParameter")
                     .with("Object", given(run))
                     .with("Name", name)
@@ -89,7 +89,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
             }
         }
         Ok(())
-    },
+    }),
 };
 
 /// `Set-ClusterParameter`.
@@ -109,7 +109,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nGet-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MoveTypeThreshold 3001\n(Get-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MoveTypeThreshold).Value",
         output: "3001",
     }],
-    run: |run| {
+    run: Run::Now(|run| {
         let all = parameters(run)?.into_iter().map(|(name, _, kept)| (kept, Name::from(name)));
         let value = run.count("Value").unwrap_or_default();
         let order = match find::pick("parameter", &run.word("Name"), all, "")? {
@@ -120,7 +120,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
             submit_unless_so(run, Command::Cluster(order))?;
         }
         Ok(())
-    },
+    }),
 };
 
 /// Where a parameter is kept.

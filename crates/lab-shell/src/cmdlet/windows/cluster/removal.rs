@@ -10,8 +10,8 @@ use super::resource::{RESOURCE as RESOURCE_NAME, find_resource};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::cluster::member::find_row;
 use crate::cmdlet::windows::place::{FORCE, host_name, keep_up, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 
@@ -21,7 +21,7 @@ pub(super) const GROUP: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Removes a role. Its VM stays on its node, and its disks go to Available Storage.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(0).from_pipe(Pipe::Either),
+        Param::new("Name", Kind::List(&Names::Role.kind()), "The roles.").at(0).from_pipe(Pipe::Either),
         Param::new("VMId", Kind::Text, "The role of the VM with this identifier."),
         Param::new(
             "RemoveResources",
@@ -37,7 +37,7 @@ pub(super) const GROUP: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nRemove-ClusterGroup APP -RemoveResources -Force\nGet-VM APP -ComputerName N1 | Format-Table Name, State, IsClustered",
         output: "Name   State IsClustered\n----   ----- -----------\nAPP  Running       False",
     }],
-    run: remove_groups,
+    run: Run::Now(remove_groups),
 };
 
 /// `Remove-ClusterResource`.
@@ -52,7 +52,7 @@ pub(super) const RESOURCE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nRemove-ClusterResource 'Virtual Machine APP' -Force",
         output: "WARNING: The lab removed the whole role APP. Windows keeps the rest of it.",
     }],
-    run: remove_resource,
+    run: Run::Now(remove_resource),
 };
 
 /// `Remove-Cluster`.
@@ -75,9 +75,9 @@ pub(super) const WHOLE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nRemove-Cluster -Force\nGet-ADComputer CLUSTER1",
         output: "Name     DNSHostName           Enabled\n----     -----------           -------\nCLUSTER1 CLUSTER1.lab.wolfpack   False",
     }],
-    run: |run| {
+    run: Run::Now(|run| {
         keep_up(run, &info(run.world())?.name.to_string(), Upkeep::RemoveCluster(run.flag("CleanupAD")))
-    },
+    }),
 };
 
 /// `Clear-ClusterNode`.
@@ -88,7 +88,7 @@ pub(super) const CLEAR: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "Name",
-            Kind::List(&Kind::Name(Names::Host)),
+            Kind::List(&Names::Host.kind()),
             "The hosts; without it the host entered with Enter-PSSession.",
         )
         .at(0)
@@ -102,9 +102,9 @@ pub(super) const CLEAR: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022\nStop-LabHost N3\nWait-Lab 1m\nRemove-ClusterNode N3\nStart-LabHost N3\nWait-Lab 2m\nClear-ClusterNode N3 -Force\nAdd-ClusterNode N3",
         output: "Name ID State Type\n---- -- ----- ----\nN3    3 Up    Node",
     }],
-    run: |run| {
+    run: Run::Now(|run| {
         on_each_host(run, "Name", |run, host| keep_up(run, &host_name(run, host), Upkeep::ClearNode(host)))
-    },
+    }),
 };
 
 fn remove_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -124,7 +124,7 @@ fn remove_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let group = row
             .groups
             .first()
-            .ok_or_else(|| ErrorRecord::from(&Refusal::from(UpkeepRefusal::NotARole(row.name.clone()))))?;
+            .ok_or_else(|| error_of(&Refusal::from(UpkeepRefusal::NotARole(row.name.clone()))))?;
         run.admit(&Command::Upkeep(Upkeep::RemoveRole(*group)))?;
         if !run.flag("RemoveResources") {
             let error = ErrorRecord::refusal(

@@ -7,7 +7,7 @@ use super::member::{CLUSTER, database, node_name, nodes_or_entered, optional_nod
 use super::suspend_clusternode::{SOON, entry};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Remove-ClusterNode`.
@@ -26,16 +26,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2012R2 -Seed 1\nRemove-ClusterNode N3 -Force\nGet-ClusterNode",
         output: "Name ID State\n---- -- -----\nN1    1 Up\nN2    2 Up",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for node in nodes_or_entered(run)? {
         database(run)?;
         let name = node_name(run.world(), node).to_string();
         if run.should_process(&name) {
             run.submit(Command::Cluster(Order::Evict(node)))?;
-            wait(run, SOON, &format!("Evicting {name}"), |world| entry(world, node).is_none())?;
+            wait(run, SOON, &format!("Evicting {name}"), |world| entry(world, node).is_none()).await?;
         }
     }
     Ok(())

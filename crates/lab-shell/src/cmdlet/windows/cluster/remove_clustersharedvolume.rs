@@ -5,7 +5,7 @@ use lab_world::Command;
 use super::member::{CLUSTER, database};
 use super::resource::emit_resource;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Puts a Cluster Shared Volume back into Available Storage. Virtual machines on it lose their files.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Csv), "The volume, by the name of its disk.")
+        Param::new("Name", Names::Csv.kind(), "The volume, by the name of its disk.")
             .at(0)
             .required()
             .from_pipe(Pipe::Either),
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nRemove-ClusterSharedVolume 'Cluster Disk 2'",
         output: "Name           State  OwnerGroup        ResourceType\n----           -----  ----------        ------------\nCluster Disk 2 Online Available Storage Physical Disk",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

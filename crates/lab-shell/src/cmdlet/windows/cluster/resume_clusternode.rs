@@ -7,7 +7,7 @@ use super::member::{CLUSTER, database, emit_node, node_name, nodes_or_entered, o
 use super::suspend_clusternode::{SOON, entry};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{submit_unless_so, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Resume-ClusterNode`.
@@ -30,10 +30,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nSuspend-ClusterNode N2\nResume-ClusterNode N2",
         output: "Name ID State\n---- -- -----\nN2    2 Paused\nName ID State\n---- -- -----\nN2    2 Up",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let failback = match run.text("Failback") {
         Some("Immediate") => Some(Failback::Immediate),
         Some("Policy") => Some(Failback::Policy),
@@ -50,7 +50,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             submit_unless_so(run, Command::Cluster(order))?;
             wait(run, SOON, &format!("Resuming {name}"), |world| {
                 entry(world, node).is_some_and(|entry| !entry.paused)
-            })?;
+            }).await?;
             emit_node(run, node);
         }
     }

@@ -5,7 +5,7 @@ use lab_world::Command;
 use super::member::CLUSTER;
 use super::suspend_clusterresource::{change, volume};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Takes a Cluster Shared Volume out of maintenance, or switches redirected access to it off.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Csv), "The volume, by the name of its disk.")
+        Param::new("Name", Names::Csv.kind(), "The volume, by the name of its disk.")
             .at(0)
             .required()
             .from_pipe(Pipe::Either),
@@ -27,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nSuspend-ClusterResource 'Cluster Disk 2' -RedirectedAccess\nResume-ClusterResource 'Cluster Disk 2'\n(Get-ClusterSharedVolumeState).StateInfo",
         output: "Direct\nDirect",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -8,7 +8,7 @@ use super::owners::{GROUP, OBJECT, RESOURCE, owned};
 use super::suspend_clusternode::SOON;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -18,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Sets the nodes a role prefers, in order, or those a resource may run on.",
     signature: &[
-        Param::new("Owners", Kind::List(&Kind::Name(Names::Node)), "The nodes.").at(0).required(),
+        Param::new("Owners", Kind::List(&Names::Node.kind()), "The nodes.").at(0).required(),
         GROUP,
         RESOURCE,
         OBJECT,
@@ -30,10 +30,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-ClusterOwnerNode -Group SQL1 -Owners HV2, HV1\nGet-ClusterOwnerNode -Group SQL1",
         output: "ClusterObject OwnerNodes\n------------- ----------\nSQL1          {HV2, HV1}",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let owned = owned(run)?;
     let nodes = nodes(run, "Owners")?;
     if !run.should_process(&owned.name) {
@@ -51,7 +51,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 true => group.preferred == nodes,
                 false => group.possible == nodes.iter().copied().collect(),
             })
-        })?;
+        }).await?;
     }
     Ok(())
 }

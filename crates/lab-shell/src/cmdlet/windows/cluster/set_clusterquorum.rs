@@ -9,8 +9,8 @@ use super::get_clusterquorum::quorum_object;
 use super::member::{CLUSTER, database, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::{Category, ErrorRecord};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 
@@ -24,7 +24,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Chooses the quorum model: nodes only, or with a disk, file share or cloud witness, or a disk alone.",
     signature: &[
         Param::new("NoWitness", Kind::Switch, "Only nodes vote.").alias(&["NodeMajority"]),
-        Param::new("DiskWitness", Kind::Name(Names::ClusterDisk), "This disk votes, too.")
+        Param::new("DiskWitness", Names::ClusterDisk.kind(), "This disk votes, too.")
             .alias(&["NodeAndDiskMajority"]),
         Param::new("FileShareWitness", Kind::Text, "This share votes, too; the lab sets it up.")
             .alias(&["NodeAndFileShareMajority"]),
@@ -34,7 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Endpoint", Kind::Text, "The cloud's address; the lab does not look at it."),
         Param::new(
             "DiskOnly",
-            Kind::Name(Names::ClusterDisk),
+            Names::ClusterDisk.kind(),
             "This disk alone decides: a single point of failure.",
         ),
         CLUSTER,
@@ -51,7 +51,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "Cluster  QuorumResource     QuorumType\n-------  --------------     ----------\nCLUSTER1 File Share Witness NodeAndFileShareMajority",
         },
     ],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
 /// What was asked for.
@@ -62,7 +62,7 @@ enum Choice {
     Share(Name, Option<String>),
 }
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let choice = choice(run)?;
     database(run)?;
     let target = info(run.world())?.name.to_string();
@@ -77,10 +77,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     if let Choice::Share(name, server) = choice {
         let admitted = run.world().admit_share_on(server.as_deref());
-        admitted.map_err(|refusal| ErrorRecord::from(&refusal))?;
-        set_up(run, name, server.is_none())?;
+        admitted.map_err(|refusal| error_of(&refusal))?;
+        set_up(run, name, server.is_none()).await?;
     }
-    set(run, witness, disk_only)?;
+    set(run, witness, disk_only).await?;
     let object = quorum_object(run.world(), database(run)?)?;
     run.emit(object);
     Ok(())
@@ -132,24 +132,24 @@ fn share(path: &str) -> Result<Choice, ErrorRecord> {
 }
 
 /// A share or blob is set up when it is first named. A cluster has one, so it gives up the old one first.
-fn set_up(run: &mut Invocation<'_>, name: Name, cloud: bool) -> Result<(), ErrorRecord> {
+async fn set_up(run: &mut Invocation<'_>, name: Name, cloud: bool) -> Result<(), ErrorRecord> {
     match run.world().witness_share() {
         Some(share) if share.cloud == cloud && run.world().is_witness_share(name.as_str()) => return Ok(()),
         Some(_) if run.world().may_use_share() => {
-            run.world().admit_share_name(&name, cloud).map_err(|refusal| ErrorRecord::from(&refusal))?;
-            set(run, None, false)?;
+            run.world().admit_share_name(&name, cloud).map_err(|refusal| error_of(&refusal))?;
+            set(run, None, false).await?;
         }
         Some(_) | None => (),
     }
     run.submit(Command::AddWitnessShare { name, cloud })
 }
 
-fn set(run: &mut Invocation<'_>, witness: Option<Witness>, disk_only: bool) -> Result<(), ErrorRecord> {
+async fn set(run: &mut Invocation<'_>, witness: Option<Witness>, disk_only: bool) -> Result<(), ErrorRecord> {
     run.submit(Command::Cluster(Order::SetQuorum { witness, disk_only }))?;
     wait(run, LIMIT, "The new quorum model", |world| {
         world.database().is_some_and(|database| {
             (database.witness, database.disk_only) == (witness, disk_only) && database.prior_votes.is_none()
         })
-    })?;
+    }).await?;
     Ok(())
 }

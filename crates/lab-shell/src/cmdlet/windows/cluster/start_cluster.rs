@@ -10,7 +10,7 @@ use super::get_cluster::cluster_object;
 use super::member::{CLUSTER_NAME, info, known, node_state};
 use super::start_clusternode::start;
 use crate::cmdlet::windows::place::{WAIT, wait_as_told};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// A cluster that can form has formed by then.
@@ -28,10 +28,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nStop-ClusterNode N2 | Out-Null\nStart-Cluster",
         output: "Name\n----\nCLUSTER1",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let cluster = info(run.world())?;
     let name = cluster.name.to_string();
     let nodes: Vec<(NodeId, HostId)> = cluster.nodes.iter().map(|(node, host)| (*node, *host)).collect();
@@ -41,14 +41,14 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Ok(());
     }
     for (_, host) in &on {
-        start(run, *host, StartMode::Normal)?;
+        start(run, *host, StartMode::Normal).await?;
     }
     wait_as_told(run, LIMIT, &format!("The start of {name}"), |world| {
         world.database().is_some()
             && on
                 .iter()
                 .all(|(node, _)| matches!(node_state(world, *node), NodeStatus::Up | NodeStatus::Paused))
-    })?;
+    }).await?;
     let object = cluster_object(run.world(), known(run.world())?)?;
     run.emit(object);
     Ok(())

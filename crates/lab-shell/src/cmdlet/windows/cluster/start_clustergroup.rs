@@ -8,7 +8,7 @@ use super::member::{CLUSTER, ROLE, emit_role, group_state};
 use super::order::{give, role};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Start-ClusterGroup`.
@@ -23,10 +23,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nStart-ClusterGroup TEST1",
         output: "Name  OwnerNode State\n----  --------- -----\nTEST1 HV1       Online",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (name, groups) = role(run)?;
     if !run.should_process(&name) {
         return Ok(());
@@ -40,12 +40,12 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 || is_partly_off(run.world(), *group)
         })
         .collect();
-    bring_online(run, &name, &off)?;
+    bring_online(run, &name, &off).await?;
     emit_role(run, &name)
 }
 
 /// Starts groups and waits until they are online; a start that fails is an error.
-pub(in crate::cmdlet::windows) fn bring_online(
+pub(in crate::cmdlet::windows) async fn bring_online(
     run: &mut Invocation<'_>,
     name: &str,
     groups: &[GroupId],
@@ -53,7 +53,7 @@ pub(in crate::cmdlet::windows) fn bring_online(
     give(run, &format!("The start of {name}"), groups, start_order(run), |world, group| {
         let settled = matches!(group_state(world, group), Some(GroupState::Online | GroupState::Failed));
         settled && !is_partly_off(world, group)
-    })
+    }).await
 }
 
 /// True if some machines of the role are off while its disk is online.

@@ -9,8 +9,8 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, emit_node, host_of, node_state, nodes_or_entered, optional_node};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{WAIT, host_name, limit, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 
 /// A node that can join has joined by then; one that cannot goes on trying (facts: powershell §1, state Joining).
 const LIMIT: SimDuration = SimDuration::from_secs(60);
@@ -53,10 +53,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2012R2 -Seed 1\nStop-ClusterNode N3 | Out-Null\nStart-ClusterNode N3",
         output: "Name ID State\n---- -- -----\nN3    3 Up",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mode = match (run.flag("ForceQuorum"), run.flag("PreventQuorum")) {
         (true, _) => StartMode::ForceQuorum,
         (false, true) => StartMode::PreventQuorum,
@@ -70,11 +70,11 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             if run.flag("ClearQuarantine") {
                 clear_quarantine(run, node)?;
             }
-            start(run, host, mode)?;
+            start(run, host, mode).await?;
             if mode != StartMode::ForceQuorum && !run.flag("ClearQuarantine") {
-                run.world().admit_join(host).map_err(|refusal| ErrorRecord::from(&refusal))?;
+                run.world().admit_join(host).map_err(|refusal| error_of(&refusal))?;
             }
-            wait_for_node(run, node, &name)?;
+            wait_for_node(run, node, &name).await?;
             emit_node(run, node);
         }
     }
@@ -91,7 +91,7 @@ fn clear_quarantine(run: &mut Invocation<'_>, node: NodeId) -> Result<(), ErrorR
 }
 
 /// Starts the service unless it runs. One that waits for a majority is stopped first when it is to be forced.
-pub(super) fn start(run: &mut Invocation<'_>, host: HostId, mode: StartMode) -> Result<(), ErrorRecord> {
+pub(super) async fn start(run: &mut Invocation<'_>, host: HostId, mode: StartMode) -> Result<(), ErrorRecord> {
     let service = run.world().hosts[host].service();
     match (service.map(ClusterService::is_quorate), mode) {
         (None, _) => run.submit(Command::StartService { host, mode }),
@@ -99,7 +99,7 @@ pub(super) fn start(run: &mut Invocation<'_>, host: HostId, mode: StartMode) -> 
             run.submit(Command::StopService(host))?;
             wait(run, STOP_LIMIT, "The stop before the forced start", |world| {
                 world.hosts[host].service().is_none()
-            })?;
+            }).await?;
             run.submit(Command::StartService { host, mode })
         }
         (
@@ -112,8 +112,8 @@ pub(super) fn start(run: &mut Invocation<'_>, host: HostId, mode: StartMode) -> 
     }
 }
 
-fn wait_for_node(run: &mut Invocation<'_>, node: NodeId, name: &str) -> Result<(), ErrorRecord> {
+async fn wait_for_node(run: &mut Invocation<'_>, node: NodeId, name: &str) -> Result<(), ErrorRecord> {
     let limit = limit(run, LIMIT);
     let up = |world: &World| matches!(node_state(world, node), NodeStatus::Up | NodeStatus::Paused);
-    wait(run, limit, &format!("The start of {name}"), up)
+    wait(run, limit, &format!("The start of {name}"), up).await
 }

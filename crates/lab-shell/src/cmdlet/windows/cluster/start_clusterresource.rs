@@ -8,7 +8,7 @@ use super::order::give;
 use super::resource::{RESOURCE, Resource, emit_resource, find_resource};
 use super::start_clustergroup::{ALONE, start_order};
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Start-ClusterResource`.
@@ -23,10 +23,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nStart-ClusterResource 'Virtual Machine TEST1'",
         output: "Name                  State  OwnerGroup ResourceType\n----                  -----  ---------- ------------\nVirtual Machine TEST1 Online TEST1      Virtual Machine",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.text("Name").unwrap_or_default().to_string();
     if given.eq_ignore_ascii_case(super::resource::CLUSTER_NAME) {
         return super::directory::act_on_name(run, NameAction::Start);
@@ -40,7 +40,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         give(run, &format!("The start of {given}"), &[group], start_order(run), |world, group| {
             let is_over = matches!(group_state(world, group), Some(GroupState::Online | GroupState::Failed));
             is_over && !world.awaits_witness()
-        })?;
+        }).await?;
     }
     emit_resource(run, &given)
 }

@@ -6,7 +6,7 @@ use super::member::{CLUSTER_NAME, info};
 use super::stop_clusternode::LIMIT;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{WAIT, wait_as_told};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Stop-Cluster`.
@@ -25,10 +25,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nStop-Cluster -Force\n(Get-VM SQL1 -ComputerName HV1).State\nStart-Cluster",
         output: "Saved\nName\n----\nCLUSTER1",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = info(run.world())?.name.to_string();
     if !run.should_process(&name) {
         return Ok(());
@@ -36,5 +36,5 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     run.submit(Command::StopCluster)?;
     wait_as_told(run, LIMIT, &format!("Stopping {name}"), |world: &World| {
         world.cluster_services().next().is_none()
-    })
+    }).await
 }

@@ -6,7 +6,7 @@ use super::member::{CLUSTER, ROLE, emit_role, group_state};
 use super::order::{give, role};
 use crate::cmdlet::windows::cluster::member::is_stopped;
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Stop-ClusterGroup`.
@@ -21,10 +21,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nStop-ClusterGroup WEB1",
         output: "Name OwnerNode State\n---- --------- -----\nWEB1 HV1       Offline",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (name, groups) = role(run)?;
     if !run.should_process(&name) {
         return Ok(());
@@ -32,6 +32,6 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let on: Vec<_> = groups.into_iter().filter(|group| !is_stopped(run.world(), *group)).collect();
     give(run, &format!("Stopping {name}"), &on, Order::Offline, |world, group| {
         matches!(group_state(world, group), Some(GroupState::Offline | GroupState::Failed))
-    })?;
+    }).await?;
     emit_role(run, &name)
 }

@@ -6,8 +6,8 @@ use lab_world::{Command, World};
 
 use super::member::{CLUSTER, emit_node, host_of, node_state, nodes_or_entered, optional_node};
 use crate::cmdlet::windows::place::{WAIT, host_name, wait_as_told};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 
 /// Services have 20 minutes to stop in order (facts: membership §1, ShutdownTimeoutInMinutes).
 pub(super) const LIMIT: SimDuration = SimDuration::from_secs(20 * 60);
@@ -28,13 +28,13 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2012R2 -Seed 1\nStop-ClusterNode N3",
         output: "Name ID State\n---- -- -----\nN3    3 Down",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let nodes = nodes_or_entered(run)?;
     let hosts: Result<Vec<_>, _> = nodes.iter().map(|node| host_of(run.world(), *node)).collect();
-    run.world().admit_stop_services(&hosts?).map_err(|refusal| ErrorRecord::from(&refusal))?;
+    run.world().admit_stop_services(&hosts?).map_err(|refusal| error_of(&refusal))?;
     for node in nodes {
         let host = host_of(run.world(), node)?;
         let name = host_name(run, host);
@@ -44,7 +44,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             let stopped = |world: &World| {
                 world.hosts[host].service().is_none() && node_state(world, node) == NodeStatus::Down
             };
-            wait_as_told(run, LIMIT, &format!("Stopping {name}"), stopped)?;
+            wait_as_told(run, LIMIT, &format!("Stopping {name}"), stopped).await?;
             emit_node(run, node);
         }
     }

@@ -9,7 +9,7 @@ use super::resource::{RESOURCE, emit_resource, find_resource};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::member::is_stopped;
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Stop-ClusterResource`.
@@ -29,10 +29,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nStop-ClusterResource 'Virtual Machine WEB1'",
         output: "Name                 State   OwnerGroup ResourceType\n----                 -----   ---------- ------------\nVirtual Machine WEB1 Offline WEB1       Virtual Machine",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.text("Name").unwrap_or_default().to_string();
     if given.eq_ignore_ascii_case(super::resource::CLUSTER_NAME) {
         return super::directory::act_on_name(run, NameAction::Stop);
@@ -44,7 +44,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !is_stopped(run.world(), group) {
         give(run, &format!("Stopping {given}"), &[group], Order::Offline, |world, group| {
             matches!(group_state(world, group), Some(GroupState::Offline | GroupState::Failed))
-        })?;
+        }).await?;
     }
     emit_resource(run, &given)
 }

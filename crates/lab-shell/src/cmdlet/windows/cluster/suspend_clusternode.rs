@@ -8,7 +8,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, database, emit_node, node_name, nodes_or_entered, optional_node};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         optional_node("The nodes; without it the host entered with Enter-PSSession."),
         Param::new("Drain", Kind::Switch, "Moves the roles of the node to others."),
-        Param::new("TargetNode", Kind::Name(Names::Node), "With -Drain: where everything goes."),
+        Param::new("TargetNode", Names::Node.kind(), "With -Drain: where everything goes."),
         Param::new(
             "ForceDrain",
             Kind::Switch,
@@ -41,10 +41,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nSuspend-ClusterNode N1 -Drain -Wait\n(Get-ClusterGroup 'Cluster Group').OwnerNode.Name",
         output: "Name ID State\n---- -- -----\nN1    1 Paused\nN2",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let drain = run.flag("Drain");
     let to = run.text("TargetNode").map(|node| find::node(run.world(), node)).transpose()?;
     let plan = DrainPlan { to, force: run.flag("ForceDrain") };
@@ -62,11 +62,11 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.submit(Command::Cluster(order))?;
             wait(run, SOON, &format!("Pausing {name}"), |world| {
                 entry(world, node).is_some_and(|entry| entry.paused)
-            })?;
+            }).await?;
             if drain && run.flag("Wait") {
                 let drained =
                     |world: &World| entry(world, node).is_none_or(|entry| entry.drain != Drain::InProgress);
-                wait(run, DRAIN_LIMIT, &format!("Draining {name}"), drained)?;
+                wait(run, DRAIN_LIMIT, &format!("Draining {name}"), drained).await?;
                 if entry(run.world(), node).is_some_and(|entry| entry.drain == Drain::Failed) {
                     run.warn(format!("The drain of {name} failed: some roles are still on it."));
                 }

@@ -7,7 +7,7 @@ use super::member::{CLUSTER, database};
 use super::volume::volume_object;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::submit_unless_so;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -18,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Puts a Cluster Shared Volume into maintenance: its VMs go offline. With -RedirectedAccess all I/O goes through its coordinator instead.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Csv), "The volume, by the name of its disk.")
+        Param::new("Name", Names::Csv.kind(), "The volume, by the name of its disk.")
             .at(0)
             .required()
             .from_pipe(Pipe::Either),
@@ -32,7 +32,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2019 -Seed 1\nSuspend-ClusterResource 'Cluster Disk 2' -RedirectedAccess -Force\nGet-ClusterSharedVolumeState | Format-Table Node, StateInfo, FileSystemRedirectedIOReason",
         output: "Node            StateInfo FileSystemRedirectedIOReason\n----            --------- ----------------------------\nHV1                Direct      NotFileSystemRedirected\nHV2  FileSystemRedirected                  UserRequest",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

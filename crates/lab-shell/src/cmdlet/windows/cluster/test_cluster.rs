@@ -9,7 +9,7 @@ use lab_world::{Command, validate};
 use super::member::{CLUSTER, info};
 use super::validation_tests::check_names;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "Node",
-            Kind::List(&Kind::Name(Names::Host)),
+            Kind::List(&Names::Host.kind()),
             "The hosts; without it the nodes of the cluster.",
         )
         .at(0)
@@ -32,7 +32,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Ignore", Kind::List(&Kind::Text), "Without these tests or categories."),
         Param::new(
             "Disk",
-            Kind::List(&Kind::Name(Names::ClusterDisk)),
+            Kind::List(&Names::ClusterDisk.kind()),
             "Also tests these disks in use, which takes them offline.",
         ),
         Param::new("Force", Kind::Switch, "Needed for -Disk."),
@@ -52,10 +52,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             output: "Nodes: HV1, HV2\nFinished: 00:03:08.000\n\nNetwork\n  Validate Cluster Network Configuration: Success\n    3 networks connect all nodes, not counting storage.\n  Validate IP Configuration: Success\n    No address is in use twice.\n  Validate Network Communication: Success\n    All nodes reach each other.",
         },
     ],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.flag("List") {
         list(run);
         return Ok(());
@@ -74,7 +74,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&shown.join(", ")) {
         return Ok(());
     }
-    let report = if run.value("Disk").is_some() { test_disks(run, hosts)? } else { validate(run, hosts)? };
+    let report = if run.value("Disk").is_some() { test_disks(run, hosts).await? } else { validate(run, hosts)? };
     let findings: Vec<Finding> =
         report.findings.iter().filter(|finding| is_wanted(run, finding)).cloned().collect();
     for finding in &findings {
@@ -179,7 +179,7 @@ fn validate(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<ValidationRe
 }
 
 /// The tests take the named disks away from their users (facts: validation §3).
-fn test_disks(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<ValidationReport, ErrorRecord> {
+async fn test_disks(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<ValidationReport, ErrorRecord> {
     let luns: Vec<LunId> = run
         .texts("Disk")
         .iter()
@@ -195,6 +195,6 @@ fn test_disks(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<Validation
     }
     let findings = run.world().findings(&hosts);
     luns.iter().try_for_each(|lun| run.submit(Command::Upkeep(Upkeep::TestDisk(*lun))))?;
-    run.wait_until(lab_world::timing::DISK_TEST, |_| false)?;
+    run.wait_until(lab_world::timing::DISK_TEST, |_| false).await?;
     Ok(ValidationReport { time: run.session().now(), hosts, findings })
 }

@@ -7,7 +7,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, database, group_state};
 use super::resource::{RESOURCE, Resource, emit_resource, find_resource};
 use super::suspend_clusternode::SOON;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Test-ClusterResourceFailure`.
@@ -22,10 +22,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nTest-ClusterResourceFailure 'Virtual Machine WEB1'\nWait-Lab 1m\nTest-ClusterResourceFailure 'Virtual Machine WEB1' | Out-Null\nWait-Lab 1m\nGet-ClusterGroup WEB1",
         output: "Name                 State  OwnerGroup ResourceType\n----                 -----  ---------- ------------\nVirtual Machine WEB1 Failed WEB1       Virtual Machine\nName OwnerNode State\n---- --------- -----\nWEB1 HV2       Online",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     let resource = find_resource(run.world(), database(run)?, &name)?;
     let (group, vm) = (resource.group, machine(run.world(), &resource));
@@ -33,7 +33,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.carry_out(&shown, Command::Cluster(Order::Fail { group, vm }))? {
         return Ok(());
     }
-    run.wait_until(SOON, |session| group_state(session.world(), group) == Some(GroupState::Failed))?;
+    run.wait_until(SOON, |session| group_state(session.world(), group) == Some(GroupState::Failed)).await?;
     emit_resource(run, &shown)
 }
 

@@ -45,13 +45,7 @@ pub(super) fn network(name: &str) -> Object {
 
 /// All that is known of a thing; nothing when it is gone or no node answers.
 pub(crate) fn open(world: &World, thing: &Handle) -> Option<Object> {
-    if let Handle::At(focus, thing) = thing {
-        let told = open(&world.focused(*focus), thing)?;
-        return match Value::from(told).told_by(*focus) {
-            Value::Object(object) => Some(Object::clone(&object)),
-            _ => None,
-        };
-    }
+    
     let database = known(world).ok()?;
     match thing {
         Handle::At(..) => None,

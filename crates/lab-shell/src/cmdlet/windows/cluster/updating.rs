@@ -8,7 +8,7 @@ use lab_world::{Command, Refusal, World};
 use super::member::{CLUSTER, database, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{FORCE, host_name, keep_up, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::value::Object;
 
@@ -38,7 +38,7 @@ pub(super) const INVOKE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nInvoke-CauRun -Force",
         output: "Node Status    Since\n---- ------    -----\nN2   Succeeded 00:12:32.000\nN1   Succeeded 00:19:42.000",
     }],
-    run: invoke,
+    run: Run::Waits(|run| Box::pin(invoke(run))),
 };
 
 /// `Get-CauRun`.
@@ -53,7 +53,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nInvoke-CauRun -Force -AsJob\nWait-Lab 2m\nGet-CauRun",
         output: "Node Status     Since\n---- ------     -----\nN2   Installing 00:06:12.000\nN1   Waiting    00:06:02.000",
     }],
-    run: progress,
+    run: Run::Now(progress),
 };
 
 /// `Stop-CauRun`.
@@ -68,7 +68,7 @@ pub(super) const STOP: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nInvoke-CauRun -Force -AsJob\nWait-Lab 2m\nStop-CauRun -Force\nGet-CauReport",
         output: "Node Status   Since\n---- ------   -----\nN2   Canceled 00:08:02.000\nN1   Waiting  00:06:02.000",
     }],
-    run: |run| keep_up(run, "the updating run", Upkeep::Update(false)),
+    run: Run::Now(|run| keep_up(run, "the updating run", Upkeep::Update(false))),
 };
 
 /// `Get-CauReport`.
@@ -87,7 +87,7 @@ pub(super) const REPORT: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nInvoke-CauRun -Force -AsJob\nWait-Lab 2m\nGet-CauReport -Last",
         output: "Node Status     Since\n---- ------     -----\nN2   Installing 00:06:12.000\nN1   Waiting    00:06:02.000",
     }],
-    run: report,
+    run: Run::Now(report),
 };
 
 /// `Update-ClusterFunctionalLevel`.
@@ -102,18 +102,18 @@ pub(super) const RAISE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nforeach ($node in 'N1', 'N2') {\n    Suspend-ClusterNode $node -Drain -Wait | Out-Null\n    Update-LabHost $node -Era 2025\n    Resume-ClusterNode $node | Out-Null\n}\nUpdate-ClusterFunctionalLevel -Force\n(Get-Cluster).ClusterFunctionalLevel",
         output: "12",
     }],
-    run: raise,
+    run: Run::Now(raise),
 };
 
 fn is_running(world: &World) -> bool {
     world.cluster().and_then(|cluster| cluster.updating.as_ref()).is_some_and(UpdatingRun::is_running)
 }
 
-fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.carry_out("the cluster", Command::Upkeep(Upkeep::Update(true)))? || run.flag("AsJob") {
         return Ok(());
     }
-    wait(run, LIMIT, "The updating run", |world| !is_running(world))?;
+    wait(run, LIMIT, "The updating run", |world| !is_running(world)).await?;
     report(run)?;
     let Some((host, Stage::Failed, _)) = info(run.world())?.updating.as_ref().and_then(UpdatingRun::current)
     else {

@@ -5,7 +5,7 @@ use lab_world::command::HostAccess;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::DOMAIN;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Joins hosts to the domain of the lab.",
     signature: &[
-        Param::new("ComputerName", Kind::List(&Kind::Name(Names::Host)), "The hosts.")
+        Param::new("ComputerName", Kind::List(&Names::Host.kind()), "The hosts.")
             .at(0)
             .required()
             .alias(&["PSComputerName"])
@@ -30,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 -Workgroup | Out-Null\nAdd-Computer HV1 -DomainName lab.wolfpack",
         output: "",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -6,7 +6,7 @@ use lab_world::command::GuestSan;
 use super::add_vmharddiskdrive::{VM, on_each};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -18,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Gives a VM that is off a virtual Fibre Channel adapter. The virtual SAN of a fabric bears the fabric's name on every host that has an HBA with NPIV there.",
     signature: &[
         VM,
-        Param::new("SanName", Kind::Name(Names::Network), "The fabric.").at(1).required(),
+        Param::new("SanName", Names::Network.kind(), "The fabric.").at(1).required(),
         COMPUTER,
     ],
     input: Input::Each,
@@ -27,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2012R2 -Seed 1\nNew-LabFabric FabricA | Out-Null\nAdd-VMFibreChannelHba TEST1 -SanName FabricA -ComputerName HV1",
         output: "ERROR: No HBA of HV1 on that fabric lends ports to virtual machines (NPIV).\n  Plug in an HBA with Add-LabHba -Npiv.\n  line 3, column 1: InvalidOperation, NoNpiv",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

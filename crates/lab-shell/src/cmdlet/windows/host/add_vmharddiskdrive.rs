@@ -8,13 +8,13 @@ use super::set_disk::disk_number;
 use super::vm::chosen;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 
 /// `-VMName` of the cmdlets that work on a VM's disks.
 pub(super) const VM: Param =
-    Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
+    Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
         .at(0)
         .required()
         .alias(&["Name"])
@@ -52,7 +52,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2012R2 -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1, N2\nUpdate-HostStorageCache -CimSession N1, N2\nNew-LabRole SQL1 -Node N1 | Out-Null\nAdd-VMHardDiskDrive SQL1 -ControllerType SCSI -DiskNumber 2 -ComputerName N1\nGet-VMHardDiskDrive SQL1 -ComputerName N1 | Select-Object -Last 1",
         output: "VMName ControllerType ControllerNumber ControllerLocation DiskNumber Path\n------ -------------- ---------------- ------------------ ---------- ----\nSQL1   SCSI                          0                  0          2 Disk 2 10 GB",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -6,7 +6,7 @@ use lab_world::upkeep::{Upkeep, VmChange};
 use super::vm::{OF_VM, VM_NAME, change_each, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, emit_named, host_name, keep_up, named};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -31,7 +31,7 @@ pub(super) const TAKE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nCheckpoint-VM APP -SnapshotName Before -ComputerName N1\n(Get-VM APP -ComputerName N1).ParentSnapshotName",
         output: "Before",
     }],
-    run: take,
+    run: Run::Now(take),
 };
 
 /// `Get-VMSnapshot`.
@@ -46,7 +46,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nCheckpoint-VM APP -SnapshotName Before -ComputerName N1\nSet-LabVMDiskLoad APP 800Mbps\nWait-Lab 1m\nGet-VMSnapshot APP -ComputerName N1",
         output: "VMName Name   FileSize\n------ ----   --------\nAPP    Before 5.6 GB",
     }],
-    run: list,
+    run: Run::Now(list),
 };
 
 /// `Remove-VMSnapshot`.
@@ -61,7 +61,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nCheckpoint-VM APP -SnapshotName Before -ComputerName N1\nRemove-VMSnapshot APP -Name Before -ComputerName N1\n@(Get-VMSnapshot APP -ComputerName N1).Count",
         output: "0",
     }],
-    run: remove,
+    run: Run::Now(remove),
 };
 
 fn take(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -7,7 +7,7 @@ use super::iscsi::session_objects;
 use super::new_iscsitargetportal::portal_at;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -18,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Logs a host's initiator in at a target; without -IsPersistent the session is gone after a restart.",
     signature: &[
-        Param::new("NodeAddress", Kind::Name(Names::Target), "The target's qualified name.")
+        Param::new("NodeAddress", Names::Target.kind(), "The target's qualified name.")
             .at(0)
             .required()
             .alias(&["TargetNodeAddress"])
@@ -49,7 +49,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset empty -Seed 1\nNew-LabNetwork iSCSI -Subnet 10.0.2.0/24 -Bandwidth 1Gbps | Out-Null\nNew-LabHost HV1 | Out-Null\nAdd-LabNic HV1 -Network iSCSI | Out-Null\nNew-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network iSCSI | Out-Null\nNew-LabLun ARRAY1 -Name Volume1 -Size 500GB | Out-Null\nGrant-LabLun Volume1 -To HV1\nNew-LabIscsiTarget ARRAY1 -Lun Volume1 | Out-Null\nEnter-PSSession HV1\nNew-IscsiTargetPortal ARRAY1 | Out-Null\nGet-IscsiTarget | Connect-IscsiTarget -IsPersistent $true",
         output: "AuthenticationType   : NONE\nInitiatorNodeAddress : iqn.1991-05.com.microsoft:hv1\nIsConnected          : True\nIsPersistent         : True\nNumberOfConnections  : 1\nSessionIdentifier    : host-0-target-0\nTargetNodeAddress    : iqn.2009-10.lab.wolfpack:array1-volume1",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -4,7 +4,7 @@ use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Logs a host's initiator out at a target; refused while one of its disks is in use.",
     signature: &[
-        Param::new("NodeAddress", Kind::Name(Names::Target), "The target's qualified name.")
+        Param::new("NodeAddress", Names::Target.kind(), "The target's qualified name.")
             .at(0)
             .required()
             .alias(&["TargetNodeAddress"])
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nDisconnect-IscsiTarget iqn.2009-10.lab.wolfpack:array1-quorum -CimSession HV1",
         output: "ERROR: The session is in use: the disk Volume1 is online.\n  Take the disk offline, or out of the cluster, first.\n  line 2, column 1: InvalidOperation, SessionInUse",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

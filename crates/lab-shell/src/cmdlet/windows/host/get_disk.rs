@@ -8,7 +8,7 @@ use lab_world::state::{Disk, Target};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::{CIM, answers, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::value::Object;
 
@@ -32,7 +32,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-Disk -CimSession HV1",
         output: "Number Friendly Name Serial Number HealthStatus OperationalStatus Total Size Partition Style\n------ ------------- ------------- ------------ ----------------- ---------- ---------------\n     1 ARRAY1 disk   Quorum        Healthy      Online            1 GB       GPT\n     2 ARRAY1 disk   Volume1       Healthy      Online            500 GB     GPT",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -4,7 +4,7 @@ use lab_units::HostId;
 
 use super::iscsi::initiator_name;
 use crate::cmdlet::windows::place::{CIM, answers, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -20,7 +20,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nNew-LabFabric FabricA | Out-Null\nAdd-LabHba HV1 -Fabric FabricA | Out-Null\nGet-InitiatorPort -CimSession HV1",
         output: "NodeAddress                   PortAddress      ConnectionType\n-----------                   -----------      --------------\niqn.1991-05.com.microsoft:hv1                  iSCSI\n20000024FF000000              21000024FF000000 Fibre Channel",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_units::{HostId, Name, TargetId};
 use super::iscsi::known_targets;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, answers, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -18,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "NodeAddress",
-            Kind::List(&Kind::Name(Names::Target)),
+            Kind::List(&Names::Target.kind()),
             "Only these; wildcards are allowed.",
         )
         .at(0)
@@ -32,7 +32,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-IscsiTarget -CimSession HV1",
         output: "IsConnected NodeAddress\n----------- -----------\nTrue        iqn.2009-10.lab.wolfpack:array1-quorum",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_world::World;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, answers, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -35,7 +35,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "Name",
-            Kind::List(&Kind::Name(Names::Nic)),
+            Kind::List(&Names::Nic.kind()),
             "Only these adapters; wildcards are allowed.",
         )
         .at(0)
@@ -49,7 +49,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-NetAdapterBinding Heartbeat -CimSession HV1",
         output: "Name      DisplayName                                     ComponentID Enabled\n----      -----------                                     ----------- -------\nHeartbeat Client for Microsoft Networks                   ms_msclient True\nHeartbeat File and Printer Sharing for Microsoft Networks ms_server   True",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

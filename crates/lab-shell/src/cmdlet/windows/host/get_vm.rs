@@ -3,7 +3,7 @@
 use super::vm::{chosen, of_cluster, vm_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -13,7 +13,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the virtual machines of hosts.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Vm)), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Vm.kind()), "Only these; wildcards are allowed.")
             .at(0)
             .alias(&["VMName"])
             .from_pipe(Pipe::Either),
@@ -27,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-VM -ComputerName HV1",
         output: "Name  State   CPUUsage(%) MemoryAssigned(M) Uptime   Status\n----  -----   ----------- ----------------- ------   ------\nSQL1  Running           0              4096 00:00:20 Operating normally\nWEB1  Running           0              2048 00:00:19 Operating normally\nTEST1 Off               0                 0 00:00:00 Operating normally",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

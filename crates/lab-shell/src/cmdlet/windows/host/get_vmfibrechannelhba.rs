@@ -5,7 +5,7 @@ use lab_world::World;
 use super::add_vmharddiskdrive::VM;
 use super::vm::chosen;
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -21,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-VMFibreChannelHba SQL1 -ComputerName HV1",
         output: "",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

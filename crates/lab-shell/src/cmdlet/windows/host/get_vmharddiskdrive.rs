@@ -6,7 +6,7 @@ use lab_world::World;
 use super::add_vmharddiskdrive::VM;
 use super::vm::chosen;
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::types::words;
 use crate::value::Object;
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-VMHardDiskDrive SQL1 -ComputerName HV1",
         output: "VMName ControllerType ControllerNumber ControllerLocation DiskNumber Path\n------ -------------- ---------------- ------------------ ---------- ----\nSQL1   IDE                           0                  0            C:\\ClusterStorage\\Volume1\\Hyper-V\\SQL1.vhd",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

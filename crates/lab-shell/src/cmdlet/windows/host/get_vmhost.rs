@@ -4,7 +4,7 @@ use lab_cluster::rules::host::host_rules;
 use lab_units::HostId;
 
 use crate::cmdlet::windows::place::{COMPUTER, answers, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
@@ -20,7 +20,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-VMHost -ComputerName HV1",
         output: "Name LogicalProcessorCount MemoryCapacity(M) VirtualMachinePath\n---- --------------------- ----------------- ------------------\nHV1                      8             49152 C:\\ClusterStorage\\Volume1\\Hyper-V",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -7,7 +7,7 @@ use lab_world::state::Switch;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, answers, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::types::words;
@@ -19,7 +19,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the virtual switches of hosts.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Switch)), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Switch.kind()), "Only these; wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         COMPUTER,
@@ -30,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-VMSwitch -ComputerName HV1",
         output: "Name                   SwitchType NetAdapterInterfaceDescription\n----                   ---------- ------------------------------\nPublic Virtual Network External   Public",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

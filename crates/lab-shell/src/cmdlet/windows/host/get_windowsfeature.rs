@@ -5,7 +5,7 @@ use lab_world::command::Feature;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, answers, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the roles and features the lab knows, and whether a host has them.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Feature)), "Only these; wildcards are allowed.")
+        Param::new("Name", Kind::List(&Names::Feature.kind()), "Only these; wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
         COMPUTER,
@@ -27,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-WindowsFeature -ComputerName HV1",
         output: "Display Name            Name                Install State\n------------            ----                -------------\n[X] Hyper-V             Hyper-V             Installed\n[X] Failover Clustering Failover-Clustering Installed\n[ ] Multipath I/O       Multipath-IO        Available",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -7,9 +7,10 @@ use lab_world::state::Power;
 use lab_world::{Command, Refusal, World};
 
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::wait_on_each_host;
 use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 use crate::value::{Object, same_name};
@@ -25,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "Name",
-            Kind::List(&Kind::Name(Names::Feature)),
+            Kind::List(&Names::Feature.kind()),
             "Hyper-V, Failover-Clustering, Multipath-IO.",
         )
         .at(0)
@@ -45,10 +46,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset empty -Seed 1\nNew-LabHost HV1 | Out-Null\nInstall-WindowsFeature Failover-Clustering, Hyper-V -ComputerName HV1 -IncludeManagementTools -Restart",
         output: "Success Restart Needed Exit Code Feature Result\n------- -------------- --------- --------------\nTrue    No             Success   {Failover Clustering, Hyper-V}",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut features = Vec::new();
     for name in run.texts("Name") {
         match without_model(&name) {
@@ -57,7 +58,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             None => features.push(named(&name)?),
         }
     }
-    on_each_host(run, "ComputerName", |run, host| install(run, host, &features))
+    wait_on_each_host(run, "ComputerName", async |run, host| install(run, host, &features).await).await
 }
 
 /// Features that Windows has and that change nothing in the lab; of the tools, the console has its own.
@@ -101,7 +102,7 @@ fn named(name: &str) -> Result<Feature, ErrorRecord> {
 }
 
 /// Installs on one host what is not there yet.
-pub(in crate::cmdlet) fn install(
+pub(in crate::cmdlet) async fn install(
     run: &mut Invocation<'_>,
     host: HostId,
     features: &[Feature],
@@ -115,12 +116,12 @@ pub(in crate::cmdlet) fn install(
         match run.session().submit(Command::InstallFeature { host, feature }) {
             Ok(()) => added.push(feature.title()),
             Err(Refusal::FeatureInstalled(_)) => (),
-            Err(refusal) => return Err(ErrorRecord::from(&refusal)),
+            Err(refusal) => return Err(error_of(&refusal)),
         }
     }
     let waits = |world: &World| !world.hosts[host].pending.is_empty();
     if waits(run.world()) && run.flag("Restart") {
-        restart(run, host)?;
+        restart(run, host).await?;
     }
     let restart_needed = waits(run.world());
     let exit = match (added.is_empty(), restart_needed) {
@@ -143,12 +144,12 @@ pub(in crate::cmdlet) fn install(
 }
 
 /// Restarts a host in order and waits until Windows runs again.
-pub(super) fn restart(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+pub(super) async fn restart(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let name = host_name(run, host);
     let boot = run.world().hosts[host].boot;
     run.submit(Command::Restart(host))?;
     wait(run, RESTART_LIMIT, &format!("The restart of {name}"), |world| {
         let machine = &world.hosts[host];
         machine.boot != boot && machine.power == Power::On
-    })
+    }).await
 }

@@ -13,10 +13,7 @@ mod add_vmfibrechannelhba;
 mod add_vmharddiskdrive;
 mod connect_iscsitarget;
 mod disconnect_iscsitarget;
-mod enter_pssession;
-mod exit_pssession;
 mod format_volume;
-mod get_childitem;
 mod get_disk;
 mod get_initiatorport;
 mod get_iscsisession;
@@ -30,7 +27,6 @@ mod get_vmswitch;
 mod get_windowsfeature;
 mod initialize_disk;
 mod install_windowsfeature;
-mod invoke_command;
 mod move_vm;
 mod move_vmstorage;
 mod new_iscsitargetportal;
@@ -62,10 +58,7 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &checkpoint::TAKE,
     &connect_iscsitarget::CMDLET,
     &disconnect_iscsitarget::CMDLET,
-    &enter_pssession::CMDLET,
-    &exit_pssession::CMDLET,
     &format_volume::CMDLET,
-    &get_childitem::CMDLET,
     &get_disk::CMDLET,
     &get_initiatorport::CMDLET,
     &get_iscsisession::CMDLET,
@@ -79,7 +72,6 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &get_windowsfeature::CMDLET,
     &initialize_disk::CMDLET,
     &install_windowsfeature::CMDLET,
-    &invoke_command::CMDLET,
     &move_vm::CMDLET,
     &move_vmstorage::CMDLET,
     &new_iscsitargetportal::CMDLET,

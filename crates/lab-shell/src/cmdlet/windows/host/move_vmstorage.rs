@@ -7,7 +7,7 @@ use lab_world::Command;
 use super::vm::{VM_NAME, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// Copying the largest virtual disk ends before this.
@@ -29,16 +29,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nMove-VMStorage SQL1 C:\\ClusterStorage\\Volume1\\Other -ComputerName HV1",
         output: "ERROR: Windows Server 2008 R2 does not have this; Windows Server 2012 has.\n  Use a newer version of Windows Server (-Era).\n  line 2, column 1: InvalidOperation, NotInThisVersion",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let path = Name::from(run.text("DestinationStoragePath").unwrap_or_default());
     for vm in chosen(run, "Name")? {
         let name = run.world().vms[vm].name.to_string();
         if run.should_process(&name) {
             run.submit(Command::MoveStorage { vm, to: None, path: path.clone() })?;
-            wait(run, LIMIT, &format!("Moving the files of {name}"), |world| world.vms[vm].moving.is_none())?;
+            wait(run, LIMIT, &format!("Moving the files of {name}"), |world| world.vms[vm].moving.is_none()).await?;
         }
     }
     Ok(())

@@ -6,7 +6,7 @@ use lab_world::{Command, World};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host, submit_unless_so};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -23,7 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "TargetPortalAddress",
-            Kind::Name(Names::Array),
+            Names::Array.kind(),
             "The array's name or the address of its portal.",
         )
         .at(0)
@@ -37,7 +37,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset empty -Seed 1\nNew-LabNetwork iSCSI -Subnet 10.0.2.0/24 -Bandwidth 1Gbps | Out-Null\nNew-LabHost HV1 | Out-Null\nAdd-LabNic HV1 -Network iSCSI | Out-Null\nNew-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network iSCSI | Out-Null\nNew-IscsiTargetPortal ARRAY1 -CimSession HV1",
         output: "TargetPortalAddress    : ARRAY1\nTargetPortalPortNumber : 3260\nPSComputerName         : HV1",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -8,7 +8,7 @@ use lab_world::upkeep::Upkeep;
 use super::vm::vm_object;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 
@@ -31,7 +31,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         ),
         Param::new("NewVHDSizeBytes", Kind::Size, "The size of that disk."),
         Param::new("NoVHD", Kind::Switch, "Makes no virtual disk."),
-        Param::new("SwitchName", Kind::Name(Names::Switch), "The virtual switch of its adapter."),
+        Param::new("SwitchName", Names::Switch.kind(), "The virtual switch of its adapter."),
         Param::new("Generation", Kind::IntIn(1, 2), "1 by default; 2 has no IDE and boots from SCSI."),
         Param::new(
             "Version",
@@ -46,7 +46,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nNew-VM APP1 2GB -Path 'C:\\ClusterStorage\\Volume1\\Hyper-V' -NewVHDPath 'C:\\ClusterStorage\\Volume1\\Hyper-V\\APP1.vhd' -NewVHDSizeBytes 40GB -ComputerName HV1",
         output: "Name State CPUUsage(%) MemoryAssigned(M) Uptime   Status\n---- ----- ----------- ----------------- ------   ------\nAPP1 Off             0                 0 00:00:00 Operating normally",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -7,7 +7,7 @@ use lab_world::command::{SwitchKind, SwitchSpec};
 use super::get_vmswitch::switch_object;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -19,7 +19,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Makes a virtual switch: external through a network adapter, else internal or private.",
     signature: &[
         Param::new("Name", Kind::Text, "Its name; give it the same on every node.").at(0).required(),
-        Param::new("NetAdapterName", Kind::Name(Names::Nic), "The adapter an external switch goes through."),
+        Param::new("NetAdapterName", Names::Nic.kind(), "The adapter an external switch goes through."),
         Param::new(
             "AllowManagementOS",
             Kind::Bool,
@@ -34,7 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nNew-VMSwitch 'Lab Switch' -SwitchType Internal -ComputerName HV1",
         output: "Name       SwitchType NetAdapterInterfaceDescription\n----       ---------- ------------------------------\nLab Switch Internal",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

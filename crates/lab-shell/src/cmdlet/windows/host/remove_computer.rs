@@ -4,7 +4,7 @@ use lab_world::Command;
 use lab_world::command::HostAccess;
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Takes hosts out of the domain.",
     signature: &[
-        Param::new("ComputerName", Kind::List(&Kind::Name(Names::Host)), "The hosts.")
+        Param::new("ComputerName", Kind::List(&Names::Host.kind()), "The hosts.")
             .at(0)
             .required()
             .alias(&["PSComputerName"])
@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nRemove-Computer HV1 -WorkgroupName HOME",
         output: "",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -6,7 +6,7 @@ use lab_world::guest_os::GuestCommand;
 use super::add_vmharddiskdrive::{DISK, PATH, VM, on_each, path};
 use super::set_disk::disk_number;
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Remove-VMHardDiskDrive`.
@@ -21,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nRemove-VMHardDiskDrive TEST1 -DiskNumber 2 -ComputerName HV1",
         output: "ERROR: TEST1 does not use disk 2 of its host.\n  List them with Get-VMHardDiskDrive.\n  line 2, column 1: InvalidOperation, DiskNotPassedThrough",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

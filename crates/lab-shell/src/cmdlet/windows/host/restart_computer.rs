@@ -4,8 +4,9 @@ use lab_world::Command;
 
 use super::install_windowsfeature::restart;
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::wait_on_each_host;
 use crate::cmdlet::windows::place::{host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -17,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new(
             "ComputerName",
-            Kind::List(&Kind::Name(Names::Host)),
+            Kind::List(&Names::Host.kind()),
             "The hosts; without it the host entered with Enter-PSSession.",
         )
         .alias(&["CN", "PSComputerName"])
@@ -32,16 +33,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset empty -Seed 1\nNew-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 | Out-Null\nRestart-Computer HV1 -Wait\n(Get-WindowsFeature Hyper-V -ComputerName HV1).InstallState",
         output: "WARNING: You must restart this server to finish the installation process.\nInstalled",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "ComputerName", |run, host| {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    wait_on_each_host(run, "ComputerName", async |run, host| {
         let name = host_name(run, host);
         match () {
             () if !run.should_process(&name) => Ok(()),
-            () if run.flag("Wait") => restart(run, host),
+            () if run.flag("Wait") => restart(run, host).await,
             () => run.submit(Command::Restart(host)),
         }
-    })
+    }).await
 }

@@ -8,12 +8,12 @@ use lab_world::guest_os::GuestCommand;
 use super::get_netadapterbinding::{CLIENT, COMPONENT, FILTER, own};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
 const ADAPTERS: Param =
-    Param::new("Name", Kind::List(&Kind::Name(Names::Nic)), "The adapters; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Names::Nic.kind()), "The adapters; wildcards are allowed.")
         .at(0)
         .required()
         .from_pipe(Pipe::Either);
@@ -35,7 +35,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-NetAdapterBinding Heartbeat -ComponentID ms_server -Enabled $false -CimSession HV2\nMove-ClusterVirtualMachineRole SQL1 -Node HV2",
         output: "ERROR: SQL1 was not moved to HV2: Client for Microsoft Networks or File and Printer Sharing is off on the network that carries it.\n  SQL1 stays where it was. Show-LabWhy 'SQL1' tells more.\n  Windows logs event 21502.\n  line 3, column 1: InvalidOperation, MoveFailed",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 /// `Enable-NetAdapterBinding`.
@@ -50,7 +50,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Era 2012 -Seed 1\nEnter-PSSession N1\nEnable-NetAdapterBinding Public -ComponentID ms_netftflt\n(Get-NetAdapterBinding Public -ComponentID ms_netftflt).Enabled",
         output: "True",
     }],
-    run: |run| on_each_host(run, "CimSession", |run, host| set(run, host, true)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| set(run, host, true))),
 };
 
 /// `Disable-NetAdapterBinding`.
@@ -65,7 +65,7 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Era 2012 -Seed 1\nEnter-PSSession N1\nDisable-NetAdapterBinding Public -ComponentID ms_netftflt\n(Get-NetAdapterBinding Public -ComponentID ms_netftflt).Enabled",
         output: "False",
     }],
-    run: |run| on_each_host(run, "CimSession", |run, host| set(run, host, false)),
+    run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| set(run, host, false))),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

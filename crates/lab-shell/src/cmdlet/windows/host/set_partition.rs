@@ -7,7 +7,7 @@ use super::format_volume::disk_meant;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::host::new_partition::drive_letter;
 use crate::cmdlet::windows::place::{CIM, host_name, keep_up, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Set-Partition`.
@@ -35,7 +35,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nEnter-PSSession N1\nUpdate-HostStorageCache\n$number = (Get-Disk | Where-Object SerialNumber -eq Data).Number\nSet-Disk $number -IsOffline $false\nInitialize-Disk $number\nNew-Partition $number -UseMaximumSize -DriveLetter R | Out-Null\nSet-Partition -DriveLetter R -NewDriveLetter S\n(Format-Volume S).DriveLetter",
         output: "S",
     }],
-    run: |run| on_each_host(run, "CimSession", set),
+    run: Run::Now(|run| on_each_host(run, "CimSession", set)),
 };
 
 fn set(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_world::Command;
 use super::vm::chosen;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 use crate::value::Value;
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Attaches a DVD or ISO of the host to a VM, or sets its drive to None.",
     signature: &[
-        Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
+        Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
             .at(0)
             .required()
             .alias(&["Name"])
@@ -30,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-VMDvdDrive SQL1 -Path 'D:\\install.iso' -ComputerName HV1\nMove-ClusterVirtualMachineRole SQL1 -Node HV2\nSet-VMDvdDrive SQL1 -Path $null -ComputerName HV1",
         output: "ERROR: SQL1 was not moved to HV2: a DVD or ISO of one host is attached (0xC03A0014). Remove it first.\n  SQL1 stays where it was. Show-LabWhy 'SQL1' tells more.\n  Windows logs event 21502.\n  line 3, column 1: InvalidOperation, MoveFailed",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

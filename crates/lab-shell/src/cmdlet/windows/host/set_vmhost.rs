@@ -9,9 +9,10 @@ use lab_world::upkeep::{TrustChange, Upkeep};
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::wait_on_each_host;
 use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 
 /// `Set-VMHost`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -45,16 +46,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-VMHost -ComputerName HV1, HV2 -VirtualMachinePath 'C:\\ClusterStorage\\Volume1\\Hyper-V'\nGet-VMHost -ComputerName HV2 | Select-Object Name, VirtualMachinePath",
         output: "Name VirtualMachinePath\n---- ------------------\nHV2  C:\\ClusterStorage\\Volume1\\Hyper-V",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let vm_path = run.text("VirtualMachinePath").map(Name::from);
     let vhd_path = run.text("VirtualHardDiskPath").map(Name::from);
     let limit = run.int("MaximumVirtualMachineMigrations").and_then(|limit| u32::try_from(limit).ok());
     let option = run.text("VirtualMachineMigrationPerformanceOption");
     let transport = Transport::ALL.into_iter().find(|known| Some(known.name()) == option);
-    on_each_host(run, "ComputerName", |run, host| {
+    wait_on_each_host(run, "ComputerName", async |run, host| {
         if !run.should_process(&host_name(run, host)) {
             return Ok(());
         }
@@ -77,19 +78,19 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             })?;
         }
         match limit {
-            Some(limit) => set_limit(run, host, limit),
+            Some(limit) => set_limit(run, host, limit).await,
             None => Ok(()),
         }
-    })
+    }).await
 }
 
 /// The leader learns of it, for it keeps the queue.
-fn set_limit(run: &mut Invocation<'_>, host: HostId, limit: u32) -> Result<(), ErrorRecord> {
+async fn set_limit(run: &mut Invocation<'_>, host: HostId, limit: u32) -> Result<(), ErrorRecord> {
     let world = run.world();
     let node =
-        world.node_of(host).ok_or_else(|| ErrorRecord::from(&Refusal::NotANode(world.host_name(host))))?;
+        world.node_of(host).ok_or_else(|| error_of(&Refusal::NotANode(world.host_name(host))))?;
     run.submit(Command::Cluster(Order::SetMigrationLimit(node, limit)))?;
     let known = |world: &lab_world::World| world.database().map(|database| database.migration_limit(node));
-    run.wait_until(SimDuration::from_secs(10), |session| known(&session.world().told_by(host)) == Some(limit))
+    run.wait_until(SimDuration::from_secs(10), |session| known(&session.world().told_by(host)) == Some(limit)).await
         .map(drop)
 }

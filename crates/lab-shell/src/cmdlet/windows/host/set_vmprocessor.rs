@@ -5,7 +5,7 @@ use lab_world::Command;
 use super::vm::chosen;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lets a VM that is off see only what processors of one maker have in common, so that it can move between them.",
     signature: &[
-        Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
+        Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
             .at(0)
             .required()
             .alias(&["Name"])
@@ -29,7 +29,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nSet-VMProcessor SQL1 -CompatibilityForMigrationEnabled $true -ComputerName HV1",
         output: "ERROR: The virtual machine SQL1 is not off.\n  Shut it down first.\n  line 2, column 1: InvalidOperation, VmNotOff",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

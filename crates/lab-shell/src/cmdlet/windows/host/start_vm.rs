@@ -8,7 +8,7 @@ use lab_world::command::VmAction;
 use super::vm::{VM_NAME, already_so, chosen};
 use crate::cmdlet::windows::cluster::bring_online;
 use crate::cmdlet::windows::place::{COMPUTER, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// Longer than reading the largest saved memory takes at the assumed 100 MB/s.
@@ -26,10 +26,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset empty -Seed 1\nNew-LabHost HV1 | Out-Null\nInstall-WindowsFeature Hyper-V -ComputerName HV1 -Restart | Out-Null\nEnter-PSSession HV1\nNew-VM TEST1 -MemoryStartupBytes 1GB\nStart-VM TEST1\n(Get-VM TEST1).State",
         output: "Name  State CPUUsage(%) MemoryAssigned(M) Uptime   Status             Version\n----  ----- ----------- ----------------- ------   ------             -------\nTEST1 Off             0                 0 00:00:00 Operating normally 9.0\nRunning",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in chosen(run, "Name")? {
         let name = run.world().vms[vm].name.to_string();
         if already_so(run, vm, is_up) || !run.should_process(&name) {
@@ -42,7 +42,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Some(group) => bring_online(run, &name, &[group])?,
             None => run.submit(Command::Vm { vm, action: VmAction::Start })?,
         }
-        wait(run, LIMIT, &what, |world| lab_view::vm::vm_state(world, vm) != VmState::Starting)?;
+        wait(run, LIMIT, &what, |world| lab_view::vm::vm_state(world, vm) != VmState::Starting).await?;
     }
     Ok(())
 }

@@ -11,7 +11,7 @@ use super::start_vm::LIMIT;
 use super::vm::{VM_NAME, already_so, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, wait};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// A node reports a stopped VM to the cluster in far less.
@@ -35,10 +35,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Seed 1\nEnter-PSSession HV1\nGet-VM | Where-Object State -eq Running | Stop-VM -Save\nGet-VM | Select-Object Name, State",
         output: "Name  State\n----  -----\nSQL1  Saved\nWEB1  Saved\nTEST1   Off",
     }],
-    run,
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let action = match (run.flag("TurnOff"), run.flag("Save")) {
         (true, _) => VmAction::TurnOff,
         (false, true) => VmAction::Save,
@@ -51,8 +51,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.submit(Command::Vm { vm, action })?;
             wait(run, LIMIT, &format!("Stopping {name}"), |world| {
                 matches!(lab_view::vm::vm_state(world, vm), VmState::Off | VmState::Saved | VmState::Failed)
-            })?;
-            run.wait_until(REPORTED, |session| is_known_off(session.world(), vm))?;
+            }).await?;
+            run.wait_until(REPORTED, |session| is_known_off(session.world(), vm)).await?;
         }
     }
     Ok(())

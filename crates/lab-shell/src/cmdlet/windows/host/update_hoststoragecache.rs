@@ -3,7 +3,7 @@
 use lab_world::Command;
 
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
 /// `Update-HostStorageCache`.
@@ -18,7 +18,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness None -Era 2012R2 -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache -CimSession N1\nGet-Disk -CimSession N1",
         output: "Number Friendly Name Serial Number HealthStatus OperationalStatus Total Size Partition Style\n------ ------------- ------------- ------------ ----------------- ---------- ---------------\n     1 ARRAY1 disk   Volume1       Healthy      Online            4 TB       GPT\n     2 ARRAY1 disk   Data          Healthy      Offline           10 GB      RAW",
     }],
-    run,
+    run: Run::Now(run),
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

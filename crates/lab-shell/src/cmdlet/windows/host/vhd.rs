@@ -6,8 +6,8 @@ use lab_world::guest_os::GuestCommand;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::value::Object;
 
 const PATH: Param = Param::new("Path", Kind::Text, "The file: .vhdx, or .vhds for a VHD Set.")
@@ -35,7 +35,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Era 2016 -Seed 1\nEnter-PSSession N1\nNew-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx -SizeBytes 10GB",
         output: "ComputerName : N1\nPath         : C:\\ClusterStorage\\Volume1\\Data.vhdx\nVhdFormat    : VHDX\nSize         : 10737418240\nAttached     : False",
     }],
-    run: |run| on_each_host(run, "ComputerName", create),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", create)),
 };
 
 /// `Get-VHD`.
@@ -50,7 +50,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Era 2016 -Seed 1\nEnter-PSSession N1\nNew-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx -SizeBytes 10GB | Out-Null\n(Get-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx).Attached",
         output: "False",
     }],
-    run: |run| on_each_host(run, "ComputerName", show),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", show)),
 };
 
 /// `Convert-VHD`.
@@ -70,7 +70,7 @@ pub(super) const CONVERT: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Era 2016 -Seed 1\nEnter-PSSession N1\nNew-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx -SizeBytes 10GB | Out-Null\nConvert-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx C:\\ClusterStorage\\Volume1\\Data.vhds -DeleteSource\n(Get-VHD C:\\ClusterStorage\\Volume1\\Data.vhds).VhdFormat",
         output: "VHDSet",
     }],
-    run: |run| on_each_host(run, "ComputerName", convert),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", convert)),
 };
 
 /// `Resize-VHD`.
@@ -85,9 +85,9 @@ pub(super) const RESIZE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Era 2016 -Seed 1\nEnter-PSSession N1\nNew-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx -SizeBytes 10GB | Resize-VHD -SizeBytes 20GB\n(Get-VHD C:\\ClusterStorage\\Volume1\\Data.vhdx).Size",
         output: "21474836480",
     }],
-    run: |run| {
+    run: Run::Now(|run| {
         on_each_host(run, "ComputerName", |run, host| with_size(run, host, GuestCommand::ResizeVhd).map(drop))
-    },
+    }),
 };
 
 fn with_size(
@@ -115,7 +115,7 @@ fn convert(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let world = run.world();
     let found = world.find_vhd(host, &run.word("Path").into());
-    let vhd = &world.vhds[found.map_err(|refusal| ErrorRecord::from(&refusal))?];
+    let vhd = &world.vhds[found.map_err(|refusal| error_of(&refusal))?];
     let object = Object::new("VirtualHardDisk")
         .with("ComputerName", world.host_name(host).as_str())
         .with("Path", vhd.path.as_str())

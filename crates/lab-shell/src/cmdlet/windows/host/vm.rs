@@ -20,7 +20,7 @@ use crate::value::{Object, TimeSpan, Value};
 
 /// `-Name` of the cmdlets that do something to a VM.
 pub(super) const VM_NAME: Param =
-    Param::new("Name", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
         .at(0)
         .required()
         .alias(&["VMName"])
@@ -156,7 +156,7 @@ fn uptime(session: &Session, view: &VmView) -> TimeSpan {
 
 /// `-VMName`, for the cmdlets of a VM's parts.
 pub(super) const OF_VM: Param =
-    Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
+    Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
         .at(0)
         .required()
         .from_pipe(Pipe::Either)

@@ -3,7 +3,7 @@
 use super::vm::{OF_VM, VM_NAME, change_each, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, FORCE, answers, keep_up, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 use lab_cluster::host_rules;
@@ -32,7 +32,7 @@ pub(super) const SET_MEMORY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nSet-VMMemory APP -DynamicMemoryEnabled $true -MaximumBytes 16GB -ComputerName N1\nSet-LabVM APP -MemoryDemand 20GB\n(Get-VM APP -ComputerName N1).MemoryAssigned / 1gb",
         output: "16",
     }],
-    run: set_memory,
+    run: Run::Now(set_memory),
 };
 
 /// `Get-VMMemory`.
@@ -47,7 +47,7 @@ pub(super) const GET_MEMORY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nGet-VMMemory APP -ComputerName N1",
         output: "VMName DynamicMemoryEnabled Minimum(M) Startup(M) Maximum(M)\n------ -------------------- ---------- ---------- ----------\nAPP    False                       512       4096    1048576",
     }],
-    run: show_memory,
+    run: Run::Now(show_memory),
 };
 
 /// `Set-VMNetworkAdapter`.
@@ -71,7 +71,7 @@ pub(super) const SET_ADAPTER: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nSet-VMNetworkAdapter APP -NotMonitoredInCluster $true -ComputerName N1\nDisable-LabNic N1 Public\nWait-Lab 5m\nGet-ClusterGroup APP",
         output: "Name OwnerNode State\n---- --------- -----\nAPP  N1        Online",
     }],
-    run: |run| change_each(run, "VMName", &|run, _| VmChange::Protected(!run.flag("NotMonitoredInCluster"))),
+    run: Run::Now(|run| change_each(run, "VMName", &|run, _| VmChange::Protected(!run.flag("NotMonitoredInCluster")))),
 };
 
 /// `Update-VMVersion`.
@@ -86,7 +86,7 @@ pub(super) const UPDATE_VERSION: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-VM OLD -Version '8.0' -ComputerName N1 | Out-Null\nUpdate-VMVersion OLD -ComputerName N1\n(Get-VM OLD -ComputerName N1).Version",
         output: "10.0",
     }],
-    run: |run| change_each(run, "Name", &|_, _| VmChange::UpdateVersion),
+    run: Run::Now(|run| change_each(run, "Name", &|_, _| VmChange::UpdateVersion)),
 };
 
 /// `Get-VMHostSupportedVersion`.
@@ -101,7 +101,7 @@ pub(super) const VERSIONS: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nGet-VMHostSupportedVersion N1",
         output: "Name                          Version IsDefault\n----                          ------- ---------\nMicrosoft Windows Server 2016 8.0         False\nMicrosoft Windows Server 2019 9.0         False\nMicrosoft Windows Server 2022 10.0         True",
     }],
-    run: |run| on_each_host(run, "ComputerName", show_versions),
+    run: Run::Now(|run| on_each_host(run, "ComputerName", show_versions)),
 };
 
 /// `Resume-VM`.
@@ -116,7 +116,7 @@ pub(super) const RESUME: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nResume-VM APP -ComputerName N1\n(Get-VM APP -ComputerName N1).State",
         output: "Running",
     }],
-    run: |run| change_each(run, "Name", &|_, _| VmChange::Resume),
+    run: Run::Now(|run| change_each(run, "Name", &|_, _| VmChange::Resume)),
 };
 
 /// `Remove-VM`.
@@ -131,11 +131,11 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-VM OLD -ComputerName N1 | Out-Null\nRemove-VM OLD -Force -ComputerName N1\n@(Get-VM -ComputerName N1).Count",
         output: "0",
     }],
-    run: |run| {
+    run: Run::Now(|run| {
         chosen(run, "Name")?
             .into_iter()
             .try_for_each(|vm| keep_up(run, &struck(run.world(), Struck::Vm(vm)), Upkeep::RemoveVm(vm)))
-    },
+    }),
 };
 
 /// The least and the most of dynamic memory, also while it is off.

@@ -10,19 +10,19 @@ use super::get_netadapterbinding::own;
 use super::vm::chosen;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, named};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
+use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::error::{ErrorRecord, error_of};
 use crate::lab::Names;
 use crate::value::Object;
 
-const VM: Param = Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
+const VM: Param = Param::new("VMName", Kind::List(&Names::Vm.kind()), "The VMs; wildcards are allowed.")
     .at(0)
     .required()
     .from_pipe(Pipe::Either);
 const NAMES: Param =
-    Param::new("Name", Kind::List(&Kind::Name(Names::Nic)), "Only these adapters; wildcards are allowed.")
+    Param::new("Name", Kind::List(&Names::Nic.kind()), "Only these adapters; wildcards are allowed.")
         .at(1);
-const SWITCH: Param = Param::new("SwitchName", Kind::Name(Names::Switch), "The virtual switch.").required();
+const SWITCH: Param = Param::new("SwitchName", Names::Switch.kind(), "The virtual switch.").required();
 
 /// `Add-VMNetworkAdapter`.
 pub(super) const ADD: Cmdlet = Cmdlet {
@@ -41,7 +41,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
         script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nStop-VM G1\nAdd-VMNetworkAdapter G1 -Name Second -SwitchName GUEST1-Heartbeat\nGet-VMNetworkAdapter G1",
         output: "Name            VMName SwitchName             IPAddresses\n----            ------ ----------             -----------\nNetwork Adapter G1     Public Virtual Network {10.0.1.14}\nHeartbeat       G1     GUEST1-Heartbeat       {10.101.1.14}\nSecond          G1     GUEST1-Heartbeat       {10.101.1.16}",
     }],
-    run: add,
+    run: Run::Now(add),
 };
 
 /// `Connect-VMNetworkAdapter`.
@@ -56,7 +56,7 @@ pub(super) const CONNECT: Cmdlet = Cmdlet {
         script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nConnect-VMNetworkAdapter G1 Heartbeat -SwitchName Inside\nGet-VMNetworkAdapter G1",
         output: "Name            VMName SwitchName             IPAddresses\n----            ------ ----------             -----------\nNetwork Adapter G1     Public Virtual Network {10.0.1.14}\nHeartbeat       G1     Inside                 {192.168.3.11}",
     }],
-    run: connect,
+    run: Run::Now(connect),
 };
 
 /// `Get-VMNetworkAdapter`.
@@ -71,7 +71,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nGet-VMNetworkAdapter G1",
         output: "Name            VMName SwitchName             IPAddresses\n----            ------ ----------             -----------\nNetwork Adapter G1     Public Virtual Network {10.0.1.14}\nHeartbeat       G1     GUEST1-Heartbeat       {10.101.1.14}",
     }],
-    run: list,
+    run: Run::Now(list),
 };
 
 fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -88,7 +88,7 @@ fn adapters(run: &mut Invocation<'_>) -> Result<Vec<NicId>, ErrorRecord> {
         let vm = &run.world().vms[vm];
         let guest = vm
             .guest
-            .ok_or_else(|| ErrorRecord::from(&Refusal::from(GuestRefusal::NoGuest(vm.name.clone()))))?;
+            .ok_or_else(|| error_of(&Refusal::from(GuestRefusal::NoGuest(vm.name.clone()))))?;
         found.extend(named(run, "Name", "network adapter of this VM", &own(run.world(), guest))?);
     }
     Ok(found)

@@ -1,4 +1,4 @@
-//! `Get-ChildItem`: what Explorer shows of a shared volume (S1-18, S1-51).
+//! What Explorer shows of a shared volume (S1-18, S1-51).
 
 use lab_units::{CsvId, Era, HostId};
 use lab_world::World;
@@ -8,40 +8,31 @@ use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::answers;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
-use crate::value::Object;
+use crate::value::{Object, Value};
 
 const ROOT: &str = r"C:\ClusterStorage\";
 
-/// `Get-ChildItem`.
-pub(super) const CMDLET: Cmdlet = Cmdlet {
-    name: "Get-ChildItem",
-    aliases: &["dir", "gci", "ls"],
-    synopsis: "Lists the machines' folders on a Cluster Shared Volume, from the host entered. In 2008 R2 only its owner may look.",
-    signature: &[Param::new("Path", Kind::Text, "A folder below C:\\ClusterStorage.").at(0).required()],
-    input: Input::None,
-    changes: false,
-    examples: &[Example {
-        script: "Use-LabPreset two-node-csv -Seed 1\nInvoke-Command HV2 { Get-ChildItem C:\\ClusterStorage\\Volume1 }",
-        output: "ERROR: Access to the path 'C:\\ClusterStorage\\Volume1' is denied.\n  Look from HV1, which owns the volume: in 2008 R2 it is for Hyper-V only.\n  line 2, column 22: PermissionDenied, UnauthorizedAccess",
-    }],
-    run,
-};
-
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let path = run.text("Path").unwrap_or_default().to_string();
-    let host = run.entered().ok_or_else(|| {
-        let message = "The console runs on the management station, not on a host.";
-        ErrorRecord::refusal(Category::InvalidOperation, "NoHostEntered", message)
-            .hint("Enter a host with Enter-PSSession, or use Invoke-Command.")
-    })?;
-    answers(run.world(), host)?;
-    let objects = listed(&run.world().told_by(host), host, &path)?;
-    objects.into_iter().for_each(|object| run.emit(object));
-    Ok(())
+/// The entries of a folder below `C:\ClusterStorage`, seen from a host; `None` for other paths.
+pub(crate) fn shared_folder(world: &World, host: Option<HostId>, path: &str) -> Option<Result<Vec<Value>, ErrorRecord>> {
+    let path = path.trim_end_matches('\\');
+    let is_shared = format!("{path}\\").get(..ROOT.len())?.eq_ignore_ascii_case(ROOT);
+    is_shared.then(|| {
+        let host = host.ok_or_else(|| {
+            let message = "The console runs on the management station, not on a host.";
+            ErrorRecord::refusal(Category::InvalidOperation, "NoHostEntered", message).hint("Enter a host with Enter-PSSession, or use Invoke-Command.")
+        })?;
+        answers(world, host)?;
+        let entries = Value::from(listed(&world.told_by(host), host, path)?);
+        crate::types::describe(&entries, None);
+        Ok(entries.into_items())
+    })
 }
 
+fn folder(name: &str) -> Object { Object::new("DirectoryInfo").with("Mode", "d-----").with("Name", name) }
+
 fn listed(world: &World, host: HostId, path: &str) -> Result<Vec<Object>, ErrorRecord> {
-    let csv = volume(world, path).filter(|csv| world.reaches_csv(host, *csv));
+    if path.len() < ROOT.len() { return Ok(world.volumes().map(|(_, csv)| folder(csv.folder.as_str())).collect()); }
+let csv = volume(world, path).filter(|csv| world.reaches_csv(host, *csv));
     let csv = csv.ok_or_else(|| {
         let message = format!("Cannot find path '{path}' because it does not exist.");
         ErrorRecord::refusal(Category::ObjectNotFound, "PathNotFound", message)
@@ -57,7 +48,7 @@ fn listed(world: &World, host: HostId, path: &str) -> Result<Vec<Object>, ErrorR
     }
     let own = world.vms.values().filter(|vm| vm.home == VmHome::Csv(csv));
     Ok(own
-        .map(|vm| Object::new("DirectoryInfo").with("Mode", "d-----").with("Name", vm.name.as_str()))
+        .map(|vm| folder(vm.name.as_str()))
         .collect())
 }
 

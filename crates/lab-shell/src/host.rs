@@ -1,0 +1,73 @@
+//! The lab as the interpreter sees it.
+
+use lab_script::dotnet::Type;
+use lab_script::{DateTime, Host, Object, Value};
+use lab_session::Session;
+use lab_units::{HostId, Name};
+
+use crate::error::{Category, ErrorRecord};
+use crate::lab::{self, Handle};
+use crate::value::same_name;
+use crate::{absent, cmdlet, find, types};
+
+/// A script that sets this variable to `None` says itself when time passes.
+pub(crate) const WAITS: &str = "LabWaitPreference";
+
+/// Whether cmdlets that wait in Windows let time pass, by the value of [`WAITS`].
+pub(crate) fn waits(preference: &Value) -> bool { !preference.as_str().is_some_and(|word| same_name(word, "None")) }
+
+/// What a [`crate::Shell`] lends to its interpreter while a script runs.
+pub(crate) struct Lab {
+    pub(crate) session: Session,
+    /// The host entered with Enter-PSSession.
+    pub(crate) entered: Option<Name>,
+}
+
+impl Lab {
+    pub(crate) fn entered_host(&self) -> Option<HostId> { find::host(self.session.world(), self.entered.as_ref()?.as_str()).ok() }
+}
+
+impl Host for Lab {
+    fn now(&self) -> DateTime { DateTime(lab_script::NoHost::NOW.0 + (self.session.now().as_nanos() / 100) as i64) }
+
+    fn environment(&self, name: &str) -> Option<String> {
+        let value = match name.to_ascii_uppercase().as_str() {
+            "COMPUTERNAME" => self.entered.as_ref().map_or("MGMT", Name::as_str),
+            "USERDNSDOMAIN" => "LAB.WOLFPACK",
+            "USERDOMAIN" => "LAB",
+            _ => return None,
+        };
+        Some(value.to_owned())
+    }
+
+    fn open(&self, brief: &Object) -> Option<Value> {
+        let (asked, thing) = brief.handle::<Handle>()?.parts();
+        let whole = lab::open(&cmdlet::side::seen(&self.session, asked), thing)?.into();
+        types::describe(&whole, asked);
+        Some(whole)
+    }
+
+    fn set_property(&mut self, object: &Object, name: &str, value: &Value, variable: &dyn Fn(&str) -> Value) -> Result<(), ErrorRecord> {
+        let read_only = || ErrorRecord::mistake(Category::InvalidOperation, "PropertyReadOnly", format!("'{name}' of a {} can only be read.", object.type_name()));
+        lab::set_property(&mut self.session, object.handle().ok_or_else(read_only)?, name, value, waits(&variable(WAITS)))
+    }
+
+    fn find_type(&self, name: &str) -> Option<Type> {
+        let words = types::words::ALL.iter().find(|words| same_name(words.name, name));
+        let class = || types::of(name.rsplit_once(".PowerShell.")?.1).map(|view| Type::of_objects(view.name));
+        words.map(|words| Type::of_words(words)).or_else(class)
+    }
+
+    fn mounted(&self, path: &str) -> Option<Result<Vec<Value>, ErrorRecord>> {
+        cmdlet::shared_folder(self.session.world(), self.entered_host(), path)
+    }
+
+    fn lacks_command(&self, name: &str) -> Option<&'static str> { absent::command(name) }
+
+    fn lacks_parameter(&self, cmdlet: &str, name: &str) -> Option<&'static str> { absent::parameter(cmdlet, name) }
+
+    fn module_of(&self, name: &str) -> &'static str { cmdlet::module_of(name) }
+
+    /// The lines after it were written for another lab.
+    fn is_vital(&self, cmdlet: &str) -> bool { cmdlet == "Use-LabPreset" }
+}
