@@ -1,6 +1,8 @@
 //! Commands and parameters of Windows that the console lacks: why, and what does the same here. What is in no table of
 //! this page is taken for a typing error.
 
+pub(crate) mod cluster;
+
 use crate::value::same_name;
 
 /// Commands with one reason.
@@ -39,20 +41,8 @@ const COMMANDS: &[Absent] = &[
         "The console starts no programs; Set-Disk, Initialize-Disk and New-Partition do the same.",
     ),
     absent(
-        &["cluster", "cluster.exe"],
-        "The console starts no programs; Get-Command *-Cluster* lists the cmdlets that do the same.",
-    ),
-    absent(
         &["servermanagercmd", "servermanagercmd.exe"],
         "The console starts no programs; Install-WindowsFeature does the same.",
-    ),
-    absent(
-        &["net", "net.exe", "sc.exe"],
-        "The console starts no programs; Start-ClusterNode and Stop-ClusterNode start and stop the cluster service.",
-    ),
-    absent(
-        &["ping", "Test-Connection", "Test-NetConnection"],
-        "The lab sends no pings; Get-ClusterNetworkInterface shows which nodes reach each other.",
     ),
     // PowerShell itself.
     absent(
@@ -83,15 +73,6 @@ const COMMANDS: &[Absent] = &[
         "The console reads and writes no files; ConvertTo-Csv shows the same text.",
     ),
     absent(&["Out-GridView"], "The console opens no windows; Format-Table shows the same."),
-    absent(
-        &["Get-Service", "Start-Service", "Stop-Service", "Restart-Service", "Set-Service"],
-        "Get-ClusterNode, Start-ClusterNode and Stop-ClusterNode show, start and stop the cluster service.",
-    ),
-    absent(&["Get-WinEvent", "Get-EventLog"], "Get-LabEvent shows what has happened."),
-    absent(
-        &["Get-CimInstance", "Get-WmiObject", "Invoke-CimMethod"],
-        "The lab has no WMI; Get-Command lists the cmdlets that show hosts, disks and VMs.",
-    ),
     absent(
         &["New-PSSession", "Get-PSSession", "Remove-PSSession"],
         "Invoke-Command -ComputerName runs something on hosts, and Enter-PSSession enters one.",
@@ -145,43 +126,18 @@ const COMMANDS: &[Absent] = &[
         ],
         "The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
     ),
-    // The cluster.
-    absent(
-        &[
-            "Set-ClusterResourceDependency",
-            "Add-ClusterResourceDependency",
-            "Remove-ClusterResourceDependency",
-        ],
-        "The location of a VM's files determines its dependencies.",
-    ),
-    absent(
-        &["Invoke-CauScan", "Add-CauClusterRole"],
-        "The lab has no catalogue or schedule of updates; Invoke-CauRun starts a run.",
-    ),
 ];
 
-const PARAMETERS: &[WithoutParam] = &[
-    without(
-        "New-IscsiTargetPortal",
-        &["AuthenticationType", "ChapUsername", "ChapSecret"],
-        "Portals ask for no secret; give it to Connect-IscsiTarget.",
-    ),
-    without(
-        "Add-ClusterGenericServiceRole",
-        &["StaticAddress"],
-        "A role of the lab has no address of its own.",
-    ),
-    without(
-        "New-ClusterAvailabilitySet",
-        &["UpdateDomains", "FaultDomains"],
-        "In an availability set of the lab, each node counts as one domain.",
-    ),
-];
+const PARAMETERS: &[WithoutParam] = &[without(
+    "New-IscsiTargetPortal",
+    &["AuthenticationType", "ChapUsername", "ChapSecret"],
+    "Portals ask for no secret; give it to Connect-IscsiTarget.",
+)];
 
 /// Why the console lacks a command of Windows, and what does the same.
 pub fn command(name: &str) -> Option<&'static str> {
     let is_it = |absent: &&Absent| absent.names.iter().any(|known| same_name(known, name));
-    COMMANDS.iter().find(is_it).map(|absent| absent.why)
+    COMMANDS.iter().find(is_it).map(|absent| absent.why).or_else(|| cluster::command(name))
 }
 
 /// Why a cmdlet lacks a parameter that it has in Windows.
@@ -189,7 +145,7 @@ pub fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
     let is_it = |param: &&WithoutParam| {
         same_name(param.cmdlet, cmdlet) && param.names.iter().any(|known| same_name(known, name))
     };
-    PARAMETERS.iter().find(is_it).map(|param| param.why)
+    PARAMETERS.iter().find(is_it).map(|param| param.why).or_else(|| cluster::parameter(cmdlet, name))
 }
 
 #[cfg(test)]

@@ -19,7 +19,7 @@ const MOST_LISTED: usize = 8;
 /// A host or a guest.
 pub(crate) fn host(world: &World, given: &str) -> Result<HostId, ErrorRecord> {
     let all = world.hosts.with_guests().iter().map(|(id, host)| (id, host.name.clone()));
-    pick("host", given, all, "New-LabHost makes one.").map_err(|error| match vm(world, given) {
+    pick("host", short_name(given), all, "New-LabHost makes one.").map_err(|error| match vm(world, given) {
         Ok(vm) => ErrorRecord::from(&Refusal::from(GuestRefusal::NoGuest(world.vms[vm].name.clone()))),
         Err(_) => error,
     })
@@ -33,7 +33,7 @@ pub(crate) fn hosts(world: &World, given: &[String]) -> Result<Vec<HostId>, Erro
 /// The node id of a member of the cluster, by the name of its machine.
 pub(crate) fn node(world: &World, given: &str) -> Result<NodeId, ErrorRecord> {
     let all = nodes(world).map(|(node, host)| (node, world.host_name(host)));
-    pick("cluster node", given, all, "New-Cluster makes a cluster of hosts.")
+    pick("cluster node", short_name(given), all, "New-Cluster makes a cluster of hosts.")
 }
 
 /// The names of the members, in the order of their ids.
@@ -207,4 +207,12 @@ pub(crate) fn listed<T: Display>(names: &[T]) -> String {
         0 => shown.join(", "),
         more => format!("{} and {more} more", shown.join(", ")),
     }
+}
+
+/// The name of a machine without the lab's domain.
+pub(crate) fn short_name(given: &str) -> &str {
+    given
+        .split_once('.')
+        .filter(|(_, domain)| domain.eq_ignore_ascii_case("lab.wolfpack"))
+        .map_or(given, |(name, _)| name)
 }

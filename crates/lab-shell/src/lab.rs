@@ -10,6 +10,7 @@ use lab_world::{Command, Refusal, World, fault, preset::Preset};
 
 use crate::cmdlet::deed::Before;
 use crate::cmdlet::side::{addressed, seen};
+use crate::cmdlet::windows::cluster::{find_network, naming};
 use crate::error::{Category, ErrorRecord};
 use crate::value::number::{to_bool, to_int};
 use crate::value::{Value, same_name};
@@ -110,8 +111,16 @@ pub(crate) fn set_property(
 }
 
 /// The command that an assignment stands for.
-fn command_for(world: &World, thing: &Handle, property: &str, value: &Value) -> Result<Command, ErrorRecord> {
+pub(crate) fn command_for(
+    world: &World,
+    thing: &Handle,
+    property: &str,
+    value: &Value,
+) -> Result<Command, ErrorRecord> {
     let is = |name: &str| same_name(property, name);
+    if let Some(command) = naming::command(world, thing, property, value)? {
+        return Ok(command);
+    }
     let order = match thing {
         Handle::Cluster if is("DynamicQuorum") => Order::SetDynamicQuorum(truth(property, value)?),
         Handle::Cluster if is("LowerQuorumPriorityNodeID") => {
@@ -154,7 +163,7 @@ fn command_for(world: &World, thing: &Handle, property: &str, value: &Value) -> 
             )
         }
         Handle::ClusterNetwork(name) if is("Role") => {
-            let network = find::network(world, name)?;
+            let network = find_network(world, name)?;
             return Ok(Command::SetNetworkRole { network, role: role(value)? });
         }
         Handle::ClusterResource(name) | Handle::ClusterSharedVolume(name) if is("Name") => {
@@ -228,6 +237,7 @@ fn not_settable(thing: &Handle, property: &str) -> ErrorRecord {
     if *thing == Handle::Cluster {
         settable.extend(Property::of_cluster().map(Property::name));
     }
+    settable.extend(naming::settable(of));
     let known = types::of(of);
     let what = known.map_or(of, |known| known.what);
     if let Some(why) = known.and_then(|known| known.gap(property)) {
@@ -238,12 +248,12 @@ fn not_settable(thing: &Handle, property: &str) -> ErrorRecord {
         .hint(format!("You can set: {}.", settable.join(", ")))
 }
 
-fn unfit(property: &str, given: &str) -> ErrorRecord {
+pub(crate) fn unfit(property: &str, given: &str) -> ErrorRecord {
     let message = format!("{property} cannot be set to '{given}'.");
     ErrorRecord::refusal(Category::InvalidArgument, "PropertyValueUnfit", message)
 }
 
-fn whole(property: &str, value: &Value) -> Result<u32, ErrorRecord> {
+pub(crate) fn whole(property: &str, value: &Value) -> Result<u32, ErrorRecord> {
     let number = to_int(value).and_then(|number| u32::try_from(number).ok());
     number.ok_or_else(|| unfit(property, &value.to_string()).hint("Give a whole number from 0 up."))
 }

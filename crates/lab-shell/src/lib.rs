@@ -14,6 +14,7 @@
 
 pub mod absent;
 pub mod bind;
+mod calendar;
 pub mod cmdlet;
 pub mod complete;
 pub mod error;

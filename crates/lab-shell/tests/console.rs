@@ -221,7 +221,7 @@ fn what_cannot_be_set_is_refused_with_what_can() {
         lines,
         [
             "ERROR: 'State' of a cluster group cannot be set in the lab.",
-            "  You can set: Priority, PreferredSite, AntiAffinityClassNames, FailoverThreshold, FailoverPeriod, AutoFailbackType, FailbackWindowStart, FailbackWindowEnd, ColdStartSetting.",
+            "  You can set: Priority, PreferredSite, AntiAffinityClassNames, FailoverThreshold, FailoverPeriod, AutoFailbackType, FailbackWindowStart, FailbackWindowEnd, ColdStartSetting, Description, Name.",
             "  line 1, column 1: InvalidOperation, PropertyNotSettable",
             "next",
         ]

@@ -89,8 +89,11 @@ fn a_cluster_in_the_pipeline_is_the_cluster_that_is_asked() {
 
 #[test]
 fn a_property_that_is_not_modelled_is_an_error_and_no_blank() {
-    let shown = printed(ROLES, "(Get-Cluster).BlockCacheSize\n'on'");
-    assert!(shown.contains("The lab does not model BlockCacheSize of the cluster."), "{shown}");
+    let shown = printed(ROLES, "(Get-Cluster).SharedVolumeBlockCacheSizeInMB\n'on'");
+    assert!(
+        shown.contains("The lab does not model SharedVolumeBlockCacheSizeInMB of the cluster."),
+        "{shown}"
+    );
     assert!(shown.contains("Reads from shared volumes are not cached."), "{shown}");
     assert!(shown.ends_with("\non"), "{shown}");
     for script in [

@@ -337,6 +337,7 @@ pub fn takes_time(world: &World, command: &Command) -> Option<Thing> {
         | Command::RefreshVm(_)
         | Command::RefreshDisk(_)
         | Command::RenameDisk { .. }
+        | Command::Admin(_)
         | Command::SetChap { .. }
         | Command::ConnectWithSecret { .. }
         | Command::ConnectPath { .. }

@@ -474,6 +474,8 @@ pub enum Command {
     AddService(crate::service::ServiceSpec),
     /// A command to the cloud.
     Cloud(crate::cloud::CloudCommand),
+    /// Names, descriptions and services that are started by hand.
+    Admin(crate::admin::Admin),
     /// Upkeep of VMs, hosts and clusters.
     Upkeep(crate::upkeep::Upkeep),
 }

@@ -44,6 +44,7 @@ impl World {
         digest.plain(&(&self.faults, &self.armed));
         digest.plain(&(&self.storage_cut, self.storage_changes));
         digest.plain(&self.flaps);
+        self.written.iter().for_each(|value| digest.plain(value));
         digest.plain(&(&self.former_groups, &self.disabled_accounts, &self.controllers, &self.scheduled));
         digest.plain(&self.fabric_paths);
         digest.plain(&self.routes);

@@ -132,6 +132,7 @@ impl World {
             Command::ClusterAt { host, .. }
             | Command::StartService { host, .. }
             | Command::StopService(host)
+            | Command::Admin(crate::admin::Admin::ManualStart(host, _))
             | Command::InitializeDisk { host, .. }
             | Command::CreatePartition { host, .. }
             | Command::FormatVolume { host, .. } => self.cluster_of(*host),
@@ -206,6 +207,7 @@ impl Command {
                 | Self::SetNetworkRole { .. }
                 | Self::SetMigrationNetworks(_)
         ) || matches!(self, Self::AddService(spec) if spec.machines.is_empty())
+            || matches!(self, Self::Admin(command) if command.is_for_cluster())
             || matches!(self, Self::Upkeep(command) if command.is_for_cluster())
     }
 

@@ -79,7 +79,7 @@ impl World {
         self.paths_of_changed(&[host], cx);
         self.storage_changed(cx);
         self.start_own_services(host, cx);
-        if joins {
+        if joins && !self.starts_manually(host) {
             self.start_service(host, StartMode::Normal, cx);
         }
     }

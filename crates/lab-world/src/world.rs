@@ -101,6 +101,8 @@ pub struct World {
     pub former_groups: Map<GroupId, Name>,
     /// The computer objects that destroyed clusters left in the directory.
     pub disabled_accounts: Vec<Name>,
+    /// Descriptions and other values that clusters only keep.
+    pub(crate) written: Vec<crate::admin::Written>,
     /// The VMs that are domain controllers. Without any, the domain has one outside the lab.
     pub controllers: Vec<VmId>,
     /// Periodic work that is in the calendar.
@@ -117,6 +119,7 @@ impl World {
             first_pass: None,
             former_groups: Map::new(),
             disabled_accounts: Vec::new(),
+            written: Vec::new(),
             controllers: Vec::new(),
             scheduled: Vec::new(),
             cloud: None,
@@ -246,6 +249,7 @@ impl World {
             Command::RefreshVm(vm) => self.admit_refresh_vm(*vm),
             Command::RefreshDisk(lun) => self.admit_refresh_disk(*lun),
             Command::RenameDisk { lun, name } => self.admit_rename_disk(*lun, name),
+            Command::Admin(command) => self.admit_admin(command),
             Command::SetChap { target, .. } => self.targets.get(*target).map(|_| ()).ok_or(Refusal::Gone),
             Command::ConnectWithSecret { host, target, secret, .. } => {
                 self.admit_connect(*host, *target, Some(secret))
@@ -307,6 +311,7 @@ impl World {
     }
 
     fn dispatch(&mut self, command: Command, cx: &mut Cx<'_>) {
+        self.forget_written(&command);
         match command {
             Command::AddHost(spec) => self.add_host(spec, cx),
             Command::RemoveHost(host) => self.remove_host(host, cx),
@@ -353,6 +358,7 @@ impl World {
             Command::RefreshVm(vm) => self.refresh_vm(vm, cx),
             Command::RefreshDisk(lun) => self.refresh_disk(lun, cx),
             Command::RenameDisk { lun, name } => self.rename_disk(lun, name, cx),
+            Command::Admin(command) => self.on_admin(command, cx),
             Command::SetChap { target, secret } => self.set_chap(target, secret, cx),
             Command::ConnectWithSecret { host, target, persistent, .. } => {
                 self.connect(host, target, persistent, cx)

@@ -14,8 +14,9 @@ use lab_kernel::SimDuration;
 use lab_units::scsi::{PrKey, ReservationType};
 use lab_units::{
     ArrayId, BitsPerSec, Bytes, ClusterId, CsvId, Era, GroupId, HostId, LunId, MigrationId, Name, NetworkId,
-    NicId, NodeId, NodeSet, Pages, TargetId, VmId,
+    NicId, NodeId, NodeSet, Pages, ServiceId, TargetId, VmId,
 };
+use lab_world::admin::{Admin, Key};
 use lab_world::cloud::CloudCommand;
 use lab_world::command::{
     ArrayChange, ArrayKind, ArraySpec, Command, Edition, Feature, GuestSan, HbaSpec, HostAccess, HostSpec,
@@ -123,7 +124,28 @@ rows! { Command {
     85 => AddService(spec);
     86 => Cloud(command);
     87 => Upkeep(command);
+    89 => Admin(command);
 } }
+
+coded! { Admin {
+    0 => Write(key, name, value);
+    1 => RenameGroup(group, name);
+    2 => RenameCluster(name);
+    3 => ManualStart(host, on);
+    4 => RunService(service, host, on);
+} }
+
+coded! { Key {
+    0 => Cluster;
+    1 => Node(node);
+    2 => Group(group);
+    3 => Network(network);
+    4 => Disk(lun);
+    5 => Resource(group, name);
+    6 => Domain(name);
+} }
+
+wrapped! { ServiceId }
 
 coded! { Order {
     0 => AddGroup(group, what);

@@ -296,6 +296,7 @@ fn windows() -> Vec<Command> {
         Command::RedirectCsv { csv: CsvId(1), on: true },
         Command::SetDiskLoad { vm: VmId(1), rate: BitsPerSec::mega(80) },
         Command::RenameDisk { lun: LunId(3), name: "VDI".into() },
+        Command::Admin(lab_world::admin::Admin::RenameGroup(GroupId(3), "Sales".into())),
         Command::SetMigrationPolicy(PolicyChange::default()),
         Command::SetMigrationNetworks(vec![NetworkId(2), NetworkId(0)]),
         Command::CancelMigration(MigrationId(4)),

@@ -51,7 +51,7 @@ fn every_kind_of_command_is_among_the_samples() {
         Reader::new(&cells, &stems).row(*kind, |row| Command::take_row(*kind, row)).is_ok()
     });
     assert!(known.into_iter().all(|kind| kinds.contains(&kind)));
-    assert!(kinds.into_iter().eq(0..88));
+    assert!(kinds.into_iter().eq((0..88).chain([89])));
 }
 
 #[test]

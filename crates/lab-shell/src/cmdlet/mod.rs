@@ -21,7 +21,7 @@ pub(crate) mod side;
 mod sort_object;
 mod start_sleep;
 mod where_object;
-mod windows;
+pub(crate) mod windows;
 mod write_host;
 mod write_output;
 mod write_warning;
@@ -40,7 +40,7 @@ use crate::error::ErrorRecord;
 /// Every cmdlet of the console, by name.
 pub fn all() -> &'static [&'static Cmdlet] {
     static ALL: LazyLock<Vec<&'static Cmdlet>> = LazyLock::new(|| {
-        let mut all: Vec<_> = [CORE, lab::ALL, windows::CLUSTER, windows::HOST].concat();
+        let mut all: Vec<_> = [CORE, lab::ALL, windows::CLUSTER, windows::HOST, windows::SYSTEM].concat();
         all.sort_unstable_by_key(|cmdlet| cmdlet.name);
         all
     });

@@ -1,6 +1,7 @@
 //! From a command to the console line that does the same: what the page shows after a click, and what a scenario is
 //! written in. Elements of lists are quoted, which every PowerShell parser accepts.
 
+mod admin;
 mod cloud;
 mod cluster;
 mod fabric;
@@ -112,6 +113,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
         Command::RefreshDisk(lun) => {
             Line::new("Update-LabClusterDisk").arg(find::disk_name(world, *lun).as_str())
         }
+        Command::Admin(command) => admin::admin(world, command),
         Command::RenameDisk { lun, name } => Line::whole(format!(
             "(Get-ClusterResource {}).Name = {}",
             words::word(find::disk_name(world, *lun).as_str()),
@@ -189,7 +191,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
             .name("Name", name.as_str()),
         Command::SetNetworkRole { network, role } => Line::whole(format!(
             "(Get-ClusterNetwork {}).Role = {}",
-            words::word(hardware::network(world, *network).as_str()),
+            words::word(crate::cmdlet::windows::cluster::network_name(world, *network).as_str()),
             role.number()
         )),
         Command::RemoveLun(lun) => {

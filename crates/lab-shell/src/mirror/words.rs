@@ -73,7 +73,8 @@ impl Line {
     /// The same, said to the cluster of one node.
     pub(crate) fn on_cluster(self, node: impl AsRef<str>) -> Line {
         let said = format!(" -Cluster {}", word(node.as_ref()));
-        match self.0.rfind(").").filter(|_| self.0.starts_with('(')) {
+        let target = self.0.split(" = '").next().unwrap_or_default();
+        match target.rfind(").").filter(|_| self.0.starts_with('(')) {
             Some(at) => Line(format!("{}{said}{}", &self.0[..at], &self.0[at..])),
             None => Line(self.0 + &said),
         }

@@ -3,6 +3,7 @@
 
 mod host;
 mod lab;
+mod system;
 mod windows;
 pub(crate) mod words;
 
@@ -146,7 +147,10 @@ const LANGUAGE: &[Type] = &[
 
 /// The type with that name.
 pub(crate) fn of(name: &str) -> Option<&'static Type> {
-    [LANGUAGE, windows::ALL, host::ALL, lab::ALL].into_iter().flatten().find(|known| known.name == name)
+    [LANGUAGE, windows::ALL, system::ALL, host::ALL, lab::ALL]
+        .into_iter()
+        .flatten()
+        .find(|known| known.name == name)
 }
 
 /// A property of an object by its name or another one, in any case.

@@ -32,38 +32,41 @@ pub(super) const ALL: &[Type] = &[
     )
     .aliases(&[("ClusterObject", "Object"), ("ParameterType", "Type")]),
     table("ClusterResourceType", "a resource type", &[same("Name")])
-        .gaps(&[(&["DisplayName", "DllName", "IsAlivePollInterval", "LooksAlivePollInterval"], UNREAD)]),
+        .gaps(&[(&["DllName", "IsAlivePollInterval", "LooksAlivePollInterval"], UNREAD)]),
     table("Cluster", "the cluster", &[same("Name")]).gaps(&[
         (
-            &["ClusSvcRegroupPruningTimeout", "RequestReplyTimeout", "RouteHistoryLength"],
+            &[
+                "ClusSvcRegroupPruningTimeout",
+                "RequestReplyTimeout",
+                "DatabaseReadWriteMode",
+                "CsvBalancer",
+                "DrainOnShutdown",
+                "WitnessDatabaseWriteTimeout",
+            ],
             "No rule of the lab reads it.",
         ),
-        (
-            &["ClusterLogLevel", "ClusterLogSize", "BackupInProgress", "DumpPolicy"],
-            "The log is always whole, and nothing is backed up.",
-        ),
+        (&["BackupInProgress", "DumpPolicy"], "The log is always whole, and nothing is backed up."),
         (&["DefaultNetworkRole"], "A new network gets its role from what it carries."),
-        (&["BlockCacheSize", "SharedVolumeBlockCacheSizeInMB"], "Reads from shared volumes are not cached."),
+        (&["SharedVolumeBlockCacheSizeInMB"], "Reads from shared volumes are not cached."),
         (
             &["ClusterUpgradeVersion"],
             "ClusterFunctionalLevel and the BuildNumber of a node show the versions.",
         ),
         (&["AutoAssignNodeSite"], "Set-ClusterFaultDomain puts a node into a site."),
-        (&["Description", "SecurityLevel", "PlumbAllCrossSubnetRoutes", "NetftIPSecEnabled"], UNREAD),
+        (&["SecurityLevelForStorage", "PlumbAllCrossSubnetRoutes", "AdministrativeAccessPoint"], UNREAD),
     ]),
     table("ClusterNode", "a cluster node", &[same("Name"), same("ID"), same("State"), same("Type")])
         .aliases(&[("NodeName", "Name")])
         .gaps(&[
             (
-                &["CSDVersion", "MajorVersion", "MinorVersion", "NodeHighestVersion"],
+                &["CSDVersion", "NodeHighestVersion"],
                 "ClusterFunctionalLevel and the BuildNumber of a node show the versions.",
             ),
             (&["Site"], "Get-ClusterFaultDomain shows where the nodes stand."),
-            (&["Description", "Manufacturer", "Model", "SerialNumber", "NeedsPreventQuorum"], UNREAD),
+            (&["Manufacturer", "Model", "SerialNumber", "NeedsPreventQuorum"], UNREAD),
             (&["DrainTarget"], "Show-LabWhy tells where a drained role went."),
         ]),
     table("ClusterGroup", "a cluster group", &[same("Name"), same("OwnerNode"), same("State")]).gaps(&[
-        (&["Description"], UNREAD),
         (&["GroupStartDelay", "DefaultOwner", "ResiliencyPeriod"], "No rule of the lab reads it."),
         (&["FaultDomain", "UpdateDomain"], "Get-ClusterFaultDomain shows where the nodes stand."),
     ]),
@@ -74,24 +77,14 @@ pub(super) const ALL: &[Type] = &[
     )
     .gaps(&[
         (&["SeparateMonitor", "MonitorProcessId"], "Each resource is monitored separately."),
-        (
-            &[
-                "Description",
-                "Characteristics",
-                "EmbeddedFailureAction",
-                "PersistentState",
-                "StatusInformation",
-            ],
-            UNREAD,
-        ),
+        (&["Characteristics", "EmbeddedFailureAction", "StatusInformation"], UNREAD),
     ]),
     table("ClusterNetwork", "a cluster network", &[same("Name"), same("State")]).gaps(&[
         (
             &["Metric", "AutoMetric"],
-            "Set-LabMigrationNetwork chooses the networks that live migrations use, in order.",
+            "Metrics follow from the Role; Set-LabMigrationNetwork orders the networks of live migration.",
         ),
         (&["Ipv6Addresses", "Ipv6PrefixLengths"], "Networks of the lab have IPv4 addresses."),
-        (&["Description"], UNREAD),
     ]),
     table(
         "ClusterNetworkInterface",

@@ -73,7 +73,7 @@ impl World {
     }
 
     /// True if the adapter and its network work, be that a virtual switch or a wire.
-    pub(crate) fn has_link(&self, id: NicId) -> bool {
+    pub fn has_link(&self, id: NicId) -> bool {
         let network = &self.networks[self.nics[id].network];
         !network.down && (self.is_wired(id) || network.is_virtual && self.nics[id].enabled)
     }

@@ -33,6 +33,16 @@ impl World {
         cx: &mut Cx<'_>,
     ) {
         let Some((id, _)) = self.service_of(group) else { return };
+        self.order_process(id, host, order, cx);
+    }
+
+    pub(crate) fn order_process(
+        &mut self,
+        id: ServiceId,
+        host: HostId,
+        order: ServiceOrder,
+        cx: &mut Cx<'_>,
+    ) {
         match order {
             ServiceOrder::Start => self.start_process(id, host, cx),
             ServiceOrder::Stop => self.begin_step(id, host, ProcessState::Stopping, timing::SERVICE_STOP, cx),

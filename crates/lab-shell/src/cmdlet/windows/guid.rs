@@ -4,6 +4,7 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Of {
     Cluster = 1,
+    Resource = 32,
     Group = 2,
     Network = 3,
     Vm = 4,

@@ -4,9 +4,11 @@ pub(crate) mod cluster;
 mod guid;
 mod host;
 pub(super) mod place;
+mod system;
 
 pub(super) use cluster::ALL as CLUSTER;
 pub(crate) use cluster::witness_name;
 pub(super) use host::ALL as HOST;
 pub(super) use host::install;
 pub(super) use place::{named, on_each_host};
+pub(super) use system::ALL as SYSTEM;

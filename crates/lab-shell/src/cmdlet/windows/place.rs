@@ -130,7 +130,7 @@ pub(in crate::cmdlet) fn named<T: Clone>(
     for pattern in wanted {
         let before = found.len();
         for (name, thing) in all {
-            if like(name.as_str(), &pattern, Case::Ignored, &mut run.cx().state.meter)? {
+            if is_like(run, name.as_str(), &pattern)? {
                 found.push(thing.clone());
             }
         }
@@ -140,6 +140,11 @@ pub(in crate::cmdlet) fn named<T: Clone>(
         }
     }
     Ok(found)
+}
+
+/// Whether a text fits a pattern with wildcards.
+pub(super) fn is_like(run: &mut Invocation<'_>, text: &str, pattern: &str) -> Result<bool, ErrorRecord> {
+    like(text, pattern, Case::Ignored, &mut run.cx().state.meter)
 }
 
 /// `-Force`, where Windows would ask.

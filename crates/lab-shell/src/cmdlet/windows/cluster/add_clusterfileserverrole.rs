@@ -2,8 +2,9 @@
 
 use lab_world::Command;
 
-use super::member::{CLUSTER, database};
+use super::member::{CLUSTER_INPUT, database, info};
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::WAIT;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -16,8 +17,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Makes a clustered file server of a disk in Available Storage. A Cluster Shared Volume is none: on 2008 R2 that is for Hyper-V only.",
     signature: &[
         Param::new("Storage", Kind::Name(Names::ClusterDisk), "The disk.").at(0).required(),
-        Param::new("Name", Kind::Text, "The role's name.").required(),
-        CLUSTER,
+        Param::new("Name", Kind::Text, "The role's name; by default that of the cluster with FS behind it.")
+            .at(1),
+        super::add_clustergenericservicerole::ADDRESS,
+        CLUSTER_INPUT,
+        WAIT,
     ],
     input: Input::None,
     changes: true,
@@ -31,6 +35,6 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     database(run)?;
     let lun = find::cluster_disk(run.world(), &run.word("Storage"))?;
-    let name = run.word("Name");
+    let name = run.text("Name").map_or(format!("{}FS", info(run.world())?.name), str::to_owned);
     super::add_service_role(run, &name, Command::AddFileServer { lun, name: name.as_str().into() })
 }

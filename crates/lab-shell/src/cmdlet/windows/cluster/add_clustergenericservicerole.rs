@@ -2,16 +2,24 @@
 
 use lab_cluster::GroupKind;
 use lab_kernel::SimDuration;
+use lab_world::admin::Key;
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::{Command, World};
 
-use super::member::{CLUSTER, emit_role, is_settled};
+use super::address::{check_free, readdress};
+use super::kept::write_text;
+use super::member::{CLUSTER_INPUT, emit_role, is_settled};
+use super::suspend_clusternode::SOON;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::place::wait;
+use crate::cmdlet::windows::place::{WAIT, limit, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
+
+/// `-StaticAddress` of a role.
+pub(super) const ADDRESS: Param =
+    Param::new("StaticAddress", Kind::Text, "The address at which clients reach the role.");
 
 /// `Add-ClusterGenericServiceRole`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -22,7 +30,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("ServiceName", Kind::Text, "The service.").required(),
         Param::new("Name", Kind::Text, "The role's name; that of the service by default.").at(0),
         Param::new("Storage", Kind::Name(Names::ClusterDisk), "A disk of Available Storage for its data."),
-        CLUSTER,
+        ADDRESS,
+        CLUSTER_INPUT,
+        WAIT,
     ],
     input: Input::None,
     changes: true,
@@ -37,7 +47,12 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.text("Name").map_or_else(|| run.word("ServiceName"), str::to_owned);
     let disk = run.text("Storage").map(|disk| find::cluster_disk(run.world(), disk)).transpose()?;
     let spec = ServiceSpec::clustered(name.as_str().into(), ServiceKind::Generic, disk);
-    add_service_role(run, &name, Command::AddService(spec))
+    let (id, service) = (run.world().services.next_id(), run.word("ServiceName"));
+    add_service_role(run, &name, Command::AddService(spec))?;
+    match run.world().services.get(id).and_then(|it| it.group).filter(|_| service != name) {
+        Some(group) => run.submit(write_text(Key::Resource(group, "".into()), "ServiceName", &service)?),
+        None => Ok(()),
+    }
 }
 
 /// Gives the command that adds a service to the cluster, waits for its role and shows it.
@@ -47,13 +62,20 @@ pub(crate) fn add_service_role(
     command: Command,
 ) -> Result<(), ErrorRecord> {
     let id = run.world().services.next_id();
+    let address = run.takes(ADDRESS.name).then(|| run.text(ADDRESS.name)).flatten().map(str::to_owned);
+    if let Some(address) = &address {
+        check_free(run.world(), None, address)?;
+    }
     if !run.carry_out(name, command)? {
         return Ok(());
+    }
+    if let Some((group, address)) = run.world().services[id].group.zip(address) {
+        run.submit(readdress(run.world(), group, &address)?)?;
     }
     let is_there = |world: &World| {
         let role = world.services[id].group.and_then(|group| world.group(group));
         role.is_some_and(|role| matches!(role.kind, GroupKind::Service(_)) && is_settled(role.state))
     };
-    wait(run, SimDuration::from_secs(30), &format!("Adding {name}"), is_there)?;
-    emit_role(run, name)
+    wait(run, limit(run, SimDuration::from_secs(30)), &format!("Adding {name}"), is_there)?;
+    if is_there(run.world()) || !limit(run, SOON).is_zero() { emit_role(run, name) } else { Ok(()) }
 }

@@ -6,7 +6,7 @@ use lab_units::HostId;
 use lab_world::refusal::ClusterRefusal;
 use lab_world::{Command, Refusal, World};
 
-use super::member::{CLUSTER, database, emit_node};
+use super::member::{CLUSTER_INPUT, database, emit_node};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{host_name, on_each_host, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -29,7 +29,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         )
         .at(0)
         .from_pipe(Pipe::Either),
-        CLUSTER,
+        CLUSTER_INPUT,
+        Param::new("NoStorage", Kind::Switch, "Adds no disks with the node; the lab never does."),
     ],
     input: Input::Each,
     changes: true,

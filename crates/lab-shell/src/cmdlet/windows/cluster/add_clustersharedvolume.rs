@@ -25,6 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::Name(Names::ClusterDisk), "The disk.")
             .at(0)
             .required()
+            .alias(&["InputObject"])
             .from_pipe(Pipe::Either),
         CLUSTER,
     ],

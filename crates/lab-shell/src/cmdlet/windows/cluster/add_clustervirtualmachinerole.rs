@@ -1,6 +1,8 @@
 //! `Add-ClusterVirtualMachineRole`: makes a VM highly available.
 
 use lab_kernel::SimDuration;
+use lab_units::Name;
+use lab_world::admin::Admin;
 use lab_world::{Command, World};
 
 use super::member::{CLUSTER, database, emit_role};
@@ -26,6 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             .alias(&["VirtualMachine", "VM"])
             .from_pipe(Pipe::Either),
         CLUSTER,
+        Param::new("Name", Kind::Text, "The role's name; that of the VM by default."),
     ],
     input: Input::Each,
     changes: true,
@@ -43,7 +46,14 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&name) {
         return Ok(());
     }
+    let wanted = run.text("Name").filter(|wanted| *wanted != name).map(Name::from);
+    if let Some(wanted) = &wanted {
+        run.world().admit_vm_role_name(wanted).map_err(|refusal| ErrorRecord::from(&refusal))?;
+    }
     run.submit(Command::AddVmRole(vm))?;
+    if let Some((group, wanted)) = run.world().vms[vm].group.zip(wanted) {
+        run.submit(Command::Admin(Admin::RenameGroup(group, wanted)))?;
+    }
     wait(run, LIMIT, &format!("Making {name} highly available"), |world: &World| {
         let group = world.vms[vm].group;
         group.is_some_and(|group| {

@@ -4,16 +4,22 @@ use lab_cluster::{AffinityRule, Order, RuleChange, RuleType};
 use lab_units::GroupId;
 use lab_world::{Command, World};
 
-use super::member::{CLUSTER, database};
+use super::member::{CLUSTER_SESSION, database};
+use super::suspend_clusternode::SOON;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::place::emit_named;
+use crate::cmdlet::windows::place::{emit_named, submit_unless_so, wait};
+use crate::cmdlet::windows::system::words::{PASS_THRU, missing};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
 
-const NAME: Param = Param::new("Name", Kind::Text, "The rule.").at(0).required().from_pipe(Pipe::Property);
+const NAME: Param = Param::new("Name", Kind::Text, "The rule.")
+    .at(0)
+    .required()
+    .alias(&["InputObject"])
+    .from_pipe(Pipe::Property);
 const GROUPS: Param =
     Param::new("Groups", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(1).required();
 const VOLUMES: Param =
@@ -25,7 +31,11 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-ClusterAffinityRule",
     aliases: &[],
     synopsis: "Creates a rule that keeps roles together or apart, by node or by fault domain.",
-    signature: &[NAME, Param::new("RuleType", TYPES, "What it asks of its roles.").at(1).required(), CLUSTER],
+    signature: &[
+        NAME,
+        Param::new("RuleType", TYPES, "What it asks of its roles.").at(1).required(),
+        CLUSTER_SESSION,
+    ],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -42,7 +52,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     synopsis: "Lists the affinity rules.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
-        CLUSTER,
+        CLUSTER_SESSION,
     ],
     input: Input::None,
     changes: false,
@@ -57,15 +67,21 @@ pub(super) const GET: Cmdlet = Cmdlet {
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterAffinityRule",
     aliases: &[],
-    synopsis: "Switches an affinity rule on or off.",
-    signature: &[NAME, Param::new("Enabled", Kind::IntIn(0, 1), "1 for on, 0 for off.").required(), CLUSTER],
+    synopsis: "Switches an affinity rule on or off, or changes its type.",
+    signature: &[
+        NAME,
+        Param::new("Enabled", Kind::IntIn(0, 1), "1 for on, 0 for off."),
+        Param::new("RuleType", TYPES, "What it asks of its roles from now on."),
+        CLUSTER_SESSION,
+        PASS_THRU,
+    ],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 3 -Era 2022 -Seed 1\nNew-LabRole SQL1, SQL2 -Node N1 | Out-Null\nNew-ClusterAffinityRule R1 -RuleType SameNode | Out-Null\nSet-ClusterAffinityRule R1 -Enabled 0\nGet-ClusterAffinityRule",
         output: "Name RuleType Groups Enabled\n---- -------- ------ -------\nR1   SameNode {}           0",
     }],
-    run: |run| change(run, RuleChange::Enable(run.flag("Enabled"))).map(drop),
+    run: set,
 };
 
 /// `Remove-ClusterAffinityRule`.
@@ -73,7 +89,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-ClusterAffinityRule",
     aliases: &[],
     synopsis: "Deletes an affinity rule.",
-    signature: &[NAME, CLUSTER],
+    signature: &[NAME, CLUSTER_SESSION],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -88,7 +104,7 @@ pub(super) const ADD_GROUP: Cmdlet = Cmdlet {
     name: "Add-ClusterGroupToAffinityRule",
     aliases: &[],
     synopsis: "Adds roles to an affinity rule. It applies from their next move or failover on.",
-    signature: &[NAME, GROUPS, CLUSTER],
+    signature: &[NAME, GROUPS, CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -103,7 +119,7 @@ pub(super) const REMOVE_GROUP: Cmdlet = Cmdlet {
     name: "Remove-ClusterGroupFromAffinityRule",
     aliases: &[],
     synopsis: "Removes roles from an affinity rule.",
-    signature: &[NAME, GROUPS, CLUSTER],
+    signature: &[NAME, GROUPS, CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -118,7 +134,7 @@ pub(super) const ADD_VOLUME: Cmdlet = Cmdlet {
     name: "Add-ClusterSharedVolumeToAffinityRule",
     aliases: &[],
     synopsis: "Adds shared volumes to an affinity rule, which then applies to their coordinator node.",
-    signature: &[NAME, VOLUMES, CLUSTER],
+    signature: &[NAME, VOLUMES, CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -133,7 +149,7 @@ pub(super) const REMOVE_VOLUME: Cmdlet = Cmdlet {
     name: "Remove-ClusterSharedVolumeFromAffinityRule",
     aliases: &[],
     synopsis: "Removes shared volumes from an affinity rule.",
-    signature: &[NAME, VOLUMES, CLUSTER],
+    signature: &[NAME, VOLUMES, CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -155,16 +171,12 @@ fn change_members(
 ) -> Result<(), ErrorRecord> {
     let groups: Result<Vec<_>, _> =
         run.texts(param.name).iter().map(|name| find::group(run.world(), name)).collect();
-    groups?.into_iter().try_for_each(|group| change(run, how(group)).map(drop))
+    groups?.into_iter().try_for_each(|group| change(run, how(group)).map(drop))?;
+    pass_on(run)
 }
 
 fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let kind = match run.text("RuleType") {
-        Some("SameNode") => RuleType::SameNode,
-        Some("DifferentNode") => RuleType::DifferentNode,
-        Some("SameFaultDomain") => RuleType::SameFaultDomain,
-        _ => RuleType::DifferentFaultDomain,
-    };
+    let kind = rule_type(run);
     if change(run, RuleChange::Create(kind))? {
         let rule =
             AffinityRule { name: run.word("Name").into(), kind, groups: Default::default(), enabled: true };
@@ -185,4 +197,51 @@ fn object(world: &World, rule: &AffinityRule) -> Object {
         .with("RuleType", format!("{:?}", rule.kind))
         .with("Groups", groups)
         .with("Enabled", u32::from(rule.enabled))
+}
+
+fn rule_type(run: &Invocation<'_>) -> RuleType {
+    match run.text("RuleType") {
+        Some("SameNode") => RuleType::SameNode,
+        Some("DifferentNode") => RuleType::DifferentNode,
+        Some("SameFaultDomain") => RuleType::SameFaultDomain,
+        _ => RuleType::DifferentFaultDomain,
+    }
+}
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if run.value("RuleType").is_some() {
+        retype(run)?;
+    } else {
+        let on = run.truth("Enabled").ok_or_else(|| missing("Give -Enabled or -RuleType."))?;
+        if run.should_process(&run.word("Name")) {
+            submit_unless_so(
+                run,
+                Command::Cluster(Order::SetRule(run.word("Name").into(), RuleChange::Enable(on))),
+            )?;
+        }
+    }
+    pass_on(run)
+}
+
+/// A rule gets another type by being made anew with the same roles.
+fn retype(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let rules = database(run)?.affinity.rules.iter().map(|rule| (rule, rule.name.clone()));
+    let old = find::pick("affinity rule", &run.word("Name"), rules, "")?.clone();
+    let mut steps = vec![RuleChange::Delete, RuleChange::Create(rule_type(run))];
+    steps.extend((!run.truth("Enabled").unwrap_or(old.enabled)).then_some(RuleChange::Enable(false)));
+    steps.extend(old.groups.iter().copied().map(RuleChange::Add));
+    if run.should_process(old.name.as_str()) {
+        for step in steps {
+            run.arrange(old.name.as_str(), Order::SetRule(old.name.clone(), step))?;
+        }
+    }
+    Ok(())
+}
+
+fn pass_on(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if !run.flag("PassThru") {
+        return Ok(());
+    }
+    wait(run, SOON, "The change", World::is_stored_everywhere)?;
+    list(run)
 }

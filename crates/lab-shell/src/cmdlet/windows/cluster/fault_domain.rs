@@ -2,10 +2,14 @@
 
 use lab_cluster::{Database, DomainChange, DomainKind, Order};
 use lab_units::Name;
+use lab_world::admin::Key;
 
-use super::member::{CLUSTER, database, node_name};
+use super::kept;
+use super::kept::write_text;
+use super::member::{CLUSTER_SESSION, database, node_name};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::place::emit_named;
+use crate::cmdlet::windows::place::{emit_named, submit_unless_so};
+use crate::cmdlet::windows::system::words::PASS_THRU;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -13,6 +17,8 @@ use crate::value::Object;
 
 const PARENT: Param = Param::new("Parent", Kind::Text, "The domain that it lies in; an empty text for none.")
     .alias(&["FaultDomain"]);
+const DESCRIPTION: Param = Param::new("Description", Kind::Text, "What it is.");
+const LOCATION: Param = Param::new("Location", Kind::Text, "Where it is.");
 
 /// `New-ClusterFaultDomain`.
 pub(super) const NEW: Cmdlet = Cmdlet {
@@ -26,9 +32,9 @@ pub(super) const NEW: Cmdlet = Cmdlet {
             .required()
             .alias(&["FaultDomainType"]),
         PARENT,
-        Param::new("Description", Kind::Text, "Accepted; the lab does not keep it."),
-        Param::new("Location", Kind::Text, "Accepted; the lab does not keep it."),
-        CLUSTER,
+        DESCRIPTION,
+        LOCATION,
+        CLUSTER_SESSION,
     ],
     input: Input::Each,
     changes: true,
@@ -47,7 +53,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
         Param::new("Type", Kind::Choice(&["Site", "Rack", "Chassis", "Node"]), "Only this kind."),
-        CLUSTER,
+        CLUSTER_SESSION,
     ],
     input: Input::Each,
     changes: false,
@@ -62,14 +68,18 @@ pub(super) const GET: Cmdlet = Cmdlet {
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterFaultDomain",
     aliases: &[],
-    synopsis: "Puts nodes, chassis or racks into a larger fault domain.",
+    synopsis: "Puts nodes, chassis or racks into a larger fault domain, or describes them.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "The nodes or fault domains.")
             .at(0)
             .required()
+            .alias(&["InputObject"])
             .from_pipe(Pipe::Property),
-        PARENT.required(),
-        CLUSTER,
+        PARENT,
+        DESCRIPTION,
+        LOCATION,
+        PASS_THRU,
+        CLUSTER_SESSION,
     ],
     input: Input::Each,
     changes: true,
@@ -77,7 +87,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nSet-ClusterFaultDomain N1 -Parent East\nGet-ClusterFaultDomain",
         output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {N1}\nN1   Node East       {}\nN2   Node            {}",
     }],
-    run: put,
+    run: set,
 };
 
 /// `Remove-ClusterFaultDomain`.
@@ -86,8 +96,12 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Deletes an empty fault domain.",
     signature: &[
-        Param::new("Name", Kind::Text, "The fault domain.").at(0).required().from_pipe(Pipe::Property),
-        CLUSTER,
+        Param::new("Name", Kind::Text, "The fault domain.")
+            .at(0)
+            .required()
+            .alias(&["InputObject"])
+            .from_pipe(Pipe::Property),
+        CLUSTER_SESSION,
     ],
     input: Input::Each,
     changes: true,
@@ -114,7 +128,31 @@ fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if run.value("Parent").is_some() {
         put(run)?;
     }
+    describe(run)?;
     list(run)
+}
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if run.value("Parent").is_some() {
+        put(run)?;
+    }
+    describe(run)?;
+    if run.flag("PassThru") { list(run) } else { Ok(()) }
+}
+
+fn describe(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for param in [DESCRIPTION.name, LOCATION.name] {
+        let Some(text) = run.text(param).map(str::to_owned) else { continue };
+        let mut known = find::node_names(run.world());
+        known.extend(database(run)?.domains.all.iter().map(|it| it.name.clone()));
+        for given in run.texts("Name") {
+            let name = find::pick("fault domain", &given, known.iter().map(|name| (name, name.clone())), "")?;
+            if run.should_process(&given) {
+                submit_unless_so(run, write_text(Key::Domain(name.clone()), param, &text)?)?;
+            }
+        }
+    }
+    Ok(())
 }
 
 fn put(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -139,16 +177,19 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 .map(|node| (node_name(run.world(), *node), "Node".to_owned(), domains.around(*node).next())),
         )
         .collect();
-    let asked = rows.iter().filter(|(_, kind, _)| run.text("Type").is_none_or(|asked| asked == kind));
+    let asked = rows
+        .iter()
+        .filter(|(_, kind, _)| !run.takes("Type") || run.text("Type").is_none_or(|asked| asked == kind));
     let all = asked
         .map(|(name, kind, parent)| {
             let children =
                 rows.iter().filter(|(.., parent)| parent.is_some_and(|parent| parent.name == *name));
-            Object::new("ClusterFaultDomain")
+            let object = Object::new("ClusterFaultDomain")
                 .with("Name", name.as_str())
                 .with("Type", kind.as_str())
                 .with("ParentName", parent.map(|parent| parent.name.as_str()))
-                .with("ChildrenNames", children.map(|(name, ..)| name.to_string()).collect::<Vec<_>>())
+                .with("ChildrenNames", children.map(|(name, ..)| name.to_string()).collect::<Vec<_>>());
+            kept::add_to(object, run.world(), "ClusterFaultDomain", &Key::Domain(name.clone()))
         })
         .collect();
     emit_named(run, "Name", "fault domain", all)

@@ -5,8 +5,10 @@ use lab_cluster::{Database, Property, rules};
 use lab_kernel::SimDuration;
 use lab_units::Era;
 use lab_world::World;
+use lab_world::admin::Key;
 use lab_world::timing::{ADD_EVICT_DELAY, HANG_LIMIT};
 
+use super::kept;
 use super::member::{CLUSTER, CLUSTER_NAME, database, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::guid::{Of, guid};
@@ -95,7 +97,7 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
         let value = i64::from(database.properties.get(property));
         object.with_if(database.era >= property.since(), property.name(), value)
     });
-    Ok(object
+    Ok(kept::add_to(object, world, "Cluster", &Key::Cluster)
         .with_if(cluster_domain(world).is_some(), "Domain", cluster_domain(world))
         .with("Id", guid(world.seed, Of::Cluster, world.cluster_id().0))
         .live(Handle::Cluster))

@@ -4,7 +4,7 @@ use lab_units::LunId;
 use lab_world::World;
 use lab_world::state::Lun;
 
-use super::member::{CLUSTER, database, info};
+use super::member::{CLUSTER_INPUT, database, info};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-ClusterAvailableDisk",
     aliases: &[],
     synopsis: "Lists the disks that can be added to the cluster: every node sees them, and they can be reserved.",
-    signature: &[CLUSTER],
+    signature: &[CLUSTER_INPUT],
     input: Input::None,
     changes: false,
     examples: &[Example {

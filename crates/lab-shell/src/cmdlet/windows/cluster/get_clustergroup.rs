@@ -46,7 +46,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let all: Vec<(Name, Row)> =
         rows(run.world(), database(run)?).into_iter().map(|row| (row.name.clone(), row)).collect();
-    let given = run.value("InputObject").cloned();
+    let given = run.value("InputObject").filter(|given| given.type_name() != "Cluster").cloned();
     let owner =
         given.as_ref().filter(|value| type_of(value) == "ClusterNode").map(|node| node.member("Name"));
     let chosen = match (&given, &owner) {

@@ -7,7 +7,7 @@ use lab_view::explain::view;
 use lab_view::text::clock;
 use lab_world::state::Power;
 
-use super::member::{CLUSTER, info};
+use super::member::{CLUSTER_INPUT, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -32,13 +32,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Text,
             "Collects the files in this folder, each with its node's name.",
         ),
-        Param::new("TimeSpan", Kind::IntIn(0, 1_000_000), "Only the last so many minutes."),
+        Param::new("TimeSpan", Kind::IntIn(0, 1_000_000), "Only the last so many minutes.").alias(&["Span"]),
         Param::new(
             "UseLocalTime",
             Kind::Switch,
             "Accepted; the lab has one clock, which counts from its start.",
         ),
-        CLUSTER,
+        CLUSTER_INPUT,
+        Param::new("SkipClusterState", Kind::Switch, "Writes only events, as the lab always does."),
     ],
     input: Input::None,
     changes: false,

@@ -1,14 +1,13 @@
 //! `Get-ClusterNetwork`: what the cluster's networks are used for, and whether they work.
 
-use std::net::Ipv4Addr;
-
 use lab_cluster::Database;
 use lab_units::{Name, NetworkId};
 use lab_world::World;
+use lab_world::admin::Key;
 
-use super::member::{CLUSTER, database};
-use super::network::{network_state, networks};
-use super::thing;
+use super::member::{CLUSTER_INPUT, database};
+use super::network::{metric, network_name, network_state, networks, subnet_of};
+use super::{kept, thing};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::named;
@@ -27,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::List(&Kind::Name(Names::Network)), "Only these; wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
-        CLUSTER,
+        CLUSTER_INPUT,
     ],
     input: Input::Each,
     changes: false,
@@ -42,7 +41,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     database(run)?;
     let world = run.world();
     let all: Vec<(Name, NetworkId)> =
-        networks(world).into_iter().map(|(id, _)| (world.networks[id].name.clone(), id)).collect();
+        networks(world).into_iter().map(|(id, _)| (network_name(world, id), id)).collect();
     for id in named(run, "Name", "cluster network", &all)? {
         let object = network_object(run.world(), database(run)?, id);
         run.emit(object);
@@ -54,11 +53,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 pub(super) fn network_object(world: &World, database: &Database, id: NetworkId) -> Object {
     let network = &world.networks[id];
     let role = networks(world).into_iter().find(|(known, _)| *known == id).map(|(_, role)| role);
-    let (address, bits) = network.subnet.as_str().split_once('/').unwrap_or((network.subnet.as_str(), "32"));
-    let bits = bits.parse::<u32>().unwrap_or(32).min(32);
-    let mask = Ipv4Addr::from(u32::MAX.checked_shl(32 - bits).unwrap_or(0));
-    Object::new("ClusterNetwork")
-        .with("Name", network.name.as_str())
+    let (address, bits, mask) = subnet_of(world, id);
+    let name = network_name(world, id);
+    let object = Object::new("ClusterNetwork")
+        .with("Name", name.as_str())
         .with("State", words::NETWORK_STATE.value(network_state(world, database, id)))
         .with("Role", role.map(|role| words::NETWORK_ROLE.value(role.word())))
         .with("Address", address)
@@ -68,5 +66,8 @@ pub(super) fn network_object(world: &World, database: &Database, id: NetworkId) 
         .with("Ipv4PrefixLengths", vec![bits])
         .with("Cluster", thing::cluster(world))
         .with("Id", guid(world.seed, Of::Network, id.0))
-        .live(Handle::ClusterNetwork(network.name.to_string()))
+        .with("Metric", metric(world, database.era, id))
+        .with("AutoMetric", true)
+        .live(Handle::ClusterNetwork(name.to_string()));
+    kept::add_to(object, world, "ClusterNetwork", &Key::Network(id))
 }

@@ -5,9 +5,10 @@ use lab_world::World;
 use lab_world::state::Nic;
 
 use super::member::{CLUSTER, database, node_name};
-use super::network::{interfaces, networks};
+use super::network::{find_network, interfaces, network_name, networks};
 use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::emit_named;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -21,6 +22,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the network adapters of the nodes on the networks of the cluster.",
     signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
         Param::new("Node", Kind::Name(Names::Node), "Only those of this node.")
             .from_pipe(Pipe::Type(&["ClusterNode"])),
         Param::new("Network", Kind::Name(Names::Network), "Only those on this network.")
@@ -39,10 +41,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (world, database) = (run.world(), database(run)?);
     let only_node = run.text("Node").map(|node| find::node(world, node)).transpose()?;
-    let only_network = run.text("Network").map(|network| find::network(world, network)).transpose()?;
+    let only_network = run.text("Network").map(|network| find_network(world, network)).transpose()?;
     let mut objects = Vec::new();
     for (id, _) in networks(world) {
-        let network = world.networks[id].name.as_str();
+        let network = network_name(world, id);
         for interface in interfaces(world, database, id) {
             let node = node_name(world, interface.node);
             if only_node.is_none_or(|only| only == interface.node)
@@ -52,17 +54,17 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                     Object::new("ClusterNetworkInterface")
                         .with("Name", format!("{node} - {network}"))
                         .with("Node", thing::node(world, interface.node))
-                        .with("Network", thing::network(network))
+                        .with("Network", thing::network(network.as_str()))
                         .with("State", words::INTERFACE_STATE.value(interface.state.word()))
                         .with("Address", address(world, interface.node, id))
                         .with("Adapter", adapter(world, interface.node, id).map(|nic| nic.name.to_string()))
+                        .with("Ipv4Addresses", Vec::from_iter(address(world, interface.node, id)))
                         .with("Cluster", thing::cluster(world)),
                 );
             }
         }
     }
-    objects.into_iter().for_each(|object| run.emit(object));
-    Ok(())
+    emit_named(run, "Name", "network interface", objects)
 }
 
 fn adapter(world: &World, node: NodeId, network: NetworkId) -> Option<&Nic> {

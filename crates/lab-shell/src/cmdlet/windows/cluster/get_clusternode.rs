@@ -7,7 +7,9 @@ use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::named;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
+use crate::find;
 use crate::lab::Names;
+use crate::value::Value;
 
 /// `Get-ClusterNode`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -19,6 +21,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             .at(0)
             .from_pipe(Pipe::Either),
         CLUSTER,
+        Param::new("InputObject", Kind::Any, "The cluster; or a role, resource or volume, for its owner.")
+            .from_pipe(Pipe::Type(&["ClusterGroup", "ClusterResource", "ClusterSharedVolume"])),
     ],
     input: Input::Each,
     changes: false,
@@ -36,7 +40,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let ids = database(run)?.nodes.keys().copied();
+    let owner = run.value("InputObject").map(|given| given.member("OwnerNode")).filter(Value::is_true);
+    let owner = owner.map(|name| find::node(run.world(), &name.to_string())).transpose()?;
+    let ids = database(run)?.nodes.keys().copied().filter(|node| owner.is_none_or(|owner| owner == *node));
     let all: Vec<(Name, NodeId)> = ids.map(|node| (node_name(run.world(), node), node)).collect();
     for node in named(run, "Name", "cluster node", &all)? {
         let object = node_object(run.world(), database(run)?, node);

@@ -4,7 +4,7 @@ use lab_cluster::{Database, Witness};
 use lab_units::Era;
 use lab_world::World;
 
-use super::member::{CLUSTER, database};
+use super::member::{CLUSTER_INPUT, database};
 use super::resource::witness_name;
 use super::thing;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -16,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-ClusterQuorum",
     aliases: &[],
     synopsis: "Shows the quorum model and the witness.",
-    signature: &[CLUSTER],
+    signature: &[CLUSTER_INPUT],
     input: Input::None,
     changes: false,
     examples: &[Example {

@@ -5,9 +5,11 @@ use lab_units::Name;
 use super::member::{CLUSTER, database, type_of};
 use super::resource::{Resource, emit_resource, resource_object, resources};
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::named;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
+use crate::find;
 use crate::value::Value;
 
 /// `Get-ClusterResource`.
@@ -19,6 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
         Param::new("InputObject", Kind::Any, "A role, node or VM, for its resources.").from_pipe(Pipe::Value),
         CLUSTER,
+        Param::new("VMId", Kind::Text, "The resource of the virtual machine with this identifier."),
     ],
     input: Input::Each,
     changes: false,
@@ -33,11 +36,17 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 const HAVE_RESOURCES: [&str; 4] = ["ClusterGroup", "ClusterNode", "ClusterResourceType", "VirtualMachine"];
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if let Some(id) = run.text("VMId") {
+        let world = run.world();
+        let vms = world.vms.iter().map(|(id, vm)| (&vm.name, guid(world.seed, Of::Vm, id.0).into()));
+        let name = format!("Virtual Machine {}", find::pick("VM identifier", id, vms, "")?);
+        return emit_resource(run, &name);
+    }
     let all: Vec<(Name, Resource)> = resources(run.world(), database(run)?)
         .into_iter()
         .map(|resource| (resource.name.clone(), resource))
         .collect();
-    let given = run.value("InputObject").cloned();
+    let given = run.value("InputObject").filter(|given| given.type_name() != "Cluster").cloned();
     if let Some(given) = given.as_ref().filter(|given| !HAVE_RESOURCES.contains(&type_of(given))) {
         let name = given.member("Name");
         let name = if name.is_true() { &name } else { given };

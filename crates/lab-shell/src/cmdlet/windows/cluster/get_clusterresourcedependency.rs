@@ -2,6 +2,7 @@
 
 use lab_world::World;
 
+use super::address::address_of;
 use super::member::{CLUSTER, database};
 use super::resource::{RESOURCE, Resource, find_resource};
 use super::thing;
@@ -15,7 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-ClusterResourceDependency",
     aliases: &[],
     synopsis: "Shows what must be online before a resource.",
-    signature: &[RESOURCE, CLUSTER],
+    signature: &[RESOURCE.alias(&["Resource", "InputObject"]), CLUSTER],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -46,7 +47,8 @@ fn needs(world: &World, resource: &Resource) -> Vec<String> {
         "Generic Service" | "File Server" | "Virtual Machine Configuration" => {
             let role = world.database().and_then(|database| database.groups.get(&resource.group));
             let disks = role.into_iter().flat_map(|role| role.kind.luns());
-            disks.map(|lun| find::disk_name(world, lun).to_string()).collect()
+            let address = address_of(world, resource.group).map(|(_, it)| format!("IP Address {it}"));
+            disks.map(|lun| find::disk_name(world, lun).to_string()).chain(address).collect()
         }
         "Network Name" => vec!["Cluster IP Address".to_owned()],
         _ => Vec::new(),

@@ -23,6 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new("Name", Kind::List(&Kind::Name(Names::Csv)), "Only these; wildcards are allowed.")
             .at(0)
+            .alias(&["InputObject"])
             .from_pipe(Pipe::Either),
         Param::new("Node", Kind::Name(Names::Node), "Only for this node."),
         CLUSTER,

@@ -4,16 +4,21 @@ use lab_cluster::{GroupSet, Order, SetChange, Startup};
 use lab_units::{GroupId, Name};
 use lab_world::World;
 
-use super::member::{CLUSTER, database};
+use super::member::{CLUSTER_SESSION, database};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{FORCE, emit_named};
+use crate::cmdlet::windows::system::words::PASS_THRU;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
 use crate::value::Object;
 
-const NAME: Param = Param::new("Name", Kind::Text, "The set.").at(0).required().from_pipe(Pipe::Property);
+const NAME: Param = Param::new("Name", Kind::Text, "The set.")
+    .at(0)
+    .required()
+    .alias(&["InputObject"])
+    .from_pipe(Pipe::Property);
 const GROUP: Param = Param::new("Group", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(1);
 const PROVIDER: Param =
     Param::new("Provider", Kind::Text, "The set that starts first.").at(1).alias(&["ProviderSet"]);
@@ -23,7 +28,12 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-ClusterGroupSet",
     aliases: &[],
     synopsis: "Creates a set of roles that can start before or after another set.",
-    signature: &[NAME, GROUP, CLUSTER],
+    signature: &[
+        NAME,
+        GROUP,
+        CLUSTER_SESSION,
+        Param::new("Providers", Kind::Text, "The set that starts first; the lab takes one."),
+    ],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -40,7 +50,8 @@ pub(super) const GET: Cmdlet = Cmdlet {
     synopsis: "Lists the group sets.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
-        CLUSTER,
+        CLUSTER_SESSION,
+        Param::new("IsGlobal", Kind::Bool, "Only the global sets, or only the others."),
     ],
     input: Input::Each,
     changes: false,
@@ -73,7 +84,8 @@ pub(super) const SET: Cmdlet = Cmdlet {
         )
         .alias(&["Delay"]),
         Param::new("IsGlobal", Kind::Bool, "It starts before all sets that are not global."),
-        CLUSTER,
+        CLUSTER_SESSION,
+        PASS_THRU,
     ],
     input: Input::Each,
     changes: true,
@@ -89,7 +101,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-ClusterGroupSet",
     aliases: &[],
     synopsis: "Deletes a group set. Its roles stay.",
-    signature: &[NAME, FORCE, CLUSTER],
+    signature: &[NAME, FORCE, CLUSTER_SESSION],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -104,14 +116,14 @@ pub(super) const ADD_GROUP: Cmdlet = Cmdlet {
     name: "Add-ClusterGroupToSet",
     aliases: &[],
     synopsis: "Adds roles to a group set.",
-    signature: &[NAME, GROUP.required(), CLUSTER],
+    signature: &[NAME, GROUP.required(), CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps | Out-Null\nAdd-ClusterGroupToSet Apps -Group APP\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
-    run: |run| groups(run)?.into_iter().try_for_each(|group| change(run, SetChange::Add(group))),
+    run: add_groups,
 };
 
 /// `Remove-ClusterGroupFromSet`.
@@ -119,14 +131,14 @@ pub(super) const REMOVE_GROUP: Cmdlet = Cmdlet {
     name: "Remove-ClusterGroupFromSet",
     aliases: &[],
     synopsis: "Removes roles from a group set.",
-    signature: &[NAME, GROUP.required(), CLUSTER],
+    signature: &[NAME, GROUP.required(), CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nRemove-ClusterGroupFromSet Apps -Group APP\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {}         {}            Delay                         20 False",
     }],
-    run: |run| groups(run)?.into_iter().try_for_each(|group| change(run, SetChange::Remove(group))),
+    run: remove_groups,
 };
 
 /// `Add-ClusterGroupSetDependency`.
@@ -134,14 +146,14 @@ pub(super) const ADD_DEPENDENCY: Cmdlet = Cmdlet {
     name: "Add-ClusterGroupSetDependency",
     aliases: &[],
     synopsis: "Makes a group set start after another one.",
-    signature: &[NAME, PROVIDER.required(), CLUSTER],
+    signature: &[NAME, PROVIDER.required(), CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSet",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {Data}        Delay                         20 False\nData {SQL}      {}            Delay                         20 False",
     }],
-    run: |run| change(run, SetChange::Provider(Some(run.word("Provider").into()))),
+    run: depend,
 };
 
 /// `Remove-ClusterGroupSetDependency`.
@@ -149,7 +161,7 @@ pub(super) const REMOVE_DEPENDENCY: Cmdlet = Cmdlet {
     name: "Remove-ClusterGroupSetDependency",
     aliases: &[],
     synopsis: "Lets a group set start without waiting for another one.",
-    signature: &[NAME, PROVIDER, CLUSTER],
+    signature: &[NAME, PROVIDER, CLUSTER_SESSION, PASS_THRU],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -166,7 +178,10 @@ pub(super) const GET_DEPENDENCY: Cmdlet = Cmdlet {
     synopsis: "Lists the group sets that depend on another one.",
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
-        CLUSTER,
+        CLUSTER_SESSION,
+        Param::new("Provider", Kind::Text, "The sets that wait for this one."),
+        Param::new("ContainedGroup", Kind::Name(Names::Role), "The sets that hold this role."),
+        Param::new("DependentGroup", Kind::Name(Names::Role), "The sets that this role waits for."),
     ],
     input: Input::Each,
     changes: false,
@@ -174,7 +189,7 @@ pub(super) const GET_DEPENDENCY: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP | Out-Null\nNew-LabRole SQL -Node N2 | Out-Null\nNew-ClusterGroupSet Data -Group SQL | Out-Null\nAdd-ClusterGroupSetDependency Apps -Provider Data\nGet-ClusterGroupSetDependency",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {Data}        Delay                         20 False",
     }],
-    run: |run| list_if(run, |set| set.provider.is_some()),
+    run: list_dependencies,
 };
 
 fn change(run: &mut Invocation<'_>, change: SetChange) -> Result<(), ErrorRecord> {
@@ -193,7 +208,12 @@ fn known<'r>(run: &'r Invocation<'_>) -> Option<&'r GroupSet> {
 fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let groups = groups(run)?;
     change(run, SetChange::Create)?;
-    groups.into_iter().try_for_each(|group| change(run, SetChange::Add(group)))?;
+    for group in groups {
+        change(run, SetChange::Add(group))?;
+    }
+    if let Some(provider) = run.text("Providers").map(Name::from) {
+        change(run, SetChange::Provider(Some(provider)))?;
+    }
     known(run).map(|set| object(run.world(), set)).into_iter().for_each(|set| run.emit(set));
     Ok(())
 }
@@ -206,21 +226,24 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         delay: run.count("StartupDelay").unwrap_or(now.delay),
         is_global: run.truth("IsGlobal").unwrap_or(now.is_global),
     };
-    change(run, SetChange::Startup(startup))
+    change(run, SetChange::Startup(startup))?;
+    pass_on(run)
 }
 
 fn release(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if let Some((set, given)) = known(run).zip(run.text("Provider")) {
         find::pick("provider of this set", given, set.provider.iter().map(|name| ((), name.clone())), "")?;
     }
-    change(run, SetChange::Provider(None))
+    change(run, SetChange::Provider(None))?;
+    pass_on(run)
 }
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    list_if(run, |_| true)
+    let global = run.truth("IsGlobal");
+    list_if(run, |set| global.is_none_or(|global| set.startup.is_global == global))
 }
 
-fn list_if(run: &mut Invocation<'_>, fits: fn(&GroupSet) -> bool) -> Result<(), ErrorRecord> {
+fn list_if(run: &mut Invocation<'_>, fits: impl Fn(&GroupSet) -> bool) -> Result<(), ErrorRecord> {
     let all =
         database(run)?.sets.0.iter().filter(|set| fits(set)).map(|set| object(run.world(), set)).collect();
     emit_named(run, "Name", "group set", all)
@@ -238,4 +261,41 @@ fn object(world: &World, set: &GroupSet) -> Object {
         .with("StartupCount", set.startup.count)
         .with("IsGlobal", set.startup.is_global)
         .with("StartupDelay", set.startup.delay)
+}
+
+fn add_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for group in groups(run)? {
+        change(run, SetChange::Add(group))?;
+    }
+    pass_on(run)
+}
+
+fn remove_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for group in groups(run)? {
+        change(run, SetChange::Remove(group))?;
+    }
+    pass_on(run)
+}
+
+fn depend(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    change(run, SetChange::Provider(Some(run.word("Provider").into())))?;
+    pass_on(run)
+}
+
+fn pass_on(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if run.flag("PassThru") { list_if(run, |_| true) } else { Ok(()) }
+}
+
+fn list_dependencies(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let role = |param| run.text(param).map(|name| find::group(run.world(), name)).transpose();
+    if let Some(group) = role("ContainedGroup")? {
+        return list_if(run, |set| set.groups.contains(&group));
+    }
+    if let Some(group) = role("DependentGroup")? {
+        let own = database(run)?.sets.0.iter().filter(|set| set.groups.contains(&group));
+        let providers: Vec<Name> = own.filter_map(|set| set.provider.clone()).collect();
+        return list_if(run, |set| providers.iter().any(|name| set.name.is(name.as_str())));
+    }
+    let asked = run.word("Provider");
+    list_if(run, |set| set.provider.as_ref().is_some_and(|name| asked.is_empty() || name.is(&asked)))
 }

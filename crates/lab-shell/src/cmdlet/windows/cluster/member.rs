@@ -5,11 +5,12 @@ use lab_cluster::{
 };
 use lab_units::{Era, GroupId, HostId, Name, NodeId};
 use lab_view::hosts::NodeStatus;
+use lab_world::admin::Key;
 use lab_world::service::ServiceKind;
 use lab_world::state::ClusterInfo;
 use lab_world::{Refusal, World};
 
-use super::thing;
+use super::{kept, thing};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::windows::guid::{Of, guid};
@@ -24,6 +25,12 @@ pub(crate) const CLUSTER: Param =
     Param::new("Cluster", Kind::Text, "The cluster's name, or the node to ask. By default the cluster of the entered machine, or else the first one.")
         .from_pipe(Pipe::Type(&["Cluster"]));
 
+/// The same, where Windows also takes the cluster as `-InputObject`.
+pub(super) const CLUSTER_INPUT: Param = CLUSTER.alias(&["InputObject"]);
+
+/// The same, where Windows names the cluster with `-CimSession`.
+pub(super) const CLUSTER_SESSION: Param = CLUSTER.alias(&["CimSession"]);
+
 /// `-Name` of the cmdlets that are about the whole cluster.
 pub(super) const CLUSTER_NAME: Param =
     Param::new("Name", Kind::Text, "The cluster's name, or one of its nodes.")
@@ -32,12 +39,18 @@ pub(super) const CLUSTER_NAME: Param =
 
 /// `-Name` of the cmdlets that do something to a node.
 pub(super) const fn optional_node(about: &'static str) -> Param {
-    Param::new("Name", Kind::List(&Kind::Name(Names::Node)), about).at(0).from_pipe(Pipe::Either)
+    Param::new("Name", Kind::List(&Kind::Name(Names::Node)), about)
+        .at(0)
+        .alias(&["InputObject"])
+        .from_pipe(Pipe::Either)
 }
 
 /// `-Name` of the cmdlets that do something to a role.
-pub(super) const ROLE: Param =
-    Param::new("Name", Kind::Name(Names::Role), "The role.").at(0).required().from_pipe(Pipe::Either);
+pub(super) const ROLE: Param = Param::new("Name", Kind::Name(Names::Role), "The role.")
+    .at(0)
+    .alias(&["InputObject"])
+    .required()
+    .from_pipe(Pipe::Either);
 
 /// Medium: what a new role has (facts: roles §4).
 const DEFAULT_PRIORITY: u32 = 2_000;
@@ -99,7 +112,7 @@ pub(super) fn node_name(world: &World, node: NodeId) -> Name {
 }
 
 /// A node's state as the node that answers sees it.
-pub(super) fn node_state(world: &World, node: NodeId) -> NodeStatus {
+pub(crate) fn node_state(world: &World, node: NodeId) -> NodeStatus {
     let view = lab_view::cluster::cluster(world);
     let row = view.and_then(|view| view.nodes.into_iter().find(|row| row.node == node));
     row.map_or(NodeStatus::Down, |row| row.status)
@@ -118,7 +131,8 @@ pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> O
         }
     };
     let rules = lab_cluster::rules(database.era);
-    Object::new("ClusterNode")
+    let version = world.host_of(node).map(|host| version(world.hosts[host].era));
+    let object = Object::new("ClusterNode")
         .with("Name", name.as_str())
         .with("ID", i64::from(node.0))
         .with("State", words::NODE_STATE.value(state))
@@ -142,7 +156,10 @@ pub(super) fn node_object(world: &World, database: &Database, node: NodeId) -> O
         )
         .with_if(database.era >= Era::Ws2019, "Type", words::NODE_TYPE.value("Node"))
         .with("Cluster", thing::cluster(world))
-        .live(Handle::ClusterNode(name.to_string()))
+        .with("MajorVersion", version.map(|(major, _)| major))
+        .with("MinorVersion", version.map(|(_, minor)| minor))
+        .live(Handle::ClusterNode(name.to_string()));
+    kept::add_to(object, world, "ClusterNode", &Key::Node(node))
 }
 
 fn drain_information(drain: Drain) -> &'static str {
@@ -292,6 +309,13 @@ pub(super) fn group_object(world: &World, database: &Database, row: &Row) -> Obj
     let classes = row.groups.iter().flat_map(|id| database.affinity.classes(*id));
     object
         .with("AntiAffinityClassNames", classes.map(Name::to_string).collect::<Vec<_>>())
+        .with(
+            "Description",
+            row.groups
+                .first()
+                .and_then(|id| world.written(&Key::Group(*id), "Description"))
+                .unwrap_or_default(),
+        )
         .with("Id", guid(world.seed, Of::Group, number))
         .live(Handle::ClusterGroup(row.name.to_string()))
 }
@@ -362,4 +386,15 @@ pub(in crate::cmdlet) fn lacks_memory(world: &World, group: GroupId) -> bool {
     let is_saving = |it: &Group| it.waits.is_some() && it.state == GroupState::OfflinePending;
     world.group(group).is_some_and(|it| it.waits == Some(Wait::Memory))
         && world.database().is_some_and(|database| !database.groups.values().any(is_saving))
+}
+
+/// The major and minor version of Windows.
+pub(crate) fn version(era: Era) -> (u32, u32) {
+    match era {
+        Era::Ws2008 => (6, 0),
+        Era::Ws2008R2 => (6, 1),
+        Era::Ws2012 => (6, 2),
+        Era::Ws2012R2 => (6, 3),
+        Era::Ws2016 | Era::Ws2019 | Era::Ws2022 | Era::Ws2025 => (10, 0),
+    }
 }

@@ -6,6 +6,7 @@ mod add_clustergenericservicerole;
 mod add_clusternode;
 mod add_clustersharedvolume;
 mod add_clustervirtualmachinerole;
+mod address;
 mod affinity_rule;
 mod clear_clusterdiskreservation;
 mod directory;
@@ -24,23 +25,28 @@ mod get_clusterresourcedependency;
 mod get_clustersharedvolume;
 mod get_clustersharedvolumestate;
 mod group_set;
+mod kept;
 mod member;
 mod monitored_item;
 mod move_clustergroup;
 mod move_clustersharedvolume;
 mod move_clustervirtualmachinerole;
+pub(crate) mod naming;
 mod network;
 mod new_cluster;
 mod new_clusteravailabilityset;
 mod order;
 mod owners;
 mod parameter;
+mod private;
+mod program;
 mod removal;
 mod remove_clusternode;
 mod remove_clustersharedvolume;
 mod resource;
 mod resume_clusternode;
 mod resume_clusterresource;
+mod set_clusterlog;
 mod set_clusterownernode;
 mod set_clusterquorum;
 mod start_cluster;
@@ -63,8 +69,12 @@ mod volume;
 
 use crate::cmdlet::Cmdlet;
 pub(crate) use add_clustergenericservicerole::add_service_role;
+pub(super) use address::address_of;
 pub(crate) use member::CLUSTER;
 pub(in crate::cmdlet) use member::lacks_memory;
+pub(super) use member::{node_state, version};
+pub(crate) use network::{find_network, network_name};
+pub(super) use private::service_name;
 pub(crate) use resource::group_of_resource;
 pub(crate) use resource::witness_name;
 pub(super) use start_clustergroup::bring_online;
@@ -129,6 +139,7 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &parameter::GET,
     &parameter::GET_TYPE,
     &parameter::SET,
+    &program::CLUSTER_EXE,
     &removal::CLEAR,
     &removal::GROUP,
     &removal::RESOURCE,
@@ -137,6 +148,7 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &remove_clustersharedvolume::CMDLET,
     &resume_clusternode::CMDLET,
     &resume_clusterresource::CMDLET,
+    &set_clusterlog::CMDLET,
     &set_clusterownernode::CMDLET,
     &set_clusterquorum::CMDLET,
     &start_cluster::CMDLET,

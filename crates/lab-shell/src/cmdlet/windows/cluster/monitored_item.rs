@@ -16,8 +16,9 @@ const VM: Param = Param::new("VirtualMachine", Kind::Name(Names::Vm), "The clust
     .required()
     .from_pipe(Pipe::Either)
     .alias(&["VM"]);
-const SERVICE: Param =
-    Param::new("Service", Kind::List(&Kind::Text), "The short names of the services.").required();
+const SERVICE: Param = Param::new("Service", Kind::List(&Kind::Text), "The short names of the services.")
+    .required()
+    .from_pipe(Pipe::Type(&["ClusterVMMonitoredItem"]));
 
 /// `Add-ClusterVMMonitoredItem`.
 pub(super) const ADD: Cmdlet = Cmdlet {

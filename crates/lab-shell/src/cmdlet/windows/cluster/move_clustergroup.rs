@@ -49,8 +49,15 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let group = role(run)?.1.first().and_then(|group| run.world().group(*group));
-    move_role(run, group.map_or(MoveKind::Quick, |group| group.policy.offline_action()))
+    move_role(run, saving(run.world(), &role(run)?.1))
+}
+
+/// How groups move when nobody asks for a migration.
+pub(super) fn saving(world: &World, groups: &[GroupId]) -> MoveKind {
+    groups
+        .first()
+        .and_then(|group| world.group(*group))
+        .map_or(MoveKind::Quick, |group| group.policy.offline_action())
 }
 
 /// Moves the role given by `-Name` to the node given by `-Node`.
@@ -60,6 +67,18 @@ pub(super) fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), 
     if !run.should_process(&name) {
         return Ok(());
     }
+    move_groups(run, &name, &groups, to, kind)?;
+    emit_role(run, &name)
+}
+
+/// Moves the groups of a role, and waits until they have arrived.
+pub(super) fn move_groups(
+    run: &mut Invocation<'_>,
+    name: &str,
+    groups: &[GroupId],
+    to: Option<NodeId>,
+    kind: MoveKind,
+) -> Result<(), ErrorRecord> {
     if groups.is_empty() {
         let message = format!("{name} has no disk, and the lab moves only its disks.");
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "NothingToMove", message)
@@ -68,10 +87,10 @@ pub(super) fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), 
     // To where it is: Windows has nothing to do, and says so by its answer (MS-CMRP 3.1.4.2.53).
     let is_there = |group: &GroupId| to.is_some_and(|to| is_on(run.world(), *group, to));
     if kind == MoveKind::Quick && groups.iter().all(is_there) {
-        return emit_role(run, &name);
+        return Ok(());
     }
     if to.is_none() {
-        groups.iter().try_for_each(|group| check_destination(run, &name, *group))?;
+        groups.iter().try_for_each(|group| check_destination(run, name, *group))?;
     }
     let alone = to.filter(|_| run.takes(ALONE.name) && run.flag(ALONE.name));
     let from: Vec<(_, Option<NodeId>)> =
@@ -79,7 +98,7 @@ pub(super) fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), 
     give(
         run,
         &format!("Moving {name}"),
-        &groups,
+        groups,
         |group| alone.map_or(Order::Move { group, to, kind }, |to| Order::MoveAlone { group, to, kind }),
         |world, group| {
             let before = from.iter().find(|(known, _)| *known == group).and_then(|(_, owner)| *owner);
@@ -91,7 +110,7 @@ pub(super) fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Result<(), 
     if alone.is_some() {
         run.warn(format!("The affinity rules were ignored for this move of {name}."));
     }
-    emit_role(run, &name)
+    Ok(())
 }
 
 /// The cluster ignores a move that no node can take, so the console would wait in vain. An exported script does not wait.

@@ -23,7 +23,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Gives the coordination of a Cluster Shared Volume to another node.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Csv), "The volume.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Name", Kind::Name(Names::Csv), "The volume.")
+            .at(0)
+            .required()
+            .alias(&["InputObject"])
+            .from_pipe(Pipe::Either),
         Param::new("Node", Kind::Name(Names::Node), "The new coordinator; by default the cluster chooses.")
             .at(1),
         WAIT,

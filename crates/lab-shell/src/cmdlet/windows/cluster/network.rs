@@ -1,9 +1,14 @@
 //! Cluster networks and the interfaces on them, as the members find them (facts: membership §2).
 
+use std::net::Ipv4Addr;
+
+use crate::error::ErrorRecord;
+use crate::find;
 use lab_cluster::network::interface_state;
 use lab_cluster::{ClusterService, Database, InterfaceState};
-use lab_units::{NetworkId, NodeId, NodeSet};
+use lab_units::{Era, Name, NetworkId, NodeId, NodeSet};
 use lab_world::World;
+use lab_world::admin::Key;
 use lab_world::state::NetworkRole;
 
 /// One interface: a node on a network.
@@ -67,4 +72,37 @@ fn members(world: &World) -> NodeSet {
 fn carries(world: &World, from: NodeId, to: NodeId, network: NetworkId) -> bool {
     let hosts = world.host_of(from).zip(world.host_of(to));
     hosts.is_some_and(|(from, to)| world.path(from, to, network))
+}
+
+/// What the cluster calls a network. Until it is renamed, that is the name of its switch.
+pub(crate) fn network_name(world: &World, id: NetworkId) -> Name {
+    let of_switch = world.networks.get(id).map_or("?", |network| network.name.as_str());
+    world.written(&Key::Network(id), "Name").unwrap_or(of_switch).into()
+}
+
+/// A network by its name in the cluster, else by that of its switch, which an object from before a renaming has.
+pub(crate) fn find_network(world: &World, given: &str) -> Result<NetworkId, ErrorRecord> {
+    let renamed = networks(world).into_iter().find(|(id, _)| network_name(world, *id).is(given));
+    renamed.map_or_else(|| find::network(world, given), |(id, _)| Ok(id))
+}
+
+/// The address of a network, the length of its prefix, and its mask.
+pub(super) fn subnet_of(world: &World, id: NetworkId) -> (&str, u32, Ipv4Addr) {
+    let subnet = world.networks[id].subnet.as_str();
+    let (address, bits) = subnet.split_once('/').unwrap_or((subnet, "32"));
+    let bits = bits.parse::<u32>().unwrap_or(32).min(32);
+    (address, bits, Ipv4Addr::from(u32::MAX.checked_shl(32 - bits).unwrap_or(0)))
+}
+
+/// The cluster prefers the network with the lowest metric. The order is the lab's; the numbers are assumed.
+pub(super) fn metric(world: &World, era: Era, id: NetworkId) -> u32 {
+    let (private, public, step) = if era >= Era::Ws2012 { (39_840, 79_840, 1) } else { (1_000, 10_000, 100) };
+    let is_private = |id| networks(world).contains(&(id, NetworkRole::ClusterOnly));
+    let unused = networks(world).into_iter().filter(|(_, role)| *role == NetworkRole::None).map(|(id, _)| id);
+    let before = world
+        .cluster_networks()
+        .chain(unused)
+        .take_while(|it| *it != id)
+        .filter(|it| is_private(*it) == is_private(id));
+    before.fold(if is_private(id) { private } else { public }, |metric, _| metric + step)
 }

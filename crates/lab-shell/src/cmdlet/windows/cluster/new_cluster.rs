@@ -2,15 +2,17 @@
 
 use std::net::Ipv4Addr;
 
-use lab_cluster::{ClusterService, Database, Group, GroupState, Wanted};
+use lab_cluster::{CORE_GROUP, ClusterService, Database, Group, GroupState, Wanted};
 use lab_kernel::SimDuration;
 use lab_units::{HostId, Name, NetworkId};
 use lab_world::{Command, World};
 
+use super::address::{address_of, readdress};
 use super::get_cluster::cluster_object;
 use super::member::known;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::place::wait;
+use crate::cmdlet::windows::place::{FORCE, wait};
+use crate::cmdlet::windows::system::words::lacking;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
@@ -29,9 +31,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "Node",
             Kind::List(&Kind::Name(Names::Host)),
-            "Its hosts, in the order of their node ids.",
-        )
-        .required(),
+            "Its hosts, in the order of their node ids; without it the host entered with Enter-PSSession.",
+        ),
         Param::new(
             "StaticAddress",
             Kind::List(&Kind::Text),
@@ -43,6 +44,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             "Subnets that must not hold the address, such as 10.0.2.0/24.",
         ),
         Param::new("NoStorage", Kind::Switch, "Leaves all disks out."),
+        Param::new(
+            "AdministrativeAccessPoint",
+            Kind::Choice(&["ActiveDirectoryAndDns", "Dns", "None"]),
+            "Dns for hosts in a workgroup.",
+        ),
+        FORCE,
     ],
     input: Input::None,
     changes: true,
@@ -55,7 +62,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.text("Name").unwrap_or_default().to_string();
-    let hosts = find::hosts(run.world(), &run.texts("Node"))?;
+    let hosts = run.hosts_or_entered("Node")?;
+    check_access_point(run, &hosts)?;
     let ignored = ignored(run)?;
     for address in run.texts("StaticAddress") {
         check_address(run.world(), &hosts, &ignored, &address)?;
@@ -71,6 +79,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let no_storage = run.flag("NoStorage");
     run.submit(Command::CreateCluster { name: Name::from(name.as_str()), hosts: hosts.clone(), no_storage })?;
     run.turn_to(run.world().cluster_of(hosts[0]));
+    keep_address(run)?;
     wait(run, LIMIT, &format!("Making {name}"), |world| is_formed(world, &hosts))?;
     let object = cluster_object(run.world(), known(run.world())?)?;
     run.emit(object);
@@ -100,7 +109,7 @@ fn ignored(run: &Invocation<'_>) -> Result<Vec<NetworkId>, ErrorRecord> {
 }
 
 /// Windows looks for the address on the networks of the nodes, and whether somebody has it.
-fn check_address(
+pub(super) fn check_address(
     world: &World,
     hosts: &[HostId],
     ignored: &[NetworkId],
@@ -134,7 +143,7 @@ fn check_address(
 }
 
 /// Whether a subnet such as `10.0.1.0/24` holds an address.
-fn holds(subnet: &str, address: Ipv4Addr) -> bool {
+pub(super) fn holds(subnet: &str, address: Ipv4Addr) -> bool {
     let Some((base, bits)) = subnet.split_once('/') else { return false };
     let (Ok(base), Ok(bits)) = (base.parse::<Ipv4Addr>(), bits.parse::<u32>()) else { return false };
     let ignored = 32_u32.saturating_sub(bits);
@@ -153,4 +162,28 @@ mod tests {
         assert!(holds("0.0.0.0/0", at("10.0.2.100")));
         assert!(!holds("nonsense", at("10.0.2.100")));
     }
+}
+
+/// Stores the first address, unless the cluster has it anyway.
+fn keep_address(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let own = address_of(run.world(), CORE_GROUP).map(|(_, address)| address.to_string());
+    match run.texts("StaticAddress").first().filter(|given| Some(*given) != own.as_ref()) {
+        Some(given) => run.submit(readdress(run.world(), CORE_GROUP, given)?),
+        None => Ok(()),
+    }
+}
+
+fn check_access_point(run: &Invocation<'_>, hosts: &[HostId]) -> Result<(), ErrorRecord> {
+    let own = if hosts.iter().all(|host| run.world().hosts[*host].domain) {
+        "ActiveDirectoryAndDns"
+    } else {
+        "Dns"
+    };
+    if run.text("AdministrativeAccessPoint").is_none_or(|asked| asked == own) {
+        return Ok(());
+    }
+    Err(lacking(
+        format!("In the lab a cluster of these hosts has the access point {own}."),
+        "It follows from whether they are in the domain; Add-Computer and Remove-Computer change that.",
+    ))
 }

@@ -1,38 +1,33 @@
-//! Resource types and their parameters, as far as the lab has them (facts: roles §1, §4).
+//! Resource types, and the parameters of types and resources.
 
-use lab_cluster::policy::Scope;
-use lab_cluster::{Property, Setting};
+use lab_world::{Command, Refusal};
 
 use super::member::{CLUSTER, database};
+use super::private::{Parameter, of_resource, of_type};
+use super::resource::find_resource;
 use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::cluster::resource::find_resource;
-use crate::cmdlet::windows::place::{named, submit_unless_so};
+use crate::cmdlet::windows::place::{emit_named, submit_unless_so};
+use crate::cmdlet::windows::system::words::{lacking, missing, pairs};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::{Category, ErrorRecord};
+use crate::error::ErrorRecord;
 use crate::find;
-use crate::ops::like;
-use crate::parse::ast::Case;
-use crate::value::Object;
-use lab_cluster::Order;
-use lab_units::{GroupId, Name};
-use lab_world::Command;
+use crate::value::{Object, Value, same_name};
 
 /// Types of resources that the lab's clusters have.
-const TYPES: [&str; 7] = [
+const TYPES: [&str; 9] = [
     CLOUD_WITNESS,
+    "File Server",
     "File Share Witness",
+    "Generic Service",
     "IP Address",
     "Network Name",
     "Physical Disk",
-    VIRTUAL_MACHINE,
+    "Virtual Machine",
     "Virtual Machine Configuration",
 ];
 const CLOUD_WITNESS: &str = "Cloud Witness";
-const VIRTUAL_MACHINE: &str = "Virtual Machine";
-
-/// The type whose parameters are asked for.
-const TYPE: Param = Param::new("InputObject", Kind::Any, "A resource type, or the resource of a VM.")
+const OWNER: Param = Param::new("InputObject", Kind::Any, "A resource, a shared volume or a resource type.")
     .required()
     .from_pipe(Pipe::Value);
 
@@ -50,107 +45,140 @@ pub(super) const GET_TYPE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: false,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nGet-ClusterResourceType Virtual*",
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nGet-ClusterResourceType Virtual*",
         output: "Name\n----\nVirtual Machine\nVirtual Machine Configuration",
     }],
-    run: |run| {
-        let has_cloud = lab_cluster::rules(database(run)?.era).cloud_witness;
-        let known = TYPES.into_iter().filter(|name| has_cloud || *name != CLOUD_WITNESS);
-        let all: Vec<(Name, &str)> = known.map(|name| (name.into(), name)).collect();
-        for name in named(run, "Name", "resource type", &all)? {
-            run.emit(thing::resource_type(name));
-        }
-        Ok(())
-    },
+    run: list_types,
 };
 
 /// `Get-ClusterParameter`.
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-ClusterParameter",
     aliases: &[],
-    synopsis: "Shows the parameters of a VM resource or a resource type, such as the lowest priority at which a drain moves a VM live.",
-    signature: &[Param::new("Name", Kind::Text, "Only this one.").at(0), TYPE, CLUSTER],
+    synopsis: "Shows the parameters of a resource or a resource type, such as the cluster's address or the networks of live migration.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
+        OWNER,
+        CLUSTER,
+    ],
     input: Input::Each,
     changes: false,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nGet-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MoveTypeThreshold",
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nGet-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MoveTypeThreshold",
         output: "Object          Name              Value Type\n------          ----              ----- ----\nVirtual Machine MoveTypeThreshold  2000 UInt32",
     }],
-    run: |run| {
-        for (name, value, _) in parameters(run)? {
-            let asked = run.text("Name").unwrap_or("*").to_string();
-            if like(name, &asked, Case::Ignored, &mut run.cx().state.meter)? {
-                let object = Object::new("ClusterParameter")
-                    .with("Object", given(run))
-                    .with("Name", name)
-                    .with("Value", i64::from(value))
-                    .with("Type", "UInt32");
-                run.emit(object);
-            }
-        }
-        Ok(())
-    },
+    run: list,
 };
 
 /// `Set-ClusterParameter`.
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-ClusterParameter",
     aliases: &[],
-    synopsis: "Sets a parameter of a VM resource or a resource type.",
+    synopsis: "Sets parameters of a resource or a resource type.",
     signature: &[
-        Param::new("Name", Kind::Text, "Which; Get-ClusterParameter lists them.").at(0).required(),
-        Param::new("Value", Kind::IntIn(0, u32::MAX as i64), "Its value from now on.").at(1).required(),
-        TYPE,
+        Param::new("Name", Kind::Any, "Which; Get-ClusterParameter lists them.").at(0),
+        Param::new("Value", Kind::Any, "Its value from now on.").at(1),
+        Param::new("Multiple", Kind::Any, "A hashtable of names and values."),
+        OWNER,
         CLUSTER,
     ],
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2012R2 -Seed 1\nGet-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MoveTypeThreshold 3001\n(Get-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MoveTypeThreshold).Value",
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nGet-ClusterResourceType 'Virtual Machine' | Set-ClusterParameter MoveTypeThreshold 3001\n(Get-ClusterResourceType 'Virtual Machine' | Get-ClusterParameter MoveTypeThreshold).Value",
         output: "3001",
     }],
-    run: |run| {
-        let all = parameters(run)?.into_iter().map(|(name, _, kept)| (kept, Name::from(name)));
-        let value = run.count("Value").unwrap_or_default();
-        let order = match find::pick("parameter", &run.word("Name"), all, "")? {
-            Kept::Type(property) => Order::SetProperty(property, value),
-            Kept::Role(group, setting) => Order::SetGroup(group, setting, value),
-        };
-        if run.should_process(&given(run)) {
-            submit_unless_so(run, Command::Cluster(order))?;
-        }
-        Ok(())
-    },
+    run: set,
 };
 
-/// Where a parameter is kept.
-#[derive(Clone, Copy)]
-enum Kept {
-    Type(Property),
-    Role(GroupId, Setting),
+fn list_types(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let has_cloud = lab_cluster::rules(database(run)?.era).cloud_witness;
+    let known = TYPES.into_iter().filter(|name| has_cloud || *name != CLOUD_WITNESS);
+    emit_named(run, "Name", "resource type", known.map(thing::resource_type).collect())
 }
 
-fn given(run: &Invocation<'_>) -> String {
-    let object = run.value("InputObject").cloned().unwrap_or_default();
-    object.as_str().map_or_else(|| object.member("Name").to_string(), str::to_owned)
-}
-
-/// The parameters of the given resource or type, with their values.
-fn parameters(run: &Invocation<'_>) -> Result<Vec<(&'static str, u32, Kept)>, ErrorRecord> {
-    let (database, given) = (database(run)?, given(run));
-    if let Some(kind) = TYPES.into_iter().find(|name| name.eq_ignore_ascii_case(&given)) {
-        let known = [Property::MoveTypeThreshold]
-            .into_iter()
-            .filter(|it| kind == VIRTUAL_MACHINE && database.era >= it.since());
-        return Ok(known.map(|it| (it.name(), database.properties.get(it), Kept::Type(it))).collect());
+fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (owner, all) = parameters(run)?;
+    for name in run.texts("Name") {
+        check_modelled(&name)?;
     }
-    let resource =
-        find_resource(run.world(), database, &given).ok().filter(|resource| resource.kind == VIRTUAL_MACHINE);
-    let Some(group) = resource.map(|resource| resource.group) else {
-        let message = "Only resource types and the resources of VMs have parameters here.";
-        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NoParameters", message)
-            .hint("Get-ClusterResourceType and Get-ClusterResource list them."));
+    let object = |it: Parameter| {
+        Object::new("ClusterParameter")
+            .with("Object", owner.clone())
+            .with("Name", it.name)
+            .with("Value", it.value.clone())
+            .with("Type", if it.value.as_str().is_some() { "String" } else { "UInt32" })
+            .with("IsReadOnly", it.is_read_only())
     };
-    let known = Setting::of(Scope::VmParameter).filter(|it| database.era >= it.since());
-    Ok(known.map(|it| (it.name(), database.groups[&group].policy.get(it), Kept::Role(group, it))).collect())
+    let all = all.into_iter().map(object).collect();
+    emit_named(run, "Name", "parameter", all)
+}
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let changes = changes(run)?;
+    // One value that does not fit leaves all of them as they were.
+    for (name, value) in &changes {
+        if let Some(command) = command(run, name, value)?
+            && run.refusal_of(&command)? != Some(Refusal::AlreadySo)
+        {
+            run.admit(&command)?;
+        }
+    }
+    if !run.should_process(&run.texts("InputObject").concat()) {
+        return Ok(());
+    }
+    for (name, value) in &changes {
+        if let Some(command) = command(run, name, value)? {
+            submit_unless_so(run, command)?;
+        }
+    }
+    Ok(())
+}
+
+fn changes(run: &Invocation<'_>) -> Result<Vec<(String, Value)>, ErrorRecord> {
+    let changes = match (run.value("Name"), run.value("Value"), run.value("Multiple")) {
+        (Some(name), Some(value), None) => vec![(name.to_string(), value.clone())],
+        (Some(table), None, None) | (None, None, Some(table)) => pairs(table),
+        _ => Vec::new(),
+    };
+    if changes.is_empty() {
+        return Err(missing("Set-ClusterParameter needs -Name and -Value, or -Multiple."));
+    }
+    Ok(changes)
+}
+
+fn command(run: &Invocation<'_>, name: &str, value: &Value) -> Result<Option<Command>, ErrorRecord> {
+    check_modelled(name)?;
+    let (_, all) = parameters(run)?;
+    find::pick("parameter", name, all.iter().map(|it| (it, it.name.into())), "")?.set(run.world(), value)
+}
+
+fn check_modelled(name: &str) -> Result<(), ErrorRecord> {
+    let why = crate::absent::cluster::private_parameter(name);
+    why.map_or(Ok(()), |why| {
+        Err(lacking(format!("Windows has the parameter {name}, but the lab does not model it."), why))
+    })
+}
+
+/// Whose parameters are meant, and what they are.
+fn parameters(run: &Invocation<'_>) -> Result<(Object, Vec<Parameter>), ErrorRecord> {
+    let (world, database) = (run.world(), database(run)?);
+    let given = run.value("InputObject").cloned().unwrap_or_default();
+    let name = given.to_string();
+    match given.type_name() {
+        "Cluster" | "ClusterGroup" | "ClusterNode" | "ClusterNetwork" | "ClusterNetworkInterface" => {
+            Err(lacking(
+                "In the lab only resources and their types have parameters.",
+                "Get-ClusterResource and Get-ClusterResourceType list them.",
+            ))
+        }
+        // A witness has the name of its type.
+        kind if kind != "ClusterResource" && TYPES.iter().any(|it| same_name(it, &name)) => {
+            Ok((thing::resource_type(&name), of_type(world, database, &name)))
+        }
+        _ => Ok((
+            thing::resource(&name),
+            of_resource(world, database, &find_resource(world, database, &name)?),
+        )),
+    }
 }

@@ -5,7 +5,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal};
 
 use super::get_clustergroup::role_of;
-use super::member::{CLUSTER, database, info};
+use super::member::{CLUSTER, CLUSTER_INPUT, database, info};
 use super::resource::{RESOURCE as RESOURCE_NAME, find_resource};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::cluster::member::find_row;
@@ -21,7 +21,10 @@ pub(super) const GROUP: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Removes a role. Its VM stays on its node, and its disks go to Available Storage.",
     signature: &[
-        Param::new("Name", Kind::List(&Kind::Name(Names::Role)), "The roles.").at(0).from_pipe(Pipe::Either),
+        Param::new("Name", Kind::List(&Kind::Name(Names::Role)), "The roles.")
+            .at(0)
+            .alias(&["InputObject"])
+            .from_pipe(Pipe::Either),
         Param::new("VMId", Kind::Text, "The role of the VM with this identifier."),
         Param::new(
             "RemoveResources",
@@ -61,7 +64,7 @@ pub(super) const WHOLE: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Destroys a cluster that has no roles. Its disks stay, offline.",
     signature: &[
-        CLUSTER.at(0),
+        CLUSTER_INPUT.at(0),
         Param::new(
             "CleanupAD",
             Kind::Switch,

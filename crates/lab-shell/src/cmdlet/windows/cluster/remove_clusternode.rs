@@ -6,7 +6,7 @@ use lab_world::Command;
 use super::member::{CLUSTER, database, node_name, nodes_or_entered, optional_node};
 use super::suspend_clusternode::{SOON, entry};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::place::wait;
+use crate::cmdlet::windows::place::{WAIT, limit, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
@@ -19,6 +19,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         optional_node("The nodes; without it the host entered with Enter-PSSession."),
         Param::new("Force", Kind::Switch, "Skips the prompt; this console never prompts."),
         CLUSTER,
+        WAIT,
     ],
     input: Input::Each,
     changes: true,
@@ -35,7 +36,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let name = node_name(run.world(), node).to_string();
         if run.should_process(&name) {
             run.submit(Command::Cluster(Order::Evict(node)))?;
-            wait(run, SOON, &format!("Evicting {name}"), |world| entry(world, node).is_none())?;
+            wait(run, limit(run, SOON), &format!("Evicting {name}"), |world| entry(world, node).is_none())?;
         }
     }
     Ok(())

@@ -19,6 +19,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::Name(Names::Csv), "The volume, by the name of its disk.")
             .at(0)
             .required()
+            .alias(&["InputObject"])
             .from_pipe(Pipe::Either),
         CLUSTER,
     ],

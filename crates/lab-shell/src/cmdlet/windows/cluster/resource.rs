@@ -1,16 +1,20 @@
 //! Resources: what a group is made of.
 
 use lab_cluster::policy::Scope;
-use lab_cluster::{Database, Group, GroupKind, GroupState, Setting, Witness};
+use lab_cluster::{Database, Group, GroupKind, GroupState, Setting, Wanted, Witness};
 use lab_units::{GroupId, LunId, Name, NodeId, VmId};
 use lab_view::vm::{VmState, vm_state};
 use lab_world::World;
+use lab_world::admin::Key;
 use lab_world::upkeep::NameState;
 
+use super::address::{CLUSTER_ADDRESS, address_of};
 use super::member::{AVAILABLE_STORAGE, database};
-use super::thing;
+use super::test_clusterresourcefailure::machine;
+use super::{kept, thing};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
+use crate::cmdlet::windows::guid::{Of, guid};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Handle;
@@ -18,8 +22,11 @@ use crate::types::words;
 use crate::value::Object;
 
 /// `-Name` of the cmdlets that do something to a resource.
-pub(super) const RESOURCE: Param =
-    Param::new("Name", Kind::Text, "The resource.").at(0).required().from_pipe(Pipe::Either);
+pub(super) const RESOURCE: Param = Param::new("Name", Kind::Text, "The resource.")
+    .at(0)
+    .required()
+    .alias(&["InputObject"])
+    .from_pipe(Pipe::Either);
 
 /// The resource behind the name of the cluster.
 pub(super) const CLUSTER_NAME: &str = "Cluster Name";
@@ -36,6 +43,30 @@ pub(super) struct Resource {
     pub(super) group: GroupId,
     /// Its volume is in maintenance.
     pub(super) in_maintenance: bool,
+}
+
+impl Resource {
+    /// Where its description and parameters are stored.
+    pub(super) fn key(&self, world: &World) -> Key {
+        match self.kind {
+            "Physical Disk" if let Ok(lun) = find::cluster_disk(world, self.name.as_str()) => Key::Disk(lun),
+            "Generic Service" | "File Server" => Key::Resource(self.group, "".into()),
+            _ => Key::Resource(self.group, self.name.clone()),
+        }
+    }
+
+    fn id(&self, world: &World) -> String {
+        if let Key::Disk(lun) = self.key(world) {
+            return guid(world.seed, Of::Disk, lun.0);
+        }
+        let parts = [world.cluster_id().0, self.group.0, machine(world, self).map_or(0, |vm| vm.0)];
+        let parts = parts.into_iter().chain(self.kind.bytes().map(u32::from));
+        guid(
+            world.seed,
+            Of::Resource,
+            parts.fold(0, |sum: u32, part| sum.wrapping_mul(65_599).wrapping_add(part)),
+        )
+    }
 }
 
 /// The group of the cluster's name and address.
@@ -71,15 +102,18 @@ pub(super) fn resources(world: &World, database: &Database) -> Vec<Resource> {
             let own = world.group_name(*id);
             match group.kind {
                 GroupKind::Core => vec![
-                    made("Cluster IP Address".into(), "IP Address", own.clone()),
+                    made(CLUSTER_ADDRESS.into(), "IP Address", own.clone()),
                     Resource { state: name_state(world), ..made(CLUSTER_NAME.into(), "Network Name", own) },
                 ],
                 GroupKind::Service(disk) => {
+                    let address = address_of(world, *id)
+                        .map(|(_, it)| made(format!("IP Address {it}"), "IP Address", own.clone()));
                     let service =
                         made(own.to_string(), super::member::service_types(world, *id).1, own.clone());
                     disk.map(|lun| made(disk_name(world, lun), "Physical Disk", own))
                         .into_iter()
                         .chain([service])
+                        .chain(address)
                         .collect()
                 }
                 GroupKind::Disk(lun) => {
@@ -151,6 +185,14 @@ pub(super) fn find_resource(
     database: &Database,
     given: &str,
 ) -> Result<Resource, ErrorRecord> {
+    let mut all = with_volumes(world, database);
+    let names = all.iter().enumerate().map(|(at, resource)| (at, resource.name.clone()));
+    let at = find::pick("resource", given, names, "")?;
+    Ok(all.swap_remove(at))
+}
+
+/// The resources, and the shared volumes, which Windows lists apart.
+pub(super) fn with_volumes(world: &World, database: &Database) -> Vec<Resource> {
     let mut all = resources(world, database);
     let volumes = database.groups.iter().filter_map(|(id, group)| match group.kind {
         GroupKind::Csv(csv, lun) => Some(Resource {
@@ -169,9 +211,7 @@ pub(super) fn find_resource(
         | GroupKind::WithDisks { .. } => None,
     });
     all.extend(volumes);
-    let names = all.iter().enumerate().map(|(at, resource)| (at, resource.name.clone()));
-    let at = find::pick("resource", given, names, "")?;
-    Ok(all.swap_remove(at))
+    all
 }
 
 /// Shows a resource as it is now.
@@ -195,7 +235,13 @@ pub(super) fn resource_object(world: &World, resource: &Resource) -> Object {
         .with("IsCoreResource", is_core)
         .with("IsStorageClassResource", resource.kind == "Physical Disk")
         .with("IsNetworkClassResource", matches!(resource.kind, "IP Address" | "Network Name"))
+        .with("Id", resource.id(world))
+        .with(
+            "PersistentState",
+            u32::from(world.group(resource.group).is_some_and(|it| it.wanted == Wanted::Online)),
+        )
         .with("MaintenanceMode", resource.in_maintenance);
+    let object = kept::add_to(object, world, "ClusterResource", &resource.key(world));
     Setting::of(Scope::Resource)
         .fold(object, |object, setting| object.with(setting.name(), policy.get(setting)))
         .live(Handle::ClusterResource(resource.name.to_string()))

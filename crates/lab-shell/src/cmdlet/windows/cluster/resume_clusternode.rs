@@ -21,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             "Failback",
             Kind::Choice(&["NoFailback", "Immediate", "Policy"]),
             "Whether drained roles stay, return, or return only where AutoFailbackType is 1. NoFailback by default.",
-        ),
+        ).at(1),
         CLUSTER,
     ],
     input: Input::Each,

@@ -6,7 +6,7 @@ use lab_units::Name;
 use lab_world::Command;
 
 use super::get_clusterquorum::quorum_object;
-use super::member::{CLUSTER, database, info};
+use super::member::{CLUSTER_INPUT, database, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -37,7 +37,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Name(Names::ClusterDisk),
             "This disk alone decides: a single point of failure.",
         ),
-        CLUSTER,
+        CLUSTER_INPUT,
     ],
     input: Input::None,
     changes: true,

@@ -9,6 +9,7 @@ use lab_world::state::Power;
 use super::get_cluster::cluster_object;
 use super::member::{CLUSTER_NAME, info, known, node_state};
 use super::start_clusternode::start;
+use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{WAIT, wait_as_told};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -21,7 +22,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Start-Cluster",
     aliases: &[],
     synopsis: "Starts the cluster service on every node whose host runs.",
-    signature: &[CLUSTER_NAME, WAIT],
+    signature: &[
+        CLUSTER_NAME.alias(&["Cluster", "InputObject"]),
+        WAIT,
+        Param::new("IgnorePersistentState", Kind::Switch, "All roles stay offline.").alias(&["ips"]),
+    ],
     input: Input::None,
     changes: true,
     examples: &[Example {
@@ -40,8 +45,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&name) {
         return Ok(());
     }
+    let mode =
+        if run.flag("IgnorePersistentState") { StartMode::IgnorePersistentState } else { StartMode::Normal };
     for (_, host) in &on {
-        start(run, *host, StartMode::Normal)?;
+        start(run, *host, mode)?;
     }
     wait_as_told(run, LIMIT, &format!("The start of {name}"), |world| {
         world.database().is_some()

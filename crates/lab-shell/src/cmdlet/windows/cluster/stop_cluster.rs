@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Stops the cluster service on every node; running virtual machines are saved.",
     signature: &[
-        CLUSTER_NAME,
+        CLUSTER_NAME.alias(&["Cluster", "InputObject"]),
         Param::new("Force", Kind::Switch, "Skips the prompt; this console never prompts."),
         WAIT,
     ],

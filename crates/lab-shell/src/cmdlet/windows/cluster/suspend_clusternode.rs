@@ -26,7 +26,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         optional_node("The nodes; without it the host entered with Enter-PSSession."),
         Param::new("Drain", Kind::Switch, "Moves the roles of the node to others."),
-        Param::new("TargetNode", Kind::Name(Names::Node), "With -Drain: where everything goes."),
+        Param::new("TargetNode", Kind::Name(Names::Node), "With -Drain: where everything goes.").at(1),
         Param::new(
             "ForceDrain",
             Kind::Switch,

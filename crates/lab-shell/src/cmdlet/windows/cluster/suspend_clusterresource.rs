@@ -21,6 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::Name(Names::Csv), "The volume, by the name of its disk.")
             .at(0)
             .required()
+            .alias(&["InputObject"])
             .from_pipe(Pipe::Either),
         Param::new("RedirectedAccess", Kind::Switch, "All I/O goes through the coordinator."),
         Param::new("Force", Kind::Switch, "Skips the prompt; this console never prompts."),

@@ -6,7 +6,7 @@ use lab_world::state::{Finding, Outcome, ValidationReport};
 use lab_world::upkeep::Upkeep;
 use lab_world::{Command, validate};
 
-use super::member::{CLUSTER, info};
+use super::member::{CLUSTER_INPUT, info};
 use super::validation_tests::check_names;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -38,7 +38,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Force", Kind::Switch, "Needed for -Disk."),
         Param::new("List", Kind::Switch, "Lists the tests and runs none."),
         Param::new("ReportName", Kind::Text, "The report's name."),
-        CLUSTER,
+        CLUSTER_INPUT,
     ],
     input: Input::All,
     changes: true,

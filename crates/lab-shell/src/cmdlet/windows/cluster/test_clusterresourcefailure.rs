@@ -38,7 +38,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// The machine that a resource is, or is the configuration of.
-fn machine(world: &World, resource: &Resource) -> Option<VmId> {
+pub(super) fn machine(world: &World, resource: &Resource) -> Option<VmId> {
     let named = |id: &VmId| {
         let name = &world.vms[*id].name;
         let kinds = ["Virtual Machine", "Virtual Machine Configuration"];

@@ -6,6 +6,7 @@ use lab_world::World;
 use super::get_cluster::cluster_object;
 use super::get_clusternetwork::network_object;
 use super::member::{find_row, group_object, known, node_name, node_object};
+use super::network::find_network;
 use super::resource::{find_resource, resource_object};
 use crate::find;
 use crate::lab::Handle;
@@ -35,7 +36,7 @@ pub(super) fn resource(name: &str) -> Object {
 
 /// A type of resources, of which nothing but the name is known.
 pub(super) fn resource_type(name: &str) -> Object {
-    Object::new("ClusterResourceType").with("Name", name)
+    Object::new("ClusterResourceType").with("Name", name).with("DisplayName", name)
 }
 
 /// A network.
@@ -66,7 +67,7 @@ pub(crate) fn open(world: &World, thing: &Handle) -> Option<Object> {
             find_resource(world, database, name).ok().map(|resource| resource_object(world, &resource))
         }
         Handle::ClusterNetwork(name) => {
-            find::network(world, name).ok().map(|network| network_object(world, database, network))
+            find_network(world, name).ok().map(|network| network_object(world, database, network))
         }
         Handle::ClusterSharedVolume(name) => {
             find::csv(world, name).ok().map(|csv| super::volume::volume_object(world, database, csv))

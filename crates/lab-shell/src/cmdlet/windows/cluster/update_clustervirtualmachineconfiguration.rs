@@ -15,7 +15,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Refreshes the settings of a clustered VM: its disks join its role; a path that one node alone has is an error.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::Vm), "The VM.").at(0).required().from_pipe(Pipe::Either),
+        Param::new("Name", Kind::Name(Names::Vm), "The VM.")
+            .at(0)
+            .required()
+            .alias(&["InputObject"])
+            .from_pipe(Pipe::Either),
         CLUSTER,
     ],
     input: Input::Each,

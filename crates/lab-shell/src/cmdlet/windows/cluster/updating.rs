@@ -46,7 +46,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-CauRun",
     aliases: &[],
     synopsis: "Shows the updating run in progress.",
-    signature: &[OF],
+    signature: &[OF, Param::new("WaitForCompletion", Kind::Switch, "Waits until the run has ended.")],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -129,6 +129,9 @@ fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn progress(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     info(run.world())?;
+    if run.flag("WaitForCompletion") {
+        wait(run, LIMIT, "The updating run", |world| !is_running(world))?;
+    }
     if is_running(run.world()) {
         return report(run);
     }

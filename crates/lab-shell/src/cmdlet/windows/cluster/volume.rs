@@ -47,6 +47,7 @@ pub(super) fn volume_object(world: &World, database: &Database, csv: CsvId) -> O
         .with("PartitionNumber", 1_i64)
         .with("FaultState", if group.is_some_and(is_online) { "NoFaults" } else { "NoAccess" })
         .with("MaintenanceMode", volume.maintenance)
+        .with("RedirectedAccess", volume.redirected)
         // One level too high for Windows, which has them in the partition.
         .with("Size", disk.size.0)
         .with("FreeSpace", free);

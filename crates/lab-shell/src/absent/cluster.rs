@@ -1,0 +1,338 @@
+//! What FailoverClusters, Cluster-Aware Updating and the system have in Windows and lack here. A star stands for any text.
+
+type Patterns = &'static [&'static str];
+
+const COMMANDS: &[(Patterns, &str)] = &[
+    (&["*-ClusterSet*"], "The lab does not join clusters into cluster sets; -Cluster speaks to each one."),
+    (
+        &["*-ClusterStorageSpacesDirect*", "*-ClusterS2D*", "*-ClusterPerf*", "*-ClusterStorageNode"],
+        "The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
+    ),
+    (
+        &["*-AccelNet*", "Get-VMAdaptersConnectedToEnabledIntentSwitch"],
+        "Adapters of the lab have no accelerated networking; New-LabNetwork sets the bandwidth.",
+    ),
+    (
+        &["*-WorkgroupCluster*"],
+        "The lab needs no credentials; after Remove-Computer, New-Cluster makes a workgroup cluster.",
+    ),
+    (
+        &["*-ClusterAccess", "Get-ClusterCredential"],
+        "The lab has no user accounts, so everybody has full access; leave the line out.",
+    ),
+    (
+        &["*-ClusterCheckpoint"],
+        "Nodes of the lab have no registry to copy; Set-ClusterParameter stores settings with a resource.",
+    ),
+    (
+        &["*-ClusterExcludedAdapter"],
+        "The lab excludes whole networks: set Role to 0 on what Get-ClusterNetwork yields.",
+    ),
+    (
+        &["*-ClusterFaultDomainXML"],
+        "The lab reads and writes no XML; Get-ClusterFaultDomain and Set-ClusterFaultDomain do the same.",
+    ),
+    (
+        &[
+            "Set-ClusterResourceDependency",
+            "Add-ClusterResourceDependency",
+            "Remove-ClusterResourceDependency",
+        ],
+        "In the lab the disks and files of a role determine its dependencies; Add-ClusterGroupSetDependency orders whole roles.",
+    ),
+    (
+        &["Get-ClusterResourceDependencyReport"],
+        "The lab draws no such report; Get-ClusterResourceDependency shows the same as text.",
+    ),
+    (
+        &["Add-ClusterGroup", "Add-ClusterResource", "Move-ClusterResource", "Add-ClusterServerRole"],
+        "The lab makes a role whole, with its resources: use Add-ClusterVirtualMachineRole, Add-ClusterFileServerRole or Add-ClusterGenericServiceRole.",
+    ),
+    (
+        &["Add-ClusterResourceType", "Remove-ClusterResourceType"],
+        "The lab loads no resource libraries; Get-ClusterResourceType lists its types.",
+    ),
+    (
+        &["Add-ClusterGenericApplicationRole", "Add-ClusterGenericScriptRole", "Add-ClusterPrintServerRole"],
+        "The lab runs no applications; Add-ClusterGenericServiceRole makes a role that fails over in the same way.",
+    ),
+    (
+        &["Add-ClusterScaleOutFileServerRole", "Add-ClusteriSCSITargetServerRole"],
+        "Storage for other machines is not clustered in the lab; New-LabArray makes a file server or an iSCSI array.",
+    ),
+    (
+        &["Get-ClusterDiagnosticInfo"],
+        "The lab packs no archive; Get-ClusterLog, Get-WinEvent and Test-Cluster show what it would hold.",
+    ),
+    (
+        &["New-ClusterNameAccount"],
+        "In the lab New-Cluster makes the computer object, and Repair-ClusterNameAccount mends it.",
+    ),
+    (
+        &["Reset-ClusterVMMonitoredState"],
+        "In the lab a VM is healthy again once the cluster has restarted it; Remove-ClusterVMMonitoredItem ends the monitoring.",
+    ),
+    (&["Update-ClusterIPResource"], "The lab has no DHCP leases; Set-ClusterParameter changes the Address."),
+    (
+        &["Update-ClusterNetworkNameResource"],
+        "In the lab a name registers in DNS when it comes online; use Stop-ClusterResource and Start-ClusterResource.",
+    ),
+    (
+        &["Repair-ClusterSharedVolume"],
+        "The lab has no chkdsk; Suspend-ClusterResource puts a volume into maintenance.",
+    ),
+    (
+        &[
+            "Invoke-CauScan",
+            "*-CauClusterRole",
+            "*-CauPlugin",
+            "*-ClusterlessCauRun",
+            "Get-CauDeviceInfoForFeatureUpdates",
+        ],
+        "The lab has no catalogue or schedule of updates; Invoke-CauRun starts a run.",
+    ),
+    (
+        &["Export-CauReport", "Save-CauDebugTrace"],
+        "The lab keeps only the result for each node, which Get-CauReport shows.",
+    ),
+    (&["Test-CauSetup"], "In the lab a run needs only that all nodes are up; Get-ClusterNode shows that."),
+    (
+        &["Suspend-Service", "Resume-Service", "New-Service", "Remove-Service"],
+        "Services of the lab only start and stop; New-LabService makes one.",
+    ),
+    (
+        &["Clear-EventLog", "Write-EventLog", "New-EventLog", "Limit-EventLog", "wevtutil*"],
+        "The logs of the lab hold what has happened and cannot be changed; Get-WinEvent reads them.",
+    ),
+    (
+        &[
+            "Invoke-CimMethod",
+            "Invoke-WmiMethod",
+            "Set-CimInstance",
+            "Get-CimClass",
+            "Get-CimAssociatedInstance",
+        ],
+        "WMI can only be read in the lab; Get-Help Get-CimInstance lists its classes.",
+    ),
+];
+
+const PARAMETERS: &[(&str, Patterns, &str)] = &[
+    (
+        "Add-Cluster*Role",
+        &["IgnoreNetwork"],
+        "A role of the lab has only the address that -StaticAddress gives it; leave it out.",
+    ),
+    (
+        "Add-ClusterGenericServiceRole",
+        &["CheckpointKey"],
+        "Nodes of the lab have no registry to copy; leave it out.",
+    ),
+    (
+        "New-ClusterAvailabilitySet",
+        &["UpdateDomains", "FaultDomains"],
+        "In an availability set of the lab, each node counts as one domain; leave it out.",
+    ),
+    (
+        "*-ClusterVMMonitoredItem",
+        &["EventLog", "EventSource", "EventId", "OverrideServiceRecoveryActions"],
+        "Guests of the lab are monitored only by their services; use -Service.",
+    ),
+    (
+        "*-ClusterVMMonitoredItem",
+        &["VMId", "Wait"],
+        "The lab finds the VM by name and answers at once; use -VirtualMachine.",
+    ),
+    (
+        "*-ClusterVirtualMachine*",
+        &["VMId"],
+        "This cmdlet of the lab finds a VM by name; Get-ClusterGroup -VMId shows its role.",
+    ),
+    (
+        "*-Cluster*",
+        &["IgnoreLocked"],
+        "In the lab a locked VM stays locked until its backup ends; Clear-LabFault ends it.",
+    ),
+    (
+        "Start-Cluster*",
+        &["ChooseBestNode"],
+        "The lab starts a role where it is; Move-ClusterGroup without -Node chooses a node.",
+    ),
+    (
+        "*-ClusterNode",
+        &["CleanupDisks", "IgnoreStorageConnectivityLoss"],
+        "The lab has no Storage Spaces; leave it out.",
+    ),
+    ("Clear-ClusterNode", &["Wait"], "The lab cleans a node at once; leave it out."),
+    (
+        "Suspend-ClusterNode",
+        &["RetryDrainOnFailure", "AvoidPlacement"],
+        "The lab tries a drain once; -ForceDrain moves what is left.",
+    ),
+    (
+        "*-Cluster",
+        &["S2D", "Pool"],
+        "The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
+    ),
+    (
+        "New-Cluster",
+        &["ManagementPointNetworkType"],
+        "A cluster of the lab has one name with one address; leave it out.",
+    ),
+    (
+        "Get-ClusterAvailableDisk",
+        &["All", "Disk"],
+        "The lab lists every disk that can be added; choose with Where-Object.",
+    ),
+    ("Get-ClusterLog", &["Health"], "The lab has no Health Service; leave it out."),
+    ("Get-ClusterOwnerNode", &["ResourceType"], "Every node of the lab has every type; use -Resource."),
+    ("Get-ClusterResourceDependency", &["Guid"], "The lab writes dependencies with names; leave it out."),
+    (
+        "*-ClusterFaultDomain",
+        &["Id", "Flags", "NewName"],
+        "The lab knows a fault domain only by its name; New-ClusterFaultDomain makes another.",
+    ),
+    ("Remove-Cluster*", &["PassThru"], "The lab keeps nothing of what it removes; get it beforehand."),
+    ("*-ClusterResource", &["VolumeName"], "A disk of the lab has one volume; use -Name."),
+    (
+        "Set-ClusterParameter",
+        &["Create", "Delete"],
+        "Resources of the lab have fixed parameters; Get-ClusterParameter lists them.",
+    ),
+    (
+        "Repair-ClusterNameAccount",
+        &["Credentials", "Domain"],
+        "The lab has one domain and no user accounts; leave it out.",
+    ),
+    ("*-Cluster*", &["AsJob", "ThrottleLimit"], "The lab has no background jobs; leave it out."),
+    ("*-Cau*", &["Credential"], "The lab has no user accounts; leave it out."),
+    ("Get-CauReport", &["StartDate", "EndDate", "Report"], "The lab keeps only the last run; use -Last."),
+    (
+        "Get-CauRun",
+        &["ShowClusterNodeState", "WaitForStart"],
+        "In the lab a run starts at once and always lists its nodes; leave it out.",
+    ),
+    ("Stop-CauRun", &["Wait"], "In the lab a run stops at once; leave it out."),
+    (
+        "Invoke-CauRun",
+        &[
+            "CauPluginArguments",
+            "ClearCorruptReports",
+            "ConfigurationName",
+            "ForceRecovery",
+            "ForceSelfUpdate",
+            "OsRollingUpgrade",
+            "PreUpdateScript",
+            "PostUpdateScript",
+            "RunPluginsSerially",
+            "SeparateReboots",
+            "SkipUpdateChecks",
+            "StopOnPluginFailure",
+        ],
+        "The lab has one update and no plug-ins or scripts; leave it out.",
+    ),
+    (
+        "Invoke-CauRun",
+        &[
+            "AttemptSoftReboot",
+            "FailbackMode",
+            "ForcePause*",
+            "MaxFailedNodes",
+            "MaxRetriesPerNode",
+            "NodeOrder",
+            "Reboot*",
+            "ResumeNode",
+            "SiteAwareUpdatingOrder",
+            "StopAfter",
+            "Suspend*",
+            "WaitForStorageRepairTimeoutMinutes",
+            "WarnAfter",
+        ],
+        "A run of the lab takes the emptiest node first, retries three times and ends at the first failure. For another plan use Suspend-ClusterNode, Restart-Computer and Resume-ClusterNode.",
+    ),
+    (
+        "Get-WinEvent",
+        &["FilterXml", "FilterXPath", "Path", "ListProvider"],
+        "Events of the lab are not kept as XML or in files; use -FilterHashtable.",
+    ),
+    (
+        "Get-EventLog",
+        &["List", "UserName", "Index"],
+        "The lab keeps few logs and no users; Get-WinEvent -ListLog * lists the logs.",
+    ),
+    (
+        "*-Service",
+        &["DependentServices", "RequiredServices", "Include", "Exclude", "Description", "NoWait"],
+        "Services of the lab have only a name, a state and a start type; choose with -Name or Where-Object.",
+    ),
+    (
+        "Test-*Connection",
+        &["TraceRoute", "Hops", "TimeToLive", "TimeoutSeconds"],
+        "Networks of the lab have no routers, and an echo takes a second; leave it out.",
+    ),
+];
+
+/// Parameters of resources.
+const PRIVATE: &[(Patterns, &str)] = &[
+    (&["DefaultMoveType"], "The Priority of a role and MoveTypeThreshold decide how a VM is moved."),
+    (&["ShutdownAction"], "OfflineAction says what happens to a VM that goes offline."),
+    (
+        &["ArbitrationDelay", "EndpointInfo", "ContainerName"],
+        "The lab knows a witness only by its name; Set-ClusterQuorum chooses it.",
+    ),
+    (
+        &["DiskSignature", "DiskPath", "DiskUniqueIds", "DiskVolumeInfo", "DiskGuid"],
+        "The lab knows a disk by DiskIdGuid.",
+    ),
+    (&["Dhcp*", "Lease*"], "The lab has no DHCP; Address is static."),
+    (
+        &["StatusDNS", "StatusKerberos", "StatusNetBIOS", "ObjectGUID", "CreatingDC"],
+        "The State of the resource and Get-ADComputer show how the name stands.",
+    ),
+];
+
+pub(super) fn command(name: &str) -> Option<&'static str> {
+    reason(COMMANDS, name)
+}
+
+pub(super) fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
+    let mut rows = PARAMETERS.iter().filter(|(of, ..)| fits(of, cmdlet));
+    rows.find(|(_, names, _)| names.iter().any(|it| fits(it, name))).map(|(.., why)| *why)
+}
+
+/// Why resources lack a parameter that they have in Windows.
+pub(crate) fn private_parameter(name: &str) -> Option<&'static str> {
+    reason(PRIVATE, name)
+}
+
+fn reason(rows: &[(Patterns, &'static str)], name: &str) -> Option<&'static str> {
+    rows.iter().find(|(names, _)| names.iter().any(|it| fits(it, name))).map(|(_, why)| *why)
+}
+
+fn fits(pattern: &str, name: &str) -> bool {
+    let Some((head, tail)) = pattern.split_once('*') else { return pattern.eq_ignore_ascii_case(name) };
+    name.get(..head.len()).is_some_and(|start| start.eq_ignore_ascii_case(head))
+        && (head.len()..=name.len()).any(|at| name.get(at..).is_some_and(|rest| fits(tail, rest)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cmdlet::{all, find};
+
+    #[test]
+    fn no_family_covers_a_cmdlet_that_is_there() {
+        for cmdlet in all() {
+            assert_eq!(command(cmdlet.name), None, "{}", cmdlet.name);
+        }
+    }
+
+    #[test]
+    fn every_substitute_is_there() {
+        let reasons =
+            COMMANDS.iter().chain(PRIVATE).map(|row| row.1).chain(PARAMETERS.iter().map(|row| row.2));
+        for word in reasons.flat_map(|why| why.split([' ', ',', '.', ';'])) {
+            let is_cmdlet = word.starts_with(char::is_uppercase) && word.contains('-');
+            assert!(!is_cmdlet || find(all(), word).is_some(), "{word}");
+        }
+    }
+}

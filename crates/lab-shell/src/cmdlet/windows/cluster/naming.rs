@@ -1,0 +1,83 @@
+//! Assignments to names, descriptions and the other properties that the cluster only keeps.
+
+use lab_units::{Name, NetworkId};
+use lab_world::admin::{Admin, Key};
+use lab_world::{Command, Refusal, World};
+
+use super::kept;
+use super::member::{find_row, known};
+use super::network::{find_network, network_name, networks};
+use super::resource::find_resource;
+use crate::cmdlet::windows::system::words::lacking;
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::lab::Handle;
+use crate::value::{Value, same_name};
+
+/// The command for an assignment, if it is one of these.
+pub(crate) fn command(
+    world: &World,
+    thing: &Handle,
+    property: &str,
+    value: &Value,
+) -> Result<Option<Command>, ErrorRecord> {
+    if same_name(property, "Name") {
+        return rename(world, thing, value.to_string().into());
+    }
+    let setting = |kind| kept::of(world, kind).find(|it| same_name(it.name, property));
+    let (setting, key) = match thing {
+        Handle::Cluster if let Some(it) = setting("Cluster") => (it, Key::Cluster),
+        Handle::ClusterNode(name) if let Some(it) = setting("ClusterNode") => {
+            (it, Key::Node(find::node(world, name)?))
+        }
+        Handle::ClusterGroup(name) if let Some(it) = setting("ClusterGroup") => {
+            (it, Key::Group(find::group(world, name)?))
+        }
+        Handle::ClusterNetwork(name) if let Some(it) = setting("ClusterNetwork") => {
+            (it, Key::Network(find_network(world, name)?))
+        }
+        Handle::ClusterResource(name) if let Some(it) = setting("ClusterResource") => {
+            (it, find_resource(world, known(world)?, name)?.key(world))
+        }
+        _ => return Ok(None),
+    };
+    known(world)?;
+    setting.write(key, value).map(Some)
+}
+
+/// Which of these properties a type of object has.
+pub(crate) fn settable(kind: &str) -> impl Iterator<Item = &'static str> {
+    kept::names(kind).chain(matches!(kind, "Cluster" | "ClusterGroup" | "ClusterNetwork").then_some("Name"))
+}
+
+fn rename(world: &World, thing: &Handle, name: Name) -> Result<Option<Command>, ErrorRecord> {
+    let database = known(world)?;
+    let fixed = |old| {
+        lacking(format!("The lab cannot rename {old}."), "It renames the cluster, roles, networks and disks.")
+    };
+    let change = match thing {
+        Handle::Cluster => Admin::RenameCluster(name),
+        Handle::ClusterGroup(old) => match find_row(world, database, old)? {
+            row if matches!(row.kind, "Cluster" | "AvailableStorage") => return Err(fixed(old)),
+            row => Admin::RenameGroup(row.groups[0], name),
+        },
+        Handle::ClusterNetwork(old) => rename_network(world, find_network(world, old)?, name)
+            .map_err(|refusal| ErrorRecord::from(&refusal))?,
+        Handle::ClusterResource(old) if find::cluster_disk(world, old).is_err() => return Err(fixed(old)),
+        Handle::ClusterResource(_)
+        | Handle::ClusterNode(_)
+        | Handle::ClusterSharedVolume(_)
+        | Handle::At(..) => return Ok(None),
+    };
+    Ok(Some(Command::Admin(change)))
+}
+
+fn rename_network(world: &World, network: NetworkId, name: Name) -> Result<Admin, Refusal> {
+    if !name.is_usable() {
+        return Err(Refusal::NameUnusable);
+    }
+    if networks(world).iter().any(|(id, _)| *id != network && network_name(world, *id).is(name.as_str())) {
+        return Err(Refusal::NameTaken(name));
+    }
+    Ok(Admin::Write(Key::Network(network), "Name".into(), name))
+}

@@ -1,0 +1,310 @@
+//! `cluster.exe`, the command line from before the cmdlets: `cluster [NAME] [node|group|res|…] [NAME] [/option]`.
+
+use lab_cluster::{GroupState, Order};
+use lab_kernel::SimDuration;
+use lab_units::ClusterId;
+use lab_world::upkeep::{NameAction, Upkeep};
+use lab_world::{Command, World};
+
+use super::bring_online;
+use super::get_cluster::cluster_object;
+use super::get_clusternetwork::network_object;
+use super::get_clusterquorum::quorum_object;
+use super::member::{
+    database, find_row, group_object, group_state, host_of, is_stopped, known, node_object, rows,
+};
+use super::move_clustergroup::{move_groups, saving};
+use super::network::networks;
+use super::order::give;
+use super::private::{Parameter, of_resource};
+use super::resource::{find_resource, resource_object, with_volumes};
+use super::test_clusterresourcefailure::machine;
+use crate::cmdlet::windows::place::{keep_up, submit_unless_so, wait};
+use crate::cmdlet::windows::system::words::{ARGUMENTS, lacking, missing};
+use crate::cmdlet::windows::system::{start_cluster_service, start_mode, stop_cluster_service};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::lab::Handle;
+use crate::value::{Object, Value};
+
+const LIMIT: SimDuration = SimDuration::from_secs(60);
+const FORMS: &str = "It has /status, /prop, /priv, /quorum, /list and /rename; for a node /pause, /resume, /start, /stop and /evict; for a group or resource /online, /offline, /moveto and /fail.";
+
+/// `cluster.exe`.
+pub(super) const CLUSTER_EXE: Cmdlet = Cmdlet {
+    name: "cluster.exe",
+    aliases: &["cluster"],
+    synopsis: "Lists and controls nodes, groups, resources and networks, with options such as /prop, /moveto:N2, /online and /pause.",
+    signature: &[ARGUMENTS],
+    input: Input::None,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\ncluster group 'Cluster Group' /moveto:N2",
+        output: "Group          Node  Status\n-------------  ----  ------\nCluster Group  N2    Online",
+    }],
+    run,
+};
+
+#[derive(Clone, Copy, PartialEq)]
+enum Noun {
+    Cluster,
+    Node,
+    Group,
+    Resource,
+    Network,
+}
+
+/// A command line, taken apart.
+struct Call {
+    cluster: Option<String>,
+    noun: Noun,
+    name: Option<String>,
+    /// In lower case and without its slash.
+    option: String,
+    /// What follows the colon of the option.
+    value: Option<String>,
+    rest: Vec<String>,
+}
+
+fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let call = parse(run.texts("Arguments"))?;
+    run.turn_to(cluster_meant(run, call.cluster.as_deref())?);
+    match (call.option.as_str(), &call.name) {
+        ("status" | "stat", _) => status(run, &call),
+        ("prop" | "properties" | "priv" | "privproperties", _) if !call.rest.is_empty() => assign(run, &call),
+        ("prop" | "properties", _) => properties(run, &call),
+        ("priv" | "privproperties", _) if call.noun == Noun::Resource => properties(run, &call),
+        ("quorum" | "quorumresource", None) if call.value.is_none() => {
+            let quorum = quorum_object(run.world(), database(run)?)?;
+            show(run, &[("Quorum Resource Name", "QuorumResource"), ("Type", "QuorumType")], vec![quorum]);
+            Ok(())
+        }
+        ("list", None) => {
+            let rows = run.world().clusters.values().map(|it| vec![it.name.to_string()]).collect();
+            emit_columns(run, &["Cluster Name"], rows);
+            Ok(())
+        }
+        ("rename" | "ren", _) => assign(
+            run,
+            &Call { rest: vec![format!("Name={}", call.value.as_deref().unwrap_or_default())], ..call },
+        ),
+        (_, Some(name)) if !run.should_process(name) => Ok(()),
+        (_, Some(name)) if call.noun == Noun::Node => on_node(run, &call, name),
+        (_, Some(name)) if call.noun != Noun::Network => on_role(run, &call, name),
+        _ => Err(unknown_form()),
+    }
+}
+
+fn unknown_form() -> ErrorRecord {
+    lacking("The lab does not have this form of cluster.exe.", FORMS)
+}
+
+fn noun_of(word: &str) -> Option<Noun> {
+    match word.to_lowercase().as_str() {
+        "node" => Some(Noun::Node),
+        "group" => Some(Noun::Group),
+        "res" | "resource" => Some(Noun::Resource),
+        "net" | "network" => Some(Noun::Network),
+        _ => None,
+    }
+}
+
+fn parse(words: Vec<String>) -> Result<Call, ErrorRecord> {
+    // The lab always waits.
+    let mut words = words.into_iter().filter(|word| !word.to_lowercase().starts_with("/wait")).peekable();
+    let names_cluster = |word: &String| {
+        word.to_lowercase().starts_with("/cluster:") || !word.starts_with('/') && noun_of(word).is_none()
+    };
+    let cluster = words.next_if(names_cluster).and_then(|word| word.rsplit(':').next().map(str::to_owned));
+    if cluster.as_ref().is_some_and(|word| {
+        ["log", "netint", "netinterface", "restype", "resourcetype"].contains(&&*word.to_lowercase())
+    }) {
+        return Err(unknown_form()
+            .hint("Get-ClusterLog, Get-ClusterNetworkInterface and Get-ClusterResourceType do the same."));
+    }
+    let noun = words
+        .next_if(|word| !word.starts_with('/'))
+        .map_or(Some(Noun::Cluster), |word| noun_of(&word))
+        .ok_or_else(unknown_form)?;
+    let name = words.next_if(|word| !word.starts_with('/'));
+    let option = words.next().unwrap_or_else(|| "/status".to_owned());
+    let mut parts = option.strip_prefix('/').ok_or_else(unknown_form)?.splitn(2, ':');
+    let (option, value) = (parts.next().unwrap_or_default().to_lowercase(), parts.next().map(str::to_owned));
+    let rest: Vec<String> = words.collect();
+    if !rest.is_empty() && !option.starts_with("pr") && option != "start" {
+        return Err(unknown_form());
+    }
+    Ok(Call { cluster, noun, name, option, value, rest })
+}
+
+fn cluster_meant(run: &Invocation<'_>, given: Option<&str>) -> Result<Option<ClusterId>, ErrorRecord> {
+    let world = run.world();
+    match given.filter(|given| *given != ".") {
+        Some(given) => find::pick(
+            "cluster",
+            given,
+            world.clusters.iter().map(|(id, it)| (Some(id), it.name.clone())),
+            "New-Cluster makes one.",
+        ),
+        None => Ok(run.entered().and_then(|host| world.cluster_of(host))),
+    }
+}
+
+/// The thing that is named, or all of its kind.
+fn things(world: &World, call: &Call) -> Result<Vec<Object>, ErrorRecord> {
+    let database = known(world)?;
+    let all: Vec<Object> = match call.noun {
+        Noun::Cluster => vec![cluster_object(world, database)?],
+        Noun::Node => database.nodes.keys().map(|node| node_object(world, database, *node)).collect(),
+        Noun::Group => rows(world, database).iter().map(|row| group_object(world, database, row)).collect(),
+        Noun::Resource => with_volumes(world, database).iter().map(|it| resource_object(world, it)).collect(),
+        Noun::Network => networks(world).iter().map(|(id, _)| network_object(world, database, *id)).collect(),
+    };
+    let Some(name) = &call.name else { return Ok(all) };
+    let found = find::pick("cluster object", name, all.iter().map(|it| (it, cell(it, "Name").into())), "")?;
+    Ok(vec![found.clone()])
+}
+
+fn cell(object: &Object, property: &str) -> String {
+    Value::from(object.clone()).member(property).to_string()
+}
+
+fn show(run: &mut Invocation<'_>, columns: &[(&str, &str)], objects: Vec<Object>) {
+    let titles: Vec<&str> = columns.iter().map(|(title, _)| *title).collect();
+    let row = |object: Object| columns.iter().map(|(_, property)| cell(&object, property)).collect();
+    emit_columns(run, &titles, objects.into_iter().map(row).collect());
+}
+
+/// A program yields lines of text, not objects.
+fn emit_columns(run: &mut Invocation<'_>, titles: &[&str], mut rows: Vec<Vec<String>>) {
+    rows.insert(0, titles.iter().map(ToString::to_string).collect());
+    let width = |at: usize| rows.iter().map(|row| row[at].chars().count()).max().unwrap_or(0);
+    let widths: Vec<usize> = (0..titles.len()).map(width).collect();
+    rows.insert(1, widths.iter().map(|width| "-".repeat(*width)).collect());
+    for row in rows {
+        let cells: Vec<String> =
+            row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        run.emit(cells.join("  ").trim_end());
+    }
+}
+
+fn status(run: &mut Invocation<'_>, call: &Call) -> Result<(), ErrorRecord> {
+    let columns: &[_] = match call.noun {
+        Noun::Cluster => &[("Cluster Name", "Name")],
+        Noun::Node => &[("Node", "Name"), ("Node ID", "ID"), ("Status", "State")],
+        Noun::Group => &[("Group", "Name"), ("Node", "OwnerNode"), ("Status", "State")],
+        Noun::Resource => {
+            &[("Resource", "Name"), ("Group", "OwnerGroup"), ("Node", "OwnerNode"), ("Status", "State")]
+        }
+        Noun::Network => &[("Network", "Name"), ("Status", "State")],
+    };
+    show(run, columns, things(run.world(), call)?);
+    Ok(())
+}
+
+fn private(world: &World, resource: &str) -> Result<Vec<Parameter>, ErrorRecord> {
+    let database = known(world)?;
+    Ok(of_resource(world, database, &find_resource(world, database, resource)?))
+}
+
+fn properties(run: &mut Invocation<'_>, call: &Call) -> Result<(), ErrorRecord> {
+    let mut rows = Vec::new();
+    for thing in things(run.world(), call)? {
+        let owner = cell(&thing, "Name");
+        let row = |name: &str, value: &Value| vec![owner.clone(), name.to_owned(), value.to_string()];
+        if call.option.starts_with("priv") {
+            rows.extend(private(run.world(), &owner)?.iter().map(|it| row(it.name, &it.value)));
+        } else {
+            rows.extend(thing.properties().iter().map(|it| row(&it.name, &it.value)));
+        }
+    }
+    emit_columns(run, &["Object", "Name", "Value"], rows);
+    Ok(())
+}
+
+fn assign(run: &mut Invocation<'_>, call: &Call) -> Result<(), ErrorRecord> {
+    for word in &call.rest {
+        let (property, value) =
+            word.split_once('=').ok_or_else(|| missing("Write a setting as Name=Value."))?;
+        let value = value.trim_end_matches(":DWORD");
+        let value = value.parse::<u32>().map_or_else(|_| Value::from(value), Value::from);
+        if let Some(command) = assignment(run.world(), call, property, &value)?
+            && run.should_process(property)
+        {
+            submit_unless_so(run, command)?;
+            wait(run, LIMIT, "The change", World::is_stored_everywhere)?;
+        }
+    }
+    Ok(())
+}
+
+fn assignment(
+    world: &World,
+    call: &Call,
+    property: &str,
+    value: &Value,
+) -> Result<Option<Command>, ErrorRecord> {
+    let handle = match (call.noun, call.name.clone(), call.option.starts_with("priv")) {
+        (Noun::Resource, Some(name), true) => {
+            let all = private(world, &name)?;
+            return find::pick("parameter", property, all.iter().map(|it| (it, it.name.into())), "")?
+                .set(world, value);
+        }
+        (Noun::Cluster, _, false) => Handle::Cluster,
+        (Noun::Node, Some(name), false) => Handle::ClusterNode(name),
+        (Noun::Group, Some(name), false) => Handle::ClusterGroup(name),
+        (Noun::Resource, Some(name), false) => Handle::ClusterResource(name),
+        (Noun::Network, Some(name), false) => Handle::ClusterNetwork(name),
+        (_, None, _) | (_, _, true) => return Err(unknown_form()),
+    };
+    crate::lab::command_for(world, &handle, property, value).map(Some)
+}
+
+fn on_node(run: &mut Invocation<'_>, call: &Call, name: &str) -> Result<(), ErrorRecord> {
+    let node = find::node(run.world(), name)?;
+    let host = host_of(run.world(), node)?;
+    match call.option.as_str() {
+        "start" => return start_cluster_service(run, host, start_mode(&call.rest)?),
+        "stop" => return stop_cluster_service(run, host),
+        "evict" => return run.arrange(name, Order::Evict(node)).map(drop),
+        "pause" => run.arrange(name, Order::Pause { node, drain: false })?,
+        "resume" => run.arrange(name, Order::Resume(node))?,
+        _ => return Err(unknown_form()),
+    };
+    status(run, call)
+}
+
+fn on_role(run: &mut Invocation<'_>, call: &Call, name: &str) -> Result<(), ErrorRecord> {
+    let (world, database) = (run.world(), database(run)?);
+    let resource = (call.noun == Noun::Resource).then(|| find_resource(world, database, name)).transpose()?;
+    let mut groups = match &resource {
+        Some(resource) => vec![resource.group],
+        None => find_row(world, database, name)?.groups,
+    };
+    let to = call.value.as_ref().map(|node| find::node(world, node)).transpose()?;
+    match (call.option.as_str(), resource, to) {
+        (word @ ("online" | "on" | "offline" | "off"), Some(it), None) if it.kind == "Network Name" => {
+            keep_up(
+                run,
+                name,
+                Upkeep::Name(if word.starts_with("on") { NameAction::Start } else { NameAction::Stop }),
+            )?;
+        }
+        ("online" | "on", _, None) => {
+            groups.retain(|group| group_state(world, *group) != Some(GroupState::Online));
+            bring_online(run, name, &groups)?;
+        }
+        ("offline" | "off", _, None) => {
+            groups.retain(|group| !is_stopped(world, *group));
+            give(run, &format!("Stopping {name}"), &groups, Order::Offline, is_stopped)?;
+        }
+        ("move" | "moveto", None, _) => move_groups(run, name, &groups, to, saving(world, &groups))?,
+        ("fail", Some(it), None) => {
+            _ = run.arrange(name, Order::Fail { group: it.group, vm: machine(world, &it) })?
+        }
+        _ => return Err(unknown_form()),
+    }
+    wait(run, LIMIT, "The change", |world| world.database().is_some() && world.is_stored_everywhere())?;
+    status(run, call)
+}

@@ -1,0 +1,47 @@
+//! `Set-ClusterLog`.
+
+use lab_world::admin::Key;
+
+use super::get_cluster::cluster_object;
+use super::kept::write_text;
+use super::member::{CLUSTER_INPUT, database};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::submit_unless_so;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+
+/// `Set-ClusterLog`.
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Set-ClusterLog",
+    aliases: &[],
+    synopsis: "Stores the size and the level of the cluster log. The log of the lab stays complete.",
+    signature: &[
+        Param::new("Size", Kind::IntIn(8, 2_048), "Its size in megabytes."),
+        Param::new("Level", Kind::IntIn(0, 5), "How much is logged; 3 by default."),
+        CLUSTER_INPUT,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\n(Set-ClusterLog -Level 5).ClusterLogLevel",
+        output: "5",
+    }],
+    run,
+};
+
+fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    database(run)?;
+    if !run.should_process("the cluster log") {
+        return Ok(());
+    }
+    for param in ["Size", "Level"] {
+        if let Some(number) = run.count(param) {
+            submit_unless_so(
+                run,
+                write_text(Key::Cluster, &format!("ClusterLog{param}"), &number.to_string())?,
+            )?;
+        }
+    }
+    run.emit(cluster_object(run.world(), database(run)?)?);
+    Ok(())
+}

@@ -1,0 +1,311 @@
+//! Pings over the simulated networks; nothing leaves the lab. The management station is on every network.
+//!
+//! Every echo takes simulated time, so that a loop that waits for a machine comes to its end.
+
+use lab_cluster::{CORE_GROUP, GroupState};
+use lab_kernel::SimDuration;
+use lab_units::{HostId, NetworkId};
+use lab_world::World;
+use lab_world::command::Feature;
+use lab_world::state::{NetworkRole, Power};
+
+use super::program::STATION;
+use super::words::lacking;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::cluster::address_of;
+use crate::cmdlet::windows::place::{answers, host_name};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::find;
+use crate::lab::Names;
+use crate::value::{Object, Value};
+
+const COUNT: Param = Param::new("Count", Kind::IntIn(1, 10_000), "How many echoes; 4 by default.");
+const TARGETS: Param = Param::new(
+    "ComputerName",
+    Kind::List(&Kind::Name(Names::Host)),
+    "Machines or clusters, by name or address.",
+)
+.at(0)
+.required()
+.alias(&["TargetName", "Destination", "IPAddress", "RemoteAddress", "CN"])
+.from_pipe(Pipe::Either);
+
+/// `Test-Connection`.
+pub(super) const TEST: Cmdlet = Cmdlet {
+    name: "Test-Connection",
+    aliases: &[],
+    synopsis: "Pings machines or clusters of the lab. Each echo takes a second.",
+    signature: &[
+        TARGETS,
+        COUNT,
+        Param::new("Quiet", Kind::Switch, "Yields only whether any echo came back."),
+        Param::new(
+            "Source",
+            Kind::Name(Names::Host),
+            "The machine that sends; by default the one that the console stands on.",
+        ),
+        Param::new("Delay", Kind::IntIn(1, 60), "Seconds from one echo to the next."),
+        Param::new("BufferSize", Kind::IntIn(0, 65_500), "Bytes in an echo; 32 by default."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nStop-LabHost N2 -TurnOff\nTest-Connection N1, N2 -Count 1 -Quiet",
+        output: "True\nFalse",
+    }],
+    run: test,
+};
+
+/// `Test-NetConnection`.
+pub(super) const TEST_PORT: Cmdlet = Cmdlet {
+    name: "Test-NetConnection",
+    aliases: &["tnc"],
+    synopsis: "Tests whether a machine of the lab answers, and whether it listens on a port such as 3343 (cluster) or 6600 (live migration).",
+    signature: &[
+        TARGETS,
+        Param::new("CommonTCPPort", Kind::Choice(&["SMB", "WINRM", "RDP", "HTTP"]), "A port by its name.")
+            .at(1),
+        Param::new("Port", Kind::IntIn(1, 65_535), "A TCP port.").alias(&["RemotePort"]),
+        Param::new(
+            "InformationLevel",
+            Kind::Choice(&["Quiet", "Detailed"]),
+            "Quiet yields only True or False.",
+        ),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\n(Test-NetConnection N2 -Port 3343).TcpTestSucceeded",
+        output: "True",
+    }],
+    run: test_port,
+};
+
+/// `ping.exe`.
+pub(super) const PING: Cmdlet = Cmdlet {
+    name: "ping.exe",
+    aliases: &["ping"],
+    synopsis: "Pings a machine or cluster of the lab, and yields the replies as text.",
+    signature: &[
+        Param::new("Target", Kind::Name(Names::Host), "A name or an address.").at(0).required(),
+        COUNT.alias(&["n"]),
+    ],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nping CLUSTER1 -n 1",
+        output: "Pinging CLUSTER1 with 32 bytes of data:\nReply from 10.0.1.100: bytes=32 time<1ms TTL=128\n    Packets: Sent = 1, Received = 1, Lost = 0 (0% loss)",
+    }],
+    run: ping,
+};
+
+/// An address, and the machine that holds it now.
+struct Target {
+    address: String,
+    network: NetworkId,
+    host: Option<HostId>,
+}
+
+impl Target {
+    /// The milliseconds there and back, if it answers.
+    fn echo(&self, world: &World, from: Option<HostId>) -> Option<u64> {
+        let to = self.host.filter(|host| world.hosts[*host].power == Power::On && !world.is_paused(*host))?;
+        let is_open = match from {
+            Some(from) => {
+                from == to || world.path(from, to, self.network) && world.path(to, from, self.network)
+            }
+            None => world.nic_on(to, self.network).is_some_and(|nic| world.has_link(nic)),
+        };
+        is_open.then(|| (world.networks[self.network].latency * 2).as_millis())
+    }
+}
+
+/// What a name or address leads to; nothing if the lab does not know it.
+fn resolve(world: &World, from: Option<HostId>, given: &str) -> Result<Option<Target>, ErrorRecord> {
+    from.map_or(Ok(()), |host| answers(world, host))?;
+    let name = find::short_name(given);
+    let is_local = matches!(name, "localhost" | "." | "127.0.0.1");
+    let host = if is_local { from } else { find::host(world, name).ok() };
+    let nics = world.nics.values().filter(|nic| world.networks[nic.network].fabric.is_none());
+    let is_far = |network| {
+        from.is_some_and(|from| !world.nics.values().any(|nic| nic.host == from && nic.network == network))
+    };
+    // Only networks for clients are registered in DNS.
+    let is_public = |network| {
+        world.clusters.values().any(|it| it.networks.get(&network) == Some(&NetworkRole::ClusterAndClient))
+    };
+    if let Some(nic) = nics
+        .filter(|nic| Some(nic.host) == host || nic.address.is(name))
+        .min_by_key(|nic| (is_far(nic.network), !is_public(nic.network)))
+    {
+        return Ok(Some(Target {
+            address: nic.address.to_string(),
+            network: nic.network,
+            host: Some(nic.host),
+        }));
+    }
+    let cluster = world.clusters.ids().find_map(|id| of_cluster(&world.about(Some(id)), name));
+    let is_other = is_local
+        || find::vm(world, name).is_ok()
+        || find::array(world, name).is_ok()
+        || find::service(world, name).is_some();
+    if cluster.is_none() && host.is_none() && is_other {
+        return Err(lacking(
+            format!("The lab cannot ping {name}."),
+            "Only hosts, guests with Windows, clusters and roles with an address answer. Get-LabAvailability shows whether a role was reachable.",
+        ));
+    }
+    Ok(cluster)
+}
+
+fn of_cluster(world: &World, given: &str) -> Option<Target> {
+    let cluster = world.cluster()?;
+    cluster.labels.iter().find_map(|(id, label)| {
+        let (network, address) = address_of(world, *id)?;
+        let group = world.group(*id).filter(|group| group.state == GroupState::Online);
+        let target = Target {
+            address: address.to_string(),
+            network,
+            host: group.and_then(|group| world.host_of(group.owner)),
+        };
+        let name = if *id == CORE_GROUP { &cluster.name } else { label };
+        (name.is(given) || target.address == given).then_some(target)
+    })
+}
+
+/// The address and the milliseconds of each echo that came back.
+fn echoes(
+    run: &mut Invocation<'_>,
+    from: Option<HostId>,
+    name: &str,
+    delay: u32,
+) -> Result<Vec<Option<(String, u64)>>, ErrorRecord> {
+    let mut all = Vec::new();
+    for _ in 0..run.count("Count").unwrap_or(4) {
+        let target = resolve(run.world(), from, name)?;
+        all.push(target.and_then(|it| it.echo(run.world(), from).map(|millis| (it.address, millis))));
+        run.wait_until(SimDuration::from_secs(delay.into()), |_| false)?;
+    }
+    Ok(all)
+}
+
+fn unanswered(name: &str) -> ErrorRecord {
+    ErrorRecord::refusal(
+        Category::InvalidOperation,
+        "TestConnectionException",
+        format!("Testing connection to computer '{name}' failed."),
+    )
+    .hint("It is off, cut off, or not in the lab.")
+}
+
+fn test(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let from = run.text("Source").map(|name| find::host(run.world(), name)).transpose()?.or(run.entered());
+    let source = from.map_or_else(|| STATION.to_owned(), |host| host_name(run, host));
+    for name in run.texts("ComputerName") {
+        let all = echoes(run, from, &name, run.count("Delay").unwrap_or(1))?;
+        if run.flag("Quiet") {
+            run.emit(all.iter().any(Option::is_some));
+            continue;
+        }
+        if all.contains(&None) {
+            run.write_error(unanswered(&name));
+        }
+        for (address, millis) in all.into_iter().flatten() {
+            let reply = Object::new("Win32_PingStatus")
+                .with("Source", source.as_str())
+                .with("Address", name.as_str())
+                .with("IPV4Address", ip(&address));
+            run.emit(
+                reply
+                    .with("BufferSize", run.count("BufferSize").unwrap_or(32))
+                    .with("ResponseTime", millis)
+                    .with("StatusCode", 0_u32),
+            );
+        }
+    }
+    Ok(())
+}
+
+fn ip(address: &str) -> Object {
+    Object::new("PingAddress").with("Name", address).with("IPAddressToString", address)
+}
+
+fn ping(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let name = run.word("Target");
+    let all = echoes(run, run.entered(), &name, 1)?;
+    let (sent, back) = (all.len(), all.iter().flatten().count());
+    run.emit(format!("Pinging {name} with 32 bytes of data:"));
+    for echo in all {
+        run.emit(match echo {
+            Some((address, 0)) => format!("Reply from {address}: bytes=32 time<1ms TTL=128"),
+            Some((address, millis)) => format!("Reply from {address}: bytes=32 time={millis}ms TTL=128"),
+            None => "Request timed out.".to_owned(),
+        });
+    }
+    let lost = sent - back;
+    run.emit(format!(
+        "    Packets: Sent = {sent}, Received = {back}, Lost = {lost} ({}% loss)",
+        lost * 100 / sent
+    ));
+    Ok(())
+}
+
+fn test_port(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let common = [("SMB", 445), ("WINRM", 5_985), ("RDP", 3_389), ("HTTP", 80)]
+        .into_iter()
+        .find(|(name, _)| run.text("CommonTCPPort") == Some(name));
+    let port = run.count("Port").or(common.map(|(_, port)| port));
+    for name in run.texts("ComputerName") {
+        let result = Value::from(probe(run.world(), run.entered(), &name, port)?);
+        let succeeded = result.member(if port.is_some() { "TcpTestSucceeded" } else { "PingSucceeded" });
+        if !succeeded.is_true() {
+            run.warn(port.map_or_else(
+                || format!("Ping to {name} failed"),
+                |port| format!("TCP connect to ({name} : {port}) failed"),
+            ));
+        }
+        run.emit(if run.text("InformationLevel") == Some("Quiet") { succeeded } else { result });
+        run.wait_until(SimDuration::from_secs(1), |_| false)?;
+    }
+    Ok(())
+}
+
+fn probe(world: &World, from: Option<HostId>, name: &str, port: Option<u32>) -> Result<Object, ErrorRecord> {
+    let target = resolve(world, from, name)?;
+    let reached = target.as_ref().filter(|it| it.echo(world, from).is_some());
+    let is_open = match (reached, port) {
+        (Some(Target { host: Some(host), network, .. }), Some(port)) => {
+            listens(world, *host, *network, port)?
+        }
+        _ => false,
+    };
+    let nic = from
+        .zip(target.as_ref())
+        .and_then(|(from, it)| world.nic_on(from, it.network))
+        .map(|nic| &world.nics[nic]);
+    Ok(Object::new("TestNetConnectionResult")
+        .with("ComputerName", name)
+        .with("RemoteAddress", target.as_ref().map(|it| ip(&it.address)))
+        .with("RemotePort", port.unwrap_or(0))
+        .with("InterfaceAlias", nic.map(|nic| nic.name.as_str()))
+        .with("SourceAddress", nic.map(|nic| nic.address.as_str()))
+        .with("PingSucceeded", reached.is_some())
+        .with("TcpTestSucceeded", is_open))
+}
+
+fn listens(world: &World, host: HostId, network: NetworkId, port: u32) -> Result<bool, ErrorRecord> {
+    let machine = &world.hosts[host];
+    Ok(match port {
+        135 | 3_389 | 5_985 => machine.remote,
+        445 => world.nic_on(host, network).is_some_and(|nic| world.nics[nic].sharing),
+        3_343 => machine.service().is_some(),
+        6_600 => machine.migration_port && machine.features.contains(&Feature::HyperV),
+        _ => {
+            return Err(lacking(
+                format!("The lab does not model port {port}."),
+                "It has 135, 445, 3343, 3389, 5985 and 6600.",
+            ));
+        }
+    })
+}

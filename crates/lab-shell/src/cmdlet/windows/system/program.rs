@@ -1,0 +1,190 @@
+//! Programs that administrators type between cmdlets. They yield lines of text.
+
+use lab_cluster::StartMode;
+use lab_units::HostId;
+
+use super::service::{Installed, find_service, installed, set_start_type, start, stop};
+use super::words::{ARGUMENTS, lacking};
+use crate::cmdlet::windows::place::host_name;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::{Category, ErrorRecord};
+use crate::find;
+use crate::value::same_name;
+
+/// What the console's own machine is called.
+pub(super) const STATION: &str = "ADMIN";
+
+/// `hostname.exe`.
+pub(super) const HOSTNAME: Cmdlet = Cmdlet {
+    name: "hostname.exe",
+    aliases: &["hostname"],
+    synopsis: "Shows the name of the machine that the console stands on.",
+    signature: &[],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\nhostname",
+        output: "N2",
+    }],
+    run: hostname,
+};
+
+/// `net.exe`.
+pub(super) const NET: Cmdlet = Cmdlet {
+    name: "net.exe",
+    aliases: &["net"],
+    synopsis: "Starts and stops a service: net stop clussvc, net start clussvc /fq to force quorum, /pq to prevent it.",
+    signature: &[ARGUMENTS],
+    input: Input::None,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\nnet stop clussvc",
+        output: "The Cluster Service service is stopping.\nThe Cluster Service service was stopped successfully.",
+    }],
+    run: net,
+};
+
+/// `sc.exe`.
+pub(super) const SC: Cmdlet = Cmdlet {
+    name: "sc.exe",
+    aliases: &[],
+    synopsis: "Shows and controls a service: query, start, stop, and config with start= auto or demand.",
+    signature: &[ARGUMENTS],
+    input: Input::None,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\nsc.exe query clussvc",
+        output: "SERVICE_NAME: ClusSvc\n        TYPE               : 10  WIN32_OWN_PROCESS\n        STATE              : 4  RUNNING",
+    }],
+    run: control,
+};
+
+fn hostname(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    run.emit(run.entered().map_or_else(|| STATION.to_owned(), |host| host_name(run, host)));
+    Ok(())
+}
+
+fn here(run: &Invocation<'_>) -> Result<HostId, ErrorRecord> {
+    run.entered().ok_or_else(|| {
+        let message = "The console runs on the management station, not on a host.";
+        ErrorRecord::refusal(Category::InvalidOperation, "NoHostEntered", message)
+            .hint("Enter a host with Enter-PSSession.")
+    })
+}
+
+/// What the switches after `net start clussvc` ask for.
+pub(crate) fn start_mode(switches: &[String]) -> Result<StartMode, ErrorRecord> {
+    match switches.concat().to_lowercase().as_str() {
+        "" => Ok(StartMode::Normal),
+        "/fq" | "/forcequorum" | "/fixquorum" => Ok(StartMode::ForceQuorum),
+        "/pq" | "/preventquorum" => Ok(StartMode::PreventQuorum),
+        "/ips" | "/ignorepersistentstate" => Ok(StartMode::IgnorePersistentState),
+        _ => Err(lacking(
+            format!("The lab starts no service with {}.", switches.join(" ")),
+            "Give one of /fq, /pq and /ips.",
+        )),
+    }
+}
+
+fn net(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    match run.texts("Arguments").as_slice() {
+        [verb] if same_name(verb, "start") => list_started(run),
+        [verb, name, switches @ ..] if same_name(verb, "start") => {
+            net_turn(run, name, Some(start_mode(switches)?))
+        }
+        [verb, name, ..] if same_name(verb, "stop") => net_turn(run, name, None),
+        _ => Err(lacking(
+            "Of net.exe the lab has only start and stop.",
+            "It has no users or mapped drives. Try net start clussvc.",
+        )),
+    }
+}
+
+fn list_started(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let mut all = installed(run.world(), here(run)?)?;
+    all.retain(|it| it.status(run.world()) == "Running");
+    run.emit("These Windows services are started:");
+    all.iter().for_each(|it| run.emit(format!("   {}", it.title)));
+    Ok(())
+}
+
+fn net_turn(run: &mut Invocation<'_>, name: &str, mode: Option<StartMode>) -> Result<(), ErrorRecord> {
+    let service = find_service(run.world(), here(run)?, name)?;
+    if run.should_process(name) {
+        turn(run, &service, mode)?;
+        let (doing, done) = if mode.is_some() { ("starting", "started") } else { ("stopping", "stopped") };
+        run.emit(format!("The {} service is {doing}.", service.title));
+        run.emit(format!("The {} service was {done} successfully.", service.title));
+    }
+    Ok(())
+}
+
+/// Starts a service in a mode, or stops it. Unlike the cmdlets, the programs object if there is nothing to do.
+fn turn(run: &mut Invocation<'_>, service: &Installed, mode: Option<StartMode>) -> Result<(), ErrorRecord> {
+    let refusal = |id: &'static str, what: &str| {
+        ErrorRecord::refusal(Category::InvalidOperation, id, format!("The {} service {what}.", service.title))
+    };
+    match (mode, service.status(run.world())) {
+        (Some(_), "Running") => Err(refusal("ServiceRunning", "has already been started")
+            .hint(format!("To start it another way, first run net stop {}.", service.name))),
+        (None, "Stopped") => Err(refusal("ServiceStopped", "is not started")),
+        (Some(mode), _) => start(run, service, mode),
+        (None, _) => stop(run, service),
+    }
+}
+
+fn control(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let mut words = run.texts("Arguments").into_iter().peekable();
+    let host = match words.next_if(|word| word.starts_with(r"\\")) {
+        Some(server) => find::host(run.world(), &server[2..])?,
+        None => here(run)?,
+    };
+    let verb = words.next().unwrap_or_default().to_lowercase();
+    let service = words.next().map(|name| find_service(run.world(), host, &name)).transpose()?;
+    let rest: Vec<String> = words.collect();
+    match (verb.as_str(), &service) {
+        ("query" | "queryex", None) => installed(run.world(), host)?.iter().for_each(|it| query(run, it)),
+        ("query" | "queryex", Some(_)) => (),
+        (_, Some(it)) if !run.should_process(&it.name) => return Ok(()),
+        ("start", Some(it)) => turn(run, it, Some(start_mode(&rest)?))?,
+        ("stop", Some(it)) => turn(run, it, None)?,
+        ("config", Some(it)) => return configure(run, it, &rest.concat()),
+        _ => {
+            return Err(lacking(
+                "Of sc.exe the lab has only query, start, stop and config.",
+                "Try sc.exe query clussvc.",
+            ));
+        }
+    }
+    service.iter().for_each(|it| query(run, it));
+    Ok(())
+}
+
+fn configure(run: &mut Invocation<'_>, service: &Installed, setting: &str) -> Result<(), ErrorRecord> {
+    let wanted = match setting.to_lowercase().as_str() {
+        "start=auto" => "Automatic",
+        "start=demand" => "Manual",
+        "start=disabled" => "Disabled",
+        _ => {
+            return Err(lacking(
+                "The lab keeps only how a service starts.",
+                "Give start= auto or start= demand.",
+            ));
+        }
+    };
+    set_start_type(run, service, wanted)?;
+    run.emit("[SC] ChangeServiceConfig SUCCESS");
+    Ok(())
+}
+
+fn query(run: &mut Invocation<'_>, service: &Installed) {
+    let state = match service.status(run.world()) {
+        "Stopped" => "1  STOPPED",
+        "StartPending" => "2  START_PENDING",
+        "StopPending" => "3  STOP_PENDING",
+        _ => "4  RUNNING",
+    };
+    run.emit(format!("SERVICE_NAME: {}", service.name));
+    run.emit("        TYPE               : 10  WIN32_OWN_PROCESS");
+    run.emit(format!("        STATE              : {state}"));
+}

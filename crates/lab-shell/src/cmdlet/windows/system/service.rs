@@ -1,0 +1,418 @@
+//! The services of a machine: the cluster service, those that a lab was given, and some that always run.
+
+use lab_cluster::{ClusterService, Order, Phase, StartMode};
+use lab_kernel::SimDuration;
+use lab_units::{GroupId, HostId, Name, ServiceId};
+use lab_world::admin::Admin;
+use lab_world::command::Feature;
+use lab_world::service::ProcessState;
+use lab_world::{Command, World};
+
+use super::words::{PASS_THRU, lacking, missing};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::cluster::{node_state, service_name};
+use crate::cmdlet::windows::place::{COMPUTER, FORCE, answers, named, submit_unless_so, wait};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::value::{Object, Words, same_name};
+
+const START_LIMIT: SimDuration = SimDuration::from_secs(240);
+const STOP_LIMIT: SimDuration = SimDuration::from_secs(20 * 60);
+/// How long a started cluster service is given to join. Without quorum it runs all the same.
+const JOIN: SimDuration = SimDuration::from_secs(30);
+
+static STATUS: Words = Words {
+    name: "System.ServiceProcess.ServiceControllerStatus",
+    words: &[("Stopped", 1), ("StartPending", 2), ("StopPending", 3), ("Running", 4)],
+};
+static START_TYPE: Words = Words {
+    name: "System.ServiceProcess.ServiceStartMode",
+    words: &[("Automatic", 2), ("Manual", 3), ("Disabled", 4)],
+};
+
+/// Services that run whenever Windows does: name, title, and what has the effect of stopping them.
+const STEADY: [(&str, &str, &str); 5] = [
+    ("LanmanServer", "Server", "Set-NetAdapterBinding turns file sharing off."),
+    ("LanmanWorkstation", "Workstation", "Set-NetAdapterBinding turns the client off."),
+    ("MSiSCSI", "Microsoft iSCSI Initiator Service", "Disconnect-IscsiTarget ends a session."),
+    ("vmms", "Hyper-V Virtual Machine Management", "Restart-Computer restarts it with its host."),
+    (
+        "WinRM",
+        "Windows Remote Management (WS-Management)",
+        "Set-LabHost closes a host to remote administration.",
+    ),
+];
+
+const NAME: Param = Param::new("Name", Kind::List(&Kind::Text), "The services; wildcards are allowed.")
+    .at(0)
+    .alias(&["ServiceName"]);
+const TITLE: Param = Param::new("DisplayName", Kind::List(&Kind::Text), "The services, by their long names.");
+const GIVEN: Param =
+    Param::new("InputObject", Kind::Any, "Services from Get-Service, or their names.").from_pipe(Pipe::Value);
+const CONTROL: &[Param] = &[NAME, TITLE, GIVEN, COMPUTER, FORCE, PASS_THRU];
+
+/// `Get-Service`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-Service",
+    aliases: &["gsv"],
+    synopsis: "Lists the services of a machine that the lab models.",
+    signature: &[NAME, TITLE, GIVEN, COMPUTER],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\n(Get-Service ClusSvc -ComputerName N1).Status",
+        output: "Running",
+    }],
+    run: list,
+};
+
+/// `Start-Service`.
+pub(super) const START: Cmdlet = Cmdlet {
+    name: "Start-Service",
+    aliases: &["sasv"],
+    synopsis: "Starts the cluster service, or a service that no cluster controls.",
+    signature: CONTROL,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\nStop-Service ClusSvc\nStart-Service ClusSvc\n(Get-ClusterNode N2).State",
+        output: "Up",
+    }],
+    run: start_chosen,
+};
+
+/// `Stop-Service`.
+pub(super) const STOP: Cmdlet = Cmdlet {
+    name: "Stop-Service",
+    aliases: &["spsv"],
+    synopsis: "Stops a service. To the cluster, a clustered service that is stopped this way has failed.",
+    signature: CONTROL,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nGet-Service ClusSvc -ComputerName N2 | Stop-Service\n(Get-ClusterNode N2).State",
+        output: "Down",
+    }],
+    run: stop_chosen,
+};
+
+/// `Restart-Service`.
+pub(super) const RESTART: Cmdlet = Cmdlet {
+    name: "Restart-Service",
+    aliases: &[],
+    synopsis: "Stops a service and starts it again.",
+    signature: CONTROL,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\nEnter-PSSession N2\n(Restart-Service ClusSvc -PassThru).Status",
+        output: "Running",
+    }],
+    run: restart_chosen,
+};
+
+/// `Set-Service`.
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-Service",
+    aliases: &[],
+    synopsis: "Sets whether the cluster service starts with Windows, or starts or stops a service.",
+    signature: &[
+        NAME,
+        GIVEN,
+        Param::new(
+            "StartupType",
+            Kind::Choice(&["Automatic", "Manual", "Disabled"]),
+            "Whether it starts with Windows.",
+        )
+        .alias(&["StartType", "StartMode"]),
+        Param::new("Status", Kind::Choice(&["Running", "Stopped"]), "Starts or stops it."),
+        COMPUTER,
+        PASS_THRU,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\n(Set-Service ClusSvc -StartupType Manual -ComputerName N2 -PassThru).StartType",
+        output: "Manual",
+    }],
+    run: set,
+};
+
+/// A service on one machine.
+#[derive(Clone)]
+pub(super) struct Installed {
+    host: HostId,
+    pub(super) name: String,
+    pub(super) title: String,
+    is: Is,
+}
+
+#[derive(Clone, Copy)]
+enum Is {
+    Cluster,
+    Own(ServiceId),
+    Role(ServiceId, GroupId),
+    Steady(&'static str),
+}
+
+impl Installed {
+    pub(super) fn status(&self, world: &World) -> &'static str {
+        match self.is {
+            Is::Cluster => match world.hosts[self.host].service() {
+                Some(service) if service.phase() == Phase::Leaving => "StopPending",
+                Some(_) => "Running",
+                None => "Stopped",
+            },
+            Is::Own(id) | Is::Role(id, _) => match world.services[id].processes.get(&self.host) {
+                Some(ProcessState::Starting(_)) => "StartPending",
+                Some(ProcessState::Running) => "Running",
+                Some(ProcessState::Stopping(_)) => "StopPending",
+                None => "Stopped",
+            },
+            Is::Steady(_) => "Running",
+        }
+    }
+
+    pub(super) fn start_type(&self, world: &World) -> &'static str {
+        match self.is {
+            Is::Cluster if world.cluster_of(self.host).is_none() => "Disabled",
+            Is::Cluster if world.starts_manually(self.host) => "Manual",
+            Is::Role(..) => "Manual",
+            Is::Cluster | Is::Own(_) | Is::Steady(_) => "Automatic",
+        }
+    }
+
+    fn object(&self, world: &World) -> Object {
+        Object::new("ServiceController")
+            .with("Status", STATUS.value(self.status(world)))
+            .with("Name", self.name.as_str())
+            .with("DisplayName", self.title.as_str())
+            .with("StartType", START_TYPE.value(self.start_type(world)))
+            .with("CanStop", self.status(world) == "Running" && !matches!(self.is, Is::Steady(_)))
+            .with("MachineName", world.host_name(self.host).as_str())
+    }
+}
+
+/// The services of a machine that answers, by name.
+pub(super) fn installed(world: &World, host: HostId) -> Result<Vec<Installed>, ErrorRecord> {
+    answers(world, host)?;
+    let world = &world.about(world.cluster_of(host));
+    let has = |feature| world.hosts[host].features.contains(&feature);
+    let made =
+        |name: &str, title: &str, is| Installed { host, name: name.to_owned(), title: title.to_owned(), is };
+    let steady = STEADY.into_iter().filter(|(name, ..)| *name != "vmms" || has(Feature::HyperV));
+    let mut all: Vec<_> =
+        steady.map(|(name, title, instead)| made(name, title, Is::Steady(instead))).collect();
+    all.extend(has(Feature::FailoverClustering).then(|| made("ClusSvc", "Cluster Service", Is::Cluster)));
+    for (id, service) in world.services.iter().filter(|(_, it)| world.members_of(it).contains(&host)) {
+        let is = service.group.map_or(Is::Own(id), |group| Is::Role(id, group));
+        all.push(made(&service_name(world, service), service.spec.name.as_str(), is));
+    }
+    all.sort_by_key(|it| it.name.to_lowercase());
+    Ok(all)
+}
+
+/// A service by its short or its long name.
+pub(super) fn find_service(world: &World, host: HostId, given: &str) -> Result<Installed, ErrorRecord> {
+    let all = installed(world, host)?;
+    match all.iter().find(|it| same_name(&it.title, given)) {
+        Some(found) => Ok(found.clone()),
+        None => find::pick("service", given, all.iter().map(|it| (it, it.name.as_str().into())), "").cloned(),
+    }
+}
+
+fn chosen(run: &mut Invocation<'_>) -> Result<Vec<Installed>, ErrorRecord> {
+    let mut found = Vec::new();
+    for given in run.items("InputObject") {
+        let hosts = match given.member("MachineName").as_str() {
+            Some(machine) => vec![find::host(run.world(), machine)?],
+            None => run.hosts_or_entered("ComputerName")?,
+        };
+        for host in hosts {
+            found.push(find_service(run.world(), host, &given.to_string())?);
+        }
+    }
+    if run.value("InputObject").is_none() {
+        for host in run.hosts_or_entered("ComputerName")? {
+            match installed(run.world(), host) {
+                Ok(all) => found.extend(by_name(run, all)?),
+                Err(error) => run.write_error(error),
+            }
+        }
+    }
+    Ok(found)
+}
+
+fn is_by_title(run: &Invocation<'_>) -> bool {
+    run.takes("DisplayName") && run.value("DisplayName").is_some()
+}
+
+fn by_name(run: &mut Invocation<'_>, all: Vec<Installed>) -> Result<Vec<Installed>, ErrorRecord> {
+    let param = if is_by_title(run) { "DisplayName" } else { "Name" };
+    // -Name takes a long name too, if it is written out.
+    let is_titled =
+        |it: &Installed| is_by_title(run) || run.texts(param).iter().any(|name| same_name(name, &it.title));
+    let all: Vec<_> = all
+        .into_iter()
+        .map(|it| (Name::from(if is_titled(&it) { &*it.title } else { &*it.name }), it))
+        .collect();
+    named(run, param, "service", &all)
+}
+
+/// The services to change; unlike in a listing, no name does not mean all.
+fn targets(run: &mut Invocation<'_>) -> Result<Vec<Installed>, ErrorRecord> {
+    if run.items("Name").is_empty() && run.value("InputObject").is_none() && !is_by_title(run) {
+        return Err(missing("Name a service with -Name, or pipe it in from Get-Service."));
+    }
+    let mut all = chosen(run)?;
+    all.retain(|it| run.should_process(&format!("{} ({})", it.title, it.name)));
+    Ok(all)
+}
+
+fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for service in chosen(run)? {
+        run.emit(service.object(run.world()));
+    }
+    Ok(())
+}
+
+fn start_chosen(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for service in targets(run)? {
+        start(run, &service, StartMode::Normal)?;
+        pass_on(run, &service);
+    }
+    Ok(())
+}
+
+fn stop_chosen(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for service in targets(run)? {
+        stop(run, &service)?;
+        pass_on(run, &service);
+    }
+    Ok(())
+}
+
+fn restart_chosen(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for service in targets(run)? {
+        if let Is::Role(..) = service.is {
+            return Err(clustered(&service));
+        }
+        stop(run, &service)?;
+        start(run, &service, StartMode::Normal)?;
+        pass_on(run, &service);
+    }
+    Ok(())
+}
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for service in targets(run)? {
+        if run.value("StartupType").is_some() {
+            set_start_type(run, &service, &run.word("StartupType"))?;
+        }
+        match run.text("Status") {
+            Some("Running") => start(run, &service, StartMode::Normal)?,
+            Some(_) => stop(run, &service)?,
+            None => (),
+        }
+        pass_on(run, &service);
+    }
+    Ok(())
+}
+
+fn pass_on(run: &mut Invocation<'_>, service: &Installed) {
+    if run.flag("PassThru") {
+        run.emit(service.object(run.world()));
+    }
+}
+
+pub(super) fn set_start_type(
+    run: &mut Invocation<'_>,
+    service: &Installed,
+    wanted: &str,
+) -> Result<(), ErrorRecord> {
+    if wanted == service.start_type(run.world()) {
+        return Ok(());
+    }
+    if !matches!(service.is, Is::Cluster) || wanted == "Disabled" {
+        let message = format!("The lab cannot set {} to {wanted}.", service.name);
+        return Err(lacking(
+            message,
+            "It models Automatic and Manual for ClusSvc; Manual keeps a node out after a restart.",
+        ));
+    }
+    run.submit(Command::Admin(Admin::ManualStart(service.host, wanted == "Manual")))
+}
+
+fn clustered(service: &Installed) -> ErrorRecord {
+    lacking(
+        format!("In the lab only the cluster starts {}.", service.name),
+        "Use Stop-ClusterGroup, Start-ClusterGroup or Move-ClusterGroup.",
+    )
+}
+
+pub(super) fn start(
+    run: &mut Invocation<'_>,
+    service: &Installed,
+    mode: StartMode,
+) -> Result<(), ErrorRecord> {
+    match service.is {
+        _ if service.status(run.world()) == "Running" => Ok(()),
+        Is::Steady(_) => Ok(()),
+        Is::Cluster => start_cluster_service(run, service.host, mode),
+        Is::Role(..) => Err(clustered(service)),
+        Is::Own(id) => {
+            submit_unless_so(run, Command::Admin(Admin::RunService(id, service.host, true)))?;
+            wait(run, START_LIMIT, "The start", |world| service.status(world) != "StartPending")
+        }
+    }
+}
+
+pub(super) fn stop(run: &mut Invocation<'_>, service: &Installed) -> Result<(), ErrorRecord> {
+    run.turn_to(run.world().cluster_of(service.host));
+    let command = match service.is {
+        _ if service.status(run.world()) == "Stopped" => return Ok(()),
+        Is::Steady(instead) => {
+            return Err(lacking(
+                format!("In the lab {} runs as long as Windows does.", service.name),
+                instead,
+            ));
+        }
+        Is::Cluster => return stop_cluster_service(run, service.host),
+        Is::Role(_, group) => Command::Cluster(Order::Fail { group, vm: None }),
+        Is::Own(id) => Command::Admin(Admin::RunService(id, service.host, false)),
+    };
+    submit_unless_so(run, command)?;
+    wait(run, START_LIMIT, "The stop", |world| matches!(service.status(world), "Stopped" | "StartPending"))
+}
+
+/// Starts the cluster service of a node, and gives it time to join.
+pub(crate) fn start_cluster_service(
+    run: &mut Invocation<'_>,
+    host: HostId,
+    mode: StartMode,
+) -> Result<(), ErrorRecord> {
+    run.turn_to(run.world().cluster_of(host));
+    run.submit(Command::StartService { host, mode })?;
+    run.wait_until(JOIN, |session| {
+        let world = session.world();
+        world.hosts[host].service().is_none_or(ClusterService::is_quorate)
+            && is_calm(&world.about(world.cluster_of(host)))
+    })
+    .map(drop)
+}
+
+/// Stops the cluster service of a node, and waits until the others have regrouped.
+pub(crate) fn stop_cluster_service(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    run.submit(Command::StopService(host))?;
+    let is_out =
+        |world: &World| world.node_of(host).is_none_or(|node| node_state(world, node).word() == "Down");
+    wait(run, STOP_LIMIT, "The stop", |world| world.hosts[host].service().is_none() && is_out(world))?;
+    run.wait_until(JOIN, |session| is_calm(&session.world().about(session.world().cluster_of(host))))
+        .map(drop)
+}
+
+fn is_calm(world: &World) -> bool {
+    world.is_stored_everywhere()
+        && world.cluster_services().all(|service| service.phase() != Phase::Regrouping)
+}

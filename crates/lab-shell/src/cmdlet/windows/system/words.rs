@@ -1,0 +1,27 @@
+//! Arguments and refusals that the cmdlets of the system and of the cluster share.
+
+use crate::bind::signature::{Kind, Param};
+use crate::error::{Category, ErrorRecord};
+use crate::value::Value;
+
+/// The command line of a program.
+pub(crate) const ARGUMENTS: Param =
+    Param::new("Arguments", Kind::List(&Kind::Text), "The words after the program's name.").at(0).rest();
+/// `-PassThru`.
+pub(crate) const PASS_THRU: Param = Param::new("PassThru", Kind::Switch, "Yields what was changed.");
+
+/// Refuses something that Windows does.
+pub(crate) fn lacking(message: impl Into<String>, instead: &str) -> ErrorRecord {
+    ErrorRecord::refusal(Category::InvalidOperation, "NotModelled", message).hint(instead)
+}
+
+/// Says what a call still needs.
+pub(crate) fn missing(message: &str) -> ErrorRecord {
+    ErrorRecord::mistake(Category::InvalidArgument, "MissingMandatoryParameter", message)
+}
+
+/// The entries of a hashtable; none of anything else.
+pub(crate) fn pairs(table: &Value) -> Vec<(String, Value)> {
+    let keys = table.member("Keys").into_items();
+    keys.iter().map(|key| (key.to_string(), table.member(&key.to_string()))).collect()
+}

@@ -1,0 +1,73 @@
+//! The objects of services, event logs, pings and WMI.
+
+use super::{Type, plain, same, table, titled};
+
+pub(super) const ALL: &[Type] = &[
+    table("ServiceController", "a service", &[same("Status"), same("Name"), same("DisplayName")])
+        .aliases(&[("ServiceName", "Name")])
+        .gaps(&[(
+            &["DependentServices", "RequiredServices", "ServicesDependedOn"],
+            "Services of the lab do not depend on each other.",
+        )]),
+    table(
+        "EventLogRecord",
+        "an event",
+        &[same("TimeCreated"), same("Id"), same("LevelDisplayName"), same("Message")],
+    )
+    .gaps(&[(
+        &["Properties", "UserId", "TaskDisplayName", "ProcessId"],
+        "The Message holds all that the lab logs.",
+    )]),
+    table(
+        "EventLogEntry",
+        "an event",
+        &[
+            same("Index"),
+            titled("Time", "TimeGenerated"),
+            same("EntryType"),
+            same("Source"),
+            titled("InstanceID", "InstanceId"),
+            same("Message"),
+        ],
+    )
+    .aliases(&[("EventID", "InstanceId"), ("TimeWritten", "TimeGenerated")]),
+    plain("EventLogConfiguration", "an event log"),
+    table(
+        "Win32_PingStatus",
+        "an echo",
+        &[
+            same("Source"),
+            titled("Destination", "Address"),
+            same("IPV4Address"),
+            titled("Bytes", "BufferSize"),
+            titled("Time(ms)", "ResponseTime"),
+        ],
+    )
+    .aliases(&[
+        ("Destination", "Address"),
+        ("Latency", "ResponseTime"),
+        ("ProtocolAddress", "IPV4Address"),
+    ]),
+    table("PingAddress", "an address", &[same("IPAddressToString")]),
+    plain("TestNetConnectionResult", "a test of a connection"),
+    table(
+        "Win32_OperatingSystem",
+        "an operating system",
+        &[same("SystemDirectory"), same("BuildNumber"), same("Version"), same("PSComputerName")],
+    ),
+    table(
+        "Win32_ComputerSystem",
+        "a computer",
+        &[same("Name"), same("Domain"), same("TotalPhysicalMemory"), same("Model"), same("Manufacturer")],
+    ),
+    table("Win32_Processor", "a processor", &[same("DeviceID"), same("Name"), same("NumberOfCores")])
+        .gaps(&[(&["LoadPercentage", "MaxClockSpeed"], "Processors of the lab have cores, but no speed.")]),
+    plain("Win32_PhysicalMemory", "a memory module"),
+    table("Win32_Service", "a service", &[same("Name"), same("StartMode"), same("State")]),
+    table(
+        "Win32_QuickFixEngineering",
+        "an update",
+        &[same("Source"), same("Description"), same("HotFixID"), same("InstalledBy"), same("InstalledOn")],
+    )
+    .aliases(&[("CSName", "Source")]),
+];
