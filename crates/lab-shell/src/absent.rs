@@ -1,6 +1,8 @@
 //! Commands and parameters of Windows that the console lacks: why, and what does the same here. What is in no table of
 //! this page is taken for a typing error.
 
+mod host;
+
 use crate::value::same_name;
 
 /// Commands with one reason.
@@ -96,54 +98,10 @@ const COMMANDS: &[Absent] = &[
         &["New-PSSession", "Get-PSSession", "Remove-PSSession"],
         "Invoke-Command -ComputerName runs something on hosts, and Enter-PSSession enters one.",
     ),
-    // Hyper-V.
-    absent(
-        &["Enable-VMMigration", "Disable-VMMigration"],
-        "Hosts of the lab accept live migrations from the start; Set-LabHost closes and opens the port.",
-    ),
-    absent(
-        &["Set-VMMigrationNetwork", "Add-VMMigrationNetwork", "Get-VMMigrationNetwork"],
-        "All hosts use the same networks for live migrations; Set-LabMigrationNetwork chooses them.",
-    ),
-    absent(&["Restore-VMSnapshot"], "Checkpoints of the lab take space but hold no data."),
-    absent(&["Restart-VM"], "Stop-VM and Start-VM do the same."),
-    absent(&["Set-VM"], "Set-VMMemory and Set-VMProcessor change a VM."),
+    // Network Load Balancing.
     absent(
         &["New-NlbCluster", "Add-NlbClusterNode", "Get-NlbCluster", "Get-NlbClusterNode"],
         "New-LabService -ComputerName balances a service over several machines; Get-LabService shows it.",
-    ),
-    absent(
-        &["Remove-VMNetworkAdapter", "Set-VMNetworkAdapterVlan"],
-        "An adapter of a VM has only a name and a switch; Connect-VMNetworkAdapter changes the switch.",
-    ),
-    // Storage and network.
-    absent(&["New-Volume"], "Initialize-Disk, New-Partition and Format-Volume do the same."),
-    absent(
-        &["Get-Volume", "Get-Partition"],
-        "Get-Disk and Get-ClusterSharedVolume show disks and their space.",
-    ),
-    absent(&["Get-IscsiTargetPortal"], "Get-IscsiTarget shows what the portals of a host offer."),
-    absent(
-        &["New-IscsiServerTarget", "New-IscsiVirtualDisk", "Add-IscsiVirtualDiskTargetMapping"],
-        "New-LabArray, New-LabLun and New-LabIscsiTarget do the same.",
-    ),
-    absent(
-        &["Get-NetAdapter", "Get-NetIPAddress", "New-NetIPAddress", "Set-NetIPAddress", "Rename-NetAdapter"],
-        "Add-LabNic gives a host an adapter with its address; Get-ClusterNetworkInterface shows those of nodes.",
-    ),
-    absent(&["Disable-NetAdapter"], "Disable-LabNic does the same."),
-    absent(&["Enable-NetAdapter"], "Enable-LabNic does the same."),
-    absent(
-        &[
-            "Enable-ClusterS2D",
-            "Enable-ClusterStorageSpacesDirect",
-            "Get-VirtualDisk",
-            "Get-PhysicalDisk",
-            "Get-StoragePool",
-            "New-StoragePool",
-            "New-VirtualDisk",
-        ],
-        "The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
     ),
     // The cluster.
     absent(
@@ -162,11 +120,6 @@ const COMMANDS: &[Absent] = &[
 
 const PARAMETERS: &[WithoutParam] = &[
     without(
-        "New-IscsiTargetPortal",
-        &["AuthenticationType", "ChapUsername", "ChapSecret"],
-        "Portals ask for no secret; give it to Connect-IscsiTarget.",
-    ),
-    without(
         "Add-ClusterGenericServiceRole",
         &["StaticAddress"],
         "A role of the lab has no address of its own.",
@@ -181,7 +134,7 @@ const PARAMETERS: &[WithoutParam] = &[
 /// Why the console lacks a command of Windows, and what does the same.
 pub fn command(name: &str) -> Option<&'static str> {
     let is_it = |absent: &&Absent| absent.names.iter().any(|known| same_name(known, name));
-    COMMANDS.iter().find(is_it).map(|absent| absent.why)
+    COMMANDS.iter().find(is_it).map(|absent| absent.why).or_else(|| host::command(name))
 }
 
 /// Why a cmdlet lacks a parameter that it has in Windows.
@@ -189,7 +142,7 @@ pub fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
     let is_it = |param: &&WithoutParam| {
         same_name(param.cmdlet, cmdlet) && param.names.iter().any(|known| same_name(known, name))
     };
-    PARAMETERS.iter().find(is_it).map(|param| param.why)
+    PARAMETERS.iter().find(is_it).map(|param| param.why).or_else(|| host::parameter(cmdlet, name))
 }
 
 #[cfg(test)]

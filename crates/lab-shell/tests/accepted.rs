@@ -88,13 +88,9 @@ fn features_are_installed_with_their_tools() {
     check(
         lab,
         "(Install-WindowsFeature Failover-Clustering, RSAT-Clustering-PowerShell).FeatureResult",
-        "Failover Clustering",
+        "Failover Clustering\nRSAT-Clustering-PowerShell",
     );
-    check(
-        lab,
-        "(Install-WindowsFeature Data-Center-Bridging).ExitCode",
-        "WARNING: The lab does not model Data-Center-Bridging: it changes nothing here.\nNoChangeNeeded",
-    );
+    check(lab, "(Install-WindowsFeature Data-Center-Bridging).ExitCode", "Success");
 }
 
 #[test]

@@ -5,6 +5,7 @@ mod behind;
 pub(crate) mod cloud;
 pub(crate) mod decision;
 mod disk;
+mod edit;
 mod further;
 pub(crate) mod guest;
 mod kind;

@@ -33,6 +33,9 @@ impl World {
         self.digest_vms(digest);
         self.services.iter().for_each(|service| digest.plain(&service));
         digest.plain(&self.vhds);
+        if !self.devices.is_empty() {
+            digest.plain(&self.devices);
+        }
         self.cloud.iter().for_each(|cloud| digest.plain(cloud));
         self.digest_migrations(digest);
         digest.plain(&self.transfers);

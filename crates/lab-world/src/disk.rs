@@ -24,7 +24,7 @@ impl World {
     }
 
     /// The disk if this host may change it: online, reachable, not owned by the cluster elsewhere, not reserved.
-    fn writable_disk(&self, host: HostId, number: u32) -> Result<LunId, Refusal> {
+    pub(crate) fn writable_disk(&self, host: HostId, number: u32) -> Result<LunId, Refusal> {
         let disk = self.disk(host, number)?;
         let lun = &self.luns[disk.lun];
         // The owner of a disk in Available Storage works on it as on its own.
@@ -167,6 +167,7 @@ impl World {
         // Others that have the former file system mounted go on writing to it.
         let has_it =
             |machine: &crate::state::Host| machine.disks.values().any(|disk| disk.lun == id && disk.online);
+        self.move_stored(crate::upkeep::edit::Owner::Volume(id), "", None);
         let formatted = self.luns[id].volume().is_some();
         let mounted = self
             .hosts

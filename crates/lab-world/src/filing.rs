@@ -322,6 +322,7 @@ fn of_upkeep(event: &UpkeepEvent) -> Filing {
             lab(Warning)
         }
         UpkeepEvent::Vm(..)
+        | UpkeepEvent::Edited(_)
         | UpkeepEvent::Memory(..)
         | UpkeepEvent::Trust(..)
         | UpkeepEvent::Upgraded(..)

@@ -10,6 +10,7 @@ use lab_units::GroupId;
 use crate::command::Command;
 use crate::guest_os::GuestCommand;
 use crate::upkeep::Upkeep;
+use crate::upkeep::edit::{Edit, TargetEdit};
 use crate::world::World;
 
 impl World {
@@ -23,8 +24,12 @@ impl World {
             }
             Command::AddArray(_) => _ = self.arrays.skip(),
             Command::AddLun(_) => _ = self.luns.skip(),
-            Command::AddTarget(_) => _ = self.targets.skip(),
-            Command::AddVm(_) | Command::Upkeep(Upkeep::CreateVm(..)) => _ = self.vms.skip(),
+            Command::AddTarget(_) | Command::Upkeep(Upkeep::Edit(Edit::Array(_, TargetEdit::Create(_)))) => {
+                _ = self.targets.skip()
+            }
+            Command::AddVm(_) | Command::Upkeep(Upkeep::CreateVm(..) | Upkeep::CreateVmWithDisk(..)) => {
+                _ = self.vms.skip()
+            }
             Command::CreateCluster { .. } if !self.clusters.is_empty() => _ = self.clusters.skip(),
             Command::Cloud(crate::cloud::CloudCommand::Call(lab_cloud::Call::Deploy(..))) => {
                 _ = self.vms.skip()

@@ -79,7 +79,8 @@ impl World {
         if vm.dvd {
             return Err(Refusal::VmHasLocalMedia(vm.name.clone()));
         }
-        if let Some(switch) = vm.switch.as_ref().filter(|name| !target.has_switch(name.as_str())) {
+        let further = self.further_adapters(id).iter().filter_map(|adapter| adapter.switch.as_ref());
+        if let Some(switch) = vm.switch.iter().chain(further).find(|name| !target.has_switch(name.as_str())) {
             return Err(Refusal::NoSuchSwitch { switch: switch.clone(), host: target.name.clone() });
         }
         if target.free_memory() < vm.assigned {
@@ -157,6 +158,7 @@ impl World {
         let Some(plan) = self.vms[vm].moving.take() else { return };
         let guest = &mut self.vms[vm];
         (guest.home, guest.path) = (plan.home, plan.path);
+        self.drives_follow(vm);
         cx.emit_as_cause(Event::StorageMoved(vm));
     }
 

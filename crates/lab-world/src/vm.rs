@@ -292,7 +292,11 @@ impl World {
         }
         self.disks_ready(vm, host)?;
         self.guest_san_ready(vm, host)?;
-        if self.vhds_of(vm).any(|vhd| !self.may_open(host, vhd.home)) {
+        if self
+            .vhds_of(vm)
+            .chain(self.attached_drives(vm).map(|drive| &drive.file))
+            .any(|vhd| !self.may_open(host, vhd.home))
+        {
             return Err(VmFailure::NoStorage);
         }
         if self.switches_of(vm).all(|name| machine.has_switch(name.as_str())) {

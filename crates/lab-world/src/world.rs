@@ -24,6 +24,7 @@ use crate::state::{
     Array, ClusterInfo, Csv, Lun, Migrations, Network, Target, Transfer, ValidationReport, Vm, WitnessShare,
 };
 use crate::upkeep::UpkeepDue;
+use crate::upkeep::edit::{Devices, Owner, Stored};
 
 /// What a handler may do to the engine.
 pub type Cx<'a> = lab_kernel::Cx<'a, World>;
@@ -101,6 +102,10 @@ pub struct World {
     pub former_groups: Map<GroupId, Name>,
     /// The computer objects that destroyed clusters left in the directory.
     pub disabled_accounts: Vec<Name>,
+    /// Further adapters and disks of VMs, and the initiators of targets.
+    pub(crate) devices: Devices,
+    /// Settings that are only read back.
+    pub(crate) stored: Vec<(Owner, Stored)>,
     /// The VMs that are domain controllers. Without any, the domain has one outside the lab.
     pub controllers: Vec<VmId>,
     /// Periodic work that is in the calendar.
@@ -117,6 +122,8 @@ impl World {
             first_pass: None,
             former_groups: Map::new(),
             disabled_accounts: Vec::new(),
+            devices: Devices::default(),
+            stored: Vec::new(),
             controllers: Vec::new(),
             scheduled: Vec::new(),
             cloud: None,

@@ -29,6 +29,7 @@ use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
+use lab_world::upkeep::edit::{Edit, HostEdit, Stored, TargetEdit, VmEdit};
 use lab_world::upkeep::{NameAction, TrustChange, Upkeep, VmChange};
 
 use super::cells::{Cell, Reader, Row, Unreadable, Writer};
@@ -204,6 +205,8 @@ coded! { Upkeep {
     12 => RemoveDisk(lun);
     13 => RemoveCluster(cleans);
     14 => ClearNode(host);
+    40 => Edit(edit);
+    41 => CreateVmWithDisk(spec, generation, version, path);
 } }
 coded! { VmChange {
     0 => Memory(startup, dynamic);
@@ -217,6 +220,39 @@ coded! { VmChange {
     8 => Merge(name);
     9 => Resume;
 } }
+coded! { Edit {
+    0 => Vm(vm, edit);
+    1 => Host(host, edit);
+    2 => Array(array, edit);
+} }
+coded! { VmEdit {
+    0 => Store(stored);
+    1 => Rename(name);
+    2 => AddAdapter(name, switch);
+    3 => Connect(name, switch);
+    4 => RenameAdapter(name, to);
+    5 => RemoveAdapter(name);
+    6 => Attach(path, ide);
+    7 => Detach(path);
+    8 => Resize(path, size);
+} }
+coded! { HostEdit {
+    0 => Store(stored);
+    1 => RenameSwitch(name, to);
+    2 => RemoveSwitch(name);
+    3 => RenameNic(nic, name);
+    4 => Address(nic, address);
+    5 => RemovePortal(array);
+    6 => Label(disk, label);
+    7 => Wipe(disk, whole);
+    8 => Format { disk, label, full, is_refs, unit };
+} }
+coded! { TargetEdit {
+    0 => Create(name);
+    1 => Initiators(target, hosts);
+    2 => Map(target, lun, on);
+} }
+record! { Stored { part, key, value } }
 coded! { TrustChange {
     0 => Clock(seconds);
     1 => CredSsp(on);

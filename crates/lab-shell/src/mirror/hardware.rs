@@ -228,7 +228,7 @@ pub(super) fn network(world: &World, id: NetworkId) -> Name {
     world.networks.get(id).map_or_else(|| "?".into(), |network| network.name.clone())
 }
 
-fn array(world: &World, id: lab_units::ArrayId) -> Name {
+pub(super) fn array(world: &World, id: lab_units::ArrayId) -> Name {
     world.arrays.get(id).map_or_else(|| "?".into(), |array| array.name.clone())
 }
 

@@ -3,6 +3,7 @@
 
 mod cloud;
 mod cluster;
+mod edit;
 mod fabric;
 mod guest;
 mod hardware;

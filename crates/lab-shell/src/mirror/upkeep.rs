@@ -19,6 +19,10 @@ pub(super) fn upkeep(world: &World, command: &Upkeep) -> Line {
                 line.name("Version", format!("{version}.0"))
             })
         }
+        Upkeep::CreateVmWithDisk(spec, generation, version, path) => {
+            super::edit::new_vm(world, spec, *generation, *version, path)
+        }
+        Upkeep::Edit(edit) => super::edit::edit(world, edit),
         Upkeep::Vm(id, change) => of_vm(world, *id, change),
         Upkeep::RemoveVm(id) => on_its_host(world, "Remove-VM", *id).switch("Force", true),
         Upkeep::Trust(host, change) => of_trust(world.host_name(*host).as_str(), *change),
@@ -55,11 +59,11 @@ pub(super) fn upkeep(world: &World, command: &Upkeep) -> Line {
     }
 }
 
-const fn truth(on: bool) -> &'static str {
+pub(super) const fn truth(on: bool) -> &'static str {
     if on { "$true" } else { "$false" }
 }
 
-fn on_its_host(world: &World, cmdlet: &str, id: VmId) -> Line {
+pub(super) fn on_its_host(world: &World, cmdlet: &str, id: VmId) -> Line {
     Line::new(cmdlet).arg(vm(world, id).as_str()).name("ComputerName", host::host_of(world, id))
 }
 

@@ -10,16 +10,95 @@ pub(super) const ALL: &[Type] = &[
         "a network adapter of a VM",
         &[same("Name"), same("VMName"), same("SwitchName"), same("IPAddresses")],
     ),
-    plain("VirtualHardDisk", "a virtual disk"),
+    list(
+        "VirtualHardDisk",
+        "a virtual disk",
+        &[same("ComputerName"), same("Path"), same("VhdFormat"), same("Size"), same("Attached")],
+    )
+    .gaps(&[(&["MinimumSize", "BlockSize", "LogicalSectorSize", "FragmentationPercentage"], UNREAD)]),
+    table(
+        "VMProcessor",
+        "the processors of a VM",
+        &[
+            same("VMName"),
+            same("Count"),
+            same("CompatibilityForMigrationEnabled"),
+            same("CompatibilityForOlderOperatingSystemsEnabled"),
+        ],
+    ),
+    table(
+        "VMIntegrationComponent",
+        "an integration service",
+        &[
+            same("VMName"),
+            same("Name"),
+            same("Enabled"),
+            same("PrimaryStatusDescription"),
+            same("SecondaryStatusDescription"),
+        ],
+    ),
+    table(
+        "VMNetworkAdapterVlanSetting",
+        "the VLANs of an adapter",
+        &[same("VMName"), same("VMNetworkAdapterName"), titled("Mode", "OperationMode"), same("VlanList")],
+    ),
+    list(
+        "VMMigrationNetwork",
+        "a migration network",
+        &[same("Subnet"), same("Priority"), same("ComputerName")],
+    ),
+    list(
+        "VMCompatibilityReport",
+        "a compatibility report",
+        &[same("VM"), same("OperationType"), same("Destination"), same("Incompatibilities")],
+    ),
+    list("VMCompatibilityError", "an incompatibility", &[same("Message"), same("Source")])
+        .gaps(&[(&["MessageId"], "The lab gives the reason only in words, as Message.")]),
+    table(
+        "NetAdapter",
+        "a network adapter",
+        &[
+            same("Name"),
+            same("InterfaceDescription"),
+            titled("ifIndex", "InterfaceIndex"),
+            same("Status"),
+            same("MacAddress"),
+            same("LinkSpeed"),
+        ],
+    )
+    .aliases(&[("ifIndex", "InterfaceIndex"), ("ifAlias", "Name"), ("SystemName", "PSComputerName")])
+    .gaps(&[(&["DriverVersion", "DriverName", "DriverDate", "MtuSize", "VlanID", "FullDuplex"], UNREAD)]),
+    list(
+        "NetIPAddress",
+        "an IP address",
+        &[
+            same("IPAddress"),
+            same("InterfaceIndex"),
+            same("InterfaceAlias"),
+            same("AddressFamily"),
+            same("Type"),
+            same("PrefixLength"),
+            same("PrefixOrigin"),
+            same("SuffixOrigin"),
+            same("AddressState"),
+        ],
+    )
+    .aliases(&[("ifIndex", "InterfaceIndex"), ("IPv4Address", "IPAddress")]),
+    list(
+        "NetIPConfiguration",
+        "an IP configuration",
+        &[same("InterfaceAlias"), same("InterfaceIndex"), titled("IPv4Address", "IPAddress")],
+    )
+    .gaps(&[(&["IPv4DefaultGateway", "DNSServer"], "The lab has no routers or DNS clients.")]),
+    plain("IscsiServerTarget", "a target of an iSCSI server"),
+    plain("IscsiVirtualDisk", "a disk of an iSCSI server"),
+    plain("LunMapping", "a disk behind a target"),
     table(
         "VMSwitch",
         "a virtual switch",
         &[same("Name"), same("SwitchType"), same("NetAdapterInterfaceDescription")],
     )
-    .gaps(&[
-        (&["BandwidthReservationMode", "IovEnabled", "Extensions", "PacketDirectEnabled"], UNREAD),
-        (&["Notes"], "Nothing in the lab has notes."),
-    ]),
+    .gaps(&[(&["BandwidthReservationMode", "IovEnabled", "Extensions", "PacketDirectEnabled"], UNREAD)]),
     table(
         "VMHost",
         "a Hyper-V host",
@@ -30,13 +109,7 @@ pub(super) const ALL: &[Type] = &[
             same("VirtualMachinePath"),
         ],
     )
-    .gaps(&[
-        (
-            &["UseAnyNetworkForMigration", "MigrationNetworks"],
-            "Set-LabMigrationNetwork chooses the networks.",
-        ),
-        (&["MaximumStorageMigrations", "NumaSpanningEnabled", "EnableEnhancedSessionMode"], UNREAD),
-    ]),
+    .gaps(&[(&["MigrationNetworks"], "Set-LabMigrationNetwork chooses the networks.")]),
     table(
         "VirtualMachine",
         "a virtual machine",
@@ -50,21 +123,17 @@ pub(super) const ALL: &[Type] = &[
             same("Version"),
         ],
     )
-    .aliases(&[("VMName", "Name"), ("VMId", "Id"), ("ConfigurationLocation", "Path")])
+    .aliases(&[
+        ("VMName", "Name"),
+        ("VMId", "Id"),
+        ("ConfigurationLocation", "Path"),
+        ("ParentCheckpointName", "ParentSnapshotName"),
+    ])
     .gaps(&[
-        (&["HardDrives", "DVDDrives"], "Get-VMHardDiskDrive lists its disks."),
-        (&["NetworkAdapters"], "A VM of the lab has one adapter, on the switch that New-VM was given."),
+        (&["DVDDrives"], "The lab knows only whether a medium is attached; Compare-VM reports one."),
         (&["MemoryStatus"], "Compare MemoryDemand with MemoryAssigned."),
         (&["ReplicationState", "ReplicationHealth", "ReplicationMode"], "Replicas are not modelled."),
-        (&["Notes"], "Nothing in the lab has notes."),
-        (
-            &["AutomaticStartAction", "AutomaticStopAction", "AutomaticStartDelay"],
-            "No rule of the lab reads it.",
-        ),
-        (
-            &["CheckpointFileLocation", "CheckpointType"],
-            "A checkpoint of the lab lies beside its disk and holds no memory.",
-        ),
+        (&["CheckpointFileLocation"], "A checkpoint of the lab lies beside its disk and holds no memory."),
         (&["IntegrationServicesVersion", "IntegrationServicesState"], UNREAD),
     ]),
     list(
@@ -107,7 +176,7 @@ pub(super) const ALL: &[Type] = &[
     )
     .aliases(&[("DiskNumber", "Number"), ("DiskPath", "Path")])
     .gaps(&[
-        (&["AllocatedSize", "LargestFreeExtent"], "A disk of the lab has one partition over all of it."),
+        (&["LargestFreeExtent"], "A disk of the lab has one partition over all of it."),
         (&["LogicalSectorSize", "PhysicalSectorSize", "FirmwareVersion", "Signature", "Location"], UNREAD),
     ]),
     table(
@@ -115,7 +184,7 @@ pub(super) const ALL: &[Type] = &[
         "a partition",
         &[same("PartitionNumber"), same("DriveLetter"), size("Size", "Size"), same("Type")],
     )
-    .gaps(&[(&["Offset", "GptType", "MbrType", "AccessPaths", "Guid"], UNREAD)]),
+    .gaps(&[(&["Offset", "GptType", "MbrType", "Guid"], UNREAD)]),
     table(
         "NetAdapterBinding",
         "a binding of a network adapter",
@@ -133,10 +202,7 @@ pub(super) const ALL: &[Type] = &[
             same("Path"),
         ],
     )
-    .gaps(&[
-        (&["SupportPersistentReservations"], "Guests share LUNs, not disk files."),
-        (&["PoolName"], UNREAD),
-    ]),
+    .gaps(&[(&["PoolName"], UNREAD)]),
     table(
         "VMFibreChannelHba",
         "a virtual Fibre Channel adapter",

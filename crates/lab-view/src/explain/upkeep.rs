@@ -25,6 +25,7 @@ fn subject(world: &World, event: &UpkeepEvent) -> (&'static str, String) {
         | UpkeepEvent::Unhealthy(vm, ..)
         | UpkeepEvent::VolumeFull(_, vm)
         | UpkeepEvent::Renumbered(vm, ..) => ("vm", struck(world, Struck::Vm(*vm))),
+        UpkeepEvent::Edited(edit) => super::edit::subject(world, edit),
         UpkeepEvent::VmRemoved(name) => ("vm", name.to_string()),
         UpkeepEvent::MonitorRestarted(host)
         | UpkeepEvent::Trust(host, _)
@@ -57,6 +58,7 @@ pub(super) fn words(world: &World, event: &UpkeepEvent) -> Words {
     let (_, it) = subject(world, event);
     match event {
         UpkeepEvent::Vm(_, change) => of_vm(&it, change),
+        UpkeepEvent::Edited(edit) => ("Edited", format!("{it} {}.", super::edit::predicate(world, edit))),
         UpkeepEvent::Trust(_, change) => of_trust(&it, *change),
         UpkeepEvent::Updating(_, stage) => of_stage(&it, *stage),
         UpkeepEvent::VmRemoved(_) => ("VmRemoved", format!("{it} was deleted. Its virtual disk stays.")),
@@ -182,6 +184,7 @@ const fn now(on: bool) -> &'static str {
 pub(super) const fn rule(event: &UpkeepEvent) -> Option<&'static str> {
     Some(match event {
         UpkeepEvent::Vm(..) | UpkeepEvent::LunExtended(..) | UpkeepEvent::LetterSet(..) => return None,
+        UpkeepEvent::Edited(_) => return None,
         UpkeepEvent::Memory(..) => "facts: memory §1",
         UpkeepEvent::Unhealthy(_, _, VmFailure::NoHeartbeat | VmFailure::Application) => "facts: roles §8",
         UpkeepEvent::Unhealthy(..) | UpkeepEvent::MonitorRestarted(_) => "facts: roles §2",

@@ -73,7 +73,7 @@ impl World {
     }
 
     /// True if the adapter and its network work, be that a virtual switch or a wire.
-    pub(crate) fn has_link(&self, id: NicId) -> bool {
+    pub fn has_link(&self, id: NicId) -> bool {
         let network = &self.networks[self.nics[id].network];
         !network.down && (self.is_wired(id) || network.is_virtual && self.nics[id].enabled)
     }
@@ -105,7 +105,8 @@ impl World {
     /// The virtual switches that a VM needs on its host.
     pub fn switches_of(&self, vm: VmId) -> impl Iterator<Item = &Name> {
         let adapters = self.vms[vm].guest.into_iter().flat_map(|machine| self.nics.of(machine));
-        self.vms[vm].switch.iter().chain(adapters.filter_map(|nic| nic.switch.as_ref()))
+        let further = self.further_adapters(vm).iter().filter_map(|adapter| adapter.switch.as_ref());
+        self.vms[vm].switch.iter().chain(adapters.filter_map(|nic| nic.switch.as_ref())).chain(further)
     }
 
     pub(super) fn admit_guest_adapter(&self, vm: VmId, name: &Name, switch: &Name) -> Result<(), Refusal> {
@@ -125,7 +126,7 @@ impl World {
         self.admit_guest_switch(vm, switch)
     }
 
-    fn admit_guest_switch(&self, vm: VmId, switch: &Name) -> Result<(), Refusal> {
+    pub(crate) fn admit_guest_switch(&self, vm: VmId, switch: &Name) -> Result<(), Refusal> {
         let host = &self.hosts[self.vm_place(vm)];
         if !host.has_switch(switch.as_str()) {
             return Err(Refusal::NoSuchSwitch { switch: switch.clone(), host: host.name.clone() });

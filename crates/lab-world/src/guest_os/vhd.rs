@@ -51,6 +51,7 @@ impl World {
     pub fn find_vhd(&self, host: HostId, path: &Name) -> Result<usize, Refusal> {
         self.admit_has_feature(host, Feature::HyperV)?;
         let home = self.home_of(host, path)?;
+        self.admit_unattached(home, path)?;
         let found = self.vhds.iter().position(|vhd| vhd.home == home && vhd.path.is(path.as_str()));
         found.ok_or_else(|| GuestRefusal::NoSuchVhd(path.clone()).into())
     }
@@ -81,7 +82,7 @@ impl World {
     pub(super) fn admit_new_vhd(&self, host: HostId, path: &Name, size: Bytes) -> Result<(), Refusal> {
         self.admit_has_feature(host, Feature::HyperV)?;
         let era = self.level_of(host);
-        self.home_of(host, path)?;
+        self.admit_unattached(self.home_of(host, path)?, path)?;
         if has_ending(path, "vhds") {
             admit_on_host(era, |rules| rules.vhd_sets)?;
         } else if has_ending(path, "vhdx") {

@@ -13,6 +13,14 @@ pub enum UpkeepRefusal {
     VersionNotSupported(Name, Name),
     /// `vm` is of generation 2 and has no IDE controller.
     NoIde(Name),
+    /// The lab cannot change this switch while `vm` is connected to it.
+    SwitchInUse(Name),
+    /// The checkpoints of `vm` depend on this disk.
+    HasCheckpoints(Name),
+    /// `path` has been a shared disk, and the lab keeps it one.
+    VhdIsShared(Name),
+    /// The lab cannot change the name or this adapter of `vm`: a guest or a cloud relies on it.
+    VmIsWired(Name),
     /// A VM of the lab takes at most a day to start.
     StartTooLong,
     /// The startup memory must lie between the minimum and the maximum.
@@ -89,6 +97,16 @@ impl UpkeepRefusal {
             ),
             Self::NoIde(_) => {
                 words("NoIde", "Use the SCSI controller; generation 2 boots from it.", "facts: upgrade §6")
+            }
+            Self::VmIsWired(_) => {
+                words("VmIsWired", "Use a VM without a guest, in a lab without a cloud.", "the lab")
+            }
+            Self::VhdIsShared(_) => words("VhdIsShared", "Add -SupportPersistentReservations.", "the lab"),
+            Self::HasCheckpoints(_) => {
+                words("HasCheckpoints", "Delete them first with Remove-VMSnapshot.", "the lab")
+            }
+            Self::SwitchInUse(_) => {
+                words("SwitchInUse", "Move the VM away, or use Disconnect-VMNetworkAdapter.", "the lab")
             }
             Self::StartTooLong => words("StartTooLong", "Give a shorter time.", "facts: roles §2"),
             Self::MemoryOrder => words("MemoryOrder", "Change one of the three.", "facts: memory §1"),
@@ -196,6 +214,15 @@ impl fmt::Display for UpkeepRefusal {
                 write!(f, "The configuration version of {vm} does not run on {host}.")
             }
             Self::NoIde(vm) => write!(f, "{vm} is of generation 2 and has no IDE controller."),
+            Self::VmIsWired(vm) => write!(
+                f,
+                "The lab cannot change the name or this adapter of {vm}: a guest or a cloud relies on it."
+            ),
+            Self::VhdIsShared(path) => write!(f, "{path} has been a shared disk, and the lab keeps it one."),
+            Self::HasCheckpoints(vm) => write!(f, "The checkpoints of {vm} depend on this disk."),
+            Self::SwitchInUse(vm) => {
+                write!(f, "The lab cannot change this switch while {vm} is connected to it.")
+            }
             Self::StartTooLong => write!(f, "A VM of the lab takes at most a day to start."),
             Self::MemoryOrder => {
                 write!(f, "The startup memory must lie between the minimum and the maximum.")

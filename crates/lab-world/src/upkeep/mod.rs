@@ -2,6 +2,7 @@
 
 mod config;
 mod directory;
+pub mod edit;
 mod health;
 mod letters;
 mod memory;
@@ -31,6 +32,10 @@ use crate::world::{Cx, World};
 pub enum Upkeep {
     /// Creates a VM of a generation, and of a configuration version other than the newest.
     CreateVm(VmSpec, u32, Option<u32>),
+    /// The same, with the path of its new disk.
+    CreateVmWithDisk(VmSpec, u32, Option<u32>, Name),
+    /// Changes a device or a stored setting.
+    Edit(edit::Edit),
     /// Changes a VM.
     Vm(VmId, VmChange),
     /// Deletes a VM. Its virtual disk stays.
@@ -68,6 +73,8 @@ pub enum UpkeepEvent {
     Vm(VmId, VmChange),
     /// A VM was deleted.
     VmRemoved(Name),
+    /// A device or a stored setting was changed.
+    Edited(Box<edit::Edit>),
     /// Dynamic memory has given a VM this much.
     Memory(VmId, Bytes),
     /// A health check has found a VM failed.
@@ -140,13 +147,16 @@ impl Upkeep {
 impl World {
     pub(crate) fn cluster_of_upkeep(&self, command: &Upkeep) -> Option<ClusterId> {
         match command {
-            Upkeep::Vm(vm, _) => self.cluster_of_vm(*vm),
+            Upkeep::Vm(vm, _) | Upkeep::Edit(edit::Edit::Vm(vm, _)) => self.cluster_of_vm(*vm),
+            Upkeep::Edit(edit::Edit::Host(host, _)) => self.cluster_of(*host),
             Upkeep::Upgrade(host, _) | Upkeep::FormatRefs(host, ..) | Upkeep::SetLetter(host, ..) => {
                 self.cluster_of(*host)
             }
             Upkeep::TestDisk(lun) | Upkeep::RemoveDisk(lun) => self.cluster_of_disk(*lun),
             Upkeep::RemoveRole(group) => self.cluster_of_group(*group),
             Upkeep::CreateVm(..)
+            | Upkeep::CreateVmWithDisk(..)
+            | Upkeep::Edit(edit::Edit::Array(..))
             | Upkeep::RemoveVm(_)
             | Upkeep::Trust(..)
             | Upkeep::Name(_)
@@ -159,7 +169,11 @@ impl World {
 
     pub(crate) fn admit_upkeep(&self, command: &Upkeep) -> Result<(), Refusal> {
         match command {
-            Upkeep::CreateVm(spec, generation, version) => self.admit_create_vm(spec, *generation, *version),
+            Upkeep::Edit(edit) => self.admit_edit(edit),
+            Upkeep::CreateVmWithDisk(spec, generation, version, _)
+            | Upkeep::CreateVm(spec, generation, version) => {
+                self.admit_create_vm(spec, *generation, *version)
+            }
             Upkeep::Vm(vm, change) => self.admit_vm_change(*vm, change),
             Upkeep::RemoveVm(vm) => self.admit_remove_vm(*vm),
             Upkeep::Trust(host, _) => self.admit_running(*host).map(drop),
@@ -180,6 +194,11 @@ impl World {
     pub(crate) fn on_upkeep(&mut self, command: Upkeep, cx: &mut Cx<'_>) {
         match command {
             Upkeep::CreateVm(spec, generation, version) => self.create_vm(spec, generation, version, cx),
+            Upkeep::CreateVmWithDisk(spec, generation, version, path) => {
+                self.set_disk_path(self.vms.next_id(), path);
+                self.create_vm(spec, generation, version, cx);
+            }
+            Upkeep::Edit(edit) => self.edit(edit, cx),
             Upkeep::Vm(vm, change) => self.change_vm(vm, change, cx),
             Upkeep::RemoveVm(vm) => self.remove_vm(vm, cx),
             Upkeep::Trust(host, change) => self.change_trust(host, change, cx),

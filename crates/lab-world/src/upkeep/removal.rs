@@ -155,6 +155,7 @@ impl World {
         self.luns.iter_mut().for_each(|(_, lun)| _ = lun.guests.remove(&id));
         self.controllers.retain(|other| *other != id);
         self.forget_ports();
+        self.release_drives(id);
         log(UpkeepEvent::VmRemoved(vm.name), cx);
     }
 }

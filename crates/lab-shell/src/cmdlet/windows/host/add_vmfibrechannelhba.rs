@@ -4,6 +4,7 @@ use lab_world::Command;
 use lab_world::command::GuestSan;
 
 use super::add_vmharddiskdrive::{VM, on_each};
+use super::vm::VM_OBJECT;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -19,6 +20,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         VM,
         Param::new("SanName", Kind::Name(Names::Network), "The fabric.").at(1).required(),
+        VM_OBJECT,
         COMPUTER,
     ],
     input: Input::Each,

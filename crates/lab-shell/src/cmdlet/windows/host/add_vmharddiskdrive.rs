@@ -1,11 +1,13 @@
-//! `Add-VMHardDiskDrive`: passes a disk of the host through to a VM, or attaches a shared virtual disk.
+//! `Add-VMHardDiskDrive`: passes a disk of the host through to a VM, or attaches a virtual disk.
 
 use lab_units::{Name, VmId};
 use lab_world::Command;
 use lab_world::guest_os::GuestCommand;
+use lab_world::upkeep::edit::VmEdit;
 
+use super::edit::edit_vm;
 use super::set_disk::disk_number;
-use super::vm::chosen;
+use super::vm::{VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -16,34 +18,36 @@ use crate::lab::Names;
 pub(super) const VM: Param =
     Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
         .at(0)
-        .required()
         .alias(&["Name"])
         .from_pipe(Pipe::Either);
 
 /// `-DiskNumber` of a disk that is passed through.
 pub(super) const DISK: Param =
-    Param::new("DiskNumber", Kind::IntIn(0, u32::MAX as i64), "The disk's number on the VM's host.");
+    Param::new("DiskNumber", Kind::IntIn(0, u32::MAX as i64), "The disk's number on the VM's host.")
+        .from_pipe(Pipe::Property);
 
 /// `-Path` of a shared virtual disk.
-pub(super) const PATH: Param =
-    Param::new("Path", Kind::Text, "A shared virtual disk, in place of -DiskNumber.");
+pub(super) const PATH: Param = Param::new("Path", Kind::Text, "A virtual disk, in place of -DiskNumber.");
 
 /// `Add-VMHardDiskDrive`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Add-VMHardDiskDrive",
     aliases: &[],
-    synopsis: "Passes a disk of the host through to a VM. It must be offline there; generation 1 boots only from virtual IDE. With -Path it attaches a virtual disk that several VMs share.",
+    synopsis: "Passes a disk of the host through to a VM. It must be offline there; generation 1 boots only from virtual IDE. With -Path it attaches a virtual disk, which several VMs may share.",
     signature: &[
         VM,
         Param::new(
             "ControllerType",
             Kind::Choice(&["IDE", "SCSI"]),
             "IDE by default; SCSI for a shared disk and in generation 2.",
-        ),
+        )
+        .at(1),
         DISK,
         PATH,
         Param::new("SupportPersistentReservations", Kind::Switch, "Shares the virtual disk among VMs.")
             .alias(&["ShareVirtualDisk"]),
+        VM_OBJECT,
+        Param::new("ControllerNumber", Kind::IntIn(0, 0), "0 only; the lab takes the next free place.").at(2),
         COMPUTER,
     ],
     input: Input::Each,
@@ -57,7 +61,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if let Some(path) = path(run)? {
-        return share(run, &path);
+        return if run.flag("SupportPersistentReservations") {
+            share(run, &path)
+        } else {
+            attach(run, &path)
+        };
     }
     let disk = disk_number(run, "DiskNumber");
     let asked = run.text("ControllerType").map(|kind| kind == "IDE");
@@ -78,16 +86,21 @@ pub(super) fn path(run: &Invocation<'_>) -> Result<Option<Name>, ErrorRecord> {
     Ok(run.text("Path").map(Name::from))
 }
 
+/// IDE takes no disk while the VM runs, so the default is SCSI then.
+fn attach(run: &mut Invocation<'_>, path: &Name) -> Result<(), ErrorRecord> {
+    for vm in chosen(run, "VMName")? {
+        let world = run.world();
+        let has_room = world.vm_drives(vm).iter().filter(|drive| drive.ide).count() < 2;
+        let by_default = has_room && !world.vms[vm].config.is_generation_2 && world.vm_instance(vm).is_none();
+        let ide = run.text("ControllerType").map_or(by_default, |kind| kind == "IDE");
+        edit_vm(run, vm, VmEdit::Attach(path.clone(), ide))?;
+    }
+    Ok(())
+}
+
 fn share(run: &mut Invocation<'_>, path: &Name) -> Result<(), ErrorRecord> {
     let refuse =
         |id, message, hint| Err(ErrorRecord::refusal(Category::InvalidArgument, id, message).hint(hint));
-    if !run.flag("SupportPersistentReservations") {
-        return refuse(
-            "NotShared",
-            "The lab attaches further virtual disks only as shared disks.",
-            "Add -SupportPersistentReservations.",
-        );
-    }
     if run.text("ControllerType") == Some("IDE") {
         return refuse(
             "SharedOnIde",

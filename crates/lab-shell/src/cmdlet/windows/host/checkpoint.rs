@@ -3,7 +3,7 @@
 use lab_units::Name;
 use lab_world::upkeep::{Upkeep, VmChange};
 
-use super::vm::{OF_VM, VM_NAME, change_each, chosen};
+use super::vm::{OF_VM, VM_NAME, VM_OBJECT, change_each, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, emit_named, host_name, keep_up, named};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -23,6 +23,7 @@ pub(super) const TAKE: Cmdlet = Cmdlet {
         Param::new("SnapshotName", Kind::Text, "Its name; the VM and the time by default.")
             .at(1)
             .alias(&["CheckpointName"]),
+        VM_OBJECT,
         COMPUTER,
     ],
     input: Input::Each,
@@ -39,7 +40,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-VMSnapshot",
     aliases: &["Get-VMCheckpoint"],
     synopsis: "Lists the checkpoints of VMs, with the space that each has cost so far.",
-    signature: &[OF_VM, NAMES, COMPUTER],
+    signature: &[OF_VM, NAMES, VM_OBJECT, COMPUTER],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -54,7 +55,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VMSnapshot",
     aliases: &["Remove-VMCheckpoint"],
     synopsis: "Deletes checkpoints and merges their files.",
-    signature: &[OF_VM, NAMES, COMPUTER],
+    signature: &[OF_VM, NAMES, VM_OBJECT, COMPUTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {

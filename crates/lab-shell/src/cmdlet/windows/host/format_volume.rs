@@ -3,13 +3,19 @@
 use lab_units::{HostId, Name};
 use lab_world::Command;
 use lab_world::upkeep::Upkeep;
+use lab_world::upkeep::edit::{Edit, HostEdit};
 
+use super::edit::refused;
 use super::new_partition::drive_letter;
+use super::volume::{DISK_OBJECT, given_disks, volume_object};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::place::{CIM, host_name, on_each_host};
+use crate::cmdlet::windows::place::{CIM, FORCE, host_name, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
-use crate::value::Object;
+
+/// `-AllocationUnitSize`.
+pub(super) const UNIT: Param =
+    Param::new("AllocationUnitSize", Kind::Size, "4KB by default. Stored only: the simulation ignores it.");
 
 /// `Format-Volume`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -31,6 +37,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         ),
         Param::new("NewFileSystemLabel", Kind::Text, "The volume's label."),
         Param::new("Full", Kind::Switch, "Writes every block, which uses up a thin LUN."),
+        UNIT,
+        DISK_OBJECT,
+        FORCE,
         CIM,
     ],
     input: Input::Each,
@@ -43,39 +52,56 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "CimSession", format)
+    if run.value("InputObject").is_some() {
+        return given_disks(run)?.into_iter().try_for_each(|(host, disk)| {
+            let is_named = run.value("DriveLetter").or(run.value("DiskNumber")).is_some();
+            format(run, host, if is_named { disk_meant(run, host)? } else { disk })
+        });
+    }
+    on_each_host(run, "CimSession", |run, host| format(run, host, disk_meant(run, host)?))
 }
 
-fn format(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    let disk = disk_meant(run, host)?;
-    let label = Name::from(run.text("NewFileSystemLabel").unwrap_or_default());
-    if !run.should_process(&format!("disk {disk} of {}", host_name(run, host))) {
-        return Ok(());
+fn format(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
+    let command = format_command(run, host, disk, run.word("NewFileSystemLabel").into(), run.flag("Full"))?;
+    if run.carry_out(&format!("disk {disk} of {}", host_name(run, host)), command)? {
+        show_formatted(run, host, disk)?;
     }
-    let (is_refs, full) = (run.text("FileSystem") == Some("ReFS"), run.flag("Full"));
-    run.submit(if is_refs {
-        Command::Upkeep(Upkeep::FormatRefs(host, disk, label, full))
-    } else {
-        Command::FormatVolume { host, disk, label, full }
-    })?;
+    Ok(())
+}
+
+/// The command for `-FileSystem` and `-AllocationUnitSize`.
+pub(super) fn format_command(
+    run: &Invocation<'_>,
+    host: HostId,
+    disk: u32,
+    label: Name,
+    full: bool,
+) -> Result<Command, ErrorRecord> {
+    let is_refs = run.text("FileSystem") == Some("ReFS");
+    match run.count("AllocationUnitSize") {
+        None if is_refs => Ok(Command::Upkeep(Upkeep::FormatRefs(host, disk, label, full))),
+        None => Ok(Command::FormatVolume { host, disk, label, full }),
+        Some(unit @ 512..=0x20_0000) if unit.is_power_of_two() => Ok(Command::Upkeep(Upkeep::Edit(
+            Edit::Host(host, HostEdit::Format { disk, label, full, is_refs, unit }),
+        ))),
+        Some(_) => Err(refused(
+            "UnitUnfit",
+            "An allocation unit is a power of two from 512 bytes to 2 MB.",
+            "Give 4KB or 64KB.",
+        )),
+    }
+}
+
+/// Returns the new volume, or says why there is none.
+pub(super) fn show_formatted(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
     let world = run.world();
-    let lun = &world.luns[world.hosts[host].disks[&disk].lun];
-    let Some(volume) = lun.volume() else {
+    let volume = volume_object(world, host, disk).ok_or_else(|| {
+        let lun = &world.luns[world.hosts[host].disks[&disk].lun];
         let message = format!("The format failed: a write to the disk {} failed.", lun.name);
-        return Err(ErrorRecord::refusal(Category::InvalidOperation, "FormatFailed", message)
-            .hint("Its array has no free block left: see Get-LabArray."));
-    };
-    let object = Object::new("Volume")
-        .with("DriveLetter", lun.letter().map(String::from).unwrap_or_default())
-        .with("FileSystemLabel", volume.label.as_str())
-        .with("FileSystem", if is_refs { "ReFS" } else { "NTFS" })
-        .with("DriveType", "Fixed")
-        .with("HealthStatus", "Healthy")
-        .with("OperationalStatus", "OK")
-        .with("SizeRemaining", lun.size.saturating_sub(volume.used).0)
-        .with("Size", lun.size.0)
-        .with("PSComputerName", world.host_name(host).as_str());
-    run.emit(object);
+        ErrorRecord::refusal(Category::InvalidOperation, "FormatFailed", message)
+            .hint("Its array has no free block left: see Get-LabArray.")
+    })?;
+    run.emit(volume);
     Ok(())
 }
 

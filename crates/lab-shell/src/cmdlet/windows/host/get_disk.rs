@@ -1,16 +1,16 @@
 //! `Get-Disk`: shared disks as one host numbers them.
 
-use lab_units::HostId;
+use lab_units::{HostId, Name};
 use lab_world::World;
 use lab_world::command::ArrayKind;
 use lab_world::state::{Disk, Target};
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
-use crate::cmdlet::windows::place::{CIM, answers, on_each_host};
+use crate::cmdlet::windows::place::{CIM, answers, named, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
-use crate::value::Object;
+use crate::value::{Object, Value};
 
 /// `Get-Disk`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -22,6 +22,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             .at(0)
             .alias(&["DiskNumber"])
             .from_pipe(Pipe::Either),
+        Param::new("FriendlyName", Kind::List(&Kind::Text), "Only these models; wildcards are allowed."),
+        Param::new("SerialNumber", Kind::List(&Kind::Text), "Only these LUNs; wildcards are allowed."),
+        Param::new("UniqueId", Kind::List(&Kind::Text), "Only those with these identifiers."),
         CIM,
         Param::new("IscsiSession", Kind::Any, "Only the disks of this session.")
             .from_pipe(Pipe::Type(&["IscsiSession"])),
@@ -53,7 +56,13 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     };
     let is_wanted = |number: u32| wanted.is_empty() || wanted.contains(&i64::from(number));
     let shown = disks.iter().filter(|(number, disk)| is_wanted(**number) && is_of_session(disk));
-    let objects: Vec<Object> = shown.map(|(number, disk)| disk_object(world, host, *number, disk)).collect();
+    let mut objects: Vec<Value> =
+        shown.map(|(number, disk)| disk_object(world, host, *number, disk).into()).collect();
+    for param in ["FriendlyName", "SerialNumber", "UniqueId"] {
+        let all: Vec<(Name, _)> =
+            objects.into_iter().map(|it| (it.member(param).to_string().into(), it)).collect();
+        objects = named(run, param, "disk", &all)?;
+    }
     objects.into_iter().for_each(|object| run.emit(object));
     Ok(())
 }
@@ -112,6 +121,9 @@ pub(super) fn disk_object(world: &World, host: HostId, number: u32, disk: &Disk)
         .with("IsClustered", world.clustered(disk.lun))
         .with("BusType", bus_type(array.kind))
         .with("IsReadOnly", false)
+        .with("AllocatedSize", if lun.has_partition() { lun.size.0 } else { 0 })
+        .with("ProvisioningType", if lun.thin { "Thin" } else { "Fixed" })
+        .with("Guid", (style == "GPT").then(|| format!("{{{}}}", guid(world.seed, Of::Disk, disk.lun.0))))
         .with("IsBoot", false)
         .with("IsSystem", false)
         .with("Manufacturer", "WOLFPACK")

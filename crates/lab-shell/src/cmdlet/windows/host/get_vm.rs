@@ -17,6 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             .at(0)
             .alias(&["VMName"])
             .from_pipe(Pipe::Either),
+        Param::new("Id", Kind::Text, "The VM with this identifier."),
         COMPUTER,
         Param::new("ClusterObject", Kind::Any, "A role, or a resource of one: its VMs on any node.")
             .from_pipe(Pipe::Type(&["ClusterGroup", "ClusterResource"])),
@@ -33,6 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let vms = match run.value("ClusterObject") {
         Some(given) => of_cluster(run, given)?,
+        None if run.value("Id").is_some() => vec![super::vm::with_id(run.world(), &run.word("Id"))?],
         None => chosen(run, "Name")?,
     };
     for vm in vms {

@@ -3,7 +3,7 @@
 use lab_world::World;
 
 use super::add_vmharddiskdrive::VM;
-use super::vm::chosen;
+use super::vm::{VM_OBJECT, chosen};
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -14,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-VMFibreChannelHba",
     aliases: &[],
     synopsis: "Lists the virtual Fibre Channel adapters of a VM. Each has two port names: one is in use, the other waits on the destination of a live migration.",
-    signature: &[VM, COMPUTER],
+    signature: &[VM, VM_OBJECT, COMPUTER],
     input: Input::Each,
     changes: false,
     examples: &[Example {

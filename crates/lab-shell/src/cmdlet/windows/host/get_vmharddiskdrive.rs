@@ -2,21 +2,28 @@
 
 use lab_units::VmId;
 use lab_world::World;
+use lab_world::upkeep::edit::Drive;
 
 use super::add_vmharddiskdrive::VM;
-use super::vm::chosen;
+use super::vm::{VM_OBJECT, chosen};
+use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::types::words;
-use crate::value::Object;
+use crate::value::{Object, Value};
+
+pub(super) const TYPE: Param =
+    Param::new("ControllerType", Kind::Choice(&["IDE", "SCSI"]), "Only on this kind of controller.").at(1);
+pub(super) const NUMBER: Param = Param::new("ControllerNumber", Kind::Int, "Only on this controller.").at(2);
+pub(super) const LOCATION: Param = Param::new("ControllerLocation", Kind::Int, "Only at this place.").at(3);
 
 /// `Get-VMHardDiskDrive`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-VMHardDiskDrive",
     aliases: &[],
     synopsis: "Lists the disks of a VM: its virtual disks and those passed through to it.",
-    signature: &[VM, COMPUTER],
+    signature: &[VM, VM_OBJECT, TYPE, NUMBER, LOCATION, COMPUTER],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -28,13 +35,25 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in chosen(run, "VMName")? {
-        let objects = drives(run.world(), vm);
+        let objects = selected(run, vm);
         objects.into_iter().for_each(|object| run.emit(object));
     }
     Ok(())
 }
 
-fn drives(world: &World, id: VmId) -> Vec<Object> {
+/// The disks of a VM at the place that was asked for.
+pub(super) fn selected(run: &Invocation<'_>, vm: VmId) -> Vec<Value> {
+    let fits = |drive: &Value, name| {
+        run.value(name).is_none_or(|asked| asked.to_string() == drive.member(name).to_string())
+    };
+    drives(run.world(), vm)
+        .into_iter()
+        .map(Value::from)
+        .filter(|drive| [TYPE.name, NUMBER.name, LOCATION.name].iter().all(|name| fits(drive, name)))
+        .collect()
+}
+
+pub(super) fn drives(world: &World, id: VmId) -> Vec<Object> {
     let vm = &world.vms[id];
     let host = world.vm_place(id);
     // Disks are attached where the next place is free: two on each IDE controller, all others on one for SCSI.
@@ -43,18 +62,14 @@ fn drives(world: &World, id: VmId) -> Vec<Object> {
         let place = if ide { &mut on_ide } else { &mut on_scsi };
         let (number, location) = if ide { (*place / 2, *place % 2) } else { (0, *place) };
         *place += 1;
-        Object::new("HardDiskDrive")
-            .with("VMName", vm.name.as_str())
+        super::vm::part_of(world, id, "HardDiskDrive")
             .with("ControllerType", words::CONTROLLER_TYPE.value(if ide { "IDE" } else { "SCSI" }))
             .with("ControllerNumber", number)
             .with("ControllerLocation", location)
             .with("SupportPersistentReservations", false)
     };
-    let virtual_disk = vm.vhd.map(|_| {
-        let path =
-            format!(r"{}\{}.{}", vm.path, vm.name, if vm.config.is_generation_2 { "vhdx" } else { "vhd" });
-        drive(!vm.config.is_generation_2).with("DiskNumber", None::<u32>).with("Path", path)
-    });
+    let file = |it: &Drive| drive(it.ide).with("DiskNumber", None::<u32>).with("Path", it.file.path.as_str());
+    let files: Vec<Object> = world.vm_drives(id).iter().map(file).collect();
     let passed = vm.pass_through.iter().map(|disk| {
         let number = if disk.is_lost { Some(disk.number) } else { world.disk_number(host, disk.lun) };
         let shown = number.map_or_else(|| "?".to_owned(), |number| number.to_string());
@@ -62,7 +77,7 @@ fn drives(world: &World, id: VmId) -> Vec<Object> {
             .with("DiskNumber", number)
             .with("Path", format!("Disk {shown} {}", world.luns[disk.lun].size))
     });
-    let own: Vec<Object> = virtual_disk.into_iter().chain(passed).collect();
+    let own: Vec<Object> = files.into_iter().chain(passed).collect();
     let shared = world.vhds_of(id).map(|vhd| {
         drive(false)
             .with("DiskNumber", None::<u32>)

@@ -2,8 +2,9 @@
 
 use lab_cluster::rules::host::host_rules;
 use lab_units::HostId;
+use lab_world::upkeep::edit::Owner;
 
-use crate::cmdlet::windows::place::{COMPUTER, answers, on_each_host};
+use crate::cmdlet::windows::place::{COMPUTER, DOMAIN, answers, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::value::Object;
@@ -27,7 +28,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     on_each_host(run, "ComputerName", show)
 }
 
-fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+pub(super) fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     answers(run.world(), host)?;
     let world = run.world();
     let machine = &world.hosts[host];
@@ -46,9 +47,11 @@ fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             "VirtualMachineMigrationAuthenticationType",
             if machine.trust.uses_credssp { "CredSSP" } else { "Kerberos" },
         )
+        .with("VirtualMachineMigrationEnabled", machine.migration_port)
+        .with("FullyQualifiedDomainName", if machine.domain { DOMAIN } else { "WORKGROUP" })
         .with("VirtualMachinePath", machine.vm_path.as_str())
         .with("VirtualHardDiskPath", machine.vhd_path.as_str())
         .with("ComputerName", machine.name.as_str());
-    run.emit(object);
+    run.emit(super::set_vmhost::SETTINGS.show(world, Owner::Host(host), "", object));
     Ok(())
 }

@@ -4,6 +4,7 @@ use lab_units::{HostId, Name};
 use lab_world::World;
 use lab_world::command::SwitchKind;
 use lab_world::state::Switch;
+use lab_world::upkeep::edit::Owner;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, answers, named, on_each_host};
@@ -11,7 +12,7 @@ use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::types::words;
-use crate::value::Object;
+use crate::value::{Object, Value};
 
 /// `Get-VMSwitch`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -22,6 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::List(&Kind::Name(Names::Switch)), "Only these; wildcards are allowed.")
             .at(0)
             .from_pipe(Pipe::Either),
+        Param::new("SwitchType", Kind::Choice(&["External", "Internal", "Private"]), "Only of this type."),
         COMPUTER,
     ],
     input: Input::Each,
@@ -43,7 +45,10 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let all: Vec<(Name, Switch)> =
         switches.iter().map(|switch| (switch.name.clone(), switch.clone())).collect();
     for switch in named(run, "Name", "virtual switch", &all)? {
-        run.emit(switch_object(run.world(), host, &switch));
+        let object = Value::from(switch_object(run.world(), host, &switch));
+        if run.text("SwitchType").is_none_or(|kind| object.member("SwitchType").to_string() == kind) {
+            run.emit(object);
+        }
     }
     Ok(())
 }
@@ -63,5 +68,6 @@ pub(super) fn switch_object(world: &World, host: HostId, switch: &Switch) -> Obj
         // A host of the lab keeps its address on the adapter of an external switch; adapters are never teamed.
         .with("AllowManagementOS", kind != "Private")
         .with("EmbeddedTeamingEnabled", false)
+        .with("Notes", world.stored(Owner::Host(host), switch.name.as_str(), "Notes").unwrap_or_default())
         .with("ComputerName", world.host_name(host).as_str())
 }

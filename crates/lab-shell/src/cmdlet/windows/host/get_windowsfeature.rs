@@ -1,10 +1,11 @@
 //! `Get-WindowsFeature`: the roles and features of a host.
 
-use lab_units::{HostId, Name};
+use lab_units::HostId;
 use lab_world::command::Feature;
 
+use super::install_windowsfeature::{WITHOUT_MODEL, has_other};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::place::{COMPUTER, answers, named, on_each_host};
+use crate::cmdlet::windows::place::{COMPUTER, answers, emit_named, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
@@ -34,27 +35,34 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     on_each_host(run, "ComputerName", list)
 }
 
+/// Features that are only stored are listed when they are installed or asked for.
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     answers(run.world(), host)?;
-    let all = Feature::ALL.map(|feature| (Name::from(feature.console_name()), feature));
-    for feature in named(run, "Name", "role or feature", &all)? {
-        let machine = &run.world().hosts[host];
-        let installed = machine.features.contains(&feature);
-        let state = match installed {
-            true => "Installed",
-            false if machine.pending.contains(&feature) => "InstallPending",
-            false => "Available",
-        };
-        let shown = format!("[{}] {}", if installed { "X" } else { " " }, feature.title());
-        let computer = machine.name.to_string();
-        run.emit(
-            Object::new("WindowsFeature")
-                .with("DisplayName", shown)
-                .with("Name", feature.console_name())
-                .with("InstallState", state)
-                .with("Installed", installed)
-                .with("PSComputerName", computer),
-        );
-    }
-    Ok(())
+    let (world, machine) = (run.world(), &run.world().hosts[host]);
+    let modelled = Feature::ALL.map(|it| {
+        object(it.console_name(), it.title(), machine.features.contains(&it), machine.pending.contains(&it))
+    });
+    let others = WITHOUT_MODEL
+        .iter()
+        .filter(|name| run.value("Name").is_some() || has_other(world, host, name))
+        .map(|name| object(name, name, has_other(world, host, name), false));
+    let all = modelled
+        .into_iter()
+        .chain(others)
+        .map(|it| it.with("PSComputerName", machine.name.as_str()))
+        .collect();
+    emit_named(run, "Name", "role or feature", all)
+}
+
+fn object(name: &str, title: &str, installed: bool, is_pending: bool) -> Object {
+    let state = match installed {
+        true => "Installed",
+        false if is_pending => "InstallPending",
+        false => "Available",
+    };
+    Object::new("WindowsFeature")
+        .with("DisplayName", format!("[{}] {title}", if installed { "X" } else { " " }))
+        .with("Name", name)
+        .with("InstallState", state)
+        .with("Installed", installed)
 }

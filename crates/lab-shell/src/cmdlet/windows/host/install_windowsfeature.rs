@@ -4,8 +4,10 @@ use lab_kernel::SimDuration;
 use lab_units::{HostId, Name};
 use lab_world::command::Feature;
 use lab_world::state::Power;
+use lab_world::upkeep::edit::{HostEdit, Owner};
 use lab_world::{Command, Refusal, World};
 
+use super::edit::{edit_host, setting};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -26,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "Name",
             Kind::List(&Kind::Name(Names::Feature)),
-            "Hyper-V, Failover-Clustering, Multipath-IO.",
+            "Hyper-V, Failover-Clustering, Multipath-IO. Others are stored, without effect.",
         )
         .at(0)
         .required()
@@ -37,6 +39,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             "Installs the tools, too; this console has its own.",
         ),
         Param::new("Restart", Kind::Switch, "Restarts the host if it must be, and waits until it is back."),
+        Param::new("IncludeAllSubFeature", Kind::Switch, "Their parts too; features of the lab have none."),
         COMPUTER,
     ],
     input: Input::Each,
@@ -50,18 +53,18 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut features = Vec::new();
+    let mut others = Vec::new();
     for name in run.texts("Name") {
         match without_model(&name) {
-            Some(known) if known.starts_with("RSAT") || known.starts_with("Hyper-V-") => (),
-            Some(known) => run.warn(format!("The lab does not model {known}: it changes nothing here.")),
+            Some(known) => others.push(known),
             None => features.push(named(&name)?),
         }
     }
-    on_each_host(run, "ComputerName", |run, host| install(run, host, &features))
+    on_each_host(run, "ComputerName", |run, host| install_with(run, host, &features, &others))
 }
 
 /// Features that Windows has and that change nothing in the lab; of the tools, the console has its own.
-const WITHOUT_MODEL: &[&str] = &[
+pub(super) const WITHOUT_MODEL: &[&str] = &[
     "BitLocker",
     "Data-Center-Bridging",
     "File-Services",
@@ -106,6 +109,20 @@ pub(in crate::cmdlet) fn install(
     host: HostId,
     features: &[Feature],
 ) -> Result<(), ErrorRecord> {
+    install_with(run, host, features, &[])
+}
+
+/// Whether a host has one of the features that are only stored.
+pub(super) fn has_other(world: &World, host: HostId, name: &str) -> bool {
+    world.stored(Owner::Host(host), name, "Feature").is_some()
+}
+
+fn install_with(
+    run: &mut Invocation<'_>,
+    host: HostId,
+    features: &[Feature],
+    others: &[&'static str],
+) -> Result<(), ErrorRecord> {
     let name = host_name(run, host);
     if !run.should_process(&name) {
         return Ok(());
@@ -116,6 +133,12 @@ pub(in crate::cmdlet) fn install(
             Ok(()) => added.push(feature.title()),
             Err(Refusal::FeatureInstalled(_)) => (),
             Err(refusal) => return Err(ErrorRecord::from(&refusal)),
+        }
+    }
+    for other in others {
+        if !has_other(run.world(), host, other) {
+            edit_host(run, host, HostEdit::Store(setting(other, "Feature", "Installed")))?;
+            added.push(other);
         }
     }
     let waits = |world: &World| !world.hosts[host].pending.is_empty();

@@ -1,12 +1,23 @@
 //! What an administrator does on one host: features, virtual switches and machines, initiator, disks, adapters.
 
 mod checkpoint;
+mod edit;
+mod integration;
 mod iscsi;
+mod iscsiportal;
+mod iscsiserver;
+mod netadapter;
+mod restart_vm;
 mod set_partition;
+mod set_vm;
 mod vhd;
 mod vm;
 mod vm_settings;
+mod vmadapter_settings;
+mod vmmigration;
 mod vmnetworkadapter;
+mod vmswitch;
+mod volume;
 
 mod add_computer;
 mod add_vmfibrechannelhba;
@@ -79,9 +90,32 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &get_windowsfeature::CMDLET,
     &initialize_disk::CMDLET,
     &install_windowsfeature::CMDLET,
+    &integration::DISABLE,
+    &integration::ENABLE,
+    &integration::GET,
     &invoke_command::CMDLET,
+    &iscsiportal::GET,
+    &iscsiportal::REMOVE,
+    &iscsiserver::GET_DISK,
+    &iscsiserver::GET_TARGET,
+    &iscsiserver::MAP,
+    &iscsiserver::NEW_DISK,
+    &iscsiserver::NEW_TARGET,
+    &iscsiserver::REMOVE_DISK,
+    &iscsiserver::REMOVE_TARGET,
+    &iscsiserver::RESIZE_DISK,
+    &iscsiserver::SET_TARGET,
+    &iscsiserver::UNMAP,
     &move_vm::CMDLET,
     &move_vmstorage::CMDLET,
+    &netadapter::CONFIGURATION,
+    &netadapter::DISABLE,
+    &netadapter::ENABLE,
+    &netadapter::GET,
+    &netadapter::GET_ADDRESS,
+    &netadapter::NEW_ADDRESS,
+    &netadapter::RENAME,
+    &netadapter::RESTART,
     &new_iscsitargetportal::CMDLET,
     &new_partition::CMDLET,
     &new_vm::CMDLET,
@@ -89,29 +123,56 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &remove_computer::CMDLET,
     &remove_vmharddiskdrive::CMDLET,
     &restart_computer::CMDLET,
+    &restart_vm::CMDLET,
     &set_disk::CMDLET,
     &set_netadapterbinding::CMDLET,
     &set_netadapterbinding::DISABLE,
     &set_netadapterbinding::ENABLE,
     &set_partition::CMDLET,
+    &set_vm::CMDLET,
+    &set_vm::RENAME,
     &set_vmdvddrive::CMDLET,
     &set_vmhost::CMDLET,
     &set_vmprocessor::CMDLET,
+    &set_vmprocessor::GET,
     &start_vm::CMDLET,
     &stop_vm::CMDLET,
+    &stop_vm::SAVE,
     &update_hoststoragecache::CMDLET,
     &vhd::CONVERT,
     &vhd::GET,
     &vhd::NEW,
     &vhd::RESIZE,
+    &vhd::TEST,
     &vm_settings::GET_MEMORY,
     &vm_settings::REMOVE,
     &vm_settings::RESUME,
-    &vm_settings::SET_ADAPTER,
     &vm_settings::SET_MEMORY,
     &vm_settings::UPDATE_VERSION,
     &vm_settings::VERSIONS,
+    &vmadapter_settings::GET_VLAN,
+    &vmadapter_settings::SET,
+    &vmadapter_settings::SET_VLAN,
+    &vmmigration::ADD,
+    &vmmigration::COMPARE,
+    &vmmigration::DISABLE,
+    &vmmigration::ENABLE,
+    &vmmigration::GET,
+    &vmmigration::REMOVE,
+    &vmmigration::SET,
     &vmnetworkadapter::ADD,
     &vmnetworkadapter::CONNECT,
+    &vmnetworkadapter::DISCONNECT,
     &vmnetworkadapter::GET,
+    &vmnetworkadapter::REMOVE,
+    &vmnetworkadapter::RENAME,
+    &vmswitch::REMOVE,
+    &vmswitch::RENAME,
+    &vmswitch::SET,
+    &volume::CLEAR_DISK,
+    &volume::GET,
+    &volume::GET_PARTITION,
+    &volume::NEW,
+    &volume::REMOVE_PARTITION,
+    &volume::SET,
 ];

@@ -4,7 +4,7 @@ use lab_units::Name;
 use lab_world::Command;
 
 use super::move_vmstorage::LIMIT;
-use super::vm::{VM_NAME, chosen};
+use super::vm::{VM_NAME, VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -30,6 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Text,
             "The folder there; the default of that host by default.",
         ),
+        VM_OBJECT,
         COMPUTER,
     ],
     input: Input::Each,

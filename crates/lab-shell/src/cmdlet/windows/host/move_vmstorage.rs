@@ -4,7 +4,7 @@ use lab_kernel::SimDuration;
 use lab_units::Name;
 use lab_world::Command;
 
-use super::vm::{VM_NAME, chosen};
+use super::vm::{VM_NAME, VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -21,6 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         VM_NAME,
         Param::new("DestinationStoragePath", Kind::Text, "The folder.").at(1).required(),
+        VM_OBJECT,
         COMPUTER,
     ],
     input: Input::Each,

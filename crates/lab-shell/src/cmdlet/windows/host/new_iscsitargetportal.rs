@@ -13,7 +13,7 @@ use crate::lab::Names;
 use crate::value::Object;
 
 /// The port every iSCSI portal of the lab listens on (facts: storage §1).
-const PORT: i64 = 3_260;
+pub(super) const PORT: i64 = 3_260;
 
 /// `New-IscsiTargetPortal`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {

@@ -3,12 +3,13 @@
 use lab_units::HostId;
 use lab_world::Command;
 
+use super::edit::emit_all;
 use super::set_disk::disk_number;
+use super::volume::partition_object;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
-use crate::value::Object;
 
 /// `New-Partition`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -49,17 +50,7 @@ fn make(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         return Ok(());
     }
     run.submit(Command::CreatePartition { host, disk, letter })?;
-    let lun = run.world().hosts[host].disks[&disk].lun;
-    let size = run.world().luns[lun].size.0;
-    run.emit(
-        Object::new("Partition")
-            .with("PartitionNumber", 1_i64)
-            .with("DriveLetter", letter.map(String::from))
-            .with("Size", size)
-            .with("Type", "Basic")
-            .with("DiskNumber", disk)
-            .with("PSComputerName", host_name(run, host)),
-    );
+    emit_all(run, partition_object(run.world(), host, disk));
     Ok(())
 }
 

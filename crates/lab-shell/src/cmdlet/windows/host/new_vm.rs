@@ -4,10 +4,12 @@ use lab_units::{Bytes, HostId, Name};
 use lab_world::Command;
 use lab_world::command::VmSpec;
 use lab_world::upkeep::Upkeep;
+use lab_world::upkeep::edit::VmEdit;
 
+use super::edit::{edit_vm, refused};
 use super::vm::vm_object;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host};
+use crate::cmdlet::windows::place::{COMPUTER, FORCE, host_name, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
@@ -19,9 +21,9 @@ const DEFAULT_MEMORY: Bytes = Bytes::gib(1);
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "New-VM",
     aliases: &[],
-    synopsis: "Makes a virtual machine, off, with a new virtual disk or without one.",
+    synopsis: "Makes a virtual machine, off, with a new or existing virtual disk or without one.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name.").at(0).required(),
+        Param::new("Name", Kind::Text, "Its name.").at(0).required().alias(&["VMName"]),
         Param::new("MemoryStartupBytes", Kind::Size, "Its memory; 1GB by default.").at(1),
         Param::new("Path", Kind::Text, "The folder of its configuration; the host's default by default."),
         Param::new(
@@ -32,12 +34,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("NewVHDSizeBytes", Kind::Size, "The size of that disk."),
         Param::new("NoVHD", Kind::Switch, "Makes no virtual disk."),
         Param::new("SwitchName", Kind::Name(Names::Switch), "The virtual switch of its adapter."),
-        Param::new("Generation", Kind::IntIn(1, 2), "1 by default; 2 has no IDE and boots from SCSI."),
+        Param::new("Generation", Kind::IntIn(1, 2), "1 by default; 2 has no IDE and boots from SCSI.").at(2),
         Param::new(
             "Version",
             Kind::IntIn(5, 12),
             "Its configuration version, such as 8.0; the newest by default.",
         ),
+        Param::new("VHDPath", Kind::Text, "A virtual disk that New-VHD created."),
+        FORCE,
         COMPUTER,
     ],
     input: Input::None,
@@ -63,6 +67,7 @@ fn make(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
                 .hint("Give -NewVHDPath and -NewVHDSizeBytes, or -NoVHD."));
         }
     };
+    let existing = existing_disk(run, host)?;
     let machine = &run.world().hosts[host];
     let configuration = run.text("Path").map_or_else(|| machine.vm_path.clone(), Name::from);
     let spec = VmSpec {
@@ -73,22 +78,55 @@ fn make(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         vhd: vhd.as_ref().map(|(_, size)| *size),
         switch: run.text("SwitchName").map(Name::from),
     };
-    let path = home(run, &spec, configuration, vhd.map(|(folder, _)| folder))?;
+    let path = home(
+        run,
+        &spec,
+        configuration,
+        vhd.map(|(folder, _)| folder).or(existing.as_ref().map(|path| folder(run, host, path.as_str()))),
+    )?;
     // The host's own folder need not be said.
     let is_default = run.value("Path").is_none() && path == run.world().hosts[host].vm_path;
     if run.should_process(&host_name(run, host)) {
         let made = run.world().vms.next_id();
         let spec = VmSpec { path: (!is_default).then_some(path), ..spec };
-        run.submit(match (run.count("Generation"), run.count("Version")) {
-            (None, None) => Command::AddVm(spec),
-            (generation, version) => {
-                Command::Upkeep(Upkeep::CreateVm(spec, generation.unwrap_or(1), version))
-            }
-        })?;
+        run.submit(creation(run, spec))?;
+        if let Some(path) = existing {
+            edit_vm(run, made, VmEdit::Attach(path, run.count("Generation") != Some(2)))?;
+        }
         let object = vm_object(run.session(), made);
         object.into_iter().for_each(|object| run.emit(object));
     }
     Ok(())
+}
+
+/// The shortest command that creates the VM; a disk named `VM.vhd` needs no path of its own.
+fn creation(run: &Invocation<'_>, spec: VmSpec) -> Command {
+    let file = run.text("NewVHDPath").and_then(|path| path.rsplit(['\\', '/']).next());
+    let file = file.filter(|file| *file != format!("{}.vhd", spec.name));
+    match (run.count("Generation"), run.count("Version"), file) {
+        (None, None, None) => Command::AddVm(spec),
+        (generation, version, None) => {
+            Command::Upkeep(Upkeep::CreateVm(spec, generation.unwrap_or(1), version))
+        }
+        (generation, version, Some(file)) => {
+            let path = format!(r"{}\{file}", folder(run, spec.host, &run.word("NewVHDPath")));
+            Command::Upkeep(Upkeep::CreateVmWithDisk(spec, generation.unwrap_or(1), version, path.into()))
+        }
+    }
+}
+
+/// The file of `-VHDPath`, looked for before the VM is created.
+fn existing_disk(run: &Invocation<'_>, host: HostId) -> Result<Option<Name>, ErrorRecord> {
+    let Some(path) = run.text("VHDPath").map(Name::from) else { return Ok(None) };
+    if run.flag("NoVHD") || run.value("NewVHDPath").is_some() {
+        return Err(refused(
+            "AmbiguousParameterSet",
+            "A new VM gets one virtual disk at most.",
+            "Give -VHDPath, -NewVHDPath or -NoVHD.",
+        ));
+    }
+    run.world().find_vhd(host, &path).map_err(|refusal| ErrorRecord::from(&refusal))?;
+    Ok(Some(path))
 }
 
 /// The folder of a virtual disk; a bare file name goes to the host's own folder.

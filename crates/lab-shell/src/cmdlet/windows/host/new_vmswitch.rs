@@ -4,6 +4,7 @@ use lab_units::{HostId, Name};
 use lab_world::Command;
 use lab_world::command::{SwitchKind, SwitchSpec};
 
+use super::edit::edit_host;
 use super::get_vmswitch::switch_object;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host};
@@ -18,14 +19,19 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Makes a virtual switch: external through a network adapter, else internal or private.",
     signature: &[
-        Param::new("Name", Kind::Text, "Its name; give it the same on every node.").at(0).required(),
-        Param::new("NetAdapterName", Kind::Name(Names::Nic), "The adapter an external switch goes through."),
+        Param::new("Name", Kind::Text, "Its name; give it the same on every node.")
+            .at(0)
+            .required()
+            .alias(&["SwitchName"]),
+        Param::new("NetAdapterName", Kind::Name(Names::Nic), "The adapter an external switch goes through.")
+            .alias(&["InterfaceAlias", "NetAdapterInterfaceDescription"]),
         Param::new(
             "AllowManagementOS",
             Kind::Bool,
             "The host keeps its address on the adapter; it always does here.",
         ),
         Param::new("SwitchType", Kind::Choice(&["Internal", "Private"]), "For a switch without an adapter."),
+        Param::new("Notes", Kind::Text, "Any text."),
         COMPUTER,
     ],
     input: Input::None,
@@ -61,6 +67,8 @@ fn make(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let name = Name::from(run.text("Name").unwrap_or_default());
     if run.should_process(&host_name(run, host)) {
         run.submit(Command::AddSwitch(SwitchSpec { host, name, kind }))?;
+        let notes = super::vmswitch::notes(run, run.word("Name").into());
+        notes.into_iter().try_for_each(|edit| edit_host(run, host, edit))?;
         let made =
             run.world().hosts[host].switches.last().map(|switch| switch_object(run.world(), host, switch));
         made.into_iter().for_each(|object| run.emit(object));

@@ -1,10 +1,14 @@
-//! `Remove-VMHardDiskDrive`: takes a passed-through disk from a VM.
+//! `Remove-VMHardDiskDrive`: takes a disk from a VM.
 
+use lab_units::{Name, VmId};
 use lab_world::Command;
 use lab_world::guest_os::GuestCommand;
+use lab_world::upkeep::edit::VmEdit;
 
-use super::add_vmharddiskdrive::{DISK, PATH, VM, on_each, path};
-use super::set_disk::disk_number;
+use super::add_vmharddiskdrive::{DISK, PATH, VM, path};
+use super::edit::{edit_vm, given_parts, not_found};
+use super::get_vmharddiskdrive::{LOCATION, NUMBER, TYPE, selected};
+use super::vm::{VM_OBJECT, chosen};
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -13,8 +17,8 @@ use crate::error::ErrorRecord;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Remove-VMHardDiskDrive",
     aliases: &[],
-    synopsis: "Takes a disk that was passed through from a VM that is off, or detaches a shared virtual disk.",
-    signature: &[VM, DISK, PATH, COMPUTER],
+    synopsis: "Detaches a virtual disk, or takes a disk that was passed through from a VM that is off.",
+    signature: &[VM, VM_OBJECT.alias(&["VMHardDiskDrive"]), TYPE, NUMBER, LOCATION, DISK, PATH, COMPUTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -25,9 +29,43 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if let Some(path) = path(run)? {
-        return on_each(run, |vm| Command::Guest(GuestCommand::DetachVhd(vm, path.clone())));
+    let parts = given_parts(run, "HardDiskDrive");
+    for vm in chosen(run, "VMName")? {
+        if parts.is_empty() && run.value("ControllerLocation").is_none() {
+            remove(run, vm, run.count("DiskNumber"), path(run)?)?;
+            continue;
+        }
+        let mut drives = if parts.is_empty() { selected(run, vm) } else { parts.clone() };
+        drives.retain(|drive| run.world().vms[vm].name.is(&drive.member("VMName").to_string()));
+        if drives.is_empty() {
+            return Err(not_found(
+                "No disk is attached at that place.".to_owned(),
+                "Get-VMHardDiskDrive lists them.",
+            ));
+        }
+        for drive in drives {
+            remove(
+                run,
+                vm,
+                drive.member("DiskNumber").to_string().parse().ok(),
+                Some(drive.member("Path").to_string().into()),
+            )?;
+        }
     }
-    let disk = disk_number(run, "DiskNumber");
-    on_each(run, |vm| Command::RemovePassThrough { vm, disk })
+    Ok(())
+}
+
+fn remove(
+    run: &mut Invocation<'_>,
+    vm: VmId,
+    disk: Option<u32>,
+    path: Option<Name>,
+) -> Result<(), ErrorRecord> {
+    let (name, path) = (run.world().vms[vm].name.to_string(), path.unwrap_or_else(|| "".into()));
+    let unshared = run.world().vm_drives(vm).into_iter().find(|drive| drive.file.path.is(path.as_str()));
+    match (disk, unshared) {
+        (Some(disk), _) => run.carry_out(&name, Command::RemovePassThrough { vm, disk }).map(drop),
+        (None, Some(drive)) => edit_vm(run, vm, VmEdit::Detach(drive.file.path)),
+        (None, None) => run.carry_out(&name, Command::Guest(GuestCommand::DetachVhd(vm, path))).map(drop),
+    }
 }

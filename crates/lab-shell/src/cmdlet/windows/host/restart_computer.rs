@@ -25,6 +25,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         .from_pipe(Pipe::Either),
         Param::new("Force", Kind::Switch, "Restarts even if users are logged on; the lab has none."),
         Param::new("Wait", Kind::Switch, "Waits until Windows runs again on each."),
+        Param::new(
+            "For",
+            Kind::Choice(&["PowerShell", "WinRM", "Wmi"]),
+            "All three answer as soon as Windows runs.",
+        ),
+        Param::new("Protocol", Kind::Choice(&["WSMan", "DCOM"]), "Both reach a host of the lab alike."),
     ],
     input: Input::Each,
     changes: true,

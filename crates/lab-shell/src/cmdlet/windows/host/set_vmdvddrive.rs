@@ -2,7 +2,7 @@
 
 use lab_world::Command;
 
-use super::vm::chosen;
+use super::vm::{VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -18,10 +18,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
             .at(0)
-            .required()
             .alias(&["Name"])
             .from_pipe(Pipe::Either),
         Param::new("Path", Kind::Any, "The ISO or drive on the host; $null for none."),
+        VM_OBJECT,
         COMPUTER,
     ],
     input: Input::Each,

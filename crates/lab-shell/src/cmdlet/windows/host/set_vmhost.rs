@@ -5,21 +5,18 @@ use lab_cluster::Order;
 use lab_kernel::SimDuration;
 use lab_units::{HostId, Name};
 use lab_world::transport::Transport;
+use lab_world::upkeep::edit::HostEdit;
 use lab_world::upkeep::{TrustChange, Upkeep};
 use lab_world::{Command, Refusal};
 
+use super::edit::{Settings, edit_host, settings};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 
-/// `Set-VMHost`.
-pub(super) const CMDLET: Cmdlet = Cmdlet {
-    name: "Set-VMHost",
-    aliases: &[],
-    synopsis: "Sets the folders in which a host puts new VMs and their disks, its limit of live migrations, and how it \
-               sends them.",
-    signature: &[
+pub(super) const SETTINGS: Settings = settings!(
+    [
         Param::new("VirtualMachinePath", Kind::Text, "The folder of configurations."),
         Param::new("VirtualHardDiskPath", Kind::Text, "The folder of virtual disks."),
         Param::new(
@@ -37,8 +34,23 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Choice(&["CredSSP", "Kerberos"]),
             "How it authenticates a Move-VM. Windows starts with CredSSP, the lab with Kerberos.",
         ),
-        COMPUTER,
+        COMPUTER.at(0)
     ],
+    [
+        ("UseAnyNetworkForMigration", Kind::Bool, "True", "Accepts migrations on any network."),
+        ("MaximumStorageMigrations", Kind::IntIn(1, 1_000), "2", "Storage moves at the same time."),
+        ("NumaSpanningEnabled", Kind::Bool, "True", "Lets a VM span NUMA nodes."),
+        ("EnableEnhancedSessionMode", Kind::Bool, "False", "Allows enhanced sessions.")
+    ]
+);
+
+/// `Set-VMHost`.
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Set-VMHost",
+    aliases: &[],
+    synopsis: "Sets the folders in which a host puts new VMs and their disks, its limit of live migrations, and how it \
+               sends them.",
+    signature: SETTINGS.signature,
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -58,6 +70,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if !run.should_process(&host_name(run, host)) {
             return Ok(());
         }
+        let stored = SETTINGS.given(run, "");
+        stored.iter().try_for_each(|it| edit_host(run, host, HostEdit::Store(it.clone())))?;
         if let Some(transport) = transport {
             run.submit(Command::SetTransport { host, transport })?;
         }
@@ -66,7 +80,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if let Some(on) = credssp {
             run.submit(Command::Upkeep(Upkeep::Trust(host, TrustChange::CredSsp(on))))?;
         }
-        if (limit.is_none() && credssp.is_none() && transport.is_none())
+        if (limit.is_none() && credssp.is_none() && transport.is_none() && stored.is_empty())
             || vm_path.is_some()
             || vhd_path.is_some()
         {

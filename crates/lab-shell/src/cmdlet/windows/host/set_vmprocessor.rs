@@ -1,28 +1,45 @@
 //! `Set-VMProcessor`: processor compatibility (facts: migration §2).
 
-use lab_world::Command;
+use lab_units::VmId;
+use lab_world::upkeep::edit::{Owner, VmEdit};
+use lab_world::{Command, Refusal, World};
 
-use super::vm::chosen;
-use crate::bind::signature::{Kind, Param, Pipe};
+use super::edit::{PASSTHRU, Settings, edit_vm, emit_all, setting, settings};
+use super::vm::{OF_VM, VM_OBJECT, chosen};
+use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::COMPUTER;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
-use crate::lab::Names;
+use crate::value::Object;
+
+/// A number of virtual processors.
+pub(super) const COUNT: Kind = Kind::IntIn(1, 2_048);
+
+const SETTINGS: Settings = settings!(
+    [
+        OF_VM.alias(&["Name"]),
+        VM_OBJECT.alias(&["VMProcessor"]),
+        Param::new("CompatibilityForMigrationEnabled", Kind::Bool, "$true or $false; the VM must be off."),
+        Param::new("Count", COUNT, "Virtual processors. Stored only: the simulation ignores it."),
+        PASSTHRU,
+        COMPUTER
+    ],
+    [
+        ("Reserve", Kind::IntIn(0, 100), "0", "The percentage reserved for it."),
+        ("Maximum", Kind::IntIn(0, 100), "100", "The percentage that it may use."),
+        ("RelativeWeight", Kind::IntIn(1, 10_000), "100", "Its weight against other VMs."),
+        ("HwThreadCountPerCore", Kind::IntIn(0, 8), "0", "Threads per core."),
+        ("ExposeVirtualizationExtensions", Kind::Bool, "False", "Nested virtualization."),
+        ("CompatibilityForOlderOperatingSystemsEnabled", Kind::Bool, "False", "Limits CPUID.")
+    ]
+);
 
 /// `Set-VMProcessor`.
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-VMProcessor",
     aliases: &[],
-    synopsis: "Lets a VM that is off see only what processors of one maker have in common, so that it can move between them.",
-    signature: &[
-        Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
-            .at(0)
-            .required()
-            .alias(&["Name"])
-            .from_pipe(Pipe::Either),
-        Param::new("CompatibilityForMigrationEnabled", Kind::Bool, "$true or $false.").required(),
-        COMPUTER,
-    ],
+    synopsis: "Sets the processors of a VM. With compatibility it sees only what processors of one maker have in common, so that it can move between them.",
+    signature: SETTINGS.signature,
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -32,13 +49,57 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     run,
 };
 
+/// `Get-VMProcessor`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-VMProcessor",
+    aliases: &[],
+    synopsis: "Shows the processor settings of VMs.",
+    signature: &[OF_VM, VM_OBJECT, COMPUTER],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nSet-VMProcessor APP -Count 2\n(Get-VMProcessor APP).Count",
+        output: "2",
+    }],
+    run: list,
+};
+
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let compatible = run.flag("CompatibilityForMigrationEnabled");
     for vm in chosen(run, "VMName")? {
-        let name = run.world().vms[vm].name.to_string();
-        if run.should_process(&name) {
-            run.submit(Command::SetCompatible { vm, compatible })?;
+        if let Some(compatible) = run.truth("CompatibilityForMigrationEnabled") {
+            let name = run.world().vms[vm].name.to_string();
+            run.carry_out(&name, Command::SetCompatible { vm, compatible })?;
         }
+        set_count(run, vm, "Count")?;
+        SETTINGS.store(run, vm, "")?;
+        emit_all(run, run.flag("Passthru").then(|| object(run.world(), vm)));
     }
     Ok(())
+}
+
+pub(super) fn count(world: &World, vm: VmId) -> u32 {
+    world.stored(Owner::Vm(vm), "", "Count").and_then(|count| count.parse().ok()).unwrap_or(1)
+}
+
+/// Stores the number of processors, which changes only while the VM is off.
+pub(super) fn set_count(run: &mut Invocation<'_>, vm: VmId, param: &str) -> Result<(), ErrorRecord> {
+    let (Some(wanted), world) = (run.count(param), run.world()) else { return Ok(()) };
+    if wanted != count(world, vm) && (world.vm_instance(vm).is_some() || world.vms[vm].saved.is_some()) {
+        return Err(ErrorRecord::from(&Refusal::VmNotOff(world.vms[vm].name.clone())));
+    }
+    edit_vm(run, vm, VmEdit::Store(setting("", "Count", &wanted.to_string())))
+}
+
+fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for vm in chosen(run, "VMName")? {
+        run.emit(object(run.world(), vm));
+    }
+    Ok(())
+}
+
+fn object(world: &World, vm: VmId) -> Object {
+    let object = super::vm::part_of(world, vm, "VMProcessor")
+        .with("Count", count(world, vm))
+        .with("CompatibilityForMigrationEnabled", world.vms[vm].compatible);
+    SETTINGS.show(world, Owner::Vm(vm), "", object)
 }

@@ -1,11 +1,13 @@
 //! `Start-VM`: a VM that is off or saved.
 
 use lab_kernel::SimDuration;
+use lab_units::VmId;
 use lab_view::vm::VmState;
 use lab_world::Command;
 use lab_world::command::VmAction;
 
-use super::vm::{VM_NAME, already_so, chosen};
+use super::edit::PASSTHRU;
+use super::vm::{VM_NAME, VM_OBJECT, already_so, chosen, pass_vm};
 use crate::cmdlet::windows::cluster::bring_online;
 use crate::cmdlet::windows::place::{COMPUTER, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -19,7 +21,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Start-VM",
     aliases: &[],
     synopsis: "Starts VMs that are off, or resumes them from their saved state, and waits until they run.",
-    signature: &[VM_NAME, COMPUTER],
+    signature: &[VM_NAME, VM_OBJECT, PASSTHRU, COMPUTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -32,19 +34,26 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in chosen(run, "Name")? {
         let name = run.world().vms[vm].name.to_string();
-        if already_so(run, vm, is_up) || !run.should_process(&name) {
-            continue;
+        if !already_so(run, vm, is_up) && run.should_process(&name) {
+            start(run, vm)?;
         }
-        run.turn_to(run.world().cluster_of_vm(vm));
-        let what = format!("The start of {name}");
-        match run.world().vms[vm].group {
-            // The cluster brings it online, as after a start in Hyper-V Manager.
-            Some(group) => bring_online(run, &name, &[group])?,
-            None => run.submit(Command::Vm { vm, action: VmAction::Start })?,
-        }
-        wait(run, LIMIT, &what, |world| lab_view::vm::vm_state(world, vm) != VmState::Starting)?;
+        pass_vm(run, vm);
     }
     Ok(())
+}
+
+/// Starts a VM and waits until it runs.
+pub(super) fn start(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
+    let name = run.world().vms[vm].name.to_string();
+    run.turn_to(run.world().cluster_of_vm(vm));
+    match run.world().vms[vm].group {
+        // The cluster brings it online, as after a start in Hyper-V Manager.
+        Some(group) => bring_online(run, &name, &[group])?,
+        None => run.submit(Command::Vm { vm, action: VmAction::Start })?,
+    }
+    wait(run, LIMIT, &format!("The start of {name}"), |world| {
+        lab_view::vm::vm_state(world, vm) != VmState::Starting
+    })
 }
 
 fn is_up(state: VmState) -> bool {

@@ -7,8 +7,9 @@ use lab_view::vm::VmState;
 use lab_world::command::VmAction;
 use lab_world::{Command, World};
 
+use super::edit::PASSTHRU;
 use super::start_vm::LIMIT;
-use super::vm::{VM_NAME, already_so, chosen};
+use super::vm::{VM_NAME, VM_OBJECT, already_so, chosen, pass_vm};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
@@ -27,6 +28,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("TurnOff", Kind::Switch, "Pulls the plug instead: the guest crashes."),
         Param::new("Save", Kind::Switch, "Saves memory and state to disk instead."),
         Param::new("Force", Kind::Switch, "Shuts down even if users are logged on; the lab has none."),
+        VM_OBJECT,
+        PASSTHRU,
         COMPUTER,
     ],
     input: Input::Each,
@@ -38,24 +41,54 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     run,
 };
 
+/// `Save-VM`.
+pub(super) const SAVE: Cmdlet = Cmdlet {
+    name: "Save-VM",
+    aliases: &[],
+    synopsis: "Saves the memory and state of VMs to disk, and waits until that is done.",
+    signature: &[VM_NAME, VM_OBJECT, PASSTHRU, COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\n(Save-VM APP -Passthru).State",
+        output: "Saved",
+    }],
+    run: save,
+};
+
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let action = match (run.flag("TurnOff"), run.flag("Save")) {
         (true, _) => VmAction::TurnOff,
         (false, true) => VmAction::Save,
         (false, false) => VmAction::ShutDown,
     };
+    stop_each(run, action)
+}
+
+fn save(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    stop_each(run, VmAction::Save)
+}
+
+fn stop_each(run: &mut Invocation<'_>, action: VmAction) -> Result<(), ErrorRecord> {
     for vm in chosen(run, "Name")? {
         let name = run.world().vms[vm].name.to_string();
         let is_down = |state| matches!(state, VmState::Off | VmState::Failed);
         if !already_so(run, vm, is_down) && run.should_process(&name) {
-            run.submit(Command::Vm { vm, action })?;
-            wait(run, LIMIT, &format!("Stopping {name}"), |world| {
-                matches!(lab_view::vm::vm_state(world, vm), VmState::Off | VmState::Saved | VmState::Failed)
-            })?;
-            run.wait_until(REPORTED, |session| is_known_off(session.world(), vm))?;
+            stop(run, vm, action)?;
         }
+        pass_vm(run, vm);
     }
     Ok(())
+}
+
+/// Stops a VM and waits until its cluster knows.
+pub(super) fn stop(run: &mut Invocation<'_>, vm: VmId, action: VmAction) -> Result<(), ErrorRecord> {
+    let name = run.world().vms[vm].name.to_string();
+    run.submit(Command::Vm { vm, action })?;
+    wait(run, LIMIT, &format!("Stopping {name}"), |world| {
+        matches!(lab_view::vm::vm_state(world, vm), VmState::Off | VmState::Saved | VmState::Failed)
+    })?;
+    run.wait_until(REPORTED, |session| is_known_off(session.world(), vm)).map(drop)
 }
 
 /// Until the cluster knows that a VM is off, it would refuse to start it and try to move it running.

@@ -6,14 +6,17 @@ use lab_session::Session;
 use lab_units::{HostId, Name, VmId};
 use lab_view::vm::{VmState, VmView};
 use lab_world::state::Vm;
+use lab_world::upkeep::edit::Owner;
 use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Event, World};
 
+use super::edit::{emit_all, not_found};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::{answers, keep_up, named, time_span};
 use crate::error::{Category, ErrorRecord};
+use crate::find;
 use crate::lab::Names;
 use crate::types::words;
 use crate::value::{Object, TimeSpan, Value};
@@ -22,12 +25,42 @@ use crate::value::{Object, TimeSpan, Value};
 pub(super) const VM_NAME: Param =
     Param::new("Name", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
         .at(0)
-        .required()
         .alias(&["VMName"])
         .from_pipe(Pipe::Either);
 
+/// `-VM`, in place of the name and the host.
+pub(super) const VM_OBJECT: Param =
+    Param::new("VM", Kind::Any, "The VMs as objects, in place of their names.");
+
 /// The VMs a cmdlet works on: those of the hosts with `-ComputerName` or of the one entered, chosen by name.
 pub(super) fn chosen(run: &mut Invocation<'_>, param: &str) -> Result<Vec<VmId>, ErrorRecord> {
+    if run.takes("VM") && run.value("VM").or(run.value(param)).is_none() {
+        let error =
+            ErrorRecord::mistake(Category::InvalidArgument, "MissingMandatoryParameter", "No VM was named.");
+        return Err(error.hint(format!("Give -{param} or -VM, or pipe VMs in.")));
+    }
+    chosen_or_all(run, param)
+}
+
+/// The VMs behind `-VM`, on whatever host they are.
+fn given_vms(run: &Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
+    let mut vms = Vec::new();
+    for given in run.items("VM") {
+        let name = given.as_str().map_or_else(|| given.member("VMName").to_string(), str::to_owned);
+        let vm = find::vm(run.world(), &name)?;
+        answers(run.world(), run.world().vm_place(vm))?;
+        if !vms.contains(&vm) {
+            vms.push(vm);
+        }
+    }
+    Ok(vms)
+}
+
+/// Like [`chosen`]; without a name, all VMs of the hosts.
+pub(super) fn chosen_or_all(run: &mut Invocation<'_>, param: &str) -> Result<Vec<VmId>, ErrorRecord> {
+    if run.takes("VM") && run.value("VM").is_some() {
+        return given_vms(run);
+    }
     let hosts = run.hosts_or_entered("ComputerName").map_err(|error| told_where(run, param, error))?;
     for host in &hosts {
         answers(run.world(), *host)?;
@@ -108,30 +141,36 @@ pub(super) fn vm_object(session: &Session, vm: VmId) -> Option<Object> {
     let (least, most) = super::vm_settings::limits(machine);
     let heartbeat = if session.world().is_hung(vm) { "LostCommunication" } else { "OkApplicationsHealthy" };
     let has_memory = !matches!(view.state, VmState::Off | VmState::Saved | VmState::Failed);
-    Some(
-        Object::new("VirtualMachine")
-            .with("Name", view.name.as_str())
-            .with("State", words::VM_STATE.value(view.state.word()))
-            .with("CPUUsage", 0_i64)
-            .with("MemoryAssigned", if has_memory { view.memory.0 } else { 0 })
-            .with("MemoryStartup", machine.memory.0)
-            .with("MemoryMinimum", least.0)
-            .with("MemoryMaximum", most.0)
-            .with("MemoryDemand", if has_memory { config.demand.unwrap_or(view.memory).0 } else { 0 })
-            .with("Heartbeat", has_memory.then_some(heartbeat))
-            .with("ParentSnapshotName", machine.files.checkpoints.last().map(|(name, _)| name.as_str()))
-            .with("Uptime", uptime(session, &view))
-            .with("Status", status(session.world(), &view))
-            .with("IsClustered", view.clustered)
-            .with("Path", view.path.as_str())
-            .with("ComputerName", host.as_str())
-            .with("Generation", 1 + i64::from(config.is_generation_2))
-            .with("ProcessorCount", 1_i64)
-            .with_if(config.version > 0, "Version", format!("{}.0", config.version))
-            .with("DynamicMemoryEnabled", config.dynamic.is_some())
-            .with("CompatibilityForMigrationEnabled", machine.compatible)
-            .with("Id", guid(session.world().seed, Of::Vm, vm.0)),
-    )
+    let object = Object::new("VirtualMachine")
+        .with("Name", view.name.as_str())
+        .with("State", words::VM_STATE.value(view.state.word()))
+        .with("CPUUsage", 0_i64)
+        .with("MemoryAssigned", if has_memory { view.memory.0 } else { 0 })
+        .with("MemoryStartup", machine.memory.0)
+        .with("MemoryMinimum", least.0)
+        .with("MemoryMaximum", most.0)
+        .with("MemoryDemand", if has_memory { config.demand.unwrap_or(view.memory).0 } else { 0 })
+        .with("Heartbeat", has_memory.then_some(heartbeat))
+        .with("ParentSnapshotName", machine.files.checkpoints.last().map(|(name, _)| name.as_str()))
+        .with("Uptime", uptime(session, &view))
+        .with("Status", status(session.world(), &view))
+        .with("IsClustered", view.clustered)
+        .with("Path", view.path.as_str())
+        .with("ComputerName", host.as_str())
+        .with("Generation", 1 + i64::from(config.is_generation_2))
+        .with("ProcessorCount", super::set_vmprocessor::count(session.world(), vm))
+        .with_if(config.version > 0, "Version", format!("{}.0", config.version))
+        .with("DynamicMemoryEnabled", config.dynamic.is_some())
+        .with("CompatibilityForMigrationEnabled", machine.compatible)
+        .with("Id", guid(session.world().seed, Of::Vm, vm.0));
+    Some(with_parts(session.world(), vm, object))
+}
+
+fn with_parts(world: &World, vm: VmId, object: Object) -> Object {
+    super::set_vm::SETTINGS
+        .show(world, Owner::Vm(vm), "", object)
+        .with("HardDrives", super::get_vmharddiskdrive::drives(world, vm))
+        .with("NetworkAdapters", super::vmnetworkadapter::adapter_objects(world, vm))
 }
 
 /// The Status column.
@@ -158,9 +197,7 @@ fn uptime(session: &Session, view: &VmView) -> TimeSpan {
 pub(super) const OF_VM: Param =
     Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
         .at(0)
-        .required()
-        .from_pipe(Pipe::Either)
-        .alias(&["VM"]);
+        .from_pipe(Pipe::Either);
 
 /// Changes each VM that `param` names.
 pub(super) fn change_each(
@@ -170,7 +207,31 @@ pub(super) fn change_each(
 ) -> Result<(), ErrorRecord> {
     for id in chosen(run, param)? {
         let vm = &run.world().vms[id];
-        keep_up(run, &vm.name.to_string(), Upkeep::Vm(id, change(run, vm)))?;
+        keep_up(run, vm.name.clone().as_str(), Upkeep::Vm(id, change(run, vm)))?;
     }
     Ok(())
+}
+
+/// The beginning of an object for a part of a VM: what the next cmdlet needs to find that VM.
+pub(super) fn part_of(world: &World, vm: VmId, type_name: &'static str) -> Object {
+    Object::new(type_name)
+        .with("VMName", world.vms[vm].name.as_str())
+        .with("VMId", guid(world.seed, Of::Vm, vm.0))
+        .with("ComputerName", world.host_name(world.vm_place(vm)).as_str())
+}
+
+/// The VM that has this identifier.
+pub(super) fn with_id(world: &World, id: &str) -> Result<VmId, ErrorRecord> {
+    let found = world.vms.ids().find(|vm| guid(world.seed, Of::Vm, vm.0).eq_ignore_ascii_case(id));
+    found.ok_or_else(|| {
+        not_found(format!("No virtual machine has the identifier '{id}'."), "Get-VM returns it as Id.")
+    })
+}
+
+/// Returns the VM if `-Passthru` asks for it.
+pub(super) fn pass_vm(run: &mut Invocation<'_>, vm: VmId) {
+    if run.flag("Passthru") {
+        let object = vm_object(run.session(), vm);
+        emit_all(run, object);
+    }
 }

@@ -1,31 +1,44 @@
-//! Memory, network protection, version and removal of a VM (facts: memory §1; roles §8; upgrade §6).
+//! Memory, version and removal of a VM (facts: memory §1; roles §8; upgrade §6).
 
-use super::vm::{OF_VM, VM_NAME, change_each, chosen};
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::place::{COMPUTER, FORCE, answers, keep_up, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
-use crate::error::ErrorRecord;
-use crate::value::Object;
 use lab_cluster::host_rules;
 use lab_units::{Bytes, Era, HostId};
 use lab_view::record::struck;
 use lab_world::fault::Struck;
 use lab_world::state::Vm;
+use lab_world::upkeep::edit::Owner;
 use lab_world::upkeep::{Upkeep, VmChange};
+
+use super::edit::{PASSTHRU, Settings, refused, settings};
+use super::vm::{OF_VM, VM_NAME, VM_OBJECT, change_each, chosen};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::{COMPUTER, FORCE, answers, keep_up, on_each_host};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::value::Object;
+
+const MEMORY: Settings = settings!(
+    [
+        OF_VM,
+        Param::new("StartupBytes", Kind::Size, "What it starts with."),
+        Param::new("DynamicMemoryEnabled", Kind::Bool, "Whether its memory follows its demand."),
+        Param::new("MinimumBytes", Kind::Size, "The least; 512MB by default."),
+        Param::new("MaximumBytes", Kind::Size, "The most; 1TB by default."),
+        VM_OBJECT,
+        COMPUTER,
+        PASSTHRU
+    ],
+    [
+        ("Buffer", Kind::IntIn(5, 2_000), "20", "The percentage kept above its demand."),
+        ("Priority", Kind::IntIn(0, 100), "50", "Its weight when memory is short.")
+    ]
+);
 
 /// `Set-VMMemory`.
 pub(super) const SET_MEMORY: Cmdlet = Cmdlet {
     name: "Set-VMMemory",
     aliases: &[],
     synopsis: "Sets the startup memory of a VM that is off, or lets its memory follow its demand.",
-    signature: &[
-        OF_VM,
-        Param::new("StartupBytes", Kind::Size, "What it starts with."),
-        Param::new("DynamicMemoryEnabled", Kind::Bool, "Whether its memory follows its demand."),
-        Param::new("MinimumBytes", Kind::Size, "The least; 512MB by default."),
-        Param::new("MaximumBytes", Kind::Size, "The most; 1TB by default."),
-        COMPUTER,
-    ],
+    signature: MEMORY.signature,
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -40,7 +53,7 @@ pub(super) const GET_MEMORY: Cmdlet = Cmdlet {
     name: "Get-VMMemory",
     aliases: &[],
     synopsis: "Shows the memory settings of VMs.",
-    signature: &[OF_VM, COMPUTER],
+    signature: &[OF_VM, VM_OBJECT, COMPUTER],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -50,36 +63,12 @@ pub(super) const GET_MEMORY: Cmdlet = Cmdlet {
     run: show_memory,
 };
 
-/// `Set-VMNetworkAdapter`.
-pub(super) const SET_ADAPTER: Cmdlet = Cmdlet {
-    name: "Set-VMNetworkAdapter",
-    aliases: &[],
-    synopsis: "Sets whether the cluster moves a VM whose network is disconnected.",
-    signature: &[
-        OF_VM,
-        Param::new(
-            "NotMonitoredInCluster",
-            Kind::Bool,
-            "$true switches the protection off, for all its adapters.",
-        )
-        .required(),
-        COMPUTER,
-    ],
-    input: Input::Each,
-    changes: true,
-    examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nSet-VMNetworkAdapter APP -NotMonitoredInCluster $true -ComputerName N1\nDisable-LabNic N1 Public\nWait-Lab 5m\nGet-ClusterGroup APP",
-        output: "Name OwnerNode State\n---- --------- -----\nAPP  N1        Online",
-    }],
-    run: |run| change_each(run, "VMName", &|run, _| VmChange::Protected(!run.flag("NotMonitoredInCluster"))),
-};
-
 /// `Update-VMVersion`.
 pub(super) const UPDATE_VERSION: Cmdlet = Cmdlet {
     name: "Update-VMVersion",
     aliases: &[],
     synopsis: "Raises the configuration version of a VM that is off. Older hosts refuse it afterwards.",
-    signature: &[VM_NAME, FORCE, COMPUTER],
+    signature: &[VM_NAME, FORCE, VM_OBJECT, COMPUTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -109,7 +98,7 @@ pub(super) const RESUME: Cmdlet = Cmdlet {
     name: "Resume-VM",
     aliases: &[],
     synopsis: "Resumes a VM that was paused because its volume was full.",
-    signature: &[VM_NAME, COMPUTER],
+    signature: &[VM_NAME, VM_OBJECT, COMPUTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -124,7 +113,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VM",
     aliases: &[],
     synopsis: "Deletes a VM that is off and not clustered. Its virtual disk stays.",
-    signature: &[VM_NAME, FORCE, COMPUTER],
+    signature: &[VM_NAME, FORCE, VM_OBJECT, COMPUTER],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -143,22 +132,45 @@ pub(super) fn limits(vm: &Vm) -> (Bytes, Bytes) {
     vm.config.dynamic.unwrap_or((Bytes::mib(512).min(vm.memory), Bytes::gib(1_024)))
 }
 
+/// The change for a startup, minimum and maximum size, if anything was given.
+pub(super) fn memory_change(
+    vm: &Vm,
+    dynamic: Option<bool>,
+    sizes: [Option<Bytes>; 3],
+) -> Result<Option<VmChange>, ErrorRecord> {
+    let ([startup, least, most], now) = (sizes, limits(vm));
+    let is_dynamic = dynamic.unwrap_or(vm.config.dynamic.is_some());
+    if !is_dynamic && least.or(most).is_some() {
+        return Err(refused(
+            "MemoryIsStatic",
+            "Only dynamic memory has a minimum and a maximum.",
+            "Switch dynamic memory on in the same command.",
+        ));
+    }
+    let range = is_dynamic.then_some((least.unwrap_or(now.0), most.unwrap_or(now.1)));
+    Ok((dynamic.is_some() || sizes != [None; 3])
+        .then_some(VmChange::Memory(startup.unwrap_or(vm.memory), range)))
+}
+
 fn set_memory(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    change_each(run, "VMName", &|run, vm| {
-        let (least, most) = limits(vm);
-        let is_dynamic = run.truth("DynamicMemoryEnabled").unwrap_or(vm.config.dynamic.is_some());
-        let range = (run.bytes("MinimumBytes").unwrap_or(least), run.bytes("MaximumBytes").unwrap_or(most));
-        VmChange::Memory(run.bytes("StartupBytes").unwrap_or(vm.memory), is_dynamic.then_some(range))
-    })
+    let sizes = ["StartupBytes", "MinimumBytes", "MaximumBytes"].map(|name| run.bytes(name));
+    for id in chosen(run, "VMName")? {
+        let vm = &run.world().vms[id];
+        if let Some(change) = memory_change(vm, run.truth("DynamicMemoryEnabled"), sizes)? {
+            keep_up(run, vm.name.clone().as_str(), Upkeep::Vm(id, change))?;
+        }
+        MEMORY.store(run, id, "")?;
+    }
+    if run.flag("Passthru") { show_memory(run) } else { Ok(()) }
 }
 
 fn show_memory(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for vm in chosen(run, "VMName")? {
-        let vm = &run.world().vms[vm];
+    for id in chosen(run, "VMName")? {
+        let (world, vm) = (run.world(), &run.world().vms[id]);
         let (least, most) = limits(vm);
         run.emit(
-            Object::new("VMMemory")
-                .with("VMName", vm.name.as_str())
+            MEMORY
+                .show(world, Owner::Vm(id), "", super::vm::part_of(world, id, "VMMemory"))
                 .with("DynamicMemoryEnabled", vm.config.dynamic.is_some())
                 .with("Minimum", least.0)
                 .with("Startup", vm.memory.0)

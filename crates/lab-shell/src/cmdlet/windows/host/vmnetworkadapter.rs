@@ -1,38 +1,43 @@
-//! The cmdlets for the network adapters of a VM with a guest.
+//! The cmdlets for the network adapters of a VM.
 
-use lab_units::{Name, NicId};
+use lab_units::{Name, NicId, VmId};
 use lab_world::guest_os::GuestCommand;
-use lab_world::refusal::GuestRefusal;
-use lab_world::{Command, Refusal};
+use lab_world::upkeep::Upkeep;
+use lab_world::upkeep::edit::{Edit, Owner, VmAdapter, VmEdit};
+use lab_world::{Command, World};
 
-use super::add_vmharddiskdrive::on_each;
-use super::get_netadapterbinding::own;
-use super::vm::chosen;
+use super::edit::{PASSTHRU, edit_vm, emit_all, given_parts};
+use super::vm::{OF_VM, VM_OBJECT, chosen};
+use super::vmadapter_settings::{SETTINGS, vlan_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, named};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
-use crate::value::Object;
+use crate::value::{Object, Value};
 
-const VM: Param = Param::new("VMName", Kind::List(&Kind::Name(Names::Vm)), "The VMs; wildcards are allowed.")
-    .at(0)
-    .required()
-    .from_pipe(Pipe::Either);
-const NAMES: Param =
+/// `-VM`, which takes adapters too.
+pub(super) const ADAPTER_OBJECT: Param = VM_OBJECT.alias(&["VMNetworkAdapter"]);
+pub(super) const NAMES: Param =
     Param::new("Name", Kind::List(&Kind::Name(Names::Nic)), "Only these adapters; wildcards are allowed.")
-        .at(1);
-const SWITCH: Param = Param::new("SwitchName", Kind::Name(Names::Switch), "The virtual switch.").required();
+        .at(1)
+        .alias(&["VMNetworkAdapterName"]);
+const SWITCH: Param =
+    Param::new("SwitchName", Kind::Name(Names::Switch), "The virtual switch.").alias(&["VMSwitch"]);
+const ALL: Param = Param::new("All", Kind::Switch, "The adapters of all VMs.");
+const NEW_NAME: Param = super::set_vm::NEW_NAME.at(2);
 
 /// `Add-VMNetworkAdapter`.
 pub(super) const ADD: Cmdlet = Cmdlet {
     name: "Add-VMNetworkAdapter",
     aliases: &[],
-    synopsis: "Adds a network adapter to a VM that has a guest and is off.",
+    synopsis: "Adds a network adapter to a VM that is off. From 2016 on, a VM of generation 2 without a guest may run.",
     signature: &[
-        VM,
+        OF_VM,
+        VM_OBJECT,
         SWITCH,
         Param::new("Name", Kind::Text, "Its name; that of the switch by default."),
+        PASSTHRU,
         COMPUTER,
     ],
     input: Input::Each,
@@ -49,7 +54,14 @@ pub(super) const CONNECT: Cmdlet = Cmdlet {
     name: "Connect-VMNetworkAdapter",
     aliases: &[],
     synopsis: "Connects adapters of a VM to another virtual switch.",
-    signature: &[VM, NAMES, SWITCH, COMPUTER],
+    signature: &[
+        OF_VM,
+        NAMES,
+        SWITCH.at(2).required().from_pipe(Pipe::Type(&["VMSwitch"])),
+        ADAPTER_OBJECT,
+        PASSTHRU,
+        COMPUTER,
+    ],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -63,8 +75,8 @@ pub(super) const CONNECT: Cmdlet = Cmdlet {
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-VMNetworkAdapter",
     aliases: &[],
-    synopsis: "Lists the network adapters of a VM that has a guest.",
-    signature: &[VM, NAMES, COMPUTER],
+    synopsis: "Lists the network adapters of VMs. Only a VM with a guest has addresses.",
+    signature: &[OF_VM, NAMES, VM_OBJECT, ALL, COMPUTER],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -74,47 +86,184 @@ pub(super) const GET: Cmdlet = Cmdlet {
     run: list,
 };
 
+/// `Disconnect-VMNetworkAdapter`.
+pub(super) const DISCONNECT: Cmdlet = Cmdlet {
+    name: "Disconnect-VMNetworkAdapter",
+    aliases: &[],
+    synopsis: "Disconnects adapters of a VM without a guest from their switch.",
+    signature: &[OF_VM, NAMES, ADAPTER_OBJECT, COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\nDisconnect-VMNetworkAdapter APP\n(Get-VMNetworkAdapter APP).Connected",
+        output: "False",
+    }],
+    run: |run| change(run, |_, name| VmEdit::Connect(name, None)),
+};
+
+/// `Rename-VMNetworkAdapter`.
+pub(super) const RENAME: Cmdlet = Cmdlet {
+    name: "Rename-VMNetworkAdapter",
+    aliases: &[],
+    synopsis: "Renames an adapter of a VM without a guest.",
+    signature: &[OF_VM, NAMES, NEW_NAME, ADAPTER_OBJECT, COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nRename-VMNetworkAdapter APP -NewName Front\n(Get-VMNetworkAdapter APP).Name",
+        output: "Front",
+    }],
+    run: |run| change(run, |run, name| VmEdit::RenameAdapter(name, run.word("NewName").into())),
+};
+
+/// `Remove-VMNetworkAdapter`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-VMNetworkAdapter",
+    aliases: &[],
+    synopsis: "Removes adapters from a VM without a guest.",
+    signature: &[OF_VM, NAMES, ADAPTER_OBJECT, COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nRemove-VMNetworkAdapter APP\n@(Get-VMNetworkAdapter APP).Count",
+        output: "0",
+    }],
+    run: |run| change(run, |_, name| VmEdit::RemoveAdapter(name)),
+};
+
 fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let switch = Name::from(run.word("SwitchName"));
-    let name = run.text("Name").map_or_else(|| switch.clone(), Name::from);
-    on_each(run, |vm| {
-        Command::Guest(GuestCommand::AddAdapter { vm, name: name.clone(), switch: switch.clone() })
-    })
+    for vm in chosen(run, "VMName")? {
+        let (world, switch) = (run.world(), run.text("SwitchName").map(Name::from));
+        let name = run.text("Name").map_or_else(
+            || free_name(world, vm, run.text("SwitchName").unwrap_or("Network Adapter")),
+            Name::from,
+        );
+        let command = match switch {
+            Some(switch) if world.vms[vm].guest.is_some() => {
+                Command::Guest(GuestCommand::AddAdapter { vm, name: name.clone(), switch })
+            }
+            switch => Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, VmEdit::AddAdapter(name.clone(), switch)))),
+        };
+        let target = world.vms[vm].name.to_string();
+        run.carry_out(&target, command)?;
+        pass_adapter(run, vm, &name);
+    }
+    Ok(())
 }
 
-fn adapters(run: &mut Invocation<'_>) -> Result<Vec<NicId>, ErrorRecord> {
-    let mut found = Vec::new();
-    for vm in chosen(run, "VMName")? {
-        let vm = &run.world().vms[vm];
-        let guest = vm
-            .guest
-            .ok_or_else(|| ErrorRecord::from(&Refusal::from(GuestRefusal::NoGuest(vm.name.clone()))))?;
-        found.extend(named(run, "Name", "network adapter of this VM", &own(run.world(), guest))?);
+/// Windows lets adapters share a name; the lab tells them apart by it.
+fn free_name(world: &World, vm: VmId, stem: &str) -> Name {
+    let taken = world.vm_adapters(vm);
+    let mut names = std::iter::once(stem.to_owned()).chain((2..).map(|number| format!("{stem} {number}")));
+    names.find(|name| !taken.iter().any(|it| it.name.is(name))).expect("numbers do not run out").into()
+}
+
+/// The adapters that were given as objects, or that `param` names.
+pub(super) fn adapters(run: &mut Invocation<'_>, param: &str) -> Result<Vec<(VmId, Name)>, ErrorRecord> {
+    let vms = chosen(run, "VMName")?;
+    adapters_of(run, vms, param)
+}
+
+/// Like [`adapters`]; without a VM, those of all.
+pub(super) fn any_adapters(run: &mut Invocation<'_>, param: &str) -> Result<Vec<(VmId, Name)>, ErrorRecord> {
+    let vms = super::vm::chosen_or_all(run, "VMName")?;
+    adapters_of(run, vms, param)
+}
+
+fn adapters_of(
+    run: &mut Invocation<'_>,
+    vms: Vec<VmId>,
+    param: &str,
+) -> Result<Vec<(VmId, Name)>, ErrorRecord> {
+    if vms.is_empty() {
+        return Ok(Vec::new());
     }
-    Ok(found)
+    let (parts, world) = (given_parts(run, "VMNetworkAdapter"), run.world());
+    let of_vm = |vm| world.vm_adapters(vm).into_iter().map(move |it| (it.name.clone(), (vm, it.name)));
+    let mut all: Vec<_> = vms.into_iter().flat_map(of_vm).collect();
+    all.retain(|(name, (vm, _))| {
+        let is_it = |part: &Value| {
+            name.is(&part.member("Name").to_string())
+                && world.vms[*vm].name.is(&part.member("VMName").to_string())
+        };
+        parts.is_empty() || parts.iter().any(is_it)
+    });
+    named(run, param, "network adapter of this VM", &all)
+}
+
+fn change(run: &mut Invocation<'_>, edit: fn(&Invocation<'_>, Name) -> VmEdit) -> Result<(), ErrorRecord> {
+    adapters(run, "Name")?.into_iter().try_for_each(|(vm, name)| edit_vm(run, vm, edit(run, name)))
+}
+
+fn in_guest(world: &World, vm: VmId, name: &Name) -> Option<NicId> {
+    world.nics.ids_of(world.vms[vm].guest?).find(|nic| world.nics[*nic].name == *name)
 }
 
 fn connect(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let piped = run.take_input().into_iter().find(|value| value.type_name() == "VMNetworkAdapter");
-    for nic in adapters(run)? {
-        let name = run.world().nics[nic].name.to_string();
-        if piped.as_ref().is_none_or(|adapter| adapter.member("Name").to_string() == name) {
-            run.carry_out(&name, Command::Guest(GuestCommand::Connect(nic, run.word("SwitchName").into())))?;
+    for (vm, name) in adapters(run, "Name")? {
+        let switch = run.word("SwitchName").into();
+        match in_guest(run.world(), vm, &name) {
+            Some(nic) => {
+                _ = run.carry_out(name.as_str(), Command::Guest(GuestCommand::Connect(nic, switch)))?
+            }
+            None => edit_vm(run, vm, VmEdit::Connect(name.clone(), Some(switch)))?,
         }
+        pass_adapter(run, vm, &name);
     }
     Ok(())
 }
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for nic in adapters(run)? {
-        let (world, nic) = (run.world(), &run.world().nics[nic]);
-        let object = Object::new("VMNetworkAdapter")
-            .with("Name", nic.name.as_str())
-            .with("VMName", world.host_name(nic.host).as_str())
-            .with("SwitchName", nic.switch.as_ref().map(Name::as_str))
-            .with("IPAddresses", vec![nic.address.to_string()])
-            .with("ComputerName", world.host_name(world.host_under(nic.host)).as_str());
-        run.emit(object);
-    }
+    any_adapters(run, "Name")?.iter().for_each(|(vm, name)| show(run, *vm, name));
     Ok(())
+}
+
+/// Returns the adapter if `-Passthru` asks for it.
+pub(super) fn pass_adapter(run: &mut Invocation<'_>, vm: VmId, name: &Name) {
+    if run.flag("Passthru") {
+        show(run, vm, name);
+    }
+}
+
+fn show(run: &mut Invocation<'_>, vm: VmId, name: &Name) {
+    let found = run.world().vm_adapters(vm).into_iter().enumerate().find(|(_, it)| it.name == *name);
+    emit_all(run, found.map(|(place, adapter)| object(run.world(), vm, place, &adapter)));
+}
+
+pub(super) fn adapter_objects(world: &World, vm: VmId) -> Vec<Object> {
+    world
+        .vm_adapters(vm)
+        .iter()
+        .enumerate()
+        .map(|(place, adapter)| object(world, vm, place, adapter))
+        .collect()
+}
+
+/// An address from Hyper-V's range.
+pub(super) fn dynamic_mac(vm: VmId, place: usize) -> [u8; 6] {
+    let [.., high, low] = vm.0.to_be_bytes();
+    [0x00, 0x15, 0x5D, high, low, place as u8]
+}
+
+fn object(world: &World, vm: VmId, place: usize, adapter: &VmAdapter) -> Object {
+    let name = adapter.name.as_str();
+    let fixed = world
+        .stored(Owner::Vm(vm), name, "StaticMacAddress")
+        .map(|mac| mac.replace(['-', ':'], "").to_ascii_uppercase());
+    let address = in_guest(world, vm, &adapter.name).map(|nic| world.nics[nic].address.as_str());
+    let object = super::vm::part_of(world, vm, "VMNetworkAdapter")
+        .with("Name", name)
+        .with("IsManagementOs", false)
+        .with("SwitchName", adapter.switch.as_ref().map(Name::as_str))
+        .with("Connected", adapter.switch.is_some())
+        .with("DynamicMacAddressEnabled", fixed.is_none())
+        .with(
+            "MacAddress",
+            fixed.unwrap_or_else(|| dynamic_mac(vm, place).map(|byte| format!("{byte:02X}")).concat()),
+        )
+        .with("Status", Vec::from_iter(world.vm_instance(vm).map(|_| "Ok")))
+        .with("IPAddresses", Vec::from_iter(address))
+        .with("ClusterMonitored", !world.vms[vm].config.is_unprotected)
+        .with("VlanSetting", vlan_object(world, vm, name));
+    SETTINGS.show(world, Owner::Vm(vm), name, object)
 }

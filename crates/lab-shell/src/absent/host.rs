@@ -1,0 +1,311 @@
+//! What the console lacks of the Hyper-V, Storage, iSCSI, MPIO and network modules. A `*` in a name stands for any text,
+//! and the first row that fits is the answer.
+
+mod commands;
+
+use super::{Absent, WithoutParam, absent, without};
+
+const PARAMETERS: &[WithoutParam] = &[
+    without(
+        "*-VM*",
+        &["ManagementOS"],
+        "Windows has it. A host of the lab has no virtual adapters; Get-NetAdapter lists those that it uses.",
+    ),
+    without("*-VM*", &["*Pool*"], "Windows has it. The lab has no resource pools; leave it out."),
+    without(
+        "*-VM*",
+        &["*Bandwidth*", "*IOPS", "QoS*"],
+        "Windows has it. The lab shares bandwidth without policies; Set-LabMigrationPolicy limits migrations.",
+    ),
+    without(
+        "*-VMSwitch",
+        &["EnableEmbeddedTeaming"],
+        "Windows has it. The lab does not team adapters; give one adapter as -NetAdapterName.",
+    ),
+    without(
+        "Set-VMSwitch",
+        &["SwitchType", "NetAdapter*", "AllowManagementOS"],
+        "Windows has it. A switch of the lab keeps its uplink; use Remove-VMSwitch and New-VMSwitch.",
+    ),
+    without(
+        "*-VM*",
+        &[
+            "*Iov*",
+            "*PacketDirect*",
+            "*Vmmq*",
+            "*Vrss*",
+            "IPsec*",
+            "Ieee*",
+            "StormLimit",
+            "VirtualSubnetId",
+            "IsLegacy",
+            "FixSpeed10G",
+            "DynamicIPAddressLimit",
+            "MandatoryFeatureId",
+            "Extensions",
+            "TestReplica*",
+        ],
+        "Windows has it. Virtual switches of the lab do not look at packets; leave it out.",
+    ),
+    without(
+        "Add-VMNetworkAdapter",
+        &["StaticMacAddress", "DeviceNaming"],
+        "Windows has it. The lab adds an adapter with defaults; Set-VMNetworkAdapter changes them.",
+    ),
+    without(
+        "*-VM*",
+        &["*MacAddress*", "*Wwn*", "*Wwpn*", "WorldWide*"],
+        "Windows has it. The lab assigns these addresses itself; leave it out.",
+    ),
+    without(
+        "Set-VMNetworkAdapterVlan",
+        &["Isolated", "Community", "Promiscuous", "PrimaryVlanId", "SecondaryVlanId*"],
+        "Windows has it. The lab has no private VLANs; use -Access or -Trunk.",
+    ),
+    without(
+        "*-VM*",
+        &[
+            "*Numa*",
+            "*MappedIoSpace",
+            "*Cache*",
+            "Perfmon",
+            "EnableHostResourceProtection",
+            "*GuestState*",
+            "BootDevice",
+            "Experimental",
+            "Prerelease",
+            "ResourceMetering*",
+        ],
+        "Windows has it. The lab does not model the hardware of a VM in that detail; leave it out.",
+    ),
+    without(
+        "Set-VM",
+        &["AutomaticCriticalError*"],
+        "Windows has it. The version of Windows decides here what a VM does without its disks; leave it out.",
+    ),
+    without(
+        "*-VM*",
+        &[
+            "SmartPagingFilePath",
+            "SnapshotFile*",
+            "VirtualMachinePath",
+            "Vhds",
+            "Retain*",
+            "RemoveSource*",
+            "AllowUnverifiedPaths",
+        ],
+        "Windows has it. The lab keeps a VM's files together; Move-VMStorage -DestinationStoragePath moves them.",
+    ),
+    without(
+        "Compare-VM",
+        &["Path", "Copy", "Register", "GenerateNewId", "Vhd*", "IncludeStorage", "DestinationStoragePath"],
+        "Windows has it. The lab compares only for a move on shared storage; give -Name and -DestinationHost.",
+    ),
+    without(
+        "*-VM*",
+        &["VMSnapshot", "ParentOf", "ChildOf", "SnapshotType", "IncludeAllChildSnapshots"],
+        "Windows has it. Checkpoints of the lab are a chain of names without settings; give the VM and a name.",
+    ),
+    without(
+        "*-VM*Drive",
+        &["*Controller*"],
+        "Windows has it. The lab puts a drive at the next free place; leave it out.",
+    ),
+    without(
+        "*-VHD",
+        &[
+            "Differencing",
+            "ParentPath",
+            "SourceDisk",
+            "DiskNumber",
+            "VHDType",
+            "ToMinimumSize",
+            "*SectorSizeBytes",
+            "BlockSizeBytes",
+            "SupportPersistentReservations",
+        ],
+        "Windows has it. Virtual disks of the lab have only a path and a size; give those.",
+    ),
+    without(
+        "*-Partition",
+        &["Size", "Offset", "Alignment", "GptType", "MbrType", "Is*", "NoDefaultDriveLetter"],
+        "Windows has it. A disk of the lab has one basic partition; New-Partition -UseMaximumSize creates it.",
+    ),
+    without(
+        "New-Volume",
+        &[
+            "Storage*",
+            "Size",
+            "UseMaximumSize",
+            "Resiliency*",
+            "Provisioning*",
+            "MediaType",
+            "NumberOf*",
+            "Physical*",
+            "*CacheSize",
+        ],
+        "Windows has it. The lab has no Storage Spaces; give a whole disk as -DiskNumber.",
+    ),
+    without(
+        "*-Volume",
+        &[
+            "Compress",
+            "DevDrive",
+            "DisableHeatGathering",
+            "IsDAX",
+            "SetIntegrityStreams",
+            "ShortFileNameSupport",
+            "UseLargeFRS",
+            "DedupMode",
+        ],
+        "Windows has it. Volumes of the lab have no file system structures; leave it out.",
+    ),
+    without(
+        "*-Disk",
+        &["Guid", "Signature", "PartitionStyle", "Sanitize"],
+        "Windows has it. The lab sets up a disk only as a whole; use Clear-Disk and Initialize-Disk.",
+    ),
+    without(
+        "*-NetIP*",
+        &[
+            "DefaultGateway",
+            "*Lifetime",
+            "*Origin",
+            "PolicyStore",
+            "SkipAsSource",
+            "Type",
+            "AddressState",
+            "*Compartment*",
+        ],
+        "Windows has it. The lab has only static addresses and no routers; leave it out.",
+    ),
+    without(
+        "New-IscsiTargetPortal",
+        &["AuthenticationType", "ChapUsername", "ChapSecret"],
+        "Windows has it. Portals ask for no secret; give it to Connect-IscsiTarget.",
+    ),
+    without(
+        "*-IscsiTarget*",
+        &["Initiator*", "Is*Digest", "ReportToPnP", "TargetPortalPortNumber"],
+        "Windows has it. The lab uses port 3260 and the adapter on the portal's network; leave it out.",
+    ),
+    without(
+        "*-IscsiServerTarget",
+        &[
+            "*Chap",
+            "Enable*",
+            "*Length",
+            "*Count",
+            "Enforce*",
+            "TargetIqn",
+            "Description",
+            "ClusterGroupName",
+        ],
+        "Windows has it. The lab's target server sets only disks and initiators; Set-LabIscsiTarget sets a secret.",
+    ),
+    without(
+        "*-IscsiVirtualDisk*",
+        &["Lun", "ParentPath", "*SizeBytes", "DoNotClearData", "Description", "ClusterGroupName"],
+        "Windows has it. Such a disk has only a path and a size in the lab; leave it out.",
+    ),
+    without(
+        "Restart-Computer",
+        &["Timeout", "Delay"],
+        "Windows has it. The lab waits until the machine runs; Wait-Lab -Until takes a time limit.",
+    ),
+    without(
+        "Restart-VM",
+        &["For", "Type", "Timeout", "Delay"],
+        "Windows has it. The lab only resets a VM and waits until it runs; Stop-VM shuts it down in order.",
+    ),
+];
+
+/// The cmdlets of these modules.
+const MODULES: &[&str] = &[
+    "*-VM*",
+    "*-VHD",
+    "*-Disk",
+    "*-Partition",
+    "*-Volume",
+    "*-Iscsi*",
+    "*-Net*",
+    "*-HostStorageCache",
+    "*-InitiatorPort",
+];
+
+/// Parameters that many of them have.
+const WIDESPREAD: &[Absent] = &[
+    absent(
+        &["AsJob", "ThrottleLimit"],
+        "Windows has it on many cmdlets. The lab does this in the foreground; leave it out.",
+    ),
+    absent(
+        &["*Credential"],
+        "Windows has it on many cmdlets. The lab has one administrator, who may do everything; leave it out.",
+    ),
+    absent(
+        &["Passthru"],
+        "Windows has it on many cmdlets. This cmdlet returns nothing here; use its Get cmdlet afterwards.",
+    ),
+    absent(
+        &[
+            "InputObject",
+            "VMMemory",
+            "VMSwitch",
+            "VMDvdDrive",
+            "VMMigrationNetwork",
+            "CompatibilityReport",
+            "Disk",
+            "Partition",
+            "Iscsi*",
+            "InitiatorPort",
+        ],
+        "Windows has it on many cmdlets. The lab does not take that object as a parameter; give its name or number.",
+    ),
+    absent(
+        &[
+            "Id",
+            "*UniqueId",
+            "ObjectId",
+            "DiskId",
+            "Path",
+            "DiskPath",
+            "FilePath",
+            "FriendlyName",
+            "SerialNumber",
+            "InterfaceDescription",
+            "DisplayName",
+            "Storage*",
+            "VirtualDisk",
+            "DiskImage",
+            "FileShare",
+            "FileSystemLabel",
+        ],
+        "Windows has it on many cmdlets. The lab does not select by that; filter with Where-Object and pipe the result in.",
+    ),
+];
+
+pub(super) fn command(name: &str) -> Option<&'static str> {
+    reason(commands::COMMANDS, name)
+}
+
+pub(super) fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
+    let own = PARAMETERS.iter().find(|row| fits(row.cmdlet, cmdlet) && any_fits(row.names, name));
+    own.map(|row| row.why).or_else(|| reason(WIDESPREAD, name).filter(|_| any_fits(MODULES, cmdlet)))
+}
+
+fn reason(rows: &[Absent], name: &str) -> Option<&'static str> {
+    rows.iter().find(|row| any_fits(row.names, name)).map(|row| row.why)
+}
+
+fn any_fits(patterns: &[&str], name: &str) -> bool {
+    patterns.iter().any(|pattern| fits(pattern, name))
+}
+
+fn fits(pattern: &str, name: &str) -> bool {
+    let (pattern, name) = (pattern.to_ascii_lowercase(), name.to_ascii_lowercase());
+    let mut pieces = pattern.split('*');
+    let (Some(head), Some(tail)) = (pieces.next(), pieces.next_back()) else { return pattern == name };
+    let middle = name.strip_prefix(head).and_then(|rest| rest.strip_suffix(tail));
+    middle.and_then(|middle| pieces.try_fold(middle, |rest, piece| Some(rest.split_once(piece)?.1))).is_some()
+}

@@ -1,0 +1,227 @@
+//! The cmdlets of a host that the console lacks.
+
+use crate::absent::{Absent, absent};
+
+pub(super) const COMMANDS: &[Absent] = &[
+    absent(
+        &[
+            "*-VMReplication*",
+            "*-VMFailover",
+            "*-VMInitialReplication",
+            "*-VMNetworkAdapterFailoverConfiguration",
+        ],
+        "Windows has it. The lab has no Hyper-V Replica; Add-ClusterVirtualMachineRole protects a VM.",
+    ),
+    absent(
+        &[
+            "Restore-VMSnapshot",
+            "Restore-VMCheckpoint",
+            "Export-VMSnapshot",
+            "Export-VMCheckpoint",
+            "*-VHDSnapshot",
+        ],
+        "Windows has it. Checkpoints of the lab take space but hold no data; Get-VMSnapshot shows that space.",
+    ),
+    absent(
+        &["Rename-VMSnapshot", "Rename-VMCheckpoint"],
+        "Windows has it. The lab knows a checkpoint by its name; choose it with Checkpoint-VM -SnapshotName.",
+    ),
+    absent(
+        &["Export-VM", "Import-VM"],
+        "Windows has it. The lab keeps no configuration files; Move-VM takes a VM to another host.",
+    ),
+    absent(
+        &["Suspend-VM"],
+        "Windows has it. A VM of the lab pauses only when it loses its storage or cluster; Save-VM stops it and keeps its state.",
+    ),
+    absent(
+        &["Remove-VMSavedState"],
+        "Windows has it. The lab drops a saved state only when the VM starts; use Start-VM, then Stop-VM -TurnOff.",
+    ),
+    absent(
+        &["Wait-VM"],
+        "Windows has it. Start-VM waits by itself here, and Wait-Lab -Until waits for any condition.",
+    ),
+    absent(
+        &["Debug-VM", "Repair-VM", "*-VMTrace", "*-VMEventing"],
+        "Windows has it. The lab runs no real hypervisor; Show-LabWhy explains what happened to a VM.",
+    ),
+    absent(
+        &["Measure-VM", "*-VMResourceMetering", "*-VMResourcePool", "*-VMStoragePath", "Add-VMSwitch"],
+        "Windows has it. The lab has no resource pools or metering; Get-VM and Get-LabAvailability show a VM's figures.",
+    ),
+    absent(
+        &["*-VMBios", "*-VMFirmware", "*-VMSecurity*", "*-VMTPM", "*-VMKeyProtector"],
+        "Windows has it. VMs of the lab have no firmware; New-VM -Generation decides what they boot from.",
+    ),
+    absent(
+        &[
+            "*-VMComPort",
+            "*-VMFloppyDiskDrive",
+            "New-VFD",
+            "*-VMVideo",
+            "*-VMRemoteFx*",
+            "*-VMGpuPartitionAdapter",
+            "*-VMHostPartitionableGpu",
+            "*-VM*AssignableDevice",
+        ],
+        "Windows has it. VMs of the lab have only memory, processors, disks and adapters; Get-VM shows them.",
+    ),
+    absent(
+        &["*-VMConnectAccess", "*-VMConsoleSupport", "Copy-VMFile", "vmconnect"],
+        "Windows has it. Guests of the lab have no screen or files; Enter-PSSession enters one.",
+    ),
+    absent(
+        &["*-VMDvdDrive"],
+        "Windows has it. Each VM has one drive, of which the lab knows only whether it is empty; Set-VMDvdDrive changes that.",
+    ),
+    absent(
+        &["*-VMScsiController", "*-VMIdeController", "Set-VMHardDiskDrive"],
+        "Windows has it. Controllers are fixed in the lab; use Get-, Add- and Remove-VMHardDiskDrive.",
+    ),
+    absent(
+        &["*-VMGroup", "*-VMGroupMember", "*-VMHostCluster"],
+        "Windows has it. The lab groups VMs and hosts only in a cluster; see New-ClusterGroupSet and Get-Cluster.",
+    ),
+    absent(
+        &["*-VMHostNumaNode*"],
+        "Windows has it. A host of the lab has one pool of memory; Get-VMHost shows it.",
+    ),
+    absent(
+        &["*-VMSan", "*-VMFibreChannelHba"],
+        "Windows has it. Each fabric is a virtual SAN with fixed port names here; use New-LabFabric and Add-VMFibreChannelHba.",
+    ),
+    absent(
+        &[
+            "*-VM*SwitchExtension*",
+            "*-VMNetworkAdapter*Acl",
+            "*-VMNetworkAdapterIsolation",
+            "*-VMNetworkAdapterRoutingDomainMapping",
+            "Test-VMNetworkAdapter",
+        ],
+        "Windows has it. Virtual switches of the lab do not look at packets; Disable-LabNetwork -Between blocks traffic.",
+    ),
+    absent(
+        &["*-VMSwitchTeam*", "*-VMNetworkAdapterTeamMapping", "*-NetLbfoTeam*", "*-NetSwitchTeam*"],
+        "Windows has it. The lab does not team adapters; a second network from New-LabNetwork gives redundancy.",
+    ),
+    absent(
+        &["Mount-VHD", "Dismount-VHD", "Merge-VHD", "Optimize-VHD", "Set-VHD", "*-VHDSet", "*-DiskImage"],
+        "Windows has it. Virtual disks of the lab have a size but no contents; use Get-VHD and Resize-VHD.",
+    ),
+    absent(
+        &[
+            "*-ClusterS2D",
+            "*-ClusterStorageSpacesDirect",
+            "*-VirtualDisk*",
+            "*-PhysicalDisk*",
+            "*-PhysicalExtent*",
+            "*-StoragePool",
+            "*-*StorageTier*",
+            "*-ResiliencySetting",
+        ],
+        "Windows has it. The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
+    ),
+    absent(
+        &[
+            "*-Storage*",
+            "*-*MaskingSet",
+            "*-InitiatorId",
+            "*-TargetPort",
+            "*-TargetPortal",
+            "*-DiskStorageNodeView",
+            "*-OffloadDataTransferSetting",
+        ],
+        "Windows has it. Arrays of the lab have no management provider; use Get-LabArray, New-LabLun and Grant-LabLun.",
+    ),
+    absent(
+        &["*-FileShare*"],
+        "Windows has it. A share of the lab is a LUN of a file server; New-LabArray -Kind SMB creates one.",
+    ),
+    absent(
+        &["Resize-Partition", "Get-PartitionSupportedSize"],
+        "Windows has it. A partition of the lab fills its disk; Resize-LabLun enlarges both.",
+    ),
+    absent(
+        &["*-PartitionAccessPath"],
+        "Windows has it. The lab has no mount points; Set-Partition -NewDriveLetter sets a letter.",
+    ),
+    absent(
+        &[
+            "Optimize-Volume",
+            "Repair-Volume",
+            "Debug-Volume",
+            "*-VolumeCache",
+            "*-VolumeCorruptionCount",
+            "*-VolumeScrubPolicy",
+            "*-FileIntegrity",
+            "*-Dedup*",
+            "Get-SupportedClusterSizes",
+            "Get-SupportedFileSystems",
+        ],
+        "Windows has it. Volumes of the lab have no file system structures; Get-Volume shows space and health.",
+    ),
+    absent(
+        &["Update-Disk", "Update-IscsiTarget", "Update-IscsiTargetPortal"],
+        "Windows has it. The lab caches no disks or targets; Update-HostStorageCache looks for new disks.",
+    ),
+    absent(
+        &["Get-IscsiConnection"],
+        "Windows has it. A session of the lab has one connection; Get-IscsiSession shows it.",
+    ),
+    absent(
+        &["*-IscsiSession", "Set-IscsiChapSecret", "Set-InitiatorPort"],
+        "Windows has it. The lab fixes these at login; give -IsPersistent and -ChapSecret to Connect-IscsiTarget.",
+    ),
+    absent(
+        &["*-IscsiVirtualDisk*", "*-IscsiTargetServer*"],
+        "Windows has it. The target server is an array here, without files or snapshots; use New-IscsiVirtualDisk and Set-LabArray.",
+    ),
+    absent(
+        &["*-MPIO*", "*-MSDSM*", "mpclaim", "mpclaim.exe"],
+        "Windows has it. Multipath-IO claims every disk of the lab once it is installed; Set-LabHost sets its policy.",
+    ),
+    absent(
+        &["Set-NetIPAddress", "Remove-NetIPAddress", "*-NetIPInterface"],
+        "Windows has it. An adapter of the lab always has one static address; New-NetIPAddress replaces it.",
+    ),
+    absent(
+        &[
+            "Set-NetAdapter",
+            "*-NetAdapter*Offload",
+            "*-NetAdapterAdvancedProperty",
+            "*-NetAdapterDataPath*",
+            "*-NetAdapterHardwareInfo",
+            "*-NetAdapter*so",
+            "*-NetAdapterPower*",
+            "*-NetAdapterQos",
+            "*-NetAdapterR*",
+            "*-NetAdapterSriov*",
+            "*-NetAdapterStatistics",
+            "*-NetAdapterV*",
+            "*-NetQos*",
+            "*-NetOffload*",
+        ],
+        "Windows has it. Adapters of the lab have no driver; New-LabNetwork sets speed, latency and loss.",
+    ),
+    absent(
+        &[
+            "*-NetRoute",
+            "*-NetNeighbor",
+            "*-NetCompartment",
+            "*-NetIPv*Protocol",
+            "*-NetPrefixPolicy",
+            "*-NetTCP*",
+            "*-NetUDP*",
+            "*-NetTransportFilter",
+            "*-DnsClient*",
+            "ipconfig",
+            "netsh",
+        ],
+        "Windows has it. The lab has no routers, sockets or DNS clients; Get-NetIPAddress shows the addresses.",
+    ),
+    absent(
+        &["*-NetFirewall*"],
+        "Windows has it. The lab knows only the ports for live migration and remote administration; Set-LabHost opens them.",
+    ),
+];

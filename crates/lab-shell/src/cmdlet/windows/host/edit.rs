@@ -1,0 +1,92 @@
+//! What the cmdlets that change devices share, and the settings that the lab only stores.
+
+use lab_units::{HostId, VmId};
+use lab_world::World;
+use lab_world::upkeep::Upkeep;
+use lab_world::upkeep::edit::{Edit, HostEdit, Owner, Stored, VmEdit};
+
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::Invocation;
+use crate::cmdlet::windows::place::{host_name, keep_up};
+use crate::error::{Category, ErrorRecord};
+use crate::value::{Object, Value};
+
+/// `-Passthru`.
+pub(super) const PASSTHRU: Param = Param::new("Passthru", Kind::Switch, "Returns what was changed.");
+
+/// The parameters of a cmdlet, some of which are stored and read back as properties of the same name.
+pub(super) struct Settings {
+    pub(super) signature: &'static [Param],
+    /// Name, kind and default.
+    pub(super) stored: &'static [(&'static str, Kind, &'static str)],
+}
+
+/// Ordinary parameters, then stored ones as name, kind, default and help.
+macro_rules! settings {
+    ([$($param:expr),* $(,)?], [$(($name:literal, $kind:expr, $default:literal, $about:literal)),* $(,)?] $(,)?) => {
+        Settings {
+            signature: &[
+                $($param,)*
+                $(Param::new($name, $kind, concat!($about, " Stored only: the simulation ignores it.")),)*
+            ],
+            stored: &[$(($name, $kind, $default)),*],
+        }
+    };
+}
+pub(super) use settings;
+
+impl Settings {
+    /// Those that the cmdlet was given.
+    pub(super) fn given(&self, run: &Invocation<'_>, part: &str) -> Vec<Stored> {
+        self.stored
+            .iter()
+            .filter_map(|(key, ..)| Some(setting(part, key, &run.value(key)?.to_string())))
+            .collect()
+    }
+
+    /// Stores those that were given for a VM or one of its adapters.
+    pub(super) fn store(&self, run: &mut Invocation<'_>, vm: VmId, part: &str) -> Result<(), ErrorRecord> {
+        self.given(run, part).into_iter().try_for_each(|stored| edit_vm(run, vm, VmEdit::Store(stored)))
+    }
+
+    /// Adds them all to an object.
+    pub(super) fn show(&self, world: &World, owner: Owner, part: &str, object: Object) -> Object {
+        self.stored.iter().fold(object, |object, (key, kind, default)| {
+            let text = world.stored(owner, part, key).unwrap_or(default);
+            match kind {
+                Kind::Bool => object.with(*key, text == "True"),
+                Kind::IntIn(..) => object.with(*key, text.parse::<i64>().ok()),
+                _ => object.with(*key, text),
+            }
+        })
+    }
+}
+
+pub(super) fn setting(part: &str, key: &str, value: &str) -> Stored {
+    Stored { part: part.into(), key: key.into(), value: value.into() }
+}
+
+pub(super) fn edit_vm(run: &mut Invocation<'_>, vm: VmId, edit: VmEdit) -> Result<(), ErrorRecord> {
+    keep_up(run, run.world().vms[vm].name.clone().as_str(), Upkeep::Edit(Edit::Vm(vm, edit)))
+}
+
+pub(super) fn edit_host(run: &mut Invocation<'_>, host: HostId, edit: HostEdit) -> Result<(), ErrorRecord> {
+    keep_up(run, &host_name(run, host), Upkeep::Edit(Edit::Host(host, edit)))
+}
+
+pub(super) fn emit_all(run: &mut Invocation<'_>, objects: impl IntoIterator<Item = Object>) {
+    objects.into_iter().for_each(|object| run.emit(object));
+}
+
+/// The parts of VMs that came by the pipeline or as `-VM`, if they are of this type.
+pub(super) fn given_parts(run: &mut Invocation<'_>, type_name: &str) -> Vec<Value> {
+    run.take_input().into_iter().chain(run.items("VM")).filter(|it| it.type_name() == type_name).collect()
+}
+
+pub(super) fn refused(id: &'static str, fact: &str, remedy: &str) -> ErrorRecord {
+    ErrorRecord::refusal(Category::InvalidArgument, id, fact.to_owned()).hint(remedy.to_owned())
+}
+
+pub(super) fn not_found(fact: String, remedy: &str) -> ErrorRecord {
+    ErrorRecord::refusal(Category::ObjectNotFound, "NameNotFound", fact).hint(remedy.to_owned())
+}

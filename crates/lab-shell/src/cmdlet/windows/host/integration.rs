@@ -1,0 +1,108 @@
+//! The integration services of a VM. Each is stored under its own name.
+
+use lab_units::{Name, VmId};
+use lab_world::World;
+use lab_world::upkeep::edit::{Owner, VmEdit};
+
+use super::edit::{PASSTHRU, edit_vm, emit_all, given_parts, refused, setting};
+use super::vm::{OF_VM, VM_OBJECT, chosen};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::{COMPUTER, emit_named, named};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::value::Object;
+
+const SERVICES: [(&str, bool); 6] = [
+    ("Guest Service Interface", false),
+    ("Heartbeat", true),
+    ("Key-Value Pair Exchange", true),
+    ("Shutdown", true),
+    ("Time Synchronization", true),
+    ("VSS", true),
+];
+const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "The services; wildcards are allowed.");
+const SWITCHING: &[Param] =
+    &[NAMES.at(0), OF_VM.at(1), VM_OBJECT.alias(&["VMIntegrationService"]), PASSTHRU, COMPUTER];
+
+/// `Get-VMIntegrationService`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-VMIntegrationService",
+    aliases: &[],
+    synopsis: "Lists the integration services of VMs, and whether the guest answers.",
+    signature: &[OF_VM, NAMES.at(1), VM_OBJECT, COMPUTER],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\n(Get-VMIntegrationService APP Heartbeat).PrimaryStatusDescription",
+        output: "OK",
+    }],
+    run: list,
+};
+
+/// `Enable-VMIntegrationService`.
+pub(super) const ENABLE: Cmdlet = Cmdlet {
+    name: "Enable-VMIntegrationService",
+    aliases: &[],
+    synopsis: "Enables integration services. Stored only: the simulation ignores it.",
+    signature: SWITCHING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\n(Enable-VMIntegrationService 'Guest Service Interface' APP -Passthru).Enabled",
+        output: "True",
+    }],
+    run: |run| switch(run, "True"),
+};
+
+/// `Disable-VMIntegrationService`.
+pub(super) const DISABLE: Cmdlet = Cmdlet {
+    name: "Disable-VMIntegrationService",
+    aliases: &[],
+    synopsis: "Disables integration services. Stored only: the simulation ignores it.",
+    signature: SWITCHING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nGet-VMIntegrationService APP VSS | Disable-VMIntegrationService\n(Get-VMIntegrationService APP VSS).Enabled",
+        output: "False",
+    }],
+    run: |run| switch(run, "False"),
+};
+
+fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for vm in chosen(run, "VMName")? {
+        emit_named(run, "Name", "integration service", services(run.world(), vm))?;
+    }
+    Ok(())
+}
+
+fn switch(run: &mut Invocation<'_>, enabled: &str) -> Result<(), ErrorRecord> {
+    let parts = given_parts(run, "VMIntegrationComponent");
+    if parts.is_empty() && run.value("Name").is_none() {
+        return Err(refused("MissingMandatoryParameter", "No service was named.", "Give -Name."));
+    }
+    let mut all = SERVICES.map(|service| (Name::from(service.0), service)).to_vec();
+    all.retain(|(name, _)| {
+        parts.is_empty() || parts.iter().any(|it| name.is(&it.member("Name").to_string()))
+    });
+    for vm in chosen(run, "VMName")? {
+        for service in named(run, "Name", "integration service", &all)? {
+            edit_vm(run, vm, VmEdit::Store(setting("", service.0, enabled)))?;
+            emit_all(run, run.flag("Passthru").then(|| object(run.world(), vm, service)));
+        }
+    }
+    Ok(())
+}
+
+fn services(world: &World, vm: VmId) -> Vec<Object> {
+    SERVICES.into_iter().map(|service| object(world, vm, service)).collect()
+}
+
+fn object(world: &World, vm: VmId, (name, by_default): (&str, bool)) -> Object {
+    let status = if world.is_hung(vm) { "Lost Communication" } else { "OK" };
+    super::vm::part_of(world, vm, "VMIntegrationComponent")
+        .with("Name", name)
+        .with("Enabled", world.stored(Owner::Vm(vm), "", name).map_or(by_default, |text| text == "True"))
+        .with("PrimaryStatusDescription", world.vm_instance(vm).map(|_| status))
+        .with("SecondaryStatusDescription", None::<&str>)
+}

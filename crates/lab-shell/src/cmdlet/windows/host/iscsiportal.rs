@@ -1,0 +1,80 @@
+//! The portals that the initiator of a host knows.
+
+use lab_units::{ArrayId, HostId, Name};
+use lab_view::storage::portal_address;
+use lab_world::upkeep::edit::HostEdit;
+
+use super::edit::edit_host;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::{CIM, answers, host_name, named, on_each_host};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::value::Object;
+
+const ADDRESSES: Param = Param::new(
+    "TargetPortalAddress",
+    Kind::List(&Kind::Text),
+    "The addresses of the portals, or the names of their arrays.",
+)
+.at(0)
+.from_pipe(Pipe::Property);
+
+/// `Get-IscsiTargetPortal`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-IscsiTargetPortal",
+    aliases: &[],
+    synopsis: "Lists the portals that a host's initiator knows.",
+    signature: &[ADDRESSES, CIM],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset two-node-csv -Era 2022\n(Get-IscsiTargetPortal -CimSession HV1).TargetPortalPortNumber",
+        output: "3260",
+    }],
+    run: |run| on_each_host(run, "CimSession", list),
+};
+
+/// `Remove-IscsiTargetPortal`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-IscsiTargetPortal",
+    aliases: &[],
+    synopsis: "Makes a host's initiator forget all portals of an array. Its sessions stay.",
+    signature: &[ADDRESSES.required(), CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset two-node-csv -Era 2022\nRemove-IscsiTargetPortal ARRAY1 -CimSession HV1\n@(Get-IscsiTargetPortal -CimSession HV1).Count",
+        output: "0",
+    }],
+    run: |run| on_each_host(run, "CimSession", remove),
+};
+
+fn portals(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<(ArrayId, Name)>, ErrorRecord> {
+    answers(run.world(), host)?;
+    let (world, given, mut all) = (run.world(), run.texts("TargetPortalAddress"), Vec::new());
+    for &id in world.hosts[host].portals.iter() {
+        let array = &world.arrays[id];
+        let by_name = given.iter().any(|name| array.name.is(name));
+        let addresses = array.portals().filter_map(|network| portal_address(world, id, network));
+        all.extend(addresses.map(|at| (if by_name { array.name.clone() } else { at.clone() }, (id, at))));
+    }
+    named(run, "TargetPortalAddress", "target portal", &all)
+}
+
+fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    for (_, address) in portals(run, host)? {
+        run.emit(
+            Object::new("IscsiTargetPortal")
+                .with("TargetPortalAddress", address.as_str())
+                .with("TargetPortalPortNumber", super::new_iscsitargetportal::PORT)
+                .with("PSComputerName", host_name(run, host)),
+        );
+    }
+    Ok(())
+}
+
+fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    let mut portals = portals(run, host)?;
+    portals.dedup_by_key(|(array, _)| *array);
+    portals.into_iter().try_for_each(|(array, _)| edit_host(run, host, HostEdit::RemovePortal(array)))
+}

@@ -1,0 +1,298 @@
+//! The network adapters of a host. Each has exactly one IPv4 address.
+
+use lab_units::{HostId, Name, NicId};
+use lab_world::upkeep::edit::HostEdit;
+use lab_world::{Command, World};
+
+use super::edit::{PASSTHRU, edit_host, refused};
+use super::get_netadapterbinding::own;
+use super::set_vm::NEW_NAME;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::{CIM, answers, named, on_each_host, submit_unless_so};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::lab::Names;
+use crate::value::Object;
+
+const NAMES: Param =
+    Param::new("Name", Kind::List(&Kind::Name(Names::Nic)), "The adapters; wildcards are allowed.")
+        .at(0)
+        .alias(&["InterfaceAlias", "ifAlias"])
+        .from_pipe(Pipe::Either);
+const ALIASES: Param =
+    Param::new("InterfaceAlias", Kind::List(&Kind::Name(Names::Nic)), "The adapters by name.")
+        .alias(&["ifAlias"])
+        .from_pipe(Pipe::Property);
+const INDEXES: Param =
+    Param::new("InterfaceIndex", Kind::List(&Kind::Int), "The adapters by number.").alias(&["ifIndex"]);
+const FAMILY: Param =
+    Param::new("AddressFamily", Kind::Choice(&["IPv4", "IPv6"]), "The lab has only IPv4 addresses.");
+const PHYSICAL: Param =
+    Param::new("Physical", Kind::Switch, "Only physical adapters; the lab lists no others.");
+const HIDDEN: Param = Param::new("IncludeHidden", Kind::Switch, "Hidden adapters too; the lab has none.");
+const ADDRESSES: Param =
+    Param::new("IPAddress", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0);
+const ADDRESS: Param = Param::new("IPAddress", Kind::Text, "The new address.").at(0).required();
+const PREFIX: Param =
+    Param::new("PrefixLength", Kind::IntIn(0, 128), "It must be that of the adapter's network.");
+
+/// `Get-NetAdapter`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-NetAdapter",
+    aliases: &[],
+    synopsis: "Lists the network adapters of hosts, with their state and speed.",
+    signature: &[NAMES, INDEXES, PHYSICAL, HIDDEN, CIM],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Get-NetAdapter Heartbeat).Status",
+        output: "Up",
+    }],
+    run: |run| each(run, "Name", |run, nic| show(run, nic, adapter_object)),
+};
+
+/// `Enable-NetAdapter`.
+pub(super) const ENABLE: Cmdlet = Cmdlet {
+    name: "Enable-NetAdapter",
+    aliases: &[],
+    synopsis: "Enables network adapters.",
+    signature: &[NAMES.required(), INDEXES, PASSTHRU, CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nDisable-NetAdapter Heartbeat\n(Enable-NetAdapter Heartbeat -PassThru).Status",
+        output: "Up",
+    }],
+    run: |run| each(run, "Name", |run, nic| switch(run, nic, &[true])),
+};
+
+/// `Disable-NetAdapter`.
+pub(super) const DISABLE: Cmdlet = Cmdlet {
+    name: "Disable-NetAdapter",
+    aliases: &[],
+    synopsis: "Disables network adapters.",
+    signature: &[NAMES.required(), INDEXES, PASSTHRU, CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Disable-NetAdapter Heartbeat -PassThru).Status",
+        output: "Disabled",
+    }],
+    run: |run| each(run, "Name", |run, nic| switch(run, nic, &[false])),
+};
+
+/// `Restart-NetAdapter`.
+pub(super) const RESTART: Cmdlet = Cmdlet {
+    name: "Restart-NetAdapter",
+    aliases: &[],
+    synopsis: "Disables network adapters and enables them again at once.",
+    signature: &[NAMES.required(), INDEXES, PASSTHRU, CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Restart-NetAdapter Heartbeat -PassThru).Status",
+        output: "Up",
+    }],
+    run: |run| each(run, "Name", |run, nic| switch(run, nic, &[false, true])),
+};
+
+/// `Rename-NetAdapter`.
+pub(super) const RENAME: Cmdlet = Cmdlet {
+    name: "Rename-NetAdapter",
+    aliases: &[],
+    synopsis: "Renames a network adapter.",
+    signature: &[NAMES.required(), NEW_NAME, INDEXES, PASSTHRU, CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Rename-NetAdapter Heartbeat Private -PassThru).Name",
+        output: "Private",
+    }],
+    run: |run| each(run, "Name", rename),
+};
+
+/// `Get-NetIPAddress`.
+pub(super) const GET_ADDRESS: Cmdlet = Cmdlet {
+    name: "Get-NetIPAddress",
+    aliases: &[],
+    synopsis: "Lists the addresses of hosts.",
+    signature: &[ADDRESSES, ALIASES, INDEXES, FAMILY, CIM],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Get-NetAdapter Public | Get-NetIPAddress).IPAddress",
+        output: "10.0.1.11",
+    }],
+    run: |run| on_each_host(run, "CimSession", list_addresses),
+};
+
+/// `New-NetIPAddress`.
+pub(super) const NEW_ADDRESS: Cmdlet = Cmdlet {
+    name: "New-NetIPAddress",
+    aliases: &[],
+    synopsis: "Gives an adapter an address in the subnet of its network. In the lab it replaces the old one.",
+    signature: &[ADDRESS, ALIASES, INDEXES, PREFIX, FAMILY, CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(New-NetIPAddress '10.0.1.77' -InterfaceAlias Public -PrefixLength 24).IPAddress",
+        output: "10.0.1.77",
+    }],
+    run: |run| each(run, "InterfaceAlias", readdress),
+};
+
+/// `Get-NetIPConfiguration`.
+pub(super) const CONFIGURATION: Cmdlet = Cmdlet {
+    name: "Get-NetIPConfiguration",
+    aliases: &[],
+    synopsis: "Shows each adapter of a host together with its address.",
+    signature: &[ALIASES.at(0), INDEXES, CIM],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Get-NetIPConfiguration Public).IPv4Address.IPAddress",
+        output: "10.0.1.11",
+    }],
+    run: |run| each(run, "InterfaceAlias", |run, nic| show(run, nic, configuration_object)),
+};
+
+fn selected(run: &mut Invocation<'_>, host: HostId, param: &str) -> Result<Vec<NicId>, ErrorRecord> {
+    answers(run.world(), host)?;
+    let by_name = named(run, param, "network adapter of this host", &own(run.world(), host))?;
+    let all: Vec<(Name, _)> =
+        by_name.into_iter().map(|nic| (index(run.world(), nic).to_string().into(), nic)).collect();
+    named(run, "InterfaceIndex", "interface index", &all)
+}
+
+fn each(
+    run: &mut Invocation<'_>,
+    param: &str,
+    act: fn(&mut Invocation<'_>, NicId) -> Result<(), ErrorRecord>,
+) -> Result<(), ErrorRecord> {
+    on_each_host(run, "CimSession", |run, host| {
+        selected(run, host, param)?.into_iter().try_for_each(|nic| act(run, nic))
+    })
+}
+
+fn show(
+    run: &mut Invocation<'_>,
+    nic: NicId,
+    object: fn(&World, NicId) -> Object,
+) -> Result<(), ErrorRecord> {
+    run.emit(object(run.world(), nic));
+    Ok(())
+}
+
+fn pass(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> {
+    if run.flag("Passthru") { show(run, nic, adapter_object) } else { Ok(()) }
+}
+
+fn switch(run: &mut Invocation<'_>, nic: NicId, states: &[bool]) -> Result<(), ErrorRecord> {
+    let name = run.world().nics[nic].name.to_string();
+    if run.should_process(&name) {
+        states
+            .iter()
+            .try_for_each(|&enabled| submit_unless_so(run, Command::SetNicEnabled { nic, enabled }))?;
+    }
+    pass(run, nic)
+}
+
+fn rename(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> {
+    edit_host(run, run.world().nics[nic].host, HostEdit::RenameNic(nic, run.word("NewName").into()))?;
+    pass(run, nic)
+}
+
+fn list_addresses(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    let nics = selected(run, host, "InterfaceAlias")?
+        .into_iter()
+        .filter(|_| run.text("AddressFamily") != Some("IPv6"));
+    let all: Vec<_> = nics.map(|nic| (run.world().nics[nic].address.clone(), nic)).collect();
+    named(run, "IPAddress", "address", &all)?.into_iter().try_for_each(|nic| show(run, nic, address_object))
+}
+
+fn readdress(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> {
+    if run.value("InterfaceAlias").or(run.value("InterfaceIndex")).is_none() {
+        return Err(refused("MissingMandatoryParameter", "No adapter was named.", "Give -InterfaceAlias."));
+    }
+    let (address, (base, bits)) = (run.word("IPAddress"), subnet(run.world(), nic));
+    let prefix =
+        |text: &str| text.parse().ok().map(|it: std::net::Ipv4Addr| u64::from(it.to_bits()) >> (32 - bits));
+    if prefix(&address) != prefix(base) || run.count("PrefixLength").is_some_and(|given| given != bits) {
+        let fact = format!("The lab keeps this adapter in the subnet of its network, {base}/{bits}.");
+        return Err(refused(
+            "NotModelled",
+            &fact,
+            "New-LabNetwork and Add-LabNic connect a host to another subnet.",
+        ));
+    }
+    edit_host(run, run.world().nics[nic].host, HostEdit::Address(nic, address.into()))?;
+    show(run, nic, address_object)
+}
+
+fn subnet(world: &World, nic: NicId) -> (&str, u32) {
+    let subnet = world.networks[world.nics[nic].network].subnet.as_str();
+    subnet.split_once('/').map_or((subnet, 24), |(base, bits)| (base, bits.parse().unwrap_or(24).min(32)))
+}
+
+/// Windows gives 1 to the loopback interface.
+fn index(world: &World, nic: NicId) -> u64 {
+    2 + world.nics.ids_of(world.nics[nic].host).take_while(|other| *other != nic).count() as u64
+}
+
+fn interface(world: &World, id: NicId, type_name: &'static str) -> Object {
+    let nic = &world.nics[id];
+    Object::new(type_name)
+        .with("InterfaceAlias", nic.name.as_str())
+        .with("InterfaceIndex", index(world, id))
+        .with("PSComputerName", world.host_name(nic.host).as_str())
+}
+
+/// The description is the name, as in `Get-VMSwitch`: the lab knows no makes of adapters.
+fn adapter_object(world: &World, id: NicId) -> Object {
+    let (nic, is_up) = (&world.nics[id], world.has_link(id));
+    let status = match (nic.enabled, is_up) {
+        (false, _) => "Disabled",
+        (true, false) => "Disconnected",
+        (true, true) => "Up",
+    };
+    let speed = if is_up { world.networks[nic.network].bandwidth.0 } else { 0 };
+    let (unit, size) = [("Gbps", 1e9), ("Mbps", 1e6)]
+        .into_iter()
+        .find(|(_, size)| speed as f64 >= *size)
+        .unwrap_or(("bps", 1.0));
+    interface(world, id, "NetAdapter")
+        .with("Name", nic.name.as_str())
+        .with("InterfaceDescription", nic.name.as_str())
+        .with("Status", status)
+        .with("MacAddress", mac(world, id).map(|byte| format!("{byte:02X}")).join("-"))
+        .with("LinkSpeed", format!("{} {unit}", speed as f64 / size))
+        .with("Speed", speed)
+        .with("AdminStatus", if nic.enabled { "Up" } else { "Down" })
+        .with("MediaConnectionState", if is_up { "Connected" } else { "Disconnected" })
+        .with("Virtual", false)
+}
+
+fn mac(world: &World, id: NicId) -> [u8; 6] {
+    let [_, high, middle, low] = id.0.to_be_bytes();
+    world.vm_of(world.nics[id].host).map_or([2, 0, 0, high, middle, low], |vm| {
+        super::vmnetworkadapter::dynamic_mac(vm, index(world, id) as usize - 2)
+    })
+}
+
+fn address_object(world: &World, nic: NicId) -> Object {
+    interface(world, nic, "NetIPAddress")
+        .with("IPAddress", world.nics[nic].address.as_str())
+        .with("AddressFamily", "IPv4")
+        .with("Type", "Unicast")
+        .with("PrefixLength", subnet(world, nic).1)
+        .with("PrefixOrigin", "Manual")
+        .with("SuffixOrigin", "Manual")
+        .with("AddressState", if world.has_link(nic) { "Preferred" } else { "Tentative" })
+}
+
+fn configuration_object(world: &World, nic: NicId) -> Object {
+    interface(world, nic, "NetIPConfiguration")
+        .with("IPAddress", world.nics[nic].address.as_str())
+        .with("IPv4Address", address_object(world, nic))
+        .with("NetAdapter", adapter_object(world, nic))
+}

@@ -1,0 +1,41 @@
+//! `Restart-VM`: a hard reset.
+
+use lab_world::command::VmAction;
+
+use super::edit::PASSTHRU;
+use super::start_vm::start;
+use super::stop_vm::stop;
+use super::vm::{VM_NAME, VM_OBJECT, chosen, pass_vm};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::{COMPUTER, FORCE};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+
+/// `Restart-VM`.
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Restart-VM",
+    aliases: &[],
+    synopsis: "Turns running VMs off and starts them again, as the reset button does.",
+    signature: &[VM_NAME, VM_OBJECT, WAIT, FORCE, PASSTHRU, COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\n(Restart-VM APP -Force -Passthru).State",
+        output: "Running",
+    }],
+    run: restart,
+};
+
+const WAIT: Param = Param::new("Wait", Kind::Switch, "Waits until they run, as the lab always does.");
+
+fn restart(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for vm in chosen(run, "Name")? {
+        let name = run.world().vms[vm].name.to_string();
+        if run.should_process(&name) {
+            stop(run, vm, VmAction::TurnOff)?;
+            start(run, vm)?;
+            pass_vm(run, vm);
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,120 @@
+//! `Set-VM` and `Rename-VM`.
+
+use lab_world::upkeep::Upkeep;
+use lab_world::upkeep::edit::VmEdit;
+
+use super::edit::{PASSTHRU, Settings, edit_vm, refused, settings};
+use super::set_vmprocessor::{COUNT, set_count};
+use super::vm::{VM_NAME, VM_OBJECT, chosen, pass_vm};
+use super::vm_settings::memory_change;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::{COMPUTER, keep_up};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+
+pub(super) const SETTINGS: Settings = settings!(
+    [
+        VM_NAME,
+        VM_OBJECT,
+        Param::new("NewVMName", Kind::Text, "Its new name."),
+        Param::new("ProcessorCount", COUNT, "Virtual processors. Stored only: the simulation ignores it."),
+        Param::new("MemoryStartupBytes", Kind::Size, "The memory that it starts with."),
+        Param::new("MemoryMinimumBytes", Kind::Size, "The least dynamic memory."),
+        Param::new("MemoryMaximumBytes", Kind::Size, "The most dynamic memory."),
+        Param::new("DynamicMemory", Kind::Switch, "Its memory follows its demand."),
+        Param::new("StaticMemory", Kind::Switch, "It keeps its startup memory."),
+        PASSTHRU,
+        COMPUTER
+    ],
+    [
+        ("Notes", Kind::Text, "", "Any text."),
+        (
+            "AutomaticStartAction",
+            Kind::Choice(&["Nothing", "StartIfRunning", "Start"]),
+            "Nothing",
+            "What it does when its host starts."
+        ),
+        ("AutomaticStartDelay", Kind::IntIn(0, i32::MAX as i64), "0", "Seconds until then."),
+        (
+            "AutomaticStopAction",
+            Kind::Choice(&["TurnOff", "Save", "ShutDown"]),
+            "Save",
+            "What it does when its host shuts down."
+        ),
+        (
+            "CheckpointType",
+            Kind::Choice(&["Disabled", "Production", "ProductionOnly", "Standard"]),
+            "Production",
+            "The kind of its checkpoints."
+        ),
+        ("AutomaticCheckpointsEnabled", Kind::Bool, "False", "Takes a checkpoint at each start."),
+        ("LockOnDisconnect", Kind::Choice(&["On", "Off"]), "Off", "Locks its console.")
+    ]
+);
+
+/// `Set-VM`.
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Set-VM",
+    aliases: &[],
+    synopsis: "Sets the name, memory, processor count, notes and automatic actions of VMs.",
+    signature: SETTINGS.signature,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nSet-VM APP -ProcessorCount 4 -Notes Payroll\n(Get-VM APP).Notes",
+        output: "Payroll",
+    }],
+    run: set,
+};
+
+/// `Rename-VM`.
+pub(super) const RENAME: Cmdlet = Cmdlet {
+    name: "Rename-VM",
+    aliases: &[],
+    synopsis: "Renames a VM. Its role and its files keep their names.",
+    signature: &[VM_NAME, NEW_NAME, VM_OBJECT, PASSTHRU, COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nRename-VM APP WEB\n(Get-VM).Name",
+        output: "WEB",
+    }],
+    run: rename,
+};
+
+/// `-NewName` of the cmdlets that rename something.
+pub(super) const NEW_NAME: Param = Param::new("NewName", Kind::Text, "The new name.").at(1).required();
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if run.flag("DynamicMemory") && run.flag("StaticMemory") {
+        return Err(refused(
+            "AmbiguousParameterSet",
+            "Memory is either dynamic or static.",
+            "Give one of the two.",
+        ));
+    }
+    let dynamic = run.truth("DynamicMemory").or(run.truth("StaticMemory").map(|is| !is));
+    let sizes =
+        ["MemoryStartupBytes", "MemoryMinimumBytes", "MemoryMaximumBytes"].map(|name| run.bytes(name));
+    for vm in chosen(run, "Name")? {
+        let machine = &run.world().vms[vm];
+        if let Some(change) = memory_change(machine, dynamic, sizes)? {
+            keep_up(run, machine.name.clone().as_str(), Upkeep::Vm(vm, change))?;
+        }
+        set_count(run, vm, "ProcessorCount")?;
+        SETTINGS.store(run, vm, "")?;
+        if let Some(name) = run.text("NewVMName") {
+            edit_vm(run, vm, VmEdit::Rename(name.into()))?;
+        }
+        pass_vm(run, vm);
+    }
+    Ok(())
+}
+
+fn rename(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for vm in chosen(run, "Name")? {
+        edit_vm(run, vm, VmEdit::Rename(run.word("NewName").into()))?;
+        pass_vm(run, vm);
+    }
+    Ok(())
+}

@@ -1,0 +1,182 @@
+//! The stored settings of a VM's network adapters, VLANs among them.
+
+use lab_units::VmId;
+use lab_world::World;
+use lab_world::upkeep::VmChange;
+use lab_world::upkeep::edit::{Owner, VmEdit};
+
+use super::edit::{PASSTHRU, Settings, edit_vm, emit_all, refused, setting, settings};
+use super::vm::{OF_VM, change_each};
+use super::vmnetworkadapter::{ADAPTER_OBJECT, NAMES, adapters, any_adapters, pass_adapter};
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::place::COMPUTER;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::value::Object;
+
+const ON_OFF: Kind = Kind::Choice(&["On", "Off"]);
+const VLAN_ADAPTERS: Param =
+    Param::new("VMNetworkAdapterName", Kind::List(&Kind::Text), "Only these adapters.");
+
+pub(super) const SETTINGS: Settings = settings!(
+    [
+        OF_VM,
+        NAMES,
+        ADAPTER_OBJECT,
+        Param::new(
+            "NotMonitoredInCluster",
+            Kind::Bool,
+            "$true switches the protection off, for all its adapters."
+        ),
+        PASSTHRU,
+        COMPUTER
+    ],
+    [
+        ("StaticMacAddress", Kind::Text, "", "Twelve hexadecimal digits."),
+        ("MacAddressSpoofing", ON_OFF, "Off", "Lets the guest send from other addresses."),
+        ("DhcpGuard", ON_OFF, "Off", "Drops DHCP offers of the guest."),
+        ("RouterGuard", ON_OFF, "Off", "Drops router advertisements of the guest."),
+        ("AllowTeaming", ON_OFF, "Off", "Lets the guest team it."),
+        ("DeviceNaming", ON_OFF, "Off", "Shows its name in the guest."),
+        ("PortMirroring", Kind::Choice(&["None", "Destination", "Source"]), "None", "Copies its traffic."),
+        ("VmqWeight", Kind::IntIn(0, 100), "100", "Its claim to a hardware queue.")
+    ]
+);
+
+/// `Set-VMNetworkAdapter`.
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-VMNetworkAdapter",
+    aliases: &[],
+    synopsis: "Sets whether the cluster moves a VM whose network is disconnected, and the options of its adapters.",
+    signature: SETTINGS.signature,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\nSet-VMNetworkAdapter APP -NotMonitoredInCluster $true\nDisable-LabNic N1 Public\nWait-Lab 5m\n(Get-ClusterGroup APP).OwnerNode.Name",
+        output: "N1",
+    }],
+    run: set,
+};
+
+const VLAN: &[Param] = &[
+    OF_VM,
+    VLAN_ADAPTERS,
+    ADAPTER_OBJECT,
+    Param::new("Untagged", Kind::Switch, "No VLAN."),
+    Param::new("Access", Kind::Switch, "One VLAN."),
+    Param::new("VlanId", Kind::IntIn(0, 4_094), "That VLAN.").alias(&["AccessVlanId"]),
+    Param::new("Trunk", Kind::Switch, "Several VLANs."),
+    Param::new("NativeVlanId", Kind::IntIn(0, 4_094), "The VLAN of untagged frames on a trunk."),
+    Param::new("AllowedVlanIdList", Kind::List(&Kind::Text), "The VLANs of a trunk, such as '1-100,200'."),
+    PASSTHRU,
+    COMPUTER,
+];
+
+/// `Set-VMNetworkAdapterVlan`.
+pub(super) const SET_VLAN: Cmdlet = Cmdlet {
+    name: "Set-VMNetworkAdapterVlan",
+    aliases: &[],
+    synopsis: "Sets the VLANs of adapters. Stored only: the simulation does not separate traffic by VLAN.",
+    signature: VLAN,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nSet-VMNetworkAdapterVlan APP -Access -VlanId 121\n(Get-VMNetworkAdapterVlan APP).AccessVlanId",
+        output: "121",
+    }],
+    run: set_vlan,
+};
+
+/// `Get-VMNetworkAdapterVlan`.
+pub(super) const GET_VLAN: Cmdlet = Cmdlet {
+    name: "Get-VMNetworkAdapterVlan",
+    aliases: &[],
+    synopsis: "Shows the VLANs of the adapters of VMs.",
+    signature: &[OF_VM, VLAN_ADAPTERS, ADAPTER_OBJECT, COMPUTER],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\n(Get-VMNetworkAdapterVlan).OperationMode",
+        output: "Untagged",
+    }],
+    run: list_vlans,
+};
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let is_mac = |text: &str| text.len() == 12 && text.chars().all(|digit| digit.is_ascii_hexdigit());
+    if run.text("StaticMacAddress").is_some_and(|text| !is_mac(&text.replace(['-', ':'], ""))) {
+        return Err(refused(
+            "MacAddressUnfit",
+            "A MAC address has twelve hexadecimal digits.",
+            "Write it as 00155D010203.",
+        ));
+    }
+    if let Some(is_off) = run.truth("NotMonitoredInCluster") {
+        change_each(run, "VMName", &|_, _| VmChange::Protected(!is_off))?;
+    }
+    for (vm, name) in adapters(run, "Name")? {
+        SETTINGS.store(run, vm, name.as_str())?;
+        pass_adapter(run, vm, &name);
+    }
+    Ok(())
+}
+
+/// As it is stored: nothing, the access VLAN, or the native VLAN and the list of a trunk.
+fn asked_vlan(run: &Invocation<'_>) -> Option<String> {
+    let list = run.texts("AllowedVlanIdList").join(",").replace(' ', "");
+    match (run.flag("Untagged"), run.int("VlanId"), run.flag("Trunk")) {
+        (true, None, false) | (false, Some(0), false) => Some(String::new()),
+        (false, Some(id), false) => Some(id.to_string()),
+        (false, None, true) => {
+            vlan_ids(&list).and(run.int("NativeVlanId")).map(|native| format!("{native} {list}"))
+        }
+        _ => None,
+    }
+}
+
+fn vlan_ids(list: &str) -> Option<Vec<u32>> {
+    let range = |text: &str| {
+        let (first, last) = text.split_once('-').unwrap_or((text, text));
+        Some(first.parse::<u32>().ok()?..=last.parse().ok()?)
+            .filter(|ids| !ids.is_empty() && *ids.end() <= 4_094)
+    };
+    let ranges: Vec<_> = list.split(',').map(range).collect::<Option<_>>()?;
+    Some((0..=4_094).filter(|id| ranges.iter().any(|range| range.contains(id))).collect())
+}
+
+fn set_vlan(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let remedy = "Give -Untagged, -Access -VlanId, or -Trunk -NativeVlanId -AllowedVlanIdList.";
+    let vlan = asked_vlan(run).ok_or_else(|| {
+        refused("AmbiguousParameterSet", "An adapter has one mode, with VLANs up to 4094.", remedy)
+    })?;
+    for (vm, name) in adapters(run, "VMNetworkAdapterName")? {
+        edit_vm(run, vm, VmEdit::Store(setting(name.as_str(), "Vlan", &vlan)))?;
+        emit_all(run, run.flag("Passthru").then(|| vlan_object(run.world(), vm, name.as_str())));
+    }
+    Ok(())
+}
+
+fn list_vlans(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for (vm, name) in any_adapters(run, "VMNetworkAdapterName")? {
+        run.emit(vlan_object(run.world(), vm, name.as_str()));
+    }
+    Ok(())
+}
+
+pub(super) fn vlan_object(world: &World, vm: VmId, adapter: &str) -> Object {
+    let vlan = world.stored(Owner::Vm(vm), adapter, "Vlan").unwrap_or_default();
+    let (native, list) = vlan.split_once(' ').unwrap_or_default();
+    let mode = match (vlan, list) {
+        ("", _) => "Untagged",
+        (_, "") => "Access",
+        _ => "Trunk",
+    };
+    super::vm::part_of(world, vm, "VMNetworkAdapterVlanSetting")
+        .with("VMNetworkAdapterName", adapter)
+        .with("OperationMode", mode)
+        .with("AccessVlanId", vlan.parse().unwrap_or(0_u32))
+        .with("NativeVlanId", native.parse().unwrap_or(0_u32))
+        .with("AllowedVlanIdList", vlan_ids(list))
+        .with("AllowedVlanIdListString", list)
+        .with("VlanList", vlan.replace(' ', ","))
+}

@@ -1,0 +1,228 @@
+//! Whether a host accepts live migrations, over which subnets, and whether a VM would fit there.
+
+use lab_units::HostId;
+use lab_view::migration::failure_sentence;
+use lab_world::Command;
+use lab_world::upkeep::edit::{HostEdit, Owner, Stored};
+
+use super::edit::{PASSTHRU, edit_host, refused, setting};
+use super::vm::{VM_NAME, VM_OBJECT, chosen, vm_object};
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::{COMPUTER, answers, host_name, named, on_each_host};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::lab::Names;
+use crate::value::Object;
+
+/// A subnet is stored as a part of its host, with its priority under this key.
+const KEY: &str = "MigrationNetwork";
+const PRIORITY: Kind = Kind::IntIn(0, u32::MAX as i64);
+const SUBNETS: Param = Param::new("Subnet", Kind::List(&Kind::Text), "The subnets; wildcards are allowed.")
+    .at(0)
+    .from_pipe(Pipe::Either);
+const ADDING: &[Param] = &[
+    Param::new("Subnet", Kind::Text, "Such as 10.0.2.0/24.").at(0).required(),
+    Param::new("Priority", PRIORITY, "Lower numbers come first.").at(1),
+    COMPUTER,
+];
+const CHANGING: &[Param] = &[
+    SUBNETS.required(),
+    Param::new("NewSubnet", Kind::Text, "The subnet to replace it.").at(1),
+    Param::new("NewPriority", PRIORITY, "Its new priority."),
+    COMPUTER,
+];
+const DESTINATION: Param =
+    Param::new("DestinationHost", Kind::Name(Names::Host), "Where to.").at(1).required();
+
+/// `Enable-VMMigration`.
+pub(super) const ENABLE: Cmdlet = Cmdlet {
+    name: "Enable-VMMigration",
+    aliases: &[],
+    synopsis: "Opens the live migration port of hosts. Hosts of the lab start with it open.",
+    signature: &[COMPUTER.at(0), PASSTHRU],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Enable-VMMigration -Passthru).VirtualMachineMigrationEnabled",
+        output: "True",
+    }],
+    run: |run| on_each_host(run, "ComputerName", |run, host| listen(run, host, true)),
+};
+
+/// `Disable-VMMigration`.
+pub(super) const DISABLE: Cmdlet = Cmdlet {
+    name: "Disable-VMMigration",
+    aliases: &[],
+    synopsis: "Closes the live migration port of hosts, so that the cluster cannot migrate VMs to them live.",
+    signature: &[COMPUTER.at(0), PASSTHRU],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nDisable-VMMigration\n(Get-VMHost).VirtualMachineMigrationEnabled",
+        output: "False",
+    }],
+    run: |run| on_each_host(run, "ComputerName", |run, host| listen(run, host, false)),
+};
+
+/// `Add-VMMigrationNetwork`.
+pub(super) const ADD: Cmdlet = Cmdlet {
+    name: "Add-VMMigrationNetwork",
+    aliases: &[],
+    synopsis: "Adds a subnet to a host's migration networks. Stored only: Set-LabMigrationNetwork chooses those that the cluster uses.",
+    signature: ADDING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\n(Get-VMMigrationNetwork).Subnet",
+        output: "10.0.2.0/24",
+    }],
+    run: |run| on_each_host(run, "ComputerName", add),
+};
+
+/// `Get-VMMigrationNetwork`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-VMMigrationNetwork",
+    aliases: &[],
+    synopsis: "Lists the subnets that Add-VMMigrationNetwork stored on a host.",
+    signature: &[SUBNETS, Param::new("Priority", PRIORITY, "Only those with this priority."), COMPUTER],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\n(Get-VMMigrationNetwork).Priority",
+        output: "5",
+    }],
+    run: |run| on_each_host(run, "ComputerName", list),
+};
+
+/// `Set-VMMigrationNetwork`.
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-VMMigrationNetwork",
+    aliases: &[],
+    synopsis: "Changes a host's migration network. Stored only: Set-LabMigrationNetwork chooses those that the cluster uses.",
+    signature: CHANGING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\nSet-VMMigrationNetwork '10.0.2.0/24' -NewPriority 1\n(Get-VMMigrationNetwork).Priority",
+        output: "1",
+    }],
+    run: |run| on_each_host(run, "ComputerName", set),
+};
+
+/// `Remove-VMMigrationNetwork`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-VMMigrationNetwork",
+    aliases: &[],
+    synopsis: "Removes subnets that Add-VMMigrationNetwork stored on a host.",
+    signature: &[SUBNETS.required(), COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nAdd-VMMigrationNetwork '10.0.2.0/24' 5\nRemove-VMMigrationNetwork '10.*'\n@(Get-VMMigrationNetwork).Count",
+        output: "0",
+    }],
+    run: |run| on_each_host(run, "ComputerName", remove),
+};
+
+/// `Compare-VM`.
+pub(super) const COMPARE: Cmdlet = Cmdlet {
+    name: "Compare-VM",
+    aliases: &[],
+    synopsis: "Reports the first thing that would keep a VM from migrating live to a host while its files stay.",
+    signature: &[VM_NAME, DESTINATION, VM_OBJECT, COMPUTER],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\n(Compare-VM APP N2).Incompatibilities.Count",
+        output: "0",
+    }],
+    run: compare,
+};
+
+fn listen(run: &mut Invocation<'_>, host: HostId, open: bool) -> Result<(), ErrorRecord> {
+    answers(run.world(), host)?;
+    if run.world().hosts[host].migration_port != open {
+        run.carry_out(&host_name(run, host), Command::SetHost { host, drive: None, port: Some(open) })?;
+    }
+    if run.flag("Passthru") { super::get_vmhost::show(run, host) } else { Ok(()) }
+}
+
+fn networks(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Stored>, ErrorRecord> {
+    answers(run.world(), host)?;
+    let all: Vec<_> = run
+        .world()
+        .all_stored(Owner::Host(host))
+        .filter(|it| it.key.is(KEY))
+        .map(|it| (it.part.clone(), it.clone()))
+        .collect();
+    named(run, "Subnet", "migration network", &all)
+}
+
+fn store(run: &mut Invocation<'_>, host: HostId, subnet: &str, priority: &str) -> Result<(), ErrorRecord> {
+    let (address, bits) = subnet.split_once('/').unwrap_or((subnet, "32"));
+    if address.parse::<std::net::Ipv4Addr>().is_err() || !bits.parse::<u8>().is_ok_and(|bits| bits <= 32) {
+        return Err(refused(
+            "SubnetUnfit",
+            &format!("'{subnet}' is not an IPv4 subnet."),
+            "Write it as 10.0.2.0/24.",
+        ));
+    }
+    edit_host(run, host, HostEdit::Store(setting(subnet, KEY, priority)))
+}
+
+fn add(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    store(run, host, &run.word("Subnet"), &run.int("Priority").unwrap_or(0).to_string())
+}
+
+fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    let only = run.int("Priority").map(|priority| priority.to_string());
+    for it in networks(run, host)?.iter().filter(|it| only.as_ref().is_none_or(|only| it.value.is(only))) {
+        run.emit(
+            Object::new("VMMigrationNetwork")
+                .with("Subnet", it.part.as_str())
+                .with("Priority", it.value.as_str().parse::<u32>().ok())
+                .with("ComputerName", host_name(run, host)),
+        );
+    }
+    Ok(())
+}
+
+fn set(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    for old in networks(run, host)? {
+        let subnet = run.text("NewSubnet").unwrap_or(old.part.as_str()).to_owned();
+        let priority = run.int("NewPriority").map_or_else(|| old.value.to_string(), |new| new.to_string());
+        store(run, host, &subnet, &priority)?;
+        if !old.part.is(&subnet) {
+            store(run, host, old.part.as_str(), "")?;
+        }
+    }
+    Ok(())
+}
+
+fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    networks(run, host)?.iter().try_for_each(|old| store(run, host, old.part.as_str(), ""))
+}
+
+fn compare(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let to = find::host(run.world(), &run.word("DestinationHost"))?;
+    answers(run.world(), to)?;
+    for vm in chosen(run, "Name")? {
+        let machine = vm_object(run.session(), vm);
+        let world = run.world().about(run.world().cluster_of_vm(vm));
+        let closed = (!world.hosts[to].migration_port).then_some(lab_cluster::VmFailure::PortBlocked);
+        let found = world.obstacle_to_move(vm, to).or(closed).map(|failure| {
+            let message = format!("{} cannot move: {}", world.vms[vm].name, failure_sentence(failure));
+            Object::new("VMCompatibilityError").with("Message", message).with("Source", machine.clone())
+        });
+        drop(world);
+        run.emit(
+            Object::new("VMCompatibilityReport")
+                .with("VM", machine)
+                .with("OperationType", "MoveVirtualMachine")
+                .with("Destination", host_name(run, to))
+                .with("Incompatibilities", Vec::from_iter(found)),
+        );
+    }
+    Ok(())
+}

@@ -1,0 +1,84 @@
+//! Changes to a virtual switch that exists.
+
+use lab_units::Name;
+use lab_world::upkeep::edit::HostEdit;
+
+use super::edit::{Settings, edit_host, settings};
+use super::set_vm::NEW_NAME;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::{COMPUTER, FORCE, named, on_each_host};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::lab::Names;
+
+const NAMES: Param =
+    Param::new("Name", Kind::List(&Kind::Name(Names::Switch)), "The switches; wildcards are allowed.")
+        .at(0)
+        .required()
+        .alias(&["SwitchName"])
+        .from_pipe(Pipe::Either);
+
+pub(super) const SETTINGS: Settings = settings!([NAMES, COMPUTER], [("Notes", Kind::Text, "", "Any text.")]);
+
+/// `Set-VMSwitch`.
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-VMSwitch",
+    aliases: &[],
+    synopsis: "Sets the notes of virtual switches.",
+    signature: SETTINGS.signature,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nSet-VMSwitch Inside -Notes Tests\n(Get-VMSwitch Inside).Notes",
+        output: "Tests",
+    }],
+    run: |run| change(run, notes),
+};
+
+/// `Rename-VMSwitch`.
+pub(super) const RENAME: Cmdlet = Cmdlet {
+    name: "Rename-VMSwitch",
+    aliases: &[],
+    synopsis: "Renames a virtual switch to which no VM of its host is connected.",
+    signature: &[NAMES, NEW_NAME, COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nRename-VMSwitch Inside Tests\n(Get-VMSwitch Tests).SwitchType",
+        output: "Private",
+    }],
+    run: |run| change(run, |run, name| vec![HostEdit::RenameSwitch(name, run.word("NewName").into())]),
+};
+
+/// `Remove-VMSwitch`.
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-VMSwitch",
+    aliases: &[],
+    synopsis: "Removes virtual switches to which no VM of their host is connected.",
+    signature: &[NAMES, FORCE, COMPUTER],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nRemove-VMSwitch Inside -Force\n(Get-VMSwitch).Name",
+        output: "Public Virtual Network",
+    }],
+    run: |run| change(run, |_, name| vec![HostEdit::RemoveSwitch(name)]),
+};
+
+pub(super) fn notes(run: &Invocation<'_>, switch: Name) -> Vec<HostEdit> {
+    SETTINGS.given(run, switch.as_str()).into_iter().map(HostEdit::Store).collect()
+}
+
+fn change(
+    run: &mut Invocation<'_>,
+    edits: fn(&Invocation<'_>, Name) -> Vec<HostEdit>,
+) -> Result<(), ErrorRecord> {
+    on_each_host(run, "ComputerName", |run, host| {
+        let all: Vec<_> =
+            run.world().hosts[host].switches.iter().map(|it| (it.name.clone(), it.name.clone())).collect();
+        for name in named(run, "Name", "virtual switch", &all)? {
+            edits(run, name).into_iter().try_for_each(|edit| edit_host(run, host, edit))?;
+        }
+        Ok(())
+    })
+}

@@ -1,0 +1,329 @@
+//! Partitions and volumes. A disk of the lab has at most one of each, so the disk's number names all three.
+
+use lab_units::{HostId, LunId, Name};
+use lab_world::state::Lun;
+use lab_world::upkeep::edit::{HostEdit, Owner};
+use lab_world::{Command, World};
+
+use super::edit::{PASSTHRU, edit_host, emit_all, not_found, refused};
+use super::format_volume::{UNIT, format_command};
+use super::new_partition::drive_letter;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::guid::{Of, guid};
+use crate::cmdlet::windows::place::{CIM, answers, host_name, named, submit_unless_so};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::value::{Object, Value};
+
+/// Disks, partitions or volumes as objects.
+pub(super) const DISK_OBJECT: Param = Param::new("InputObject", Kind::Any, "Disks, partitions or volumes.")
+    .alias(&["Disk", "Partition", "Volume"])
+    .from_pipe(Pipe::Type(&["Disk", "Partition", "Volume"]));
+const NUMBERS: Param = Param::new("DiskNumber", Kind::List(&Kind::Int), "The disks.").alias(&["Number"]);
+const LETTERS: Param = Param::new("DriveLetter", Kind::List(&Kind::Text), "The drive letters.");
+const LABELS: Param =
+    Param::new("FileSystemLabel", Kind::List(&Kind::Text), "The labels; wildcards are allowed.")
+        .alias(&["FriendlyName"]);
+const NEW_LABEL: Param = Param::new("NewFileSystemLabel", Kind::Text, "The new label.").required();
+const PARTITIONS: &[Param] = &[
+    NUMBERS.at(0),
+    Param::new("PartitionNumber", Kind::List(&Kind::Int), "The only partition of a disk has the number 1.")
+        .at(1),
+    LETTERS,
+    DISK_OBJECT,
+    CIM,
+];
+const CREATING: &[Param] = &[
+    NUMBERS.at(0),
+    DISK_OBJECT,
+    Param::new("FriendlyName", Kind::Text, "The label.").required(),
+    Param::new("FileSystem", Kind::Choice(&["NTFS", "ReFS"]), "NTFS by default."),
+    Param::new("DriveLetter", Kind::Text, "Its drive letter.").alias(&["AccessPath"]),
+    UNIT,
+    CIM,
+];
+const CLEARING: &[Param] = &[
+    NUMBERS.at(0),
+    DISK_OBJECT,
+    Param::new("RemoveData", Kind::Switch, "Needed if the disk has a partition."),
+    Param::new("RemoveOEM", Kind::Switch, "Removes recovery partitions too; the lab has none."),
+    PASSTHRU,
+    CIM,
+];
+
+const BY_VOLUME: &[&str] = &["DriveLetter", "FileSystemLabel"];
+const BY_PARTITION: &[&str] = &["DiskNumber", "DriveLetter", "PartitionNumber"];
+
+/// `Get-Volume`.
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-Volume",
+    aliases: &[],
+    synopsis: "Lists the volumes on the shared disks that are online on a host. Its own drive C is not part of the lab.",
+    signature: &[LETTERS.at(0), LABELS, DISK_OBJECT, CIM],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\n(Get-Volume R).FileSystemLabel",
+        output: "Data",
+    }],
+    run: |run| list(run, BY_VOLUME, volume_object),
+};
+
+/// `New-Volume`.
+pub(super) const NEW: Cmdlet = Cmdlet {
+    name: "New-Volume",
+    aliases: &[],
+    synopsis: "Initializes, partitions and formats a whole disk in one step.",
+    signature: CREATING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\n(Get-Disk 3 | New-Volume -FriendlyName Data -FileSystem ReFS).FileSystem",
+        output: "ReFS",
+    }],
+    run: |run| change(run, &["DiskNumber"], create),
+};
+
+/// `Set-Volume`.
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-Volume",
+    aliases: &[],
+    synopsis: "Changes the label of a volume.",
+    signature: &[LETTERS, LABELS, NEW_LABEL, DISK_OBJECT, CIM],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nSet-Volume -DriveLetter R -NewFileSystemLabel Logs\n(Get-Volume R).FileSystemLabel",
+        output: "Logs",
+    }],
+    run: |run| change(run, BY_VOLUME, relabel),
+};
+
+/// `Get-Partition`.
+pub(super) const GET_PARTITION: Cmdlet = Cmdlet {
+    name: "Get-Partition",
+    aliases: &[],
+    synopsis: "Lists the partitions on the shared disks of a host.",
+    signature: PARTITIONS,
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\n(Get-Disk 3 | Get-Partition).DriveLetter",
+        output: "R",
+    }],
+    run: |run| list(run, BY_PARTITION, partition_object),
+};
+
+/// `Remove-Partition`.
+pub(super) const REMOVE_PARTITION: Cmdlet = Cmdlet {
+    name: "Remove-Partition",
+    aliases: &[],
+    synopsis: "Deletes a partition with its volume, unless a cluster or a VM uses it.",
+    signature: PARTITIONS,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nRemove-Partition -DriveLetter R\n(Get-Disk 3).NumberOfPartitions",
+        output: "0",
+    }],
+    run: |run| change(run, BY_PARTITION, |run, host, disk| edit_host(run, host, HostEdit::Wipe(disk, false))),
+};
+
+/// `Clear-Disk`.
+pub(super) const CLEAR_DISK: Cmdlet = Cmdlet {
+    name: "Clear-Disk",
+    aliases: &[],
+    synopsis: "Makes a disk raw again, unless a cluster or a VM uses it.",
+    signature: CLEARING,
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nClear-Disk 3 -RemoveData\n(Get-Disk 3).PartitionStyle",
+        output: "RAW",
+    }],
+    run: |run| change(run, &["DiskNumber"], clear),
+};
+
+type Act = fn(&mut Invocation<'_>, HostId, u32) -> Result<(), ErrorRecord>;
+
+/// The disks behind `-InputObject`, each on its own host.
+pub(super) fn given_disks(run: &Invocation<'_>) -> Result<Vec<(HostId, u32)>, ErrorRecord> {
+    let disk = |object: &Value| {
+        let number: u32 = object.member("DiskNumber").to_string().parse().map_err(|_| {
+            not_found(format!("'{object}' is not a disk, partition or volume."), "Get-Disk returns one.")
+        })?;
+        let host = find::host(run.world(), &object.member("PSComputerName").to_string())?;
+        super::get_disk::all_there(run.world(), host, &[i64::from(number)]).map(|()| (host, number))
+    };
+    run.items("InputObject").iter().map(disk).collect()
+}
+
+/// The disks that match all of the parameters `by` that were given.
+fn selected(run: &mut Invocation<'_>, by: &[&str]) -> Result<Vec<(HostId, u32)>, ErrorRecord> {
+    let mut disks = given_disks(run)?;
+    if run.value("InputObject").is_none() {
+        for host in run.hosts_or_entered("CimSession")? {
+            answers(run.world(), host)?;
+            disks.extend(run.world().hosts[host].disks.keys().map(|number| (host, *number)));
+        }
+    }
+    for param in by {
+        if run.value(param).is_some() {
+            disks = matching(run, param, &disks)?;
+        }
+    }
+    Ok(disks)
+}
+
+fn matching(
+    run: &mut Invocation<'_>,
+    param: &str,
+    disks: &[(HostId, u32)],
+) -> Result<Vec<(HostId, u32)>, ErrorRecord> {
+    let (what, system, key): (_, _, fn(&Lun, u32) -> Option<String>) = match param {
+        "DiskNumber" => ("disk", Some("0"), |_, number| Some(number.to_string())),
+        "DriveLetter" => ("drive", Some("C"), |lun, _| lun.letter().map(String::from)),
+        "PartitionNumber" => ("partition", None, |lun, _| lun.has_partition().then(|| "1".to_owned())),
+        _ => ("volume", None, |lun, _| lun.volume().map(|volume| volume.label.to_string())),
+    };
+    if system.is_some_and(|system| run.texts(param).iter().any(|given| given.eq_ignore_ascii_case(system))) {
+        return Err(refused(
+            "NotModelled",
+            "The lab does not model a host's own disk 0 or drive C.",
+            "Get-Disk lists the shared disks.",
+        ));
+    }
+    let keyed = |&(host, disk): &(HostId, u32)| {
+        Some((key(lun_of(run.world(), host, disk), disk)?.into(), (host, disk)))
+    };
+    let all: Vec<(Name, _)> = disks.iter().filter_map(keyed).collect();
+    named(run, param, what, &all)
+}
+
+fn list(
+    run: &mut Invocation<'_>,
+    by: &[&str],
+    object: fn(&World, HostId, u32) -> Option<Object>,
+) -> Result<(), ErrorRecord> {
+    for (host, disk) in selected(run, by)? {
+        emit_all(run, object(run.world(), host, disk));
+    }
+    Ok(())
+}
+
+fn change(run: &mut Invocation<'_>, by: &[&str], act: Act) -> Result<(), ErrorRecord> {
+    let names_one = |param: &&str| *param != "PartitionNumber" && !run.items(param).is_empty();
+    if run.value("InputObject").is_none() && !by.iter().any(names_one) {
+        return Err(refused("NoVolumeNamed", "No disk or volume was named.", &format!("Give -{}.", by[0])));
+    }
+    selected(run, by)?.into_iter().try_for_each(|(host, disk)| act(run, host, disk))
+}
+
+fn create(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
+    let letter = run.text("DriveLetter").map(drive_letter).transpose()?;
+    let format = format_command(run, host, disk, run.word("FriendlyName").into(), false)?;
+    if !run.should_process(&format!("disk {disk} of {}", host_name(run, host))) {
+        return Ok(());
+    }
+    if lun_of(run.world(), host, disk).table.is_none() {
+        submit_unless_so(run, Command::SetDiskOnline { host, disk, online: true })?;
+        run.submit(Command::InitializeDisk { host, disk, gpt: true })?;
+    }
+    run.submit(Command::CreatePartition { host, disk, letter })?;
+    run.submit(format)?;
+    super::format_volume::show_formatted(run, host, disk)
+}
+
+fn relabel(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
+    if volume_object(run.world(), host, disk).is_none() {
+        return Err(not_found(
+            format!("Disk {disk} has no volume that is online."),
+            "Get-Volume lists them.",
+        ));
+    }
+    edit_host(run, host, HostEdit::Label(disk, run.word("NewFileSystemLabel").into()))
+}
+
+fn clear(run: &mut Invocation<'_>, host: HostId, disk: u32) -> Result<(), ErrorRecord> {
+    if lun_of(run.world(), host, disk).partitions() > 0 && !run.flag("RemoveData") {
+        return Err(refused(
+            "DiskHasData",
+            &format!("Disk {disk} has a partition."),
+            "Add -RemoveData to delete it.",
+        ));
+    }
+    edit_host(run, host, HostEdit::Wipe(disk, true))?;
+    if run.flag("Passthru") {
+        run.emit(super::get_disk::disk_object(
+            run.world(),
+            host,
+            disk,
+            &run.world().hosts[host].disks[&disk],
+        ));
+    }
+    Ok(())
+}
+
+fn lun_of(world: &World, host: HostId, disk: u32) -> &Lun {
+    &world.luns[world.hosts[host].disks[&disk].lun]
+}
+
+/// The device path of a volume, and its folder if it is a Cluster Shared Volume.
+fn paths(world: &World, lun: LunId) -> (String, Option<String>) {
+    let csv = world.csvs.iter().find(|(_, csv)| csv.lun == lun);
+    // Shared volumes count from the bottom, as in Get-ClusterSharedVolume; the others from the top.
+    let id = guid(world.seed, Of::Volume, csv.map_or(!lun.0, |(id, _)| id.0));
+    (format!(r"\\?\Volume{{{id}}}\"), csv.map(|(_, csv)| format!(r"C:\ClusterStorage\{}\", csv.folder)))
+}
+
+pub(super) fn partition_object(world: &World, host: HostId, disk: u32) -> Option<Object> {
+    let lun = Some(lun_of(world, host, disk)).filter(|lun| lun.has_partition())?;
+    let (device, folder) = paths(world, world.hosts[host].disks[&disk].lun);
+    let letter = lun.letter().filter(|_| folder.is_none());
+    let access: Vec<_> =
+        folder.or(letter.map(|letter| format!(r"{letter}:\"))).into_iter().chain([device]).collect();
+    Some(
+        Object::new("Partition")
+            .with("PartitionNumber", 1_i64)
+            .with("DriveLetter", letter.map(String::from))
+            .with("Size", lun.size.0)
+            .with("Type", "Basic")
+            .with("DiskNumber", disk)
+            .with("AccessPaths", access)
+            .with("IsBoot", false)
+            .with("IsSystem", false)
+            .with("PSComputerName", world.host_name(host).as_str()),
+    )
+}
+
+/// The volume on a disk, if the host has it online.
+pub(super) fn volume_object(world: &World, host: HostId, number: u32) -> Option<Object> {
+    let (disk, lun) = (world.hosts[host].disks[&number], lun_of(world, host, number));
+    let (device, folder) = paths(world, disk.lun);
+    let is_shared = world.csvs.iter().any(|(id, csv)| csv.lun == disk.lun && world.reaches_csv(host, id));
+    let is_owned = || lab_view::storage::lun_view(world, disk.lun).owner == Some(host);
+    let volume =
+        lun.volume().filter(|_| disk.online || is_shared || lun.mounted.contains(&host) || is_owned())?;
+    let is_csvfs = is_shared && world.hosts[host].era >= lab_units::Era::Ws2012;
+    let base = if volume.is_refs { "ReFS" } else { "NTFS" };
+    let unit =
+        world.stored(Owner::Volume(disk.lun), "", "AllocationUnitSize").and_then(|unit| unit.parse().ok());
+    Some(
+        Object::new("Volume")
+            .with("DriveLetter", lun.letter().filter(|_| folder.is_none()).map(String::from))
+            .with("FileSystemLabel", volume.label.as_str())
+            .with("FileSystem", if is_csvfs { "CSVFS" } else { base })
+            .with("FileSystemType", format!("{}{base}", if is_csvfs { "CSVFS_" } else { "" }))
+            .with("DriveType", "Fixed")
+            .with("HealthStatus", if volume.damaged { "Warning" } else { "Healthy" })
+            .with("OperationalStatus", if volume.damaged { "Full Repair Needed" } else { "OK" })
+            .with("SizeRemaining", lun.size.saturating_sub(world.used_space(disk.lun)).0)
+            .with("Size", lun.size.0)
+            .with("AllocationUnitSize", unit.unwrap_or(4_096_u32))
+            .with("Path", device.as_str())
+            .with("UniqueId", device)
+            .with("DiskNumber", number)
+            .with("PSComputerName", world.host_name(host).as_str()),
+    )
+}

@@ -1,0 +1,187 @@
+//! Daily work on hosts: what a script prints, and that its link and its exported script repeat the run.
+
+use lab_session::{Session, Start, link};
+use lab_shell::{Shell, scenario};
+use lab_world::Command;
+use lab_world::preset::Preset;
+
+/// APP is a role that runs on N1, OFF is a VM there without a disk, and disk 3 is new.
+const LAB: &str = r"Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022
+Enter-PSSession N1
+$csv = 'C:\ClusterStorage\Volume1'
+New-LabRole APP -Node N1 | Out-Null
+New-VM OFF -Path $csv | Out-Null
+New-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null
+Grant-LabLun Data -To N1
+Update-HostStorageCache";
+
+fn play(script: &str) -> (Session, String) {
+    let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
+    let said = Shell::new().run(script, &mut session).lines().join("|");
+    (session, said)
+}
+
+fn commands(session: &Session) -> Vec<&Command> {
+    session.journal().iter().map(|entry| &*entry.command).collect()
+}
+
+#[track_caller]
+fn check(script: &str, expected: &str) {
+    let (session, said) = play(&format!("{LAB}\n{script}"));
+    assert_eq!(said, expected);
+    let opened = link::open(&link::encode(&session).expect("the run is small")).expect("the link is whole");
+    assert_eq!(commands(&opened.session), commands(&session));
+    let (again, said) = play(&scenario::write(&session));
+    assert_eq!(commands(&again), commands(&session), "{said}");
+}
+
+#[test]
+fn settings_are_read_back_and_move_with_the_vm() {
+    check(
+        "Set-VM APP -Notes \"Bob's`n1\" -AutomaticStartDelay 30; Set-VMMemory APP -Priority 80
+        Set-VMProcessor OFF -Count 4 -ExposeVirtualizationExtensions $true
+        Disable-VMIntegrationService VSS APP
+        $null = Move-ClusterVirtualMachineRole APP -Node N2; $vm = Get-VM APP -ComputerName N2
+        $vm.Notes.Length; $vm.AutomaticStartDelay + 1; (Get-VMMemory -VM $vm).Priority
+        (Get-VM OFF).ProcessorCount; (Set-VM -VM $vm -Notes '' -Passthru).Notes.Length",
+        "7|31|80|4|0",
+    );
+}
+
+#[test]
+fn a_renamed_vm_keeps_its_role_and_its_disk() {
+    check(
+        "$path = (Get-VM APP).HardDrives.Path; Rename-VM APP WEB; (Get-VM WEB).HardDrives.Path -eq $path
+        $null = Move-ClusterVirtualMachineRole APP -Node N2; (Get-ClusterGroup APP | Get-VM).Name",
+        "True|WEB",
+    );
+}
+
+#[test]
+fn a_second_adapter_needs_its_switch_on_the_destination() {
+    check(
+        "$null = New-VMSwitch Back -SwitchType Private -Notes x; Stop-VM APP
+        Add-VMNetworkAdapter APP -SwitchName Back; Start-VM APP
+        $null = New-VMSwitch Bak -SwitchType Private -ComputerName N2
+        (Compare-VM APP N2).Incompatibilities.Count
+        Move-ClusterVirtualMachineRole APP -Node N2 -ErrorAction Ignore
+        Rename-VMSwitch Bak Back -ComputerName N2
+        (Move-ClusterVirtualMachineRole APP -Node N2).OwnerNode.Name; Remove-VMSwitch Back",
+        "1|N2",
+    );
+}
+
+#[test]
+fn settings_follow_an_adapter_and_end_with_it() {
+    check(
+        "Add-VMNetworkAdapter OFF -Name A -Passthru | Set-VMNetworkAdapterVlan -Access -VlanId 7
+        Set-VMNetworkAdapter OFF A -DhcpGuard On; Rename-VMNetworkAdapter OFF A B
+        Connect-VMNetworkAdapter OFF B 'Public Virtual Network'; Disconnect-VMNetworkAdapter OFF B
+        (Get-VMNetworkAdapterVlan OFF).AccessVlanId
+        Remove-VMNetworkAdapter OFF B; (Add-VMNetworkAdapter OFF -Name B -Passthru).DhcpGuard
+        Set-VMNetworkAdapterVlan OFF -Trunk -NativeVlanId 1 -AllowedVlanIdList '2-3'
+        (Get-VMNetworkAdapter OFF B).VlanSetting.AllowedVlanIdList; Set-VMNetworkAdapterVlan OFF -Untagged",
+        "0|7|Off|2|3",
+    );
+}
+
+#[test]
+fn disk_files_are_attached_enlarged_moved_and_set_free() {
+    check(
+        r#"$null = New-VM X -NewVHDPath "$csv\os.vhdx" -NewVHDSizeBytes 1GB; $null = New-VHD "$csv\d.vhdx" 2GB
+        Add-VMHardDiskDrive X -Path "$csv\d.vhdx"; Resize-VHD "$csv\os.vhdx" 3GB
+        Move-VMStorage X C:\X; Get-VM X | Get-VHD | ForEach-Object { "$($_.Path) $($_.Size / 1GB)" }
+        Get-VMHardDiskDrive X IDE 0 0 | Remove-VMHardDiskDrive; Remove-VM X
+        (New-VM Y -VHDPath C:\X\os.vhdx).HardDrives.Path; Test-VHD C:\X\d.vhdx"#,
+        r"C:\X\os.vhdx 3|C:\X\d.vhdx 2|C:\X\os.vhdx|True",
+    );
+}
+
+#[test]
+fn a_local_disk_file_keeps_a_role_on_its_node() {
+    check(
+        r"$null = New-VHD C:\d.vhdx 2GB; Add-VMHardDiskDrive APP -Path C:\d.vhdx
+        Move-ClusterVirtualMachineRole APP -Node N2 -ErrorAction Ignore; (Get-ClusterGroup APP).OwnerNode.Name",
+        "N1",
+    );
+}
+
+#[test]
+fn disks_partitions_and_volumes_are_piped_both_ways() {
+    check(
+        "(New-Volume 3 -FriendlyName A -DriveLetter R -AllocationUnitSize 64KB).AllocationUnitSize
+        (Get-Volume R | Get-Partition | Get-Disk).Number; Set-Volume -FileSystemLabel A -NewFileSystemLabel B
+        (Get-Disk 3 | Get-Partition | Get-Volume).FileSystemLabel
+        (Format-Volume -Partition (Get-Partition 3)).AllocationUnitSize
+        Remove-Partition 3; Clear-Disk 3; (Get-Volume).FileSystem",
+        "65536|3|B|4096|CSVFS|NTFS",
+    );
+}
+
+#[test]
+fn a_host_keeps_its_addresses_and_migration_settings() {
+    check("Rename-NetAdapter Public Front; (New-NetIPAddress 10.0.1.99 -InterfaceAlias Front).InterfaceAlias
+        Set-VMHost -MaximumStorageMigrations 4; (Get-VMHost).MaximumStorageMigrations
+        Add-VMMigrationNetwork 10.0.1.0/24; Set-VMMigrationNetwork 10.* 10.0.2.0/24; (Get-VMMigrationNetwork).Subnet
+        Disable-VMMigration N2; Move-ClusterVirtualMachineRole APP -Node N2 -ErrorAction Ignore
+        Enable-VMMigration N2
+        (Move-ClusterVirtualMachineRole APP -Node N2).OwnerNode.Name", "Front|4|10.0.2.0/24|N2");
+}
+
+#[test]
+fn only_the_initiators_of_a_target_see_its_disks() {
+    check(
+        r"$null = New-LabArray SAN -Kind iSCSI -Pool 1TB -Network Heartbeat
+        $null = New-IscsiServerTarget T -InitiatorIds IQN:iqn.1991-05.com.microsoft:n1.lab.wolfpack
+        $null = New-IscsiVirtualDisk E:\a.vhdx -Size 5GB; Add-IscsiVirtualDiskTargetMapping T E:\a.vhdx
+        $null = New-IscsiTargetPortal SAN -CimSession N1, N2
+        $null = Get-IscsiTarget -CimSession N1, N2 | Connect-IscsiTarget
+        (Get-Disk -CimSession N1, N2 | Where-Object Size -eq 5GB).PSComputerName
+        Set-IscsiServerTarget T -InitiatorIds @(); (Get-Disk 4).OperationalStatus
+        Remove-IscsiVirtualDiskTargetMapping T E:\a.vhdx; Remove-IscsiVirtualDisk E:\a.vhdx
+        Get-IscsiTargetPortal | Remove-IscsiTargetPortal",
+        "N1|Lost Communication",
+    );
+}
+
+#[test]
+fn what_cannot_be_done_is_refused() {
+    for (script, why) in [
+        ("Stop-VM", "MissingMandatoryParameter"),
+        ("Clear-Disk -RemoveData", "NoVolumeNamed"),
+        ("Clear-Disk 1 -RemoveData", "DiskIsCsv"),
+        ("Set-VM APP -ProcessorCount 2", "VmNotOff"),
+        ("Set-VM OFF -MemoryMaximumBytes 8GB", "MemoryIsStatic"),
+        ("Restart-VM OFF", "VmNotRunning"),
+        ("Rename-VM OFF app", "NameTaken"),
+        ("Remove-VMSwitch Public*", "SwitchInUse"),
+        ("New-NetIPAddress 10.0.1.12 -InterfaceAlias Public", "NameTaken"),
+        ("New-NetIPAddress 10.9.1.12 -InterfaceAlias Public", "NotModelled"),
+        (r"New-VHD C:\a.vhdx 1GB; New-VM A -VHDPath C:\a.vhdx; New-VM B -VHDPath C:\a.vhdx", "VhdAttached"),
+        (r"New-VM A -NewVHDPath C:\a.vhdx -NewVHDSizeBytes 1GB; New-VHD C:\a.vhdx 1GB", "NameTaken"),
+        ("Checkpoint-VM APP; Get-VMHardDiskDrive APP | Resize-VHD -SizeBytes 1TB", "HasCheckpoints"),
+        ("Get-VMHots", "Did you mean Get-VMHost?"),
+        ("get-vmreplication", "Windows has it"),
+    ] {
+        let (_, said) = play(&format!("{LAB}\n{script}"));
+        assert!(said.contains(why), "{script}: {said}");
+    }
+}
+
+#[test]
+fn features_without_a_model_are_read_back() {
+    check(
+        "1..2 | ForEach-Object { (Install-WindowsFeature FS-FileServer).ExitCode }
+        (Get-WindowsFeature FS-FileServer, BitLocker).Installed",
+        "Success|NoChangeNeeded|True|False",
+    );
+}
+
+#[test]
+fn a_disk_and_a_switch_are_piped_to_a_vm() {
+    check(
+        "Get-Disk -SerialNumber Data | Add-VMHardDiskDrive OFF; (Get-VM OFF).HardDrives.DiskNumber
+        Get-VMSwitch | Connect-VMNetworkAdapter OFF; (Get-VM OFF).NetworkAdapters.Connected",
+        "3|True",
+    );
+}

@@ -1,0 +1,63 @@
+//! Changes of devices and settings, in words.
+
+use lab_world::World;
+use lab_world::fault::Struck;
+use lab_world::upkeep::edit::{Edit, HostEdit, Stored, TargetEdit, VmEdit};
+
+use crate::record::struck;
+
+/// The kind and the name of the machine that was changed.
+pub(super) fn subject(world: &World, edit: &Edit) -> (&'static str, String) {
+    match edit {
+        Edit::Vm(vm, _) => ("vm", struck(world, Struck::Vm(*vm))),
+        Edit::Host(host, _) => ("host", world.host_name(*host).to_string()),
+        Edit::Array(array, _) => {
+            ("array", world.arrays.get(*array).map_or("?", |it| it.name.as_str()).to_owned())
+        }
+    }
+}
+
+/// What the machine did, to follow its name.
+pub(super) fn predicate(world: &World, edit: &Edit) -> String {
+    match edit {
+        Edit::Vm(_, edit) => of_vm(edit),
+        Edit::Host(_, edit) => of_host(edit),
+        Edit::Array(_, TargetEdit::Create(name)) => format!("got the target {name}"),
+        Edit::Array(_, TargetEdit::Initiators(id, _)) => {
+            format!("changed the initiators of {}", world.target_name(*id))
+        }
+        Edit::Array(_, TargetEdit::Map(id, ..)) => format!("changed the disks of {}", world.target_name(*id)),
+    }
+}
+
+fn of_setting(stored: &Stored) -> String {
+    format!("changed its setting {}", stored.key)
+}
+
+fn of_vm(edit: &VmEdit) -> String {
+    match edit {
+        VmEdit::Store(stored) => of_setting(stored),
+        VmEdit::Rename(name) => format!("got the name {name}"),
+        VmEdit::AddAdapter(name, _) => format!("got the adapter {name}"),
+        VmEdit::Connect(name, Some(switch)) => format!("connected {name} to {switch}"),
+        VmEdit::Connect(name, None) => format!("disconnected {name}"),
+        VmEdit::RenameAdapter(name, to) => format!("renamed {name} to {to}"),
+        VmEdit::RemoveAdapter(name) | VmEdit::Detach(name) => format!("no longer has {name}"),
+        VmEdit::Attach(path, _) => format!("got the disk {path}"),
+        VmEdit::Resize(path, size) => format!("enlarged {path} to {size}"),
+    }
+}
+
+fn of_host(edit: &HostEdit) -> String {
+    match edit {
+        HostEdit::Store(stored) => of_setting(stored),
+        HostEdit::RenameSwitch(name, to) => format!("renamed {name} to {to}"),
+        HostEdit::RemoveSwitch(name) => format!("no longer has {name}"),
+        HostEdit::RenameNic(_, name) => format!("renamed an adapter to {name}"),
+        HostEdit::Address(_, address) => format!("got the address {address}"),
+        HostEdit::RemovePortal(_) => "removed a target portal".to_owned(),
+        HostEdit::Label(disk, label) => format!("labelled disk {disk} '{label}'"),
+        HostEdit::Wipe(disk, _) => format!("erased disk {disk}"),
+        HostEdit::Format { disk, unit, .. } => format!("formats disk {disk} in units of {unit} bytes"),
+    }
+}

@@ -1,0 +1,110 @@
+//! Targets as the iSCSI Target Server of Windows has them: named, empty at first, and with a list of initiators.
+
+use lab_units::{ArrayId, HostId, LunId, Name, TargetId};
+
+use super::Owner;
+use crate::command::{ArrayKind, TargetSpec};
+use crate::hardware::admit_name;
+use crate::refusal::{Refusal, StorageRefusal};
+use crate::state::Target;
+use crate::world::{Cx, World};
+
+const NAME: &str = "TargetName";
+
+/// A change of the targets of an array.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum TargetEdit {
+    /// Creates a target without LUNs.
+    Create(Name),
+    /// Sets the hosts that see the LUNs of a target.
+    Initiators(TargetId, Vec<HostId>),
+    /// Puts a LUN behind a target, or takes it away.
+    Map(TargetId, LunId, bool),
+}
+
+impl World {
+    /// The short name of a target.
+    pub fn target_name(&self, id: TargetId) -> &str {
+        let tail = || self.targets.get(id)?.iqn.as_str().rsplit(':').next();
+        self.stored(Owner::Target(id), "", NAME).or_else(tail).unwrap_or("?")
+    }
+
+    /// The hosts that a target lists, or to which all its LUNs were granted if it lists none.
+    pub fn initiators_of(&self, id: TargetId) -> Vec<HostId> {
+        let (luns, listed) = (&self.targets[id].luns, &self.devices.initiators);
+        let by_grants = !luns.is_empty() && listed.iter().all(|(target, _)| *target != id);
+        let sees_all = |host| luns.iter().all(|lun| self.luns[*lun].granted.contains(&host));
+        self.hosts
+            .with_guests()
+            .ids()
+            .filter(|host| listed.contains(&(id, *host)) || by_grants && sees_all(*host))
+            .collect()
+    }
+
+    fn windows_iqn(&self, array: ArrayId, name: &Name) -> Name {
+        format!("iqn.1991-05.com.microsoft:{}-{name}-target", self.arrays[array].name)
+            .to_ascii_lowercase()
+            .into()
+    }
+
+    pub(super) fn admit_target_edit(&self, id: ArrayId, edit: &TargetEdit) -> Result<(), Refusal> {
+        let array = self.arrays.get(id).ok_or(Refusal::Gone)?;
+        let own = |target| self.targets.get(target).filter(|target| target.array == id).ok_or(Refusal::Gone);
+        match edit {
+            _ if array.kind != ArrayKind::Iscsi => Err(StorageRefusal::NoPortals(array.name.clone()).into()),
+            TargetEdit::Create(name) => {
+                let iqn = self.windows_iqn(id, name);
+                admit_name(name, self.targets.values().filter(|it| it.iqn == iqn).map(|_| name))?;
+                self.admit_licence(id)
+            }
+            TargetEdit::Initiators(target, hosts) if hosts.is_empty() => own(*target).map(drop),
+            TargetEdit::Initiators(target, hosts) => own(*target).and_then(|_| self.admit_hosts(hosts)),
+            TargetEdit::Map(target, lun, on) if own(*target)?.luns.contains(lun) == *on => {
+                Err(Refusal::AlreadySo)
+            }
+            TargetEdit::Map(_, lun, _) => {
+                self.admit_target(&TargetSpec { array: id, luns: vec![*lun], multiple: true })
+            }
+        }
+    }
+
+    pub(super) fn edit_target(&mut self, array: ArrayId, edit: TargetEdit, cx: &mut Cx<'_>) {
+        match edit {
+            TargetEdit::Create(name) => {
+                let iqn = self.windows_iqn(array, &name);
+                let id = self.targets.insert(Target {
+                    array,
+                    iqn,
+                    luns: Vec::new(),
+                    multiple: true,
+                    secret: None,
+                });
+                self.store_whole(Owner::Target(id), NAME, name);
+            }
+            TargetEdit::Initiators(id, hosts) => self.offer(id, &self.targets[id].luns.clone(), &hosts, cx),
+            TargetEdit::Map(id, lun, on) => {
+                let mut luns = self.targets[id].luns.clone();
+                luns.retain(|other| *other != lun);
+                luns.extend(on.then_some(lun));
+                self.offer(id, &luns, &self.initiators_of(id), cx);
+            }
+        }
+    }
+
+    /// A host loses a LUN that no target offers to it any more.
+    fn offer(&mut self, id: TargetId, luns: &[LunId], hosts: &[HostId], cx: &mut Cx<'_>) {
+        let before = self.initiators_of(id);
+        self.devices.initiators.retain(|(target, _)| *target != id);
+        self.devices.initiators.extend(hosts.iter().map(|host| (id, *host)));
+        for lun in std::mem::replace(&mut self.targets[id].luns, luns.to_vec()) {
+            let offers = |target| self.targets.get(target).is_some_and(|target| target.luns.contains(&lun));
+            let mut lost = before.clone();
+            lost.retain(|host| {
+                !self.devices.initiators.iter().any(|(target, its)| its == host && offers(*target))
+            });
+            self.revoke_lun(lun, &lost, cx);
+        }
+        luns.iter().for_each(|lun| self.grant_lun(*lun, hosts, cx));
+        self.storage_changed(cx);
+    }
+}

@@ -1,0 +1,279 @@
+//! The name, network adapters and disk files of a VM.
+
+use lab_cluster::{VmFailure, host_rules};
+use lab_units::{Bytes, HostId, Name, VmId};
+
+use super::{Owner, Stored};
+use crate::guest_os::Vhd;
+use crate::hardware::{admit_name, admit_range};
+use crate::refusal::{GuestRefusal, Quantity, Refusal, UpkeepRefusal, admitted};
+use crate::state::VmHome;
+use crate::world::{Cx, World};
+
+/// The key of the path of the disk that a VM was created with.
+const DISK_PATH: &str = "DiskPath";
+/// Two IDE controllers with two places each, one of which the DVD drive has.
+const IDE_DISKS: usize = 3;
+const SCSI_DISKS: usize = 64;
+const ADAPTERS: usize = 8;
+
+/// A change of a VM. Adapters go by name, disks by path.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum VmEdit {
+    /// Stores a setting.
+    Store(Stored),
+    /// Renames it; its role and its files keep their names.
+    Rename(Name),
+    /// Adds an adapter, on a switch or on none.
+    AddAdapter(Name, Option<Name>),
+    /// Connects an adapter to a switch, or to none.
+    Connect(Name, Option<Name>),
+    /// Renames an adapter.
+    RenameAdapter(Name, Name),
+    /// Removes an adapter.
+    RemoveAdapter(Name),
+    /// Attaches a disk file; if true, to IDE.
+    Attach(Name, bool),
+    /// Detaches a disk file.
+    Detach(Name),
+    /// Enlarges a disk file.
+    Resize(Name, Bytes),
+}
+
+/// A network adapter of a VM.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct VmAdapter {
+    /// Its name.
+    pub name: Name,
+    /// Its virtual switch.
+    pub switch: Option<Name>,
+}
+
+/// A disk file that one VM has to itself.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Drive {
+    vm: VmId,
+    /// The file.
+    pub file: Vhd,
+    /// On IDE, else on SCSI.
+    pub ide: bool,
+    /// The disk that the guest writes to, and that grows.
+    pub is_system: bool,
+}
+
+impl World {
+    /// The adapters of a VM; those that its guest uses come first.
+    pub fn vm_adapters(&self, id: VmId) -> Vec<VmAdapter> {
+        let (vm, edited) = (&self.vms[id], self.edited_adapters(id));
+        let Some(guest) = vm.guest else {
+            let only = || vec![VmAdapter { name: "Network Adapter".into(), switch: vm.switch.clone() }];
+            return edited.map_or_else(only, <[_]>::to_vec);
+        };
+        let used =
+            self.nics.of(guest).map(|nic| VmAdapter { name: nic.name.clone(), switch: nic.switch.clone() });
+        used.chain(self.further_adapters(id).iter().cloned()).collect()
+    }
+
+    fn edited_adapters(&self, vm: VmId) -> Option<&[VmAdapter]> {
+        self.devices.adapters.iter().find(|(its, _)| *its == vm).map(|(_, all)| all.as_slice())
+    }
+
+    pub(crate) fn further_adapters(&self, vm: VmId) -> &[VmAdapter] {
+        self.edited_adapters(vm).and_then(|all| all.get(1..)).unwrap_or_default()
+    }
+
+    /// The disk files that a VM has to itself.
+    pub fn vm_drives(&self, id: VmId) -> Vec<Drive> {
+        let (vm, mut all) = (&self.vms[id], self.attached_drives(id).cloned().collect::<Vec<_>>());
+        if let Some(size) = vm.vhd.filter(|_| !all.iter().any(|drive| drive.is_system)) {
+            let ide = !vm.config.is_generation_2;
+            let usual = format!(r"{}\{}.{}", vm.path, vm.name, if ide { "vhd" } else { "vhdx" });
+            let path = self.stored(Owner::Vm(id), "", DISK_PATH).unwrap_or(&usual).into();
+            all.insert(
+                0,
+                Drive { vm: id, file: Vhd { path, home: vm.home, size, lun: None }, ide, is_system: true },
+            );
+        }
+        all
+    }
+
+    pub(crate) fn attached_drives(&self, vm: VmId) -> impl Iterator<Item = &Drive> {
+        self.devices.drives.iter().filter(move |drive| drive.vm == vm)
+    }
+
+    /// Refuses a file that was attached to one VM.
+    pub(crate) fn admit_unattached(&self, home: VmHome, path: &Name) -> Result<(), Refusal> {
+        let found =
+            self.devices.drives.iter().find(|it| it.file.home == home && it.file.path.is(path.as_str()));
+        let user = found.and_then(|drive| self.vms.get(drive.vm));
+        user.map_or(Ok(()), |vm| Err(GuestRefusal::VhdAttached(path.clone(), vm.name.clone()).into()))
+    }
+
+    /// The first thing that keeps a VM from migrating live to a host while its files stay.
+    pub fn obstacle_to_move(&self, vm: VmId, to: HostId) -> Option<VmFailure> {
+        self.can_host(vm, to).and_then(|()| self.compatible(vm, self.vm_place(vm), to)).err()
+    }
+
+    pub(super) fn admit_vm_edit(&self, id: VmId, edit: &VmEdit) -> Result<(), Refusal> {
+        self.admit_still(id)?;
+        let (vm, adapters) = (&self.vms[id], self.vm_adapters(id));
+        let is_free = |name| admit_name(name, adapters.iter().map(|it| &it.name));
+        let is_there =
+            |name: &Name| adapters.iter().find(|it| it.name == *name).map(drop).ok_or(Refusal::Gone);
+        let may_plug = || {
+            if vm.config.is_generation_2 && vm.config.version >= 8 {
+                Ok(())
+            } else {
+                self.admit_compatible(id)
+            }
+        };
+        match edit {
+            VmEdit::Store(_) => Ok(()),
+            VmEdit::Attach(path, ide) => self.admit_attach(id, path, *ide),
+            VmEdit::Detach(path) if self.changeable_drive(id, path)?.is_system => self.admit_compatible(id),
+            VmEdit::Detach(_) => Ok(()),
+            VmEdit::Resize(path, size) if *size < self.changeable_drive(id, path)?.file.size => {
+                Err(GuestRefusal::VhdShrinks(path.clone()).into())
+            }
+            VmEdit::Resize(_, size) => {
+                let most = host_rules(self.hosts[self.vm_place(id)].era).virtual_disk;
+                admit_range(*size, Bytes::ZERO, most, Quantity::Vhd)
+            }
+            _ if vm.guest.is_some() || self.cloud.is_some() => {
+                Err(UpkeepRefusal::VmIsWired(vm.name.clone()).into())
+            }
+            VmEdit::Rename(name) => admit_name(name, self.vms.values().map(|vm| &vm.name)),
+            VmEdit::AddAdapter(name, switch) => {
+                is_free(name)?;
+                admit_range(adapters.len(), 0, ADAPTERS - 1, Quantity::Count)?;
+                may_plug()?;
+                self.admit_any_switch(id, switch.as_ref())
+            }
+            VmEdit::Connect(name, switch) => {
+                is_there(name).and_then(|()| self.admit_any_switch(id, switch.as_ref()))
+            }
+            VmEdit::RenameAdapter(name, to) => is_there(name).and_then(|()| is_free(to)),
+            VmEdit::RemoveAdapter(name) => is_there(name).and_then(|()| may_plug()),
+        }
+    }
+
+    fn admit_any_switch(&self, vm: VmId, switch: Option<&Name>) -> Result<(), Refusal> {
+        switch.map_or(Ok(()), |switch| self.admit_guest_switch(vm, switch))
+    }
+
+    fn admit_attach(&self, id: VmId, path: &Name, ide: bool) -> Result<(), Refusal> {
+        let (vm, file) = (&self.vms[id], &self.vhds[self.find_vhd(self.vm_place(id), path)?]);
+        if file.lun.is_some() {
+            return Err(UpkeepRefusal::VhdIsShared(path.clone()).into());
+        }
+        if ide && vm.config.is_generation_2 {
+            return Err(UpkeepRefusal::NoIde(vm.name.clone()).into());
+        }
+        let taken = self.vm_drives(id).iter().filter(|drive| drive.ide == ide).count();
+        admit_range(taken + 1, 0, if ide { IDE_DISKS } else { SCSI_DISKS }, Quantity::Count)?;
+        if ide { self.admit_compatible(id) } else { Ok(()) }
+    }
+
+    /// A disk without checkpoints; on IDE only while the VM is off.
+    fn changeable_drive(&self, id: VmId, path: &Name) -> Result<Drive, Refusal> {
+        let vm = &self.vms[id];
+        let drive = self.vm_drives(id).into_iter().find(|drive| drive.file.path == *path);
+        let drive = drive.ok_or_else(|| GuestRefusal::VhdNotAttached(path.clone(), vm.name.clone()))?;
+        if !vm.files.checkpoints.is_empty() {
+            return Err(UpkeepRefusal::HasCheckpoints(vm.name.clone()).into());
+        }
+        if drive.ide {
+            self.admit_compatible(id)?;
+        }
+        Ok(drive)
+    }
+
+    pub(super) fn edit_vm(&mut self, id: VmId, edit: VmEdit, cx: &mut Cx<'_>) {
+        let (owner, mut adapters) = (Owner::Vm(id), self.vm_adapters(id));
+        let place = |all: &[VmAdapter], name: &Name| all.iter().take_while(|it| it.name != *name).count();
+        match edit {
+            VmEdit::Store(stored) => return self.store(owner, stored),
+            VmEdit::Rename(name) => return self.rename_vm(id, name),
+            VmEdit::Attach(path, ide) => return self.attach_drive(id, &path, ide),
+            VmEdit::Detach(path) => return self.detach_drive(id, &path),
+            VmEdit::Resize(path, size) => return self.resize_drive(id, &path, size, cx),
+            VmEdit::AddAdapter(name, switch) => adapters.push(VmAdapter { name, switch }),
+            VmEdit::Connect(name, switch) => {
+                let at = place(&adapters, &name);
+                adapters[at].switch = switch;
+            }
+            VmEdit::RenameAdapter(name, to) => {
+                self.move_stored(owner, name.as_str(), Some(&to));
+                let at = place(&adapters, &name);
+                adapters[at].name = to;
+            }
+            VmEdit::RemoveAdapter(name) => {
+                self.move_stored(owner, name.as_str(), None);
+                adapters.remove(place(&adapters, &name));
+            }
+        }
+        self.vms[id].switch = adapters.first().and_then(|first| first.switch.clone());
+        self.devices.adapters.retain(|(vm, _)| *vm != id);
+        self.devices.adapters.push((id, adapters));
+        self.paths_of_changed(&[self.vm_place(id)], cx);
+    }
+
+    fn rename_vm(&mut self, id: VmId, name: Name) {
+        if let Some(first) = self.vm_drives(id).first() {
+            self.set_disk_path(id, first.file.path.clone());
+        }
+        self.vms[id].name = name;
+    }
+
+    pub(crate) fn set_disk_path(&mut self, vm: VmId, path: Name) {
+        self.store_whole(Owner::Vm(vm), DISK_PATH, path);
+    }
+
+    /// The first disk that the VM can boot from, on the volume of its configuration, is its system disk.
+    fn attach_drive(&mut self, id: VmId, path: &Name, ide: bool) {
+        let at = admitted(self.find_vhd(self.vm_place(id), path));
+        let (file, vm) = (self.vhds.remove(at), &mut self.vms[id]);
+        let is_system = vm.vhd.is_none() && vm.home == file.home && ide != vm.config.is_generation_2;
+        vm.vhd = vm.vhd.or(is_system.then_some(file.size));
+        self.devices.drives.push(Drive { vm: id, file, ide, is_system });
+    }
+
+    fn detach_drive(&mut self, id: VmId, path: &Name) {
+        let drive = admitted(self.changeable_drive(id, path));
+        if drive.is_system {
+            (self.vms[id].vhd, self.vms[id].files.open) = (None, Bytes::ZERO);
+        }
+        self.devices.drives.retain(|it| it.vm != id || it.file.path != *path);
+        self.vhds.push(drive.file);
+    }
+
+    fn resize_drive(&mut self, id: VmId, path: &Name, size: Bytes, cx: &mut Cx<'_>) {
+        if admitted(self.changeable_drive(id, path)).is_system {
+            self.vms[id].vhd = Some(size);
+            self.watch_growth(id, cx);
+        }
+        for drive in self.devices.drives.iter_mut().filter(|it| it.vm == id && it.file.path == *path) {
+            drive.file.size = size;
+        }
+    }
+
+    /// After a storage move, all disk files lie in the VM's new folder.
+    pub(crate) fn drives_follow(&mut self, id: VmId) {
+        let (home, folder) = (self.vms[id].home, self.vms[id].path.clone());
+        let moved =
+            |path: &str| Name::from(format!(r"{folder}\{}", path.rsplit('\\').next().unwrap_or(path)));
+        for drive in self.devices.drives.iter_mut().filter(|drive| drive.vm == id) {
+            (drive.file.home, drive.file.path) = (home, moved(drive.file.path.as_str()));
+        }
+        if let Some(path) = self.stored(Owner::Vm(id), "", DISK_PATH).map(moved) {
+            self.set_disk_path(id, path);
+        }
+    }
+
+    /// The files that were attached to a deleted VM are free again.
+    pub(crate) fn release_drives(&mut self, vm: VmId) {
+        while let Some(at) = self.devices.drives.iter().position(|drive| drive.vm == vm) {
+            self.vhds.push(self.devices.drives.remove(at).file);
+        }
+    }
+}
