@@ -24,6 +24,7 @@ use crate::state::{
     Array, ClusterInfo, Csv, Lun, Migrations, Network, Target, Transfer, ValidationReport, Vm, WitnessShare,
 };
 use crate::upkeep::UpkeepDue;
+use crate::upkeep::edit::{Devices, Owner, Stored};
 
 /// What a handler may do to the engine.
 pub type Cx<'a> = lab_kernel::Cx<'a, World>;
@@ -103,6 +104,10 @@ pub struct World {
     pub disabled_accounts: Vec<Name>,
     /// Descriptions and other values that clusters only keep.
     pub(crate) written: Vec<crate::admin::Written>,
+    /// Further adapters and disks of VMs, and the initiators of targets.
+    pub(crate) devices: Devices,
+    /// Settings that are only read back.
+    pub(crate) stored: Vec<(Owner, Stored)>,
     /// The VMs that are domain controllers. Without any, the domain has one outside the lab.
     pub controllers: Vec<VmId>,
     /// Periodic work that is in the calendar.
@@ -120,6 +125,8 @@ impl World {
             former_groups: Map::new(),
             disabled_accounts: Vec::new(),
             written: Vec::new(),
+            devices: Devices::default(),
+            stored: Vec::new(),
             controllers: Vec::new(),
             scheduled: Vec::new(),
             cloud: None,

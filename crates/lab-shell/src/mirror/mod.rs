@@ -4,6 +4,7 @@
 mod admin;
 mod cloud;
 mod cluster;
+mod edit;
 mod fabric;
 mod guest;
 mod hardware;
