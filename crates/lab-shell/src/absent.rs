@@ -1,6 +1,9 @@
 //! Commands and parameters of Windows that the console lacks: why, and what does the same here. What is in no table of
 //! this page is taken for a typing error.
 
+pub(crate) mod cluster;
+mod host;
+
 use crate::value::same_name;
 
 /// Commands with one reason.
@@ -39,181 +42,72 @@ const COMMANDS: &[Absent] = &[
         "The console starts no programs; Set-Disk, Initialize-Disk and New-Partition do the same.",
     ),
     absent(
-        &["cluster", "cluster.exe"],
-        "The console starts no programs; Get-Command *-Cluster* lists the cmdlets that do the same.",
-    ),
-    absent(
         &["servermanagercmd", "servermanagercmd.exe"],
         "The console starts no programs; Install-WindowsFeature does the same.",
     ),
-    absent(
-        &["net", "net.exe", "sc.exe"],
-        "The console starts no programs; Start-ClusterNode and Stop-ClusterNode start and stop the cluster service.",
-    ),
-    absent(
-        &["ping", "Test-Connection", "Test-NetConnection"],
-        "The lab sends no pings; Get-ClusterNetworkInterface shows which nodes reach each other.",
-    ),
     // PowerShell itself.
-    absent(
-        &["Get-Date", "New-TimeSpan"],
-        "The lab has no calendar; Get-LabEvent shows when something happened.",
-    ),
-    absent(
-        &["Write-Verbose", "Write-Debug", "Write-Information", "Write-Progress"],
-        "Write-Host writes a line.",
-    ),
-    absent(&["Read-Host"], "The console cannot prompt for input; put the answer into a variable."),
-    absent(
-        &[
-            "Get-Content",
-            "Set-Content",
-            "Add-Content",
-            "Out-File",
-            "New-Item",
-            "Copy-Item",
-            "Remove-Item",
-            "Test-Path",
-            "Join-Path",
-        ],
-        "The console reads and writes no files.",
-    ),
-    absent(
-        &["Export-Csv", "Import-Csv"],
-        "The console reads and writes no files; ConvertTo-Csv shows the same text.",
-    ),
-    absent(&["Out-GridView"], "The console opens no windows; Format-Table shows the same."),
-    absent(
-        &["Get-Service", "Start-Service", "Stop-Service", "Restart-Service", "Set-Service"],
-        "Get-ClusterNode, Start-ClusterNode and Stop-ClusterNode show, start and stop the cluster service.",
-    ),
-    absent(&["Get-WinEvent", "Get-EventLog"], "Get-LabEvent shows what has happened."),
-    absent(
-        &["Get-CimInstance", "Get-WmiObject", "Invoke-CimMethod"],
-        "The lab has no WMI; Get-Command lists the cmdlets that show hosts, disks and VMs.",
-    ),
-    absent(
-        &["New-PSSession", "Get-PSSession", "Remove-PSSession"],
-        "Invoke-Command -ComputerName runs something on hosts, and Enter-PSSession enters one.",
-    ),
-    // Hyper-V.
-    absent(
-        &["Enable-VMMigration", "Disable-VMMigration"],
-        "Hosts of the lab accept live migrations from the start; Set-LabHost closes and opens the port.",
-    ),
-    absent(
-        &["Set-VMMigrationNetwork", "Add-VMMigrationNetwork", "Get-VMMigrationNetwork"],
-        "All hosts use the same networks for live migrations; Set-LabMigrationNetwork chooses them.",
-    ),
-    absent(&["Restore-VMSnapshot"], "Checkpoints of the lab take space but hold no data."),
-    absent(&["Restart-VM"], "Stop-VM and Start-VM do the same."),
-    absent(&["Set-VM"], "Set-VMMemory and Set-VMProcessor change a VM."),
+    absent(&["Read-Host", "pause", "Show-Command"], "The console cannot prompt for input; put the answer into a variable."),
+    absent(&["*-Job", "*-ThreadJob", "*-ScheduledJob", "*-ScheduledTask*"], "The console runs one thing at a time; call the block with &, and use -Wait 0 to start moves side by side."),
+    absent(&["*-Transcript", "*-History"], "The console keeps what it has shown; Out-File writes a log that you can save."),
+    absent(&["Send-MailMessage", "Invoke-WebRequest", "Invoke-RestMethod", "*-BitsTransfer", "Install-Module", "Find-Module", "Update-Help"], "Nothing leaves the lab; Out-File writes a report that you can save."),
+    absent(&["*-Process", "powershell", "powershell.exe", "cmd", "cmd.exe", "notepad", "notepad.exe", "Add-Type"], "The lab runs no programs or compiled code; Get-Service shows what runs on a host."),
+    absent(&["*-ItemProperty*", "reg", "reg.exe", "*-Acl", "*-PSDrive"], "Hosts of the lab have no registry or access lists; leave the line out."),
+    absent(&["*-SecureString", "*-ExecutionPolicy", "*-PSRemoting", "*-WSMan*", "Unblock-File"], "The lab has one administrator, who may do everything; leave the line out."),
+    absent(&["*-Clixml", "*-Xml", "Format-Custom", "Format-Hex"], "The console reads and writes text, CSV and JSON; use ConvertTo-Json or Export-Csv."),
+    absent(&["*-Counter"], "The lab has no performance counters; Get-LabVMDiskLoad and Get-LabMigration show rates."),
+    absent(&["Get-PSSession", "Get-CimSession"], "A session only names its host; keep what New-PSSession returns in a variable."),
+    absent(&["*-PSSnapin", "Remove-Module", "Export-ModuleMember"], "Every cmdlet is there from the start; leave the line out."),
+    // Network Load Balancing.
     absent(
         &["New-NlbCluster", "Add-NlbClusterNode", "Get-NlbCluster", "Get-NlbClusterNode"],
         "New-LabService -ComputerName balances a service over several machines; Get-LabService shows it.",
-    ),
-    absent(
-        &["Remove-VMNetworkAdapter", "Set-VMNetworkAdapterVlan"],
-        "An adapter of a VM has only a name and a switch; Connect-VMNetworkAdapter changes the switch.",
-    ),
-    // Storage and network.
-    absent(&["New-Volume"], "Initialize-Disk, New-Partition and Format-Volume do the same."),
-    absent(
-        &["Get-Volume", "Get-Partition"],
-        "Get-Disk and Get-ClusterSharedVolume show disks and their space.",
-    ),
-    absent(&["Get-IscsiTargetPortal"], "Get-IscsiTarget shows what the portals of a host offer."),
-    absent(
-        &["New-IscsiServerTarget", "New-IscsiVirtualDisk", "Add-IscsiVirtualDiskTargetMapping"],
-        "New-LabArray, New-LabLun and New-LabIscsiTarget do the same.",
-    ),
-    absent(
-        &["Get-NetAdapter", "Get-NetIPAddress", "New-NetIPAddress", "Set-NetIPAddress", "Rename-NetAdapter"],
-        "Add-LabNic gives a host an adapter with its address; Get-ClusterNetworkInterface shows those of nodes.",
-    ),
-    absent(&["Disable-NetAdapter"], "Disable-LabNic does the same."),
-    absent(&["Enable-NetAdapter"], "Enable-LabNic does the same."),
-    absent(
-        &[
-            "Enable-ClusterS2D",
-            "Enable-ClusterStorageSpacesDirect",
-            "Get-VirtualDisk",
-            "Get-PhysicalDisk",
-            "Get-StoragePool",
-            "New-StoragePool",
-            "New-VirtualDisk",
-        ],
-        "The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
-    ),
-    // The cluster.
-    absent(
-        &[
-            "Set-ClusterResourceDependency",
-            "Add-ClusterResourceDependency",
-            "Remove-ClusterResourceDependency",
-        ],
-        "The location of a VM's files determines its dependencies.",
-    ),
-    absent(
-        &["Invoke-CauScan", "Add-CauClusterRole"],
-        "The lab has no catalogue or schedule of updates; Invoke-CauRun starts a run.",
-    ),
-];
-
-const PARAMETERS: &[WithoutParam] = &[
-    without(
-        "New-IscsiTargetPortal",
-        &["AuthenticationType", "ChapUsername", "ChapSecret"],
-        "Portals ask for no secret; give it to Connect-IscsiTarget.",
-    ),
-    without(
-        "Add-ClusterGenericServiceRole",
-        &["StaticAddress"],
-        "A role of the lab has no address of its own.",
-    ),
-    without(
-        "New-ClusterAvailabilitySet",
-        &["UpdateDomains", "FaultDomains"],
-        "In an availability set of the lab, each node counts as one domain.",
     ),
 ];
 
 /// Why the console lacks a command of Windows, and what does the same.
 pub fn command(name: &str) -> Option<&'static str> {
-    let is_it = |absent: &&Absent| absent.names.iter().any(|known| same_name(known, name));
-    COMMANDS.iter().find(is_it).map(|absent| absent.why)
+    host::command(name).or_else(|| cluster::command(name)).or_else(|| reason(COMMANDS, name))
 }
 
 /// Why a cmdlet lacks a parameter that it has in Windows.
 pub fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
-    let is_it = |param: &&WithoutParam| {
-        same_name(param.cmdlet, cmdlet) && param.names.iter().any(|known| same_name(known, name))
-    };
-    PARAMETERS.iter().find(is_it).map(|param| param.why)
+    cluster::parameter(cmdlet, name).or_else(|| host::parameter(cmdlet, name))
+}
+
+fn reason(rows: &[Absent], name: &str) -> Option<&'static str> {
+    rows.iter().find(|row| any_fits(row.names, name)).map(|row| row.why)
+}
+
+fn any_fits(patterns: &[&str], name: &str) -> bool {
+    patterns.iter().any(|pattern| fits(pattern, name))
+}
+
+fn fits(pattern: &str, name: &str) -> bool {
+    let (pattern, name) = (pattern.to_ascii_lowercase(), name.to_ascii_lowercase());
+    let mut pieces = pattern.split('*');
+    let (Some(head), Some(tail)) = (pieces.next(), pieces.next_back()) else { return pattern == name };
+    let middle = name.strip_prefix(head).and_then(|rest| rest.strip_suffix(tail));
+    middle.and_then(|middle| pieces.try_fold(middle, |rest, piece| Some(rest.split_once(piece)?.1))).is_some()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cmdlet::{all, find};
+    use crate::cmdlet::all;
+    use lab_script::cmdlet::find;
 
     #[test]
     fn nothing_is_called_absent_that_is_there() {
         for name in COMMANDS.iter().flat_map(|absent| absent.names) {
             assert!(find(all(), name).is_none(), "{name}");
         }
-        for param in PARAMETERS {
-            let cmdlet = find(all(), param.cmdlet).expect("the cmdlet is there");
-            for name in param.names {
-                assert!(!cmdlet.signature.iter().any(|known| same_name(known.name, name)), "{name}");
-            }
-        }
+        
     }
 
     #[test]
     fn what_is_named_as_a_substitute_is_there() {
         let reasons =
-            COMMANDS.iter().map(|absent| absent.why).chain(PARAMETERS.iter().map(|param| param.why));
+            COMMANDS.iter().map(|absent| absent.why);
         for word in reasons.flat_map(str::split_whitespace) {
             let word = word.trim_end_matches([',', '.', ';']);
             let is_cmdlet = word.split_once('-').is_some_and(|(verb, noun)| {

@@ -28,7 +28,7 @@ impl Lab {
 }
 
 impl Host for Lab {
-    fn now(&self) -> DateTime { DateTime(lab_script::NoHost::NOW.0 + (self.session.now().as_nanos() / 100) as i64) }
+    fn now(&self) -> DateTime { crate::calendar::date_time(self.session.now()) }
 
     fn environment(&self, name: &str) -> Option<String> {
         let value = match name.to_ascii_uppercase().as_str() {

@@ -10,6 +10,7 @@
 //! ```
 
 pub mod absent;
+mod calendar;
 pub mod cmdlet;
 pub mod error;
 pub mod file_text;

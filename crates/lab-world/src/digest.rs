@@ -33,6 +33,9 @@ impl World {
         self.digest_vms(digest);
         self.services.iter().for_each(|service| digest.plain(&service));
         digest.plain(&self.vhds);
+        if !self.devices.is_empty() {
+            digest.plain(&self.devices);
+        }
         self.cloud.iter().for_each(|cloud| digest.plain(cloud));
         self.digest_migrations(digest);
         digest.plain(&self.transfers);
@@ -44,6 +47,7 @@ impl World {
         digest.plain(&(&self.faults, &self.armed));
         digest.plain(&(&self.storage_cut, self.storage_changes));
         digest.plain(&self.flaps);
+        self.written.iter().for_each(|value| digest.plain(value));
         digest.plain(&(&self.former_groups, &self.disabled_accounts, &self.controllers, &self.scheduled));
         digest.plain(&self.fabric_paths);
         digest.plain(&self.routes);

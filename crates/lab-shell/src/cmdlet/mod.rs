@@ -6,7 +6,7 @@ pub(crate) mod lab;
 mod modules;
 pub(crate) mod side;
 mod start_sleep;
-mod windows;
+pub(crate) mod windows;
 
 use std::pin::Pin;
 use std::sync::LazyLock;
@@ -48,7 +48,7 @@ impl Body for Run {
 /// Every cmdlet of the console, by name.
 pub fn all() -> &'static [&'static AnyCmdlet] {
     static ALL: LazyLock<Vec<&AnyCmdlet>> = LazyLock::new(|| {
-        let own = [CORE, lab::ALL, windows::CLUSTER, windows::HOST, windows::REMOTING].concat();
+        let own = [CORE, lab::ALL, windows::CLUSTER, windows::HOST, windows::REMOTING, windows::SYSTEM].concat();
         let mut all: Vec<_> = own.into_iter().map(|cmdlet| cmdlet as &AnyCmdlet).collect();
         all.extend(script::built_in());
         all.sort_unstable_by_key(|cmdlet| cmdlet.name);

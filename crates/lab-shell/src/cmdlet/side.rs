@@ -36,7 +36,7 @@ pub(super) fn asked(run: &Invocation<'_>) -> Result<Option<Focus>, ErrorRecord> 
             None => focus_on(run.entered().and_then(|host| world.cluster_of(host))),
         });
     };
-    if let Some(cluster) = world.find_cluster(&|cluster| cluster.name.is(given)) {
+    if let Some(cluster) = world.find_cluster(&|cluster| cluster.name.is(find::short_name(given))) {
         // The cmdlets that mend the name have to reach a second cluster, too.
         if !matches!(run.cmdlet.name, "Start-ClusterResource" | "Repair-ClusterNameAccount") && run.waits() {
             world.admit_by_name(cluster).map_err(|refusal| error_of(&refusal))?;

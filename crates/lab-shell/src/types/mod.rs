@@ -3,6 +3,7 @@
 
 mod host;
 mod lab;
+mod system;
 mod windows;
 pub(crate) mod words;
 
@@ -33,7 +34,7 @@ fn state(item: &Value, state: Value) -> Value {
 
 /// The type with that name.
 pub(crate) fn of(name: &str) -> Option<&'static View> {
-    [windows::ALL, host::ALL, lab::ALL].into_iter().flatten().find(|known| known.name == name)
+    [windows::ALL, system::ALL, host::ALL, lab::ALL].into_iter().flatten().find(|known| known.name == name)
 }
 
 /// Gives the objects that a cmdlet has made their views, and ties the live ones to the cluster that was asked.

@@ -2,7 +2,7 @@
 
 use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
-use crate::pace::Work;
+
 use crate::value::Object;
 use lab_session::Session;
 use lab_units::ServiceId;
@@ -26,12 +26,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let begin = |session: &Session| Ok(Work::Contrast(Box::new(Contrast::new(session))));
-    let tell = |world: &World, work: &Work| match work {
-        Work::Contrast(contrast) => contrast.finished().iter().flat_map(|trial| rows(world, trial)).collect(),
-        _ => Vec::new(),
-    };
-    let rows = run.try_out(&begin, &tell).await?;
+    let mut contrast = Contrast::new(run.session());
+run.try_out(&mut |budget| (!contrast.advance(budget)).then(|| contrast.progress_permille())).await?;
+let rows: Vec<_> = contrast.finished().iter().flat_map(|trial| rows(run.world(), trial)).collect();
     if rows.is_empty() {
         return Err(ErrorRecord::refusal(
             Category::InvalidOperation,

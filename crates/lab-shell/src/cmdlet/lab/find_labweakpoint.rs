@@ -9,7 +9,7 @@ use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
-use crate::pace::Work;
+
 use crate::value::Object;
 
 /// `Find-LabWeakPoint`.
@@ -49,14 +49,10 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         tolerated: tolerated.unwrap_or(Plan::USUAL.tolerated),
     };
     let services = named(run)?;
-    let begin = |session: &Session| {
-        Ok(Work::WeakPoints(Box::new(Search::new(session, plan.clone(), services.clone()))))
-    };
-    let tell = |world: &World, work: &Work| match work {
-        Work::WeakPoints(search) => search.found().iter().map(|point| row(world, point)).collect(),
-        _ => Vec::new(),
-    };
-    let rows = run.try_out(&begin, &tell).await?;
+    let mut search = Search::new(run.session(), plan, services);
+let permille = |(done, all): (usize, usize)| (done as u64 * 1_000 / all.max(1) as u64) as u32;
+run.try_out(&mut |budget| (!search.advance(budget)).then(|| permille(search.progress()))).await?;
+let rows: Vec<_> = search.found().iter().map(|point| row(run.world(), point)).collect();
     rows.into_iter().for_each(|row| run.emit(row));
     Ok(())
 }

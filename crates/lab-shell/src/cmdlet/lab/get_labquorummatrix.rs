@@ -9,7 +9,7 @@ use lab_world::World;
 use crate::cmdlet::windows::cluster::CLUSTER;
 use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::{ErrorRecord, error_of};
-use crate::pace::Work;
+
 use crate::value::{Object, Value};
 
 /// `Get-LabQuorumMatrix`.
@@ -35,18 +35,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let cluster = run.world().cluster_id();
-    let begin = |session: &Session| match Explorer::of(session, cluster) {
-        Ok(explorer) => Ok(Work::Quorum(Box::new(explorer))),
-        Err(refusal) => Err(error_of(&refusal)),
-    };
-    let tell = |world: &World, work: &Work| match work {
-        Work::Quorum(explorer) => {
-            let matrix = explorer.matrix();
-            matrix.cells.iter().map(|cell| row(world, matrix, cell)).collect()
-        }
-        _ => Vec::new(),
-    };
-    let rows = run.try_out(&begin, &tell).await?;
+    let mut explorer = Explorer::of(run.session(), cluster).map_err(|refusal| error_of(&refusal))?;
+run.try_out(&mut |budget| (!explorer.advance(budget)).then(|| explorer.progress_permille())).await?;
+let matrix = explorer.matrix();
+let rows: Vec<_> = matrix.cells.iter().map(|cell| row(run.world(), matrix, cell)).collect();
     rows.into_iter().for_each(|row| run.emit(row));
     Ok(())
 }

@@ -74,7 +74,7 @@ async fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), 
     run.world().admit_vm_role_name(&spec.name).map_err(|refusal| error_of(&refusal))?;
     run.submit(Command::AddVm(spec))?;
     run.submit(Command::AddVmRole(vm))?;
-    let group = registered(run, vm)?;
+    let group = registered(run, vm).await?;
     if let Some(priority) = run.count("Priority") {
         run.submit(Command::Cluster(Order::SetPriority(group, priority)))?;
     }
@@ -90,13 +90,12 @@ async fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), 
 }
 
 /// The VM's group, once the node that answers has it in its database; without it no order can be given.
-fn registered(run: &mut Invocation<'_>, vm: VmId) -> Result<GroupId, ErrorRecord> {
+async fn registered(run: &mut Invocation<'_>, vm: VmId) -> Result<GroupId, ErrorRecord> {
     let group = run.world().vms[vm].group.expect("the role was accepted");
-    let deadline = run.session().now() + REGISTERED;
-    let there = run.wait_until_moment(deadline, |run| {
-        Ok(run.world().database().is_some_and(|database| database.groups.contains_key(&group)))
-    })?;
-    if there {
+    let now = run.session().now();
+let is_there = |world: &World| world.database().is_some_and(|database| database.groups.contains_key(&group));
+while !is_there(run.world()) && run.next_instant(&(now..now + REGISTERED)).await? {}
+if is_there(run.world()) {
         return Ok(group);
     }
     let message = "The cluster did not take the role into its database.";

@@ -44,10 +44,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset guest-cluster -Seed 1\nNew-LabService SQL1 -Kind Database -StartupTime 40s -Cluster GUEST1",
         output: "Name OwnerNode State\n---- --------- -----\nSQL1 G1        Online",
     }],
-    run: Run::Now(run),
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     let kind = ServiceKind::ALL
         .into_iter()
@@ -63,7 +63,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         machines,
     });
     if command.is_for_cluster() {
-        add_service_role(run, &name, command)
+        add_service_role(run, &name, command).await
     } else {
         run.carry_out(&name, command).map(drop)
     }

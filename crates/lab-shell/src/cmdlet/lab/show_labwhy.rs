@@ -70,7 +70,7 @@ fn says(citation: &str) -> String {
 /// The event that is meant: by number, or the newest one about a thing.
 fn event(run: &mut Invocation<'_>, given: &Value) -> Result<EventId, ErrorRecord> {
     let number = match given {
-        Value::Object(object) => object.get("Number").and_then(to_int),
+        Value::Object(object) => object.borrow().get("Number").and_then(to_int),
         Value::Int(number) => Some(*number),
         Value::Str(text) => text.trim().parse().ok(),
         _ => None,
@@ -80,7 +80,7 @@ fn event(run: &mut Invocation<'_>, given: &Value) -> Result<EventId, ErrorRecord
         return id.ok_or_else(|| nothing(&format!("There is no event with the number {number}.")));
     }
     let name = match given {
-        Value::Object(object) => object.get("Name").map(Value::to_string).unwrap_or_default(),
+        Value::Object(object) => object.borrow().get("Name").map(Value::to_string).unwrap_or_default(),
         other => other.to_string(),
     };
     let events = run.session().log().len();

@@ -6,6 +6,7 @@ mod host;
 pub(super) mod place;
 mod remoting;
 mod shared_folder;
+mod system;
 
 pub(super) use cluster::ALL as CLUSTER;
 pub(crate) use cluster::witness_name;
@@ -14,3 +15,4 @@ pub(super) use host::install;
 pub(super) use place::{named, on_each_host};
 pub(super) use remoting::ALL as REMOTING;
 pub(crate) use shared_folder::shared_folder;
+pub(super) use system::ALL as SYSTEM;

@@ -2,9 +2,10 @@
 
 use lab_world::Command;
 
-use super::member::{CLUSTER, database};
+use super::member::{CLUSTER_INPUT, database, info};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::cmdlet::windows::place::WAIT;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -16,8 +17,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Makes a clustered file server of a disk in Available Storage. A Cluster Shared Volume is none: on 2008 R2 that is for Hyper-V only.",
     signature: &[
         Param::new("Storage", Names::ClusterDisk.kind(), "The disk.").at(0).required(),
-        Param::new("Name", Kind::Text, "The role's name.").required(),
-        CLUSTER,
+        Param::new("Name", Kind::Text, "The role's name; by default that of the cluster with FS behind it.")
+            .at(1),
+        super::add_clustergenericservicerole::ADDRESS,
+        CLUSTER_INPUT,
+        WAIT,
     ],
     input: Input::None,
     changes: true,
@@ -25,12 +29,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset two-node-csv -Era 2008R2 -Seed 1\nAdd-ClusterFileServerRole -Storage 'Cluster Disk 2' -Name FILES",
         output: "ERROR: Volume1 is a Cluster Shared Volume, which only virtual machines may use here.\n  Give the role a disk of Available Storage.\n  line 2, column 1: InvalidOperation, CsvForHyperV",
     }],
-    run: Run::Now(run),
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     database(run)?;
     let lun = find::cluster_disk(run.world(), &run.word("Storage"))?;
-    let name = run.word("Name");
-    super::add_service_role(run, &name, Command::AddFileServer { lun, name: name.as_str().into() })
+    let name = run.text("Name").map_or(format!("{}FS", info(run.world())?.name), str::to_owned);
+    super::add_service_role(run, &name, Command::AddFileServer { lun, name: name.as_str().into() }).await
 }

@@ -23,6 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         Param::new("Name", Kind::List(&Names::Csv.kind()), "Only these; wildcards are allowed.")
             .at(0)
+            .alias(&["InputObject"])
             .from_pipe(Pipe::Either),
         Param::new("Node", Names::Node.kind(), "Only for this node."),
         CLUSTER,

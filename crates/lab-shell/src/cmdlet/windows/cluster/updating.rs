@@ -46,14 +46,14 @@ pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-CauRun",
     aliases: &[],
     synopsis: "Shows the updating run in progress.",
-    signature: &[OF],
+    signature: &[OF, Param::new("WaitForCompletion", Kind::Switch, "Waits until the run has ended.")],
     input: Input::Each,
     changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nInvoke-CauRun -Force -AsJob\nWait-Lab 2m\nGet-CauRun",
         output: "Node Status     Since\n---- ------     -----\nN2   Installing 00:06:12.000\nN1   Waiting    00:06:02.000",
     }],
-    run: Run::Now(progress),
+    run: Run::Waits(|run| Box::pin(progress(run))),
 };
 
 /// `Stop-CauRun`.
@@ -127,8 +127,11 @@ async fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Err(error.hint(format!("Show-LabWhy {} tells more.", host_name(run, host))).rule("facts: updating §1"))
 }
 
-fn progress(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn progress(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     info(run.world())?;
+    if run.flag("WaitForCompletion") {
+        wait(run, LIMIT, "The updating run", |world| !is_running(world)).await?;
+    }
     if is_running(run.world()) {
         return report(run);
     }
