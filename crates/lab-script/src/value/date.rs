@@ -1,11 +1,117 @@
-//! Dates.
+//! Dates in the Gregorian calendar.
+
+use std::fmt;
+
+use super::TimeSpan;
 
 /// A date and time, in ticks of 100 ns since the year 1. Local time is UTC.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct DateTime(pub i64);
 
-impl std::fmt::Display for DateTime {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&crate::ops::format::formatted(&super::Value::Date(*self), "MM/dd/yyyy HH:mm:ss").unwrap_or_default())
+const fn days_before(year: i64) -> i64 {
+    let past = year - 1;
+    past * 365 + past / 4 - past / 100 + past / 400
+}
+
+impl DateTime {
+    /// The end of the year 9999.
+    pub const MAX: DateTime = DateTime(DateTime::new_year(10_000).0 - 1);
+
+    /// The first moment of a year.
+    pub const fn new_year(year: i64) -> DateTime {
+        DateTime(days_before(year) * TimeSpan::DAY)
+    }
+
+    /// From year, month, day, hour, minute and second, if there is such a moment.
+    pub fn from_parts([year, month, day, hour, minute, second]: [i64; 6]) -> Option<DateTime> {
+        let bounds = [
+            (year, 1, 9999),
+            (month, 1, 12),
+            (day, 1, Self::days_in(year, month)),
+            (hour, 0, 23),
+            (minute, 0, 59),
+            (second, 0, 59),
+        ];
+        bounds.iter().all(|(part, least, most)| (least..=most).contains(&part)).then(|| {
+            let days =
+                days_before(year) + (1..month).map(|past| Self::days_in(year, past)).sum::<i64>() + day - 1;
+            DateTime((((days * 24 + hour) * 60 + minute) * 60 + second) * TimeSpan::SECOND)
+        })
+    }
+
+    /// Year, month, day, hour, minute and second.
+    pub fn parts(self) -> [i64; 6] {
+        let (year, mut month, mut day) = (self.year(), 1, self.day_of_year());
+        while day > Self::days_in(year, month) {
+            day -= Self::days_in(year, month);
+            month += 1;
+        }
+        let seconds = self.0 / TimeSpan::SECOND;
+        [year, month, day, seconds / 3600 % 24, seconds / 60 % 60, seconds % 60]
+    }
+
+    /// So many ticks later, if that is in the calendar.
+    pub fn plus(self, ticks: i64) -> Option<DateTime> {
+        self.0.checked_add(ticks).filter(|sum| (0..=Self::MAX.0).contains(sum)).map(DateTime)
+    }
+
+    /// A day that the new month lacks becomes its last.
+    pub(crate) fn plus_months(self, months: i64) -> Option<DateTime> {
+        let [year, month, day, ..] = self.parts();
+        let total = months.checked_add(year * 12 + month - 1)?;
+        let (year, month) = (total / 12, total % 12 + 1);
+        Self::from_parts([year, month, day.min(Self::days_in(year, month)), 0, 0, 0])?
+            .plus(self.0 % TimeSpan::DAY)
+    }
+
+    pub(crate) fn days_in(year: i64, month: i64) -> i64 {
+        match month {
+            2 => 28 + i64::from(year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)),
+            4 | 6 | 9 | 11 => 30,
+            _ => 31,
+        }
+    }
+
+    fn year(self) -> i64 {
+        let days = self.0 / TimeSpan::DAY;
+        // By the mean length of a year; at most one too early.
+        let guess = days * 400 / days_before(401) + 1;
+        guess + i64::from(days_before(guess + 1) <= days)
+    }
+
+    pub(crate) fn day_of_year(self) -> i64 {
+        self.0 / TimeSpan::DAY - days_before(self.year()) + 1
+    }
+
+    /// Sunday is 0.
+    pub(crate) fn day_of_week(self) -> i64 {
+        (self.0 / TimeSpan::DAY + 1) % 7
+    }
+
+    pub(crate) fn midnight(self) -> DateTime {
+        DateTime(self.0 - self.0 % TimeSpan::DAY)
+    }
+}
+
+/// What `"$date"` gives in every culture.
+impl fmt::Display for DateTime {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [year, month, day, hour, minute, second] = self.parts();
+        write!(f, "{month:02}/{day:02}/{year:04} {hour:02}:{minute:02}:{second:02}")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_year_begins_and_ends_where_it_should() {
+        for year in 1..=9999 {
+            for parts in [[year, 1, 1, 0, 0, 0], [year, 3, 1, 12, 0, 0], [year, 12, 31, 23, 59, 59]] {
+                assert_eq!(DateTime::from_parts(parts).unwrap().parts(), parts);
+            }
+        }
+        assert_eq!(DateTime::MAX.0, 3_155_378_975_999_999_999);
     }
 }

@@ -5,7 +5,10 @@ use std::fmt;
 /// A span of time in whole nanoseconds; may be negative after a subtraction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub struct TimeSpan {
-    nanos: i64,
+    /// Of 100 ns, as in .NET, so that the difference of any two dates fits.
+    ticks: i64,
+    /// The nanoseconds above that, which the simulation counts.
+    rest: u8,
 }
 
 const SECOND: i64 = 1_000_000_000;
@@ -21,25 +24,54 @@ const UNITS: &[(&str, i64)] = &[
 ];
 
 impl TimeSpan {
+    /// Ticks in a millisecond.
+    pub const MILLISECOND: i64 = 10_000;
+    /// Ticks in a second.
+    pub const SECOND: i64 = 1_000 * Self::MILLISECOND;
+    /// Ticks in a minute.
+    pub const MINUTE: i64 = 60 * Self::SECOND;
+    /// Ticks in an hour.
+    pub const HOUR: i64 = 60 * Self::MINUTE;
+    /// Ticks in a day.
+    pub const DAY: i64 = 24 * Self::HOUR;
+
+    /// From ticks of 100 ns.
+    pub const fn from_ticks(ticks: i64) -> TimeSpan {
+        TimeSpan { ticks, rest: 0 }
+    }
+
+    /// Whole ticks.
+    pub const fn ticks(self) -> i64 {
+        self.ticks
+    }
+
+    pub(crate) fn from_wide_nanos(nanos: i128) -> Option<TimeSpan> {
+        Some(TimeSpan { ticks: nanos.div_euclid(100).try_into().ok()?, rest: nanos.rem_euclid(100) as u8 })
+    }
+
+    pub(crate) const fn wide_nanos(self) -> i128 {
+        self.ticks as i128 * 100 + self.rest as i128
+    }
+
     /// From whole nanoseconds.
     pub const fn from_nanos(nanos: i64) -> TimeSpan {
-        TimeSpan { nanos }
+        TimeSpan { ticks: nanos.div_euclid(100), rest: nanos.rem_euclid(100) as u8 }
     }
 
     /// From seconds with a fraction; `None` beyond about 292 years.
     pub fn from_seconds(seconds: f64) -> Option<TimeSpan> {
         let nanos = (seconds * SECOND as f64).round();
-        (nanos.abs() < i64::MAX as f64).then_some(TimeSpan { nanos: nanos as i64 })
+        (nanos.abs() < i64::MAX as f64).then_some(TimeSpan::from_nanos(nanos as i64))
     }
 
-    /// Whole nanoseconds.
+    /// Whole nanoseconds, up to about 292 years.
     pub const fn nanos(self) -> i64 {
-        self.nanos
+        self.ticks.saturating_mul(100).saturating_add(self.rest as i64)
     }
 
     /// All of it in seconds.
     pub fn seconds(self) -> f64 {
-        self.nanos as f64 / SECOND as f64
+        self.wide_nanos() as f64 / SECOND as f64
     }
 
     /// Reads `30s`, `1.5h`, `300ms`, `1h30m` or `00:05:00`.
@@ -67,7 +99,7 @@ fn parse_words(text: &str) -> Option<TimeSpan> {
         nanos = nanos.checked_add(decimal_times(number, *size)?)?;
         rest = &rest[digits + letters..];
     }
-    Some(TimeSpan { nanos: if negative { -nanos } else { nanos } })
+    Some(TimeSpan::from_nanos(if negative { -nanos } else { nanos }))
 }
 
 /// A decimal number times a whole size, exactly, dropping what is below one.
@@ -105,16 +137,16 @@ fn parse_clock(text: &str) -> Option<TimeSpan> {
     {
         nanos = nanos.checked_add(decimal_times(number, size)?)?;
     }
-    Some(TimeSpan { nanos: if negative { -nanos } else { nanos } })
+    Some(TimeSpan::from_nanos(if negative { -nanos } else { nanos }))
 }
 
 /// `hh:mm:ss`, with days and seven decimals when there are any, as .NET prints it.
 impl fmt::Display for TimeSpan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let nanos = self.nanos.unsigned_abs();
-        let (seconds, rest) = (nanos / SECOND as u64, nanos % SECOND as u64);
+        let nanos = self.wide_nanos().unsigned_abs();
+        let (seconds, rest) = ((nanos / SECOND as u128) as u64, (nanos % SECOND as u128) as u64);
         let (days, hours) = (seconds / 86_400, seconds / 3_600 % 24);
-        if self.nanos < 0 {
+        if self.ticks < 0 {
             f.write_str("-")?;
         }
         if days > 0 {

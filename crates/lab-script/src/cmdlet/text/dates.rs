@@ -1,0 +1,151 @@
+//! Get-Date, New-TimeSpan and Get-Culture.
+
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::dotnet::text::{culture::EN_US, native};
+use crate::dotnet::time::{TOO_LONG, UNIX_EPOCH, read, sum_of_parts, to_date, write};
+use crate::ops::format::formatted;
+use crate::{Category, DateTime, ErrorRecord, TimeSpan, Value};
+
+pub(super) const GET_DATE: Cmdlet<Run> = Cmdlet {
+    name: "Get-Date",
+    aliases: &[],
+    synopsis: "Gets the simulated date and time, or another one.",
+    signature: &[
+        Param::new("Date", Kind::Any, "The date to use in place of now.").at(0).from_pipe(Pipe::Value),
+        Param::new("Year", Kind::IntIn(1, 9999), "Replaces the year."),
+        Param::new("Month", Kind::IntIn(1, 12), "Replaces the month."),
+        Param::new("Day", Kind::IntIn(1, 31), "Replaces the day."),
+        Param::new("Hour", Kind::IntIn(0, 23), "Replaces the hour."),
+        Param::new("Minute", Kind::IntIn(0, 59), "Replaces the minute."),
+        Param::new("Second", Kind::IntIn(0, 59), "Replaces the second."),
+        Param::new("Millisecond", Kind::IntIn(0, 999), "Replaces the millisecond."),
+        Param::new("Format", Kind::Text, "Gives text in a format of .NET, such as yyyy-MM-dd.").alias(&["f"]),
+        Param::new("UFormat", Kind::Text, "Gives text in a format of Unix, such as %Y-%m-%d."),
+        Param::new("DisplayHint", Kind::Choice(&["Date", "Time", "DateTime"]), "Gives one part, as text."),
+        Param::new("UnixTimeSeconds", Kind::IntIn(-62_135_596_800, 253_402_300_799), "Seconds since 1970."),
+        Param::new("AsUTC", Kind::Switch, "Changes nothing: local time is UTC."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Get-Date '2027-05-04' -Format 'dddd, d MMMM'", output: "Tuesday, 4 May" }],
+    run: Run::Now(get_date),
+};
+
+pub(super) const NEW_TIME_SPAN: Cmdlet<Run> = Cmdlet {
+    name: "New-TimeSpan",
+    aliases: &[],
+    synopsis: "Makes a span of time from its parts or from two dates.",
+    signature: &[
+        Param::new("Start", Kind::Any, "When it begins; now, unless given.").at(0).from_pipe(Pipe::Value),
+        Param::new("End", Kind::Any, "When it ends; now, unless given.").at(1),
+        Param::new("Days", Kind::Int, "Its days."),
+        Param::new("Hours", Kind::Int, "Its hours."),
+        Param::new("Minutes", Kind::Int, "Its minutes."),
+        Param::new("Seconds", Kind::Int, "Its seconds."),
+        Param::new("Milliseconds", Kind::Int, "Its milliseconds."),
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "(New-TimeSpan -Days 1 -Hours 12).TotalHours", output: "36" }],
+    run: Run::Now(new_time_span),
+};
+
+pub(super) const GET_CULTURE: Cmdlet<Run> = Cmdlet {
+    name: "Get-Culture",
+    aliases: &[],
+    synopsis: "Gets the culture in which numbers and dates are written.",
+    signature: &[],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "(Get-Culture).TextInfo.ToTitleCase('file server')",
+        output: "File Server",
+    }],
+    run: Run::Now(get_culture),
+};
+
+pub(super) const GET_UI_CULTURE: Cmdlet<Run> = Cmdlet {
+    name: "Get-UICulture",
+    aliases: &[],
+    synopsis: "Gets the language of messages.",
+    signature: &[],
+    input: Input::None,
+    changes: false,
+    examples: &[Example { script: "(Get-UICulture).Name", output: "en-US" }],
+    run: Run::Now(get_culture),
+};
+
+fn get_culture(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    run.emit(native(&EN_US));
+    Ok(())
+}
+
+fn date_or_now(run: &Invocation<'_>, name: &str) -> Result<DateTime, ErrorRecord> {
+    let Some(value) = run.value(name) else { return Ok(run.now()) };
+    to_date(value, run.now()).or_else(|| to_date(&value.member("LastWriteTime"), run.now())).ok_or_else(
+        || {
+            let what = format!("Cannot convert value \"{value}\" to type \"System.DateTime\".");
+            let why = read::why_not(&value.to_string());
+            let message = format!("Cannot bind parameter '{name}'. {what} Error: \"{why}\"");
+            ErrorRecord::mistake(Category::InvalidArgument, "CannotConvertArgumentNoMessage", message)
+                .hint("Dates are written '2026-03-31' or '2026-03-31 14:05'.")
+                .exception("System.Management.Automation.ParameterBindingException")
+        },
+    )
+}
+
+fn out_of_range(message: &str) -> ErrorRecord {
+    ErrorRecord::mistake(Category::InvalidArgument, "ArgumentOutOfRange", message)
+}
+
+/// Each part moves the date by its difference, so day 31 of February is in March.
+fn with_parts(mut date: DateTime, run: &Invocation<'_>) -> Option<DateTime> {
+    let by = |name: &str, old: i64| run.int(name).map_or(0, |new| new - old);
+    date = date.plus_months(12 * by("Year", date.parts()[0]))?;
+    date = date.plus_months(by("Month", date.parts()[1]))?;
+    let [_, _, day, hour, minute, second] = date.parts();
+    date = date.plus(sum_of_parts([
+        by("Day", day),
+        by("Hour", hour),
+        by("Minute", minute),
+        by("Second", second),
+        0,
+    ])?)?;
+    date.plus(run.int("Millisecond").map_or(0, |new| new * TimeSpan::MILLISECOND - date.0 % TimeSpan::SECOND))
+}
+
+fn get_date(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let unix = run.int("UnixTimeSeconds").and_then(|seconds| UNIX_EPOCH.plus(seconds * TimeSpan::SECOND));
+    let date = with_parts(unix.unwrap_or(date_or_now(run, "Date")?), run)
+        .ok_or_else(|| out_of_range("That date is not in the calendar."))?;
+    let value = match (run.text("UFormat"), chosen_format(run)) {
+        (Some(format), _) => write::unix(date, format).into(),
+        (_, Some(format)) => formatted(&Value::Date(date), format)?.into(),
+        _ => Value::Date(date),
+    };
+    run.meter().text(value.as_str().map_or(0, str::len))?;
+    run.emit(value);
+    Ok(())
+}
+
+fn chosen_format<'r>(run: &'r Invocation<'_>) -> Option<&'r str> {
+    match (run.word("Format").to_lowercase().as_str(), run.text("DisplayHint")) {
+        ("filedate", _) => Some("yyyyMMdd"),
+        ("filedateuniversal", _) => Some("yyyyMMddZ"),
+        ("filedatetime", _) => Some("yyyyMMddTHHmmssffff"),
+        ("filedatetimeuniversal", _) => Some("yyyyMMddTHHmmssffffZ"),
+        ("", Some("Date")) => Some("D"),
+        ("", Some("Time")) => Some("T"),
+        _ => run.text("Format"),
+    }
+}
+
+fn new_time_span(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let between = date_or_now(run, "End")?.0 - date_or_now(run, "Start")?.0;
+    let parts =
+        ["Days", "Hours", "Minutes", "Seconds", "Milliseconds"].map(|name| run.int(name).unwrap_or(0));
+    let ticks = sum_of_parts(parts).and_then(|ticks| ticks.checked_add(between));
+    run.emit(TimeSpan::from_ticks(ticks.ok_or_else(|| out_of_range(TOO_LONG))?));
+    Ok(())
+}

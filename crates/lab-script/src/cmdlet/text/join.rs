@@ -1,0 +1,58 @@
+//! Join-String.
+
+use crate::Value;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::dotnet::text::append;
+use crate::eval::Stop;
+use crate::ops::format::format_text;
+
+pub(super) const JOIN_STRING: Cmdlet<Run> = Cmdlet {
+    name: "Join-String",
+    aliases: &[],
+    synopsis: "Joins objects into one text.",
+    signature: &[
+        Param::new("Property", Kind::Any, "The property to take, or a block that computes the text.").at(0),
+        Param::new("Separator", Kind::Text, "What stands between the items.").at(1),
+        Param::new("OutputPrefix", Kind::Text, "What stands before all.").alias(&["op"]),
+        Param::new("OutputSuffix", Kind::Text, "What stands after all.").alias(&["os"]),
+        Param::new("SingleQuote", Kind::Switch, "Puts each item in single quotes."),
+        Param::new("DoubleQuote", Kind::Switch, "Puts each item in double quotes."),
+        Param::new("FormatString", Kind::Text, "The format of each item, as for -f."),
+        Param::new("InputObject", Kind::Any, "The objects.").from_pipe(Pipe::Value),
+    ],
+    input: Input::All,
+    changes: false,
+    examples: &[Example {
+        script: "'N1', 'N2' | Join-String -Separator ', ' -SingleQuote",
+        output: "'N1', 'N2'",
+    }],
+    run: Run::Waits(|run| Box::pin(join(run))),
+};
+
+async fn join(run: &mut Invocation<'_>) -> Result<(), Stop> {
+    let (mut out, between) = (run.word("OutputPrefix"), run.word("Separator"));
+    let quote = if run.flag("SingleQuote") {
+        "'"
+    } else if run.flag("DoubleQuote") {
+        "\""
+    } else {
+        ""
+    };
+    for (at, item) in run.take_input().into_iter().flat_map(Value::into_items).enumerate() {
+        run.charge(1)?;
+        let mut value = match run.value("Property").cloned() {
+            Some(Value::Block(block)) => Value::from_output(run.call(&block, item).await?),
+            Some(name) => run.member(&item, &name.to_string()).await?,
+            None => item,
+        };
+        if run.text("FormatString").is_some() {
+            value = format_text(&run.word("FormatString"), &[value], run.meter())?;
+        }
+        let before = if at == 0 { "" } else { &between };
+        append(&mut out, &format!("{before}{quote}{value}{quote}"), run.meter())?;
+    }
+    append(&mut out, &run.word("OutputSuffix"), run.meter())?;
+    run.emit(out);
+    Ok(())
+}
