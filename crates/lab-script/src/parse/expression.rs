@@ -265,7 +265,12 @@ impl Parser<'_> {
     fn paren(&mut self) -> Parsed<ExprKind> {
         let opened = self.scan.here();
         self.scan.bump();
-        let inner = Box::new(self.required_statement("An expression was expected after '('.")?);
+        self.lines()?;
+        if self.is_at_statement_end() {
+            return Err(self.missing("An expression was expected after '('."));
+        }
+        // As in PowerShell, a keyword is only the name of a command here.
+        let inner = Box::new(self.placed(Self::pipeline_chain)?);
         self.end_of_statement(&inner)?;
         self.close(")", opened, "Missing closing ')' in expression.")?;
         Ok(ExprKind::Paren(inner))

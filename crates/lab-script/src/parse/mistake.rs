@@ -33,6 +33,9 @@ pub fn hint_for_command(name: &str) -> Option<String> {
     Some(match lower.as_str() {
         "else" | "elseif" => format!("'{lower}' must follow the closing brace of an if statement."),
         "catch" | "finally" => format!("'{lower}' must follow the closing brace of a try statement."),
+        "if" | "switch" | "try" | "while" | "throw" => {
+            "To use a statement as a value, write $( ) around it.".into()
+        }
         "until" => "'until' must follow the closing brace of a do loop.".into(),
         "param" => "param( ) must come first in a script or function.".into(),
         "begin" | "process" | "end" => {

@@ -17,6 +17,10 @@ impl Parser<'_> {
             let statement = self.statement()?;
             self.end_of_statement(&statement)?;
             let list = match statement.kind {
+                StatementKind::UsingNamespace(_) if !others.is_empty() => {
+                    let message = "A 'using' statement must appear before any other statements in a script.";
+                    return Err(syntax("UsingMustBeAtStartOfScript", statement.span, message));
+                }
                 StatementKind::Trap(_) => &mut traps,
                 StatementKind::UsingNamespace(_) | StatementKind::Class(_) | StatementKind::Enum { .. } => {
                     &mut types
@@ -45,7 +49,7 @@ impl Parser<'_> {
         self.placed(Self::statement_kind)
     }
 
-    fn placed(&mut self, read: fn(&mut Self) -> Parsed<StatementKind>) -> Parsed<Statement> {
+    pub(super) fn placed(&mut self, read: fn(&mut Self) -> Parsed<StatementKind>) -> Parsed<Statement> {
         let start = self.scan.mark();
         self.nested(read).map(|kind| Statement { kind, span: self.scan.span_from(start) })
     }
@@ -78,8 +82,7 @@ impl Parser<'_> {
             }
             _ => {
                 self.scan.reset(start);
-                let first = self.pipeline_or_assignment()?;
-                self.pipeline_chain(Statement { kind: first, span: self.scan.span_from(start) })
+                self.pipeline_chain()
             }
         }
     }
@@ -128,7 +131,9 @@ impl Parser<'_> {
         self.name_after("namespace").map(|name| StatementKind::UsingNamespace(name.into()))
     }
 
-    fn pipeline_chain(&mut self, first: Statement) -> Parsed<StatementKind> {
+    pub(super) fn pipeline_chain(&mut self) -> Parsed<StatementKind> {
+        let start = self.scan.mark();
+        let first = Statement { kind: self.pipeline_or_assignment()?, span: self.scan.span_from(start) };
         let mut rest = Vec::new();
         loop {
             let on_success = self.scan.eat("&&");
