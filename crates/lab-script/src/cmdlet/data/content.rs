@@ -96,7 +96,7 @@ fn write(run: &mut Invocation<'_>, appends: bool) -> Done {
 }
 
 fn line_end(run: &Invocation<'_>) -> &'static str {
-    if run.flag("NoNewline") { "" } else { "\n" }
+    if run.takes("NoNewline") && run.flag("NoNewline") { "" } else { "\n" }
 }
 
 pub(super) const CLEAR_CONTENT: Cmdlet<Run> = Cmdlet {
@@ -148,7 +148,11 @@ async fn out_file(run: &mut Invocation<'_>) -> Result<(), Stop> {
 fn save_shown(run: &mut Invocation<'_>, path: &str, items: &[Value]) -> Done {
     let items = super::unrolled(items, run.meter())?;
     run.charge_shown(&items)?;
-    let width = run.int("Width").map_or(crate::format::DEFAULT_WIDTH, |width| width as usize);
+    let width = run
+        .takes("Width")
+        .then(|| run.int("Width"))
+        .flatten()
+        .map_or(crate::format::DEFAULT_WIDTH, |width| width as usize);
     let lines: Vec<Value> = render(&items, width).into_iter().map(Value::from).collect();
     let text = super::lines_text(&lines, line_end(run), run.meter())?;
     save(run, path, &text)

@@ -127,6 +127,9 @@ pub(super) fn children(
 /// Whether a name passes -Filter, -Include and -Exclude.
 pub(super) fn is_chosen(run: &mut Invocation<'_>, name: &str) -> Result<bool, ErrorRecord> {
     for (parameter, wanted) in [("Filter", true), ("Include", true), ("Exclude", false)] {
+        if !run.takes(parameter) {
+            continue;
+        }
         let (patterns, mut is_match) = (run.texts(parameter), false);
         for pattern in &patterns {
             is_match |= like(name, pattern, Case::Ignored, run.meter())?;

@@ -76,7 +76,7 @@ fn drive<'r>(run: &'r mut Invocation<'_>) -> &'r mut Files {
 
 /// Writes a file as -Append and -NoClobber say.
 fn save(run: &mut Invocation<'_>, path: &str, text: &str) -> Done {
-    let (appends, keeps) = (run.flag("Append"), run.flag("NoClobber"));
+    let (appends, keeps) = (run.flag("Append"), run.takes("NoClobber") && run.flag("NoClobber"));
     run.meter().text(path.len())?;
     match run.files().find(path) {
         Some(entry) if keeps && !appends => Err(exists(entry)),
