@@ -3,6 +3,7 @@
 use lab_world::command::Feature;
 
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::wait_on_each_host;
 use crate::cmdlet::windows::{install, on_each_host};
 use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
 use crate::error::ErrorRecord;
@@ -27,9 +28,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "New-LabHost HV1 | Out-Null\nInstall-LabHotfix HV1 -Restart",
         output: "Success Restart Needed Exit Code Feature Result\n------- -------------- --------- --------------\nTrue    No             Success   {Latest hotfixes}",
     }],
-    run: Run::Now(run),
+    run: Run::Waits(|run| Box::pin(self::run(run))),
 };
 
-fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "Host", |run, host| install(run, host, &[Feature::Hotfixes]))
+async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    wait_on_each_host(run, "Host", async |run, host| install(run, host, &[Feature::Hotfixes]).await).await
 }

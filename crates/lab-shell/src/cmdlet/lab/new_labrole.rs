@@ -3,7 +3,7 @@
 use lab_cluster::{GroupState, Order};
 use lab_kernel::SimDuration;
 use lab_units::{Bytes, GroupId, HostId, Name, VmId};
-use lab_world::Command;
+use lab_world::{Command, World};
 use lab_world::command::VmSpec;
 
 use crate::bind::signature::{Kind, Param};

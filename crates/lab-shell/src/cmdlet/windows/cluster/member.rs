@@ -39,7 +39,7 @@ pub(super) const CLUSTER_NAME: Param =
 
 /// `-Name` of the cmdlets that do something to a node.
 pub(super) const fn optional_node(about: &'static str) -> Param {
-    Param::new("Name", Kind::List(&Names::Node.kind()), about)
+    Param::new("Name", const { Kind::List(&Names::Node.kind()) }, about)
         .at(0)
         .alias(&["InputObject"])
         .from_pipe(Pipe::Either)

@@ -165,7 +165,7 @@ fn parameters(run: &Invocation<'_>) -> Result<(Object, Vec<Parameter>), ErrorRec
     let (world, database) = (run.world(), database(run)?);
     let given = run.value("InputObject").cloned().unwrap_or_default();
     let name = given.to_string();
-    match given.type_name() {
+    match &*given.type_name() {
         "Cluster" | "ClusterGroup" | "ClusterNode" | "ClusterNetwork" | "ClusterNetworkInterface" => {
             Err(lacking(
                 "In the lab only resources and their types have parameters.",

@@ -10,7 +10,7 @@ use super::edit::{PASSTHRU, not_found, refused};
 use super::iscsi::initiator_name;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{DOMAIN, keep_up, named};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;

@@ -12,7 +12,7 @@ use super::edit::{PASSTHRU, Settings, refused, settings};
 use super::vm::{OF_VM, VM_NAME, VM_OBJECT, change_each, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, FORCE, answers, keep_up, on_each_host};
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 
