@@ -122,6 +122,7 @@ fn text(raw: &Raw, value: &Value) -> Option<String> {
     }
     match value {
         Value::List(_) | Value::Map(_) | Value::Null => None,
+        Value::Object(object) if object.borrow().text.is_some() => Some(value.to_string()),
         Value::Object(object) => {
             Some(object.borrow().get("Name").map_or_else(|| value.to_string(), Value::to_string))
         }

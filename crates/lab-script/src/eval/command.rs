@@ -68,6 +68,7 @@ impl Machine {
 
     fn not_found(&self, name: &str, command: &Command) -> ErrorRecord {
         let error = self.state.unknown_command(name);
+        let error = ErrorRecord { hint: crate::parse::hint_for_command(name).or(error.hint), ..error };
         match command.elements.first() {
             Some(Element::Argument(Expr { kind: ExprKind::Bare { text, .. }, .. })) if &**text == "=" => {
                 error.hint(format!("A variable starts with a dollar sign: ${name} = …"))

@@ -144,10 +144,7 @@ impl Walk<'_> {
     fn command(&mut self, it: &Command) {
         match &it.name.kind {
             ExprKind::Literal(Value::Str(name))
-                if self.defined.contains(&Key::of(name)) || !(self.changes)(name) =>
-            {
-                ()
-            }
+                if self.defined.contains(&Key::of(name)) || !(self.changes)(name) => {}
             ExprKind::Block(body) => self.script(body),
             _ => self.found(it.name.span),
         }

@@ -13,7 +13,7 @@ use crate::value::{Object, Value, same_name};
 
 const WILDCARDS: [char; 3] = ['*', '?', '['];
 const COLUMNS: &[Column] = &[same("Mode"), same("LastWriteTime"), same("Length"), same("Name")];
-/// Folders have it too, so that they share a table with files.
+/// Files and folders are of one type, so that they share a table.
 static VIEW: View = table("System.IO.FileSystemInfo", "a file or folder", COLUMNS);
 
 pub(super) const FILTER: Param = Param::new("Filter", Kind::Text, "Only names that match this pattern.");
@@ -26,12 +26,12 @@ pub(super) const RECURSE: Param = Param::new("Recurse", Kind::Switch, "With all 
 pub(super) fn item(run: &Invocation<'_>, entry: &Entry) -> Object {
     let (is_folder, (folder, name)) = (entry.is_folder(), path::split(&entry.path));
     let (base, extension) = path::split_extension(name);
-    Object::new(if is_folder { "System.IO.DirectoryInfo" } else { "System.IO.FileInfo" })
+    Object::new(VIEW.name)
         .with("Name", name)
         .with("FullName", &*entry.path)
         .with("BaseName", if is_folder { name } else { base })
         .with("Extension", extension)
-        .with_if(!is_folder, "Length", entry.bytes() as u64)
+        .with("Length", (!is_folder).then_some(entry.bytes() as u64))
         .with_if(!is_folder, "DirectoryName", folder)
         .with("LastWriteTime", Value::Date(entry.written.unwrap_or(run.now())))
         .with("Mode", if is_folder { "d----" } else { "-a---" })
