@@ -4,9 +4,8 @@ use super::member::no_overload;
 use super::types::Kind;
 use super::{Call, Class, Outcome, Type, computed, enums, method};
 use crate::meter::Meter;
-use crate::ops::format::formatted;
-use crate::ops::{Case, identical, same_reference, sort_order};
-use crate::value::number::{float_text, to_bool};
+use crate::ops::{Case, format, identical, same_reference, sort_order};
+use crate::value::number::to_bool;
 use crate::value::{Map, Member, Object, Property, Value, flat_text};
 
 pub(super) static ALL: &[&Class] = &[
@@ -159,14 +158,10 @@ fn new(call: &mut Call<'_>) -> Outcome {
 }
 
 fn to_text(call: &mut Call<'_>) -> Outcome {
-    let format = call.args.first().and_then(Value::as_str).unwrap_or_default();
     let text = match call.this {
         Value::Type(of) => of.name(),
         Value::Object(_) | Value::List(_) | Value::Map(_) => flat_text(call.this),
-        Value::Float(number) if call.args.is_empty() => float_text(*number),
-        other => {
-            formatted(other, format).map_err(|why| call.throws("System.FormatException", why.message))?
-        }
+        _ => return format::to_string(call),
     };
     call.meter.text(text.len())?;
     Ok(text.into())

@@ -95,15 +95,8 @@ pub(super) fn impossible(value: &Value, to: &str) -> ErrorRecord {
 }
 
 fn unreadable(value: &Value, to: &str) -> ErrorRecord {
-    let Value::Str(text) = value else { return impossible(value, to) };
-    let why = match to.rsplit('.').next().unwrap_or(to) {
-        name @ ("DateTime" | "TimeSpan") => format!("String '{text}' was not recognized as a valid {name}."),
-        "Char" => "String must be exactly one character long.".into(),
-        "Guid" => "Unrecognized Guid format.".into(),
-        "IPAddress" => "An invalid IP address was specified.".into(),
-        "Regex" => format!("Invalid pattern '{text}'."),
-        "Version" => "Version string portion was too short or too long. (Parameter 'input')".into(),
-        _ => return impossible(value, to),
+    let Some(why) = value.as_str().and_then(|given| text::why_not(to, given)) else {
+        return impossible(value, to);
     };
     failed("InvalidCastParseTargetInvocation", value, to, failure("System.FormatException", why))
 }

@@ -19,9 +19,7 @@ pub(super) fn arithmetic(
         (BinaryOp::Add, Value::Null, _) => Ok(right.clone()),
         (BinaryOp::Multiply, Value::Null, _) => Ok(Value::Null),
         (BinaryOp::Add, Value::Str(text), _) => concat(text, right, meter),
-        (BinaryOp::Add, Value::Char(c), Value::Str(_) | Value::Char(_)) => {
-            concat(&c.to_string(), right, meter)
-        }
+        (BinaryOp::Add, Value::Char(c), _) => concat(&c.to_string(), right, meter),
         (BinaryOp::Add, Value::List(_), _) => {
             let mut items = operands(left, meter)?;
             items.extend(operands(right, meter)?);

@@ -10,7 +10,12 @@ use crate::value::{Value, Width};
 
 fn whole(op: BinaryOp, value: &Value) -> Result<(Width, i128), ErrorRecord> {
     let number = number(op, value, &Value::Null)?;
-    number.whole().or_else(|| Some((Width::Int64, to_whole(&number)?))).ok_or_else(|| undefined(op, value))
+    let rounded = || {
+        let bits = to_whole(&number)?;
+        let is_combined = matches!(op, BinaryOp::BitAnd | BinaryOp::BitOr | BinaryOp::BitXor);
+        if is_combined { Some((Width::UInt64, bits)) } else { Value::Int(bits.try_into().ok()?).whole() }
+    };
+    number.whole().or_else(rounded).ok_or_else(|| undefined(op, value))
 }
 
 /// Flags stay flags.
@@ -47,6 +52,6 @@ pub(super) fn shift(op: BinaryOp, left: &Value, right: &Value) -> Result<Value, 
 }
 
 pub(super) fn invert(value: &Value) -> Result<Value, ErrorRecord> {
-    let (width, bits) = whole(BinaryOp::BitXor, value)?;
+    let (width, bits) = whole(BinaryOp::Subtract, value)?;
     Ok(like(value, width.max(Width::Int32), !bits))
 }

@@ -7,26 +7,16 @@ use crate::error::{Category, ErrorRecord};
 use crate::value::number::{to_int, to_time_span};
 use crate::value::{DateTime, TimeSpan, Value};
 
-/// The end of the year 9999.
-const LAST_TICK: i64 = 3_155_378_975_999_999_999;
-
 pub(super) fn arithmetic(op: BinaryOp, left: &Value, right: &Value) -> Result<Value, ErrorRecord> {
     let sign = if op == BinaryOp::Subtract { -1 } else { 1 };
-    let nanos = |value: &Value| {
-        to_time_span(value).map(|span| i128::from(span.nanos())).ok_or_else(|| not_a_span(value))
-    };
+    let nanos =
+        |value: &Value| to_time_span(value).map(TimeSpan::wide_nanos).ok_or_else(|| not_a_span(value));
     match (op, left, right) {
         (BinaryOp::Subtract, Value::Date(a), Value::Date(b)) => span(i128::from(a.0 - b.0) * 100),
         (BinaryOp::Add | BinaryOp::Subtract, Value::Date(date), _) => {
-            let ticks = match right {
-                Value::Duration(_) => nanos(right)? / 100,
-                _ => {
-                    (time::TIME_SPAN.cast)(right)
-                        .map_or_else(|| Err(not_a_span(right)), |span| nanos(&span))?
-                        / 100
-                }
-            };
-            moved(*date, sign * ticks)
+            // Beside a date a plain number counts ticks, as in PowerShell; beside a span it counts seconds.
+            let span = (time::TIME_SPAN.cast)(right);
+            moved(*date, sign * nanos(span.as_ref().unwrap_or(right))? / 100)
         }
         (BinaryOp::Add | BinaryOp::Subtract, ..) => span(nanos(left)? + sign * nanos(right)?),
         (BinaryOp::Divide, Value::Duration(a), Value::Duration(b)) => Ok((a.seconds() / b.seconds()).into()),
@@ -40,9 +30,9 @@ pub(super) fn arithmetic(op: BinaryOp, left: &Value, right: &Value) -> Result<Va
 }
 
 fn moved(date: DateTime, ticks: i128) -> Result<Value, ErrorRecord> {
-    match i64::try_from(i128::from(date.0) + ticks) {
-        Ok(ticks @ 0..=LAST_TICK) => Ok(Value::Date(DateTime(ticks))),
-        _ => Err(failure(
+    match i64::try_from(ticks).ok().and_then(|ticks| date.plus(ticks)) {
+        Some(date) => Ok(Value::Date(date)),
+        None => Err(failure(
             "System.ArgumentOutOfRangeException",
             "The added or subtracted value results in an un-representable DateTime.",
         )),
@@ -50,7 +40,7 @@ fn moved(date: DateTime, ticks: i128) -> Result<Value, ErrorRecord> {
 }
 
 fn span(nanos: i128) -> Result<Value, ErrorRecord> {
-    i64::try_from(nanos).map(|nanos| TimeSpan::from_nanos(nanos).into()).map_err(|_| too_long())
+    TimeSpan::from_wide_nanos(nanos).map(Value::from).ok_or_else(too_long)
 }
 
 fn too_long() -> ErrorRecord {

@@ -13,7 +13,7 @@ pub(crate) struct Guid(u128);
 
 pub(super) static GUID: Class = Class {
     name: "System.Guid",
-    short: &[],
+    short: &["guid"],
     cast: |value| Guid::parse(value.as_str()?).map(native),
     properties: &[("Guid", |value| Some(value.to_string().into()))],
     methods: &[method("ToByteArray", 0, 0, |call| {

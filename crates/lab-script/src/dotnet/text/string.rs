@@ -32,7 +32,7 @@ const TRIM: i64 = 2;
 
 pub(crate) static STRING: Class = Class {
     name: "System.String",
-    short: &[],
+    short: &["string"],
     cast: |value| Some(value.to_string().into()),
     properties: &[("Length", |value| Some((value.as_str()?.chars().count() as u64).into()))],
     methods: &[

@@ -14,7 +14,7 @@ pub(crate) struct Version(Vec<i32>);
 
 pub(super) static VERSION: Class = Class {
     name: "System.Version",
-    short: &[],
+    short: &["version"],
     cast: |value| {
         if value.is_null() { Some(Value::Null) } else { Version::parse(&value.to_string()).ok().map(native) }
     },

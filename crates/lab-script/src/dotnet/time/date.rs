@@ -44,7 +44,7 @@ const TODAY_OF_CASTS: DateTime = DateTime::new_year(2026);
 
 pub(crate) static DATE_TIME: Class = Class {
     name: "System.DateTime",
-    short: &[],
+    short: &["datetime"],
     cast: |value| to_date(value, TODAY_OF_CASTS).map(Value::Date),
     properties: &[
         ("DateTime", |value| write::date(date(value)?, "F", &EN_US).map(Value::from)),

@@ -10,7 +10,7 @@ pub(crate) const TOO_LONG: &str = "TimeSpan overflowed because the duration is t
 
 pub(crate) static TIME_SPAN: Class = Class {
     name: "System.TimeSpan",
-    short: &[],
+    short: &["timespan"],
     cast: |value| to_span(value).map(Value::from),
     properties: &[
         ("Days", |value| Some((ticks(value)? / TimeSpan::DAY).into())),
