@@ -159,8 +159,7 @@ fn new(call: &mut Call<'_>) -> Outcome {
 
 fn to_text(call: &mut Call<'_>) -> Outcome {
     let text = match call.this {
-        Value::Type(of) => of.name(),
-        Value::Object(_) | Value::List(_) | Value::Map(_) => flat_text(call.this),
+        Value::Type(_) | Value::Object(_) | Value::List(_) | Value::Map(_) => flat_text(call.this),
         _ => return format::to_string(call),
     };
     call.meter.text(text.len())?;

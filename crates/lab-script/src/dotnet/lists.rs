@@ -54,7 +54,7 @@ pub(super) static COLLECTION: Class = Class {
 };
 
 /// The items that are still to come.
-static ENUMERATOR: Class = Class {
+pub(super) static ENUMERATOR: Class = Class {
     properties: &[("Current", |value| Some(as_list(value)?.borrow().current.clone()))],
     methods: &[method("MoveNext", 0, 0, |c| {
         let next = take_first(c)?;
@@ -141,7 +141,7 @@ pub(super) fn typed(of: Type, items: Vec<Value>) -> Value {
     Value::List(Shared::new(List { of: (!is_plain).then_some(of), ..List::array(items) }))
 }
 
-pub(super) fn enumerator(items: Vec<Value>) -> Value {
+fn enumerator(items: Vec<Value>) -> Value {
     typed(Type::from(&ENUMERATOR), items)
 }
 

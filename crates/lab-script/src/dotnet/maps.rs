@@ -11,7 +11,7 @@ use super::{Call, Class, Method, Native, Outcome, Type, computed, lists, method}
 use crate::format::view::{View, same, table, titled};
 use crate::meter::Meter;
 use crate::ops::{Case, effort, identical, sort_order, text_order};
-use crate::value::{Map, Object, Shared, Value};
+use crate::value::{List, Map, Object, Shared, Value};
 
 pub(super) static ALL: &[&Class] = &[
     &HASHTABLE,
@@ -112,10 +112,6 @@ pub(crate) fn is_ordered(map: &Map) -> bool {
     map.of.as_ref().is_some_and(|of| of.is(&ORDERED))
 }
 
-fn is_generic(map: &Map) -> bool {
-    map.of.as_ref().is_some_and(|of| !of.arguments().is_empty())
-}
-
 fn as_map(value: &Value) -> Option<&Shared<Map>> {
     if let Value::Map(map) = value { Some(map) } else { None }
 }
@@ -125,13 +121,18 @@ fn this<'c>(call: &Call<'c>) -> Outcome<&'c Shared<Map>> {
 }
 
 fn column(map: &Value, class: &'static Class, pick: fn(&(Value, Value)) -> Value) -> Option<Value> {
-    Some(lists::typed(class.into(), as_map(map)?.borrow().entries().iter().map(pick).collect()))
+    let map = as_map(map)?;
+    Some(view(map, class, map.borrow().entries().iter().map(pick).collect()))
+}
+
+fn view(map: &Shared<Map>, class: &'static Class, items: Vec<Value>) -> Value {
+    Value::List(Shared::new(List { of: Some(class.into()), origin: Some(map.clone()), ..List::array(items) }))
 }
 
 pub(super) fn empty(of: &Type) -> Map {
     let mut map = Map::new();
     map.of = (!of.is(&HASHTABLE)).then(|| of.clone());
-    map.minds_case = is_generic(&map);
+    map.minds_case = map.is_generic();
     map
 }
 
@@ -189,7 +190,7 @@ pub(super) fn put(map: &Shared<Map>, key: &Value, value: &Value, meter: &mut Met
 /// Why the key cannot be added, if it is there.
 pub(crate) fn duplicate(map: &Map, key: &Value) -> Option<String> {
     let (known, _) = &map.entries()[map.place(key)?];
-    Some(if is_generic(map) {
+    Some(if map.is_generic() {
         format!("An item with the same key has already been added. Key: {key}")
     } else {
         format!("Item has already been added. Key in dictionary: '{known}'  Key being added: '{key}'")
@@ -244,7 +245,7 @@ fn remove(call: &mut Call<'_>, key: &Value) -> Outcome {
     let mut map = this(call)?.borrow_mut();
     charge_shift(&map, call.meter)?;
     let was_there = map.remove(key).is_some();
-    Ok(is_generic(&map).then_some(was_there).into())
+    Ok(map.is_generic().then_some(was_there).into())
 }
 
 fn contains_value(call: &mut Call<'_>) -> Outcome {
@@ -262,8 +263,9 @@ fn enumerate(call: &mut Call<'_>) -> Outcome {
     let map = this(call)?.borrow();
     call.meter.charge(map.entries().len() as u64 * 4)?;
     let made =
-        |(key, value)| if is_generic(&map) { pair(key, value, call.meter) } else { Ok(entry(key, value)) };
-    map.entries().iter().cloned().map(made).collect::<Outcome<_>>().map(lists::enumerator)
+        |(key, value)| if map.is_generic() { pair(key, value, call.meter) } else { Ok(entry(key, value)) };
+    let entries = map.entries().iter().cloned().map(made).collect::<Outcome<_>>()?;
+    Ok(view(this(call)?, &lists::ENUMERATOR, entries))
 }
 
 static COMPARER: Class = Class {

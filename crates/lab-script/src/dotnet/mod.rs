@@ -18,7 +18,7 @@ pub(crate) mod text;
 pub(crate) mod time;
 mod types;
 
-pub use class::{Call, Class, Method, Native, computed, method, next_random};
+pub use class::{Body, Call, Class, Getter, Method, Native, computed, method, next_random};
 pub use exceptions::exception;
 pub(crate) use exceptions::{RUNTIME, failure};
 pub use index::{item, set_item};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::Value;
+use super::{Shared, Value};
 use crate::dotnet::Type;
 
 /// An array or another collection.
@@ -16,6 +16,17 @@ pub struct List {
     pub(crate) keys: Option<Box<Map>>,
     /// The item that an enumerator has moved to.
     pub(crate) current: Value,
+    /// The hashtable whose keys, values or entries these are.
+    pub(crate) origin: Option<Shared<Map>>,
+}
+
+impl Value {
+    /// Differs after a change that .NET forbids while a loop walks over this collection.
+    pub fn revision(&self) -> u64 {
+        let Value::List(list) = self else { return 0 };
+        let list = list.borrow();
+        list.origin.as_ref().map_or(list.items.len() as u64, |map| map.borrow().changes)
+    }
 }
 
 impl List {
@@ -34,6 +45,8 @@ pub struct Map {
     pub(crate) of: Option<Type>,
     /// Whether keys of different case differ, as in a Dictionary.
     pub(crate) minds_case: bool,
+    /// For [`Value::revision`]. A generic dictionary counts only new keys.
+    changes: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -76,6 +89,10 @@ impl Map {
         }
     }
 
+    pub(crate) fn is_generic(&self) -> bool {
+        self.of.as_ref().is_some_and(|of| !of.arguments().is_empty())
+    }
+
     /// Where a key is among the entries.
     pub(crate) fn place(&self, key: &Value) -> Option<usize> {
         self.index.get(&self.key(key)).copied()
@@ -96,11 +113,13 @@ impl Map {
         let folded = self.key(&key);
         if let Some(known) = self.index.get(&folded) {
             self.entries[*known].1 = value;
+            self.changes += u64::from(!self.is_generic());
             return;
         }
         if at < self.entries.len() {
             self.index.values_mut().filter(|later| **later >= at).for_each(|later| *later += 1);
         }
+        self.changes += 1;
         self.index.insert(folded, at);
         self.entries.insert(at, (key, value));
     }
@@ -109,6 +128,7 @@ impl Map {
     pub fn remove(&mut self, key: &Value) -> Option<Value> {
         let at = self.index.remove(&self.key(key))?;
         self.index.values_mut().filter(|later| **later > at).for_each(|later| *later -= 1);
+        self.changes += u64::from(!self.is_generic());
         Some(self.entries.remove(at).1)
     }
 

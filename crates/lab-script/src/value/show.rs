@@ -13,6 +13,7 @@ impl fmt::Display for Value {
         match self {
             Value::Str(text) => f.pad(text),
             Value::List(list) => f.pad(&joined(&mut list.borrow().items.iter().map(flat_text), " ")),
+            Value::Type(of) => f.pad(&of.short_name()),
             other => f.pad(&short_text(other)),
         }
     }
@@ -48,7 +49,7 @@ pub fn short_text(value: &Value) -> String {
         Value::List(_) | Value::Map(_) => value.type_name().into_owned(),
         Value::Object(object) => object_text(&object.borrow()),
         Value::Block(code) => code.text().to_string(),
-        Value::Type(of) => of.short_name(),
+        Value::Type(of) => of.name(),
         Value::Native(native) => native.to_string(),
     }
 }
