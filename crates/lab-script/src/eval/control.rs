@@ -60,8 +60,7 @@ impl Machine {
     ) -> Result<(), Stop> {
         let source = self.value_of(source).await?.unwrap_or_default();
         let items = source.clone().into_items();
-        let count = items.len();
-        self.meter.charge(count as u64 / 16)?;
+        let revision = source.revision(); self.meter.charge(items.len() as u64 / 16)?;
         for item in items {
             if self.quick_store(variable, &item).is_none() {
                 self.set_variable(variable, Some(item))?;
@@ -69,7 +68,7 @@ impl Machine {
             if !goes_on(self.turn(body, sink).await, label)? {
                 break;
             }
-            if matches!(&source, Value::List(list) if list.borrow().items.len() != count) {
+            if source.revision() != revision {
                 let error = invalid(
                     "CollectionModified",
                     "Collection was modified; enumeration operation may not execute.",

@@ -156,8 +156,8 @@ impl Machine {
         values
             .iter()
             .try_for_each(|value| self.meter.charge(crate::value::shown_bytes(value) as u64 / 16))?;
-        let text: String = render(&values, self.state.width).into_iter().map(|line| line + "\r\n").collect();
-        self.state.kept.files.write(&file.path, &text, file.appends)
+        let text: String = render(&values, self.state.width).into_iter().map(|line| line + "\n").collect();
+        self.state.kept.files.at(self.state.host.now()).write(&file.path, &text, file.appends)
     }
 
     /// Connects `-ErrorVariable` and its kin.

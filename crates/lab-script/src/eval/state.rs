@@ -138,10 +138,6 @@ impl State {
         }
         let error = error(format!("The term '{name}' is not recognized as the name of a cmdlet or alias."));
         error.hint(match nearest_command(name, self.cmdlets.iter().map(|cmdlet| cmdlet.name)) {
-            _ if name == "=" => "To compare, write -eq instead of ==.".to_owned(),
-            _ if name.starts_with('-') => {
-                "To continue a command on the next line, end the line with a backtick.".to_owned()
-            }
             Some(near) => format!("Did you mean {near}?"),
             None => "Get-Command lists what there is.".to_owned(),
         })

@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &["sleep"],
     synopsis: "Lets simulated time pass, as Wait-Lab does.",
     signature: &[
-        Param::new("Seconds", Kind::IntIn(0, MOST_MILLIS / 1_000), "How many seconds.").at(0),
+        Param::new("Seconds", Kind::Number, "How many seconds.").at(0),
         Param::new("Milliseconds", Kind::IntIn(0, MOST_MILLIS), "How many milliseconds.").alias(&["ms"]),
     ],
     input: Input::None,
@@ -28,10 +28,13 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let amount = |name| run.int(name).and_then(|amount| u64::try_from(amount).ok());
-    let span = match (amount("Seconds"), amount("Milliseconds")) {
-        (Some(seconds), None) => SimDuration::from_secs(seconds),
-        (None, Some(millis)) => SimDuration::from_millis(millis),
+    let seconds = run.value("Seconds").and_then(crate::value::number::to_float);
+    let span = match (seconds.map(|seconds| (seconds * 1e3).round() as i64), run.int("Milliseconds")) {
+        (Some(millis @ 0..=MOST_MILLIS), None) | (None, Some(millis)) => SimDuration::from_millis(millis.cast_unsigned()),
+        (Some(_), None) => {
+            let message = format!("Start-Sleep -Seconds goes from 0 to {}.", MOST_MILLIS / 1_000);
+            return Err(ErrorRecord::mistake(Category::InvalidArgument, "ParameterArgumentValidationError", message));
+        }
         (None, None) | (Some(_), Some(_)) => {
             let message = "Start-Sleep takes seconds or milliseconds.";
             return Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)

@@ -4,7 +4,7 @@ use lab_cluster::Database;
 use lab_units::{Name, NodeId, VmId};
 use lab_world::World;
 
-use super::member::{CLUSTER, Row, database, find_row, group_object, node_name, rows, type_of};
+use super::member::{CLUSTER, Row, database, find_row, group_object, node_name, rows};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::named;
@@ -48,7 +48,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         rows(run.world(), database(run)?).into_iter().map(|row| (row.name.clone(), row)).collect();
     let given = run.value("InputObject").filter(|given| given.type_name() != "Cluster").cloned();
     let owner =
-        given.as_ref().filter(|value| type_of(value) == "ClusterNode").map(|node| node.member("Name"));
+        given.as_ref().filter(|value| value.type_name() == "ClusterNode").map(|node| node.member("Name"));
     let chosen = match (&given, &owner) {
         (Some(value), None) => {
             let group = value.member("OwnerGroup");

@@ -2,7 +2,7 @@
 
 use lab_units::Name;
 
-use super::member::{CLUSTER, database, type_of};
+use super::member::{CLUSTER, database};
 use super::resource::{Resource, emit_resource, resource_object, resources};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
@@ -47,7 +47,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .map(|resource| (resource.name.clone(), resource))
         .collect();
     let given = run.value("InputObject").filter(|given| given.type_name() != "Cluster").cloned();
-    if let Some(given) = given.as_ref().filter(|given| !HAVE_RESOURCES.contains(&type_of(given))) {
+    if let Some(given) = given.as_ref().filter(|given| !HAVE_RESOURCES.contains(&given.type_name().as_ref())) {
         let name = given.member("Name");
         let name = if name.is_true() { &name } else { given };
         return emit_resource(run, &name.to_string());
@@ -63,10 +63,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// Whether a resource belongs to the role, node, type or VM it was asked for.
 fn belongs(resource: &Value, given: &Value) -> bool {
-    if type_of(given) == "VirtualMachine" {
+    if given.type_name() == "VirtualMachine" {
         return resource.member("Name").to_string() == format!("Virtual Machine {}", given.member("Name"));
     }
-    let property = match type_of(given) {
+    let property = match given.type_name().as_ref() {
         "ClusterGroup" => "OwnerGroup",
         "ClusterNode" => "OwnerNode",
         _ => "ResourceType",

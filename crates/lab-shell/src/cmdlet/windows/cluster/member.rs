@@ -354,14 +354,6 @@ pub(super) fn is_settled(state: GroupState) -> bool {
     }
 }
 
-/// The type of a value that came down the pipeline, if it is an object.
-pub(super) fn type_of(value: &Value) -> &str {
-    match value {
-        Value::Object(object) => object.type_name(),
-        _ => "",
-    }
-}
-
 /// The flags of StatusInformation (facts: roles §1).
 fn status_flags(world: &World, database: &Database, group: &Group) -> u32 {
     let waits = match group.waits {

@@ -3,7 +3,7 @@
 use lab_cluster::{Database, Group};
 use lab_units::NodeId;
 
-use super::member::{database, find_row, type_of};
+use super::member::{database, find_row};
 use super::resource::find_resource;
 use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -34,7 +34,7 @@ pub(super) struct Owned {
 /// What `-Group` or `-Resource` names.
 pub(super) fn owned(run: &Invocation<'_>) -> Result<Owned, ErrorRecord> {
     let (world, database) = (run.world(), database(run)?);
-    let piped = run.value("InputObject").map(|object| (type_of(object), object.member("Name").to_string()));
+    let piped = run.value("InputObject").map(|object| (object.type_name().as_ref(), object.member("Name").to_string()));
     let of_type =
         |wanted: &str| piped.as_ref().filter(|(kind, _)| *kind == wanted).map(|(_, name)| name.as_str());
     let group = run.text("Group").or(of_type("ClusterGroup"));
