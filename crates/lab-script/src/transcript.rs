@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use crate::error::{Ends, ErrorRecord};
 use crate::format::printer::{Piece, Printer};
+use crate::meter::Meter;
 use crate::value::Value;
 
 /// One thing the console says; the page gives each kind its own look.
@@ -79,6 +80,8 @@ pub(crate) struct Transcript {
     has_printed: bool,
     /// Rows of an earlier statement wait.
     is_overdue: bool,
+    /// A statement has ended since the last pause, so the script is not stuck in a long one.
+    has_advanced: bool,
     /// What a statement says only once.
     told: BTreeSet<String>,
 }
@@ -97,6 +100,11 @@ impl Transcript {
             _ => self.end_line(),
         }
         self.printer.print(&value);
+    }
+
+    /// Charges for showing the values that were put.
+    pub(crate) fn charge(&mut self, meter: &mut Meter) -> Result<(), ErrorRecord> {
+        self.printer.charge(meter)
     }
 
     /// Writes for people: a line, or a part of one.
@@ -124,7 +132,7 @@ impl Transcript {
 
     /// What is complete so far, in the middle of a statement. Rows that may share a table stay.
     pub(crate) fn take_ready(&mut self) -> Vec<Item> {
-        if take(&mut self.is_overdue) || !self.printer.is_after_row() {
+        if !take(&mut self.has_advanced) && (take(&mut self.is_overdue) || !self.printer.is_after_row()) {
             self.printer.settle();
         }
         self.collect();
@@ -152,6 +160,7 @@ impl Transcript {
     /// Everything said since the last time, up to a table of the script's own objects: later statements may widen it.
     pub(crate) fn take(&mut self) -> Vec<Item> {
         self.told.clear();
+        self.has_advanced = true;
         self.printer.end_statement();
         self.collect();
         self.is_overdue = self.printer.is_waiting();

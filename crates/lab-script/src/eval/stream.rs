@@ -156,6 +156,7 @@ impl Machine {
         } else if !value.is_null() {
             let value = self.settled(value).await?;
             self.transcript.put(value);
+            self.transcript.charge(&mut self.meter)?;
         }
         Ok(())
     }

@@ -8,6 +8,8 @@ pub(crate) mod report;
 pub(crate) mod table;
 pub mod view;
 
+use crate::error::ErrorRecord;
+use crate::meter::Meter;
 use crate::value::Value;
 use printer::{Piece, Printer};
 
@@ -28,19 +30,35 @@ const CUT_OFF: &str = "… (the rest is too long to show)";
 
 /// The lines a console prints for these values, without blank lines before the first table and after the last.
 pub fn render(values: &[Value], width: usize) -> Vec<String> {
-    let mut pieces = printed(values, width);
+    trimmed(printed(values, width).lines())
+}
+
+/// The same for a script, which pays for the work: it can be far more than the lines show.
+pub fn render_charged(values: &[Value], width: usize, meter: &mut Meter) -> Result<Vec<String>, ErrorRecord> {
+    let mut printer = printed(values, width);
+    printer.charge(meter)?;
+    Ok(trimmed(printer.lines()))
+}
+
+fn trimmed(mut pieces: Vec<Piece>) -> Vec<String> {
     while matches!(pieces.last(), Some(Piece::Gap)) {
         pieces.pop();
     }
     pieces.into_iter().skip_while(|piece| matches!(piece, Piece::Gap)).map(Piece::into_line).collect()
 }
 
-/// The same with those blank lines, as Out-String gives them.
-pub(crate) fn render_spaced(values: &[Value], width: usize) -> Vec<String> {
-    printed(values, width).into_iter().map(Piece::into_line).collect()
+/// The lines with the blank ones at their edges, as Out-String gives them.
+pub(crate) fn render_spaced(
+    values: &[Value],
+    width: usize,
+    meter: &mut Meter,
+) -> Result<Vec<String>, ErrorRecord> {
+    let mut printer = printed(values, width);
+    printer.charge(meter)?;
+    Ok(printer.lines().into_iter().map(Piece::into_line).collect())
 }
 
-fn printed(mut values: &[Value], width: usize) -> Vec<Piece> {
+fn printed(mut values: &[Value], width: usize) -> Printer {
     let mut printer = Printer::default();
     printer.set_width(width);
     while !values.is_empty() && !printer.is_full() {
@@ -49,5 +67,5 @@ fn printed(mut values: &[Value], width: usize) -> Vec<Piece> {
         values = &values[used..];
     }
     printer.end();
-    printer.take().into_iter().filter(|piece| matches!(piece, Piece::Line(_) | Piece::Gap)).collect()
+    printer
 }

@@ -9,6 +9,8 @@ use super::look::{self, Field};
 use super::report::Edge;
 use super::table::{Overflow, Table};
 use super::{CUT_OFF, DEFAULT_WIDTH, MAX_BYTES, MAX_WIDTH, OVERHEAD};
+use crate::error::ErrorRecord;
+use crate::meter::Meter;
 use crate::ops::format::formatted;
 use crate::transcript::Item;
 use crate::value::Value;
@@ -72,6 +74,8 @@ pub(crate) struct Printer {
     after_values: bool,
     /// Of what was printed and not yet taken.
     bytes: usize,
+    /// Bytes that the script has not paid for.
+    unpaid: usize,
 }
 
 impl Printer {
@@ -97,7 +101,9 @@ impl Printer {
     }
 
     pub(crate) fn print(&mut self, value: &Value) {
+        let before = self.bytes;
         self.value(value, OPENED_LEVELS);
+        self.unpaid = self.unpaid.saturating_add(self.bytes - before);
         if value.native::<Edge>().is_none() && !self.is_full() {
             self.push(Piece::Shown(match value {
                 Value::Object(object) if !object.is_only() => object.borrow().clone().into(),
@@ -105,6 +111,16 @@ impl Printer {
                 other => other.clone(),
             }));
         }
+    }
+
+    /// Charges for what was printed since the last time.
+    pub(crate) fn charge(&mut self, meter: &mut Meter) -> Result<(), ErrorRecord> {
+        meter.charge((take(&mut self.unpaid) / OVERHEAD) as u64)
+    }
+
+    /// Only the text of what is ready.
+    pub(super) fn lines(mut self) -> Vec<Piece> {
+        self.take().into_iter().filter(|piece| matches!(piece, Piece::Line(_) | Piece::Gap)).collect()
     }
 
     pub(crate) fn say(&mut self, item: Item) {

@@ -63,7 +63,8 @@ pub(super) async fn shown_input(run: &mut Invocation<'_>) -> Result<Vec<Value>, 
 }
 
 async fn out_string(run: &mut Invocation<'_>) -> Result<(), Stop> {
-    let lines = render_spaced(&shown_input(run).await?, count(run, "Width").unwrap_or(run.width()));
+    let lines =
+        render_spaced(&shown_input(run).await?, count(run, "Width").unwrap_or(run.width()), run.meter())?;
     let bytes = lines.iter().map(|line| line.len() + 1).sum();
     if run.flag("Stream") {
         run.charge(lines.len() + bytes / 16)?;
