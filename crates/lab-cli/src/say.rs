@@ -32,6 +32,8 @@ pub(crate) enum Trouble {
     Unread,
     /// Something went wrong and has been said.
     Said,
+    /// The script has ended with `exit` and this status.
+    Exit(u8),
 }
 
 impl fmt::Display for Trouble {
@@ -45,7 +47,7 @@ impl fmt::Display for Trouble {
             }
             Self::Link(error) => writeln!(f, "wolfpack: {error}"),
             Self::Output(error) => writeln!(f, "wolfpack: the output cannot be written: {error}"),
-            Self::Unread | Self::Said => Ok(()),
+            Self::Unread | Self::Said | Self::Exit(_) => Ok(()),
         }
     }
 }

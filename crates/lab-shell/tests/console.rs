@@ -244,7 +244,7 @@ fn what_cannot_be_set_is_refused_with_what_can() {
 fn a_refusal_of_the_lab_is_an_error_with_its_remedy_and_rule() {
     let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
     let refusal = session.submit(Command::EnableCsv).expect_err("there is no cluster");
-    let error = ErrorRecord::from(&refusal);
+    let error = lab_shell::error::error_of(&refusal);
     assert_eq!((error.message, error.id), (refusal.to_string(), refusal.code().into()));
     assert_eq!(error.hint.as_deref(), Some(refusal.remedy()));
     assert_eq!(error.ends, Ends::Nothing);
@@ -290,7 +290,7 @@ fn a_text_cut_off_in_the_middle_asks_for_more() {
 
 #[test]
 fn a_checker_may_only_look() {
-    let all: Vec<&'static Cmdlet> = cmdlet::all().iter().chain(CMDLETS).copied().collect();
+    let all: Vec<&'static AnyCmdlet> = cmdlet::all().iter().chain(CMDLETS).copied().collect();
     let shell = Shell::with_cmdlets(Vec::leak(all));
     assert_eq!(shell.first_change("(Get-Group VM1).State -eq 'Online'"), Ok(None));
     assert_eq!(shell.first_change("$x = @(Get-Group | % { $_ })"), Ok(None));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lab_session::{Session, Start};
 use lab_shell::Shell;
-use lab_shell::cmdlet::{Cmdlet, all};
+use lab_shell::cmdlet::{AnyCmdlet, all};
 use lab_world::preset::Preset;
 
 fn lab() -> Session {
@@ -62,7 +62,7 @@ fn signatures_are_consistent() {
     }
 }
 
-fn check_signature(cmdlet: &Cmdlet) {
+fn check_signature(cmdlet: &AnyCmdlet) {
     let mut names = BTreeSet::new();
     let mut places: Vec<u8> = Vec::new();
     for param in cmdlet.signature {

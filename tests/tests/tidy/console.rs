@@ -1,7 +1,7 @@
 //! What the console promises is there, or it is said why not.
 
 use lab_session::{Session, Start};
-use lab_shell::cmdlet::{self, Cmdlet};
+use lab_shell::cmdlet::{self, AnyCmdlet};
 use lab_shell::{Shell, Value, absent};
 use lab_world::preset::Preset;
 
@@ -28,7 +28,7 @@ fn run(script: &str) -> (Vec<Value>, Vec<String>) {
     (outcome.values(), outcome.lines())
 }
 
-fn takes(cmdlet: &Cmdlet, name: &str) -> bool {
+fn takes(cmdlet: &AnyCmdlet, name: &str) -> bool {
     let is = |word: &str| word.eq_ignore_ascii_case(name);
     cmdlet.signature.iter().any(|param| is(param.name) || param.aliases.iter().any(|alias| is(alias)))
 }
@@ -50,7 +50,7 @@ fn cmdlets_and_parameters_are_there() {
     assert!(wrong.is_empty() && cmdlets > 90, "{cmdlets} cmdlets\n{}", wrong.join("\n"));
 }
 
-fn known(name: &str) -> Option<&'static &'static Cmdlet> {
+fn known(name: &str) -> Option<&'static &'static AnyCmdlet> {
     cmdlet::all().iter().find(|cmdlet| cmdlet.name == name || cmdlet.aliases.contains(&name))
 }
 
@@ -114,7 +114,7 @@ fn objects_have_the_properties_of_windows() {
         let (script, names) = line.rsplit_once(" | ").expect("a script and its properties");
         let (values, said) = run(script);
         let Some(Value::Object(first)) = values.first() else { panic!("{line}\n{}", said.join("\n")) };
-        let has = |name: &&str| first.properties().iter().any(|property| *property.name == **name);
+        let has = |name: &&str| first.borrow().properties().iter().any(|property| *property.name == **name);
         let odd = names.split(", ").filter(|name| !has(name));
         wrong.extend(odd.map(|name| format!("{script}: {name}")));
     }

@@ -11,7 +11,7 @@ use super::{Frame, Machine, Stop, Task};
 use crate::bind::{Bound, Common, bind_object, check_required};
 use crate::cmdlet::{Cmdlet, Input, Invocation, Phase};
 use crate::error::{Ends, ErrorRecord};
-use crate::format::render;
+use crate::format::render_charged;
 use crate::lex::Span;
 use crate::parse::ast::{Pipeline, Redirection};
 use crate::value::{List, Shared, Value};
@@ -153,10 +153,8 @@ impl Machine {
             .into_iter()
             .map(|value| if value.type_name().ends_with("Record") { value.to_string().into() } else { value })
             .collect();
-        values
-            .iter()
-            .try_for_each(|value| self.meter.charge(crate::value::shown_bytes(value) as u64 / 16))?;
-        let text: String = render(&values, self.state.width).into_iter().map(|line| line + "\n").collect();
+        
+        let text: String = render_charged(&values, self.state.width, &mut self.meter)?.into_iter().map(|line| line + "\n").collect();
         self.state.kept.files.at(self.state.host.now()).write(&file.path, &text, file.appends)
     }
 

@@ -68,7 +68,7 @@ fn property(given: &Value, name: &str) -> Option<String> {
 
 /// The name that `Get-ClusterAvailableDisk` showed: the disk keeps it.
 fn shown_name(given: &Value) -> Option<String> {
-    given.type_name() == "ClusterAvailableDisk"
+    (given.type_name() == "ClusterAvailableDisk")
         .then(|| property(given, "Name"))
         .flatten()
 }

@@ -10,7 +10,7 @@ use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
-use crate::value::Object;
+use crate::value::{Object, Value};
 
 /// `-Group`.
 pub(super) const GROUP: Param =
@@ -34,7 +34,9 @@ pub(super) struct Owned {
 /// What `-Group` or `-Resource` names.
 pub(super) fn owned(run: &Invocation<'_>) -> Result<Owned, ErrorRecord> {
     let (world, database) = (run.world(), database(run)?);
-    let piped = run.value("InputObject").map(|object| (object.type_name().as_ref(), object.member("Name").to_string()));
+    let object = run.value("InputObject");
+let kind = object.map(Value::type_name);
+let piped = kind.as_deref().zip(object.map(|object| object.member("Name").to_string()));
     let of_type =
         |wanted: &str| piped.as_ref().filter(|(kind, _)| *kind == wanted).map(|(_, name)| name.as_str());
     let group = run.text("Group").or(of_type("ClusterGroup"));
