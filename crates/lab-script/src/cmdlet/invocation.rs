@@ -112,6 +112,11 @@ impl<'i> Invocation<'i> {
         self.phase
     }
 
+    /// Whether something stands before it in the pipeline.
+    pub fn is_piped(&self) -> bool {
+        self.stage.has_input
+    }
+
     /// What came down the pipeline.
     pub fn input(&self) -> &[Value] {
         &self.input

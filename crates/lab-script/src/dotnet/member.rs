@@ -80,6 +80,9 @@ pub fn set_property(value: &Value, name: &str, new: Value, meter: &mut Meter) ->
             maps::put(map, &number.unwrap_or_else(|| name.into()), &new, meter)
         }
         Value::Object(object) => set_of_object(object, name, new),
+        _ if super::text::builder::is_length(value, name) => {
+            super::text::builder::set_length(value, &new, meter)
+        }
         _ if property(value, name).is_some() => {
             refused("PropertyReadOnly", format!("'{name}' is a ReadOnly property."))
         }

@@ -86,7 +86,7 @@ pub(super) fn each_entry(run: &mut Invocation<'_>, act: fn(&mut Invocation<'_>, 
 }
 
 /// A pattern may match nothing, but a plain path must exist.
-fn existing(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry>, ErrorRecord> {
+pub(crate) fn existing(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry>, ErrorRecord> {
     let found = matching(run, path)?;
     if found.is_empty() && !path.contains(WILDCARDS) { Err(run.files().not_found(path)) } else { Ok(found) }
 }

@@ -2,7 +2,7 @@
 
 mod content;
 mod csv;
-mod find;
+pub(super) mod find;
 mod html;
 mod items;
 mod json;

@@ -66,7 +66,7 @@ fn get_random(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn candidates(run: &mut Invocation<'_>) -> Option<Vec<Value>> {
     match run.value("InputObject").or(run.value("Maximum")) {
         Some(list @ Value::List(_)) => Some(list.clone().into_items()),
-        _ => Some(run.take_input()).filter(|items| !items.is_empty()),
+        _ => Some(run.take_input()).filter(|items| run.is_piped() || !items.is_empty()),
     }
 }
 

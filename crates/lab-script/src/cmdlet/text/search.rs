@@ -1,6 +1,7 @@
 //! Select-String.
 
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::data::find::existing;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::dotnet::text::append;
 use crate::dotnet::text::regex::{self, Regex};
@@ -94,12 +95,14 @@ fn sources(run: &mut Invocation<'_>) -> Result<Vec<Source>, ErrorRecord> {
     }
     let mut sources = vec![Source { path: None, lines }];
     for path in paths {
-        match run.files().read(&path) {
-            Ok(text) => {
-                run.charge(text.len() / 16 + text.lines().count())?;
-                sources.push(Source { path: Some(path), lines: text.lines().map(String::from).collect() });
-            }
-            Err(error) => run.write_error(error),
+        run.charge(1)?;
+        for entry in existing(run, &path).map_err(|error| run.write_error(error)).unwrap_or_default() {
+            let Some(text) = entry.text else { continue };
+            run.charge(text.len() / 16 + text.lines().count())?;
+            sources.push(Source {
+                path: Some(entry.path.to_string()),
+                lines: text.lines().map(String::from).collect(),
+            });
         }
     }
     Ok(sources)
@@ -137,6 +140,8 @@ impl Source {
         let first = at.saturating_sub(around.first().map_or(0, to_count));
         let end = (at + 1 + around.last().map_or(0, to_count)).min(self.lines.len());
         run.charge(end - first + around.len())?;
+        let here = format!("{}\\", run.files().location().trim_end_matches('\\'));
+        let relative = self.path.as_ref().map(|path| path.strip_prefix(&here).unwrap_or(path));
         let mut text = String::new();
         for shown in first..end {
             let mark = if around.is_empty() {
@@ -146,7 +151,7 @@ impl Source {
             } else {
                 "  "
             };
-            let place = self.path.as_ref().map(|path| format!("{path}:{}:", shown + 1)).unwrap_or_default();
+            let place = relative.map(|path| format!("{path}:{}:", shown + 1)).unwrap_or_default();
             append(&mut text, &format!("\n{mark}{place}{}", self.lines[shown]), run.meter())?;
         }
         let context = Object::new("Microsoft.PowerShell.Commands.MatchInfoContext")

@@ -4,9 +4,11 @@ use std::cell::RefCell;
 use std::fmt;
 
 use super::{Answer, append, native, string};
-use crate::Value;
 use crate::dotnet::{Call, Class, Native, method};
+use crate::meter::Meter;
 use crate::ops::format::{format_arguments, formatted};
+use crate::value::{number::to_count, same_name};
+use crate::{ErrorRecord, Value};
 
 #[derive(Debug)]
 struct Builder(RefCell<String>);
@@ -69,4 +71,18 @@ fn edit(call: &mut Call<'_>, change: fn(&mut Call<'_>) -> Answer) -> Answer {
     let changed = change(&mut Call { this, meter: call.meter, random: call.random, ..*call })?;
     call.own::<Builder>()?.0.replace(changed.to_string());
     Ok(call.this.clone())
+}
+
+/// Whether this is the Length of a builder, which can be set.
+pub(crate) fn is_length(value: &Value, name: &str) -> bool {
+    value.native::<Builder>().is_some() && same_name(name, "Length")
+}
+
+pub(crate) fn set_length(value: &Value, length: &Value, meter: &mut Meter) -> Result<(), ErrorRecord> {
+    let length = to_count(length);
+    meter.text(length)?;
+    if let Some(Builder(text)) = value.native() {
+        text.replace_with(|text| text.chars().chain(std::iter::repeat('\0')).take(length).collect());
+    }
+    Ok(())
 }

@@ -4,7 +4,7 @@
 
 mod address;
 mod arguments;
-mod builder;
+pub(super) mod builder;
 mod character;
 pub(crate) mod culture;
 mod encoding;
@@ -32,6 +32,7 @@ pub(crate) static ALL: &[&Class] = &[
     &CHAR,
     &builder::BUILDER,
     &regex::REGEX,
+    &regex::MATCH,
     &culture::CULTURE,
     &culture::TEXT_INFO,
     &culture::DATE_FORMAT,

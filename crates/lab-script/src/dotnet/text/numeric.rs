@@ -153,6 +153,7 @@ fn standard(value: &Value, letter: u8, precision: Option<i32>, culture: &Culture
 
 fn shortest(value: &Value) -> String {
     match value {
+        Value::Float(number) if (1e15..1e17).contains(&number.abs()) => number.to_string(),
         Value::Float(number) => float_text(*number),
         Value::Single(number) => float_text(number.to_string().parse().unwrap_or_default()),
         other => other.to_string(),

@@ -1,8 +1,9 @@
 //! `[regex]`.
 
 use std::fmt;
+use std::rc::Rc;
 
-use super::{Found, PARSE_EXCEPTION, Regex, escape, syntax};
+use super::{Found, PARSE_EXCEPTION, Regex, escape, objects, syntax};
 use crate::dotnet::text::{Answer, made, native, strings};
 use crate::dotnet::{Call, Class, Native, method};
 use crate::meter::Meter;
@@ -60,6 +61,17 @@ pub(crate) static REGEX: Class = Class {
     ],
 };
 
+pub(crate) static MATCH: Class =
+    Class { methods: &[method("NextMatch", 0, 0, next)], ..Class::new(objects::MATCH) };
+
+/// Where the search goes on after a match.
+#[derive(Clone)]
+struct Rest {
+    regex: Regex,
+    text: Rc<str>,
+    from: usize,
+}
+
 impl Native for Regex {
     fn class(&self) -> &'static Class {
         &REGEX
@@ -108,7 +120,23 @@ fn is_match(call: &mut Call<'_>) -> Answer {
 
 fn first(call: &mut Call<'_>) -> Answer {
     let (regex, text, found) = search(call, 1)?;
-    regex.object(&text, found.first(), call.meter)
+    continuable(regex, text.into(), found.first(), call.meter)
+}
+
+fn next(call: &mut Call<'_>) -> Answer {
+    let rest = if let Value::Object(object) = call.this { object.borrow().handle().cloned() } else { None };
+    let Rest { regex, text, from } = rest.ok_or_else(|| {
+        call.throws("System.NotSupportedException", "In this console only a result of Match() can go on.")
+    })?;
+    let found = regex.program.find(&text, from, 1, call.meter)?;
+    continuable(regex, text, found.first(), call.meter)
+}
+
+fn continuable(regex: Regex, text: Rc<str>, found: Option<&Found>, meter: &mut Meter) -> Answer {
+    let value = regex.object(&text, found, meter)?;
+    let from = found.map_or(usize::MAX, |found| found.whole.end.max(found.whole.start + 1));
+    let Value::Object(object) = value else { return Ok(value) };
+    Ok(std::mem::take(&mut *object.borrow_mut()).live(Rest { regex, text, from }).into())
 }
 
 fn all(call: &mut Call<'_>) -> Answer {

@@ -14,7 +14,7 @@ use crate::{Category, ErrorRecord};
 const MAX_NODES: usize = 50_000;
 /// Enough for `.*` on the longest text.
 const MAX_REMEMBERED: usize = crate::meter::MAX_TEXT_BYTES + 1024;
-const WORK_PER_STEP: usize = 32;
+const WORK_PER_STEP: usize = 8;
 
 /// `back`: inside a lookbehind, which reads from right to left.
 enum Op {

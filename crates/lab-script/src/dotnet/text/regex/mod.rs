@@ -9,7 +9,7 @@ mod syntax;
 use std::ops::Range;
 use std::rc::Rc;
 
-pub(super) use class::{OPTIONS, REGEX};
+pub(super) use class::{MATCH, OPTIONS, REGEX};
 use machine::{Found, Program};
 
 use super::append;
@@ -167,4 +167,34 @@ pub(crate) fn escape(text: &str) -> String {
         }
     }
     out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::dotnet::next_random;
+
+    #[test]
+    fn a_pattern_that_explodes_ends_at_the_step_limit() {
+        let meter = &mut Meter::new(10_000);
+        let found = Regex::new("^(a+)+b", 0, meter).unwrap().find(&"a".repeat(60), 1, meter);
+        assert_eq!(found.err().unwrap().id, "StepLimit");
+    }
+
+    #[test]
+    fn no_pattern_or_replacement_panics() {
+        let parts: Vec<_> = r"a é . ( ) ) (?<= (?! (?> (?<n> () [ ] - ^ $ ${ } | * + ? {0,2} \ \1 \b \x \G"
+            .split(' ')
+            .collect();
+        let mut state = 0;
+        for round in 0..50_000 {
+            let pattern: String =
+                (0..round % 9).map(|_| parts[next_random(&mut state) as usize % parts.len()]).collect();
+            let meter = &mut Meter::new(10_000);
+            if let Ok(regex) = Regex::new(&pattern, round % 4, meter) {
+                assert!(regex.replace("aéÉ\na-", &pattern, usize::MAX, meter).is_ok(), "{pattern}");
+                assert!(regex.split("éaa", round % 5 - 2, meter).is_ok(), "{pattern}");
+            }
+        }
+    }
 }

@@ -7,7 +7,7 @@ use crate::meter::Meter;
 use crate::value::Map;
 use crate::{ErrorRecord, Object, Value};
 
-const MATCH: &str = "System.Text.RegularExpressions.Match";
+pub(super) const MATCH: &str = "System.Text.RegularExpressions.Match";
 const GROUP: &str = "System.Text.RegularExpressions.Group";
 const CAPTURE: &str = "System.Text.RegularExpressions.Capture";
 
