@@ -22,6 +22,7 @@ use say::Trouble;
 fn main() -> ExitCode {
     match ask::parse(std::env::args_os().skip(1)).and_then(carry_out) {
         Ok(()) | Err(Trouble::Unread) => ExitCode::SUCCESS,
+        Err(Trouble::Exit(status)) => ExitCode::from(status),
         Err(trouble) => {
             say::err(&trouble.to_string());
             ExitCode::from(if matches!(trouble, Trouble::Usage(_)) { 2 } else { 1 })

@@ -32,17 +32,17 @@ pub(crate) struct Played {
     pub(crate) session: Session,
     /// The first mistake in it, after which it went on: an unknown command, or a value that can never be right.
     pub(crate) mistake: Option<ErrorRecord>,
- exit_code: i64,
+    exit_code: i64,
 }
 
 impl Played {
     /// Whether all was right; what was not has been said.
     pub(crate) fn verdict(&self) -> Result<(), Trouble> {
         match self.exit_code {
-0 if self.mistake.is_some() => Err(Trouble::Said),
-0 => Ok(()),
-code => Err(Trouble::Exit(u8::try_from(code).unwrap_or(u8::MAX))),
-}
+            0 if self.mistake.is_some() => Err(Trouble::Said),
+            0 => Ok(()),
+            code => Err(Trouble::Exit(u8::try_from(code).unwrap_or(u8::MAX))),
+        }
     }
 }
 

@@ -3,7 +3,6 @@
 //! A running script is a future. While it is polled it holds the interpreter's [`State`], and it hands that back
 //! whenever it is suspended. So the host can look at everything in between, and cancelling a script is dropping it.
 
-use std::any::Any;
 use std::cell::{RefCell, RefMut};
 use std::pin::Pin;
 use std::rc::Rc;

@@ -4,8 +4,6 @@
 pub(crate) mod cluster;
 mod host;
 
-use crate::value::same_name;
-
 /// Commands with one reason.
 struct Absent {
     names: &'static [&'static str],
@@ -46,17 +44,67 @@ const COMMANDS: &[Absent] = &[
         "The console starts no programs; Install-WindowsFeature does the same.",
     ),
     // PowerShell itself.
-    absent(&["Read-Host", "pause", "Show-Command"], "The console cannot prompt for input; put the answer into a variable."),
-    absent(&["*-Job", "*-ThreadJob", "*-ScheduledJob", "*-ScheduledTask*"], "The console runs one thing at a time; call the block with &, and use -Wait 0 to start moves side by side."),
-    absent(&["*-Transcript", "*-History"], "The console keeps what it has shown; Out-File writes a log that you can save."),
-    absent(&["Send-MailMessage", "Invoke-WebRequest", "Invoke-RestMethod", "*-BitsTransfer", "Install-Module", "Find-Module", "Update-Help"], "Nothing leaves the lab; Out-File writes a report that you can save."),
-    absent(&["*-Process", "powershell", "powershell.exe", "cmd", "cmd.exe", "notepad", "notepad.exe", "Add-Type"], "The lab runs no programs or compiled code; Get-Service shows what runs on a host."),
-    absent(&["*-ItemProperty*", "reg", "reg.exe", "*-Acl", "*-PSDrive"], "Hosts of the lab have no registry or access lists; leave the line out."),
-    absent(&["*-SecureString", "*-ExecutionPolicy", "*-PSRemoting", "*-WSMan*", "Unblock-File"], "The lab has one administrator, who may do everything; leave the line out."),
-    absent(&["*-Clixml", "*-Xml", "Format-Custom", "Format-Hex"], "The console reads and writes text, CSV and JSON; use ConvertTo-Json or Export-Csv."),
-    absent(&["*-Counter"], "The lab has no performance counters; Get-LabVMDiskLoad and Get-LabMigration show rates."),
-    absent(&["Get-PSSession", "Get-CimSession"], "A session only names its host; keep what New-PSSession returns in a variable."),
-    absent(&["*-PSSnapin", "Remove-Module", "Export-ModuleMember"], "Every cmdlet is there from the start; leave the line out."),
+    absent(
+        &["Read-Host", "pause", "Show-Command"],
+        "The console cannot prompt for input; put the answer into a variable.",
+    ),
+    absent(
+        &["*-Job", "*-ThreadJob", "*-ScheduledJob", "*-ScheduledTask*"],
+        "The console runs one thing at a time; call the block with &, and use -Wait 0 to start moves side by side.",
+    ),
+    absent(
+        &["*-Transcript", "*-History"],
+        "The console keeps what it has shown; Out-File writes a log that you can save.",
+    ),
+    absent(
+        &[
+            "Send-MailMessage",
+            "Invoke-WebRequest",
+            "Invoke-RestMethod",
+            "*-BitsTransfer",
+            "Install-Module",
+            "Find-Module",
+            "Update-Help",
+        ],
+        "Nothing leaves the lab; Out-File writes a report that you can save.",
+    ),
+    absent(
+        &[
+            "*-Process",
+            "powershell",
+            "powershell.exe",
+            "cmd",
+            "cmd.exe",
+            "notepad",
+            "notepad.exe",
+            "Add-Type",
+        ],
+        "The lab runs no programs or compiled code; Get-Service shows what runs on a host.",
+    ),
+    absent(
+        &["*-ItemProperty*", "reg", "reg.exe", "*-Acl", "*-PSDrive"],
+        "Hosts of the lab have no registry or access lists; leave the line out.",
+    ),
+    absent(
+        &["*-SecureString", "*-ExecutionPolicy", "*-PSRemoting", "*-WSMan*", "Unblock-File"],
+        "The lab has one administrator, who may do everything; leave the line out.",
+    ),
+    absent(
+        &["*-Clixml", "*-Xml", "Format-Custom", "Format-Hex"],
+        "The console reads and writes text, CSV and JSON; use ConvertTo-Json or Export-Csv.",
+    ),
+    absent(
+        &["*-Counter"],
+        "The lab has no performance counters; Get-LabVMDiskLoad and Get-LabMigration show rates.",
+    ),
+    absent(
+        &["Get-PSSession", "Get-CimSession"],
+        "A session only names its host; keep what New-PSSession returns in a variable.",
+    ),
+    absent(
+        &["*-PSSnapin", "Remove-Module", "Export-ModuleMember"],
+        "Every cmdlet is there from the start; leave the line out.",
+    ),
     // Network Load Balancing.
     absent(
         &["New-NlbCluster", "Add-NlbClusterNode", "Get-NlbCluster", "Get-NlbClusterNode"],
@@ -101,13 +149,11 @@ mod tests {
         for name in COMMANDS.iter().flat_map(|absent| absent.names) {
             assert!(find(all(), name).is_none(), "{name}");
         }
-        
     }
 
     #[test]
     fn what_is_named_as_a_substitute_is_there() {
-        let reasons =
-            COMMANDS.iter().map(|absent| absent.why);
+        let reasons = COMMANDS.iter().map(|absent| absent.why);
         for word in reasons.flat_map(str::split_whitespace) {
             let word = word.trim_end_matches([',', '.', ';']);
             let is_cmdlet = word.split_once('-').is_some_and(|(verb, noun)| {

@@ -7,13 +7,22 @@ use lab_script::{DateTime, NoHost, Value};
 
 const NANOS_PER_TICK: u64 = 100;
 
-pub(crate) fn date_time(time: SimTime) -> DateTime { DateTime(NoHost::NOW.0 + (time.as_nanos() / NANOS_PER_TICK).cast_signed()) }
+pub(crate) fn date_time(time: SimTime) -> DateTime {
+    DateTime(NoHost::NOW.0 + (time.as_nanos() / NANOS_PER_TICK).cast_signed())
+}
 
 /// A moment as scripts see it.
-pub(crate) fn date(time: SimTime) -> Value { Value::Date(date_time(time)) }
+pub(crate) fn date(time: SimTime) -> Value {
+    Value::Date(date_time(time))
+}
 
 /// The moment that a value means; one before the lab began counts as its beginning.
 pub(crate) fn moment(value: &Value) -> Option<SimTime> {
-    let Value::Date(date) = Type::known("datetime").cast(value, &mut Meter::new(DEFAULT_STEP_LIMIT)).ok()? else { return None };
-    Some(SimTime::from_nanos(u64::try_from(date.0 - NoHost::NOW.0).unwrap_or(0).saturating_mul(NANOS_PER_TICK)))
+    let Value::Date(date) = Type::known("datetime").cast(value, &mut Meter::new(DEFAULT_STEP_LIMIT)).ok()?
+    else {
+        return None;
+    };
+    Some(SimTime::from_nanos(
+        u64::try_from(date.0 - NoHost::NOW.0).unwrap_or(0).saturating_mul(NANOS_PER_TICK),
+    ))
 }

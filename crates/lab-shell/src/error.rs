@@ -5,5 +5,7 @@ use lab_world::Refusal;
 
 /// The lab says no: the words are the refusal's own.
 pub fn error_of(refusal: &Refusal) -> ErrorRecord {
-    ErrorRecord::refusal(Category::InvalidOperation, refusal.code(), refusal.to_string()).hint(refusal.remedy()).rule(refusal.rule())
+    ErrorRecord::refusal(Category::InvalidOperation, refusal.code(), refusal.to_string())
+        .hint(refusal.remedy())
+        .rule(refusal.rule())
 }

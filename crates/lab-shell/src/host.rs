@@ -14,7 +14,9 @@ use crate::{absent, cmdlet, find, types};
 pub(crate) const WAITS: &str = "LabWaitPreference";
 
 /// Whether cmdlets that wait in Windows let time pass, by the value of [`WAITS`].
-pub(crate) fn waits(preference: &Value) -> bool { !preference.as_str().is_some_and(|word| same_name(word, "None")) }
+pub(crate) fn waits(preference: &Value) -> bool {
+    !preference.as_str().is_some_and(|word| same_name(word, "None"))
+}
 
 /// What a [`crate::Shell`] lends to its interpreter while a script runs.
 pub(crate) struct Lab {
@@ -24,11 +26,15 @@ pub(crate) struct Lab {
 }
 
 impl Lab {
-    pub(crate) fn entered_host(&self) -> Option<HostId> { find::host(self.session.world(), self.entered.as_ref()?.as_str()).ok() }
+    pub(crate) fn entered_host(&self) -> Option<HostId> {
+        find::host(self.session.world(), self.entered.as_ref()?.as_str()).ok()
+    }
 }
 
 impl Host for Lab {
-    fn now(&self) -> DateTime { crate::calendar::date_time(self.session.now()) }
+    fn now(&self) -> DateTime {
+        crate::calendar::date_time(self.session.now())
+    }
 
     fn environment(&self, name: &str) -> Option<String> {
         let value = match name.to_ascii_uppercase().as_str() {
@@ -47,9 +53,27 @@ impl Host for Lab {
         Some(whole)
     }
 
-    fn set_property(&mut self, object: &Object, name: &str, value: &Value, variable: &dyn Fn(&str) -> Value) -> Result<(), ErrorRecord> {
-        let read_only = || ErrorRecord::mistake(Category::InvalidOperation, "PropertyReadOnly", format!("'{name}' of a {} can only be read.", object.type_name()));
-        lab::set_property(&mut self.session, object.handle().ok_or_else(read_only)?, name, value, waits(&variable(WAITS)))
+    fn set_property(
+        &mut self,
+        object: &Object,
+        name: &str,
+        value: &Value,
+        variable: &dyn Fn(&str) -> Value,
+    ) -> Result<(), ErrorRecord> {
+        let read_only = || {
+            ErrorRecord::mistake(
+                Category::InvalidOperation,
+                "PropertyReadOnly",
+                format!("'{name}' of a {} can only be read.", object.type_name()),
+            )
+        };
+        lab::set_property(
+            &mut self.session,
+            object.handle().ok_or_else(read_only)?,
+            name,
+            value,
+            waits(&variable(WAITS)),
+        )
     }
 
     fn find_type(&self, name: &str) -> Option<Type> {
@@ -62,12 +86,20 @@ impl Host for Lab {
         cmdlet::shared_folder(self.session.world(), self.entered_host(), path)
     }
 
-    fn lacks_command(&self, name: &str) -> Option<&'static str> { absent::command(name) }
+    fn lacks_command(&self, name: &str) -> Option<&'static str> {
+        absent::command(name)
+    }
 
-    fn lacks_parameter(&self, cmdlet: &str, name: &str) -> Option<&'static str> { absent::parameter(cmdlet, name) }
+    fn lacks_parameter(&self, cmdlet: &str, name: &str) -> Option<&'static str> {
+        absent::parameter(cmdlet, name)
+    }
 
-    fn module_of(&self, name: &str) -> &'static str { cmdlet::module_of(name) }
+    fn module_of(&self, name: &str) -> &'static str {
+        cmdlet::module_of(name)
+    }
 
     /// The lines after it were written for another lab.
-    fn is_vital(&self, cmdlet: &str) -> bool { cmdlet == "Use-LabPreset" }
+    fn is_vital(&self, cmdlet: &str) -> bool {
+        cmdlet == "Use-LabPreset"
+    }
 }

@@ -53,7 +53,6 @@ pub(crate) use crate::cmdlet::open;
 /// Kinds of names the console can list while someone types.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Names {
-    
     /// Machines in the rack.
     Host,
     /// Members of the cluster.
@@ -92,10 +91,30 @@ pub enum Names {
 
 impl Names {
     /// In the order of their numbers.
-    pub(crate) const ALL: &[Names] = &[Names::Host, Names::Node, Names::Vm, Names::Role, Names::Network, Names::Nic, Names::Switch, Names::Array, Names::Lun, Names::Target, Names::ClusterDisk, Names::Csv, Names::Fault, Names::Struck, Names::Preset, Names::Branch, Names::Feature];
+    pub(crate) const ALL: &[Names] = &[
+        Names::Host,
+        Names::Node,
+        Names::Vm,
+        Names::Role,
+        Names::Network,
+        Names::Nic,
+        Names::Switch,
+        Names::Array,
+        Names::Lun,
+        Names::Target,
+        Names::ClusterDisk,
+        Names::Csv,
+        Names::Fault,
+        Names::Struck,
+        Names::Preset,
+        Names::Branch,
+        Names::Feature,
+    ];
 
     /// A parameter that takes such a name.
-    pub const fn kind(self) -> Kind { Kind::Name(crate::bind::signature::Names(self as u8)) }
+    pub const fn kind(self) -> Kind {
+        Kind::Name(crate::bind::signature::Names(self as u8))
+    }
 }
 
 /// Sets a property of a live thing, or says why not. As on Windows every member has stored the value when the next line
@@ -284,7 +303,6 @@ fn truth(property: &str, value: &Value) -> Result<bool, ErrorRecord> {
 pub(crate) fn names(session: &Session, kind: Names) -> Vec<String> {
     let world = session.world();
     let listed: Vec<Name> = match kind {
-        
         Names::Host => world.hosts.with_guests().values().map(|host| host.name.clone()).collect(),
         Names::Node => find::node_names(world),
         Names::Vm => world.vms.values().map(|vm| vm.name.clone()).collect(),

@@ -26,7 +26,9 @@ mod types;
 pub use cmdlet::weak_point;
 pub use lab::{Handle, Names};
 pub use lab_script::files::Offer;
-pub use lab_script::{Category, Ends, ErrorRecord, IsOver, Item, Object, Outcome, Run, Span, TimeSpan, Value, Word};
+pub use lab_script::{
+    Category, Ends, ErrorRecord, IsOver, Item, Object, Outcome, Run, Span, TimeSpan, Value, Word,
+};
 pub use lab_script::{bind, complete, help, value};
 use lab_script::{ops, suggest};
 pub use shell::{Before, Shell};

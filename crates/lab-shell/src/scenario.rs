@@ -1,6 +1,5 @@
 //! A run as a script that plays it again, to the nanosecond: the start, every command, and the time between them.
 
-
 use lab_script::parse::{ScriptBlock, parse_script, parse_with_plain_quotes};
 use lab_session::link::{Ending, Opened};
 use lab_session::{Entry, Session};
@@ -111,13 +110,16 @@ impl Invocation<'_> {
         let is_exported = has_at_its_head(text, BEGINNING);
         let script = parse(text).map_err(in_scenario)?;
         let before = self.session().clone();
-        let _preferences = (self.shadow(crate::host::WAITS, Value::Null), self.shadow(ON_ERROR, "Stop".into()));
+        let _preferences =
+            (self.shadow(crate::host::WAITS, Value::Null), self.shadow(ON_ERROR, "Stop".into()));
         let mut left_out = Vec::new();
         let mut goes_on = |error: &ErrorRecord| {
             left_out.push(error.clone());
             is_exported && error.category != Category::LimitsExceeded
         };
-        if let Some(error) = self.play(&script, &mut goes_on).await.err().and_then(lab_script::eval::Stop::into_error) {
+        if let Some(error) =
+            self.play(&script, &mut goes_on).await.err().and_then(lab_script::eval::Stop::into_error)
+        {
             self.session().replace_with(before);
             return Err(in_scenario(error));
         }
@@ -128,7 +130,11 @@ impl Invocation<'_> {
 
 /// Parses a script. Early exports used curly quotes as ordinary characters.
 pub(crate) fn parse(source: &str) -> Result<ScriptBlock, ErrorRecord> {
-    if has_at_its_head(source, HEAD_BEFORE_CURLY_QUOTES) { parse_with_plain_quotes(source) } else { parse_script(source) }
+    if has_at_its_head(source, HEAD_BEFORE_CURLY_QUOTES) {
+        parse_with_plain_quotes(source)
+    } else {
+        parse_script(source)
+    }
 }
 
 /// Says that the place is one in the scenario.

@@ -11,18 +11,25 @@ use crate::host::Lab;
 use crate::{ErrorRecord, IsOver, Item, Names, Offer, Outcome, Run, Span, Value, lab, scenario};
 
 /// A console.
-pub struct Shell { interpreter: Interpreter, entered: Option<Name> }
+pub struct Shell {
+    interpreter: Interpreter,
+    entered: Option<Name>,
+}
 
 /// A console before it ran something.
 pub struct Before(lab_script::Before, Option<Name>);
 
 impl Default for Shell {
-    fn default() -> Self { Shell::new() }
+    fn default() -> Self {
+        Shell::new()
+    }
 }
 
 impl Shell {
     /// A console with every cmdlet.
-    pub fn new() -> Shell { Shell::with_cmdlets(cmdlet::all()) }
+    pub fn new() -> Shell {
+        Shell::with_cmdlets(cmdlet::all())
+    }
 
     /// A console with other cmdlets.
     pub fn with_cmdlets(cmdlets: &'static [&'static AnyCmdlet]) -> Shell {
@@ -31,35 +38,55 @@ impl Shell {
     }
 
     /// Sets the characters in a line.
-    pub fn set_width(&mut self, width: usize) { self.interpreter.set_width(width); }
+    pub fn set_width(&mut self, width: usize) {
+        self.interpreter.set_width(width);
+    }
 
     /// Sets the steps a script may take.
-    pub fn set_step_limit(&mut self, steps: u64) { self.interpreter.set_step_limit(steps); }
+    pub fn set_step_limit(&mut self, steps: u64) {
+        self.interpreter.set_step_limit(steps);
+    }
 
     /// The value of a variable, null when there is none.
-    pub fn variable(&self, name: &str) -> Value { self.interpreter.variable(name) }
+    pub fn variable(&self, name: &str) -> Value {
+        self.interpreter.variable(name)
+    }
 
     /// The host the console stands on, as the prompt shows it; `None`: the management station.
-    pub fn entered(&self) -> Option<&Name> { self.entered.as_ref() }
+    pub fn entered(&self) -> Option<&Name> {
+        self.entered.as_ref()
+    }
 
     /// The cmdlets it knows.
-    pub fn cmdlets(&self) -> &'static [&'static AnyCmdlet] { self.interpreter.cmdlets() }
+    pub fn cmdlets(&self) -> &'static [&'static AnyCmdlet] {
+        self.interpreter.cmdlets()
+    }
 
     /// The files and tables that scripts have made since the last call.
-    pub fn take_offers(&mut self) -> Vec<Offer> { self.interpreter.files().take_offers() }
+    pub fn take_offers(&mut self) -> Vec<Offer> {
+        self.interpreter.files().take_offers()
+    }
 
     /// Puts a file on the console's drive C:.
-    pub fn put_file(&mut self, path: &str, text: &str) -> Result<(), ErrorRecord> { self.interpreter.files().write(path, text, false) }
+    pub fn put_file(&mut self, path: &str, text: &str) -> Result<(), ErrorRecord> {
+        self.interpreter.files().write(path, text, false)
+    }
 
     /// Parses a script to be run bit by bit.
-    pub fn start(&self, source: &str) -> Result<Run, ErrorRecord> { scenario::parse(source).map(|script| self.interpreter.start(script)) }
+    pub fn start(&self, source: &str) -> Result<Run, ErrorRecord> {
+        scenario::parse(source).map(|script| self.interpreter.start(script))
+    }
 
     /// Runs the next statement and gives back what it said.
-    pub fn step(&mut self, run: &mut Run, session: &mut Session) -> Vec<Item> { self.lend(session, || run.step()) }
+    pub fn step(&mut self, run: &mut Run, session: &mut Session) -> Vec<Item> {
+        self.lend(session, || run.step())
+    }
 
     /// Runs until the script is done or `is_over` says so, and gives back what it said. The script may be suspended
     /// in the middle of a loop or a wait; call this again with the same session to resume it.
-    pub fn go_on(&mut self, run: &mut Run, session: &mut Session, is_over: &IsOver) -> Vec<Item> { self.lend(session, || run.go_on(is_over)) }
+    pub fn go_on(&mut self, run: &mut Run, session: &mut Session, is_over: &IsOver) -> Vec<Item> {
+        self.lend(session, || run.go_on(is_over))
+    }
 
     /// Runs a whole script and gives back what it said; a script that cannot be read says so.
     pub fn run(&mut self, source: &str, session: &mut Session) -> Outcome {
@@ -83,7 +110,9 @@ impl Shell {
     }
 
     /// The console as it is now, for [`Self::give_up`].
-    pub fn before(&self) -> Before { Before(self.interpreter.before(), self.entered.clone()) }
+    pub fn before(&self) -> Before {
+        Before(self.interpreter.before(), self.entered.clone())
+    }
 
     /// Forgets what a script has done with the console: variables, functions, files, and where the prompt stands.
     pub fn give_up(&mut self, before: Before) {
@@ -93,7 +122,8 @@ impl Shell {
 
     /// The first command or assignment in a script's text that may change the lab.
     pub fn first_change(&self, source: &str) -> Result<Option<Span>, ErrorRecord> {
-        let changes = |name: &str| lab_script::cmdlet::find(self.cmdlets(), name).is_none_or(|found| found.changes);
+        let changes =
+            |name: &str| lab_script::cmdlet::find(self.cmdlets(), name).is_none_or(|found| found.changes);
         Ok(parse::first_change(&scenario::parse(source)?, &changes))
     }
 

@@ -237,7 +237,8 @@ fn bind_by_place(cmdlet: &Cmdlet, bound: &mut Bound, loose: Vec<Raw>) -> Result<
     while let Some(raw) = loose.next() {
         // `Invoke-Command { … }` leaves out the names before the block.
         let is_block = matches!(raw.value, Value::Block(_));
-        let for_block = places.clone().position(|(_, at)| is_block && cmdlet.signature[at].kind == Kind::Block);
+        let for_block =
+            places.clone().position(|(_, at)| is_block && cmdlet.signature[at].kind == Kind::Block);
         let Some((_, at)) = places.nth(for_block.unwrap_or(0)) else {
             let message = format!("{} takes no further value such as '{}'.", cmdlet.name, raw.value);
             let error = binding_error("PositionalParameterNotFound", message);

@@ -15,7 +15,8 @@ use crate::eval::Task;
 
 /// The cmdlets of PowerShell itself.
 pub fn built_in() -> &'static [&'static Cmdlet] {
-    static ALL: std::sync::LazyLock<Vec<&Cmdlet>> = std::sync::LazyLock::new(|| [language::ALL, objects::ALL, data::ALL, text::ALL].concat());
+    static ALL: std::sync::LazyLock<Vec<&Cmdlet>> =
+        std::sync::LazyLock::new(|| [language::ALL, objects::ALL, data::ALL, text::ALL].concat());
     &ALL
 }
 
@@ -70,7 +71,8 @@ pub struct Cmdlet<R: ?Sized = dyn Body> {
 impl<R: ?Sized> Cmdlet<R> {
     /// Whether this is its name or one of its aliases.
     pub fn is_called(&self, word: &str) -> bool {
-        self.name.eq_ignore_ascii_case(word) || self.aliases.iter().any(|alias| alias.eq_ignore_ascii_case(word))
+        self.name.eq_ignore_ascii_case(word)
+            || self.aliases.iter().any(|alias| alias.eq_ignore_ascii_case(word))
     }
 
     /// The part before the dash.

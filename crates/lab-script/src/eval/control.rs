@@ -60,7 +60,8 @@ impl Machine {
     ) -> Result<(), Stop> {
         let source = self.value_of(source).await?.unwrap_or_default();
         let items = source.clone().into_items();
-        let revision = source.revision(); self.meter.charge(items.len() as u64 / 16)?;
+        let revision = source.revision();
+        self.meter.charge(items.len() as u64 / 16)?;
         for item in items {
             if self.quick_store(variable, &item).is_none() {
                 self.set_variable(variable, Some(item))?;

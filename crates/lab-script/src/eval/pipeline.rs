@@ -153,8 +153,11 @@ impl Machine {
             .into_iter()
             .map(|value| if value.type_name().ends_with("Record") { value.to_string().into() } else { value })
             .collect();
-        
-        let text: String = render_charged(&values, self.state.width, &mut self.meter)?.into_iter().map(|line| line + "\n").collect();
+
+        let text: String = render_charged(&values, self.state.width, &mut self.meter)?
+            .into_iter()
+            .map(|line| line + "\n")
+            .collect();
         self.state.kept.files.at(self.state.host.now()).write(&file.path, &text, file.appends)
     }
 

@@ -106,11 +106,7 @@ const PARAMETERS: &[WithoutParam] = &[
         &["VMSnapshot", "ParentOf", "ChildOf", "SnapshotType", "IncludeAllChildSnapshots"],
         "Checkpoints of the lab are a chain of names without settings; give the VM and a name.",
     ),
-    without(
-        "*-VM*Drive",
-        &["*Controller*"],
-        "The lab puts a drive at the next free place; leave it out.",
-    ),
+    without("*-VM*Drive", &["*Controller*"], "The lab puts a drive at the next free place; leave it out."),
     without(
         "*-VHD",
         &[
@@ -235,18 +231,9 @@ const MODULES: &[&str] = &[
 
 /// Parameters that many of them have.
 const WIDESPREAD: &[Absent] = &[
-    absent(
-        &["AsJob", "ThrottleLimit"],
-        "The lab does this in the foreground; leave it out.",
-    ),
-    absent(
-        &["*Credential"],
-        "The lab has one administrator, who may do everything; leave it out.",
-    ),
-    absent(
-        &["Passthru"],
-        "This cmdlet returns nothing here; use its Get cmdlet afterwards.",
-    ),
+    absent(&["AsJob", "ThrottleLimit"], "The lab does this in the foreground; leave it out."),
+    absent(&["*Credential"], "The lab has one administrator, who may do everything; leave it out."),
+    absent(&["Passthru"], "This cmdlet returns nothing here; use its Get cmdlet afterwards."),
     absent(
         &[
             "InputObject",
@@ -293,4 +280,3 @@ pub(super) fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
     let own = PARAMETERS.iter().find(|row| fits(row.cmdlet, cmdlet) && any_fits(row.names, name));
     own.map(|row| row.why).or_else(|| reason(WIDESPREAD, name).filter(|_| any_fits(MODULES, cmdlet)))
 }
-

@@ -14,7 +14,6 @@ use super::{Invocation, Run, side};
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::scenario;
-use crate::value::{Object, Value};
 
 /// Due entries handled between two looks at the step limit.
 const SLICE: u64 = 20_000;
@@ -173,14 +172,18 @@ impl Invocation<'_> {
 
     fn admit_other_lab(&mut self) -> Result<(), ErrorRecord> {
         if self.session().is_frozen() {
-            let refusal = ErrorRecord::refusal(Category::InvalidOperation, "InLesson", "A lesson keeps its own lab.");
+            let refusal =
+                ErrorRecord::refusal(Category::InvalidOperation, "InLesson", "A lesson keeps its own lab.");
             return Err(refusal.hint("Open Free lab from the front page to start another one."));
         }
         Ok(())
     }
 
     /// Works on copies of the lab. `work` takes a budget, and says how far it has come in thousandths until it is done.
-    pub(crate) async fn try_out(&mut self, work: &mut dyn FnMut(u64) -> Option<u32>) -> Result<(), ErrorRecord> {
+    pub(crate) async fn try_out(
+        &mut self,
+        work: &mut dyn FnMut(u64) -> Option<u32>,
+    ) -> Result<(), ErrorRecord> {
         while let Some(permille) = work(A_COPY_AND_MORE) {
             self.charge((A_COPY_AND_MORE / ENTRIES_PER_STEP) as usize)?;
             self.give_way(permille).await;
@@ -190,7 +193,11 @@ impl Invocation<'_> {
 
     /// Lets time pass until `done` says so, instant by instant, and answers true; or for `limit`, and answers false.
     /// With `$LabWaitPreference = 'None'` no time passes.
-    pub async fn wait_until(&mut self, limit: SimDuration, mut done: impl FnMut(&Session) -> bool) -> Result<bool, ErrorRecord> {
+    pub async fn wait_until(
+        &mut self,
+        limit: SimDuration,
+        mut done: impl FnMut(&Session) -> bool,
+    ) -> Result<bool, ErrorRecord> {
         let now = self.session().now();
         let whole = now..if self.waits() { now + limit } else { now };
         while !done(self.session()) {
@@ -209,7 +216,9 @@ impl Invocation<'_> {
         let next = self.session().next_event_time().map_or(whole.end, |next| next.min(whole.end));
         let (_, handled) = self.advance_some(next, whole).await;
         let hint = "The condition is checked after every step. Let time pass with Wait-Lab first, then wait for the condition.";
-        self.charge(1 + (handled / ENTRIES_PER_STEP) as usize).map(|()| true).map_err(|error| error.hint(hint))
+        self.charge(1 + (handled / ENTRIES_PER_STEP) as usize)
+            .map(|()| true)
+            .map_err(|error| error.hint(hint))
     }
 
     /// Lets time pass until much has happened; how far that is, and how many due entries were handled.

@@ -32,15 +32,21 @@ pub struct Invocation<'i> {
 impl<'i> Deref for Invocation<'i> {
     type Target = script::Invocation<'i>;
 
-    fn deref(&self) -> &Self::Target { &self.script }
+    fn deref(&self) -> &Self::Target {
+        &self.script
+    }
 }
 
 impl DerefMut for Invocation<'_> {
-    fn deref_mut(&mut self) -> &mut Self::Target { &mut self.script }
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.script
+    }
 }
 
 impl<'i> Invocation<'i> {
-    pub(super) fn new(script: script::Invocation<'i>) -> Self { Invocation { script, refused: false, asked: None, told: OnceCell::new() } }
+    pub(super) fn new(script: script::Invocation<'i>) -> Self {
+        Invocation { script, refused: false, asked: None, told: OnceCell::new() }
+    }
 
     /// Where cmdlets do not wait, one that has given its commands is done: that the result is not there yet is no error.
     pub(super) async fn run(mut self, body: &Run) -> Result<(), Stop> {
@@ -53,7 +59,9 @@ impl<'i> Invocation<'i> {
         self.script.finish(Ok(())).await
     }
 
-    pub(super) fn lab(&self) -> &Lab { self.outside() }
+    pub(super) fn lab(&self) -> &Lab {
+        self.outside()
+    }
 
     /// The lab behind the console, with its history.
     pub fn session(&mut self) -> &mut Session {
@@ -68,7 +76,9 @@ impl<'i> Invocation<'i> {
     }
 
     /// The cluster that is spoken to, unless it is simply the first.
-    pub(crate) fn asked(&self) -> Option<Focus> { self.asked }
+    pub(crate) fn asked(&self) -> Option<Focus> {
+        self.asked
+    }
 
     /// Speaks to this cluster from now on.
     pub(crate) fn turn_to(&mut self, cluster: Option<ClusterId>) {
@@ -83,7 +93,9 @@ impl<'i> Invocation<'i> {
     }
 
     /// The bytes of a parameter, if given; a negative number is none at all.
-    pub fn bytes(&self, name: &str) -> Option<Bytes> { self.int(name).map(|bytes| Bytes(u64::try_from(bytes).unwrap_or(0))) }
+    pub fn bytes(&self, name: &str) -> Option<Bytes> {
+        self.int(name).map(|bytes| Bytes(u64::try_from(bytes).unwrap_or(0)))
+    }
 
     /// Yields a value of the lab to the next stage.
     pub fn emit(&mut self, value: impl Into<Value>) {
@@ -96,19 +108,29 @@ impl<'i> Invocation<'i> {
     }
 
     /// Yields a value that a script block has made.
-    pub(crate) fn pass_on(&mut self, value: Value) { self.script.emit(value); }
+    pub(crate) fn pass_on(&mut self, value: Value) {
+        self.script.emit(value);
+    }
 
     /// Reports an error and goes on with the next thing.
-    pub fn write_error(&mut self, error: ErrorRecord) { self.script.write_error(error); }
+    pub fn write_error(&mut self, error: ErrorRecord) {
+        self.script.write_error(error);
+    }
 
     /// Writes a warning.
-    pub fn warn(&mut self, text: impl Into<String>) { self.script.warn(text); }
+    pub fn warn(&mut self, text: impl Into<String>) {
+        self.script.warn(text);
+    }
 
     /// Whether to do it: with `-WhatIf` it only says what would be done to the target.
-    pub fn should_process(&mut self, target: &str) -> bool { self.script.should_process(target) }
+    pub fn should_process(&mut self, target: &str) -> bool {
+        self.script.should_process(target)
+    }
 
     /// Charges for steps of work in the lab.
-    pub fn charge(&mut self, steps: usize) -> Result<(), ErrorRecord> { self.meter().charge((steps as u64).saturating_mul(LAB_STEP)) }
+    pub fn charge(&mut self, steps: usize) -> Result<(), ErrorRecord> {
+        self.meter().charge((steps as u64).saturating_mul(LAB_STEP))
+    }
 }
 
 /// What a script block has yielded; `break` and `exit` end only the block.

@@ -48,7 +48,8 @@ impl Body for Run {
 /// Every cmdlet of the console, by name.
 pub fn all() -> &'static [&'static AnyCmdlet] {
     static ALL: LazyLock<Vec<&AnyCmdlet>> = LazyLock::new(|| {
-        let own = [CORE, lab::ALL, windows::CLUSTER, windows::HOST, windows::REMOTING, windows::SYSTEM].concat();
+        let own =
+            [CORE, lab::ALL, windows::CLUSTER, windows::HOST, windows::REMOTING, windows::SYSTEM].concat();
         let mut all: Vec<_> = own.into_iter().map(|cmdlet| cmdlet as &AnyCmdlet).collect();
         all.extend(script::built_in());
         all.sort_unstable_by_key(|cmdlet| cmdlet.name);

@@ -3,17 +3,42 @@
 use super::windows::place::emit_named;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, Ends, ErrorRecord};
-use crate::value::{Object, Value, same_name};
+use crate::error::{Category, ErrorRecord};
+use crate::value::{Object, same_name};
 
 /// Each module, with the beginnings of its nouns.
 const MODULES: &[(&str, &[&str])] = &[
-    ("ActiveDirectory", &["AD"]), ("CimCmdlets", &["Cim"]), ("ClusterAwareUpdating", &["Cau"]), ("FailoverClusters", &["Cluster"]),
-    ("Hyper-V", &["VM", "VHD"]), ("IscsiTarget", &["IscsiServer", "IscsiVirtual"]), ("iSCSI", &["Iscsi"]), ("MPIO", &["MPIO", "MSDSM"]),
-    ("NetAdapter", &["NetAdapter"]), ("NetTCPIP", &["Net"]), ("PSReadLine", &[]), ("ServerManager", &["WindowsFeature"]),
-    ("Storage", &["Disk", "HostStorage", "Initiator", "Partition", "Volume"]), ("Wolfpack", &["Lab"]),
+    ("ActiveDirectory", &["AD"]),
+    ("CimCmdlets", &["Cim"]),
+    ("ClusterAwareUpdating", &["Cau"]),
+    ("FailoverClusters", &["Cluster"]),
+    ("Hyper-V", &["VM", "VHD"]),
+    ("IscsiTarget", &["IscsiServer", "IscsiVirtual"]),
+    ("iSCSI", &["Iscsi"]),
+    ("MPIO", &["MPIO", "MSDSM"]),
+    ("NetAdapter", &["NetAdapter"]),
+    ("NetTCPIP", &["Net"]),
+    ("PSReadLine", &[]),
+    ("ServerManager", &["WindowsFeature"]),
+    ("Storage", &["Disk", "HostStorage", "Initiator", "Partition", "Volume"]),
+    ("Wolfpack", &["Lab"]),
     ("Microsoft.PowerShell.Core", &["Command", "Help", "Module", "PSSession", "StrictMode"]),
-    ("Microsoft.PowerShell.Management", &["ChildItem", "Computer", "Connection", "Content", "EventLog", "HotFix", "Item", "Location", "Path", "Service", "Wmi"]),
+    (
+        "Microsoft.PowerShell.Management",
+        &[
+            "ChildItem",
+            "Computer",
+            "Connection",
+            "Content",
+            "EventLog",
+            "HotFix",
+            "Item",
+            "Location",
+            "Path",
+            "Service",
+            "Wmi",
+        ],
+    ),
     ("Microsoft.PowerShell.Utility", &[""]),
 ];
 
@@ -42,9 +67,14 @@ pub(super) const IMPORT: Cmdlet = Cmdlet {
 };
 
 fn import(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for name in run.texts("Name").iter().filter(|name| !MODULES.iter().any(|(module, _)| same_name(name, module))) {
+    for name in
+        run.texts("Name").iter().filter(|name| !MODULES.iter().any(|(module, _)| same_name(name, module)))
+    {
         let message = format!("The console has no cmdlets of the module '{name}'.");
-        run.write_error(ErrorRecord::refusal(Category::ObjectNotFound, "ModuleNotFound", message).hint("Get-Module lists what there is."));
+        run.write_error(
+            ErrorRecord::refusal(Category::ObjectNotFound, "ModuleNotFound", message)
+                .hint("Get-Module lists what there is."),
+        );
     }
     Ok(())
 }
@@ -59,15 +89,17 @@ pub(super) const GET: Cmdlet = Cmdlet {
     ],
     input: Input::None,
     changes: false,
-    examples: &[Example {
-        script: "(Get-Module Failover*).Name",
-        output: "FailoverClusters",
-    }],
+    examples: &[Example { script: "(Get-Module Failover*).Name", output: "FailoverClusters" }],
     run: Run::Now(get),
 };
 
 fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    emit_named(run, "Name", "module", MODULES.iter().map(|(name, _)| Object::new("PSModuleInfo").with("Name", *name)).collect())?;
+    emit_named(
+        run,
+        "Name",
+        "module",
+        MODULES.iter().map(|(name, _)| Object::new("PSModuleInfo").with("Name", *name)).collect(),
+    )?;
     // Scripts test for a module this way, so a missing one is no error.
     run.errors.clear();
     Ok(())

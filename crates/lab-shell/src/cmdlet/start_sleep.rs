@@ -2,7 +2,7 @@
 
 use lab_kernel::SimDuration;
 
-use super::{Cmdlet, Run, Example, Input, Invocation};
+use super::{Cmdlet, Example, Input, Invocation, Run};
 use crate::bind::signature::{Kind, Param};
 use crate::error::{Category, ErrorRecord};
 
@@ -30,10 +30,16 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let seconds = run.value("Seconds").and_then(crate::value::number::to_float);
     let span = match (seconds.map(|seconds| (seconds * 1e3).round() as i64), run.int("Milliseconds")) {
-        (Some(millis @ 0..=MOST_MILLIS), None) | (None, Some(millis)) => SimDuration::from_millis(millis.cast_unsigned()),
+        (Some(millis @ 0..=MOST_MILLIS), None) | (None, Some(millis)) => {
+            SimDuration::from_millis(millis.cast_unsigned())
+        }
         (Some(_), None) => {
             let message = format!("Start-Sleep -Seconds goes from 0 to {}.", MOST_MILLIS / 1_000);
-            return Err(ErrorRecord::mistake(Category::InvalidArgument, "ParameterArgumentValidationError", message));
+            return Err(ErrorRecord::mistake(
+                Category::InvalidArgument,
+                "ParameterArgumentValidationError",
+                message,
+            ));
         }
         (None, None) | (Some(_), Some(_)) => {
             let message = "Start-Sleep takes seconds or milliseconds.";

@@ -1,6 +1,6 @@
 //! What the cmdlets of one host yield: Hyper-V, disks, the initiator, network adapters (facts: powershell §1).
 
-use super::{Column, View, list, plain, same, size, table, titled};
+use super::{View, list, plain, same, size, table, titled};
 
 const UNREAD: &str = "Nothing in the lab reads or writes it.";
 

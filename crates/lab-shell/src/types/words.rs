@@ -3,7 +3,24 @@
 use crate::value::Words;
 
 /// For scripts that name the type.
-pub(crate) static ALL: &[&Words] = &[&NODE_STATE, &DRAIN_STATUS, &NODE_INFORMATION, &NODE_TYPE, &GROUP_STATE, &GROUP_TYPE, &RESOURCE_STATE, &NETWORK_ROLE, &NETWORK_STATE, &INTERFACE_STATE, &VOLUME_STATE, &FILE_SYSTEM_REASON, &BLOCK_REASON, &VM_STATE, &SWITCH_TYPE, &CONTROLLER_TYPE];
+pub(crate) static ALL: &[&Words] = &[
+    &NODE_STATE,
+    &DRAIN_STATUS,
+    &NODE_INFORMATION,
+    &NODE_TYPE,
+    &GROUP_STATE,
+    &GROUP_TYPE,
+    &RESOURCE_STATE,
+    &NETWORK_ROLE,
+    &NETWORK_STATE,
+    &INTERFACE_STATE,
+    &VOLUME_STATE,
+    &FILE_SYSTEM_REASON,
+    &BLOCK_REASON,
+    &VM_STATE,
+    &SWITCH_TYPE,
+    &CONTROLLER_TYPE,
+];
 
 /// States of a node.
 pub(crate) static NODE_STATE: Words = Words {

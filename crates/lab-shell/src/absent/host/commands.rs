@@ -38,10 +38,7 @@ pub(super) const COMMANDS: &[Absent] = &[
         &["Remove-VMSavedState"],
         "The lab drops a saved state only when the VM starts; use Start-VM, then Stop-VM -TurnOff.",
     ),
-    absent(
-        &["Wait-VM"],
-        "Start-VM waits by itself here, and Wait-Lab -Until waits for any condition.",
-    ),
+    absent(&["Wait-VM"], "Start-VM waits by itself here, and Wait-Lab -Until waits for any condition."),
     absent(
         &["Debug-VM", "Repair-VM", "*-VMTrace", "*-VMEventing"],
         "The lab runs no real hypervisor; Show-LabWhy explains what happened to a VM.",
@@ -83,10 +80,7 @@ pub(super) const COMMANDS: &[Absent] = &[
         &["*-VMGroup", "*-VMGroupMember", "*-VMHostCluster"],
         "The lab groups VMs and hosts only in a cluster; see New-ClusterGroupSet and Get-Cluster.",
     ),
-    absent(
-        &["*-VMHostNumaNode*"],
-        "A host of the lab has one pool of memory; Get-VMHost shows it.",
-    ),
+    absent(&["*-VMHostNumaNode*"], "A host of the lab has one pool of memory; Get-VMHost shows it."),
     absent(
         &["*-VMSan", "*-VMFibreChannelHba"],
         "Each fabric is a virtual SAN with fixed port names here; use New-LabFabric and Add-VMFibreChannelHba.",
@@ -165,10 +159,7 @@ pub(super) const COMMANDS: &[Absent] = &[
         &["Update-Disk", "Update-IscsiTarget", "Update-IscsiTargetPortal"],
         "The lab caches no disks or targets; Update-HostStorageCache looks for new disks.",
     ),
-    absent(
-        &["Get-IscsiConnection"],
-        "A session of the lab has one connection; Get-IscsiSession shows it.",
-    ),
+    absent(&["Get-IscsiConnection"], "A session of the lab has one connection; Get-IscsiSession shows it."),
     absent(
         &["*-IscsiSession", "Set-IscsiChapSecret", "Set-InitiatorPort"],
         "The lab fixes these at login; give -IsPersistent and -ChapSecret to Connect-IscsiTarget.",

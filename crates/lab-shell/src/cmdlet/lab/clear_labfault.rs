@@ -5,7 +5,7 @@ use lab_world::{Command, Refusal};
 
 use super::invoke_labfault::named;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
@@ -17,12 +17,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Clears failures, including those planned for a migration. Without a name it clears all.",
     signature: &[
         Param::new("Name", Names::Fault.kind(), "Which failure.").at(0),
-        Param::new(
-            "Target",
-            Kind::List(&Names::Struck.kind()),
-            "The target of the failure; all by default.",
-        )
-        .at(1),
+        Param::new("Target", Kind::List(&Names::Struck.kind()), "The target of the failure; all by default.")
+            .at(1),
     ],
     input: Input::None,
     changes: true,

@@ -7,7 +7,7 @@ use lab_world::cloud::CloudCommand;
 
 use super::cloud_setup::name;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -74,17 +74,18 @@ pub(super) const MOVE: Cmdlet = Cmdlet {
     name: "Move-LabCloudInstance",
     aliases: &["migrateVirtualMachine"],
     synopsis: "Moves an instance live to another host of its cluster.",
-    signature: &[
-        INSTANCE,
-        Param::new("HostName", Names::Host.kind(), "The destination.").at(1).required(),
-    ],
+    signature: &[INSTANCE, Param::new("HostName", Names::Host.kind(), "The destination.").at(1).required()],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cloud -Seed 1\nMove-LabCloudInstance VM1 HV17\n(Get-LabCloudInstance VM1).HostName",
         output: "HV17",
     }],
-    run: Run::Waits(|run| Box::pin(async move { act(run, Verb::Migrate(find::host(run.world(), &run.word("HostName"))?)).await })),
+    run: Run::Waits(|run| {
+        Box::pin(
+            async move { act(run, Verb::Migrate(find::host(run.world(), &run.word("HostName"))?)).await },
+        )
+    }),
 };
 
 /// `Move-LabCloudVolume`.
@@ -132,7 +133,8 @@ async fn job(run: &mut Invocation<'_>, call: Call) -> Result<(), ErrorRecord> {
     let is_given = run.carry_out(&name, Command::Cloud(CloudCommand::Call(call)))?;
     let at = run.world().cloud.as_ref().and_then(|cloud| cloud.server.find(&name));
     let Some(at) = at.filter(|_| is_given && run.waits()) else { return Ok(()) };
-    run.wait_until(LIMIT, |lab| lab.world().cloud.iter().all(|cloud| !cloud.server.instance(at).is_busy())).await?;
+    run.wait_until(LIMIT, |lab| lab.world().cloud.iter().all(|cloud| !cloud.server.instance(at).is_busy()))
+        .await?;
     let session = &*run.session();
     let failure = lab_view::cloud::failure(session.world(), session.log(), at);
     failure.map_or(Ok(()), |why| {

@@ -9,7 +9,7 @@ use lab_world::{Refusal, World};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::value::Object;
 
@@ -110,10 +110,7 @@ fn installed(world: &World) -> Result<&Cloud, ErrorRecord> {
 /// The API answers only while the service runs.
 fn server(world: &World) -> Result<&Server, ErrorRecord> {
     let cloud = installed(world)?;
-    cloud
-        .is_running
-        .then_some(&cloud.server)
-        .ok_or_else(|| error_of(&Refusal::from(Denial::Stopped)))
+    cloud.is_running.then_some(&cloud.server).ok_or_else(|| error_of(&Refusal::from(Denial::Stopped)))
 }
 
 fn list(run: &mut Invocation<'_>, what: &str, all: Vec<(Name, Object)>) -> Result<(), ErrorRecord> {

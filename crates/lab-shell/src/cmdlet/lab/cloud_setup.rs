@@ -6,7 +6,7 @@ use lab_world::cloud::CloudCommand;
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
@@ -77,7 +77,9 @@ pub(super) const HANG: Cmdlet = Cmdlet {
         script: "Use-LabPreset cloud -Seed 1\nSet-LabCloudAgent HV17 Hung\nWait-Lab 5m\n(Get-LabCloudHost).State",
         output: "Up\nDown",
     }],
-    run: Run::Now(|run| on_hosts(run, |run, host| CloudCommand::HangAgent(host, run.word("State") == "Hung"))),
+    run: Run::Now(|run| {
+        on_hosts(run, |run, host| CloudCommand::HangAgent(host, run.word("State") == "Hung"))
+    }),
 };
 
 /// `New-LabCloudZone`.
@@ -324,8 +326,7 @@ fn setting(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         Setting::ALL.into_iter().map(|it| (it, it.name().into())),
         "",
     )?;
-    let value = setting
-        .parse(&run.word("Value"))
-        .ok_or_else(|| error_of(&Refusal::from(Denial::Value(setting))))?;
+    let value =
+        setting.parse(&run.word("Value")).ok_or_else(|| error_of(&Refusal::from(Denial::Value(setting))))?;
     call(run, Call::Configure(setting, value))
 }

@@ -1,10 +1,9 @@
 //! `Compare-LabService`: the same blows against every service.
 
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 
 use crate::value::Object;
-use lab_session::Session;
 use lab_units::ServiceId;
 use lab_view::service::contrast::{Contrast, Trial};
 use lab_view::service::{Downtime, design};
@@ -27,8 +26,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut contrast = Contrast::new(run.session());
-run.try_out(&mut |budget| (!contrast.advance(budget)).then(|| contrast.progress_permille())).await?;
-let rows: Vec<_> = contrast.finished().iter().flat_map(|trial| rows(run.world(), trial)).collect();
+    run.try_out(&mut |budget| (!contrast.advance(budget)).then(|| contrast.progress_permille())).await?;
+    let rows: Vec<_> = contrast.finished().iter().flat_map(|trial| rows(run.world(), trial)).collect();
     if rows.is_empty() {
         return Err(ErrorRecord::refusal(
             Category::InvalidOperation,

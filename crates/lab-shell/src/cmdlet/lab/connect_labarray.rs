@@ -4,7 +4,7 @@ use lab_world::command::Licence;
 use lab_world::target_software::CONSOLE_PORT;
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;

@@ -5,7 +5,7 @@ use lab_world::Command;
 use lab_world::command::GuestSan;
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -17,9 +17,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Connects a running guest to a LUN by itself: over a fabric on which it has a port, or with the iSCSI initiator inside over a virtual switch. Twice over different ways is MPIO in the guest.",
     signature: &[
         Param::new("VMName", Names::Vm.kind(), "Which VM.").at(0).required().alias(&["Name"]),
-        Param::new("Lun", Names::Lun.kind(), "Which LUN; Grant-LabLun -ToVM unmasks it.")
-            .at(1)
-            .required(),
+        Param::new("Lun", Names::Lun.kind(), "Which LUN; Grant-LabLun -ToVM unmasks it.").at(1).required(),
         Param::new("Over", Kind::Text, "The fabric, or the virtual switch.").at(2).required(),
     ],
     input: Input::None,

@@ -2,7 +2,7 @@
 
 use super::set_nics_enabled;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input};
+use crate::cmdlet::{Cmdlet, Example, Input, Run};
 use crate::lab::Names;
 
 /// `Enable-LabNic`.

@@ -1,6 +1,6 @@
 //! `Export-LabScenario`: the run as a script.
 
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::scenario;
 

@@ -1,12 +1,11 @@
 //! `Find-LabWeakPoint`: which failures take which service down.
 
-use lab_session::Session;
 use lab_view::weak_point::{Plan, Search, Service, WeakPoint, failures_text, service_name, services_up};
 use lab_world::World;
 
 use super::{seconds, span};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 
@@ -50,9 +49,9 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     };
     let services = named(run)?;
     let mut search = Search::new(run.session(), plan, services);
-let permille = |(done, all): (usize, usize)| (done as u64 * 1_000 / all.max(1) as u64) as u32;
-run.try_out(&mut |budget| (!search.advance(budget)).then(|| permille(search.progress()))).await?;
-let rows: Vec<_> = search.found().iter().map(|point| row(run.world(), point)).collect();
+    let permille = |(done, all): (usize, usize)| (done as u64 * 1_000 / all.max(1) as u64) as u32;
+    run.try_out(&mut |budget| (!search.advance(budget)).then(|| permille(search.progress()))).await?;
+    let rows: Vec<_> = search.found().iter().map(|point| row(run.world(), point)).collect();
     rows.into_iter().for_each(|row| run.emit(row));
     Ok(())
 }

@@ -1,7 +1,7 @@
 //! `Get-LabBranch`: the branches of the run.
 
 use super::time_of;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

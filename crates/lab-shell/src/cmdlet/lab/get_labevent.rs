@@ -5,7 +5,7 @@ use lab_view::explain::{EventView, is_about, view};
 
 use super::{level_word, span, time_of};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

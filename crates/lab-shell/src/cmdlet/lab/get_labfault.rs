@@ -4,7 +4,7 @@ use lab_world::fault;
 
 use super::invoke_labfault::target_word;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,13 +15,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-LabFault",
     aliases: &[],
     synopsis: "Lists the failures that can be injected, and where each is active or planned.",
-    signature: &[Param::new(
-        "Name",
-        Kind::List(&Names::Fault.kind()),
-        "Which failures; all by default.",
-    )
-    .at(0)
-    .from_pipe(Pipe::Either)],
+    signature: &[Param::new("Name", Kind::List(&Names::Fault.kind()), "Which failures; all by default.")
+        .at(0)
+        .from_pipe(Pipe::Either)],
     input: Input::Each,
     changes: false,
     examples: &[

@@ -2,7 +2,7 @@
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::named;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -12,13 +12,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-LabLun",
     aliases: &[],
     synopsis: "Lists the LUNs with what they take of their pool and the hosts that reach them.",
-    signature: &[Param::new(
-        "Name",
-        Kind::List(&Names::Lun.kind()),
-        "Only these; wildcards are allowed.",
-    )
-    .at(0)
-    .from_pipe(Pipe::Either)],
+    signature: &[Param::new("Name", Kind::List(&Names::Lun.kind()), "Only these; wildcards are allowed.")
+        .at(0)
+        .from_pipe(Pipe::Either)],
     input: Input::Each,
     changes: false,
     examples: &[Example {

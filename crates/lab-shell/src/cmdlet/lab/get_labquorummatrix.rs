@@ -1,13 +1,12 @@
 //! `Get-LabQuorumMatrix`: what becomes of the cluster for every combination of losses.
 
-use lab_session::Session;
 use lab_session::explore::{Cell, Explorer, Fate, Lost, Matrix};
 use lab_view::matrix::because;
 use lab_view::record::node_name;
 use lab_world::World;
 
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 
 use crate::value::{Object, Value};
@@ -36,9 +35,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let cluster = run.world().cluster_id();
     let mut explorer = Explorer::of(run.session(), cluster).map_err(|refusal| error_of(&refusal))?;
-run.try_out(&mut |budget| (!explorer.advance(budget)).then(|| explorer.progress_permille())).await?;
-let matrix = explorer.matrix();
-let rows: Vec<_> = matrix.cells.iter().map(|cell| row(run.world(), matrix, cell)).collect();
+    run.try_out(&mut |budget| (!explorer.advance(budget)).then(|| explorer.progress_permille())).await?;
+    let matrix = explorer.matrix();
+    let rows: Vec<_> = matrix.cells.iter().map(|cell| row(run.world(), matrix, cell)).collect();
     rows.into_iter().for_each(|row| run.emit(row));
     Ok(())
 }

@@ -3,7 +3,7 @@
 use super::seconds;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 use lab_session::Session;

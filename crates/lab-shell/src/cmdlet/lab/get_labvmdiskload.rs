@@ -1,6 +1,6 @@
 //! `Get-LabVMDiskLoad`: what guests want of their disks, and what goes through.
 
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

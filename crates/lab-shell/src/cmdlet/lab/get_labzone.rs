@@ -5,8 +5,8 @@ use lab_world::World;
 use lab_world::fault::Struck;
 use lab_world::state::Zone;
 
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::bind::signature::Param;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;

@@ -5,7 +5,7 @@ use lab_world::fault::{self, Fault, Moment, Struck, StruckKind};
 use lab_world::{Command, World};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -16,9 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Injects a failure, or several at the same instant.",
     signature: &[
-        Param::new("Name", Names::Fault.kind(), "Which failure; Get-LabFault lists them.")
-            .at(0)
-            .required(),
+        Param::new("Name", Names::Fault.kind(), "Which failure; Get-LabFault lists them.").at(0).required(),
         Param::new("Target", Kind::List(&Names::Struck.kind()), "The target of the failure.").at(1),
         Param::new(
             "At",

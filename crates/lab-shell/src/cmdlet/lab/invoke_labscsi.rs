@@ -6,7 +6,7 @@ use lab_world::command::{ScsiAction, ScsiSpec};
 use lab_world::scsi::{Data, Reply};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;

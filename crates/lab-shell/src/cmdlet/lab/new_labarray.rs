@@ -4,7 +4,7 @@ use lab_world::Command;
 use lab_world::command::{ArrayKind, ArraySpec};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -19,11 +19,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
         Param::new("Kind", Kind::Choice(&["iSCSI", "FibreChannel", "Smb"]), "How hosts reach it.").required(),
         Param::new("Pool", Kind::Size, "The capacity of its pool.").required(),
-        Param::new(
-            "Network",
-            Names::Network.kind(),
-            "The network of its portal; iSCSI and SMB need one.",
-        ),
+        Param::new("Network", Names::Network.kind(), "The network of its portal; iSCSI and SMB need one."),
     ],
     input: Input::None,
     changes: true,

@@ -5,7 +5,7 @@ use lab_world::Command;
 use lab_world::command::{Edition, HostAccess, HostSpec};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Object;

@@ -4,7 +4,7 @@ use lab_world::command::TargetSpec;
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
@@ -47,8 +47,9 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     // Made again it would be another target, with a number behind its name.
     let taken = first.filter(|_| !run.flag("Force")).and_then(|first| run.world().target_of(array, first));
     if let Some(taken) = taken {
-        return Err(error_of(&Refusal::NameTaken(taken))
-            .hint("The LUN has a target already; -Force makes one more."));
+        return Err(
+            error_of(&Refusal::NameTaken(taken)).hint("The LUN has a target already; -Force makes one more.")
+        );
     }
     if run.carry_out(&run.word("Array"), command)? {
         let address = run.world().targets[target].iqn.to_string();

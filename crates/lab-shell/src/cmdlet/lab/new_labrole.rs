@@ -3,12 +3,12 @@
 use lab_cluster::{GroupState, Order};
 use lab_kernel::SimDuration;
 use lab_units::{Bytes, GroupId, HostId, Name, VmId};
-use lab_world::{Command, World};
 use lab_world::command::VmSpec;
+use lab_world::{Command, World};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::{CLUSTER, lacks_memory};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::{Handle, Names};
@@ -83,7 +83,8 @@ async fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), 
     run.wait_until(STARTED, |session| {
         matches!(state(session), Some(GroupState::Online | GroupState::Failed))
             || lacks_memory(session.world(), group)
-    }).await?;
+    })
+    .await?;
     let role = crate::lab::open(run.world(), &Handle::ClusterGroup(name.to_string()));
     role.into_iter().for_each(|role| run.emit(role));
     Ok(())
@@ -93,9 +94,10 @@ async fn make(run: &mut Invocation<'_>, host: HostId, name: &str) -> Result<(), 
 async fn registered(run: &mut Invocation<'_>, vm: VmId) -> Result<GroupId, ErrorRecord> {
     let group = run.world().vms[vm].group.expect("the role was accepted");
     let now = run.session().now();
-let is_there = |world: &World| world.database().is_some_and(|database| database.groups.contains_key(&group));
-while !is_there(run.world()) && run.next_instant(&(now..now + REGISTERED)).await? {}
-if is_there(run.world()) {
+    let is_there =
+        |world: &World| world.database().is_some_and(|database| database.groups.contains_key(&group));
+    while !is_there(run.world()) && run.next_instant(&(now..now + REGISTERED)).await? {}
+    if is_there(run.world()) {
         return Ok(group);
     }
     let message = "The cluster did not take the role into its database.";

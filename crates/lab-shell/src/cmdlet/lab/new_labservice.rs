@@ -7,7 +7,7 @@ use lab_world::service::{ServiceKind, ServiceSpec};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::{CLUSTER, add_service_role};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;

@@ -6,7 +6,7 @@ use lab_world::{Command, World};
 
 use super::get_labzone::{FABRIC, zone_object};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;

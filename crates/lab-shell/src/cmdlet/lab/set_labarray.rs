@@ -4,7 +4,7 @@ use lab_world::Command;
 use lab_world::command::{ArrayChange, Licence};
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -35,11 +35,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             "Loads a licence, or lets it run out.",
         ),
         Param::new("Cache", Kind::Bool, "Caches its slow disks."),
-        Param::new(
-            "AddPortal",
-            Names::Network.kind(),
-            "Any iSCSI array: one more portal, on this network.",
-        ),
+        Param::new("AddPortal", Names::Network.kind(), "Any iSCSI array: one more portal, on this network."),
     ],
     input: Input::Each,
     changes: true,

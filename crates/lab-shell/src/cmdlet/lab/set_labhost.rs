@@ -5,7 +5,7 @@ use lab_world::command::{HostAccess, PathPolicy};
 use lab_world::upkeep::{TrustChange, Upkeep};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;

@@ -4,7 +4,7 @@ use lab_world::Command;
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -15,8 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Ticks the networks that live migrations may use, in order, as Live Migration Settings in the Failover Cluster Manager does; without names the cluster chooses again.",
     signature: &[
-        Param::new("Network", Kind::List(&Names::Network.kind()), "Which, the first choice first.")
-            .at(0),
+        Param::new("Network", Kind::List(&Names::Network.kind()), "Which, the first choice first.").at(0),
         CLUSTER,
     ],
     input: Input::None,

@@ -4,7 +4,7 @@ use lab_world::command::{PolicyChange, StopRuleName};
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 
 /// `Set-LabMigrationPolicy`.

@@ -4,7 +4,7 @@ use lab_kernel::SimTime;
 
 use super::{span, time_of};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 
 /// `Set-LabTime`.

@@ -4,7 +4,7 @@ use lab_world::upkeep::{Upkeep, VmChange};
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::keep_up;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -15,10 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Sets what goes on inside a VM: the memory it wants, how long it takes to start, and whether it is a domain controller.",
     signature: &[
-        Param::new("VM", Kind::List(&Names::Vm.kind()), "The VMs.")
-            .at(0)
-            .required()
-            .from_pipe(Pipe::Either),
+        Param::new("VM", Kind::List(&Names::Vm.kind()), "The VMs.").at(0).required().from_pipe(Pipe::Either),
         Param::new(
             "MemoryDemand",
             Kind::Size,

@@ -6,7 +6,7 @@ use lab_view::rules::cited;
 
 use super::time_of;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::value::number::to_int;
 use crate::value::{Object, Value};

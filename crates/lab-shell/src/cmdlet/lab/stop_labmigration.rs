@@ -3,7 +3,7 @@
 use lab_world::{Command, Refusal};
 
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
@@ -30,8 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for name in run.texts("VMName") {
         let vm = find::vm(run.world(), &name)?;
-        let migration =
-            run.world().migration_of(vm).ok_or_else(|| error_of(&Refusal::MigrationEnded))?;
+        let migration = run.world().migration_of(vm).ok_or_else(|| error_of(&Refusal::MigrationEnded))?;
         run.carry_out(&name, Command::CancelMigration(migration))?;
     }
     Ok(())

@@ -1,8 +1,8 @@
 //! `Switch-LabBranch`: shows another branch.
 
 use super::branch_error;
-use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::bind::signature::Param;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 

@@ -1,7 +1,7 @@
 //! `Undo-Lab`: takes the last command back.
 
 use super::given;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::mirror;
 

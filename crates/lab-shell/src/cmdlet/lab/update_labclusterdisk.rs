@@ -2,9 +2,9 @@
 
 use lab_world::{Command, World};
 
-use crate::bind::signature::{Kind, Param, Pipe};
+use crate::bind::signature::{Param, Pipe};
 use crate::cmdlet::windows::cluster::CLUSTER;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -16,10 +16,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Rescans the volumes of a clustered disk, like Refresh in the storage node of Cluster Manager.",
     signature: &[
-        Param::new("Name", Names::ClusterDisk.kind(), "The disk.")
-            .at(0)
-            .required()
-            .from_pipe(Pipe::Either),
+        Param::new("Name", Names::ClusterDisk.kind(), "The disk.").at(0).required().from_pipe(Pipe::Either),
         CLUSTER,
     ],
     input: Input::Each,

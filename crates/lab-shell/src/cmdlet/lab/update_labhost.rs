@@ -5,7 +5,7 @@ use lab_world::upkeep::Upkeep;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::keep_up;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -38,6 +38,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             && machine
                 .service()
                 .is_none_or(|service| service.is_quorate() && world.told_by(host).is_stored_everywhere())
-    }).await
+    })
+    .await
     .map(drop)
 }

@@ -5,7 +5,7 @@ use lab_units::Era;
 use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, Ends, ErrorRecord};
 use crate::find;
 use crate::lab::Names;

@@ -2,10 +2,10 @@
 
 use lab_kernel::SimDuration;
 
-use crate::cmdlet::invocation::yielded;
 use super::span;
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::invocation::yielded;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::scenario::ON_ERROR;
 use crate::value::{TimeSpan, Value};

@@ -11,8 +11,8 @@ use crate::cmdlet::side::seen;
 use crate::error::{Ends, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
-use crate::ops::like;
 use crate::ops::Case;
+use crate::ops::like;
 use crate::value::{Object, TimeSpan, Value};
 
 /// The domain that is there from the beginning.

@@ -2,19 +2,23 @@
 
 use lab_units::HostId;
 
-use crate::lab::Names;
 use super::place::{answers, host_name};
-use crate::cmdlet::invocation::yielded;
-use crate::find;
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::invocation::yielded;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, Ends, ErrorRecord};
-use crate::value::{Object, Value, same_name};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::lab::Names;
+use crate::value::{Object, Value};
 
 pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[&ENTER, &EXIT, &GET_CREDENTIAL, &INVOKE, &NEW, &REMOVE];
 
-const HOSTS: Param = Param::new("ComputerName", Kind::List(&Names::Host.kind()), "The hosts; they must be running.").at(0).alias(&["Cn", "Session", "VMName"]);
-const CREDENTIAL: Param = Param::new("Credential", Kind::Any, "Accepted; you are the administrator of every host.");
+const HOSTS: Param =
+    Param::new("ComputerName", Kind::List(&Names::Host.kind()), "The hosts; they must be running.")
+        .at(0)
+        .alias(&["Cn", "Session", "VMName"]);
+const CREDENTIAL: Param =
+    Param::new("Credential", Kind::Any, "Accepted; you are the administrator of every host.");
 
 const INVOKE: Cmdlet = Cmdlet {
     name: "Invoke-Command",
@@ -22,7 +26,10 @@ const INVOKE: Cmdlet = Cmdlet {
     synopsis: "Runs a block on each of several hosts; each result names its host.",
     signature: &[
         HOSTS,
-        Param::new("ScriptBlock", Kind::Block, "The script block to run.").at(1).required().alias(&["Command"]),
+        Param::new("ScriptBlock", Kind::Block, "The script block to run.")
+            .at(1)
+            .required()
+            .alias(&["Command"]),
         Param::new("ArgumentList", Kind::Any, "Values for its parameters.").alias(&["Args"]),
         Param::new("HideComputerName", Kind::Switch, "Does not add PSComputerName."),
         Param::new("ThrottleLimit", Kind::Int, "Accepted; the hosts take turns."),
@@ -65,7 +72,9 @@ async fn on_host(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorReco
     run.outside_mut::<crate::host::Lab>().entered = before;
     for value in values? {
         run.pass_on(match value {
-            Value::Object(object) if !run.flag("HideComputerName") => object.borrow().clone().with("PSComputerName", name.as_str()).into(),
+            Value::Object(object) if !run.flag("HideComputerName") => {
+                object.borrow().clone().with("PSComputerName", name.as_str()).into()
+            }
             other => other,
         });
     }
@@ -77,7 +86,11 @@ const ENTER: Cmdlet = Cmdlet {
     aliases: &["etsn"],
     synopsis: "Goes to a host: cmdlets that work on a host work on this one until Exit-PSSession.",
     signature: &[
-        Param::new("ComputerName", Names::Host.kind(), "The host; it must be running.").at(0).required().from_pipe(Pipe::Either).alias(&["CN", "Session", "VMName"]),
+        Param::new("ComputerName", Names::Host.kind(), "The host; it must be running.")
+            .at(0)
+            .required()
+            .from_pipe(Pipe::Either)
+            .alias(&["CN", "Session", "VMName"]),
         CREDENTIAL,
     ],
     input: Input::Each,
@@ -98,25 +111,24 @@ const EXIT: Cmdlet = Cmdlet {
     name: "Exit-PSSession",
     aliases: &["exsn"],
     synopsis: "Returns to the management station.",
-    signature: &[
-    ],
+    signature: &[],
     input: Input::None,
     changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nEnter-PSSession HV1\nExit-PSSession\n$env:COMPUTERNAME",
         output: "MGMT",
     }],
-    run: Run::Now(|run| { run.enter(None); Ok(()) }),
+    run: Run::Now(|run| {
+        run.enter(None);
+        Ok(())
+    }),
 };
 
 const NEW: Cmdlet = Cmdlet {
     name: "New-PSSession",
     aliases: &["nsn", "New-CimSession"],
     synopsis: "Connects to hosts, for -Session and -CimSession. A session keeps no variables.",
-    signature: &[
-        HOSTS,
-        CREDENTIAL,
-    ],
+    signature: &[HOSTS, CREDENTIAL],
     input: Input::None,
     changes: false,
     examples: &[Example {
@@ -130,7 +142,12 @@ fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     super::place::on_each_host(run, "ComputerName", |run, host| {
         answers(run.world(), host)?;
         let name = host_name(run, host);
-        run.emit(Object::new("PSSession").with("Name", name.as_str()).with("ComputerName", name).with("State", "Opened"));
+        run.emit(
+            Object::new("PSSession")
+                .with("Name", name.as_str())
+                .with("ComputerName", name)
+                .with("State", "Opened"),
+        );
         Ok(())
     })
 }
@@ -139,9 +156,10 @@ const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-PSSession",
     aliases: &["rsn", "Remove-CimSession"],
     synopsis: "Accepted; a session of the lab holds nothing that needs closing.",
-    signature: &[
-        Param::new("Session", Kind::Any, "The sessions.").at(0).from_pipe(Pipe::Value).alias(&["CimSession"]),
-    ],
+    signature: &[Param::new("Session", Kind::Any, "The sessions.")
+        .at(0)
+        .from_pipe(Pipe::Value)
+        .alias(&["CimSession"])],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -161,14 +179,13 @@ const GET_CREDENTIAL: Cmdlet = Cmdlet {
     ],
     input: Input::None,
     changes: false,
-    examples: &[Example {
-        script: "(Get-Credential).UserName",
-        output: "LAB\\Administrator",
-    }],
+    examples: &[Example { script: "(Get-Credential).UserName", output: "LAB\\Administrator" }],
     run: Run::Now(credential),
 };
 
 fn credential(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    run.emit(Object::new("PSCredential").with("UserName", run.text("UserName").unwrap_or(r"LAB\Administrator")));
+    run.emit(
+        Object::new("PSCredential").with("UserName", run.text("UserName").unwrap_or(r"LAB\Administrator")),
+    );
     Ok(())
 }

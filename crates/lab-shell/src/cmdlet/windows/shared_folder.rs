@@ -4,22 +4,25 @@ use lab_units::{CsvId, Era, HostId};
 use lab_world::World;
 use lab_world::state::VmHome;
 
-use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::answers;
-use crate::cmdlet::{Cmdlet, Example, Input, Invocation};
 use crate::error::{Category, ErrorRecord};
 use crate::value::{Object, Value};
 
 const ROOT: &str = r"C:\ClusterStorage\";
 
 /// The entries of a folder below `C:\ClusterStorage`, seen from a host; `None` for other paths.
-pub(crate) fn shared_folder(world: &World, host: Option<HostId>, path: &str) -> Option<Result<Vec<Value>, ErrorRecord>> {
+pub(crate) fn shared_folder(
+    world: &World,
+    host: Option<HostId>,
+    path: &str,
+) -> Option<Result<Vec<Value>, ErrorRecord>> {
     let path = path.trim_end_matches('\\');
     let is_shared = format!("{path}\\").get(..ROOT.len())?.eq_ignore_ascii_case(ROOT);
     is_shared.then(|| {
         let host = host.ok_or_else(|| {
             let message = "The console runs on the management station, not on a host.";
-            ErrorRecord::refusal(Category::InvalidOperation, "NoHostEntered", message).hint("Enter a host with Enter-PSSession, or use Invoke-Command.")
+            ErrorRecord::refusal(Category::InvalidOperation, "NoHostEntered", message)
+                .hint("Enter a host with Enter-PSSession, or use Invoke-Command.")
         })?;
         answers(world, host)?;
         let entries = Value::from(listed(&world.told_by(host), host, path)?);
@@ -28,11 +31,15 @@ pub(crate) fn shared_folder(world: &World, host: Option<HostId>, path: &str) -> 
     })
 }
 
-fn folder(name: &str) -> Object { Object::new("DirectoryInfo").with("Mode", "d-----").with("Name", name) }
+fn folder(name: &str) -> Object {
+    Object::new("DirectoryInfo").with("Mode", "d-----").with("Name", name)
+}
 
 fn listed(world: &World, host: HostId, path: &str) -> Result<Vec<Object>, ErrorRecord> {
-    if path.len() < ROOT.len() { return Ok(world.volumes().map(|(_, csv)| folder(csv.folder.as_str())).collect()); }
-let csv = volume(world, path).filter(|csv| world.reaches_csv(host, *csv));
+    if path.len() < ROOT.len() {
+        return Ok(world.volumes().map(|(_, csv)| folder(csv.folder.as_str())).collect());
+    }
+    let csv = volume(world, path).filter(|csv| world.reaches_csv(host, *csv));
     let csv = csv.ok_or_else(|| {
         let message = format!("Cannot find path '{path}' because it does not exist.");
         ErrorRecord::refusal(Category::ObjectNotFound, "PathNotFound", message)
@@ -47,9 +54,7 @@ let csv = volume(world, path).filter(|csv| world.reaches_csv(host, *csv));
             .rule("S1-18, S1-51"));
     }
     let own = world.vms.values().filter(|vm| vm.home == VmHome::Csv(csv));
-    Ok(own
-        .map(|vm| folder(vm.name.as_str()))
-        .collect())
+    Ok(own.map(|vm| folder(vm.name.as_str())).collect())
 }
 
 /// The volume whose folder a path begins with.

@@ -9,7 +9,7 @@ use super::member::{CLUSTER, database};
 use super::resource::{find_resource, resource_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Value;
@@ -68,9 +68,7 @@ fn property(given: &Value, name: &str) -> Option<String> {
 
 /// The name that `Get-ClusterAvailableDisk` showed: the disk keeps it.
 fn shown_name(given: &Value) -> Option<String> {
-    (given.type_name() == "ClusterAvailableDisk")
-        .then(|| property(given, "Name"))
-        .flatten()
+    (given.type_name() == "ClusterAvailableDisk").then(|| property(given, "Name")).flatten()
 }
 
 async fn add(run: &mut Invocation<'_>, lun: LunId, shown: Option<String>) -> Result<(), ErrorRecord> {

@@ -12,7 +12,7 @@ use super::member::{CLUSTER_INPUT, emit_role, is_settled};
 use super::suspend_clusternode::SOON;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{WAIT, limit, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;

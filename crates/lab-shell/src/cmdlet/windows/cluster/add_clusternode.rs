@@ -9,8 +9,8 @@ use lab_world::{Command, Refusal, World};
 use super::member::{CLUSTER_INPUT, database, emit_node};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::wait_on_each_host;
-use crate::cmdlet::windows::place::{host_name, on_each_host, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::windows::place::{host_name, wait};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -52,7 +52,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.world().node_of(host).into_iter().for_each(|node| emit_node(run, node));
         }
         Ok(())
-    }).await
+    })
+    .await
 }
 
 /// After an eviction the next node waits (facts: membership §6, AddEvictDelay).

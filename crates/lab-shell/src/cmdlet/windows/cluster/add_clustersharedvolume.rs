@@ -6,9 +6,9 @@ use lab_world::{Command, World};
 
 use super::member::{CLUSTER, database, group_state};
 use super::volume::{group, volume_object};
-use crate::bind::signature::{Kind, Param, Pipe};
+use crate::bind::signature::{Param, Pipe};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -51,7 +51,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let online =
             group(world, csv).and_then(|group| group_state(world, group)) == Some(GroupState::Online);
         online && world.csvs[csv].coordinator.is_some()
-    }).await?;
+    })
+    .await?;
     let object = volume_object(run.world(), database(run)?, csv);
     run.emit(object);
     Ok(())

@@ -8,7 +8,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, database, emit_role};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
@@ -59,7 +59,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         group.is_some_and(|group| {
             world.database().is_some_and(|database| database.groups.contains_key(&group))
         })
-    }).await?;
+    })
+    .await?;
     let world = run.world();
     let Some(group) = world.vms[vm].group else { return Ok(()) };
     let role = world.group_name(group).to_string();

@@ -9,7 +9,7 @@ use super::suspend_clusternode::SOON;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{emit_named, submit_unless_so, wait};
 use crate::cmdlet::windows::system::words::{PASS_THRU, missing};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -20,8 +20,7 @@ const NAME: Param = Param::new("Name", Kind::Text, "The rule.")
     .required()
     .alias(&["InputObject"])
     .from_pipe(Pipe::Property);
-const GROUPS: Param =
-    Param::new("Groups", Kind::List(&Names::Role.kind()), "The roles.").at(1).required();
+const GROUPS: Param = Param::new("Groups", Kind::List(&Names::Role.kind()), "The roles.").at(1).required();
 const VOLUMES: Param =
     Param::new("ClusterSharedVolumes", Kind::List(&Names::Csv.kind()), "The volumes.").at(1).required();
 const TYPES: Kind = Kind::Choice(&["SameFaultDomain", "SameNode", "DifferentFaultDomain", "DifferentNode"]);

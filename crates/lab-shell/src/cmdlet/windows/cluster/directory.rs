@@ -4,7 +4,7 @@ use super::member::{CLUSTER, info, known, node_name};
 use super::resource::{CLUSTER_NAME, emit_resource};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{DOMAIN, emit_named, keep_up};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::value::Object;

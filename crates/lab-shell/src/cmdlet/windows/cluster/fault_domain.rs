@@ -10,7 +10,7 @@ use super::member::{CLUSTER_SESSION, database, node_name};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{emit_named, submit_unless_so};
 use crate::cmdlet::windows::system::words::PASS_THRU;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Object;
@@ -109,7 +109,9 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site | Out-Null\nRemove-ClusterFaultDomain East\nGet-ClusterFaultDomain",
         output: "Name Type ParentName ChildrenNames\n---- ---- ---------- -------------\nN1   Node            {}\nN2   Node            {}",
     }],
-    run: Run::Waits(|run| Box::pin(async move { change(run, DomainChange::Delete(run.word("Name").into())).await.map(drop) })),
+    run: Run::Waits(|run| {
+        Box::pin(async move { change(run, DomainChange::Delete(run.word("Name").into())).await.map(drop) })
+    }),
 };
 
 async fn change(run: &mut Invocation<'_>, change: DomainChange) -> Result<bool, ErrorRecord> {

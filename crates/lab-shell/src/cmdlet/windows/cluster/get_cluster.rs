@@ -13,7 +13,7 @@ use super::member::{CLUSTER, CLUSTER_NAME, database, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::DOMAIN;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Handle;

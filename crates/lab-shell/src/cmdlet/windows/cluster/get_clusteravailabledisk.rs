@@ -6,7 +6,7 @@ use lab_world::state::Lun;
 
 use super::member::{CLUSTER_INPUT, database, info};
 use crate::cmdlet::windows::guid::{Of, guid};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

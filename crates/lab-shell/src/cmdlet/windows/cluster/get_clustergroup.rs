@@ -8,7 +8,7 @@ use super::member::{CLUSTER, Row, database, find_row, group_object, node_name, r
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 

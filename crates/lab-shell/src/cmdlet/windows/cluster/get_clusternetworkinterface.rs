@@ -9,7 +9,7 @@ use super::network::{find_network, interfaces, network_name, networks};
 use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::emit_named;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;

@@ -2,7 +2,7 @@
 
 use super::member::CLUSTER;
 use super::owners::{GROUP, OBJECT, RESOURCE, owned, owners_object};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Get-ClusterOwnerNode`.

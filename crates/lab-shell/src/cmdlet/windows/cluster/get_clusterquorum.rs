@@ -7,7 +7,7 @@ use lab_world::World;
 use super::member::{CLUSTER_INPUT, database};
 use super::resource::witness_name;
 use super::thing;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

@@ -7,7 +7,7 @@ use super::resource::{Resource, emit_resource, resource_object, resources};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Value;
@@ -47,7 +47,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .map(|resource| (resource.name.clone(), resource))
         .collect();
     let given = run.value("InputObject").filter(|given| given.type_name() != "Cluster").cloned();
-    if let Some(given) = given.as_ref().filter(|given| !HAVE_RESOURCES.contains(&given.type_name().as_ref())) {
+    if let Some(given) = given.as_ref().filter(|given| !HAVE_RESOURCES.contains(&given.type_name().as_ref()))
+    {
         let name = given.member("Name");
         let name = if name.is_true() { &name } else { given };
         return emit_resource(run, &name.to_string());

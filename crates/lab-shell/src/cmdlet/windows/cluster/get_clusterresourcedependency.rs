@@ -6,7 +6,7 @@ use super::address::address_of;
 use super::member::{CLUSTER, database};
 use super::resource::{RESOURCE, Resource, find_resource};
 use super::thing;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Object;

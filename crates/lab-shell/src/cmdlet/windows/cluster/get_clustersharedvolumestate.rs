@@ -9,7 +9,7 @@ use super::thing;
 use super::volume::{device_name, volumes};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::named;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::lab::Names;
 use crate::types::words;

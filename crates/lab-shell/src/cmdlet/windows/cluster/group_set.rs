@@ -8,7 +8,7 @@ use super::member::{CLUSTER_SESSION, database};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{FORCE, emit_named};
 use crate::cmdlet::windows::system::words::PASS_THRU;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -298,9 +298,4 @@ fn list_dependencies(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let asked = run.word("Provider");
     list_if(run, |set| set.provider.as_ref().is_some_and(|name| asked.is_empty() || name.is(&asked)))
-}
-
-async fn change_each(run: &mut Invocation<'_>, how: fn(GroupId) -> SetChange) -> Result<(), ErrorRecord> {
- for group in groups(run)? { change(run, how(group)).await?; }
- Ok(())
 }

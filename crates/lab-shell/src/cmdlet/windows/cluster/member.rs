@@ -18,7 +18,7 @@ use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::{Handle, Names};
 use crate::types::words;
-use crate::value::{Object, Value};
+use crate::value::Object;
 
 /// `-Cluster`, as every cmdlet of a cluster has it.
 pub(crate) const CLUSTER: Param =

@@ -11,7 +11,7 @@ use super::member::{
 use super::order::{give, role};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -106,7 +106,8 @@ pub(super) async fn move_groups(
                 && group_owner(world, group) != before
                 && group_state(world, group).is_some_and(is_settled)
         },
-    ).await?;
+    )
+    .await?;
     if alone.is_some() {
         run.warn(format!("The affinity rules were ignored for this move of {name}."));
     }

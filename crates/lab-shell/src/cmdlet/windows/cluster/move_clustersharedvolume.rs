@@ -7,9 +7,9 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, database, group_owner, group_state, host_of, is_on, is_settled};
 use super::move_clustergroup::check_destination;
 use super::volume::{group, volume_object};
-use crate::bind::signature::{Kind, Param, Pipe};
+use crate::bind::signature::{Param, Pipe};
 use crate::cmdlet::windows::place::{WAIT, wait_as_told};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -28,8 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             .required()
             .alias(&["InputObject"])
             .from_pipe(Pipe::Either),
-        Param::new("Node", Names::Node.kind(), "The new coordinator; by default the cluster chooses.")
-            .at(1),
+        Param::new("Node", Names::Node.kind(), "The new coordinator; by default the cluster chooses.").at(1),
         WAIT,
         CLUSTER,
     ],
@@ -67,7 +66,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let owner = group_owner(world, group);
         let has_arrived = if node.is_some() { owner == node } else { owner != before };
         settled && has_arrived && world.csvs[csv].coordinator.is_some()
-    }).await?;
+    })
+    .await?;
     let object = volume_object(run.world(), database(run)?, csv);
     run.emit(object);
     Ok(())

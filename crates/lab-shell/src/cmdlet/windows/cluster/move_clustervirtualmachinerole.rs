@@ -7,7 +7,7 @@ use super::move_clustergroup::{TO, move_role};
 use super::order::{give, role};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 
 /// `Move-ClusterVirtualMachineRole`.
@@ -65,7 +65,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let outcome =
         give(run, &format!("Cancelling the move of {name}"), &groups, Order::CancelMove, |world, group| {
             group_state(world, group).is_some_and(is_settled)
-        }).await;
+        })
+        .await;
     match outcome {
         // That the move failed is what was asked for.
         Err(error) if error.id == "MoveFailed" => emit_role(run, &name),

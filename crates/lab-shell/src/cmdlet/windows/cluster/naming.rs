@@ -61,8 +61,9 @@ fn rename(world: &World, thing: &Handle, name: Name) -> Result<Option<Command>, 
             row if matches!(row.kind, "Cluster" | "AvailableStorage") => return Err(fixed(old)),
             row => Admin::RenameGroup(row.groups[0], name),
         },
-        Handle::ClusterNetwork(old) => rename_network(world, find_network(world, old)?, name)
-            .map_err(|refusal| error_of(&refusal))?,
+        Handle::ClusterNetwork(old) => {
+            rename_network(world, find_network(world, old)?, name).map_err(|refusal| error_of(&refusal))?
+        }
         Handle::ClusterResource(old) if find::cluster_disk(world, old).is_err() => return Err(fixed(old)),
         Handle::ClusterResource(_)
         | Handle::ClusterNode(_)

@@ -13,7 +13,7 @@ use super::member::known;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{FORCE, wait};
 use crate::cmdlet::windows::system::words::lacking;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;

@@ -38,14 +38,16 @@ pub(super) async fn give(
     }
     let limit = limit(run, LIMIT);
     let asked = run.asked();
-    let is_over = run.wait_until(limit, |session| {
-        said.listen(session, groups);
-        let world = &*seen(session, asked);
-        said.moved.is_some()
-            || world.database().is_none()
-            || !world.orders_are_open()
-                && groups.iter().all(|group| reached(world, *group) || lacks_memory(world, *group))
-    }).await?;
+    let is_over = run
+        .wait_until(limit, |session| {
+            said.listen(session, groups);
+            let world = &*seen(session, asked);
+            said.moved.is_some()
+                || world.database().is_none()
+                || !world.orders_are_open()
+                    && groups.iter().all(|group| reached(world, *group) || lacks_memory(world, *group))
+        })
+        .await?;
     database(run)?;
     if let Some(error) = said.moved {
         return Err(error);

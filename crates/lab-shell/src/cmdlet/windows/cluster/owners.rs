@@ -35,8 +35,8 @@ pub(super) struct Owned {
 pub(super) fn owned(run: &Invocation<'_>) -> Result<Owned, ErrorRecord> {
     let (world, database) = (run.world(), database(run)?);
     let object = run.value("InputObject");
-let kind = object.map(Value::type_name);
-let piped = kind.as_deref().zip(object.map(|object| object.member("Name").to_string()));
+    let kind = object.map(Value::type_name);
+    let piped = kind.as_deref().zip(object.map(|object| object.member("Name").to_string()));
     let of_type =
         |wanted: &str| piped.as_ref().filter(|(kind, _)| *kind == wanted).map(|(_, name)| name.as_str());
     let group = run.text("Group").or(of_type("ClusterGroup"));

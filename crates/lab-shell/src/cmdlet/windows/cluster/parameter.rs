@@ -9,7 +9,7 @@ use super::thing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{emit_named, submit_unless_so};
 use crate::cmdlet::windows::system::words::{lacking, missing, pairs};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::{Object, Value, same_name};

@@ -22,7 +22,7 @@ use super::test_clusterresourcefailure::machine;
 use crate::cmdlet::windows::place::{keep_up, submit_unless_so, wait};
 use crate::cmdlet::windows::system::words::{ARGUMENTS, lacking, missing};
 use crate::cmdlet::windows::system::{start_cluster_service, start_mode, stop_cluster_service};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Handle;
@@ -72,7 +72,9 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     run.turn_to(cluster_meant(run, call.cluster.as_deref())?);
     match (call.option.as_str(), &call.name) {
         ("status" | "stat", _) => status(run, &call),
-        ("prop" | "properties" | "priv" | "privproperties", _) if !call.rest.is_empty() => assign(run, &call).await,
+        ("prop" | "properties" | "priv" | "privproperties", _) if !call.rest.is_empty() => {
+            assign(run, &call).await
+        }
         ("prop" | "properties", _) => properties(run, &call),
         ("priv" | "privproperties", _) if call.noun == Noun::Resource => properties(run, &call),
         ("quorum" | "quorumresource", None) if call.value.is_none() => {
@@ -85,10 +87,13 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             emit_columns(run, &["Cluster Name"], rows);
             Ok(())
         }
-        ("rename" | "ren", _) => assign(
-            run,
-            &Call { rest: vec![format!("Name={}", call.value.as_deref().unwrap_or_default())], ..call },
-        ).await,
+        ("rename" | "ren", _) => {
+            assign(
+                run,
+                &Call { rest: vec![format!("Name={}", call.value.as_deref().unwrap_or_default())], ..call },
+            )
+            .await
+        }
         (_, Some(name)) if !run.should_process(name) => Ok(()),
         (_, Some(name)) if call.noun == Noun::Node => on_node(run, &call, name).await,
         (_, Some(name)) if call.noun != Noun::Network => on_role(run, &call, name).await,
@@ -305,6 +310,7 @@ async fn on_role(run: &mut Invocation<'_>, call: &Call, name: &str) -> Result<()
         }
         _ => return Err(unknown_form()),
     }
-    wait(run, LIMIT, "The change", |world| world.database().is_some() && world.is_stored_everywhere()).await?;
+    wait(run, LIMIT, "The change", |world| world.database().is_some() && world.is_stored_everywhere())
+        .await?;
     status(run, call)
 }

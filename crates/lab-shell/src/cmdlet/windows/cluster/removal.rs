@@ -10,7 +10,7 @@ use super::resource::{RESOURCE as RESOURCE_NAME, find_resource};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::cluster::member::find_row;
 use crate::cmdlet::windows::place::{FORCE, host_name, keep_up, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;

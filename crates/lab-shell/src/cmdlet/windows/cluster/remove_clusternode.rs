@@ -7,7 +7,7 @@ use super::member::{CLUSTER, database, node_name, nodes_or_entered, optional_nod
 use super::suspend_clusternode::{SOON, entry};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{WAIT, limit, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Remove-ClusterNode`.
@@ -36,7 +36,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let name = node_name(run.world(), node).to_string();
         if run.should_process(&name) {
             run.submit(Command::Cluster(Order::Evict(node)))?;
-            wait(run, limit(run, SOON), &format!("Evicting {name}"), |world| entry(world, node).is_none()).await?;
+            wait(run, limit(run, SOON), &format!("Evicting {name}"), |world| entry(world, node).is_none())
+                .await?;
         }
     }
     Ok(())

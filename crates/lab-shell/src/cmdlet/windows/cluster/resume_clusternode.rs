@@ -7,7 +7,7 @@ use super::member::{CLUSTER, database, emit_node, node_name, nodes_or_entered, o
 use super::suspend_clusternode::{SOON, entry};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{submit_unless_so, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Resume-ClusterNode`.
@@ -50,7 +50,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             submit_unless_so(run, Command::Cluster(order))?;
             wait(run, SOON, &format!("Resuming {name}"), |world| {
                 entry(world, node).is_some_and(|entry| !entry.paused)
-            }).await?;
+            })
+            .await?;
             emit_node(run, node);
         }
     }

@@ -4,8 +4,8 @@ use lab_world::Command;
 
 use super::member::CLUSTER;
 use super::suspend_clusterresource::{change, volume};
-use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::bind::signature::{Param, Pipe};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 

@@ -7,7 +7,7 @@ use super::kept::write_text;
 use super::member::{CLUSTER_INPUT, database};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::submit_unless_so;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Set-ClusterLog`.

@@ -8,7 +8,7 @@ use super::owners::{GROUP, OBJECT, RESOURCE, owned};
 use super::suspend_clusternode::SOON;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -51,7 +51,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 true => group.preferred == nodes,
                 false => group.possible == nodes.iter().copied().collect(),
             })
-        }).await?;
+        })
+        .await?;
     }
     Ok(())
 }

@@ -9,7 +9,7 @@ use super::get_clusterquorum::quorum_object;
 use super::member::{CLUSTER_INPUT, database, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
@@ -150,6 +150,7 @@ async fn set(run: &mut Invocation<'_>, witness: Option<Witness>, disk_only: bool
         world.database().is_some_and(|database| {
             (database.witness, database.disk_only) == (witness, disk_only) && database.prior_votes.is_none()
         })
-    }).await?;
+    })
+    .await?;
     Ok(())
 }

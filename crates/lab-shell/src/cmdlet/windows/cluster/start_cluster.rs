@@ -11,7 +11,7 @@ use super::member::{CLUSTER_NAME, info, known, node_state};
 use super::start_clusternode::start;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{WAIT, wait_as_told};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// A cluster that can form has formed by then.
@@ -55,7 +55,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             && on
                 .iter()
                 .all(|(node, _)| matches!(node_state(world, *node), NodeStatus::Up | NodeStatus::Paused))
-    }).await?;
+    })
+    .await?;
     let object = cluster_object(run.world(), known(run.world())?)?;
     run.emit(object);
     Ok(())

@@ -8,7 +8,7 @@ use super::member::{CLUSTER, ROLE, emit_role, group_state};
 use super::order::{give, role};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Start-ClusterGroup`.
@@ -53,7 +53,8 @@ pub(in crate::cmdlet::windows) async fn bring_online(
     give(run, &format!("The start of {name}"), groups, start_order(run), |world, group| {
         let settled = matches!(group_state(world, group), Some(GroupState::Online | GroupState::Failed));
         settled && !is_partly_off(world, group)
-    }).await
+    })
+    .await
 }
 
 /// True if some machines of the role are off while its disk is online.

@@ -9,7 +9,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, emit_node, host_of, node_state, nodes_or_entered, optional_node};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{WAIT, host_name, limit, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 
 /// A node that can join has joined by then; one that cannot goes on trying (facts: powershell §1, state Joining).
@@ -91,7 +91,11 @@ fn clear_quarantine(run: &mut Invocation<'_>, node: NodeId) -> Result<(), ErrorR
 }
 
 /// Starts the service unless it runs. One that waits for a majority is stopped first when it is to be forced.
-pub(super) async fn start(run: &mut Invocation<'_>, host: HostId, mode: StartMode) -> Result<(), ErrorRecord> {
+pub(super) async fn start(
+    run: &mut Invocation<'_>,
+    host: HostId,
+    mode: StartMode,
+) -> Result<(), ErrorRecord> {
     let service = run.world().hosts[host].service();
     match (service.map(ClusterService::is_quorate), mode) {
         (None, _) => run.submit(Command::StartService { host, mode }),
@@ -99,7 +103,8 @@ pub(super) async fn start(run: &mut Invocation<'_>, host: HostId, mode: StartMod
             run.submit(Command::StopService(host))?;
             wait(run, STOP_LIMIT, "The stop before the forced start", |world| {
                 world.hosts[host].service().is_none()
-            }).await?;
+            })
+            .await?;
             run.submit(Command::StartService { host, mode })
         }
         (

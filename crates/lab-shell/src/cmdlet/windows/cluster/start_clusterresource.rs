@@ -8,7 +8,7 @@ use super::order::give;
 use super::resource::{RESOURCE, Resource, emit_resource, find_resource};
 use super::start_clustergroup::{ALONE, start_order};
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Start-ClusterResource`.
@@ -40,7 +40,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         give(run, &format!("The start of {given}"), &[group], start_order(run), |world, group| {
             let is_over = matches!(group_state(world, group), Some(GroupState::Online | GroupState::Failed));
             is_over && !world.awaits_witness()
-        }).await?;
+        })
+        .await?;
     }
     emit_resource(run, &given)
 }

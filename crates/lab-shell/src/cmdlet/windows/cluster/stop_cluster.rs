@@ -6,7 +6,7 @@ use super::member::{CLUSTER_NAME, info};
 use super::stop_clusternode::LIMIT;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{WAIT, wait_as_told};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Stop-Cluster`.
@@ -36,5 +36,6 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     run.submit(Command::StopCluster)?;
     wait_as_told(run, LIMIT, &format!("Stopping {name}"), |world: &World| {
         world.cluster_services().next().is_none()
-    }).await
+    })
+    .await
 }

@@ -6,7 +6,7 @@ use super::member::{CLUSTER, ROLE, emit_role, group_state};
 use super::order::{give, role};
 use crate::cmdlet::windows::cluster::member::is_stopped;
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Stop-ClusterGroup`.
@@ -32,6 +32,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let on: Vec<_> = groups.into_iter().filter(|group| !is_stopped(run.world(), *group)).collect();
     give(run, &format!("Stopping {name}"), &on, Order::Offline, |world, group| {
         matches!(group_state(world, group), Some(GroupState::Offline | GroupState::Failed))
-    }).await?;
+    })
+    .await?;
     emit_role(run, &name)
 }

@@ -6,7 +6,7 @@ use lab_world::{Command, World};
 
 use super::member::{CLUSTER, emit_node, host_of, node_state, nodes_or_entered, optional_node};
 use crate::cmdlet::windows::place::{WAIT, host_name, wait_as_told};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 
 /// Services have 20 minutes to stop in order (facts: membership §1, ShutdownTimeoutInMinutes).

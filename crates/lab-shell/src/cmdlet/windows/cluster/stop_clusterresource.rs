@@ -9,7 +9,7 @@ use super::resource::{RESOURCE, emit_resource, find_resource};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::member::is_stopped;
 use crate::cmdlet::windows::place::WAIT;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Stop-ClusterResource`.
@@ -44,7 +44,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !is_stopped(run.world(), group) {
         give(run, &format!("Stopping {given}"), &[group], Order::Offline, |world, group| {
             matches!(group_state(world, group), Some(GroupState::Offline | GroupState::Failed))
-        }).await?;
+        })
+        .await?;
     }
     emit_resource(run, &given)
 }

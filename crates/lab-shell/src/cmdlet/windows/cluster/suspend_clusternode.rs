@@ -8,7 +8,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, database, emit_node, node_name, nodes_or_entered, optional_node};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
@@ -62,7 +62,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             run.submit(Command::Cluster(order))?;
             wait(run, SOON, &format!("Pausing {name}"), |world| {
                 entry(world, node).is_some_and(|entry| entry.paused)
-            }).await?;
+            })
+            .await?;
             if drain && run.flag("Wait") {
                 let drained =
                     |world: &World| entry(world, node).is_none_or(|entry| entry.drain != Drain::InProgress);

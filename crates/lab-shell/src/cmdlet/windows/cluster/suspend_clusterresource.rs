@@ -7,7 +7,7 @@ use super::member::{CLUSTER, database};
 use super::volume::volume_object;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::submit_unless_so;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;

@@ -74,7 +74,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&shown.join(", ")) {
         return Ok(());
     }
-    let report = if run.value("Disk").is_some() { test_disks(run, hosts).await? } else { validate(run, hosts)? };
+    let report =
+        if run.value("Disk").is_some() { test_disks(run, hosts).await? } else { validate(run, hosts)? };
     let findings: Vec<Finding> =
         report.findings.iter().filter(|finding| is_wanted(run, finding)).cloned().collect();
     for finding in &findings {

@@ -7,7 +7,7 @@ use lab_world::{Command, World};
 use super::member::{CLUSTER, database, group_state};
 use super::resource::{RESOURCE, Resource, emit_resource, find_resource};
 use super::suspend_clusternode::SOON;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Test-ClusterResourceFailure`.

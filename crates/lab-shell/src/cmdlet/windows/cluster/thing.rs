@@ -10,7 +10,7 @@ use super::network::find_network;
 use super::resource::{find_resource, resource_object};
 use crate::find;
 use crate::lab::Handle;
-use crate::value::{Object, Value};
+use crate::value::Object;
 
 /// The cluster.
 pub(super) fn cluster(world: &World) -> Option<Object> {
@@ -46,7 +46,6 @@ pub(super) fn network(name: &str) -> Object {
 
 /// All that is known of a thing; nothing when it is gone or no node answers.
 pub(crate) fn open(world: &World, thing: &Handle) -> Option<Object> {
-    
     let database = known(world).ok()?;
     match thing {
         Handle::At(..) => None,

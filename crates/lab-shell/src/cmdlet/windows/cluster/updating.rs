@@ -8,7 +8,7 @@ use lab_world::{Command, Refusal, World};
 use super::member::{CLUSTER, database, info};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{FORCE, host_name, keep_up, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::value::Object;
 

@@ -5,9 +5,9 @@ use lab_world::command::GuestSan;
 
 use super::add_vmharddiskdrive::{VM, on_each};
 use super::vm::VM_OBJECT;
-use crate::bind::signature::{Kind, Param};
+use crate::bind::signature::Param;
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;

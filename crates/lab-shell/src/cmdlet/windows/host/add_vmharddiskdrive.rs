@@ -10,7 +10,7 @@ use super::set_disk::disk_number;
 use super::vm::{VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 

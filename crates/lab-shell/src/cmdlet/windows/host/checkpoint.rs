@@ -6,7 +6,7 @@ use lab_world::upkeep::{Upkeep, VmChange};
 use super::vm::{OF_VM, VM_NAME, VM_OBJECT, change_each, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, emit_named, host_name, keep_up, named};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

@@ -2,9 +2,9 @@
 
 use lab_world::Command;
 
-use crate::bind::signature::{Kind, Param, Pipe};
+use crate::bind::signature::{Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;

@@ -10,7 +10,7 @@ use super::new_partition::drive_letter;
 use super::volume::{DISK_OBJECT, given_disks, volume_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, FORCE, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 
 /// `-AllocationUnitSize`.

@@ -4,7 +4,7 @@ use lab_units::HostId;
 
 use super::iscsi::initiator_name;
 use crate::cmdlet::windows::place::{CIM, answers, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

@@ -5,7 +5,7 @@ use lab_units::{HostId, Name, TargetId};
 use super::iscsi::known_targets;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, answers, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -16,14 +16,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Lists the iSCSI targets behind the portals that a host's initiator knows.",
     signature: &[
-        Param::new(
-            "NodeAddress",
-            Kind::List(&Names::Target.kind()),
-            "Only these; wildcards are allowed.",
-        )
-        .at(0)
-        .alias(&["TargetNodeAddress"])
-        .from_pipe(Pipe::Either),
+        Param::new("NodeAddress", Kind::List(&Names::Target.kind()), "Only these; wildcards are allowed.")
+            .at(0)
+            .alias(&["TargetNodeAddress"])
+            .from_pipe(Pipe::Either),
         CIM,
     ],
     input: Input::Each,

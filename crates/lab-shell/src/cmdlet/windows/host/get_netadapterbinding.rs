@@ -5,7 +5,7 @@ use lab_world::World;
 
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, answers, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -33,13 +33,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Shows whether Client and File Sharing for Microsoft Networks are ticked on network adapters.",
     signature: &[
-        Param::new(
-            "Name",
-            Kind::List(&Names::Nic.kind()),
-            "Only these adapters; wildcards are allowed.",
-        )
-        .at(0)
-        .from_pipe(Pipe::Either),
+        Param::new("Name", Kind::List(&Names::Nic.kind()), "Only these adapters; wildcards are allowed.")
+            .at(0)
+            .from_pipe(Pipe::Either),
         COMPONENT,
         CIM,
     ],

@@ -5,7 +5,7 @@ use lab_world::World;
 use super::add_vmharddiskdrive::VM;
 use super::vm::{VM_OBJECT, chosen};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

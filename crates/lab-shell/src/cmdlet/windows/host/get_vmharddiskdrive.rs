@@ -8,7 +8,7 @@ use super::add_vmharddiskdrive::VM;
 use super::vm::{VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::types::words;
 use crate::value::{Object, Value};

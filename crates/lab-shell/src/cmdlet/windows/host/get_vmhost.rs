@@ -5,7 +5,7 @@ use lab_units::HostId;
 use lab_world::upkeep::edit::Owner;
 
 use crate::cmdlet::windows::place::{COMPUTER, DOMAIN, answers, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

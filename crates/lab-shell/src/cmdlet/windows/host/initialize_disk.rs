@@ -7,7 +7,7 @@ use super::get_disk::disk_object;
 use super::set_disk::{NUMBER, disk_number};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Initialize-Disk`.

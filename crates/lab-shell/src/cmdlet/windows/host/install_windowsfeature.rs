@@ -10,8 +10,8 @@ use lab_world::{Command, Refusal, World};
 use super::edit::{edit_host, setting};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::wait_on_each_host;
-use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::windows::place::{COMPUTER, host_name, wait};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
@@ -61,7 +61,10 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             None => features.push(named(&name)?),
         }
     }
-    wait_on_each_host(run, "ComputerName", async |run, host| install_with(run, host, &features, &others).await).await
+    wait_on_each_host(run, "ComputerName", async |run, host| {
+        install_with(run, host, &features, &others).await
+    })
+    .await
 }
 
 /// Features that Windows has and that change nothing in the lab; of the tools, the console has its own.
@@ -174,5 +177,6 @@ pub(super) async fn restart(run: &mut Invocation<'_>, host: HostId) -> Result<()
     wait(run, RESTART_LIMIT, &format!("The restart of {name}"), |world| {
         let machine = &world.hosts[host];
         machine.boot != boot && machine.power == Power::On
-    }).await
+    })
+    .await
 }

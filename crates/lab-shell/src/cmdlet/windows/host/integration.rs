@@ -8,7 +8,7 @@ use super::edit::{PASSTHRU, edit_vm, emit_all, given_parts, refused, setting};
 use super::vm::{OF_VM, VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, emit_named, named};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
 

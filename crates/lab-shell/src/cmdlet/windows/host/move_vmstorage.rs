@@ -7,7 +7,7 @@ use lab_world::Command;
 use super::vm::{VM_NAME, VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// Copying the largest virtual disk ends before this.
@@ -39,7 +39,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let name = run.world().vms[vm].name.to_string();
         if run.should_process(&name) {
             run.submit(Command::MoveStorage { vm, to: None, path: path.clone() })?;
-            wait(run, LIMIT, &format!("Moving the files of {name}"), |world| world.vms[vm].moving.is_none()).await?;
+            wait(run, LIMIT, &format!("Moving the files of {name}"), |world| world.vms[vm].moving.is_none())
+                .await?;
         }
     }
     Ok(())

@@ -9,7 +9,7 @@ use super::get_netadapterbinding::own;
 use super::set_vm::NEW_NAME;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, answers, named, on_each_host, submit_unless_so};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::Object;
@@ -19,10 +19,9 @@ const NAMES: Param =
         .at(0)
         .alias(&["InterfaceAlias", "ifAlias"])
         .from_pipe(Pipe::Either);
-const ALIASES: Param =
-    Param::new("InterfaceAlias", Kind::List(&Names::Nic.kind()), "The adapters by name.")
-        .alias(&["ifAlias"])
-        .from_pipe(Pipe::Property);
+const ALIASES: Param = Param::new("InterfaceAlias", Kind::List(&Names::Nic.kind()), "The adapters by name.")
+    .alias(&["ifAlias"])
+    .from_pipe(Pipe::Property);
 const INDEXES: Param =
     Param::new("InterfaceIndex", Kind::List(&Kind::Int), "The adapters by number.").alias(&["ifIndex"]);
 const FAMILY: Param =

@@ -6,7 +6,7 @@ use lab_world::{Command, World};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host, submit_unless_so};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;

@@ -10,7 +10,7 @@ use super::edit::{edit_vm, refused};
 use super::vm::vm_object;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, FORCE, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::lab::Names;
 

@@ -8,7 +8,7 @@ use super::edit::edit_host;
 use super::get_vmswitch::switch_object;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;

@@ -4,9 +4,9 @@ use lab_world::Command;
 
 use super::install_windowsfeature::restart;
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::place::host_name;
 use crate::cmdlet::windows::place::wait_on_each_host;
-use crate::cmdlet::windows::place::{host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -50,5 +50,6 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             () if run.flag("Wait") => restart(run, host).await,
             () => run.submit(Command::Restart(host)),
         }
-    }).await
+    })
+    .await
 }

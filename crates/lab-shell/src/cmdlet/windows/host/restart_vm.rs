@@ -8,7 +8,7 @@ use super::stop_vm::stop;
 use super::vm::{VM_NAME, VM_OBJECT, chosen, pass_vm};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, FORCE};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Restart-VM`.

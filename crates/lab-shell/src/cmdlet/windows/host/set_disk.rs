@@ -5,7 +5,7 @@ use lab_world::Command;
 use super::get_disk::all_there;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{CIM, host_name, on_each_host, submit_unless_so};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 
 /// `-Number` of the cmdlets that change a disk: as this host counts them.

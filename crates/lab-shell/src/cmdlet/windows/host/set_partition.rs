@@ -7,7 +7,7 @@ use super::format_volume::disk_meant;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::host::new_partition::drive_letter;
 use crate::cmdlet::windows::place::{CIM, host_name, keep_up, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// `Set-Partition`.

@@ -9,7 +9,7 @@ use super::vm::{VM_NAME, VM_OBJECT, chosen, pass_vm};
 use super::vm_settings::memory_change;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, keep_up};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 pub(super) const SETTINGS: Settings = settings!(

@@ -12,8 +12,8 @@ use lab_world::{Command, Refusal};
 use super::edit::{Settings, edit_host, settings};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::wait_on_each_host;
-use crate::cmdlet::windows::place::{COMPUTER, host_name, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::windows::place::{COMPUTER, host_name};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 
 pub(super) const SETTINGS: Settings = settings!(
@@ -95,16 +95,17 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Some(limit) => set_limit(run, host, limit).await,
             None => Ok(()),
         }
-    }).await
+    })
+    .await
 }
 
 /// The leader learns of it, for it keeps the queue.
 async fn set_limit(run: &mut Invocation<'_>, host: HostId, limit: u32) -> Result<(), ErrorRecord> {
     let world = run.world();
-    let node =
-        world.node_of(host).ok_or_else(|| error_of(&Refusal::NotANode(world.host_name(host))))?;
+    let node = world.node_of(host).ok_or_else(|| error_of(&Refusal::NotANode(world.host_name(host))))?;
     run.submit(Command::Cluster(Order::SetMigrationLimit(node, limit)))?;
     let known = |world: &lab_world::World| world.database().map(|database| database.migration_limit(node));
-    run.wait_until(SimDuration::from_secs(10), |session| known(&session.world().told_by(host)) == Some(limit)).await
+    run.wait_until(SimDuration::from_secs(10), |session| known(&session.world().told_by(host)) == Some(limit))
+        .await
         .map(drop)
 }

@@ -8,7 +8,7 @@ use super::edit::{PASSTHRU, Settings, edit_vm, emit_all, setting, settings};
 use super::vm::{OF_VM, VM_OBJECT, chosen};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::COMPUTER;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::value::Object;
 

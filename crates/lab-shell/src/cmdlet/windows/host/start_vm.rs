@@ -10,7 +10,7 @@ use super::edit::PASSTHRU;
 use super::vm::{VM_NAME, VM_OBJECT, already_so, chosen, pass_vm};
 use crate::cmdlet::windows::cluster::bring_online;
 use crate::cmdlet::windows::place::{COMPUTER, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// Longer than reading the largest saved memory takes at the assumed 100 MB/s.
@@ -53,7 +53,8 @@ pub(super) async fn start(run: &mut Invocation<'_>, vm: VmId) -> Result<(), Erro
     }
     wait(run, LIMIT, &format!("The start of {name}"), |world| {
         lab_view::vm::vm_state(world, vm) != VmState::Starting
-    }).await
+    })
+    .await
 }
 
 fn is_up(state: VmState) -> bool {

@@ -12,7 +12,7 @@ use super::start_vm::LIMIT;
 use super::vm::{VM_NAME, VM_OBJECT, already_so, chosen, pass_vm};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::place::{COMPUTER, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
 /// A node reports a stopped VM to the cluster in far less.
@@ -87,7 +87,8 @@ pub(super) async fn stop(run: &mut Invocation<'_>, vm: VmId, action: VmAction) -
     run.submit(Command::Vm { vm, action })?;
     wait(run, LIMIT, &format!("Stopping {name}"), |world| {
         matches!(lab_view::vm::vm_state(world, vm), VmState::Off | VmState::Saved | VmState::Failed)
-    }).await?;
+    })
+    .await?;
     run.wait_until(REPORTED, |session| is_known_off(session.world(), vm)).await.map(drop)
 }
 

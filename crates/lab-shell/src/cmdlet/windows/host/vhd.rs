@@ -8,7 +8,7 @@ use lab_world::{Command, Refusal, World};
 use super::edit::{edit_vm, refused};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::value::Object;
 
@@ -188,9 +188,7 @@ fn object(world: &World, host: HostId, path: &str) -> Result<Object, ErrorRecord
     let user = user_of(world, host, path);
     let vhd = match &user {
         Some((_, drive)) => &drive.file,
-        None => {
-            &world.vhds[world.find_vhd(host, &path.into()).map_err(|refusal| error_of(&refusal))?]
-        }
+        None => &world.vhds[world.find_vhd(host, &path.into()).map_err(|refusal| error_of(&refusal))?],
     };
     let written =
         user.iter().filter(|(_, drive)| drive.is_system).map(|(vm, _)| world.vms[*vm].files.size().0);

@@ -9,7 +9,7 @@ use super::edit::{PASSTHRU, edit_host, refused, setting};
 use super::vm::{VM_NAME, VM_OBJECT, chosen, vm_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, answers, host_name, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
@@ -32,8 +32,7 @@ const CHANGING: &[Param] = &[
     Param::new("NewPriority", PRIORITY, "Its new priority."),
     COMPUTER,
 ];
-const DESTINATION: Param =
-    Param::new("DestinationHost", Names::Host.kind(), "Where to.").at(1).required();
+const DESTINATION: Param = Param::new("DestinationHost", Names::Host.kind(), "Where to.").at(1).required();
 
 /// `Enable-VMMigration`.
 pub(super) const ENABLE: Cmdlet = Cmdlet {

@@ -11,7 +11,7 @@ use super::vm::{OF_VM, VM_OBJECT, chosen};
 use super::vmadapter_settings::{SETTINGS, vlan_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, named};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 use crate::value::{Object, Value};

@@ -7,7 +7,7 @@ use super::edit::{Settings, edit_host, settings};
 use super::set_vm::NEW_NAME;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::{COMPUTER, FORCE, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
 
@@ -47,7 +47,9 @@ pub(super) const RENAME: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nRename-VMSwitch Inside Tests\n(Get-VMSwitch Tests).SwitchType",
         output: "Private",
     }],
-    run: Run::Now(|run| change(run, |run, name| vec![HostEdit::RenameSwitch(name, run.word("NewName").into())])),
+    run: Run::Now(|run| {
+        change(run, |run, name| vec![HostEdit::RenameSwitch(name, run.word("NewName").into())])
+    }),
 };
 
 /// `Remove-VMSwitch`.

@@ -11,7 +11,7 @@ use super::new_partition::drive_letter;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::guid::{Of, guid};
 use crate::cmdlet::windows::place::{CIM, answers, host_name, named, submit_unless_so};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::{Object, Value};
@@ -127,7 +127,9 @@ pub(super) const REMOVE_PARTITION: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nRemove-Partition -DriveLetter R\n(Get-Disk 3).NumberOfPartitions",
         output: "0",
     }],
-    run: Run::Now(|run| change(run, BY_PARTITION, |run, host, disk| edit_host(run, host, HostEdit::Wipe(disk, false)))),
+    run: Run::Now(|run| {
+        change(run, BY_PARTITION, |run, host, disk| edit_host(run, host, HostEdit::Wipe(disk, false)))
+    }),
 };
 
 /// `Clear-Disk`.

@@ -13,7 +13,7 @@ use crate::bind::signature::{Kind, Param};
 use crate::calendar::date;
 use crate::cmdlet::windows::cluster::version;
 use crate::cmdlet::windows::place::{COMPUTER, DOMAIN, answers, host_name, named, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::{Object, same_name};
 

@@ -9,7 +9,7 @@ use super::words::{lacking, missing, pairs};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::calendar::{date, moment};
 use crate::cmdlet::windows::place::{COMPUTER, answers, host_name, is_like, on_each_host};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::{unfit, whole};
 use crate::value::{Object, Value};

@@ -14,22 +14,19 @@ use super::words::lacking;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::cluster::address_of;
 use crate::cmdlet::windows::place::{answers, host_name};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::lab::Names;
 use crate::value::{Object, Value};
 
 const COUNT: Param = Param::new("Count", Kind::IntIn(1, 10_000), "How many echoes; 4 by default.");
-const TARGETS: Param = Param::new(
-    "ComputerName",
-    Kind::List(&Names::Host.kind()),
-    "Machines or clusters, by name or address.",
-)
-.at(0)
-.required()
-.alias(&["TargetName", "Destination", "IPAddress", "RemoteAddress", "CN"])
-.from_pipe(Pipe::Either);
+const TARGETS: Param =
+    Param::new("ComputerName", Kind::List(&Names::Host.kind()), "Machines or clusters, by name or address.")
+        .at(0)
+        .required()
+        .alias(&["TargetName", "Destination", "IPAddress", "RemoteAddress", "CN"])
+        .from_pipe(Pipe::Either);
 
 /// `Test-Connection`.
 pub(super) const TEST: Cmdlet = Cmdlet {

@@ -6,7 +6,7 @@ use lab_units::HostId;
 use super::service::{Installed, find_service, installed, set_start_type, start, stop};
 use super::words::{ARGUMENTS, lacking};
 use crate::cmdlet::windows::place::host_name;
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
 use crate::value::same_name;
@@ -120,7 +120,11 @@ async fn net_turn(run: &mut Invocation<'_>, name: &str, mode: Option<StartMode>)
 }
 
 /// Starts a service in a mode, or stops it. Unlike the cmdlets, the programs object if there is nothing to do.
-async fn turn(run: &mut Invocation<'_>, service: &Installed, mode: Option<StartMode>) -> Result<(), ErrorRecord> {
+async fn turn(
+    run: &mut Invocation<'_>,
+    service: &Installed,
+    mode: Option<StartMode>,
+) -> Result<(), ErrorRecord> {
     let refusal = |id: &'static str, what: &str| {
         ErrorRecord::refusal(Category::InvalidOperation, id, format!("The {} service {what}.", service.title))
     };

@@ -12,7 +12,7 @@ use super::words::{PASS_THRU, lacking, missing};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::cluster::{node_state, service_name};
 use crate::cmdlet::windows::place::{COMPUTER, FORCE, answers, named, submit_unless_so, wait};
-use crate::cmdlet::{Cmdlet, Run, Example, Input, Invocation};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::{Object, Words, same_name};
@@ -383,7 +383,8 @@ pub(super) async fn stop(run: &mut Invocation<'_>, service: &Installed) -> Resul
         Is::Own(id) => Command::Admin(Admin::RunService(id, service.host, false)),
     };
     submit_unless_so(run, command)?;
-    wait(run, START_LIMIT, "The stop", |world| matches!(service.status(world), "Stopped" | "StartPending")).await
+    wait(run, START_LIMIT, "The stop", |world| matches!(service.status(world), "Stopped" | "StartPending"))
+        .await
 }
 
 /// Starts the cluster service of a node, and gives it time to join.
@@ -398,7 +399,8 @@ pub(crate) async fn start_cluster_service(
         let world = session.world();
         world.hosts[host].service().is_none_or(ClusterService::is_quorate)
             && is_calm(&world.about(world.cluster_of(host)))
-    }).await
+    })
+    .await
     .map(drop)
 }
 
@@ -408,7 +410,8 @@ pub(crate) async fn stop_cluster_service(run: &mut Invocation<'_>, host: HostId)
     let is_out =
         |world: &World| world.node_of(host).is_none_or(|node| node_state(world, node).word() == "Down");
     wait(run, STOP_LIMIT, "The stop", |world| world.hosts[host].service().is_none() && is_out(world)).await?;
-    run.wait_until(JOIN, |session| is_calm(&session.world().about(session.world().cluster_of(host)))).await
+    run.wait_until(JOIN, |session| is_calm(&session.world().about(session.world().cluster_of(host))))
+        .await
         .map(drop)
 }
 
