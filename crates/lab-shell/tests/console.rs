@@ -88,6 +88,7 @@ fn words_become_what_the_parameter_asks() {
         "Move-Group VM1 -Wait 90s -Bandwidth 1Gbps -Memory 4GB",
         &["VM1 Wait=00:01:30 Bandwidth=1000000000 Memory=4294967296"],
     );
+    check("Move-Group VM1 -Wait 2d; Move-Group VM1 -Wait '2d'", &["VM1 Wait=2.00:00:00"; 2]);
     check("$t = '300ms'; Move-Group VM1 -Wait $t", &["VM1 Wait=00:00:00.3000000"]);
     check("$i = 3; Move-Group VM$i \"N$($i + 1)\"", &["VM3 Node=N4"]);
     check("$o = @{ n = 'N9' }; Move-Group VM1 $o.n", &["VM1 Node=N9"]);
@@ -233,9 +234,8 @@ fn what_cannot_be_set_is_refused_with_what_can() {
     check(
         "(Get-Group).Priority = 1",
         &[
-            "ERROR: This value is not stored anywhere, so setting a part of it has no effect.",
-            "  Put it into a variable first.",
-            "  line 1, column 1: InvalidOperation, PropertyAssignmentLost",
+            "ERROR: The property 'Priority' cannot be found on this object. Verify that the property exists and can be set.",
+            "  line 1, column 1: InvalidOperation, PropertyNotFound",
         ],
     );
 }

@@ -104,7 +104,7 @@ impl Draw {
 }
 
 fn corpus() -> Vec<String> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/lang");
+    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../lab-script/tests/lang");
     let mut files: Vec<PathBuf> = fs::read_dir(folder)
         .expect("tests/lang exists")
         .map(|entry| entry.expect("it can be read").path())

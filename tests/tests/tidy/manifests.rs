@@ -14,9 +14,19 @@ const MAY_KNOW: [(&str, &[&str]); 16] = [
     ("lab-session", &["lab-kernel", "lab-units", "lab-cluster", "lab-cloud", "lab-world"]),
     ("lab-view", &["lab-kernel", "lab-units", "lab-cluster", "lab-cloud", "lab-world", "lab-session"]),
     ("lab-charts", &[]),
+    ("lab-script", &[]),
     (
         "lab-shell",
-        &["lab-kernel", "lab-units", "lab-cluster", "lab-cloud", "lab-world", "lab-session", "lab-view"],
+        &[
+            "lab-script",
+            "lab-kernel",
+            "lab-units",
+            "lab-cluster",
+            "lab-cloud",
+            "lab-world",
+            "lab-session",
+            "lab-view",
+        ],
     ),
     (
         "lab-lessons",

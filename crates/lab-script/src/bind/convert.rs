@@ -76,7 +76,8 @@ pub(crate) fn convert(raw: &Raw, kind: Kind) -> Result<Value, Misfit> {
         },
         Kind::Number => to_float(value).map(Value::Float).ok_or_else(misfit),
         Kind::Rate => to_rate(value).map(Value::Int).ok_or_else(misfit),
-        Kind::Duration => to_time_span(value).map(Value::Duration).ok_or_else(misfit),
+        // As a number, `2d` is a decimal; here it is two days.
+        Kind::Duration => to_time_span(&only_item(&raw.as_written())).map(Value::Duration).ok_or_else(misfit),
         Kind::Block => match value {
             Value::Block(_) => Ok(value.clone()),
             _ => Err(misfit()),

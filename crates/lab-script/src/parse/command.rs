@@ -110,9 +110,7 @@ impl Parser<'_> {
         }
         self.blanks()?;
         if self.is_at_command_end() {
-            return Err(
-                self.wrong("ParameterRequiresArgument", &format!("Parameter -{name}: requires an argument."))
-            );
+            return Err(self.missing(&format!("Parameter -{name}: requires an argument.")));
         }
         Ok(Element::Parameter { name, span, value: Some(self.with_commas(Self::single_argument)?) })
     }

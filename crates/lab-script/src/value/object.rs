@@ -120,7 +120,8 @@ impl Object {
 
     /// Whether it is a thing of the host, which shows and compares as its name.
     pub(crate) fn goes_by_name(&self) -> bool {
-        self.is_model || self.is_brief
+        // The host's types have no namespace, which tells them before it has marked them.
+        self.is_model || !self.type_name.contains('.') && self.text.is_none()
     }
 
     /// The thing that it stands for, if that is a `T`.

@@ -40,7 +40,7 @@ pub(super) const SORT: Cmdlet<Run> = Cmdlet {
 pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
     name: "Group-Object",
     aliases: &["group"],
-    synopsis: "Puts objects with equal properties together; the groups are sorted.",
+    synopsis: "Puts objects with equal properties together, in the order in which they first appear.",
     signature: &[
         Param::new("Property", Kind::List(&Kind::Any), "What to group by; by default the whole object.")
             .at(0),
@@ -63,6 +63,8 @@ pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
 struct Keyed {
     keys: Vec<Value>,
     item: Value,
+    /// Its place in the input.
+    at: usize,
 }
 
 struct Order {
@@ -89,7 +91,7 @@ async fn sorted(run: &mut Invocation<'_>, descending: bool) -> Result<(Vec<Keyed
         let keys = keys(run, &by, &item).await?;
         // Each is compared with a handful of others.
         (0..3).try_for_each(|_| run.charge_shown(&keys))?;
-        keyed.push(Keyed { keys, item });
+        keyed.push(Keyed { keys, item, at: keyed.len() });
     }
     let turned = by.iter().map(|selector| selector.is_descending.unwrap_or(descending));
     let order = Order { is_descending: turned.chain([descending]).collect(), case: case(run) };
@@ -112,7 +114,10 @@ async fn sort(run: &mut Invocation<'_>) -> Result<(), Stop> {
 async fn group(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let (keyed, order) = sorted(run, false).await?;
     let mut table = Map::new();
-    for group in keyed.chunk_by(|left, right| order.of(left, right).is_eq()) {
+    let mut groups: Vec<_> = keyed.chunk_by(|left, right| order.of(left, right).is_eq()).collect();
+    // As in Windows PowerShell; PowerShell 7 leaves them sorted.
+    sort_by(&mut groups, &mut |left, right| left[0].at.cmp(&right[0].at));
+    for group in groups {
         let keys = group[0].keys.clone();
         let name = Value::from(group_name(run, &keys)?);
         let items: Vec<Value> = group.iter().map(|keyed| keyed.item.clone()).collect();

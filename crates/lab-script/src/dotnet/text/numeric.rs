@@ -13,17 +13,12 @@ struct Digits {
     point: i32,
     is_negative: bool,
     is_float: bool,
-    /// .NET rounds a half away from zero, except for a float in a standard format.
-    ties_to_even: bool,
 }
 
 impl Digits {
-    /// A standard format sees a float exactly; a custom one sees only the digits that it usually shows.
-    fn of(value: &Value, exactly: bool) -> Digits {
+    /// As in Windows PowerShell, a float has only the digits that it usually shows, and a half rounds away from zero.
+    fn of(value: &Value) -> Digits {
         let text = match value {
-            Value::Float(_) | Value::Single(_) if exactly => {
-                format!("{:.60e}", to_float(value).unwrap_or(0.0))
-            }
             Value::Float(number) => format!("{number:.14e}"),
             Value::Single(number) => format!("{number:.6e}"),
             other => other.to_string(),
@@ -35,13 +30,7 @@ impl Digits {
         let point =
             mantissa.find('.').unwrap_or(all.len()) as i32 - zeros as i32 + exponent.parse().unwrap_or(0);
         let is_float = text.contains('e');
-        Digits {
-            digits: all.trim_matches('0').into(),
-            point,
-            is_negative: text.starts_with('-'),
-            is_float,
-            ties_to_even: is_float && exactly,
-        }
+        Digits { digits: all.trim_matches('0').into(), point, is_negative: text.starts_with('-'), is_float }
     }
 
     fn digit(&self, at: i32) -> u8 {
@@ -49,9 +38,7 @@ impl Digits {
     }
 
     fn round(&mut self, kept: i32) {
-        let is_tie = self.digit(kept) == b'5' && self.digits.len() as i32 == kept + 1;
-        let up = self.digit(kept) >= b'5'
-            && !(is_tie && self.ties_to_even && self.digit(kept - 1).is_multiple_of(2));
+        let up = self.digit(kept) >= b'5';
         self.digits.truncate(kept.max(0) as usize);
         while self.digits.pop_if(|last| *last == if up { b'9' } else { b'0' }).is_some() {}
         match self.digits.last_mut() {
@@ -118,12 +105,12 @@ pub(crate) fn write(value: &Value, format: &str, culture: &Culture) -> Option<St
             let precision = format[1..].parse().ok().filter(|precision| *precision <= MAX_PRECISION);
             standard(value, *letter, if digits.is_empty() { None } else { Some(precision?) }, culture)
         }
-        _ => Some(custom(Digits::of(value, false), format, culture)),
+        _ => Some(custom(Digits::of(value), format, culture)),
     }
 }
 
 fn standard(value: &Value, letter: u8, precision: Option<i32>, culture: &Culture) -> Option<String> {
-    let mut number = Digits::of(value, true);
+    let mut number = Digits::of(value);
     let (decimals, width) = (precision.unwrap_or(2), precision.unwrap_or(0) as usize);
     let e = if letter.is_ascii_lowercase() { 'e' } else { 'E' };
     let bits = value.whole().map(|(of, number)| number as u64 & (u64::MAX >> (64 - of.bits())));
