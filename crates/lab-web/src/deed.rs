@@ -381,6 +381,8 @@ fn of_upkeep(world: &World, command: &Upkeep) -> Option<Thing> {
         Upkeep::TestDisk(lun) | Upkeep::RemoveDisk(lun) => Some(Thing::Lun(*lun)),
         Upkeep::Vm(vm, VmChange::Resume) => Some(Thing::Vm(*vm)),
         Upkeep::CreateVm(..)
+        | Upkeep::CreateVmWithDisk(..)
+        | Upkeep::Edit(_)
         | Upkeep::Vm(..)
         | Upkeep::RemoveVm(_)
         | Upkeep::Trust(..)

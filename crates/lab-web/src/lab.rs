@@ -200,7 +200,7 @@ impl Lab {
         if let Some((vm, command)) = admitted
             && self.session.submit(command).is_ok()
         {
-            let kind = if self.version() >= Some(Era::Ws2012) { " -MigrationType Live" } else { "" };
+            let kind = if self.version() >= Era::Ws2012 { " -MigrationType Live" } else { "" };
             self.console.mirror(&format!("{FIRST_MOVE}{kind}"));
             self.subject = Some(vm);
             // The cluster takes a moment to begin, and until then the page would say that nothing moves.

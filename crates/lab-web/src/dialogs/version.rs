@@ -92,12 +92,10 @@ pub(super) fn start_with(page: &Page, era: Era) {
         here::forget(&lab.wish);
         shown.open(lab);
     };
-    if let (Wish::Room(_), Some(start)) = (&wish, Lab::start(&wish)) {
+    if matches!(wish, Wish::Room(_)) {
         page.rest();
-        crate::opening::build_room(wish, start, enter);
-    } else if let Some(lab) = Lab::open(&wish) {
-        enter(lab);
     }
+    crate::opening::build(wish, Box::new(enter));
 }
 
 #[cfg(test)]
