@@ -65,7 +65,8 @@ impl Meter {
         self.charge(bytes as u64 / 16)
     }
 
-    pub(crate) fn enter(&mut self, weight: u32) -> Result<(), ErrorRecord> {
+    /// Goes deeper by the stack of so many expressions.
+    pub fn enter(&mut self, weight: u32) -> Result<(), ErrorRecord> {
         if self.depth + weight > MAX_DEPTH {
             let message = "The script failed due to call depth overflow.";
             return Err(ErrorRecord::mistake(Category::LimitsExceeded, "CallDepthOverflow", message)
@@ -75,7 +76,8 @@ impl Meter {
         Ok(())
     }
 
-    pub(crate) fn leave(&mut self, weight: u32) {
+    /// Comes back.
+    pub fn leave(&mut self, weight: u32) {
         self.depth -= weight;
     }
 }

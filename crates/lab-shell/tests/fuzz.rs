@@ -255,7 +255,9 @@ fn values_nested_by_a_loop_end_in_an_error_and_not_in_an_overflow() {
             "$x = 1; while ($true) { $x = $x | group }",
             "$x = 1; while ($true) { $x = [pscustomobject]@{ a = $x } | select a, * }",
         ] {
-            let outcome = Shell::new().run(script, &mut lab());
+            let mut shell = Shell::new();
+            shell.set_step_limit(500_000);
+            let outcome = shell.run(script, &mut lab());
             let category = outcome.error.map(|error| error.category.to_string());
             assert_eq!(category.as_deref(), Some("LimitsExceeded"), "{script}");
         }

@@ -239,10 +239,12 @@ impl Machine {
     /// Runs a block in the current scope, with `$_` set.
     pub(crate) fn pass<'t>(&'t mut self, code: &'t Code, item: Value, sink: &'t Sink) -> Task<'t> {
         Box::pin(async move {
+            self.meter.enter(CALL_DEPTH)?;
             let inner = self.scope_for(code, true, false);
             let _item = inner.shadow("_", item);
             let outer = std::mem::replace(&mut self.frame.scope, inner);
             let result = self.whole(&code.block, sink).await;
+            self.meter.leave(CALL_DEPTH);
             self.frame.scope = outer;
             result
         })

@@ -18,6 +18,9 @@ use crate::value::Value;
 /// A step of work in the lab takes about as long as this many of a script.
 pub(super) const LAB_STEP: u64 = 5;
 
+/// A cmdlet of the lab takes the stack of this many expressions.
+const LAB_DEPTH: u32 = 40;
+
 /// The interpreter's invocation, and the lab.
 pub struct Invocation<'i> {
     script: script::Invocation<'i>,
@@ -52,7 +55,9 @@ impl<'i> Invocation<'i> {
     pub(super) async fn run(mut self, body: &Run) -> Result<(), Stop> {
         self.charge(4)?;
         let commands = self.session().journal().len();
+        self.meter().enter(LAB_DEPTH)?;
         let result = self.in_step_with_cluster(body).await;
+        self.meter().leave(LAB_DEPTH);
         let is_done = self.session().journal().len() > commands && !self.refused && !self.waits();
         self.errors.extend(result.err());
         self.errors.retain(|error| error.ends != Ends::Nothing || !is_done);
