@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::source::root;
 
 /// What each crate may know, directly.
-const MAY_KNOW: [(&str, &[&str]); 16] = [
+const MAY_KNOW: &[(&str, &[&str])] = &[
     ("lab-kernel", &[]),
     ("lab-units", &[]),
     ("lab-cluster", &["lab-kernel", "lab-units"]),

@@ -86,7 +86,9 @@ pub(super) async fn move_groups(
     }
     // To where it is: Windows has nothing to do, and says so by its answer (MS-CMRP 3.1.4.2.53).
     let is_there = |group: &GroupId| to.is_some_and(|to| is_on(run.world(), *group, to));
-    if kind == MoveKind::Quick && groups.iter().all(is_there) {
+    let groups: &Vec<_> =
+        &groups.iter().copied().filter(|group| kind == MoveKind::Live || !is_there(group)).collect();
+    if groups.is_empty() {
         return Ok(());
     }
     if to.is_none() {
