@@ -29,27 +29,33 @@ pub enum Category {
     /// A script has thrown it.
     OperationStopped,
     /// Another of PowerShell's categories.
-    Other(&'static str),
+    Other(usize),
 }
 
-impl Category {
-    /// The category that a script names.
-    pub(crate) fn named(name: &str) -> Category {
-        const OTHERS: &str = "OpenError CloseError DeviceError DeadlockDetected InvalidData InvalidResult MetadataError \
+/// `Category::Other` holds a place in this list.
+const OTHERS: &str = "OpenError CloseError DeviceError DeadlockDetected InvalidData InvalidResult MetadataError \
             NotImplemented NotInstalled OperationTimeout SyntaxError ResourceBusy ResourceExists ResourceUnavailable \
             ReadError WriteError SecurityError ProtocolError ConnectionError AuthenticationError QuotaExceeded NotEnabled \
             ParserError ObjectNotFound PermissionDenied InvalidArgument InvalidOperation InvalidType LimitsExceeded \
             OperationStopped";
+
+impl Category {
+    /// The category that a script names.
+    pub(crate) fn named(name: &str) -> Category {
         OTHERS
             .split(' ')
-            .find(|known| known.eq_ignore_ascii_case(name))
+            .position(|known| known.eq_ignore_ascii_case(name))
             .map_or(Category::NotSpecified, Category::Other)
     }
 }
 
 impl fmt::Display for Category {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Category::Other(name) = self { f.write_str(name) } else { fmt::Debug::fmt(self, f) }
+        if let Category::Other(at) = self {
+            f.write_str(OTHERS.split(' ').nth(*at).unwrap_or_default())
+        } else {
+            fmt::Debug::fmt(self, f)
+        }
     }
 }
 
@@ -83,6 +89,8 @@ pub struct ErrorRecord {
     pub ends: Ends,
     /// What `catch` sees; `None` for a plain RuntimeException.
     pub thrown: Option<Rc<Thrown>>,
+    /// Where it came from.
+    pub origin: Option<Rc<Origin>>,
 }
 
 /// The .NET side of an error.
@@ -94,6 +102,16 @@ pub struct Thrown {
     pub target: Value,
 }
 
+/// What `InvocationInfo` tells about an error.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Origin {
+    pub(crate) command: Option<&'static str>,
+    /// The script that the span points into.
+    pub(crate) source: Rc<str>,
+    /// It ends nothing, unless the action is Stop.
+    pub(crate) is_mild: bool,
+}
+
 impl PartialEq for Thrown {
     fn eq(&self, other: &Self) -> bool {
         self.exception.type_name() == other.exception.type_name()
@@ -101,6 +119,12 @@ impl PartialEq for Thrown {
 }
 
 impl ErrorRecord {
+    /// Notes the script and the cmdlet in which it happened, unless they are known.
+    pub(crate) fn locate(&mut self, source: &Rc<str>, command: Option<&'static str>) {
+        let is_mild = self.ends == Ends::Nothing;
+        self.origin.get_or_insert_with(|| Rc::new(Origin { command, source: source.clone(), is_mild }));
+    }
+
     /// Gives it an exception of this .NET type. An exception that it had becomes the inner one.
     pub fn exception(mut self, type_name: &'static str) -> Self {
         let Thrown { exception: inner, target } = self.thrown.as_deref().cloned().unwrap_or_default();
@@ -124,6 +148,7 @@ impl ErrorRecord {
             rule: None,
             ends,
             thrown: None,
+            origin: None,
         }
     }
 

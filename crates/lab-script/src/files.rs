@@ -244,7 +244,8 @@ impl Files {
                 .hint("This console has only the drive C:.");
         }
         let message = format!("Cannot find path '{full}' because it does not exist.");
-        ErrorRecord::refusal(Category::ObjectNotFound, "PathNotFound", message)
+        let thrown = Some(Rc::new(crate::error::Thrown { target: full.into(), ..Default::default() }));
+        ErrorRecord { thrown, ..ErrorRecord::refusal(Category::ObjectNotFound, "PathNotFound", message) }
             .exception("System.Management.Automation.ItemNotFoundException")
     }
 }

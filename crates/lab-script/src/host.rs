@@ -32,6 +32,9 @@ pub trait Host: Any {
         Ok(())
     }
 
+    /// Keeps an object tied to its thing after a property was set, perhaps to a new name.
+    fn follow(&self, _object: &mut Object, _property: &str, _text: Option<&str>) {}
+
     /// A type that the host adds.
     fn find_type(&self, _name: &str) -> Option<Type> {
         None

@@ -76,6 +76,14 @@ impl Host for Lab {
         )
     }
 
+    fn follow(&self, object: &mut Object, property: &str, text: Option<&str>) {
+        if let (true, Some(name), Some(handle)) =
+            (same_name(property, "Name"), text, object.handle::<Handle>())
+        {
+            *object = object.clone().live(handle.renamed(name));
+        }
+    }
+
     fn find_type(&self, name: &str) -> Option<Type> {
         let words = types::words::ALL.iter().find(|words| same_name(words.name, name));
         let class = || types::of(name.rsplit_once(".PowerShell.")?.1).map(|view| Type::of_objects(view.name));

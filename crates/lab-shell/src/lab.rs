@@ -37,6 +37,19 @@ pub enum Handle {
 }
 
 impl Handle {
+    /// The same thing under its new name.
+    pub(crate) fn renamed(&self, name: &str) -> Handle {
+        match self {
+            Handle::Cluster => Handle::Cluster,
+            Handle::ClusterGroup(_) => Handle::ClusterGroup(name.into()),
+            Handle::ClusterResource(_) => Handle::ClusterResource(name.into()),
+            Handle::ClusterNode(_) => Handle::ClusterNode(name.into()),
+            Handle::ClusterNetwork(_) => Handle::ClusterNetwork(name.into()),
+            Handle::ClusterSharedVolume(_) => Handle::ClusterSharedVolume(name.into()),
+            Handle::At(focus, thing) => Handle::At(*focus, Box::new(thing.renamed(name))),
+        }
+    }
+
     /// The live thing that a value stands for.
     pub(crate) fn of(value: &Value) -> Option<Handle> {
         if let Value::Object(object) = value { object.borrow().handle().cloned() } else { None }

@@ -92,7 +92,8 @@ impl<'i> Invocation<'i> {
         for (message, action) in std::mem::take(&mut self.messages) {
             self.machine.tell(message, action).await?;
         }
-        for error in std::mem::take(&mut self.errors) {
+        for mut error in std::mem::take(&mut self.errors) {
+            error.locate(&self.machine.frame.source, Some(self.cmdlet.name));
             if error.ends != Ends::Nothing {
                 return Err(self.machine.weighed(self.cmdlet, error).into());
             }

@@ -205,3 +205,11 @@ pub(super) fn custom_object(map: &Map, meter: &mut Meter) -> Outcome {
     }
     Ok(object.into())
 }
+
+pub(super) static NOTE_PROPERTY: Class = Class {
+    short: &["psnoteproperty"],
+    statics: &[method("new", 2, 2, |c| {
+        Ok(Object::new(NOTE_PROPERTY.name).with("Name", c.text(0)).with("Value", c.arg(1)).into())
+    })],
+    ..Class::new("System.Management.Automation.PSNoteProperty")
+};

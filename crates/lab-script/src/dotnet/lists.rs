@@ -15,6 +15,7 @@ const MOVES_PER_STEP: u64 = 256;
 pub(super) static ALL: &[&Class] = &[
     &class("System.Collections.Generic.List`1", OF_LISTS),
     &ARRAY_LIST,
+    &STRINGS,
     &class("System.Collections.ObjectModel.Collection`1", OF_LISTS),
     &class("System.Collections.Generic.Queue`1", OF_QUEUES),
     &class("System.Collections.Queue", OF_QUEUES),
@@ -22,6 +23,7 @@ pub(super) static ALL: &[&Class] = &[
     &class("System.Collections.Stack", OF_STACKS),
 ];
 
+static STRINGS: Class = class("System.Collections.Specialized.StringCollection", OF_LISTS);
 static ARRAY_LIST: Class = class("System.Collections.ArrayList", OF_LISTS);
 
 const fn class(name: &'static str, methods: &'static [Method]) -> Class {
@@ -194,10 +196,15 @@ fn splice(call: &mut Call<'_>, old: Range<usize>, new: Vec<Value>) -> Outcome {
     Ok(Value::Null)
 }
 
+/// The lists from before generics answer `Add` with the place, and `Remove` with nothing.
+fn is_untyped(call: &Call<'_>) -> bool {
+    call.owner().is(&ARRAY_LIST) || call.owner().is(&STRINGS)
+}
+
 fn add(call: &mut Call<'_>) -> Outcome {
     let (item, at) = (call.fitted(0, "item", 0)?, len(call)?);
     this(call)?.borrow_mut().items.push(item);
-    Ok(call.owner().is(&ARRAY_LIST).then_some(at as i64).into())
+    Ok(is_untyped(call).then_some(at as i64).into())
 }
 
 fn insert(call: &mut Call<'_>, at: usize, argument: usize) -> Outcome {
@@ -232,7 +239,7 @@ fn remove(call: &mut Call<'_>) -> Outcome {
     if let Some(at) = found {
         splice(call, at..at + 1, Vec::new())?;
     }
-    Ok((!call.owner().is(&ARRAY_LIST)).then_some(found.is_some()).into())
+    Ok((!is_untyped(call)).then_some(found.is_some()).into())
 }
 
 pub(super) fn clear(call: &mut Call<'_>) -> Outcome {

@@ -41,7 +41,9 @@ pub fn properties(value: &Value) -> Vec<(String, Value)> {
             crate::value::Member::Alias => object.get(&p.name).cloned().unwrap_or_default(),
             _ => p.value.clone(),
         };
-        return object.properties().iter().map(|p| (p.name.to_string(), read(p))).collect();
+        let listed =
+            object.properties().iter().filter(|p| !object.hidden.iter().any(|name| **name == *p.name));
+        return listed.map(|p| (p.name.to_string(), read(p))).collect();
     }
     lineage(value)
         .flat_map(|class| class.properties)

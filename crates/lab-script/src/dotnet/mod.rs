@@ -7,6 +7,7 @@ mod class;
 mod convert;
 mod enums;
 mod exceptions;
+mod identity;
 mod index;
 mod lists;
 pub(crate) mod maps;
@@ -33,8 +34,15 @@ type Outcome<T = crate::Value> = Result<T, crate::ErrorRecord>;
 
 /// Every class, the most used ones first.
 fn classes() -> impl Iterator<Item = &'static Class> {
-    static OTHERS: &[&Class] =
-        &[&math::MATH, &arrays::ARRAY, &convert::CONVERT, &convert::BIT_CONVERTER, &enums::ENUM];
-    let families = [basics::ALL, OTHERS, text::ALL, time::ALL, maps::ALL, lists::ALL, sets::ALL];
+    static OTHERS: &[&Class] = &[
+        &math::MATH,
+        &arrays::ARRAY,
+        &convert::CONVERT,
+        &convert::BIT_CONVERTER,
+        &enums::ENUM,
+        &basics::NOTE_PROPERTY,
+    ];
+    let families =
+        [basics::ALL, OTHERS, text::ALL, time::ALL, maps::ALL, lists::ALL, sets::ALL, identity::ALL];
     numbers::ALL.iter().chain(families.into_iter().flatten().copied())
 }

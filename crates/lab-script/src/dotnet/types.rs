@@ -240,6 +240,12 @@ const BY_NAME: &[&str] = &[
     "System.Collections.IDictionary",
     "System.IComparable",
     "System.IDisposable",
+    "System.Console",
+    "System.GC",
+    "System.Security.SecureString",
+    "System.Net.Dns",
+    "System.IO.Directory",
+    "System.IO.File",
     "System.IO.FileInfo",
     "System.IO.DirectoryInfo",
     "System.Management.Automation.ErrorRecord",
@@ -326,6 +332,13 @@ fn composed(name: &str, plain: &dyn Fn(&str) -> Option<Type>) -> Option<Type> {
         c == ',' && depth == 0
     });
     let arguments: Vec<Type> = names.map(|name| composed(name, plain)).collect::<Option<_>>()?;
+    // A block serves as any delegate.
+    if ["Action", "Comparison", "Func", "Predicate"]
+        .iter()
+        .any(|it| same_name(it, outer.trim_start_matches("System.")))
+    {
+        return Some(Type::from(&basics::SCRIPT_BLOCK));
+    }
     let class = plain(&format!("{}`{}", without_arity(outer), arguments.len()))?.class();
     Some(Type(Kind::Generic(Rc::new((class, arguments)))))
 }

@@ -153,7 +153,19 @@ impl Machine {
                 }
                 return Box::pin(self.store_checked(variable, of, checks, plain)).await;
             }
-            Place::Property(whole, name) => self.set_property(&whole, &name, plain)?,
+            Place::Property(whole, name) if super::member::script_property(&whole, &name).is_some() => {
+                let set = Box::pin(self.script_method(&whole, &format!("set_{name}"), &[plain])).await?;
+                set.ok_or_else(|| {
+                    invalid(
+                        "PropertyReadOnly",
+                        format!("Set accessor for property \"{name}\" is unavailable."),
+                    )
+                })?;
+            }
+            Place::Property(whole, name) => {
+                Box::pin(self.check_property(&whole, &name, &plain)).await?;
+                self.set_property(&whole, &name, plain)?;
+            }
             Place::Item(whole, index) => dotnet::set_item(&whole, &index, plain, &mut self.meter)?,
             Place::Several(targets) => Box::pin(self.store_several(targets, plain)).await?,
         }
@@ -176,7 +188,10 @@ impl Machine {
                     "The variable cannot be validated because the value {value} is not a valid value for the {} variable.",
                     variable.name
                 );
-                return Err(invalid("ValidateSetFailure", message).hint(why).into());
+                return Err(invalid("ValidateSetFailure", message)
+                    .hint(why)
+                    .exception("System.Management.Automation.ValidationMetadataException")
+                    .into());
             }
         }
         let scope = self.frame.scope.named(variable.scope);
@@ -209,10 +224,7 @@ impl Machine {
     ) -> Result<Option<Value>, ErrorRecord> {
         let plain = value.clone().unwrap_or_default();
         match variable.scope {
-            Some(Prefix::Env) => self.state.kept.environment.set(
-                Value::Str(variable.name.clone()),
-                Some(plain.to_string()).filter(|text| !text.is_empty()).into(),
-            ),
+            Some(Prefix::Env) => self.state.set_environment(&variable.name, &plain),
             Some(Prefix::Function) => self.frame.scope.define_function(&variable.name, plain),
             prefix => return self.set_in(&self.frame.scope.named(prefix), variable, value),
         }
@@ -235,13 +247,19 @@ impl Machine {
             return Err(invalid(
                 "VariableNotWritable",
                 format!("Cannot overwrite variable {name} because it is read-only or constant."),
-            ));
+            )
+            .exception("System.Management.Automation.SessionStateUnauthorizedAccessException"));
         }
         if let Some(of) = of {
             value = Some(of.cast(&value.unwrap_or_default(), &mut self.meter)?);
         }
         if scope.local(variable.key, |slot| slot.value.clone_from(&value)).is_none() {
-            scope.put(Slot { name: name.clone(), value: value.clone(), ..Slot::default() });
+            scope.put(Slot {
+                name: name.clone(),
+                value: value.clone(),
+                is_private: matches!(variable.scope, Some(Prefix::Private)),
+                ..Slot::default()
+            });
         }
         Ok(value)
     }
@@ -265,6 +283,7 @@ impl Machine {
             Value::Object(object) if object.borrow().is_model => {
                 let scope = &self.frame.scope;
                 self.state.host.set_property(&object.borrow(), name, &value, &|name| scope.value(name))?;
+                self.state.host.follow(&mut object.borrow_mut(), name, value.as_str());
                 let known = object.borrow().find(name).map(|property| property.name.clone());
                 known.into_iter().for_each(|known| object.borrow_mut().set(known, value.clone()));
                 return Ok(());
@@ -275,7 +294,15 @@ impl Machine {
             value = self.state.find_type(&of)?.cast(&value, &mut self.meter)?;
         }
         dotnet::set_property(whole, name, value, &mut self.meter)?;
-        self.write_back(whole)
+        match super::adapter::owner(whole) {
+            Some(owner) if same_name(name, "Value") => dotnet::set_property(
+                &owner,
+                &whole.member("Name").to_string(),
+                whole.member(name),
+                &mut self.meter,
+            ),
+            _ => self.write_back(whole),
+        }
     }
 
     /// Sets properties from a hashtable. A script's own object gains those that it lacks.

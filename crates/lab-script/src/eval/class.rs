@@ -48,7 +48,46 @@ impl Machine {
             .kept
             .classes
             .insert(key, Rc::new(Defined { class: class.clone(), statics: statics.clone() }));
-        self.add_properties(&statics, &class.statics).await
+        self.add_properties(&statics, &class.statics).await?;
+        self.class_method(&class.name, None, &class.name, &[]).await.map(drop)
+    }
+
+    /// Refuses a value that an attribute of a class's property objects to.
+    pub(super) async fn check_property(
+        &mut self,
+        whole: &Value,
+        name: &str,
+        value: &Value,
+    ) -> Result<(), Stop> {
+        let lineage = self.lineage(&whole.type_name());
+        let mut properties = lineage.iter().flat_map(|defined| &defined.class.properties);
+        let Some(property) = properties.find(|it| same_name(&it.variable.name, name)) else { return Ok(()) };
+        for attribute in &property.attributes {
+            if let Some(why) = self.objection(attribute, value).await? {
+                let error =
+                    invalid("ExceptionWhenSetting", format!("Exception setting \"{name}\": \"{why}\""));
+                return Err(error
+                    .exception("System.Management.Automation.SetValueInvocationException")
+                    .into());
+            }
+        }
+        Ok(())
+    }
+
+    /// A value or its items, as text where a script has given them a `ToString`.
+    pub(crate) async fn spoken(&mut self, value: Value) -> Result<Value, Stop> {
+        let is_object = |item: &Value| matches!(item, Value::Object(_));
+        if !matches!(&value, Value::List(list) if list.borrow().items.iter().any(is_object)) {
+            return Ok(self.script_method(&value, "ToString", &[]).await?.unwrap_or(value));
+        }
+        let mut items = value.into_items();
+        self.meter.charge(items.len() as u64)?;
+        for item in &mut items {
+            if let Some(text) = self.script_method(item, "ToString", &[]).await? {
+                *item = text;
+            }
+        }
+        Ok(Value::list(items))
     }
 
     async fn add_properties(&mut self, this: &Value, properties: &[Parameter]) -> Result<(), Stop> {
@@ -101,6 +140,7 @@ impl Machine {
             for base in lineage.iter().filter_map(|defined| defined.class.base.as_ref()) {
                 object.bases.push(self.state.find_type(base)?.name().into());
             }
+            object.hidden = lineage.iter().flat_map(|defined| defined.class.hidden.clone()).collect();
             let this = Value::from(object);
             for defined in &lineage {
                 self.add_properties(&this, &defined.class.properties).await?;
@@ -147,6 +187,7 @@ impl Machine {
         // What is left goes to a base of .NET, which in scripts is an exception.
         if let (Value::Object(object), Some(message)) = (this, args.first()) {
             object.borrow_mut().set("Message".into(), message.clone());
+            object.borrow_mut().set("InnerException".into(), args.get(1).cloned().into());
         }
         Ok(found)
     }

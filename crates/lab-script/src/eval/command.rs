@@ -8,6 +8,7 @@ use super::{Code, Machine, Stop};
 use crate::bind::{Argument, Bound, Common, Raw, bind};
 use crate::cmdlet::{self, Cmdlet};
 use crate::error::{Ends, ErrorRecord};
+use crate::files::path;
 use crate::lex::Span;
 use crate::parse::ast::{Command, Element, Expr, ExprKind};
 use crate::value::Value;
@@ -47,7 +48,11 @@ impl Machine {
             return self.function(&name, code, command, has_input).await;
         }
         if is_file(&name) {
-            let text = self.state.kept.files.read(&name).map_err(|error| error.ending(Ends::Statement))?;
+            let text = self.state.kept.files.read(&name).map_err(|error| {
+                error
+                    .ending(Ends::Statement)
+                    .exception("System.Management.Automation.CommandNotFoundException")
+            })?;
             let code = self.compile(&text)?;
             return self.function(&name, code, command, has_input).await;
         }
@@ -86,6 +91,11 @@ impl Machine {
     ) -> Result<Callee, Stop> {
         let arguments = self.arguments(command).await?;
         let inner = self.scope_for(&code, command.is_dotted, is_file(name));
+        if is_file(name) && !command.is_dotted {
+            let full = self.state.kept.files.full(name);
+            inner.define("PSScriptRoot", path::split(&full).0.into());
+            inner.define("PSCommandPath", full.into());
+        }
         let outer = std::mem::replace(&mut self.frame.scope, inner);
         let binding = self.bind_function(name, &code.block, arguments, has_input).await;
         let scope = std::mem::replace(&mut self.frame.scope, outer);
@@ -104,6 +114,10 @@ impl Machine {
                     arguments.push(Argument::Named { name: name.clone(), span: *span, value });
                 }
                 Element::Argument(expression) => arguments.push(Argument::Value(self.raw(expression).await?)),
+                Element::Splat(variable, span) if variable.name.eq_ignore_ascii_case("args") => {
+                    let items = self.read(variable)?.unwrap_or_default().into_items();
+                    arguments.extend(items.into_iter().map(|item| passed_on(item, *span)));
+                }
                 Element::Splat(variable, span) => {
                     arguments.extend(splatted(self.read(variable)?.unwrap_or_default(), *span))
                 }
@@ -132,7 +146,7 @@ impl Machine {
     }
 }
 
-fn is_file(name: &str) -> bool {
+pub(super) fn is_file(name: &str) -> bool {
     name.to_ascii_lowercase().ends_with(".ps1")
 }
 
@@ -146,5 +160,15 @@ fn splatted(value: Value, span: Span) -> Vec<Argument> {
     match value {
         Value::Map(map) => map.borrow().entries().iter().map(named).collect(),
         other => other.into_items().into_iter().map(|item| Argument::Value(Raw::plain(item, span))).collect(),
+    }
+}
+
+/// `@args` passes the names of parameters on as names.
+fn passed_on(item: Value, span: Span) -> Argument {
+    let is_name =
+        |name: &&str| name.starts_with(char::is_alphabetic) && name.chars().all(char::is_alphanumeric);
+    match item.as_str().and_then(|text| text.strip_prefix('-')).filter(is_name) {
+        Some(name) => Argument::Named { name: name.into(), span, value: None },
+        None => Argument::Value(Raw::plain(item, span)),
     }
 }

@@ -1,5 +1,6 @@
 //! Conditions and loops.
 
+use super::cursor::Cursor;
 use super::stream::{Sink, unrolled};
 use super::{Machine, Stop, invalid};
 use crate::ops::BinaryOp;
@@ -62,7 +63,9 @@ impl Machine {
         let items = source.clone().into_items();
         let revision = source.revision();
         self.meter.charge(items.len() as u64 / 16)?;
-        for item in items {
+        let cursor = Cursor::new(items);
+        let _cursor = self.frame.scope.shadow("foreach", Value::Native(cursor.clone()));
+        while let Some(item) = cursor.advance() {
             if self.quick_store(variable, &item).is_none() {
                 self.set_variable(variable, Some(item))?;
             }
@@ -113,7 +116,9 @@ impl Machine {
             }
             source => unrolled(source),
         };
-        for item in items {
+        let cursor = Cursor::new(items);
+        let _cursor = self.frame.scope.shadow("switch", Value::Native(cursor.clone()));
+        while let Some(item) = cursor.advance() {
             let _item = self.frame.scope.shadow("_", item.clone());
             if !goes_on(self.arms(it, &item, sink).await, &it.label)? {
                 break;

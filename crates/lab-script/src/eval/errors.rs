@@ -11,6 +11,7 @@ use crate::parse::ast::{Catch, Statement, StatementKind};
 use crate::value::{Object, Value};
 
 pub(crate) const RECORD: &str = "System.Management.Automation.ErrorRecord";
+const STOPPED: &str = "System.Management.Automation.ActionPreferenceStopException";
 const RUNTIME: &str = "System.Management.Automation.RuntimeException";
 
 /// `$MaximumErrorCount`.
@@ -20,13 +21,22 @@ const MOST_REMEMBERED: usize = 256;
 pub(crate) fn record(error: &ErrorRecord) -> Value {
     let Thrown { exception, target } = thrown(error);
     let reason = exception.type_name().rsplit('.').next().unwrap_or_default().to_owned();
+    let origin = error.origin.clone().unwrap_or_default();
+    let command = origin.command.map(|name| {
+        Value::from(Object::new("System.Management.Automation.CmdletInfo").with("Name", name).shown_as(name))
+    });
     let category = Object::new("System.Management.Automation.ErrorCategoryInfo")
         .shown_as(format!("{}: ({target}:) [], {reason}", error.category))
         .with("Category", error.category.to_string())
+        .with("Activity", origin.command.unwrap_or_default())
         .with("Reason", reason)
         .with("TargetName", target.to_string());
-    let Span { line, column, .. } = error.span.unwrap_or_default();
+    let Span { start, line, column, .. } = error.span.unwrap_or_default();
     let place = Object::new("System.Management.Automation.InvocationInfo")
+        .with("MyCommand", command)
+        .with("InvocationName", origin.command.unwrap_or_default())
+        .with("Line", line_around(&origin.source, start as usize))
+        .with("ScriptName", "")
         .with("ScriptLineNumber", line)
         .with("OffsetInLine", column)
         .with("PositionMessage", format!("At line:{line} char:{column}"));
@@ -41,6 +51,17 @@ pub(crate) fn record(error: &ErrorRecord) -> Value {
         .shown_as(error.message.as_str())
         .live(error.clone())
         .into()
+}
+
+/// The line in which a byte stands; of a very long line, only what is near.
+fn line_around(source: &str, at: usize) -> &str {
+    const REACH: usize = 256;
+    fn bytes(chars: impl Iterator<Item = char>) -> usize {
+        chars.take(REACH).take_while(|c| !matches!(c, '\n' | '\r')).map(char::len_utf8).sum()
+    }
+    source
+        .split_at_checked(at)
+        .map_or("", |(before, after)| &source[at - bytes(before.chars().rev())..at + bytes(after.chars())])
 }
 
 fn thrown(error: &ErrorRecord) -> Thrown {
@@ -95,6 +116,13 @@ impl Machine {
         let record = record(error);
         self.frame.routes.record(Stream::Error, &record);
         let errors = &mut self.state.errors.borrow_mut().items;
+        // An error that is thrown again is still one error.
+        let before = errors.first().and_then(handle_of::<ErrorRecord>).and_then(|it| it.origin);
+        if before.zip(error.origin.as_ref()).is_some_and(|(before, now)| Rc::ptr_eq(&before, now))
+            && error.ends == Ends::Script
+        {
+            errors.remove(0);
+        }
         errors.insert(0, record.clone());
         errors.truncate(MOST_REMEMBERED);
         record
@@ -120,10 +148,11 @@ impl Machine {
     /// Deals with the error that has ended a statement of this block.
     pub(super) async fn recover(
         &mut self,
-        error: ErrorRecord,
+        mut error: ErrorRecord,
         block: &[Statement],
         sink: &Sink,
     ) -> Result<(), Stop> {
+        error.locate(&self.frame.source, None);
         if let Some((trap, error)) = self.handler(&error, traps(block).collect())? {
             let inner = self.frame.scope.child(false);
             let outer = std::mem::replace(&mut self.frame.scope, inner);
@@ -162,6 +191,9 @@ impl Machine {
         for handler in &handlers {
             for name in &handler.types {
                 let wanted = self.state.find_type(name)?;
+                if wanted.name() == STOPPED && error.origin.as_ref().is_some_and(|origin| origin.is_mild) {
+                    return Ok(Some((handler, error.clone())));
+                }
                 if let Some(exception) =
                     [&exception, &inner].into_iter().find(|exception| wanted.holds(exception))
                 {
@@ -213,6 +245,8 @@ impl Machine {
             Some(value) => error_from(&self.value_of(value).await?.unwrap_or_default()),
             None => self.handling.clone().unwrap_or_else(|| error_from(&Value::Null)),
         };
-        Err(error.ending(Ends::Script).into())
+        // As in PowerShell, SilentlyContinue swallows even a throw that nothing catches.
+        let is_silent = !self.frame.is_caught && self.preference(Stream::Error) == Action::Silent;
+        Err(error.ending(if is_silent { Ends::Statement } else { Ends::Script }).into())
     }
 }

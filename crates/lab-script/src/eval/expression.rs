@@ -121,7 +121,7 @@ impl Machine {
     async fn in_text(&mut self, value: &Value) -> Result<String, Stop> {
         let own = match value {
             Value::List(_) => match self.frame.scope.value("OFS") {
-                Value::Null => None,
+                Value::Null => Some(Box::pin(self.spoken(value.clone())).await?),
                 between => Some(ops::text::join(value, &between.to_string(), &mut self.meter)?),
             },
             Value::Object(_) => Box::pin(self.script_method(value, "ToString", &[])).await?,
@@ -181,6 +181,29 @@ impl Machine {
                 self.fill(&object, &value)?;
                 Ok(object)
             }
+            Value::Str(_) | Value::Int(_)
+                if !self.state.kept.classes.is_empty() && self.class(&wanted.name()).is_some() =>
+            {
+                self.construct(wanted, &[value]).await
+            }
+            Value::Object(given) if given.borrow().is_custom() && self.class(&wanted.name()).is_some() => {
+                let object = self.construct(wanted, &[]).await?;
+                for (name, value) in crate::dotnet::properties(&value) {
+                    self.set_property(&object, &name, value)?;
+                }
+                Ok(object)
+            }
+            Value::List(_)
+                if let [of] = wanted.arguments()
+                    && self.class(&of.name()).is_some()
+                    && !wanted.holds(&value) =>
+            {
+                let mut items = Vec::new();
+                for item in value.into_items() {
+                    items.push(Box::pin(self.cast(of, item)).await?);
+                }
+                Ok(wanted.cast(&Value::list(items), &mut self.meter)?)
+            }
             _ => Ok(wanted.cast(&value, &mut self.meter)?),
         }
     }
@@ -213,6 +236,16 @@ impl Machine {
         }
         let right = right.unwrap_or_default();
         match (op, &right) {
+            (BinaryOp::Join, _) => {
+                let left = Box::pin(self.spoken(left)).await?;
+                Ok(self.binary(op, &left, &right)?)
+            }
+            (BinaryOp::Format | BinaryOp::Add, Value::Object(_) | Value::List(_))
+                if left.as_str().is_some() =>
+            {
+                let right = Box::pin(self.spoken(right)).await?;
+                Ok(self.binary(op, &left, &right)?)
+            }
             (BinaryOp::Coalesce, _) => Ok(if left.is_null() { right } else { left }),
             (BinaryOp::Replace(case), Value::List(_))
                 if let [pattern, Value::Block(code)] = &right.clone().into_items()[..] =>

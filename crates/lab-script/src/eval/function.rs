@@ -40,8 +40,16 @@ impl Machine {
         has_input: bool,
     ) -> Result<Binding, Stop> {
         self.meter.charge(4 + (arguments.len() * block.params.len()) as u64 / 4)?;
-        let matched = Matched::of(name, block, arguments)?;
-        let (set, mut bound) = (matched.set(block)?, Map::new());
+        let mut matched = Matched::of(name, block, arguments)?;
+        if block.is_advanced() {
+            matched.add_defaults(
+                name,
+                block,
+                &self.frame.scope.value("PSDefaultParameterValues"),
+                &mut self.meter,
+            )?;
+        }
+        let (set, mut bound) = (matched.set(block, has_input)?, Map::new());
         for (at, raw) in &matched.given {
             let param = &block.params[*at];
             bound.set(Value::Str(param.variable.name.clone()), self.bind_value(param, raw, &set).await?);
@@ -54,7 +62,10 @@ impl Machine {
             self.define_parameter(param, value)?;
         }
         for (parameter, value) in matched.common.all() {
-            bound.set((*parameter).into(), value.clone());
+            bound.set(
+                (*parameter).into(),
+                if let Value::Bool(on) = value { Value::Switch(*on) } else { value.clone() },
+            );
         }
         let binding = Binding { matched, set };
         self.define_automatic(name, block, &binding, bound.into(), has_input);
@@ -70,8 +81,13 @@ impl Machine {
         has_input: bool,
     ) {
         let scope = &self.frame.scope;
-        let command =
-            Object::new("System.Management.Automation.FunctionInfo").with("Name", name).shown_as(name);
+        let leaf = crate::files::path::split(name).1;
+        let mut command =
+            Object::new("System.Management.Automation.FunctionInfo").with("Name", leaf).shown_as(leaf);
+        if super::command::is_file(name) {
+            let full = self.state.kept.files.full(name);
+            command = command.with("Path", full.as_str()).with("Definition", full);
+        }
         let invocation: Value = Object::new("System.Management.Automation.InvocationInfo")
             .with("MyCommand", command)
             .with("InvocationName", name)

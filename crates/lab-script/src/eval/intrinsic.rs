@@ -1,9 +1,9 @@
-//! Members that PowerShell itself adds, and methods that run script blocks.
+//! Methods that PowerShell itself adds, and those that run script blocks.
 
 use std::rc::Rc;
 
+use super::adapter::adapter_method;
 use super::errors::{RECORD, described, error_from, record};
-use super::state::array_list;
 use super::stream::{Action, Message, Stream, handle_of};
 use super::{Code, Machine, Stop};
 use crate::dotnet::{self, Type};
@@ -11,87 +11,14 @@ use crate::error::{Ends, ErrorRecord};
 use crate::lex::Span;
 use crate::ops::Case;
 use crate::parse::parse_script;
-use crate::value::number::to_count;
-use crate::value::{List, Object, Shared, Value, same_name};
+use crate::value::number::{to_count, to_float};
+use crate::value::{List, Shared, Value};
 
-const MEMBERS: &str = "System.Management.Automation.PSMemberInfoCollection";
 const REGEX: &str = "System.Text.RegularExpressions.Regex";
-
-/// The value behind `.PSObject` and its properties.
-#[derive(Clone)]
-struct Base(Value);
 
 /// The name of the function behind `$PSCmdlet`.
 #[derive(Clone)]
 pub(super) struct Caller(pub(super) Rc<str>);
-
-/// `.PSObject` and `.PSTypeNames`.
-pub(super) fn adapted(whole: &Value, name: &str) -> Option<Value> {
-    let type_names =
-        || Value::List(array_list(vec![whole.type_name().as_ref().into(), "System.Object".into()]));
-    if same_name(name, "PSTypeNames") {
-        return Some(type_names());
-    }
-    (same_name(name, "PSObject") && !whole.is_null()).then(|| {
-        let members = members(whole);
-        Object::new("System.Management.Automation.PSObject")
-            .with("BaseObject", whole.clone())
-            .with("Members", members.clone())
-            .with("Properties", members)
-            .with("TypeNames", type_names())
-            .live(Base(whole.clone()))
-            .into()
-    })
-}
-
-fn members(whole: &Value) -> Value {
-    let is_custom = matches!(whole, Value::Object(object) if object.borrow().is_custom());
-    let member = |(name, value): (String, Value)| -> Value {
-        Object::new("System.Management.Automation.PSNoteProperty")
-            .with("Value", value.clone())
-            .with("MemberType", if is_custom { "NoteProperty" } else { "Property" })
-            .with("IsSettable", is_custom)
-            .with("IsGettable", true)
-            .with("TypeNameOfValue", value.type_name().as_ref())
-            .with("Name", name)
-            .live(Base(whole.clone()))
-            .into()
-    };
-    let mut list = List::array(dotnet::properties(whole).into_iter().map(member).collect());
-    list.of = Some(Type::of_objects(MEMBERS));
-    Value::List(Shared::new(list))
-}
-
-/// `.PSObject.Properties[name]`; `None` for any other collection.
-pub(super) fn member_named(members: &Value, name: &Value) -> Option<Value> {
-    let (Value::List(list), Some(name)) = (members, name.as_str()) else { return None };
-    let list = list.borrow();
-    let find =
-        || list.items.iter().find(|member| same_name(&member.member("Name").to_string(), name)).cloned();
-    (list.of.as_ref()?.name() == MEMBERS).then(|| find().unwrap_or_default())
-}
-
-/// The methods of `.PSObject` and its properties.
-fn adapter_method(whole: &Value, lower: &str, first: &Value) -> Option<Value> {
-    match lower {
-        "copy" => match handle_of(whole)? {
-            Base(Value::Object(object)) => Some(object.borrow().clone().into()),
-            Base(other) => Some(other),
-        },
-        "item" => member_named(whole, first),
-        "match" => Some(Value::list(member_named(whole, first)?.into_items())),
-        "remove" => {
-            if let Some(Base(Value::Object(object))) = handle_of(&member_named(whole, first)?) {
-                object
-                    .borrow_mut()
-                    .properties
-                    .retain(|property| !same_name(&property.name, first.as_str().unwrap_or_default()));
-            }
-            Some(Value::Null)
-        }
-        _ => None,
-    }
-}
 
 impl Machine {
     pub(super) async fn intrinsic(
@@ -105,6 +32,7 @@ impl Machine {
             return Box::pin(self.cmdlet_method(&function, &lower, args)).await;
         }
         Ok(Some(match (whole, lower.as_str(), args) {
+            (Value::List(list), "sort", [Value::Block(order)]) => Box::pin(self.sort(list, order)).await?,
             (_, "foreach", [what, rest @ ..]) => Box::pin(self.for_each(whole, what, rest)).await?,
             (_, "where", [Value::Block(test), rest @ ..]) => Box::pin(self.filter(whole, test, rest)).await?,
             (Value::Block(code), "invoke", [list @ Value::List(_)]) => {
@@ -124,13 +52,13 @@ impl Machine {
             }
             (
                 Value::List(list),
-                "exists" | "find" | "findall" | "findindex" | "removeall" | "trueforall",
+                "exists" | "find" | "findall" | "findindex" | "removeall" | "findlast" | "trueforall",
                 [Value::Block(test)],
             ) => Box::pin(self.search(list, &lower, test)).await?,
             (_, "replace", [text, Value::Block(code)]) if whole.type_name() == REGEX => {
                 Box::pin(self.replace_by(text.clone(), whole, Case::Sensitive, code)).await?
             }
-            _ => return Ok(adapter_method(whole, &lower, args.first().unwrap_or(&Value::Null))),
+            _ => return Ok(adapter_method(whole, &lower, args.last().unwrap_or(&Value::Null))),
         }))
     }
 
@@ -159,6 +87,7 @@ impl Machine {
                 search @ ("exists" | "find" | "findall" | "findindex" | "trueforall"),
                 [Value::List(list), Value::Block(test)],
             ) => self.search(list, search, test).await?,
+            (class, lower, _) if let Some(result) = self.system_method(class, lower, args)? => result,
             (class, ..) => return self.class_method(class, None, name, args).await,
         }))
     }
@@ -173,7 +102,7 @@ impl Machine {
         let block = parsed.map_err(|error| ErrorRecord {
             span: None,
             id: "ParseException".into(),
-            ..error.ending(Ends::Statement)
+            ..error.ending(Ends::Statement).exception("System.Management.Automation.ParseException")
         })?;
         Ok(Code::new(Rc::new(block)))
     }
@@ -184,6 +113,9 @@ impl Machine {
         for item in whole.clone().into_items() {
             self.meter.charge(1)?;
             match what {
+                Value::Block(code) if args.is_empty() && !code.block.params.is_empty() => {
+                    results.extend(self.invoke(code, &[item], None).await?)
+                }
                 Value::Block(code) if args.is_empty() => results.extend(self.call(code, item).await?),
                 Value::Block(code) => results.extend(self.invoke(code, args, Some(("_", item))).await?),
                 Value::Type(wanted) => results.push(self.cast(wanted, item).await?),
@@ -204,6 +136,11 @@ impl Machine {
         match (dotnet::property(item, name), args) {
             (Some(_), [value]) => Ok(self.set_property(item, name, value.clone()).map(|()| None)?),
             (None, _) if let Some(result) = self.own_method(item, name, args).await? => Ok(Some(result)),
+            (None, [_, ..]) => Err(super::invalid(
+                "MethodNotFound",
+                format!("Input name \"{name}\" cannot be resolved to a method."),
+            )
+            .into()),
             _ => self.property(item, name, span).await,
         }
     }
@@ -230,6 +167,26 @@ impl Machine {
         Ok(if mode == "split" { vec![kept, others].into() } else { kept.into() })
     }
 
+    /// `.Sort()` with a comparison, by binary insertion: the block may wait, fail or contradict itself.
+    async fn sort(&mut self, list: &Shared<List>, order: &Code) -> Result<Value, Stop> {
+        let (items, mut sorted) = (list.borrow().items.clone(), Vec::<Value>::new());
+        for item in items {
+            let (mut low, mut high) = (0, sorted.len());
+            while low < high {
+                let middle = usize::midpoint(low, high);
+                let answer = self.invoke(order, &[sorted[middle].clone(), item.clone()], None).await?;
+                if to_float(&Value::from_output(answer)) > Some(0.0) {
+                    high = middle;
+                } else {
+                    low = middle + 1;
+                }
+            }
+            sorted.insert(low, item);
+        }
+        list.borrow_mut().items = sorted;
+        Ok(Value::Null)
+    }
+
     /// The methods of a list that take a predicate.
     async fn search(&mut self, list: &Shared<List>, method: &str, test: &Rc<Code>) -> Result<Value, Stop> {
         let (mut found, mut others, mut first) = (Vec::new(), Vec::new(), None);
@@ -246,6 +203,7 @@ impl Machine {
             "find" => found.into_iter().next().into(),
             "findindex" => first.unwrap_or(-1).into(),
             "findall" => found.into(),
+            "findlast" => found.pop().into(),
             _ => {
                 list.borrow_mut().items = others;
                 (found.len() as u64).into()
@@ -286,7 +244,8 @@ impl Machine {
             "throwterminatingerror" => {
                 return Err(Stop::Fail(Box::new(error_from(first).ending(Ends::Statement))));
             }
-            "writeobject" => return Ok(Some(first.clone())),
+            "writeobject" if rest.first().is_some_and(Value::is_true) => return Ok(Some(first.clone())),
+            "writeobject" => return Ok(Some(Value::list(vec![first.clone()]))),
             "writeerror" => {
                 self.report(error_from(first).ending(Ends::Nothing), self.preference(Stream::Error)).await?
             }

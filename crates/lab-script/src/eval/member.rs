@@ -1,12 +1,12 @@
 //! Properties, items and method calls.
 
-use super::intrinsic::{adapted, member_named};
+use super::adapter::{adapted, member_named};
 use super::stream::{Stream, gathered};
 use super::{Machine, Stop, Task, invalid};
 use crate::dotnet::{self, Call};
 use crate::error::{Category, ErrorRecord};
 use crate::lex::Span;
-use crate::parse::ast::{Expr, Step};
+use crate::parse::ast::{Expr, ExprKind, StatementKind, Step};
 use crate::suggest::nearest;
 use crate::value::{Member, Object, Value, same_name};
 
@@ -33,6 +33,12 @@ impl Machine {
     pub(super) async fn postfix(&mut self, base: &Expr, steps: &[Step]) -> Result<Option<Value>, Stop> {
         let mut current = self.maybe(base).await?;
         let mut steps = steps.iter();
+        if let (Some(class), Some(this), [step, ..]) = (cast_in(base), &current, steps.as_slice())
+            && let Some(result) = Box::pin(self.base_call(class, this, step)).await?
+        {
+            current = Some(result).filter(|result| !result.is_null());
+            steps.next();
+        }
         while let Some(step) = steps.next() {
             let was_nothing = current.is_none();
             let whole = current.unwrap_or_default();
@@ -45,6 +51,9 @@ impl Machine {
                 }
                 Step::Index(index) => {
                     let index = self.value(index).await?;
+                    if self.frame.scope.strict() >= 3 {
+                        check_bounds(&whole, &index)?;
+                    }
                     Some(
                         member_named(&whole, &index)
                             .map_or_else(|| dotnet::item(&whole, &index, &mut self.meter), Ok)?,
@@ -57,6 +66,19 @@ impl Machine {
             };
         }
         Ok(current)
+    }
+
+    /// `([Base]$this).Method()` calls the method that a derived class has replaced.
+    async fn base_call(&mut self, class: &str, this: &Value, step: &Step) -> Result<Option<Value>, Stop> {
+        let (Some(_), Step::Member { name, is_static: false, args: Some(args) }) = (self.class(class), step)
+        else {
+            return Ok(None);
+        };
+        let (name, args) = (self.value(name).await?.to_string(), self.values(args).await?);
+        match self.class_method(class, Some(this), &name, &args).await? {
+            None => self.method(this, &name, &args).await.map(Some),
+            result => Ok(result),
+        }
     }
 
     async fn member_step(
@@ -102,7 +124,12 @@ impl Machine {
                 return self.properties_of_items(whole, name, span).await;
             }
             if self.frame.scope.strict() >= 2 && !(is_count(name) && matches!(whole, Value::Object(_))) {
-                return Err(invalid("PropertyNotFoundStrict", format!("The property '{name}' cannot be found on this object. Verify that the property exists.")).into());
+                let message = format!(
+                    "The property '{name}' cannot be found on this object. Verify that the property exists."
+                );
+                return Err(invalid("PropertyNotFoundStrict", message)
+                    .exception("System.Management.Automation.PropertyNotFoundException")
+                    .into());
             }
             Ok(Some(is_count(name).then(|| i64::from(!whole.is_null())).into()))
         })
@@ -139,6 +166,11 @@ impl Machine {
             )));
         }
         if let Some(found) = dotnet::property(whole, name).or_else(|| adapted(whole, name)) {
+            // The length of a text is counted anew each time.
+            self.meter.charge(whole.as_str().map_or(0, str::len) as u64 / 1_024)?;
+            if ["PSObject", "PSBase", "PSTypeNames"].iter().any(|it| same_name(name, it)) {
+                self.meter.charge(super::adapter::cost(whole))?;
+            }
             // Keys and Values are copies.
             if let (Value::Map(_), Value::List(list)) = (whole, &found)
                 && list.is_only()
@@ -254,6 +286,7 @@ impl Machine {
     fn static_property(&mut self, of: &Value, name: &str) -> Result<Value, ErrorRecord> {
         match self.statics(of, name) {
             Some(statics) => Ok(statics.member(name)),
+            None if let Some(known) = self.system_property(of, name) => Ok(known),
             None => Ok(self.dotnet(dotnet::static_property, of, name, &[])?.unwrap_or_default()),
         }
     }
@@ -276,7 +309,7 @@ impl Machine {
     }
 }
 
-fn script_property(whole: &Value, name: &str) -> Option<Value> {
+pub(super) fn script_property(whole: &Value, name: &str) -> Option<Value> {
     let Value::Object(object) = whole else { return None };
     object
         .borrow()
@@ -301,4 +334,23 @@ fn no_method(whole: &Value, name: &str) -> ErrorRecord {
         Some(near) => error.hint(format!("Did you mean {near}?")),
         None => error.hint("The console has the common methods of .NET, not all. Get-Member lists them."),
     }
+}
+
+/// The type in `([type]$this)`.
+fn cast_in(expression: &Expr) -> Option<&str> {
+    let ExprKind::Paren(inner) = &expression.kind else { return None };
+    let StatementKind::Expr(Expr { kind: ExprKind::Cast(of, operand), .. }) = &inner.kind else {
+        return None;
+    };
+    matches!(&operand.kind, ExprKind::Variable(it) if same_name(&it.name, "this")).then_some(of)
+}
+
+fn check_bounds(whole: &Value, index: &Value) -> Result<(), ErrorRecord> {
+    let (Value::List(list), Value::Int(at)) = (whole, index) else { return Ok(()) };
+    let count = list.borrow().items.len() as i64;
+    if (-count..count).contains(at) {
+        return Ok(());
+    }
+    Err(invalid("IndexOutOfRange", "Index was outside the bounds of the array.")
+        .exception("System.IndexOutOfRangeException"))
 }

@@ -1,9 +1,11 @@
 //! Runs scripts. Everything that can reach a cmdlet is `async`, so a script can be suspended wherever it is.
 
+mod adapter;
 mod assign;
 mod class;
 mod command;
 mod control;
+mod cursor;
 pub(crate) mod errors;
 mod expression;
 mod function;
@@ -16,6 +18,7 @@ pub(crate) mod scope;
 pub(crate) mod state;
 mod statement;
 pub(crate) mod stream;
+mod system;
 mod validate;
 
 use std::cell::RefCell;
@@ -125,6 +128,8 @@ pub(crate) struct Exchange {
 pub(crate) struct Frame {
     pub(crate) scope: Scope,
     routes: Rc<Routes>,
+    /// The script that the running code stands in.
+    pub(crate) source: Rc<str>,
     /// Inside `try` or below a `trap`, an error ends more than its statement.
     pub(crate) is_caught: bool,
 }
@@ -148,7 +153,12 @@ pub(crate) struct Machine {
 
 impl Machine {
     pub(crate) fn new(home: Rc<RefCell<State>>, exchange: Rc<RefCell<Exchange>>) -> Machine {
-        let frame = Frame { scope: home.borrow().global.clone(), routes: Rc::default(), is_caught: false };
+        let frame = Frame {
+            scope: home.borrow().global.clone(),
+            routes: Rc::default(),
+            source: Rc::default(),
+            is_caught: false,
+        };
         let meter = Meter::new(home.borrow().step_limit);
         let (state, transcript) = (State::empty(), Transcript::default());
         Machine {
@@ -169,6 +179,7 @@ impl Machine {
     pub(crate) async fn script(mut self, script: Rc<ScriptBlock>) -> Option<ErrorRecord> {
         self.swap_state();
         self.transcript.set_width(self.state.width);
+        self.frame.source = script.source.clone();
         let stop = self.top_level(&script).await.err();
         if let Some(Stop::Exit(code)) = stop {
             self.exchange.borrow_mut().exit_code = code;

@@ -4,6 +4,8 @@ use crate::bind::signature::{Kind, Param};
 use crate::bind::{Argument, Common, Raw, binding_error, by_beginning};
 use crate::error::ErrorRecord;
 use crate::lex::Span;
+use crate::meter::Meter;
+use crate::ops::{Case, like};
 use crate::parse::ScriptBlock;
 use crate::parse::ast::{Attribute, Expr, ExprKind, Parameter};
 use crate::value::number::to_int;
@@ -23,7 +25,7 @@ fn called<'a>(attributes: &'a [Attribute], name: &'a str) -> impl Iterator<Item 
 }
 
 impl Attribute {
-    fn get(&self, key: &str) -> Option<Value> {
+    pub(super) fn get(&self, key: &str) -> Option<Value> {
         self.named.iter().find(|(name, _)| same_name(name, key)).map(|(_, value)| constant(value))
     }
 
@@ -76,6 +78,11 @@ impl Parameter {
 }
 
 impl ScriptBlock {
+    /// The names in `[Alias()]` above `param`.
+    pub(super) fn aliases(&self) -> impl Iterator<Item = Value> {
+        called(&self.attributes, "Alias").flat_map(|it| &it.values).map(constant)
+    }
+
     /// An advanced function has the common parameters, and no `$args`.
     pub(super) fn is_advanced(&self) -> bool {
         called(&self.attributes, "CmdletBinding").next().is_some()
@@ -150,6 +157,28 @@ impl Matched {
         Ok(matched)
     }
 
+    /// Takes from `$PSDefaultParameterValues` what was not given.
+    pub(super) fn add_defaults(
+        &mut self,
+        function: &str,
+        block: &ScriptBlock,
+        defaults: &Value,
+        meter: &mut Meter,
+    ) -> Result<(), ErrorRecord> {
+        let Value::Map(defaults) = defaults else { return Ok(()) };
+        for (key, value) in defaults.borrow().entries() {
+            meter.charge(1)?;
+            if let Some((pattern, name)) = key.as_str().and_then(|key| key.split_once(':'))
+                && let Ok(Some(at)) = own(block, name)
+                && !self.has(at)
+                && like(function, pattern, Case::Ignored, meter)?
+            {
+                self.given.push((at, Raw::plain(value.clone(), Span::default())));
+            }
+        }
+        Ok(())
+    }
+
     pub(super) fn has(&self, at: usize) -> bool {
         self.given.iter().any(|(given, _)| *given == at)
     }
@@ -188,13 +217,25 @@ impl Matched {
     }
 
     /// The parameter set that has all given parameters; the default one if there is a choice.
-    pub(super) fn set(&self, block: &ScriptBlock) -> Result<String, ErrorRecord> {
+    pub(super) fn set(&self, block: &ScriptBlock, has_input: bool) -> Result<String, ErrorRecord> {
         let named =
             block.params.iter().flat_map(Parameter::settings).filter_map(|it| it.get("ParameterSetName"));
+        let fits = |set: &String| self.given.iter().all(|(at, _)| block.params[*at].is_in(set));
+        let lacks = |set: &String| {
+            block
+                .params
+                .iter()
+                .enumerate()
+                .any(|(at, it)| it.is_mandatory(set) && !self.has(at) && !(has_input && it.is_piped()))
+        };
+        let is_deaf =
+            |set: &String| has_input && !block.params.iter().any(|it| it.is_piped() && it.is_in(set));
         let sets =
             block.binding("DefaultParameterSetName").into_iter().chain(named).map(|set| set.to_string());
-        sets.chain(["__AllParameterSets".to_owned()])
-            .find(|set| self.given.iter().all(|(at, _)| block.params[*at].is_in(set)))
+        // Among those that fit, the first that has all it needs and can take the input.
+        sets.filter(fits)
+            .min_by_key(|set| (lacks(set), is_deaf(set)))
+            .or_else(|| Some("__AllParameterSets".to_owned()).filter(fits))
             .ok_or_else(|| {
                 binding_error(
                     "AmbiguousParameterSet",

@@ -89,6 +89,7 @@ impl Machine {
             let out = self.watched(callee.common(), &mut frame, out);
             if let Callee::Function(function) = &callee {
                 frame.scope = function.scope.clone();
+                frame.source = function.code.block.source.clone();
             }
             let (has_begun, waiting, memory) = Default::default();
             stages.insert(
@@ -235,7 +236,7 @@ impl Machine {
             self.meter.enter(STAGE_DEPTH)?;
             let outer = std::mem::replace(&mut self.frame, stage.frame.clone());
             let result = match &stage.callee {
-                Callee::Cmdlet(cmdlet, bound) => self.cmdlet_phase(stage, *cmdlet, bound, phase, item).await,
+                Callee::Cmdlet(cmdlet, bound) => self.cmdlet_phase(stage, cmdlet, bound, phase, item).await,
                 Callee::Function(function) => self.function_phase(stage, function, phase, item).await,
             };
             self.frame = outer;

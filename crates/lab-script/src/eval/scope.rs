@@ -17,11 +17,13 @@ pub(crate) struct Slot {
     pub(crate) of: Option<Type>,
     pub(crate) checks: Vec<Rc<Attribute>>,
     pub(crate) is_constant: bool,
+    /// Code that is called from its scope does not see it.
+    pub(crate) is_private: bool,
 }
 
 impl Slot {
     pub(crate) fn new(name: &str, value: Value) -> Slot {
-        Slot { name: name.into(), value: Some(value), of: None, checks: Vec::new(), is_constant: false }
+        Slot { name: name.into(), value: Some(value), ..Slot::default() }
     }
 }
 
@@ -108,7 +110,15 @@ impl Scope {
         let locals = self.0.borrow();
         match locals.variables.get(&key) {
             Some(slot) => Some(slot.value.clone()),
-            None => locals.parent.as_ref()?.read(key),
+            None => locals.parent.as_ref()?.inherited(key),
+        }
+    }
+
+    fn inherited(&self, key: Key) -> Option<Option<Value>> {
+        let locals = self.0.borrow();
+        match locals.variables.get(&key) {
+            Some(slot) if !slot.is_private => Some(slot.value.clone()),
+            _ => locals.parent.as_ref()?.inherited(key),
         }
     }
 
@@ -140,6 +150,10 @@ impl Scope {
             Value::Block(code) => Some(code),
             _ => None,
         }
+    }
+
+    pub(crate) fn remove_function(&self, name: &str) {
+        self.outwards().find_map(|scope| scope.0.borrow_mut().functions.remove(&Key::of(name)));
     }
 
     pub(super) fn define_function(&self, name: &str, code: Value) {

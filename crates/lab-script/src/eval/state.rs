@@ -15,6 +15,7 @@ use crate::host::{Host, NoHost};
 use crate::meter::{DEFAULT_STEP_LIMIT, Meter};
 use crate::parse::ast::Key;
 use crate::suggest::nearest_command;
+use crate::value::Object;
 use crate::value::{List, Map, Shared, Value, same_name};
 
 const HOME: &str = r"C:\Users\Administrator";
@@ -61,6 +62,8 @@ pub(crate) struct State {
 #[derive(Clone, Default)]
 pub(crate) struct Kept {
     pub(crate) files: Files,
+    /// The folders that Push-Location left.
+    pub(crate) locations: Vec<String>,
     pub(crate) random: u64,
     /// From the alias to the command.
     pub(crate) aliases: Map,
@@ -96,6 +99,8 @@ impl State {
         state.global.define("WhatIfPreference", false.into());
         state.global.define("PSDefaultParameterValues", Map::new().into());
         state.global.define("PSVersionTable", version_table());
+        state.global.define("Host", console_host());
+        state.global.define("PSEdition", "Desktop".into());
         state
     }
 
@@ -113,6 +118,26 @@ impl State {
         };
         let set = self.kept.environment.get(&name.into()).cloned();
         set.unwrap_or_else(|| self.host.environment(name).or_else(usual).into())
+    }
+
+    /// An empty value removes the variable.
+    pub(crate) fn set_environment(&mut self, name: &str, value: &Value) {
+        self.kept
+            .environment
+            .set(name.into(), Some(value.to_string()).filter(|text| !text.is_empty()).into());
+    }
+
+    /// Every environment variable, by name.
+    pub(crate) fn whole_environment(&self) -> Vec<(String, Value)> {
+        let usual =
+            ENVIRONMENT.iter().map(|(name, _)| *name).chain(["COMPUTERNAME", "USERDNSDOMAIN", "USERDOMAIN"]);
+        let set = self.kept.environment.entries().iter().filter_map(|(name, _)| name.as_str());
+        let names: BTreeMap<_, _> = usual.chain(set).map(|name| (name.to_lowercase(), name)).collect();
+        names
+            .into_values()
+            .map(|name| (name.to_owned(), self.environment(name)))
+            .filter(|(_, value)| !value.is_null())
+            .collect()
     }
 
     pub(crate) fn find_type(&mut self, name: &str) -> Result<Type, ErrorRecord> {
@@ -157,4 +182,20 @@ pub(super) fn array_list(items: Vec<Value>) -> Shared<List> {
     let mut list = List::array(items);
     list.of = Some(Type::known("System.Collections.ArrayList"));
     Shared::new(list)
+}
+
+/// `$Host`. Scripts may set its title, colours and size, to no effect.
+fn console_host() -> Value {
+    let size = || Object::custom().with("Width", DEFAULT_WIDTH as u64).with("Height", Value::Int(50));
+    let window = Object::custom()
+        .with("WindowTitle", "Windows PowerShell")
+        .with("ForegroundColor", "Gray")
+        .with("BackgroundColor", "Black")
+        .with("BufferSize", size())
+        .with("WindowSize", size());
+    Object::new("System.Management.Automation.Internal.Host.InternalHost")
+        .with("Name", "ConsoleHost")
+        .with("Version", crate::dotnet::property(&version_table(), "PSVersion"))
+        .with("UI", Object::custom().with("RawUI", window))
+        .into()
 }

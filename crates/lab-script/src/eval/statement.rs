@@ -89,11 +89,14 @@ impl Machine {
 
     async fn declare(&mut self, kind: &StatementKind) -> Result<(), Stop> {
         match kind {
-            StatementKind::Function(name, body) => self
-                .frame
-                .scope
-                .named(name.scope)
-                .define_function(&name.name, Value::Block(Code::new(body.clone()))),
+            StatementKind::Function(name, body) => {
+                body.aliases()
+                    .for_each(|alias| self.state.kept.aliases.set(alias, Value::Str(name.name.clone())));
+                self.frame
+                    .scope
+                    .named(name.scope)
+                    .define_function(&name.name, Value::Block(Code::new(body.clone())));
+            }
             StatementKind::Enum { name, is_flags, words } => {
                 self.declare_enum(name, *is_flags, words).await?
             }

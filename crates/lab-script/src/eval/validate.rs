@@ -31,7 +31,10 @@ impl Machine {
                 _ => of_item(rule, &bounds, &item, &mut self.meter)?,
             };
             if why.is_some() {
-                return Ok(why);
+                let own = attribute
+                    .get("ErrorMessage")
+                    .map(|text| text.to_string().replacen("{0}", &item.to_string(), 1));
+                return Ok(own.or(why));
             }
         }
         Ok(None)

@@ -31,8 +31,15 @@ const TABLES: &[(&str, &[(&str, usize)])] = &[
 ];
 
 /// Types that have properties and are shown as their text all the same.
-const AS_TEXT: &[&str] =
-    &[".MatchInfo", ".ErrorRecord", ".WarningRecord", ".VerboseRecord", ".DebugRecord", ".InformationRecord"];
+const AS_TEXT: &[&str] = &[
+    "HelpInfo",
+    ".MatchInfo",
+    ".ErrorRecord",
+    ".WarningRecord",
+    ".VerboseRecord",
+    ".DebugRecord",
+    ".InformationRecord",
+];
 
 /// A column, and where its values come from.
 #[derive(Clone)]

@@ -19,6 +19,10 @@ pub struct ScriptBlock {
     pub(crate) end: Block,
     /// The text between the braces.
     pub(crate) text: Rc<str>,
+    /// The whole script that it stands in.
+    pub(crate) source: Rc<str>,
+    /// For a function: the byte of the source at which its keyword stands.
+    pub(crate) declared_at: usize,
 }
 
 pub(crate) type Block = Vec<Statement>;
@@ -76,6 +80,7 @@ pub(crate) enum Prefix {
     Global,
     Script,
     Local,
+    Private,
     Env,
     Function,
 }
@@ -174,6 +179,8 @@ pub(crate) struct Class {
     pub(crate) base: Option<TypeName>,
     pub(crate) properties: Vec<Parameter>,
     pub(crate) statics: Vec<Parameter>,
+    /// The properties that are not listed.
+    pub(crate) hidden: Vec<Rc<str>>,
     /// A constructor has the name of the class.
     pub(crate) methods: Vec<ClassMethod>,
 }

@@ -24,8 +24,14 @@ impl Parser<'_> {
 
     pub(super) fn class(&mut self) -> Parsed<StatementKind> {
         let (name, base) = (self.declared_name()?, self.base_type()?);
-        let mut class =
-            Class { name, base, properties: Vec::new(), statics: Vec::new(), methods: Vec::new() };
+        let mut class = Class {
+            name,
+            base,
+            properties: Vec::new(),
+            statics: Vec::new(),
+            hidden: Vec::new(),
+            methods: Vec::new(),
+        };
         let opened = self.expect("{", "Missing 'class' body in 'class' declaration.")?;
         while self.has_next()? {
             self.nested(|parser| parser.class_member(&mut class))?;
@@ -55,18 +61,22 @@ impl Parser<'_> {
     }
 
     fn class_member(&mut self, class: &mut Class) -> Parsed<()> {
-        let (mut decoration, mut is_static) = (Decoration::default(), false);
+        let (mut decoration, mut is_static, mut is_hidden) = (Decoration::default(), false, false);
         loop {
             self.decoration(&mut decoration)?;
             if self.take_keyword("static")? {
                 is_static = true;
-            } else if !self.take_keyword("hidden")? {
+            } else if self.take_keyword("hidden")? {
+                is_hidden = true;
+            } else {
                 break;
             }
         }
         if self.is_at('$') {
             let list = if is_static { &mut class.statics } else { &mut class.properties };
-            list.push(self.declared(decoration, true)?);
+            let property = self.declared(decoration, true)?;
+            class.hidden.extend(is_hidden.then(|| property.variable.name.clone()));
+            list.push(property);
             return self.end_of_property();
         }
         let (name, params) = (self.declared_name()?, self.parameters()?);

@@ -269,8 +269,8 @@ impl Parser<'_> {
         if self.is_at_statement_end() {
             return Err(self.missing("An expression was expected after '('."));
         }
-        // As in PowerShell, a keyword is only the name of a command here.
-        let inner = Box::new(self.placed(Self::pipeline_chain)?);
+        // PowerShell needs `$( )` around an `if`; scripts saved from this console may lack the dollar sign.
+        let inner = Box::new(self.statement()?);
         self.end_of_statement(&inner)?;
         self.close(")", opened, "Missing closing ')' in expression.")?;
         Ok(ExprKind::Paren(inner))

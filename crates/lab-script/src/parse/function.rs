@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::ast::{Attribute, ExprKind, Parameter, ScriptBlock, StatementKind, TypeName};
 use super::literal::scoped;
 use super::{MAX_SOURCE_BYTES, Parsed, Parser};
+use crate::lex::Span;
 use crate::lex::{ends_word, is_name, is_name_start};
 
 /// What may come before the name of a parameter or member.
@@ -16,11 +17,12 @@ pub(super) struct Decoration {
 }
 
 impl Parser<'_> {
-    pub(super) fn function(&mut self, is_filter: bool) -> Parsed<StatementKind> {
+    pub(super) fn function(&mut self, is_filter: bool, keyword: Span) -> Parsed<StatementKind> {
         let name = scoped(&self.name_after("function")?);
         self.lines()?;
         let params = if self.is_at('(') { self.parameters()? } else { Vec::new() };
         let mut body = self.script_block(params)?;
+        body.declared_at = keyword.start as usize;
         if is_filter && body.process.is_none() {
             body.process = Some(std::mem::take(&mut body.end));
         }
@@ -63,6 +65,7 @@ impl Parser<'_> {
             return Err(self.too_deep());
         }
         block.text = text.into();
+        block.source = self.source.clone();
         Ok(block)
     }
 

@@ -18,7 +18,8 @@ pub(super) fn scoped(written: &str) -> Variable {
     let scope = match prefix.to_ascii_lowercase().as_str() {
         "global" => Some(Prefix::Global),
         "script" => Some(Prefix::Script),
-        "local" | "private" => Some(Prefix::Local),
+        "local" => Some(Prefix::Local),
+        "private" => Some(Prefix::Private),
         "env" => Some(Prefix::Env),
         "function" => Some(Prefix::Function),
         "using" | "variable" => None,

@@ -18,6 +18,7 @@ mod text;
 mod walk;
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use crate::error::{ErrorRecord, INCOMPLETE};
 use crate::lex::{Blank, Mark, Scanner, Span, ends_word, is_name};
@@ -39,13 +40,14 @@ type Parsed<T> = Result<T, Box<ErrorRecord>>;
 /// Parses a script, leaving out the prompts of a pasted transcript.
 pub fn parse_script(source: &str) -> Result<ScriptBlock, ErrorRecord> {
     check_length(source)?;
-    Parser::new(Scanner::new(&pasted::without_prompts(source))).script().map_err(|error| *error)
+    let source = pasted::without_prompts(source);
+    Parser::new(Scanner::new(&source)).script(&source).map_err(|error| *error)
 }
 
 /// Parses a script in which curly quotes are ordinary characters.
 pub fn parse_with_plain_quotes(source: &str) -> Result<ScriptBlock, ErrorRecord> {
     check_length(source)?;
-    Parser::new(Scanner::with_plain_quotes(source)).script().map_err(|error| *error)
+    Parser::new(Scanner::with_plain_quotes(source)).script(source).map_err(|error| *error)
 }
 
 fn check_length(source: &str) -> Result<(), ErrorRecord> {
@@ -58,6 +60,7 @@ fn check_length(source: &str) -> Result<(), ErrorRecord> {
 
 struct Parser<'s> {
     scan: Scanner<'s>,
+    source: Rc<str>,
     depth: u32,
     /// The bytes of source that script blocks have kept; nested ones each keep their own.
     kept_bytes: usize,
@@ -67,10 +70,11 @@ struct Parser<'s> {
 
 impl<'s> Parser<'s> {
     fn new(scan: Scanner<'s>) -> Self {
-        Parser { scan, depth: 0, kept_bytes: 0, read_ahead: VecDeque::new() }
+        Parser { scan, source: Rc::default(), depth: 0, kept_bytes: 0, read_ahead: VecDeque::new() }
     }
 
-    fn script(&mut self) -> Parsed<ScriptBlock> {
+    fn script(&mut self, source: &str) -> Parsed<ScriptBlock> {
+        self.source = source.into();
         let script = self.body()?;
         if self.scan.at_end() { Ok(script) } else { Err(self.unexpected()) }
     }

@@ -16,7 +16,7 @@ pub(super) fn without_prompts(text: &str) -> Cow<'_, str> {
     let head = &text[..std::iter::from_fn(|| lines.next_if(has_no_prompt)).map(str::len).sum()];
     // A prompt inside a comment or a string, as in the help of a function, belongs to the script.
     if lines.peek().is_none()
-        || Parser::new(Scanner::new(head)).script().is_err_and(|error| error.wants_more())
+        || Parser::new(Scanner::new(head)).script("").is_err_and(|error| error.wants_more())
     {
         return Cow::Borrowed(text);
     }

@@ -38,6 +38,8 @@ pub struct Object {
     pub(crate) methods: Vec<(Rc<str>, Value)>,
     /// The classes of a script from which its own class derives.
     pub(crate) bases: Vec<Rc<str>>,
+    /// Properties that can be read, but are not listed.
+    pub(crate) hidden: Vec<Rc<str>>,
     /// Properties that only other versions have: they are blank.
     absent: Vec<&'static str>,
     handle: Option<Rc<dyn Any>>,

@@ -205,11 +205,6 @@ const PARAMETERS: &[WithoutParam] = &[
         "Such a disk has only a path and a size in the lab; leave it out.",
     ),
     without(
-        "Restart-Computer",
-        &["Timeout", "Delay"],
-        "The lab waits until the machine runs; Wait-Lab -Until takes a time limit.",
-    ),
-    without(
         "Restart-VM",
         &["For", "Type", "Timeout", "Delay"],
         "The lab only resets a VM and waits until it runs; Stop-VM shuts it down in order.",

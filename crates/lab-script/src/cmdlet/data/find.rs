@@ -1,5 +1,6 @@
 //! Finding files and folders, and the objects that stand for them.
 
+use super::drives::Drive;
 use super::{COUNT, Done, FORCE, PATH, TEXTS};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -74,15 +75,22 @@ pub(super) fn each_path(run: &mut Invocation<'_>, act: &dyn Fn(&mut Invocation<'
 
 /// Does something with each file or folder that -Path means.
 pub(super) fn each_entry(run: &mut Invocation<'_>, act: fn(&mut Invocation<'_>, &Entry) -> Done) -> Done {
-    each_path(run, &|run, path| {
-        for entry in existing(run, path)? {
-            if is_chosen(run, entry.name())? {
-                let result = act(run, &entry);
-                go_on(run, result)?;
-            }
+    each_path(run, &|run, path| entries_at(run, path, act))
+}
+
+/// The same for one path.
+pub(super) fn entries_at(
+    run: &mut Invocation<'_>,
+    path: &str,
+    act: fn(&mut Invocation<'_>, &Entry) -> Done,
+) -> Done {
+    for entry in existing(run, path)? {
+        if is_chosen(run, entry.name())? {
+            let result = act(run, &entry);
+            go_on(run, result)?;
         }
-        Ok(())
-    })
+    }
+    Ok(())
 }
 
 /// A pattern may match nothing, but a plain path must exist.
@@ -159,6 +167,9 @@ pub(super) const GET_ITEM: Cmdlet<Run> = Cmdlet {
 };
 
 fn get(run: &mut Invocation<'_>, full: &str) -> Done {
+    if let Some(drive) = Drive::of(full) {
+        return drive.list(run, full);
+    }
     match mounted_item(run, full) {
         Some(found) => run.emit(found),
         None => existing(run, full)?.iter().for_each(|entry| run.emit(item(run, entry))),
@@ -189,6 +200,9 @@ pub(super) const GET_CHILDITEM: Cmdlet<Run> = Cmdlet {
 };
 
 fn list(run: &mut Invocation<'_>, full: &str) -> Done {
+    if let Some(drive) = Drive::of(full) {
+        return drive.list(run, full);
+    }
     if let Some(entries) = run.mounted(full) {
         for each in entries? {
             let name = each.member("Name").to_string();

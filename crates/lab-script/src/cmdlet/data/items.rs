@@ -1,5 +1,6 @@
 //! Making, copying, moving and removing files and folders.
 
+use super::drives::Drive;
 use super::find::{EXCLUDE, FILTER, INCLUDE, RECURSE};
 use super::find::{children, each_entry, each_path, item};
 use super::{Done, FORCE, PASS_THRU, PATH, drive};
@@ -97,7 +98,12 @@ pub(super) const REMOVE_ITEM: Cmdlet<Run> = Cmdlet {
         script: "Set-Content a.txt 1; Remove-Item a.txt; Test-Path a.txt",
         output: "False",
     }],
-    run: Run::Now(|run| each_entry(run, remove)),
+    run: Run::Now(|run| {
+        each_path(run, &|run, full| match Drive::of(full) {
+            Some(drive) => drive.remove(run, full),
+            None => super::find::entries_at(run, full, remove),
+        })
+    }),
 };
 
 fn remove(run: &mut Invocation<'_>, entry: &Entry) -> Done {

@@ -2,6 +2,7 @@
 
 mod content;
 mod csv;
+mod drives;
 pub(super) mod find;
 mod html;
 mod items;
@@ -50,6 +51,8 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &paths::RESOLVE_PATH,
     &paths::GET_LOCATION,
     &paths::SET_LOCATION,
+    &paths::PUSH_LOCATION,
+    &paths::POP_LOCATION,
 ];
 
 type Done = Result<(), ErrorRecord>;

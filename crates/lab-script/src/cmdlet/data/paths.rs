@@ -1,5 +1,6 @@
 //! Paths and the current folder.
 
+use super::drives::Drive;
 use super::find::is_folder;
 use super::find::{each_entry, matching, mounted_item};
 use super::{Done, PASS_THRU, PATH, TEXTS};
@@ -34,9 +35,7 @@ fn test(run: &mut Invocation<'_>) -> Done {
         let answer = match path::split_drive(&given) {
             _ if given.trim().is_empty() => false,
             (_, rest) if run.flag("IsValid") => !rest.contains(['<', '>', '|', '"', ':']),
-            (Some(prefix), name) if same_name(prefix, "variable") => {
-                !run.variable(name.trim_start_matches(path::SEPARATORS)).is_null()
-            }
+            _ if let Some(drive) = Drive::of(&full) => !drive.matching(run, &full)?.is_empty(),
             _ => match (mounted_item(run, &full), run.mounted(&full)) {
                 (Some(found), _) => fits(is_folder(&found)),
                 (None, Some(entries)) => entries.is_ok() && fits(true),
@@ -163,6 +162,46 @@ pub(super) const SET_LOCATION: Cmdlet<Run> = Cmdlet {
     changes: false,
     examples: &[Example { script: "(Set-Location C:\\Temp -PassThru).Path", output: "C:\\Temp" }],
     run: Run::Now(set_location),
+};
+
+const THERE_AND_BACK: &[Example] = &[Example {
+    script: r"Push-Location C:\Temp; $PWD.Path; Pop-Location; $PWD.Path",
+    output: "C:\\Temp\nC:\\Users\\Administrator",
+}];
+
+pub(super) const PUSH_LOCATION: Cmdlet<Run> = Cmdlet {
+    name: "Push-Location",
+    aliases: &["pushd"],
+    synopsis: "Remembers the current folder and changes to another.",
+    signature: &[Param::new("Path", Kind::Text, "The folder.").at(0), PASS_THRU],
+    input: Input::None,
+    changes: false,
+    examples: THERE_AND_BACK,
+    run: Run::Now(|run| {
+        let left = run.files().location();
+        run.charge(left.len())?;
+        if run.value("Path").is_some() {
+            set_location(run)?;
+        }
+        run.machine.state.kept.locations.push(left);
+        Ok(())
+    }),
+};
+
+pub(super) const POP_LOCATION: Cmdlet<Run> = Cmdlet {
+    name: "Pop-Location",
+    aliases: &["popd"],
+    synopsis: "Returns to the folder that Push-Location left.",
+    signature: &[],
+    input: Input::None,
+    changes: false,
+    examples: THERE_AND_BACK,
+    run: Run::Now(|run| {
+        if let Some(left) = run.machine.state.kept.locations.pop() {
+            run.files().set_location(&left);
+        }
+        Ok(())
+    }),
 };
 
 fn set_location(run: &mut Invocation<'_>) -> Done {

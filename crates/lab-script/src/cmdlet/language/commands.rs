@@ -5,7 +5,7 @@ use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Ends, ErrorRecord};
 use crate::format::view::{View, same, table};
 use crate::ops::{Case, like};
-use crate::value::Object;
+use crate::value::{Map, Object, Value};
 
 static COMMAND: View =
     table("CommandInfo", "a command", &[same("CommandType"), same("Name"), same("Synopsis")]);
@@ -61,13 +61,19 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 && fits(run, "Module", module)?
                 && fits(run, "CommandType", kind)?
             {
+                let code = run.machine.frame.scope.function(name).filter(|_| cmdlet.is_none());
+                let parameters = parameters(run, name, cmdlet);
+                run.charge(8 * parameters.entries().len())?;
                 let (synopsis, aliases) =
                     cmdlet.map(|cmdlet| (cmdlet.synopsis, cmdlet.aliases)).unwrap_or_default();
                 run.emit(
                     info(&COMMAND, kind, name)
                         .with("Synopsis", synopsis)
                         .with("Aliases", aliases.to_vec())
-                        .with("Source", module),
+                        .with("Source", module)
+                        .with("Parameters", parameters)
+                        .with("Definition", code.as_ref().map(|code| Value::Str(code.block.text.clone())))
+                        .with("ScriptBlock", code.map(Value::Block)),
                 );
                 is_found = true;
             }
@@ -114,4 +120,17 @@ fn aliases(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
     }
     Ok(())
+}
+
+/// The parameters of a cmdlet, or of the function of this name.
+fn parameters(run: &Invocation<'_>, name: &str, cmdlet: Option<&Cmdlet>) -> Map {
+    let mut map = Map::new();
+    let mut add = |name: &str| map.set(name.into(), Object::custom().with("Name", name).into());
+    match (cmdlet, run.machine.frame.scope.function(name)) {
+        (Some(cmdlet), _) => cmdlet.signature.iter().for_each(|param| add(param.name)),
+        (None, code) => {
+            code.iter().flat_map(|code| &code.block.params).for_each(|param| add(&param.variable.name))
+        }
+    }
+    map
 }

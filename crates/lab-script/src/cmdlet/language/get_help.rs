@@ -12,7 +12,9 @@ pub(super) const CMDLET: Cmdlet<Run> = Cmdlet {
     aliases: &["help", "man"],
     synopsis: "Tells what a cmdlet does, with its parameters and examples.",
     signature: &[
-        Param::new("Name", Kind::Name(Names::COMMANDS), "A cmdlet or alias.").at(0).from_pipe(Pipe::Either),
+        Param::new("Name", Kind::Name(Names::COMMANDS), "A cmdlet, alias, function or script file.")
+            .at(0)
+            .from_pipe(Pipe::Either),
         Param::new("Parameter", Kind::Text, "Only this parameter."),
         Param::new("Examples", Kind::Switch, "Only the examples."),
         Param::new("Full", Kind::Switch, "Everything; this is the default.").alias(&["Detailed"]),
@@ -31,6 +33,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         help::overview().into_iter().for_each(|line| run.emit(Value::from(line)));
         return Ok(());
     };
+    if let Some(help) = super::comment_help::find(run, &name)? {
+        run.emit(help);
+        return Ok(());
+    }
     let Some(cmdlet) = crate::cmdlet::find(run.machine.state.cmdlets, &name) else {
         // As on Windows, a part of a name lists what it could be.
         let like = like(run.machine.state.cmdlets, &name);

@@ -2,6 +2,7 @@
 
 mod blocks;
 mod commands;
+mod comment_help;
 mod get_help;
 mod variables;
 mod write;

@@ -214,7 +214,8 @@ fn strict(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let version = match run.text("Version") {
         None => 0,
         Some("1" | "1.0") => 1,
-        Some(_) => 2,
+        Some("2" | "2.0") => 2,
+        Some(_) => 3,
     };
     run.machine.frame.scope.set_strict(version);
     Ok(())

@@ -3,6 +3,7 @@
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Ends, ErrorRecord};
+use crate::eval::Stop;
 use crate::eval::errors::{described, error_from};
 use crate::eval::stream::{Stream, handle_of, unrolled};
 use crate::value::Value;
@@ -84,10 +85,10 @@ pub(super) const HOST: Cmdlet<Run> = Cmdlet {
         script: "Write-Host 3 nodes up -NoNewline; Write-Host ', none down' -ForegroundColor Green",
         output: "3 nodes up, none down",
     }],
-    run: Run::Now(host),
+    run: Run::Waits(|run| Box::pin(host(run))),
 };
 
-fn host(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+async fn host(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let between = run.value("Separator").map_or_else(|| " ".to_owned(), Value::to_string);
     let (mut words, mut rest) = (Vec::new(), vec![run.value("Object").cloned().unwrap_or_default()]);
     while let Some(value) = rest.pop() {
@@ -98,7 +99,7 @@ fn host(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Value::Map(map) => {
                 words.extend(map.borrow().entries().iter().map(|(key, value)| format!("[{key}, {value}]")))
             }
-            other => words.push(other.to_string()),
+            other => words.push(run.machine.spoken(other).await?.to_string()),
         }
     }
     run.write(words.join(&between), !run.flag("NoNewline"));
@@ -156,7 +157,7 @@ pub(super) const INFORMATION: Cmdlet<Run> = Cmdlet {
     name: "Write-Information",
     aliases: &[],
     synopsis: "Writes a message that appears with -InformationAction Continue.",
-    signature: &[MESSAGE],
+    signature: &[MESSAGE, Param::new("Tags", Kind::Any, "Accepted; the console does not keep them.").at(1)],
     input: Input::Each,
     changes: false,
     examples: &[Example {

@@ -16,7 +16,7 @@ pub(super) const ADD_MEMBER: Cmdlet<Run> = Cmdlet {
             .alias(&["Type"]),
         Param::new("Name", Kind::Any, "The name of the member.").at(1),
         Param::new("Value", Kind::Any, "Its value, its block, or the property that an alias means.").at(2),
-        Param::new("SecondValue", Kind::Any, "Has no effect: a script property can only be read.").at(3),
+        Param::new("SecondValue", Kind::Any, "The block that sets a script property.").at(3),
         Param::new("NotePropertyName", Kind::Text, "The name of a plain property."),
         Param::new("NotePropertyValue", Kind::Any, "Its value."),
         Param::new("NotePropertyMembers", Kind::Any, "A hashtable of plain properties."),
@@ -97,7 +97,11 @@ fn additions(run: &Invocation<'_>) -> Result<Vec<Addition>, ErrorRecord> {
         |name: &str| same_name(name, &word) || (value.is_some() && name.to_lowercase().starts_with(&word));
     match KINDS.iter().find(|(name, _)| means(name)) {
         Some((_, kind)) => {
-            Ok(vec![member(*kind, given(&["Name"]).ok_or_else(|| missing("Name"))?, value.into())?])
+            let name = given(&["Name"]).ok_or_else(|| missing("Name"))?;
+            let setter = given(&["SecondValue"])
+                .filter(|_| *kind == Some(Member::Script))
+                .map(|block| member(None, format!("set_{name}").into(), block));
+            std::iter::once(member(*kind, name, value.into())).chain(setter).collect()
         }
         None if value.is_none() => Ok(vec![note(&first, given(&["NotePropertyValue", "Name"]))]),
         None => Err(unbound("CannotAddMemberType", format!("Cannot add a member with type \"{first}\"."))

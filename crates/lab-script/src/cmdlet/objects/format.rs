@@ -202,6 +202,10 @@ async fn table(run: &mut Invocation<'_>) -> Result<(), Stop> {
         }
         draft.entries.push(Entry::Row(row));
     }
+    // PowerShell measures every column, unless the first one has a width.
+    if columns.first().is_some_and(|first| first.width.is_none() || run.flag("AutoSize")) {
+        headings.iter_mut().for_each(|heading| heading.width = None);
+    }
     let cut = if look::is_hosts(first) { Overflow::CutWidest } else { Overflow::CutLast };
     let table = Table::new(headings, if run.flag("Wrap") { Overflow::Wrap } else { cut });
     draft.finish(run, Layout::Table { table, has_header: !run.flag("HideTableHeaders") })

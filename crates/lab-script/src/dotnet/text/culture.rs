@@ -37,7 +37,7 @@ pub(crate) const EN_US: Culture = Culture {
     id: 1033,
     point: ".",
     group: ",",
-    percent: "%",
+    percent: " %",
     money: "$n",
     date_separator: "/",
     short_date: "M/d/yyyy",

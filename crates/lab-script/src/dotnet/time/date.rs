@@ -40,7 +40,7 @@ pub(crate) const UNIX_EPOCH: DateTime = DateTime::new_year(1970);
 const FILE_EPOCH: DateTime = DateTime::new_year(1601);
 const OLE_EPOCH: DateTime = DateTime(DateTime::new_year(1900).0 - 2 * TimeSpan::DAY);
 /// A cast has no clock to complete `'14:05'` or `'March 1'` from.
-const TODAY_OF_CASTS: DateTime = DateTime::new_year(2026);
+const TODAY_OF_CASTS: DateTime = crate::NoHost::NOW;
 
 pub(crate) static DATE_TIME: Class = Class {
     name: "System.DateTime",

@@ -1,13 +1,16 @@
 //! `Restart-Computer`: an orderly restart of hosts.
 
+use lab_kernel::SimDuration;
+use lab_units::HostId;
 use lab_world::Command;
+use lab_world::state::Power;
 
 use super::install_windowsfeature::restart;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::place::host_name;
 use crate::cmdlet::windows::place::wait_on_each_host;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 
 /// `Restart-Computer`.
@@ -31,6 +34,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Choice(&["PowerShell", "WinRM", "Wmi"]),
             "All three answer as soon as Windows runs.",
         ),
+        Param::new("Timeout", Kind::IntIn(-1, i32::MAX as i64), "With -Wait: the most seconds to wait."),
+        Param::new("Delay", Kind::Int, "Seconds between checks; the lab notices at once."),
         Param::new("Protocol", Kind::Choice(&["WSMan", "DCOM"]), "Both reach a host of the lab alike."),
     ],
     input: Input::Each,
@@ -47,9 +52,26 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let name = host_name(run, host);
         match () {
             () if !run.should_process(&name) => Ok(()),
-            () if run.flag("Wait") => restart(run, host).await,
+            () if run.flag("Wait") => match run.int("Timeout").map(u64::try_from) {
+                Some(Ok(seconds)) => restart_within(run, host, seconds).await,
+                _ => restart(run, host).await,
+            },
             () => run.submit(Command::Restart(host)),
         }
     })
     .await
+}
+
+async fn restart_within(run: &mut Invocation<'_>, host: HostId, seconds: u64) -> Result<(), ErrorRecord> {
+    let boot = run.world().hosts[host].boot;
+    run.submit(Command::Restart(host))?;
+    let is_back = run.wait_until(SimDuration::from_secs(seconds), |session| {
+        let machine = &session.world().hosts[host];
+        machine.boot != boot && machine.power == Power::On
+    });
+    if is_back.await? || !run.waits() {
+        return Ok(());
+    }
+    let message = format!("The restart of {} did not finish within {seconds} s.", host_name(run, host));
+    Err(ErrorRecord::refusal(Category::OperationStopped, "RestartComputerTimeout", message))
 }

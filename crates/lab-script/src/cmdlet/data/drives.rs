@@ -1,0 +1,104 @@
+//! The drives `Env:`, `Function:` and `Variable:`.
+
+use super::Done;
+use crate::cmdlet::Invocation;
+use crate::error::{Category, ErrorRecord};
+use crate::eval::scope::Slot;
+use crate::files::path;
+use crate::ops::{Case, like};
+use crate::parse::ast::{Key, Prefix};
+use crate::value::{Object, Value};
+
+#[derive(Clone, Copy)]
+pub(super) enum Drive {
+    Env,
+    Function,
+    Variable,
+}
+
+impl Drive {
+    /// The drive that a path is on, unless it is a path of files.
+    pub(super) fn of(full: &str) -> Option<Drive> {
+        match path::split_drive(full).0?.to_ascii_lowercase().as_str() {
+            "env" => Some(Drive::Env),
+            "function" => Some(Drive::Function),
+            "variable" => Some(Drive::Variable),
+            _ => None,
+        }
+    }
+
+    pub(super) fn matching(
+        self,
+        run: &mut Invocation<'_>,
+        full: &str,
+    ) -> Result<Vec<(String, Value)>, ErrorRecord> {
+        let (prefix, pattern) =
+            path::split_drive(path::split_drive(full).1.trim_start_matches(path::SEPARATORS));
+        let scope = run.machine.frame.scope.named(match prefix.map(str::to_ascii_lowercase).as_deref() {
+            Some("global") => Some(Prefix::Global),
+            Some("script") => Some(Prefix::Script),
+            _ => None,
+        });
+        let pairs = |slots: Vec<Slot>| {
+            slots.into_iter().map(|slot| (slot.name.to_string(), slot.value.unwrap_or_default())).collect()
+        };
+        let all = match self {
+            Drive::Env => run.machine.state.whole_environment(),
+            Drive::Function => pairs(scope.functions()),
+            Drive::Variable => pairs(scope.variables()),
+        };
+        run.charge(4 * all.len())?;
+        let mut found = Vec::new();
+        for (name, value) in all {
+            if pattern.is_empty() || like(&name, pattern, Case::Ignored, run.meter())? {
+                found.push((name, value));
+            }
+        }
+        Ok(found)
+    }
+
+    fn existing(self, run: &mut Invocation<'_>, full: &str) -> Result<Vec<(String, Value)>, ErrorRecord> {
+        let found = self.matching(run, full)?;
+        if found.is_empty() && !full.contains(['*', '?']) && !full.ends_with(path::SEPARATORS) {
+            let message = format!("Cannot find path '{full}' because it does not exist.");
+            return Err(ErrorRecord::refusal(Category::ObjectNotFound, "PathNotFound", message)
+                .exception("System.Management.Automation.ItemNotFoundException"));
+        }
+        Ok(found)
+    }
+
+    pub(super) fn list(self, run: &mut Invocation<'_>, full: &str) -> Done {
+        let content = if matches!(self, Drive::Function) { "ScriptBlock" } else { "Value" };
+        for (name, value) in self.existing(run, full)? {
+            run.emit(Object::custom().with("Name", name).with(content, value));
+        }
+        Ok(())
+    }
+
+    pub(super) fn remove(self, run: &mut Invocation<'_>, full: &str) -> Done {
+        let scope = run.machine.frame.scope.clone();
+        for (name, _) in self.existing(run, full)? {
+            if !run.should_process(&name) {
+                continue;
+            }
+            match self {
+                Drive::Env => run.machine.state.set_environment(&name, &Value::Null),
+                Drive::Function => scope.remove_function(&name),
+                Drive::Variable => {
+                    let key = Key::of(&name);
+                    let owner = scope
+                        .owner(key)
+                        .filter(|owner| owner.local(key, |slot| slot.is_constant) == Some(false));
+                    let refused = || {
+                        crate::eval::invalid(
+                            "VariableNotRemovable",
+                            format!("The variable {name} is constant or read-only."),
+                        )
+                    };
+                    owner.ok_or_else(refused)?.remove(&name);
+                }
+            }
+        }
+        Ok(())
+    }
+}
