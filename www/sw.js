@@ -20,11 +20,22 @@ const EXTRAS = [
   "style.css",
   "mark.html",
   "docs/docs.css",
+  "docs/console.html",
   "docs/lessons.html",
   "docs/rules.html",
   "docs/versions.html",
   "docs/scripts/sql1.lesson.md",
   "docs/scripts/s1-two-node-csv.ps1",
+  "docs/scripts/Export-ClusterInventory.ps1",
+  "docs/scripts/Get-ClusterCapacity.ps1",
+  "docs/scripts/Get-GuestReport.ps1",
+  "docs/scripts/Invoke-RollingPatch.ps1",
+  "docs/scripts/Measure-Failover.ps1",
+  "docs/scripts/New-HyperVCluster.ps1",
+  "docs/scripts/Optimize-CsvOwnership.ps1",
+  "docs/scripts/Set-AntiAffinity.ps1",
+  "docs/scripts/Test-ClusterHealth.ps1",
+  "docs/scripts/Test-MigrationReadiness.ps1",
 ];
 // A connection that hangs never fails. After this time the kept answer is given.
 const PATIENCE_MS = 3000;

@@ -1,0 +1,44 @@
+<#
+.SYNOPSIS
+    Reports memory and processors by node, and whether the VMs fit without the largest node.
+.EXAMPLE
+    .\Get-ClusterCapacity.ps1 -ReserveGB 8
+.NOTES
+    Lab: Use-LabPreset two-node-csv -Era 2022
+#>
+#Requires -Modules FailoverClusters
+[CmdletBinding()]
+param(
+    # Memory that each host keeps for itself.
+    [double]$ReserveGB = 2
+)
+
+function Get-NodeCapacity {
+    [CmdletBinding()]
+    param([Parameter(Mandatory, ValueFromPipelineByPropertyName)][Alias('Name')][string]$ComputerName)
+    process {
+        $vmHost = Get-VMHost -ComputerName $ComputerName
+        $vms = @(Get-VM -ComputerName $ComputerName | Where-Object State -eq 'Running')
+        [PSCustomObject]@{
+            PSTypeName = 'Cluster.Capacity'
+            Node       = $ComputerName
+            VMs        = $vms.Count
+            Processors = $vmHost.LogicalProcessorCount
+            vCPUs      = [int]($vms | Measure-Object ProcessorCount -Sum).Sum
+            UsableGB   = [math]::Round($vmHost.MemoryCapacity / 1GB - $ReserveGB, 1)
+            UsedGB     = [math]::Round(($vms | Measure-Object MemoryAssigned -Sum).Sum / 1GB, 1)
+        }
+    }
+}
+
+$nodes = Get-ClusterNode | Where-Object State -eq 'Up' | Get-NodeCapacity
+$nodes | Format-Table *, @{ Label = 'Load'; Expression = { $_.UsedGB / $_.UsableGB }; FormatString = 'P0' } -AutoSize
+
+$usable = $nodes | Measure-Object UsableGB -Sum -Maximum
+$spare = $usable.Sum - $usable.Maximum - ($nodes | Measure-Object UsedGB -Sum).Sum
+if ($spare -ge 0) {
+    Write-Host ('Without its largest node the cluster has {0:N1} GB to spare.' -f $spare)
+}
+else {
+    Write-Warning ('Without its largest node the cluster lacks {0:N1} GB.' -f [math]::Abs($spare))
+}

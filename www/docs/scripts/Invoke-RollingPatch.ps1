@@ -1,0 +1,46 @@
+<#
+.SYNOPSIS
+    Drains, patches, restarts and resumes one node after another.
+.EXAMPLE
+    .\Invoke-RollingPatch.ps1 -Patch { Get-HotFix } -TimeoutMinutes 30
+.NOTES
+    Lab: Use-LabPreset two-node-csv -Era 2022
+#>
+#Requires -Modules FailoverClusters
+[CmdletBinding(SupportsShouldProcess)]
+param(
+    # Runs on each drained node. Put your update tool here.
+    [scriptblock]$Patch = { Write-Host "  No updates were given for $env:COMPUTERNAME" },
+    [ValidateRange(1, 240)][int]$TimeoutMinutes = 15
+)
+$ErrorActionPreference = 'Stop'
+
+function Wait-Until {
+    param([string]$What, [scriptblock]$Condition)
+    $deadline = (Get-Date).AddMinutes($TimeoutMinutes)
+    while (-not (& $Condition)) {
+        if ((Get-Date) -gt $deadline) { throw "Timed out waiting for $What." }
+        Start-Sleep -Seconds 5
+    }
+}
+
+$nodes = Get-ClusterNode | Sort-Object Name
+if ($notUp = $nodes | Where-Object State -ne 'Up') {
+    throw "Every node must be up first. Check $($notUp.Name -join ', ')."
+}
+
+foreach ($name in $nodes.Name) {
+    if (-not $PSCmdlet.ShouldProcess($name, 'Drain, patch and restart')) { continue }
+    $watch = [System.Diagnostics.Stopwatch]::StartNew()
+    Write-Host "Draining $name" -ForegroundColor Cyan
+    Suspend-ClusterNode -Name $name -Drain | Out-Null
+    Wait-Until "the drain of $name" { (Get-ClusterNode $name).DrainStatus -eq 'Completed' }
+
+    Invoke-Command -ComputerName $name -ScriptBlock $Patch
+    Restart-Computer -ComputerName $name -Force -Wait -For PowerShell -Timeout ($TimeoutMinutes * 60)
+    Wait-Until "$name to join" { (Get-ClusterNode $name).State -eq 'Paused' }
+
+    Resume-ClusterNode -Name $name -Failback Immediate | Out-Null
+    Wait-Until 'the failback' { -not (Get-VM -ComputerName $nodes.Name | Where-Object Status -like '*Migrat*') }
+    Write-Host ('{0} is back after {1:mm\:ss}' -f $name, $watch.Elapsed) -ForegroundColor Green
+}

@@ -1,0 +1,55 @@
+<#
+.SYNOPSIS
+    Checks a cluster against thresholds. Exits with 0 (OK), 1 (warning) or 2 (critical).
+.EXAMPLE
+    .\Test-ClusterHealth.ps1 -WarningPercent 30
+.NOTES
+    Lab: Use-LabPreset two-node-csv -Era 2022
+#>
+#Requires -Modules FailoverClusters
+[CmdletBinding()]
+param(
+    [ValidateRange(0, 100)][int]$WarningPercent = 20,
+    [ValidateRange(0, 100)][int]$CriticalPercent = 10,
+    [int]$Hours = 24
+)
+
+enum Health {
+    OK
+    Warning
+    Critical
+}
+$results = [System.Collections.Generic.List[object]]::new()
+
+function Add-Result([string]$Check, [Health]$Health, [string]$Detail) {
+    $results.Add([PSCustomObject]@{ Check = $Check; Health = $Health; Detail = $Detail })
+}
+
+foreach ($item in @(Get-ClusterNode) + @(Get-ClusterNetwork)) {
+    $health = switch ($item.State) {
+        'Up' { 'OK' }
+        'Paused' { 'Warning' }
+        default { 'Critical' }
+    }
+    Add-Result $item.Name $health $item.State
+}
+foreach ($volume in Get-ClusterSharedVolume) {
+    $free = $volume.SharedVolumeInfo.Partition.PercentFree
+    $health = if ($free -lt $CriticalPercent) { 'Critical' } elseif ($free -lt $WarningPercent) { 'Warning' } else { 'OK' }
+    Add-Result $volume.Name $health ('{0:N0}% free' -f $free)
+}
+Get-ClusterResource | Where-Object State -eq 'Failed' | ForEach-Object { Add-Result $_.Name Critical Failed }
+
+$witness = (Get-ClusterQuorum).QuorumResource
+if ($witness.State -eq 'Online') { Add-Result Witness OK $witness.Name } else { Add-Result Witness Warning 'None online' }
+
+$filter = @{ LogName = 'System'; ProviderName = '*FailoverClustering'; Level = 1, 2; StartTime = (Get-Date).AddHours(-$Hours) }
+foreach ($node in Get-ClusterNode | Where-Object State -eq 'Up') {
+    $events = @(Get-WinEvent -ComputerName $node.Name -FilterHashtable $filter -ErrorAction SilentlyContinue)
+    if ($events) { Add-Result "Events on $node" Warning (($events.Id | Sort-Object -Unique) -join ', ') }
+}
+
+$results | Format-Table -AutoSize
+$worst = ($results | Sort-Object Health | Select-Object -Last 1).Health
+Write-Host "Overall: $worst"
+exit [int]$worst
