@@ -96,6 +96,7 @@ fn runaway_scripts_end_at_a_limit() {
             "$l = [Collections.ArrayList]@(); $l.Add($l); $l.Add($l); $l.Name",
             "$h = @{}; $h.a = $h; $h.b = $h; $h | ConvertTo-Json -Depth 100",
             "class C { [string] ToString() { return '' + $this } }; '' + [C]::new()",
+            "class D { [D]$Next = 'x'; D($text) { } }; [D]'x'",
             "$code = 'iex $code'; iex $code",
         ] {
             let mut shell = Interpreter::new(NoHost, built_in());

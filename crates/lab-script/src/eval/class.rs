@@ -95,8 +95,11 @@ impl Machine {
         for property in properties {
             self.meter.charge(4)?;
             // Unlike a parameter, a text property starts as null.
-            let value = Some(self.default_of(property).await?)
-                .filter(|value| property.default.is_some() || value.as_str().is_none());
+            // Converting a default may construct another object.
+            self.meter.enter(super::function::CALL_DEPTH)?;
+            let default = self.default_of(property).await;
+            self.meter.leave(super::function::CALL_DEPTH);
+            let value = Some(default?).filter(|value| property.default.is_some() || value.as_str().is_none());
             object.borrow_mut().set(property.variable.name.to_string().into(), value.into());
         }
         Ok(())

@@ -16,7 +16,7 @@ use crate::parse::ast::{Parameter, Statement};
 use crate::value::{Map, Object, Value};
 
 /// A call takes the stack of this many expressions.
-const CALL_DEPTH: u32 = 3;
+pub(super) const CALL_DEPTH: u32 = 3;
 
 /// A function whose arguments are bound.
 pub(super) struct Binding {
