@@ -273,10 +273,26 @@ mod tests {
         check(
             "Stop-Thing -",
             "-",
-            &["-Name", "-Mode", "-Wait", "-ErrorAction", "-WarningAction", "-Verbose", "-WhatIf", "-Confirm"],
+            &[
+                "-Name",
+                "-Mode",
+                "-Wait",
+                "-ErrorAction",
+                "-WarningAction",
+                "-Verbose",
+                "-Debug",
+                "-InformationAction",
+                "-ErrorVariable",
+                "-WarningVariable",
+                "-InformationVariable",
+                "-OutVariable",
+                "-PipelineVariable",
+                "-WhatIf",
+                "-Confirm",
+            ],
         );
-        check("st -w", "-w", &["-Wait", "-WarningAction", "-WhatIf"]);
-        check("st -Wait -w", "-w", &["-WarningAction", "-WhatIf"]);
+        check("st -w", "-w", &["-Wait", "-WarningAction", "-WarningVariable", "-WhatIf"]);
+        check("st -Wait -w", "-w", &["-WarningAction", "-WarningVariable", "-WhatIf"]);
     }
 
     #[test]
