@@ -7,6 +7,7 @@ mod cluster;
 mod kernel;
 mod moves;
 mod precopy;
+mod script;
 mod session;
 
 /// One thing worth timing.
@@ -49,6 +50,7 @@ pub const ALL: &[Bench] = &[
     row("clone the dirty maps of 64 guests of 16 GiB", "ms", precopy::clones),
     row("build two nodes with a CSV and three VMs", "ms", session::build_two_nodes),
     row("the S1 scenario as a console script", "ms", session::s1_script),
+    row("a script loop of a million turns against a bare map", "times", script::loop_over_floor),
     row("build 64 nodes", "ms", session::build_sixty_four_nodes),
     row("build 64 nodes, 64 volumes and 8,000 VMs", "ms", session::build_largest),
     row("3 nodes, a host lost and back, 720 s", "ms", session::story).goal(370.0 / 50.0),
