@@ -24,5 +24,6 @@ mod placement;
 mod platform;
 mod quorum;
 mod screens;
+mod scripts;
 mod steps;
 mod workshop;

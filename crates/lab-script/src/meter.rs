@@ -9,12 +9,12 @@ pub const DEFAULT_STEP_LIMIT: u64 = 10_000_000;
 /// Longest text a script may build, bytes.
 pub const MAX_TEXT_BYTES: usize = 1 << 20;
 
-/// How deep statements and expressions may run inside each other. The worst script stays below one MiB of stack, the
-/// size a page gives.
-const MAX_DEPTH: u32 = 800;
+/// How deep statements and expressions may run inside each other. A call of a function takes about ten levels. The
+/// browsers' stacks set the limit (`tests/browser/scripts.rs`); a debug build has larger frames.
+const MAX_DEPTH: u32 = if cfg!(debug_assertions) { 800 } else { 1_200 };
 
 /// The deepest text takes the parser as much stack as this many levels.
-pub(crate) const PARSER_DEPTH: u32 = MAX_DEPTH / 2;
+pub(crate) const PARSER_DEPTH: u32 = 400;
 
 /// Counts what a script uses up.
 #[derive(Clone, Debug)]

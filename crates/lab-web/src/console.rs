@@ -16,10 +16,13 @@ use crate::work::{self, Job, Share, Slice};
 
 /// Blocks kept; older ones go.
 const MOST_LINES: usize = 2_000;
+/// Blocks also go when this many rows of text follow them.
+const MOST_ROWS: usize = 10_000;
 
 const GREETING: &str = "Type Get-Command to list all commands, or Get-Help and a name to see how one works. Tab completes what you type.";
 const ON_ITS_WAY: &str = "Loading the console. Your command will run in a moment.";
 const NOT_TO_BE_HAD: &str = "The console could not be loaded, so the command did not run. Check the connection and type it again, or reload the page if the site was updated.";
+const NO_SAMPLE: &str = "The sample could not be loaded. Check the connection and choose it again.";
 
 const BUSY: &str = "Another command is still running. This one runs next.";
 const GIVEN_UP: &str =
@@ -38,6 +41,10 @@ pub struct Console {
     is_busy: bool,
     /// Lines typed meanwhile.
     waiting: VecDeque<String>,
+    /// Names and texts of the files opened meanwhile.
+    opened: Vec<(String, String)>,
+    /// A text on its way into the prompt.
+    pub(crate) proposal: Option<String>,
     entered: Option<String>,
     lines: Rc<Vec<ConsoleLine>>,
     next_serial: u64,
@@ -58,6 +65,8 @@ impl Console {
             is_coming: false,
             is_busy: false,
             waiting: VecDeque::new(),
+            opened: Vec::new(),
+            proposal: None,
             entered: None,
             lines: Rc::new(Vec::new()),
             next_serial: 0,
@@ -107,12 +116,36 @@ impl Console {
         self.entered = shell.entered();
         self.shell = Some(shell);
         (self.is_coming, self.is_busy) = (false, false);
-        if let Some(last) = said.last() {
-            self.spoken = last.text.lines().next().unwrap_or("Done.").to_owned();
+        self.answer(said);
+        self.put_files();
+    }
+
+    /// Says the blocks in the log, and the beginning of the last one aloud.
+    fn answer(&mut self, said: Vec<Said>) {
+        if let Some(gist) = gist(&said) {
+            self.spoken = gist.to_owned();
         }
-        for block in said {
-            self.say(block.kind, &block.text);
+        self.print(said);
+    }
+
+    /// Takes the name and text of a file for drive C:, or says why it could not be read.
+    pub(crate) fn open(&mut self, file: Result<(String, String), String>) {
+        match file {
+            Ok(file) => self.opened.push(file),
+            Err(why) => self.tell(LineKind::Error, &why),
         }
+        self.put_files();
+    }
+
+    fn put_files(&mut self) {
+        let Some(shell) = &mut self.shell else { return };
+        let mut notes = Vec::new();
+        for (name, text) in std::mem::take(&mut self.opened) {
+            let (note, call) = shell.put_file(&name, &text);
+            notes.push(note);
+            self.proposal = self.proposal.take().or(call);
+        }
+        self.answer(notes);
     }
 
     /// Prints the line that does what was just clicked.
@@ -148,19 +181,28 @@ impl Console {
     }
 
     fn say(&mut self, kind: LineKind, text: &str) {
+        self.print(vec![Said::text(kind, text.to_owned())]);
+    }
+
+    fn print(&mut self, said: Vec<Said>) {
+        said.into_iter().for_each(|block| self.push(block));
+        let mut rows = 0;
+        let kept = self.lines.iter().rev().take(MOST_LINES).take_while(|line| {
+            let has_room = rows < MOST_ROWS;
+            rows += line.text.lines().count();
+            has_room
+        });
+        let surplus = self.lines.len() - kept.count();
+        Rc::make_mut(&mut self.lines).drain(..surplus);
+    }
+
+    fn push(&mut self, Said { kind, text, view }: Said) {
         let is_typed = matches!(kind, LineKind::Input | LineKind::Mirror);
         let prompt = if is_typed { self.prompt() } else { String::new() };
-        let line = ConsoleLine {
-            serial: self.next_serial,
-            kind,
-            prompt: prompt.into(),
-            text: text.to_owned().into(),
-        };
+        let line =
+            ConsoleLine { serial: self.next_serial, kind, prompt: prompt.into(), text: text.into(), view };
         self.next_serial += 1;
-        let lines = Rc::make_mut(&mut self.lines);
-        lines.push(line);
-        let surplus = lines.len().saturating_sub(MOST_LINES);
-        lines.drain(..surplus);
+        Rc::make_mut(&mut self.lines).push(line);
     }
 }
 
@@ -168,7 +210,7 @@ impl Console {
     /// Shows a script that ran elsewhere, and what it said.
     pub(crate) fn report(&mut self, script: &str, said: impl Iterator<Item = Said>) {
         self.mirror(script);
-        said.for_each(|block| self.say(block.kind, &block.text));
+        self.print(said.collect());
     }
 
     /// The errors since the last command.
@@ -180,6 +222,20 @@ impl Console {
             .take_while(|line| !matches!(line.kind, LineKind::Input | LineKind::Mirror));
         since.filter(|line| line.kind == LineKind::Error).map(|line| line.text.as_str()).collect()
     }
+}
+
+/// The first words of the last block that has any.
+fn gist(said: &[Said]) -> Option<&str> {
+    said.iter().rev().find_map(|block| block.text.lines().find(|line| !line.is_empty()))
+}
+
+/// Puts the sample script with this number into the prompt.
+pub(crate) async fn open_sample(store: Store<Lab>, number: usize) {
+    let samples = parts::samples().await;
+    store.write(|lab| match samples {
+        Ok(texts) => lab.console.proposal = texts.get(number).map(|text| text.trim_end().to_owned()),
+        Err(parts::Missing) => lab.console.tell(LineKind::Error, NO_SAMPLE),
+    });
 }
 
 /// Fetches the shell for the console of the present lab, unless it is there or on its way.
@@ -213,7 +269,7 @@ fn go_on(store: &Store<Lab>) {
             Ok(()) => {
                 let session = store.read(|lab| lab.session.clone());
                 let errand = Errand::new(store);
-                return work::carry_out(Box::new(Line { errand, shell, session, said: Vec::new() }));
+                return work::carry_out(Box::new(Line { errand, shell, session, spoken: "Done.".into() }));
             }
         }
     }
@@ -224,7 +280,8 @@ struct Line {
     errand: Errand,
     shell: Box<dyn Prompt>,
     session: Session,
-    said: Vec<Said>,
+    /// What is said aloud at the end.
+    spoken: String,
 }
 
 impl Job for Line {
@@ -235,7 +292,12 @@ impl Job for Line {
         let slice = *slice;
         let (said, share) =
             self.shell.go_on(&mut self.session, &(Rc::new(move || slice.is_over()) as IsOver));
-        self.said.extend(said);
+        if let Some(gist) = gist(&said) {
+            self.spoken = gist.to_owned();
+        }
+        if !said.is_empty() {
+            self.errand.store.write(|lab| lab.console.print(said));
+        }
         share.map(|share| ("Running the line", share))
     }
 
@@ -243,14 +305,11 @@ impl Job for Line {
         if self.errand.is_outdated() {
             return self.give_up();
         }
-        let Line { errand, shell, session, said } = *self;
+        let Line { errand, shell, session, spoken } = *self;
         errand.store.write(|lab| {
             lab.session = session;
-            let is_silent = said.is_empty();
-            lab.console.arrive(shell, said);
-            if is_silent {
-                lab.console.spoken = "Done.".into();
-            }
+            lab.console.spoken = spoken;
+            lab.console.arrive(shell, Vec::new());
             errand.run_on(lab);
         });
         go_on(&errand.store);
@@ -289,6 +348,9 @@ mod tests {
             (Vec::new(), None)
         }
         fn give_up(&mut self) {}
+        fn put_file(&mut self, name: &str, _: &str) -> (Said, Option<String>) {
+            (Said::text(LineKind::Note, name.into()), None)
+        }
         fn complete(&self, _: &str, _: usize, _: &Session) -> Vec<Suggestion> {
             Vec::new()
         }
@@ -299,7 +361,7 @@ mod tests {
     }
 
     fn answer(text: &str) -> Vec<Said> {
-        vec![Said { kind: LineKind::Output, text: text.into() }]
+        vec![Said::text(LineKind::Output, text.into())]
     }
 
     #[test]

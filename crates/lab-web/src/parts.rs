@@ -120,7 +120,16 @@ pub async fn steps() -> Result<TakeStep, Missing> {
 /// # Errors
 /// The part could not be fetched.
 pub async fn shell() -> Result<Box<dyn Prompt>, Missing> {
+    dress().await;
     cut::shell().await
+}
+
+/// The texts of the sample scripts. They come with the shell.
+///
+/// # Errors
+/// The part could not be fetched.
+pub async fn samples() -> Result<&'static [&'static str], Missing> {
+    cut::samples().await
 }
 
 /// What looks at every invariant after every event.
@@ -210,6 +219,11 @@ mod cut {
         Ok(super::shell_here())
     }
 
+    #[wasm_split_helpers::wasm_split(console, fallible)]
+    pub(super) fn samples() -> Result<&'static [&'static str], Missing> {
+        Ok(crate::prompt::SAMPLE_TEXTS)
+    }
+
     #[wasm_split_helpers::wasm_split(school, fallible)]
     pub(super) fn school() -> Result<Box<dyn super::School>, Missing> {
         Ok(Box::new(crate::school::Lessons))
@@ -258,6 +272,10 @@ mod cut {
 
     pub(super) async fn shell() -> Result<Box<dyn Prompt>, Missing> {
         Ok(super::shell_here())
+    }
+
+    pub(super) async fn samples() -> Result<&'static [&'static str], Missing> {
+        Ok(crate::prompt::SAMPLE_TEXTS)
     }
 
     pub(super) async fn school() -> Result<Box<dyn super::School>, Missing> {

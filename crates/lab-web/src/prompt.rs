@@ -1,10 +1,22 @@
 //! What stands behind the console's prompt.
 
+mod file;
+mod grid;
+
+use std::rc::Rc;
+
+use lab_charts::Table;
 use lab_session::Session;
 use lab_shell::complete::Candidate;
-use lab_shell::{Before, IsOver, Item, Run, Shell};
+use lab_shell::{Before, IsOver, Item, Offer, Run, Shell};
+use yew::{Html, html};
 
 use crate::widget::console_view::{LineKind, Suggestion};
+
+/// The file names of the sample scripts.
+pub(crate) const SAMPLE_NAMES: &[&str] = &include!(concat!(env!("OUT_DIR"), "/sample_names.rs"));
+/// Their texts, in the same order.
+pub(crate) const SAMPLE_TEXTS: &[&str] = &include!(concat!(env!("OUT_DIR"), "/sample_texts.rs"));
 
 /// One block of an answer.
 pub struct Said {
@@ -12,6 +24,15 @@ pub struct Said {
     pub kind: LineKind,
     /// Text, possibly of several lines.
     pub text: String,
+    /// What is shown in place of the text, which is then only spoken.
+    pub view: Option<Html>,
+}
+
+impl Said {
+    /// A block of text.
+    pub fn text(kind: LineKind, text: String) -> Said {
+        Said { kind, text, view: None }
+    }
 }
 
 /// A shell as the console uses it; where it comes from: [`crate::parts`].
@@ -28,6 +49,8 @@ pub trait Prompt {
     fn go_on(&mut self, session: &mut Session, is_over: &IsOver) -> (Vec<Said>, Option<u32>);
     /// Forgets what it has done with the console.
     fn give_up(&mut self);
+    /// Puts a file into the current folder: what is said of it, and the line that runs it if it is a script.
+    fn put_file(&mut self, name: &str, text: &str) -> (Said, Option<String>);
     /// Ways to complete what stands before the caret, a byte offset.
     fn complete(&self, text: &str, caret: usize, session: &Session) -> Vec<Suggestion>;
 }
@@ -55,10 +78,24 @@ impl Prompt for Talk {
         let Some((run, _)) = &mut self.running else { return (Vec::new(), None) };
         let items = self.shell.go_on(run, session, is_over);
         let share = (!run.is_done()).then(|| run.permille());
+        let mut answer: Vec<Said> = items.iter().map(said).collect();
         if share.is_none() {
+            answer.extend(self.shell.take_offers().into_iter().map(offered));
             self.running = None;
         }
-        (items.iter().map(said).collect(), share)
+        (answer, share)
+    }
+
+    fn put_file(&mut self, name: &str, text: &str) -> (Said, Option<String>) {
+        if let Err(error) = self.shell.put_file(name, text) {
+            let why = said(&Item::Error(error)).text;
+            return (Said::text(LineKind::Error, format!("{name} was not opened. {why}")), None);
+        }
+        // The reader's own file is not offered back.
+        self.shell.take_offers();
+        let call = name.to_ascii_lowercase().ends_with(".ps1").then(|| call_of(name));
+        let note = format!("{name} is now in the current folder on the lab's drive C:.");
+        (Said::text(LineKind::Note, note), call)
     }
 
     fn give_up(&mut self) {
@@ -76,7 +113,30 @@ impl Prompt for Talk {
 }
 
 pub(crate) fn said(item: &Item) -> Said {
-    Said { kind: kind_of(item), text: item.lines().join("\n") }
+    Said::text(kind_of(item), item.lines().join("\n"))
+}
+
+fn offered(offer: Offer) -> Said {
+    let (text, view) = match offer {
+        Offer::File { path, text } => {
+            (format!("{path} is ready to save."), html! { <file::WrittenFile {path} {text} /> })
+        }
+        Offer::Grid { title, columns, rows } => {
+            let table = Rc::new(Table { header: columns, rows });
+            (format!("The table {title} is shown."), html! { <grid::Grid {title} {table} /> })
+        }
+    };
+    Said { kind: LineKind::Output, text, view: Some(view) }
+}
+
+/// The line that runs a script in the current folder.
+fn call_of(name: &str) -> String {
+    if name.chars().all(|letter| letter.is_alphanumeric() || "._-".contains(letter)) {
+        return format!(r".\{name}");
+    }
+    let quotes = ["'", "‘", "’", "‚", "‛"];
+    let name = quotes.iter().fold(name.to_owned(), |name, quote| name.replace(quote, &quote.repeat(2)));
+    format!(r"& '.\{name}'")
 }
 
 fn kind_of(item: &Item) -> LineKind {

@@ -1,14 +1,17 @@
 //! The console in the dock.
 
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::{Panel, Place};
 use crate::console;
 use crate::frame::Tab;
 use crate::lab::{Lab, use_lab};
+use crate::prompt::SAMPLE_NAMES;
 use crate::store::Store;
 use crate::widget::console_view::{ConsoleView, Suggestion};
 use crate::widget::icon::Icon;
+use crate::widget::upload::{self, Files};
 
 /// The panel.
 pub const PANEL: Panel = Panel {
@@ -33,8 +36,40 @@ pub(super) fn ConsolePanel() -> Html {
         let store = store.clone();
         Callback::from(move |()| console::wake(&store))
     };
+    let proposal = use_lab((), |lab, ()| lab.console.proposal.clone());
+    let onproposed = {
+        let store = store.clone();
+        Callback::from(move |()| store.write(|lab| lab.console.proposal = None))
+    };
+    let onread = open_files(store.clone());
+    let tools =
+        html! { <>{ upload::button("Open script…", true, onread.clone()) }{ samples(store.clone()) }</> };
     let complete = Callback::from(move |(text, caret): (String, usize)| -> Vec<Suggestion> {
         store.read(|lab| lab.console.complete(&text, caret, &lab.session))
     });
-    html! { <ConsoleView {lines} {prompt} {onfocus} {onsubmit} {complete} {spoken} /> }
+    let view = html! { <ConsoleView {lines} {prompt} {onfocus} {onsubmit} {complete} {spoken} {proposal} {onproposed} {tools} /> };
+    upload::drop_zone("console-drop", onread, view)
+}
+
+fn open_files(store: Store<Lab>) -> Callback<Files> {
+    Callback::from(move |files: Files| {
+        store.write(|lab| files.into_iter().for_each(|file| lab.console.open(file)));
+        console::wake(&store);
+    })
+}
+
+fn samples(store: Store<Lab>) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let list: HtmlSelectElement = event.target_unchecked_into();
+        if let Some(number) = SAMPLE_NAMES.iter().position(|name| *name == list.value()) {
+            yew::platform::spawn_local(console::open_sample(store.clone(), number));
+        }
+        list.set_value("");
+    });
+    html! {
+        <select class="button" aria-label="Samples" {onchange}>
+            <option value="" selected=true>{ "Samples" }</option>
+            { for SAMPLE_NAMES.iter().map(|name| html! { <option value={*name}>{ *name }</option> }) }
+        </select>
+    }
 }

@@ -7,10 +7,10 @@ use lab_workshop::draft::Draft;
 use yew::prelude::*;
 
 use super::hand_out::HandOut;
-use super::upload::{self, Files};
 use super::{EXERCISE, outcome, value};
 use crate::keep;
 use crate::widget::action::Action;
+use crate::widget::upload::{self, Files};
 
 const EXAMPLE: &str = include_str!("../../../../www/docs/scripts/sql1.lesson.md");
 
@@ -69,6 +69,7 @@ pub(super) fn Author(props: &AuthorProps) -> Html {
     });
     let oninput = edit.reform(|event: InputEvent| Edit::Type(value(&event)));
     upload::drop_zone(
+        "stack",
         onread.clone(),
         html! {
             <>

@@ -7,10 +7,10 @@ use lab_workshop::mark::{self, Found, Marks, Row};
 use yew::prelude::*;
 
 use super::each::each;
-use super::upload::{self, Files};
 use super::{EXERCISE, outcome, save, value};
 use crate::keep;
 use crate::widget::action::Action;
+use crate::widget::upload::{self, Files};
 
 /// The names under which this tab keeps the hand-ins and the lesson file over a reload.
 const KEPT: [&str; 2] = ["hand-ins", "marked-lesson"];
@@ -113,6 +113,7 @@ pub(super) fn Marking() -> Html {
     use_effect_with(((*pile).clone(), marks.setter()), |(pile, show)| pile.mark(show.clone()));
     let oninput = add.reform(|event: InputEvent| Add::Typed(value(&event)));
     upload::drop_zone(
+        "stack",
         add.reform(Add::Files),
         html! {
             <>

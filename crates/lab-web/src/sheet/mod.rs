@@ -6,7 +6,6 @@ mod draft;
 mod each;
 mod hand_out;
 mod mark;
-mod upload;
 
 use std::cell::RefCell;
 

@@ -42,7 +42,7 @@ impl LineKind {
 }
 
 /// A block of text in the log.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct ConsoleLine {
     /// Counts up.
     pub serial: u64,
@@ -52,6 +52,8 @@ pub struct ConsoleLine {
     pub prompt: AttrValue,
     /// Text, possibly of several lines.
     pub text: AttrValue,
+    /// What is shown in place of the text: a file or a table.
+    pub view: Option<Html>,
 }
 
 /// A way to complete what stands before the caret.
@@ -82,6 +84,15 @@ pub struct ConsoleViewProps {
     /// The last answer in short, for the polite region.
     #[prop_or_default]
     pub spoken: AttrValue,
+    /// A text to put into the input.
+    #[prop_or_default]
+    pub proposal: Option<String>,
+    /// It was put there.
+    #[prop_or_default]
+    pub onproposed: Callback<()>,
+    /// Controls beside the input.
+    #[prop_or_default]
+    pub tools: Html,
 }
 
 /// Text under edit, with the way back through what was entered.
@@ -101,6 +112,12 @@ impl Draft {
         self.text = text;
         self.at = self.entered.len();
         self.offers.clear();
+    }
+
+    /// What was being typed goes into the history.
+    fn replace(&mut self, text: String) {
+        self.submit();
+        self.typed(text);
     }
 
     fn older(&mut self) {
@@ -160,6 +177,7 @@ pub fn ConsoleView(props: &ConsoleViewProps) -> Html {
             }
         }
     });
+    use_proposal(props, &draft, &input);
     let onfocus = props.onfocus.reform(|_: FocusEvent| ());
     let oninput = {
         let (draft, input) = (draft.clone(), input.clone());
@@ -174,10 +192,10 @@ pub fn ConsoleView(props: &ConsoleViewProps) -> Html {
     };
     let to_input = {
         let input = input.clone();
-        Callback::from(move |_: MouseEvent| {
+        Callback::from(move |event: MouseEvent| {
             let is_selecting = web_sys::window()
                 .is_some_and(|w| w.get_selection().ok().flatten().is_some_and(|s| !s.is_collapsed()));
-            if !is_selecting {
+            if !is_selecting && !is_on_controls(&event) {
                 dom::focus(&input);
             }
         })
@@ -195,9 +213,26 @@ pub fn ConsoleView(props: &ConsoleViewProps) -> Html {
                 <textarea id="console-input" ref={input} rows={rows(&draft.text)} spellcheck="false" autocapitalize="off" autocomplete="off"
                     aria-autocomplete="list" aria-controls={active.as_ref().map(|_| "console-offers")}
                     aria-activedescendant={active} value={draft.text.clone()} {onfocus} {oninput} {onkeydown} placeholder="Get-ClusterNode" />
+                <div class="console-tools">{ props.tools.clone() }</div>
             </div>
         </div>
     }
+}
+
+#[hook]
+fn use_proposal(props: &ConsoleViewProps, draft: &UseStateHandle<Draft>, input: &NodeRef) {
+    let (draft, input, onproposed) = (draft.clone(), input.clone(), props.onproposed.clone());
+    use_effect_with(props.proposal.clone(), move |proposal| {
+        let Some(text) = proposal else { return };
+        draft.set(changed(&draft, |d| d.replace(text.clone())));
+        dom::focus(&input);
+        onproposed.emit(());
+    });
+}
+
+fn is_on_controls(event: &MouseEvent) -> bool {
+    let target: web_sys::Element = event.target_unchecked_into();
+    matches!(target.closest(".made, .console-tools"), Ok(Some(_)))
 }
 
 /// One row for each line. Browsers without `field-sizing` show no more than these
@@ -207,6 +242,9 @@ fn rows(text: &str) -> String {
 }
 
 fn line(line: &ConsoleLine) -> Html {
+    if let Some(view) = &line.view {
+        return html! { <div key={line.serial} class="made">{ view.clone() }</div> };
+    }
     html! {
         <pre key={line.serial} class={classes!("line", line.kind.class())}>
             if line.kind.has_prompt() { <span class="prompt">{ format!("{} ", line.prompt) }</span> }

@@ -20,5 +20,6 @@ pub mod term;
 pub mod toast;
 pub mod topology;
 pub mod tree;
+pub(crate) mod upload;
 pub mod vote_grid;
 pub mod windowed;

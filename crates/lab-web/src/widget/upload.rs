@@ -8,9 +8,9 @@ use yew::prelude::*;
 const MOST_BYTES: f64 = 20e6;
 
 /// The name and text of each file, or why it cannot be read.
-pub(super) type Files = Vec<Result<(String, String), String>>;
+pub(crate) type Files = Vec<Result<(String, String), String>>;
 
-pub(super) fn button(label: &'static str, multiple: bool, onread: Callback<Files>) -> Html {
+pub(crate) fn button(label: &'static str, multiple: bool, onread: Callback<Files>) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         read_all(input.files(), onread.clone());
@@ -20,7 +20,7 @@ pub(super) fn button(label: &'static str, multiple: bool, onread: Callback<Files
     html! { <label class="button upload">{ label }<input type="file" {multiple} {onchange} /></label> }
 }
 
-pub(super) fn drop_zone(onread: Callback<Files>, inside: Html) -> Html {
+pub(crate) fn drop_zone(class: &'static str, onread: Callback<Files>, inside: Html) -> Html {
     let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
     let ondrop = Callback::from(move |event: DragEvent| {
         let files = event.data_transfer().and_then(|it| it.files()).filter(|files| files.length() > 0);
@@ -29,7 +29,7 @@ pub(super) fn drop_zone(onread: Callback<Files>, inside: Html) -> Html {
             read_all(files, onread.clone());
         }
     });
-    html! { <div class="stack" {ondragover} {ondrop}>{ inside }</div> }
+    html! { <div {class} {ondragover} {ondrop}>{ inside }</div> }
 }
 
 fn read_all(list: Option<FileList>, onread: Callback<Files>) {

@@ -1,0 +1,30 @@
+//! Gives the console its stack and its sample scripts.
+
+use std::path::Path;
+use std::{env, fs, io};
+
+const SCRIPTS: &str = "../../www/docs/scripts";
+/// Room for the deepest script that `lab-script` allows.
+const STACK_BYTES: usize = 4 << 20;
+
+fn main() -> io::Result<()> {
+    if env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|arch| arch == "wasm32") {
+        println!("cargo::rustc-link-arg=-zstack-size={STACK_BYTES}");
+    }
+    list_samples()
+}
+
+/// A new sample needs only its file.
+fn list_samples() -> io::Result<()> {
+    println!("cargo::rerun-if-changed={SCRIPTS}");
+    let mut names: Vec<String> = fs::read_dir(SCRIPTS)?
+        .filter_map(|entry| entry.ok()?.file_name().into_string().ok())
+        .filter(|name| name.ends_with(".ps1"))
+        .collect();
+    names.sort();
+    let read = |name| fs::read_to_string(Path::new(SCRIPTS).join(name));
+    let texts = names.iter().map(read).collect::<io::Result<Vec<String>>>()?;
+    let out = env::var_os("OUT_DIR").expect("cargo names a folder");
+    fs::write(Path::new(&out).join("sample_names.rs"), format!("{names:?}"))?;
+    fs::write(Path::new(&out).join("sample_texts.rs"), format!("{texts:?}"))
+}

@@ -1,0 +1,198 @@
+//! Scripts in the console: the files they read and write, tables, samples, long loops and deep calls.
+
+use lab_tests::browser::{Key, Tab, in_browser};
+
+use super::steps::{fill, type_line, wait_for_parts, wait_until_kept};
+
+const INPUT: &str = "document.getElementById('console-input')";
+/// Keeps the text of the last file that was saved, and downloads nothing.
+const WATCH_SAVING: &str =
+    "HTMLAnchorElement.prototype.click = function () { window.savedAs = this.download };
+    URL.createObjectURL = (blob) => { blob.text().then((text) => { window.saved = text }); return 'blob:' }";
+const REPORT: &str = "'<h1>Report</h1>' | Out-File report.html";
+const GRID: &str =
+    "10, 9, 100 | % { [pscustomobject]@{ Name = \"<b>VM$_\"; GB = $_ } } | Out-GridView -Title Sizes";
+
+fn open_lab(tab: &Tab) {
+    tab.wait_for_lab();
+    tab.goto("#free");
+    wait_for_parts(tab);
+}
+
+fn enter(tab: &Tab, script: &str) {
+    let paste = format!(
+        "{INPUT}.focus(); {INPUT}.value = arguments[0]; {INPUT}.dispatchEvent(new InputEvent('input', {{ bubbles: true }}))"
+    );
+    tab.css("#console-input");
+    tab.script(&paste, &[script.into()]);
+    tab.press(&[Key::Enter]);
+}
+
+/// Runs a script in an emptied console, and returns all that it said.
+fn answer(tab: &Tab, script: &str) -> String {
+    for line in ["cls", script, "'The' + 'End'"] {
+        enter(tab, line);
+    }
+    tab.wait_for_script("document.querySelector('.console-log').textContent.includes('TheEnd')");
+    texts(tab, ".line-output, .line-error").replace("|TheEnd", "")
+}
+
+fn texts(tab: &Tab, selector: &str) -> String {
+    let script = "return [...document.querySelectorAll(arguments[0])].map((it) => it.textContent).join('|')";
+    tab.script(script, &[selector.into()]).as_str().expect("it is text").to_owned()
+}
+
+#[test]
+fn a_written_file_is_saved_and_previewed_in_a_sandbox() {
+    in_browser(|tab| {
+        open_lab(tab);
+        tab.script(WATCH_SAVING, &[]);
+        enter(tab, REPORT);
+        tab.find("button", "Save report.html").click();
+        tab.wait_for_script("window.saved?.trim() === '<h1>Report</h1>' && savedAs === 'report.html'");
+        tab.find("button", "Preview report.html").click();
+        assert_eq!(tab.css(".made iframe").attribute("sandbox").as_deref(), Some(""));
+        tab.enter_frame(0);
+        tab.wait_for_text("Report");
+        tab.leave_frame();
+        tab.screenshot("script-preview");
+    });
+}
+
+#[test]
+fn a_grid_is_sorted_filtered_and_saved_and_its_text_stays_text() {
+    in_browser(|tab| {
+        open_lab(tab);
+        tab.script(WATCH_SAVING, &[]);
+        enter(tab, GRID);
+        for order in ["9|10|100", "100|10|9"] {
+            tab.find("button", "GB").click();
+            tab.wait_until(order, |tab| texts(tab, ".made td:last-child") == order);
+        }
+        fill(tab, "Filter Sizes", "vm1");
+        tab.wait_until("two are left", |tab| texts(tab, ".made td:first-child") == "<b>VM100|<b>VM10");
+        tab.find("button", "Save as CSV").click();
+        tab.wait_for_script(r"window.saved?.trim() === 'Name,GB\r\n<b>VM100,100\r\n<b>VM10,10'");
+    });
+}
+
+#[test]
+fn files_tables_and_blank_lines_can_be_read_at_two_sizes_in_light_and_dark() {
+    in_browser(|tab| {
+        open_lab(tab);
+        enter(tab, &format!("Write-Host one; Write-Host ''; Write-Host two; {GRID}; {REPORT}"));
+        tab.css(".made");
+        tab.wait_for_script("[...document.querySelectorAll('.line-output')].slice(0, 3).map((it) => it.offsetHeight).join() === '20,20,20'");
+        for (width, height) in [(1280, 800), (390, 844)] {
+            tab.resize(width, height);
+            tab.script(&format!("{INPUT}?.scrollIntoView(false)"), &[]);
+            for dark in [false, true] {
+                tab.prefer(dark, false);
+                tab.screenshot(&format!("script-{width}-{}", if dark { "dark" } else { "light" }));
+            }
+            tab.wait_for_script("document.documentElement.scrollWidth <= innerWidth");
+        }
+        tab.must_be_accessible();
+    });
+}
+
+#[test]
+fn dropped_and_chosen_files_go_to_the_drive_and_a_script_is_proposed() {
+    let drop = r#"const dataTransfer = new DataTransfer();
+        const utf16 = Uint16Array.from('\ufeff"Grüße " + (Import-Csv vms.csv).Name', (it) => it.charCodeAt(0));
+        for (const [name, bytes] of [["Jo's list.ps1", utf16], ['vms.csv', 'Name\nSQL9'], ['a.exe', 'MZ\x01\x02']])
+            dataTransfer.items.add(new File([bytes], name));
+        document.querySelector('.console').dispatchEvent(new DragEvent('drop', { bubbles: true, dataTransfer }))"#;
+    let choose = "const chosen = new DataTransfer(), input = document.querySelector('.console-tools input');
+        chosen.items.add(new File(['1'], 'one.ps1'));
+        input.files = chosen.files;
+        input.dispatchEvent(new Event('change', { bubbles: true }))";
+    in_browser(|tab| {
+        open_lab(tab);
+        tab.script(drop, &[]);
+        tab.wait_for_script(&format!(r#"{INPUT}.value === "& '.\\Jo''s list.ps1'""#));
+        tab.press(&[Key::Enter]);
+        tab.wait_for_text("Grüße SQL9");
+        tab.wait_for_text("a.exe cannot be read");
+        assert_eq!(texts(tab, ".made"), "", "what was opened is not offered back");
+        tab.script(choose, &[]);
+        tab.wait_for_script(&format!(r"{INPUT}.value === '.\\one.ps1'"));
+    });
+}
+
+#[test]
+fn a_sample_opens_into_the_prompt_offline() {
+    in_browser(|tab| {
+        wait_until_kept(tab);
+        open_lab(tab);
+        tab.site.go_offline();
+        tab.css("option[value='s1-two-node-csv.ps1']").click();
+        tab.wait_for_script(&format!("{INPUT}.value.includes('New-Cluster')"));
+        tab.screenshot("script-sample");
+    });
+}
+
+#[test]
+fn an_endless_loop_shows_its_output_and_is_cancelled() {
+    // With a fast clock the slices are short, so that Cancel comes long before the limit of steps.
+    let hurry = "const now = performance.now.bind(performance); performance.now = () => now() * 100";
+    in_browser(|tab| {
+        open_lab(tab);
+        tab.script(hurry, &[]);
+        for script in ["6 * 7; while ($true) {}", "$i = 0; while ($true) { if (++$i -eq 42) { $i } }"] {
+            type_line(tab, "cls");
+            enter(tab, script);
+            tab.wait_until("its output is shown", |tab| texts(tab, ".line-output") == "42");
+            tab.find("button", "Cancel").click();
+            tab.wait_for_text("The command was cancelled");
+        }
+        assert_eq!(answer(tab, "1 + 1"), "2");
+    });
+}
+
+/// The goal is one second, and `cargo xtask bench` follows it. This only catches a loop that has become far slower.
+#[test]
+fn a_million_turns_of_a_loop_take_little_processor_time() {
+    in_browser(|tab| {
+        open_lab(tab);
+        answer(tab, "1");
+        for (script, sum) in [
+            ("$s=0; for($i=0;$i -lt 1000000;$i++){$s+=$i}; $s", "499999500000"),
+            ("$s=0; foreach($i in 1..1000000){$s+=$i}; $s", "500000500000"),
+        ] {
+            let before = tab.metric("ThreadTime");
+            assert_eq!(answer(tab, script), sum);
+            let seconds = tab.metric("ThreadTime") - before;
+            println!("{seconds:.2} s: {script}");
+            assert!(seconds < 5.0, "{seconds} s: {script}");
+        }
+    });
+}
+
+/// Each browser has its own stack. The name of this module has them run in Firefox too.
+mod every_browser {
+    use super::{answer, in_browser, open_lab};
+
+    #[test]
+    fn endless_recursion_ends_in_an_error_and_a_hundred_calls_work() {
+        let nested = |count, inside| format!("iex '{}{inside}{}'", "(".repeat(count), ")".repeat(count));
+        let bodies = [
+            "f",
+            "1 | % { f }",
+            "Invoke-Command { f }",
+            &nested(30, "f"),
+            &format!("$null = {}; f", nested(30, "1")),
+        ];
+        in_browser(|tab| {
+            open_lab(tab);
+            for body in bodies {
+                let said = answer(tab, &format!("function f {{ {body} }}; f"));
+                assert!(said.contains("call depth overflow"), "{body}: {said}");
+            }
+            let said = answer(tab, &format!("function f {{ {} }}; f", nested(90, "f")));
+            assert!(said.contains("nest deeper than this console follows"), "{said}");
+            let sum = "function sum($n) { if ($n -eq 0) { 0 } else { $n + (sum ($n - 1)) } }; sum 100";
+            assert_eq!(answer(tab, sum), "5050");
+        });
+    }
+}
