@@ -1,0 +1,88 @@
+//! What a cluster consists of, field by field, each with its line.
+
+use crate::Source;
+
+/// A kind of row.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    /// `name`, `domain`, `description`, and properties by their PowerShell names.
+    Cluster,
+    /// `type`, `resource`, `resourceType`, `sharePath`.
+    Quorum,
+    /// `name`, `id`, `state`, `status`, `vote`, `currentVote`, `build`, `site`.
+    Node,
+    /// `name`, `memoryBytes`, `processors`, `migrations`.
+    Host,
+    /// `name`, `owner`, `state`, `type`, `priority`, `memoryBytes`, `antiAffinity`, `preferredOwners`, `failback`, `failbackFrom`, `failbackTo`.
+    Group,
+    /// `name`, `state`, `group`, `type`.
+    Resource,
+    /// `name`, `owner`, `state`, `path`, `sizeBytes`, `freeBytes`.
+    Volume,
+    /// `name`, `state`, `role`, `metric`, `subnet`.
+    Network,
+    /// `name`, `node`, `network`, `address`, `state`.
+    Interface,
+    /// `name`, `host`, `state`, `processors`, `startupBytes`, `assignedBytes`, `uptimeSeconds`, `clustered`, `created`, `path`.
+    Vm,
+}
+
+/// A value in the lab's units.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Datum {
+    /// A name or a state word of PowerShell.
+    Text(String),
+    /// A count, bytes or seconds.
+    Number(i64),
+    /// Yes or no.
+    Truth(bool),
+    /// Names.
+    List(Vec<String>),
+}
+
+/// One thing that a file says.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Field {
+    /// See [`Kind`].
+    pub name: String,
+    /// What it says.
+    pub value: Datum,
+    /// The console cut it short.
+    pub is_cut: bool,
+    /// Where.
+    pub source: Source,
+    /// What other lines say instead.
+    pub others: Vec<(Datum, Source)>,
+}
+
+/// One node, role, network or the like, merged from all files.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Row {
+    /// What it is.
+    pub kind: Kind,
+    /// Only what the files say.
+    pub fields: Vec<Field>,
+}
+
+impl Row {
+    /// A field by name.
+    pub fn field(&self, name: &str) -> Option<&Field> {
+        self.fields.iter().find(|field| field.name == name)
+    }
+}
+
+/// All rows.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Inventory {
+    /// In the order of the files.
+    pub rows: Vec<Row>,
+    /// What may be concluded, in sentences.
+    pub follows: Vec<String>,
+}
+
+impl Inventory {
+    /// The rows of a kind.
+    pub fn of(&self, kind: Kind) -> impl Iterator<Item = &Row> {
+        self.rows.iter().filter(move |row| row.kind == kind)
+    }
+}

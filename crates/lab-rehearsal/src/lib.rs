@@ -1,0 +1,6 @@
+//! An imported cluster as a lab: its plan, its weak points, its incident played again, and incidents to practise on.
+
+pub mod autopsy;
+pub mod plan;
+pub mod replay;
+pub mod report;

@@ -1,0 +1,74 @@
+//! What will be built, and where each value comes from.
+
+use lab_import::{Findings, Source};
+use lab_session::Session;
+
+/// Where a value comes from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Origin {
+    /// A line of a file.
+    Read(Source),
+    /// The files do not say; this sentence gives the default and its reason.
+    Assumed(String),
+    /// The user.
+    Corrected,
+}
+
+/// One value that can be corrected.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Entry {
+    /// Cluster, Nodes, Networks, Volumes or VMs.
+    pub section: &'static str,
+    /// The name of what it belongs to.
+    pub thing: String,
+    /// Such as Memory.
+    pub label: &'static str,
+    /// As people write it: `64 GB`.
+    pub value: String,
+    /// Empty if it is typed freely.
+    pub choices: Vec<String>,
+    /// Where it comes from.
+    pub origin: Origin,
+    /// What other lines say instead.
+    pub others: Vec<(String, Source)>,
+    /// For the few gaps that change the outcome, such as the witness.
+    pub question: Option<String>,
+}
+
+/// A cluster to be built.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Plan {
+    /// Those of one thing stand together.
+    pub entries: Vec<Entry>,
+    /// What the lab cannot build, in sentences.
+    pub left_out: Vec<String>,
+}
+
+impl Plan {
+    /// The plan for what the files say, even if they hold only events.
+    pub fn of(findings: &Findings) -> Plan {
+        todo!()
+    }
+    /// Changes an entry, or says in a sentence why not.
+    pub fn correct(&mut self, entry: usize, value: &str) -> Result<(), String> {
+        todo!()
+    }
+    /// Starts to build it.
+    pub fn begin(&self) -> Building {
+        todo!()
+    }
+}
+
+/// A lab being built from ordinary commands, so that it can be shared and exported.
+pub struct Building {}
+
+impl Building {
+    /// Works for a few milliseconds; the lab or one sentence, once it is done.
+    pub fn go_on(&mut self) -> Option<Result<Session, String>> {
+        todo!()
+    }
+    /// How far it has come.
+    pub fn permille(&self) -> u32 {
+        todo!()
+    }
+}
