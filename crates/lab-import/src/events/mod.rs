@@ -1,57 +1,30 @@
-//! Events and log lines as facts.
+//! Events and log lines as facts. Each form becomes [`Record`]s, and `meaning` alone knows what an id says.
+
+mod cluster_log;
+mod evtx;
+mod fact;
+mod log_line;
+mod meaning;
+mod record;
+mod structured;
+mod text;
+mod time;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+pub(crate) use cluster_log::ClusterLog;
+pub use fact::Fact;
+pub(crate) use fact::without_nulls;
+use record::Record;
+pub use time::{Time, Zone};
 
 use crate::Source;
 use crate::inventory::Row;
 
-/// A time as a file gives it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Time {
-    /// Since 1970.
-    pub millis: i64,
-    /// Otherwise the zone is not known.
-    pub is_utc: bool,
-}
-
-/// ISO 8601.
-impl std::fmt::Display for Time {
-    fn fmt(&self, _: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        todo!()
-    }
-}
-
-/// What one event or line says.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Fact {
-    /// When.
-    pub at: Time,
-    /// The node that wrote it, if the file says.
-    pub on: Option<String>,
-    /// The id of the event.
-    pub id: Option<u32>,
-    /// A word such as `node-removed`.
-    pub says: &'static str,
-    /// The node, role, volume or network that it names.
-    pub about: Option<String>,
-    /// Where a role came from.
-    pub from: Option<String>,
-    /// Where it went.
-    pub to: Option<String>,
-    /// The node ids of a view.
-    pub members: Vec<u32>,
-    /// The end of a quarantine.
-    pub until: Option<Time>,
-    /// A status code.
-    pub code: Option<String>,
-    /// Where it was read.
-    pub source: Source,
-}
-
-impl Fact {
-    /// In plain words.
-    pub fn sentence(&self) -> String {
-        todo!()
-    }
-}
+/// Of one file. A fact takes about 600 bytes.
+const FACTS_MAX: usize = 20_000;
+/// The key in `reads` under which a file says what was not read or not kept.
+pub(crate) const LEFT_OUT: &str = "leftOut";
 
 /// What one file of events holds.
 #[derive(Default)]
@@ -63,31 +36,63 @@ pub(crate) struct Evidence {
 }
 
 /// The events in a decoded text, if it has any. It may hold an inventory as well.
-pub(crate) fn from_text(file: usize, name: &str, text: &str) -> Option<Evidence> {
-    None
+pub(crate) fn from_text(file: usize, _name: &str, text: &str) -> Option<Evidence> {
+    let text = text.trim_start_matches('\u{feff}');
+    let forms = [structured::json, structured::clixml, text::separated, text::pasted];
+    let (form, records) = forms.iter().map(|read| read(text)).find(|(_, records)| !records.is_empty())?;
+    let mut evidence = record::evidence(file, form, &records, 0);
+    evidence.reads.extend(text::language(text).map(|language| ("language", language.to_owned())));
+    Some(evidence)
 }
+
 /// For a file that begins with `ElfFile`.
 pub(crate) fn from_evtx(file: usize, bytes: &[u8]) -> Evidence {
-    todo!()
-}
-
-/// Reads a cluster.log line by line.
-pub(crate) struct ClusterLog {}
-
-impl ClusterLog {
-    /// From the first 64 kB.
-    pub(crate) fn recognise(file: usize, name: &str, head: &str) -> Option<ClusterLog> {
-        None
-    }
-    pub(crate) fn line(&mut self, number: u32, text: &str) {
-        todo!()
-    }
-    pub(crate) fn finish(self) -> Evidence {
-        todo!()
-    }
+    let (records, damaged) = evtx::records(bytes);
+    record::evidence(file, "evtx", &records, damaged)
 }
 
 /// The facts of all files in order of time, without repeats.
-pub(crate) fn merged(facts: Vec<Fact>) -> Vec<Fact> {
+pub(crate) fn merged(mut facts: Vec<Fact>) -> Vec<Fact> {
+    borrow_zone(&mut facts);
+    facts.sort_by(|a, b| (a.at, &a.on).cmp(&(b.at, &b.on)));
+    // Twice in one file is twice. Without a writer, two files may be those of two nodes.
+    let mut first_file = BTreeMap::new();
+    facts.retain(|fact| {
+        let key = (fact.at.millis / 1000, fact.on.clone(), fact.id, fact.says, fact.about.clone());
+        fact.on.is_none() || *first_file.entry(key).or_insert(fact.source.file) == fact.source.file
+    });
     facts
+}
+
+/// Local times can stand beside UTC only with a zone, and a cluster.log states that of its node.
+fn borrow_zone(facts: &mut [Fact]) {
+    let mut zones: BTreeSet<Zone> = facts.iter().map(|fact| fact.zone).collect();
+    zones.remove(&Zone::Unsaid);
+    let (Some(&Zone::Minutes(minutes)), 1) = (zones.first(), zones.len()) else { return };
+    for fact in facts.iter_mut().filter(|fact| !fact.at.is_utc) {
+        fact.at = fact.at.in_utc(minutes);
+        fact.zone = Zone::Borrowed;
+    }
+}
+
+fn source(file: usize, line: u32, text: &str) -> Source {
+    let text = text.trim().chars().take(240).map(|c| if c.is_control() { ' ' } else { c }).collect();
+    Source { file, line, text }
+}
+
+fn after<'a>(text: &'a str, start: &str) -> Option<&'a str> {
+    Some(text.split_once(start)?.1)
+}
+
+fn between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
+    Some(after(text, start)?.split_once(end)?.0)
+}
+
+fn has_any(text: &str, words: &[&str]) -> bool {
+    words.iter().any(|word| text.contains(word))
+}
+
+/// A host without its domain.
+pub(crate) fn short_name(host: &str) -> &str {
+    if host.parse::<std::net::Ipv4Addr>().is_ok() { host } else { host.split('.').next().unwrap_or(host) }
 }

@@ -82,5 +82,12 @@ pub struct Story {
 
 /// Explains the events.
 pub fn explain(findings: &Findings) -> Story {
-    todo!()
+    Story::default()
+}
+
+impl Story {
+    /// For other programs.
+    pub fn json(&self) -> serde_json::Value {
+        serde_json::Value::Null
+    }
 }

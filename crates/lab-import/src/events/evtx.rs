@@ -1,0 +1,209 @@
+//! The binary event log: chunks of 64 kB, in them records of binary XML (MS-EVEN6, 2.2.12).
+//!
+//! A record names a template, which stands once in its chunk, and the values to fill in.
+//! No tree is built: text goes straight to the part of the event that its element stands for.
+
+use std::ops::Range;
+
+use super::{Record, Time};
+
+const FILE_HEAD: usize = 4096;
+const CHUNK: usize = 65_536;
+const CHUNK_HEAD: usize = 512;
+const RECORD_HEAD: usize = 24;
+/// Templates of a damaged file may refer to each other without end.
+const DEPTH_MAX: u8 = 8;
+const TOKENS_MAX: u32 = 5000;
+const VALUES_MAX: usize = 512;
+const TEXT_BYTES_MAX: usize = 512;
+const DATA_MAX: usize = 8;
+const MILLIS_1601_TO_1970: i64 = 11_644_473_600_000;
+
+/// The events, and how many are damaged.
+pub(super) fn records(bytes: &[u8]) -> (Vec<Record>, usize) {
+    let (mut records, mut damaged) = (Vec::new(), 0);
+    let chunks = bytes.get(FILE_HEAD..).unwrap_or_default().chunks(CHUNK);
+    for chunk in chunks.filter(|chunk| chunk.starts_with(b"ElfChnk\0")) {
+        // Beyond this lie the remains of overwritten records.
+        let used = Cursor { chunk, at: 48 }.number(4).unwrap_or_default();
+        let mut at = CHUNK_HEAD;
+        while at < used {
+            let Some((size, number)) = record_head(Cursor { chunk, at }) else {
+                damaged += 1;
+                break;
+            };
+            let mut walk = Walk { record: Record::at_line(number), ..Walk::default() };
+            match walk.fragment(Cursor { chunk, at: at + RECORD_HEAD }, &[], 0) {
+                Some(()) if walk.record.is_event() => records.push(walk.record),
+                _ => damaged += 1,
+            }
+            at += size;
+        }
+    }
+    (records, damaged)
+}
+
+fn record_head(mut cursor: Cursor<'_>) -> Option<(usize, u32)> {
+    let (mark, size, number) = (cursor.take(4)?, cursor.number(4)?, cursor.number(4)?);
+    (mark == b"**\0\0" && (RECORD_HEAD..CHUNK).contains(&size)).then_some((size, number as u32))
+}
+
+#[derive(Clone, Copy)]
+struct Cursor<'a> {
+    chunk: &'a [u8],
+    at: usize,
+}
+
+impl<'a> Cursor<'a> {
+    fn take(&mut self, count: usize) -> Option<&'a [u8]> {
+        let bytes = self.chunk.get(self.at..)?.get(..count)?;
+        self.at += count;
+        Some(bytes)
+    }
+
+    fn number(&mut self, bytes: usize) -> Option<usize> {
+        self.take(bytes).map(|bytes| little_endian(bytes) as usize)
+    }
+
+    fn text(&mut self) -> Option<String> {
+        let count = self.number(2)?;
+        self.take(count * 2).map(utf16)
+    }
+
+    /// A name stands in place where it is first used, and is pointed at afterwards.
+    fn name(&mut self) -> Option<String> {
+        let at = self.number(4)?;
+        let mut there = Cursor { at, ..*self };
+        there.take(6)?;
+        let name = there.text()?;
+        if at == self.at {
+            self.at = there.at + 2;
+        }
+        Some(name)
+    }
+}
+
+/// Its type, and where it lies in the chunk.
+type Value = (usize, Range<usize>);
+
+#[derive(Default)]
+struct Walk {
+    record: Record,
+    path: Vec<String>,
+    attribute: String,
+    tokens: u32,
+}
+
+impl Walk {
+    fn fragment(&mut self, mut cursor: Cursor<'_>, values: &[Value], depth: u8) -> Option<()> {
+        while depth < DEPTH_MAX && self.tokens < TOKENS_MAX {
+            self.tokens += 1;
+            let token = cursor.number(1)?;
+            match token & 0x0f {
+                0x00 => return Some(()),
+                0x01 => self.open(&mut cursor, token & 0x40 != 0, !values.is_empty())?,
+                0x02 => self.attribute.clear(),
+                0x03 | 0x04 => {
+                    self.attribute.clear();
+                    self.path.pop();
+                }
+                0x05 => self.put(&cursor.take(1).and_then(|_| cursor.text())?),
+                0x06 => self.attribute = cursor.name()?,
+                0x07 | 0x0b => self.put(&cursor.text()?),
+                0x08 => self.put(&utf16(cursor.take(2)?)),
+                0x09 | 0x0a => self.put(&super::structured::unescaped(&format!("&{};", cursor.name()?))),
+                0x0c => return self.template(cursor, depth),
+                0x0d | 0x0e => {
+                    if let Some(value) = values.get(cursor.number(3)? & 0xffff) {
+                        self.fill(cursor.chunk, value, depth)?;
+                    }
+                }
+                _ => cursor.at += 3,
+            }
+        }
+        None
+    }
+
+    fn open(&mut self, cursor: &mut Cursor<'_>, has_attributes: bool, is_in_template: bool) -> Option<()> {
+        // The size follows a dependency, which elements outside a template mostly lack.
+        let has_dependency = is_in_template || cursor.clone().number(2)? == 0xffff;
+        cursor.take(if has_dependency { 6 } else { 4 })?;
+        self.path.push(cursor.name()?);
+        cursor.take(if has_attributes { 4 } else { 0 })?;
+        if self.is_in_data() {
+            self.record.data.push(String::new());
+        }
+        Some(())
+    }
+
+    fn template(&mut self, mut cursor: Cursor<'_>, depth: u8) -> Option<()> {
+        cursor.take(5)?;
+        let at = cursor.number(4)?;
+        let mut body = Cursor { at, ..cursor };
+        let size = body.take(20).and_then(|_| body.number(4))?;
+        if at == cursor.at {
+            cursor.at = body.at.checked_add(size)?;
+        }
+        let count = cursor.number(4).filter(|count| *count <= VALUES_MAX)?;
+        let mut values = Vec::new();
+        for entry in cursor.take(count * 4)?.chunks(4) {
+            let start = cursor.at;
+            cursor.take(little_endian(&entry[..2]) as usize)?;
+            values.push((entry[2].into(), start..cursor.at));
+        }
+        self.fragment(body, &values, depth + 1)
+    }
+
+    fn fill(&mut self, chunk: &[u8], (kind, place): &Value, depth: u8) -> Option<()> {
+        let bytes = chunk.get(place.clone())?;
+        match kind {
+            _ if bytes.is_empty() => (),
+            0x01 => self.put(utf16(bytes).trim_end_matches('\0')),
+            0x03..=0x0a => self.put(&little_endian(bytes).to_string()),
+            0x11 => {
+                let millis = (little_endian(bytes) / 10_000) as i64 - MILLIS_1601_TO_1970;
+                self.put(&Time { millis, is_utc: true }.to_string());
+            }
+            0x14 | 0x15 => self.put(&format!("{:x}", little_endian(bytes))),
+            0x21 => self.fragment(Cursor { chunk, at: place.start }, &[], depth + 1)?,
+            0x81 if self.is_in_data() => {
+                self.record.data = utf16(bytes).split_terminator('\0').take(DATA_MAX).map(str::to_owned).collect();
+            }
+            _ => (),
+        }
+        Some(())
+    }
+
+    fn is_in_data(&self) -> bool {
+        let is_data = match self.path.as_slice() {
+            [_, _, name] => name == "Data",
+            [_, part, _, _] => part == "UserData",
+            _ => false,
+        };
+        is_data && self.record.data.len() < DATA_MAX
+    }
+
+    fn put(&mut self, text: &str) {
+        let part = match (self.path.last().map_or("", String::as_str), self.attribute.as_str()) {
+            (_, "") if self.is_in_data() => self.record.data.last_mut(),
+            _ if self.path.len() != 3 => None,
+            ("Provider", "Name") => Some(&mut self.record.provider),
+            ("TimeCreated", "SystemTime") => Some(&mut self.record.time),
+            ("EventID", "") => Some(&mut self.record.id),
+            ("Computer", "") => Some(&mut self.record.computer),
+            _ => None,
+        };
+        if let Some(part) = part.filter(|part| part.len() < TEXT_BYTES_MAX) {
+            part.push_str(text);
+        }
+    }
+}
+
+fn little_endian(bytes: &[u8]) -> u64 {
+    bytes.iter().take(8).rev().fold(0, |number, byte| number << 8 | u64::from(*byte))
+}
+
+fn utf16(bytes: &[u8]) -> String {
+    let units = bytes.chunks(2).take(TEXT_BYTES_MAX / 2).map(|pair| little_endian(pair) as u16);
+    char::decode_utf16(units).map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
+}

@@ -1,0 +1,162 @@
+//! Events in CSV, in tables and lists of the console, and copied from Event Viewer.
+
+use super::record::{Found, Part, Record};
+use super::{Time, structured};
+
+/// Event Viewer's columns in every language. The message has no title.
+const VIEWER: [Option<Part>; 6] = [None, Some(Part::Time), Some(Part::Provider), Some(Part::Id), None, Some(Part::Message)];
+/// How many rows may stand above the titles.
+const HEAD_ROWS_MAX: usize = 10;
+
+/// By Event Viewer's first title.
+pub(super) fn language(text: &str) -> Option<&'static str> {
+    let titles = [("Ebene", "de"), ("Protokollname", "de"), ("Niveau,Date", "fr"), ("Niveau\tDate", "fr"), ("Nom du journal", "fr"), ("Nivel", "es"), ("Livello", "it")];
+    titles.iter().find(|(title, _)| text.starts_with(title)).map(|found| found.1)
+}
+
+pub(super) fn separated(text: &str) -> Found {
+    b",\t;".iter().find_map(|separator| separated_by(text, *separator)).unwrap_or_default()
+}
+
+fn separated_by(text: &str, separator: u8) -> Option<Found> {
+    let reader = csv::ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text.as_bytes());
+    let mut rows = reader.into_records().map_while(Result::ok);
+    let (first, (is_viewer, columns)) = rows.by_ref().take(HEAD_ROWS_MAX).find_map(|row| columns(&row).map(|found| (row, found)))?;
+    let mut records: Vec<Record> = Vec::new();
+    for row in std::iter::once(first).chain(rows) {
+        // The reader stands before the line feed of a CR LF.
+        let start = row.position()?;
+        let breaks = text.as_bytes().get(start.byte() as usize..)?.iter().take_while(|byte| b"\r\n".contains(byte));
+        let mut record = Record::at_line(start.line() as u32 + breaks.filter(|byte| **byte == b'\n').count() as u32);
+        columns.iter().zip(&row).for_each(|(part, value)| record.set(*part, value));
+        if record.is_event() {
+            records.push(record);
+        } else if let Some(last) = records.last_mut() {
+            last.message.extend(["\n", row.as_slice()]);
+        }
+    }
+    let viewer = if separator == b'\t' { "event viewer text" } else { "event viewer csv" };
+    Some((if is_viewer { viewer } else { "csv" }, records))
+}
+
+/// From known titles, or else from a row that has the shape of Event Viewer's.
+fn columns(row: &csv::StringRecord) -> Option<(bool, Vec<Option<Part>>)> {
+    let mut parts: Vec<_> = row.iter().map(Part::titled).collect();
+    if names_events(&parts) {
+        let is_viewer = !parts.contains(&Some(Part::Message));
+        if is_viewer {
+            parts.truncate(row.iter().take_while(|title| !title.is_empty()).count());
+            parts.push(Some(Part::Message));
+        }
+        return Some((is_viewer, parts));
+    }
+    let is_time = |text| Time::parse(text, true).or(Time::parse(text, false)).is_some();
+    let is_provider = |text: &str| text.contains(char::is_alphabetic);
+    let fits = row.len() == 6 && is_time(&row[1]) && is_provider(&row[2]) && row[3].parse::<u16>().is_ok() && row[5].len() > 20;
+    fits.then(|| (true, VIEWER.to_vec()))
+}
+
+fn names_events(parts: &[Option<Part>]) -> bool {
+    parts.contains(&Some(Part::Time)) && parts.contains(&Some(Part::Id))
+}
+
+/// Tables, lists and XML may stand in one text.
+pub(super) fn pasted(text: &str) -> Found {
+    let (tables, lists, xml) = (tables(text), lists(text), structured::xml(text));
+    let form = match (tables.is_empty(), lists.is_empty()) {
+        (false, _) => "table",
+        (true, false) if xml.is_empty() && text.contains("TimeCreated") => "list",
+        (true, false) => "event text",
+        (true, true) => "event xml",
+    };
+    let mut all: Vec<_> = tables.into_iter().chain(lists).map(|record| (false, record)).collect();
+    all.extend(xml.into_iter().map(|record| (true, record)));
+    all.sort_by_key(|(_, record)| record.line);
+    // A copied event comes twice: the text has the message, its XML the time in UTC.
+    all.dedup_by(|(is_xml, second), (was_xml, first)| {
+        let is_same = *is_xml && !*was_xml && first.id == second.id;
+        if is_same {
+            *first = Record { line: first.line, message: first.message.clone(), ..second.clone() };
+            *was_xml = true;
+        }
+        is_same
+    });
+    (form, all.into_iter().map(|(_, record)| record).collect())
+}
+
+fn lists(text: &str) -> Vec<Record> {
+    let mut records = Vec::new();
+    let mut record = Record::default();
+    // While a message goes on: how far Format-List indents it, or 0 below "Description:".
+    let mut indent = None;
+    for (number, line) in (1..).zip(text.lines()) {
+        let (title, value) = line.split_once(':').unwrap_or_default();
+        let part = Part::titled(title);
+        match indent {
+            Some(0) if part.is_none() && !title.to_lowercase().contains("xml") && !line.starts_with('<') => {
+                record.message.extend([line.trim(), if record.message.is_empty() && line.is_empty() { "" } else { "\n" }]);
+                continue;
+            }
+            Some(width @ 1..) if line.bytes().take(width).all(|byte| byte == b' ') => {
+                record.message.push_str(line.get(width..).filter(|rest| !rest.is_empty()).unwrap_or("\n"));
+                continue;
+            }
+            _ => indent = None,
+        }
+        if line.is_empty() && record.time.is_empty() && !record.id.is_empty() {
+            record = Record::default();
+        }
+        let Some(part) = part.filter(|_| title != "   ProviderName") else { continue };
+        if record.line == 0 || !record.part(part).is_empty() {
+            records.push(std::mem::replace(&mut record, Record::at_line(number)));
+        }
+        record.set(Some(part), value);
+        if part == Part::Message {
+            value.trim_start().clone_into(&mut record.message);
+            indent = Some(if title.starts_with("Message") { title.len() + 2 } else { 0 });
+        }
+    }
+    records.push(record);
+    records.retain(Record::is_event);
+    records
+}
+
+fn tables(text: &str) -> Vec<Record> {
+    let mut records = Vec::new();
+    let (mut provider, mut above) = ("", "");
+    let mut lines = (1..).zip(text.lines());
+    while let Some((_, line)) = lines.next() {
+        if let Some(name) = line.trim().strip_prefix("ProviderName") .and_then(|rest| rest.trim().strip_prefix(':')) {
+            provider = name.trim();
+        } else if line.contains("--") && line.trim_matches([' ', '-']).is_empty() {
+            let parts: Vec<_> = above.split_whitespace().map(Part::titled).collect();
+            if names_events(&parts) {
+                let rows = lines.by_ref().take_while(|(_, row)| !row.is_empty() && !row.starts_with("PS "));
+                let rows: Vec<_> = rows.map(|(number, row)| (number, row.chars().collect())).collect();
+                records.extend(table(line, &parts, &rows, std::mem::take(&mut provider)));
+            }
+        }
+        above = line;
+    }
+    records
+}
+
+fn table(dashes: &str, parts: &[Option<Part>], rows: &[(u32, Vec<char>)], provider: &str) -> Vec<Record> {
+    let is_blank = |at: &usize| rows.iter().all(|(_, row)| row.get(*at).is_none_or(|c| *c == ' '));
+    let gaps = dashes.match_indices(" -").filter_map(|(end, _)| Some((dashes[..end].rfind('-')? + 1, end)));
+    let cuts = gaps.map(|(start, end)| (start..=end).rev().find(is_blank).unwrap_or(end) + 1);
+    let cuts: Vec<usize> = std::iter::once(0).chain(cuts).chain([usize::MAX]).collect();
+    let mut records: Vec<Record> = Vec::new();
+    for (number, row) in rows {
+        let mut record = Record { provider: provider.to_owned(), ..Record::at_line(*number) };
+        for (part, cut) in parts.iter().zip(cuts.windows(2)) {
+            record.set(*part, &row.iter().take(cut[1]).skip(cut[0]).collect::<String>());
+        }
+        if record.is_event() {
+            records.push(record);
+        } else if let Some(last) = records.last_mut() {
+            last.message.extend([" ", &record.message]);
+        }
+    }
+    records
+}

@@ -1,0 +1,137 @@
+//! Times as Windows writes them in any region.
+
+use std::fmt;
+
+use super::{between, has_any};
+
+const DAY: i64 = 86_400_000;
+const BEFORE_NOON: [&str; 6] = ["AM", "A.M", "A. M", "오전", "上午", "午前"];
+const AFTER_NOON: [&str; 6] = ["PM", "P.M", "P. M", "오후", "下午", "午後"];
+const MONTHS: [&str; 12] = ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
+
+/// A time as a file gives it.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Time {
+    /// Since 1970. A time without a date lies on the first day.
+    pub millis: i64,
+    /// Otherwise the zone is not known.
+    pub is_utc: bool,
+}
+
+/// The time zone of a writer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Zone {
+    /// Its file does not say.
+    #[default]
+    Unsaid,
+    /// Local time minus UTC.
+    Minutes(i64),
+    /// Taken from another file.
+    Borrowed,
+}
+
+/// ISO 8601.
+impl fmt::Display for Time {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !(0..DAY).contains(&self.millis) {
+            let (year, month, day) = date_of(self.millis.div_euclid(DAY));
+            write!(f, "{year:04}-{month:02}-{day:02}T")?;
+        }
+        let millis = self.millis.rem_euclid(DAY);
+        write!(f, "{:02}:{:02}:{:02}", millis / 3_600_000, millis / 60_000 % 60, millis / 1000 % 60)?;
+        if self.is_utc || millis % 1000 != 0 {
+            write!(f, ".{:03}", millis % 1000)?;
+        }
+        f.write_str(if self.is_utc { "Z" } else { "" })
+    }
+}
+
+impl Time {
+    /// To the second, for a sentence.
+    pub fn spoken(self) -> String {
+        let whole = Time { millis: self.millis - self.millis.rem_euclid(1000), is_utc: false };
+        whole.to_string().replace('T', " ") + if self.is_utc { " UTC" } else { "" }
+    }
+
+    pub(crate) fn plus(self, seconds: i64) -> Time {
+        Time { millis: self.millis + seconds * 1000, ..self }
+    }
+
+    pub(super) fn in_utc(self, zone_minutes: i64) -> Time {
+        Time { millis: self.millis - zone_minutes * 60_000, is_utc: true }
+    }
+
+    pub(super) fn parse(text: &str, is_day_first: bool) -> Option<Time> {
+        if let Some(inside) = between(text, "Date(", ")") {
+            let millis = digits(inside).first()?.parse().ok().filter(|millis| *millis < 3_000_000 * DAY)?;
+            return Some(Time { millis, is_utc: true });
+        }
+        let upper = text.trim().to_uppercase();
+        let (text, zone) = split_zone(&upper);
+        let runs = digits(text);
+        let mut parts = runs.iter().map(|run| run.parse::<u32>().ok().map(i64::from));
+        let (a, b) = (parts.next()??, parts.next()??);
+        let named = (1..).zip(MONTHS).find(|(_, name)| text.contains(name));
+        let (year, month, day) = match named {
+            Some((month, _)) if b > 99 || text.contains('-') => (b, month, a),
+            Some(_) => return None,
+            None if a > 99 => (a, b, parts.next()??),
+            None if is_day_first => (parts.next()??, b, a),
+            None => (parts.next()??, a, b),
+        };
+        let date = (if year < 100 { year + 2000 } else { year }, month, day);
+        let (mut hour, minute, second) = (parts.next()??, parts.next()??, parts.next().unwrap_or(Some(0))?);
+        if year > 9999 || hour > 23 || minute > 59 || second > 60 || date_of(days_of(date)) != date {
+            return None;
+        }
+        if has_any(text, &AFTER_NOON) {
+            hour = hour % 12 + 12;
+        } else if has_any(text, &BEFORE_NOON) {
+            hour %= 12;
+        }
+        let fraction: i64 = runs.get(6).map_or(Some(0), |run| format!("{run:0<3.3}").parse().ok())?;
+        let millis = days_of(date) * DAY + (hour * 3600 + minute * 60 + second) * 1000 + fraction;
+        let time = Time { millis, is_utc: false };
+        Some(zone.map_or(time, |minutes| time.in_utc(minutes)))
+    }
+}
+
+/// Whether the day stands before the month, where this date alone settles it.
+pub(super) fn is_day_first(text: &str) -> Option<bool> {
+    let mut numbers = digits(text).into_iter().filter_map(|run| run.parse::<u64>().ok());
+    if numbers.next()? > 12 {
+        return Some(true);
+    }
+    if numbers.next()? > 12 { Some(false) } else { (!text.contains('/')).then_some(true) }
+}
+
+fn digits(text: &str) -> Vec<&str> {
+    text.split(|c: char| !c.is_ascii_digit()).filter(|run| !run.is_empty()).take(8).collect()
+}
+
+fn split_zone(text: &str) -> (&str, Option<i64>) {
+    if text.ends_with('Z') || text.ends_with("UTC") || text.ends_with("GMT") {
+        return (text, Some(0));
+    }
+    let offset = || {
+        let (time, zone) = text.split_at(text.rfind(['+', '-'])?);
+        let (hours, minutes) = zone[1..].split_once(':').filter(|_| time.contains(':'))?;
+        let minutes = i64::from(hours.parse::<u8>().ok()?) * 60 + i64::from(minutes.parse::<u8>().ok()?);
+        Some((time, Some(if zone.starts_with('-') { -minutes } else { minutes })))
+    };
+    offset().unwrap_or((text, None))
+}
+
+// Both directions count years from March, so that the leap day comes last.
+fn days_of((year, month, day): (i64, i64, i64)) -> i64 {
+    let year = year - i64::from(month <= 2);
+    year * 365 + year / 4 - year / 100 + year / 400 + (153 * ((month + 9) % 12) + 2) / 5 + day - 719_469
+}
+
+fn date_of(days: i64) -> (i64, i64, i64) {
+    let (era, day) = ((days + 719_468).div_euclid(146_097), (days + 719_468).rem_euclid(146_097));
+    let year = (day - day / 1460 + day / 36_524 - day / 146_096) / 365;
+    let day = day - (365 * year + year / 4 - year / 100);
+    let month = (5 * day + 2) / 153;
+    (era * 400 + year + i64::from(month >= 10), (month + 2) % 12 + 1, day - (153 * month + 2) / 5 + 1)
+}
