@@ -124,6 +124,11 @@ impl Search {
         Self { root, plan, services, ledger, before, failures, now, done: 0, trial: None, alone, found }
     }
 
+    /// Tries only these of the possible failures; to be called before it has advanced.
+    pub fn among(self, failures: Vec<Fault>) -> Self {
+        Self { now: self.now.filter(|_| !failures.is_empty()), failures, ..self }
+    }
+
     /// How many copies have been watched, and how many there are.
     pub fn progress(&self) -> (usize, usize) {
         let singles = self.failures.len();

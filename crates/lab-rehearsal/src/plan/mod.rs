@@ -1,7 +1,24 @@
 //! What will be built, and where each value comes from.
 
+mod building;
+pub(crate) mod design;
+mod draft;
+mod roles;
+mod steps;
+mod values;
+
 use lab_import::{Findings, Source};
-use lab_session::Session;
+
+pub use building::Building;
+pub(crate) use building::Step;
+pub(crate) use steps::{adapter, network};
+pub(crate) use values::{BUILDS, same_host, size_text};
+
+const CLUSTER: &str = "Cluster";
+const NODES: &str = "Nodes";
+const NETWORKS: &str = "Networks";
+const VOLUMES: &str = "Volumes";
+const VMS: &str = "VMs";
 
 /// Where a value comes from.
 #[derive(Clone, Debug, PartialEq)]
@@ -47,28 +64,19 @@ pub struct Plan {
 impl Plan {
     /// The plan for what the files say, even if they hold only events.
     pub fn of(findings: &Findings) -> Plan {
-        todo!()
+        draft::plan(findings)
     }
+
     /// Changes an entry, or says in a sentence why not.
     pub fn correct(&mut self, entry: usize, value: &str) -> Result<(), String> {
-        todo!()
+        let entry = self.entries.get_mut(entry).ok_or("This value is no longer in the plan.")?;
+        entry.value = values::checked(entry, value)?;
+        entry.origin = Origin::Corrected;
+        Ok(())
     }
+
     /// Starts to build it.
     pub fn begin(&self) -> Building {
-        todo!()
-    }
-}
-
-/// A lab being built from ordinary commands, so that it can be shared and exported.
-pub struct Building {}
-
-impl Building {
-    /// Works for a few milliseconds; the lab or one sentence, once it is done.
-    pub fn go_on(&mut self) -> Option<Result<Session, String>> {
-        todo!()
-    }
-    /// How far it has come.
-    pub fn permille(&self) -> u32 {
-        todo!()
+        design::Design::of(self).begin(1)
     }
 }

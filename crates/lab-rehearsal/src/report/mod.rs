@@ -1,6 +1,15 @@
 //! The short report for a meeting.
 
+mod change;
+mod print;
+mod survey;
+mod words;
+
 use lab_session::Session;
+use lab_view::weak_point::{Service, services_up};
+
+use change::Change;
+use survey::Survey;
 
 /// A heading, sentences and perhaps a table.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -24,31 +33,39 @@ pub struct Report {
     pub sections: Vec<Section>,
 }
 
-impl Report {
-    /// As Markdown.
-    pub fn markdown(&self) -> String {
-        todo!()
-    }
-    /// As a page to print.
-    pub fn html(&self) -> String {
-        todo!()
-    }
-}
-
 /// A report being worked out on copies of any lab.
-pub struct Reporting {}
+pub struct Reporting {
+    lab: Session,
+    services: Vec<Service>,
+    today: Survey,
+    /// Which changes are worth trying follows from today's weak points.
+    changes: Option<Vec<Change>>,
+}
 
 impl Reporting {
     /// Starts, or says why not.
     pub fn new(session: &Session) -> Result<Reporting, String> {
-        todo!()
+        if session.world().database().is_none() {
+            return Err("No cluster is running in this lab; create or start one first.".into());
+        }
+        let services = services_up(session.world());
+        Ok(Self { lab: session.clone(), today: Survey::new(session, &services), services, changes: None })
     }
+
     /// Works for a few milliseconds.
     pub fn go_on(&mut self) -> Option<Report> {
-        todo!()
+        if !self.today.go_on() {
+            return None;
+        }
+        let changes = self.changes.get_or_insert_with(|| change::worth_trying(&self.lab, &self.today));
+        let is_done = changes.iter_mut().all(|change| change.go_on(&self.services));
+        is_done.then(|| words::report(self.lab.world(), &self.today, changes))
     }
+
     /// How far it has come.
     pub fn permille(&self) -> u32 {
-        todo!()
+        let changes = self.changes.as_deref().unwrap_or_default();
+        let tried = changes.iter().map(Change::permille).sum::<u32>() / changes.len().max(1) as u32;
+        (self.today.permille() + tried) / 2
     }
 }

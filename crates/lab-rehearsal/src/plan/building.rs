@@ -1,0 +1,93 @@
+//! Plays steps into a session, a slice at a time.
+
+use std::collections::VecDeque;
+
+use lab_kernel::{Advance, SimDuration, SimTime};
+use lab_session::Session;
+use lab_world::{Command, Refusal, World};
+
+/// Due entries in one slice.
+const BUDGET: u64 = 400;
+
+type Later = Box<dyn FnOnce(&World) -> Vec<Step>>;
+
+pub(crate) enum Step {
+    /// Without it there is no lab.
+    Must(Command),
+    /// A refusal is noted, and the rest goes on.
+    May(Command),
+    Wait(SimDuration),
+    Until(SimTime),
+    /// Steps that depend on how things stand by then.
+    Then(Later),
+}
+
+impl Step {
+    pub(crate) fn wait(seconds: u64) -> Self {
+        Self::Wait(SimDuration::from_secs(seconds))
+    }
+
+    pub(crate) fn then(steps: impl FnOnce(&World) -> Vec<Step> + 'static) -> Self {
+        Self::Then(Box::new(steps))
+    }
+}
+
+/// A lab being built from ordinary commands, so that it can be shared and exported.
+pub struct Building {
+    session: Session,
+    steps: VecDeque<Step>,
+    all: usize,
+    /// The fewest steps that were left so far; later steps add to them, and a bar should not run backwards.
+    left: usize,
+    refused: Vec<String>,
+}
+
+impl Building {
+    pub(crate) fn new(session: Session, steps: Vec<Step>) -> Self {
+        Self { session, all: steps.len(), left: steps.len(), steps: steps.into(), refused: Vec::new() }
+    }
+
+    /// Works for a few milliseconds; the lab or one sentence, once it is done.
+    pub fn go_on(&mut self) -> Option<Result<Session, String>> {
+        let Some(step) = self.steps.pop_front() else { return Some(Ok(self.session.clone())) };
+        self.left = self.left.min(self.steps.len());
+        match step {
+            Step::Must(command) => return self.give(command).map(|why| Err(format!("The lab cannot be built with these values: {why}"))),
+            Step::May(command) => {
+                let why = self.give(command).filter(|why| !self.refused.contains(why));
+                self.refused.extend(why);
+            }
+            Step::Wait(span) => self.steps.push_front(Step::Until(self.session.now() + span)),
+            Step::Until(time) => {
+                if time > self.session.now() && self.session.advance_to(time, BUDGET) != Advance::Reached {
+                    self.steps.push_front(Step::Until(time));
+                }
+            }
+            Step::Then(steps) => steps(self.session.world()).into_iter().rev().for_each(|step| self.steps.push_front(step)),
+        }
+        None
+    }
+
+    /// Does all that is left at once.
+    pub fn finish(&mut self) -> Result<Session, String> {
+        loop {
+            if let Some(result) = self.go_on() {
+                return result;
+            }
+        }
+    }
+
+    /// Why the lab did not take some of the settings, in sentences.
+    pub fn refused(&self) -> &[String] {
+        &self.refused
+    }
+
+    /// How far it has come.
+    pub fn permille(&self) -> u32 {
+        ((self.all - self.left) * 1_000 / self.all.max(1)) as u32
+    }
+
+    fn give(&mut self, command: Command) -> Option<String> {
+        self.session.submit(command).err().filter(|why| !matches!(why, Refusal::AlreadySo)).map(|why| why.to_string())
+    }
+}

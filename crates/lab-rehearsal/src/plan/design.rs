@@ -1,0 +1,168 @@
+//! A plan in the lab's own types. Nodes and volumes are named by their place in their list.
+
+use lab_cluster::Property;
+use lab_units::{Bytes, Era, Name};
+use lab_world::preset::WitnessKind;
+use lab_world::state::NetworkRole;
+
+use super::values::{PRIORITIES, WITNESSES, list, same_host, size};
+use super::{CLUSTER, Entry, NETWORKS, NODES, Plan, VMS, VOLUMES};
+
+pub(crate) struct Design {
+    pub(crate) name: Name,
+    pub(crate) era: Era,
+    pub(crate) witness: WitnessKind,
+    pub(crate) settings: Settings,
+    pub(crate) nodes: Vec<Node>,
+    pub(crate) networks: Vec<Network>,
+    pub(crate) volumes: Vec<Volume>,
+    pub(crate) vms: Vec<Vm>,
+}
+
+#[derive(Default)]
+pub(crate) struct Settings {
+    pub(crate) share: Option<Name>,
+    pub(crate) core_owner: Option<u32>,
+    pub(crate) has_fixed_votes: bool,
+    pub(crate) loses_tie: Option<u32>,
+    pub(crate) properties: Vec<(Property, u32)>,
+}
+
+#[derive(Default)]
+pub(crate) struct Node {
+    pub(crate) name: String,
+    pub(crate) memory: Bytes,
+    pub(crate) cores: Option<u32>,
+    pub(crate) migrations: Option<u32>,
+    pub(crate) site: Option<Name>,
+    pub(crate) has_no_vote: bool,
+    pub(crate) has_no_vote_now: bool,
+    pub(crate) is_paused: bool,
+    pub(crate) is_down: bool,
+}
+
+pub(crate) struct Network {
+    pub(crate) name: String,
+    pub(crate) subnet: String,
+    pub(crate) role: NetworkRole,
+}
+
+pub(crate) struct Volume {
+    pub(crate) name: String,
+    pub(crate) size: Bytes,
+    pub(crate) owner: u32,
+}
+
+#[derive(Default)]
+pub(crate) struct Vm {
+    pub(crate) name: String,
+    pub(crate) memory: Bytes,
+    pub(crate) owner: u32,
+    pub(crate) volume: u32,
+    /// `None`: medium.
+    pub(crate) priority: Option<u32>,
+    pub(crate) classes: Vec<Name>,
+    pub(crate) preferred: Vec<u32>,
+    pub(crate) is_off: bool,
+    pub(crate) is_unclustered: bool,
+}
+
+/// The entries of one thing.
+#[derive(Clone, Copy, Default)]
+struct Thing<'a>(&'a [Entry]);
+
+impl<'a> Thing<'a> {
+    fn name(self) -> String {
+        self.0[0].thing.clone()
+    }
+
+    fn get(self, label: &str) -> &'a str {
+        self.0.iter().find(|entry| entry.label == label).map_or("", |entry| &entry.value)
+    }
+
+    fn named(self, label: &str) -> Option<Name> {
+        Some(Name::from(self.get(label))).filter(Name::is_usable)
+    }
+
+    fn size(self, label: &str) -> Bytes {
+        size(self.get(label)).unwrap_or_default()
+    }
+
+    /// The place of the value among its choices.
+    fn chosen(self, label: &str) -> Option<u32> {
+        let entry = self.0.iter().find(|entry| entry.label == label)?;
+        entry.choices.iter().position(|choice| *choice == entry.value).map(|place| place as u32)
+    }
+}
+
+impl Design {
+    pub(super) fn of(plan: &Plan) -> Self {
+        let things = |section: &'static str| {
+            let all = plan.entries.chunk_by(|one, next| one.section == next.section && one.thing == next.thing);
+            all.filter(move |entries| entries[0].section == section).map(Thing)
+        };
+        let cluster = things(CLUSTER).next().unwrap_or_default();
+        let nodes: Vec<Node> = things(NODES).map(node).collect();
+        let witness = WITNESSES.iter().position(|word| *word == cluster.get("Witness"));
+        Self {
+            name: cluster.get("Name").into(),
+            era: Era::ALL.into_iter().find(|era| era.to_string() == cluster.get("Version")).unwrap_or(Era::Ws2022),
+            witness: WitnessKind::ALL[witness.unwrap_or(0)],
+            settings: settings(cluster),
+            networks: things(NETWORKS).map(network).collect(),
+            volumes: things(VOLUMES).map(volume).collect(),
+            vms: things(VMS).map(|thing| vm(thing, &nodes)).collect(),
+            nodes,
+        }
+    }
+}
+
+fn settings(cluster: Thing<'_>) -> Settings {
+    let value = |property: Property| Some((property, cluster.get(property.name()).parse().ok()?));
+    Settings {
+        share: cluster.named("Witness path"),
+        core_owner: cluster.chosen("Core group owner"),
+        has_fixed_votes: cluster.get("DynamicQuorum") == "0",
+        loses_tie: cluster.chosen("Loses a tie"),
+        properties: Property::ALL.into_iter().filter_map(value).collect(),
+    }
+}
+
+fn node(thing: Thing<'_>) -> Node {
+    Node {
+        name: thing.name(),
+        memory: thing.size("Memory"),
+        cores: thing.get("Processors").parse().ok(),
+        migrations: thing.get("Live migrations").parse().ok(),
+        site: thing.named("Site"),
+        has_no_vote: thing.get("Vote") == "0",
+        has_no_vote_now: thing.get("Current vote") == "0",
+        is_paused: thing.get("State") == "Paused",
+        is_down: thing.get("State") == "Down",
+    }
+}
+
+fn network(thing: Thing<'_>) -> Network {
+    let role = NetworkRole::ALL.into_iter().find(|role| role.word() == thing.get("Role"));
+    Network { name: thing.name(), subnet: thing.get("Subnet").into(), role: role.unwrap_or(NetworkRole::ClusterAndClient) }
+}
+
+fn volume(thing: Thing<'_>) -> Volume {
+    Volume { name: thing.name(), size: thing.size("Size"), owner: thing.chosen("Owner").unwrap_or(0) }
+}
+
+fn vm(thing: Thing<'_>, nodes: &[Node]) -> Vm {
+    let place = |name| nodes.iter().position(|node| same_host(&node.name, name)).map(|place| place as u32);
+    let priority = PRIORITIES.iter().find(|(word, _)| *word == thing.get("Priority") && *word != "Medium");
+    Vm {
+        name: thing.name(),
+        memory: thing.size("Memory"),
+        owner: thing.chosen("Owner").unwrap_or(0),
+        volume: thing.chosen("Volume").unwrap_or(0),
+        priority: priority.map(|(_, number)| *number),
+        classes: list(thing.get("Anti-affinity")).map(Name::from).collect(),
+        preferred: list(thing.get("Preferred owners")).filter_map(place).collect(),
+        is_off: thing.get("State") == "Off",
+        is_unclustered: thing.get("Clustered") == "No",
+    }
+}

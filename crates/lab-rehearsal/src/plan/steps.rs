@@ -1,0 +1,190 @@
+//! The commands that lead from the empty rack to a design. Things get their numbers in the order of their lists.
+
+use lab_cluster::{CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Witness, rules};
+use lab_session::{Session, Start};
+use lab_units::{ArrayId, BitsPerSec, Bytes, CsvId, HostId, LunId, NetworkId, NicId, NodeId, VmId};
+use lab_world::command::{ArrayKind, ArraySpec, Edition, Feature, HostSpec, LunSpec, NetworkSpec, NicSpec, SwitchKind, SwitchSpec, VmAction, VmSpec};
+use lab_world::preset::{Preset, WitnessKind, format_commands};
+use lab_world::state::NetworkRole;
+use lab_world::{Command, World};
+
+use super::Building;
+use super::Step::{self, May, Must};
+use super::design::Design;
+
+const SWITCH: &str = "VM switch";
+/// Seconds in which a change is stored and the votes settle.
+const SETTLE: u64 = 30;
+
+pub(crate) fn network(name: &str, subnet: &str) -> Command {
+    Command::AddNetwork(NetworkSpec { name: name.into(), subnet: subnet.into(), bandwidth: BitsPerSec::giga(10), latency_nanos: 100_000, loss_permille: 0 })
+}
+
+pub(crate) fn adapter(host: HostId, network: NetworkId, name: &str) -> Command {
+    Command::AddNic(NicSpec { host, network, name: name.into(), address: None, client: true, sharing: true })
+}
+
+fn order(order: Order) -> Step {
+    May(Command::Cluster(order))
+}
+
+fn node(place: u32) -> NodeId {
+    NodeId(place + 1)
+}
+
+impl Design {
+    pub(crate) fn begin(self, seed: u64) -> Building {
+        let stages: [fn(&Self, &World) -> Vec<Step>; 11] = [
+            Self::machines, Self::storage, Self::cluster, Self::quorum, Self::properties, Self::sites, Self::owners,
+            Self::virtual_machines, Self::roles, Self::absences, Self::current_votes,
+        ];
+        let design = std::rc::Rc::new(self);
+        let steps = stages.into_iter().flat_map(|stage| {
+            let design = design.clone();
+            [Step::then(move |world| stage(&design, world)), Step::wait(SETTLE)]
+        });
+        Building::new(Session::new(Start { preset: Preset::Empty, seed }), steps.collect())
+    }
+
+    fn hosts(&self) -> Vec<HostId> {
+        (0..self.nodes.len() as u32).map(HostId).collect()
+    }
+
+    fn machines(&self, _: &World) -> Vec<Step> {
+        let mut commands: Vec<Command> = self.networks.iter().map(|it| network(&it.name, &it.subnet)).collect();
+        for (host, node) in (0..).map(HostId).zip(&self.nodes) {
+            commands.push(Command::AddHost(HostSpec {
+                name: node.name.as_str().into(), era: self.era, edition: Edition::Datacenter, processor: "Xeon Gold 6226".into(),
+                stepping: 7, cores: node.cores.unwrap_or(32), memory: node.memory,
+            }));
+            commands.extend((0..).zip(&self.networks).map(|(id, it)| adapter(host, NetworkId(id), &it.name)));
+            commands.extend([Feature::HyperV, Feature::FailoverClustering].map(|feature| Command::InstallFeature { host, feature }));
+            commands.push(Command::Restart(host));
+        }
+        commands.into_iter().map(Must).chain([Step::wait(90)]).collect()
+    }
+
+    fn storage(&self, _: &World) -> Vec<Step> {
+        let pool = Bytes::gib(16_384 * 1_024);
+        let mut commands = vec![Command::AddArray(ArraySpec { name: "ARRAY1".into(), kind: ArrayKind::FibreChannel, pool, network: None })];
+        let mut disks: Vec<(String, Bytes)> = (1..).zip(&self.volumes).map(|(number, it)| (format!("Volume{number}"), it.size)).collect();
+        if matches!(self.witness, WitnessKind::Disk | WitnessKind::DiskOnly) {
+            disks.push(("Witness".into(), Bytes::gib(1)));
+        }
+        for (lun, (name, size)) in (0..).map(LunId).zip(&disks) {
+            commands.push(Command::AddLun(LunSpec { array: ArrayId(0), name: name.as_str().into(), size: *size, thin: true, persistent_reservation: true, alua: false }));
+            commands.push(Command::GrantLun { lun, hosts: self.hosts() });
+        }
+        commands.extend(self.hosts().into_iter().map(Command::Rescan));
+        commands.extend((1..).zip(disks).flat_map(|(disk, (name, _))| format_commands(HostId(0), disk, None, name.into())));
+        commands.into_iter().map(Must).collect()
+    }
+
+    fn cluster(&self, _: &World) -> Vec<Step> {
+        let public = self.networks.iter().position(|it| it.role == NetworkRole::ClusterAndClient).unwrap_or(0);
+        let switch = |host: HostId| {
+            let nic = NicId(host.0 * self.networks.len() as u32 + public as u32);
+            Must(Command::AddSwitch(SwitchSpec { host, name: SWITCH.into(), kind: SwitchKind::External(nic) }))
+        };
+        let mut steps: Vec<Step> = self.hosts().into_iter().map(switch).collect();
+        steps.extend([Must(Command::CreateCluster { name: self.name.clone(), hosts: self.hosts(), no_storage: true }), Step::wait(60), Must(Command::EnableCsv)]);
+        steps.extend((0..).map(NetworkId).zip(&self.networks).map(|(network, it)| May(Command::SetNetworkRole { network, role: it.role })));
+        // Each is renamed before the next comes, whose given name might be the one that is wanted.
+        for (lun, volume) in (0..).map(LunId).zip(&self.volumes) {
+            let name = lab_units::Name::from(volume.name.as_str());
+            let rename = Step::then(move |world| {
+                let differs = world.cluster().and_then(|cluster| cluster.disks.get(&lun)) != Some(&name);
+                differs.then_some(May(Command::RenameDisk { lun, name })).into_iter().collect()
+            });
+            steps.extend([Must(Command::AddClusterDisk(lun)), Step::wait(15), rename, Must(Command::AddCsv(lun))]);
+        }
+        steps
+    }
+
+    fn quorum(&self, _: &World) -> Vec<Step> {
+        let witness = match self.witness {
+            WitnessKind::None => return Vec::new(),
+            WitnessKind::Disk | WitnessKind::DiskOnly => Witness::Disk(LunId(self.volumes.len() as u32)),
+            WitnessKind::FileShare => Witness::FileShare,
+            WitnessKind::Cloud => Witness::Cloud,
+        };
+        let name = self.settings.share.clone().unwrap_or_else(|| "Witness".into());
+        let share = (!matches!(witness, Witness::Disk(_))).then_some(Command::AddWitnessShare { name, cloud: witness == Witness::Cloud });
+        let set = Order::SetQuorum { witness: Some(witness), disk_only: self.witness == WitnessKind::DiskOnly };
+        share.into_iter().chain([Command::Cluster(set)]).map(Must).collect()
+    }
+
+    fn properties(&self, world: &World) -> Vec<Step> {
+        let (settings, rules) = (&self.settings, rules(self.era));
+        let changed = settings.properties.iter().filter(|(property, value)| world.database().is_some_and(|it| it.properties.get(*property) != *value));
+        let mut orders: Vec<Order> = changed.map(|(property, value)| Order::SetProperty(*property, *value)).collect();
+        orders.extend((settings.has_fixed_votes && rules.dynamic_quorum).then_some(Order::SetDynamicQuorum(false)));
+        orders.extend(settings.loses_tie.map(|place| Order::SetLowerPriority(Some(node(place)))));
+        for (id, it) in (0..).map(node).zip(&self.nodes) {
+            orders.extend(it.has_no_vote.then_some(Order::SetNodeWeight(id, 0)));
+            orders.extend(it.migrations.filter(|_| rules.queues_migrations).map(|limit| Order::SetMigrationLimit(id, limit)));
+        }
+        orders.into_iter().flat_map(|it| [order(it), Step::wait(2)]).collect()
+    }
+
+    fn sites(&self, _: &World) -> Vec<Step> {
+        let mut changes = Vec::new();
+        for (place, it) in self.nodes.iter().enumerate() {
+            let Some(site) = &it.site else { continue };
+            if self.nodes[..place].iter().all(|earlier| earlier.site != it.site) {
+                changes.push(DomainChange::Create(site.clone(), DomainKind::Site));
+            }
+            changes.push(DomainChange::Assign(node(place as u32), Some(site.clone())));
+        }
+        changes.into_iter().flat_map(|change| [order(Order::ChangeDomain(change)), Step::wait(1)]).collect()
+    }
+
+    fn owners(&self, world: &World) -> Vec<Step> {
+        let volumes = (0..).map(CsvId).zip(&self.volumes).filter(|(csv, it)| world.csvs[*csv].coordinator != Some(HostId(it.owner)));
+        let core = self.settings.core_owner.filter(|place| world.owner_of(CORE_GROUP) != Some(HostId(*place)));
+        let core = core.map(|place| order(Order::Move { group: CORE_GROUP, to: Some(node(place)), kind: MoveKind::Quick }));
+        volumes.map(|(csv, it)| May(Command::MoveCsv { csv, to: HostId(it.owner) })).chain(core).collect()
+    }
+
+    fn virtual_machines(&self, _: &World) -> Vec<Step> {
+        let mut steps = Vec::new();
+        for (vm, it) in (0..).map(VmId).zip(&self.vms) {
+            let path = Some(format!(r"C:\ClusterStorage\Volume{}", it.volume + 1).into());
+            steps.push(Must(Command::AddVm(VmSpec { host: HostId(it.owner), name: it.name.as_str().into(), memory: it.memory, path, vhd: None, switch: Some(SWITCH.into()) })));
+            steps.extend((!it.is_unclustered).then_some(May(Command::AddVmRole(vm))));
+            steps.extend((vm.0 % 64 == 63).then(|| Step::wait(1)));
+        }
+        steps
+    }
+
+    /// They start before they get their rules, so that they run where the files saw them.
+    fn roles(&self, world: &World) -> Vec<Step> {
+        let (mut starts, mut settings) = (Vec::new(), Vec::new());
+        for (vm, it) in (0..).map(VmId).zip(&self.vms) {
+            let Some(group) = world.vms[vm].group else {
+                starts.extend((!it.is_off).then_some(May(Command::Vm { vm, action: VmAction::Start })));
+                continue;
+            };
+            starts.extend((!it.is_off).then(|| order(Order::Online(group))));
+            settings.extend(it.priority.map(|priority| Order::SetPriority(group, priority)));
+            settings.extend((!it.classes.is_empty()).then(|| Order::SetClasses(group, it.classes.clone())));
+            settings.extend((!it.preferred.is_empty()).then(|| Order::SetPreferred(group, it.preferred.iter().copied().map(node).collect())));
+        }
+        starts.into_iter().chain([Step::wait(90)]).chain(settings.into_iter().map(order)).collect()
+    }
+
+    /// Nodes go one by one, so that dynamic quorum can follow as it must have done.
+    fn absences(&self, _: &World) -> Vec<Step> {
+        let nodes = || (0..).zip(&self.nodes);
+        let pauses = nodes().filter(|(_, it)| it.is_paused).map(|(place, _)| order(Order::Pause { node: node(place), drain: false }));
+        let downs = nodes().filter(|(_, it)| it.is_down).flat_map(|(place, _)| [May(Command::ShutDown(vec![HostId(place)])), Step::wait(180)]);
+        pauses.chain(downs).collect()
+    }
+
+    /// Which node gave up its vote to avoid a tie depends on a past that the files do not tell.
+    fn current_votes(&self, world: &World) -> Vec<Step> {
+        let Some(database) = world.database().filter(|it| it.lower_priority.is_none()) else { return Vec::new() };
+        let differs = (0..).map(node).zip(&self.nodes).find(|(id, it)| it.has_no_vote_now && !it.is_down && database.votes.nodes.contains(*id));
+        differs.map(|(id, _)| order(Order::SetLowerPriority(Some(id)))).into_iter().collect()
+    }
+}

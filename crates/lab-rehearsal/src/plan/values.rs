@@ -1,0 +1,92 @@
+//! Values as people write them, and which of them the lab can take.
+
+use std::net::Ipv4Addr;
+
+use lab_cluster::Property;
+use lab_units::{Bytes, Era, Name};
+
+use super::{Entry, VMS};
+
+/// Each version with its first build number. 2008 is missing because it has no shared volumes.
+pub(crate) const BUILDS: [(Era, i64); 7] = [
+    (Era::Ws2008R2, 7_600), (Era::Ws2012, 9_200), (Era::Ws2012R2, 9_600), (Era::Ws2016, 14_393),
+    (Era::Ws2019, 17_763), (Era::Ws2022, 20_348), (Era::Ws2025, 26_100),
+];
+/// In the order of `WitnessKind::ALL`.
+pub(super) const WITNESSES: [&str; 5] = ["None", "Disk", "File share", "Cloud", "Disk only"];
+pub(super) const PRIORITIES: [(&str, u32); 4] = [("High", 3_000), ("Medium", 2_000), ("Low", 1_000), ("No auto start", 0)];
+
+/// A host's name without its domain.
+pub(super) fn short(host: &str) -> &str {
+    host.split('.').next().unwrap_or(host).trim()
+}
+
+pub(crate) fn same_host(one: &str, other: &str) -> bool {
+    Name::from(short(one)).is(short(other))
+}
+
+/// `64 GB`, `2.5 GB`, `512 MB`.
+pub(crate) fn size_text(size: Bytes) -> String {
+    let megabytes = size.0 >> 20;
+    if megabytes < 1_024 {
+        return format!("{megabytes} MB");
+    }
+    let hundredths = (megabytes * 100 + 512) / 1_024;
+    let number = format!("{}.{:02}", hundredths / 100, hundredths % 100);
+    format!("{} GB", number.trim_end_matches('0').trim_end_matches('.'))
+}
+
+/// A bare number is in GB. Three decimals are refused, since `1,024` may mean two things.
+pub(super) fn size(text: &str) -> Option<Bytes> {
+    let (number, unit) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
+    let megabytes: u64 = match unit.to_ascii_uppercase().as_str() {
+        "MB" => 1,
+        "GB" | "" => 1 << 10,
+        "TB" => 1 << 20,
+        _ => return None,
+    };
+    let (whole, part) = number.trim().split_once(['.', ',']).unwrap_or((number.trim(), ""));
+    let hundredths: u32 = format!("{whole}{part:0<2}").parse().ok().filter(|_| part.len() <= 2)?;
+    (u64::from(hundredths) * megabytes / 100).checked_mul(1 << 20).map(Bytes)
+}
+
+pub(super) fn list(text: &str) -> impl Iterator<Item = &str> {
+    text.split(',').map(str::trim).filter(|name| !name.is_empty())
+}
+
+/// The value in its usual spelling, or a sentence that says what would do.
+pub(super) fn checked(entry: &Entry, value: &str) -> Result<String, String> {
+    let value = value.trim();
+    let as_typed = |fits: bool| fits.then(|| value.to_owned());
+    let between = |low: Bytes, high: Bytes| {
+        let fitting = size(value).filter(|size| (low..=high).contains(size));
+        (fitting.map(size_text), format!("a size from {} to {}", size_text(low), size_text(high)))
+    };
+    let (taken, wanted) = match entry.label {
+        _ if !entry.choices.is_empty() => (
+            entry.choices.iter().find(|choice| Name::from(value).is(choice)).cloned(),
+            format!("one of {}", entry.choices.join(", ")),
+        ),
+        "Memory" if entry.section == VMS => between(Bytes::mib(32), Bytes::gib(1_024)),
+        "Memory" | "Size" => between(Bytes::gib(1), Bytes::gib(64 * 1_024)),
+        "Subnet" => (as_typed(is_subnet(value)), "an IPv4 subnet such as 10.0.1.0/24".into()),
+        "Name" | "Site" | "Witness path" => (as_typed(Name::from(value).is_usable()), "1 to 64 characters long".into()),
+        "Anti-affinity" | "Preferred owners" => (
+            as_typed(list(value).all(|name| Name::from(name).is_usable())),
+            "names of up to 64 characters, separated by commas".into(),
+        ),
+        label => {
+            let property = Property::ALL.into_iter().find(|property| property.name() == label);
+            let (low, high) = property.map_or((1, 2_048), Property::bounds);
+            let fits = value.parse().is_ok_and(|number: u32| (low..=high).contains(&number));
+            (as_typed(fits), format!("a number from {low} to {high}"))
+        }
+    };
+    taken.ok_or_else(|| format!("{} of {} must be {wanted}.", entry.label, entry.thing))
+}
+
+fn is_subnet(text: &str) -> bool {
+    text.split_once('/').is_some_and(|(address, bits)| {
+        address.parse::<Ipv4Addr>().is_ok() && bits.parse().is_ok_and(|bits: u8| (8..=30).contains(&bits))
+    })
+}

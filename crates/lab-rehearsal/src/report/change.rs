@@ -1,0 +1,109 @@
+//! Improvements, each made in a copy of the lab that then meets the same failures.
+
+use lab_cluster::{Order, Witness};
+use lab_session::{Session, Start};
+use lab_units::Bytes;
+use lab_view::weak_point::Service;
+use lab_world::Command;
+use lab_world::fault::Struck;
+use lab_world::preset::{self, Preset};
+use lab_world::state::NetworkRole;
+
+use super::survey::Survey;
+use crate::plan::{Building, Step, adapter, network, size_text};
+
+pub(super) struct Change {
+    pub(super) title: String,
+    building: Building,
+    pub(super) outcome: Option<Result<Survey, String>>,
+}
+
+impl Change {
+    fn new(title: &str, lab: Session, mut steps: Vec<Step>) -> Self {
+        steps.push(Step::wait(60));
+        Self { title: title.into(), building: Building::new(lab, steps), outcome: None }
+    }
+
+    /// True once it is done.
+    pub(super) fn go_on(&mut self, services: &[Service]) -> bool {
+        match &mut self.outcome {
+            Some(Ok(survey)) => survey.go_on(),
+            Some(Err(_)) => true,
+            None => {
+                self.outcome = self.building.go_on().map(|built| built.map(|lab| Survey::new(&lab, services)));
+                false
+            }
+        }
+    }
+
+    pub(super) fn permille(&self) -> u32 {
+        self.outcome.as_ref().map_or(0, |outcome| outcome.as_ref().map_or(1_000, Survey::permille))
+    }
+}
+
+pub(super) fn worth_trying(lab: &Session, today: &Survey) -> Vec<Change> {
+    [witness(lab), second_network(lab), memory(lab, today)].into_iter().flatten().collect()
+}
+
+fn witness(lab: &Session) -> Option<Change> {
+    let database = lab.world().database()?;
+    let title = match database.witness {
+        None => "Add a file share witness",
+        Some(_) if database.disk_only => "Replace the disk-only quorum with a file share witness",
+        Some(_) => return None,
+    };
+    let share = Command::AddWitnessShare { name: "New witness".into(), cloud: false };
+    let set = Command::Cluster(Order::SetQuorum { witness: Some(Witness::FileShare), disk_only: false });
+    Some(Change::new(title, lab.clone(), vec![Step::May(share), Step::Must(set)]))
+}
+
+fn second_network(lab: &Session) -> Option<Change> {
+    const NAME: &str = "Second cluster network";
+    let world = lab.world();
+    if world.cluster_networks().count() > 1 {
+        return None;
+    }
+    let id = world.networks.next_id();
+    let mut steps = vec![Step::Must(network(NAME, "198.19.0.0/24"))];
+    steps.extend(world.node_hosts().map(|host| Step::Must(adapter(host, id, NAME))));
+    steps.push(Step::Must(Command::SetNetworkRole { network: id, role: NetworkRole::ClusterOnly }));
+    Some(Change::new("Add a second cluster network", lab.clone(), steps))
+}
+
+/// Enough for all VMs with one host gone, or with two where one is no trouble.
+fn memory(lab: &Session, today: &Survey) -> Option<Change> {
+    let world = lab.world();
+    let lost = (1..=2).find(|count| {
+        today.cases(*count).flatten().any(|point| !point.is_back && point.failures.iter().all(|fault| matches!(fault.struck, Struck::Host(_))))
+    })?;
+    let usable = world.cluster_services().count().saturating_sub(world.database()?.paused_nodes().len() as usize);
+    let sizes = || world.hosts.values().flat_map(|host| host.instances.values()).map(|vm| vm.memory.0);
+    let share = sizes().sum::<u64>().checked_div(usable.saturating_sub(lost) as u64)?;
+    // VMs do not divide evenly, and the host needs some memory itself.
+    let needed = (share + sizes().max()?).min(sizes().sum());
+    let memory = Bytes::gib(((needed >> 30) + 4).next_multiple_of(16));
+    if world.hosts.values().all(|host| host.memory >= memory) {
+        return None;
+    }
+    let empty = Session::new(Start { preset: Preset::Empty, ..lab.start() });
+    let mut change = Change::new(&format!("Give every host at least {} of memory", size_text(memory)), empty, rebuilt(lab, memory));
+    if lab.is_frozen() || !lab.start().preset.tiers().is_empty() {
+        change.outcome = Some(Err("This lab cannot be built again with other hosts.".into()));
+    }
+    Some(change)
+}
+
+/// No command adds memory, so the whole run is played again with larger hosts.
+fn rebuilt(lab: &Session, memory: Bytes) -> Vec<Step> {
+    let larger = |mut command: Command| {
+        let Command::AddHost(host) = &mut command else { return Step::May(command) };
+        host.memory = host.memory.max(memory);
+        Step::Must(command)
+    };
+    let start = lab.start().preset.steps().into_iter().map(|step| match step {
+        preset::Step::Do(command) => larger(command),
+        preset::Step::Wait(span) => Step::Wait(span),
+    });
+    let run = lab.journal()[..lab.played()].iter().flat_map(|entry| [Step::Until(entry.time), larger((*entry.command).clone())]);
+    start.chain(run).chain([Step::Until(lab.now())]).collect()
+}

@@ -1,0 +1,63 @@
+//! The weak points of one lab, among the losses of whole parts.
+
+use std::cmp::Reverse;
+
+use lab_kernel::SimDuration;
+use lab_session::Session;
+use lab_session::explore::possible_failures;
+use lab_view::weak_point::{Plan, Search, Service, WeakPoint};
+use lab_world::fault::Struck;
+
+const LOSSES: [&str; 4] = ["HostPowerLost", "WitnessLost", "NetworkDown", "ArrayDown"];
+/// Pairs grow with the square, so only the hosts with the most VMs take part in them.
+pub(super) const PAIRED_HOSTS: usize = 6;
+/// Due entries in one slice.
+const BUDGET: u64 = 400;
+
+/// One search with pairs, and one without for the remaining hosts.
+pub(super) struct Survey([Search; 2]);
+
+impl Survey {
+    pub(super) fn new(lab: &Session, services: &[Service]) -> Self {
+        let mut hosts: Vec<_> = lab.world().hosts.iter().collect();
+        hosts.sort_by_key(|(_, host)| Reverse(host.instances.len()));
+        let quiet: Vec<Struck> = hosts.iter().skip(PAIRED_HOSTS).map(|(id, _)| Struck::Host(*id)).collect();
+        let losses = possible_failures(&lab.fork()).into_iter().filter(|fault| LOSSES.contains(&fault.name));
+        let (alone, paired) = losses.partition(|fault| quiet.contains(&fault.struck));
+        let search = |pairs, faults| Search::new(lab, Plan { pairs, ..Plan::USUAL }, Some(services.to_vec())).among(faults);
+        Self([search(true, paired), search(false, alone)])
+    }
+
+    /// True once it is done.
+    pub(super) fn go_on(&mut self) -> bool {
+        self.0.iter_mut().all(|search| search.advance(BUDGET))
+    }
+
+    pub(super) fn permille(&self) -> u32 {
+        let [paired, alone] = self.0.each_ref().map(Search::progress);
+        ((paired.0 + alone.0) * 1_000 / (paired.1 + alone.1).max(1)) as u32
+    }
+
+    /// What each case of so many failures at once takes down.
+    pub(super) fn cases(&self, failures: usize) -> impl Iterator<Item = &[WeakPoint]> {
+        let all = self.0.iter().flat_map(|search| search.found().chunk_by(|one, next| one.failures == next.failures));
+        all.filter(move |case| case[0].failures.len() == failures)
+    }
+
+    /// The downtime of all services in all those cases.
+    pub(super) fn downtime(&self, failures: usize) -> SimDuration {
+        self.cases(failures).flatten().fold(SimDuration::ZERO, |sum, point| sum + point.down)
+    }
+
+    /// The cases after which something stays down.
+    pub(super) fn lasting(&self, failures: usize) -> usize {
+        self.cases(failures).filter(|case| case.iter().any(|point| !point.is_back)).count()
+    }
+
+    /// Less is better. Single failures are far more likely than pairs, and a few seconds are no gain.
+    pub(super) fn harm(&self) -> (usize, u64, usize) {
+        let stay_down = self.cases(1).flatten().filter(|point| !point.is_back).count();
+        let minutes = self.cases(1).flatten().map(|point| point.down.as_millis() / 60_000).sum();
+        (stay_down, minutes, self.lasting(2))
+    }
+}
