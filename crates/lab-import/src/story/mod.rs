@@ -1,5 +1,19 @@
 //! What the facts say about an incident: what they prove, what they only suggest, and what is missing.
 
+mod absence;
+mod case;
+mod causes;
+mod json;
+mod missing;
+mod node_causes;
+mod quorum;
+mod roles;
+
+pub use absence::{Absence, Exit};
+use case::Case;
+pub use quorum::Quorum;
+pub use roles::Fate;
+
 use crate::Findings;
 use crate::events::Time;
 
@@ -78,16 +92,49 @@ pub struct Story {
     pub claims: Vec<Claim>,
     /// What the files do not say, and which file would.
     pub missing: Vec<String>,
+    /// Who was out of the cluster.
+    pub left: Vec<Absence>,
+    /// Who kept the quorum and who lost it.
+    pub quorum: Quorum,
+    /// What became of the roles.
+    pub roles: Vec<Fate>,
 }
+
+/// Of each kind of statement: nobody reads more, and each takes a search through the facts.
+const TOLD_MAX: usize = 200;
+const FACTS_PER_CLAIM_MAX: usize = 12;
 
 /// Explains the events.
 pub fn explain(findings: &Findings) -> Story {
-    Story::default()
+    let case = Case::new(findings);
+    let losses = quorum::losses(&case);
+    let left = absence::all(&case, &losses);
+    let causes = causes::all(&case, &left, &losses);
+    let (quorum_kept, quorum, mut claims) = quorum::judge(&case, &losses, &left);
+    let roles = roles::fates(&case, &losses);
+    claims.extend(left.iter().map(Absence::claim));
+    claims.extend(roles.iter().map(|fate| fate.claim.clone()));
+    claims.extend(roles::volumes(&case));
+    claims.sort_by_key(|claim| claim.facts.first().copied().unwrap_or(usize::MAX));
+    let mut story = Story { causes, quorum_kept, claims, missing: Vec::new(), left, quorum, roles };
+    story.missing = missing::all(&case, &story);
+    story
 }
 
-impl Story {
-    /// For other programs.
-    pub fn json(&self) -> serde_json::Value {
-        serde_json::Value::Null
+impl Sure {
+    fn shown_if(is_proved: bool) -> Sure {
+        if is_proved { Sure::Shown } else { Sure::Likely }
+    }
+}
+
+impl Claim {
+    fn new(sure: Sure, mut sentence: String, facts: impl IntoIterator<Item = usize>) -> Claim {
+        if sentence.starts_with("the ") {
+            sentence.replace_range(..1, "T");
+        }
+        let mut facts: Vec<_> = facts.into_iter().take(FACTS_PER_CLAIM_MAX).collect();
+        facts.sort_unstable();
+        facts.dedup();
+        Claim { sentence, sure, facts }
     }
 }

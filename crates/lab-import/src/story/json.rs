@@ -1,0 +1,88 @@
+//! A story for other programs.
+
+use serde_json::{Value, json};
+
+use super::{Absence, Cause, Claim, Fate, Story, Sure, Trouble};
+use crate::events::{Time, without_nulls};
+
+impl Story {
+    /// `cause` is the first cause, together with those that struck while it lasted if the cluster fell.
+    pub fn json(&self) -> Value {
+        let chain = self.chain();
+        let mut quorum = json!({"kept": self.quorum_kept, "by": self.quorum.by, "lostBy": self.quorum.lost_by, "why": self.quorum.why});
+        if let Some(witness) = &self.quorum.witness {
+            quorum["witness"] = json!(witness);
+        }
+        json!({
+            "kind": chain.iter().map(|cause| label(cause.trouble)).collect::<Vec<_>>().join("-then-"),
+            "sure": chain.first().map(|cause| word(cause.claim.sure)),
+            "cause": joined(&chain),
+            "causes": self.causes.iter().map(cause).collect::<Value>(),
+            "left": self.left.iter().map(absence).collect::<Value>(),
+            "quorum": quorum,
+            "roles": self.roles.iter().map(fate).collect::<Value>(),
+            "claims": self.claims.iter().map(claim).collect::<Value>(),
+        })
+    }
+
+    fn chain(&self) -> Vec<&Cause> {
+        let Some((first, later)) = self.causes.split_first() else { return Vec::new() };
+        let adds = |cause: &&Cause| self.quorum_kept == Some(false) && first.from <= cause.from && first.until.is_none_or(|until| cause.from < until);
+        std::iter::once(first).chain(later.iter().filter(adds)).collect()
+    }
+}
+
+fn joined(chain: &[&Cause]) -> Value {
+    let Some(first) = chain.first() else { return Value::Null };
+    let mut on: Vec<_> = chain.iter().flat_map(|cause| &cause.on).collect();
+    on.dedup();
+    let what: Vec<_> = chain.iter().map(|cause| cause.claim.sentence.as_str()).collect();
+    json!({"what": what.join(" "), "on": on, "from": first.from.to_string(), "until": time(first.until)})
+}
+
+fn cause(cause: &Cause) -> Value {
+    let mut value = joined(&[cause]);
+    value["kind"] = json!(label(cause.trouble));
+    value["sure"] = json!(word(cause.claim.sure));
+    value
+}
+
+fn absence(out: &Absence) -> Value {
+    json!({"node": out.node, "at": out.at.to_string(), "back": time(out.back), "how": out.how()})
+}
+
+fn fate(fate: &Fate) -> Value {
+    without_nulls(json!({"role": fate.role, "from": fate.from, "to": fate.to, "at": time(fate.at), "how": fate.how}))
+}
+
+fn claim(claim: &Claim) -> Value {
+    json!({"what": claim.sentence, "sure": word(claim.sure)})
+}
+
+fn time(time: Option<Time>) -> Option<String> {
+    time.map(|time| time.to_string())
+}
+
+fn word(sure: Sure) -> &'static str {
+    match sure {
+        Sure::Shown => "shown",
+        Sure::Likely => "likely",
+    }
+}
+
+fn label(trouble: Trouble) -> &'static str {
+    match trouble {
+        Trouble::NodeLost => "node-lost",
+        Trouble::PowerLost => "host-crashed",
+        Trouble::NodeCutOff => "network-of-one-host",
+        Trouble::ServiceEnded => "cluster-service-ended",
+        Trouble::Planned => "planned-restart",
+        Trouble::NetworkDown => "network-between-hosts",
+        Trouble::Flapping => "flapping-host",
+        Trouble::WitnessLost => "witness-away",
+        Trouble::StoragePath => "storage-path-of-one-host",
+        Trouble::StorageDown => "storage-down",
+        Trouble::RoleFailed => "role-failed",
+        Trouble::MoveFailed => "move-failed",
+    }
+}
