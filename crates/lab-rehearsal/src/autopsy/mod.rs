@@ -1,7 +1,41 @@
 //! Incidents that the lab makes, with the files that an administrator would have afterwards.
 
+mod cluster;
+
+use lab_cluster::Note;
 use lab_import::story::Trouble;
+use lab_kernel::{Rng, SimDuration, SimTime};
 use lab_session::Session;
+use lab_view::explain::sentence;
+use lab_world::event::{Level, VmStop};
+use lab_world::{Command, Event, World};
+
+use crate::evidence::{Clock, Evidence, Form, Logged, console};
+use crate::mishap::Mishap;
+
+const TROUBLES: [(Trouble, &str); 10] = [
+    (Trouble::PowerLost, "A node crashed or lost power"),
+    (Trouble::NodeCutOff, "A node lost its network"),
+    (Trouble::ServiceEnded, "A cluster service ended suddenly"),
+    (Trouble::Planned, "Somebody shut a node down"),
+    (Trouble::NetworkDown, "A whole network failed"),
+    (Trouble::Flapping, "A network failed again and again"),
+    (Trouble::WitnessLost, "The witness stopped answering"),
+    (Trouble::StoragePath, "One node lost its storage"),
+    (Trouble::StorageDown, "The storage failed for all nodes"),
+    (Trouble::RoleFailed, "A VM crashed by itself"),
+];
+/// What every server logs on a quiet night.
+const NOISE: [(Level, &str, u32, &str); 4] = [
+    (Level::Information, "Service Control Manager", 7036, "The Windows Update service entered the stopped state."),
+    (Level::Information, "Microsoft-Windows-GroupPolicy", 1500, "The Group Policy settings for the computer were processed successfully."),
+    (Level::Warning, "Microsoft-Windows-DNS-Client", 1014, "Name resolution for the name wpad timed out after none of the configured DNS servers responded."),
+    (Level::Error, "Schannel", 36887, "A fatal alert was received from the remote endpoint."),
+];
+/// Seconds of evidence before anything goes wrong.
+const QUIET: u32 = 120;
+/// Consequences that the truth tells at most.
+const MOST_TOLD: usize = 10;
 
 /// An exercise.
 pub struct Incident {
@@ -26,6 +60,141 @@ pub struct Incident {
 impl Incident {
     /// The same seed gives the same incident. The lab is small, so this is quick.
     pub fn new(seed: u64) -> Incident {
-        todo!()
+        let mut rng = Rng::stream(seed, "autopsy");
+        let session = cluster::random(&mut rng).begin(seed).finish().expect("every small design can be built");
+        let (start, before) = (session.now(), console(session.world()).unwrap_or_default());
+        let clock = Clock { day: 13 + rng.below(15), midnight: -i64::from(rng.below(4 * 3_600_000)) };
+        let mut night = Night { session, rng, told: Vec::new(), repairs: Vec::new() };
+        let (trouble, on) = night.play();
+        let mut files = vec![("console-the-day-before.txt".into(), before)];
+        let form = pick(&mut night.rng, &[Form::Viewer, Form::Csv]);
+        files.extend(night.evidence(start).files(night.session.world(), clock, form));
+        let kinds = [Trouble::PowerLost, Trouble::NetworkDown, Trouble::WitnessLost, Trouble::StorageDown, Trouble::RoleFailed];
+        Incident {
+            complaint: night.complaint(start, clock),
+            files,
+            troubles: TROUBLES.into(),
+            suspects: kinds.map(|kind| targets(night.session.world(), kind)).concat(),
+            trouble,
+            on,
+            truth: night.truth(start, clock),
+            session: night.session,
+        }
     }
+}
+
+fn pick<T: Clone>(rng: &mut Rng, all: &[T]) -> T {
+    all[rng.below(all.len() as u32) as usize].clone()
+}
+
+/// What a kind of trouble can strike.
+fn targets(world: &World, trouble: Trouble) -> Vec<String> {
+    match trouble {
+        Trouble::NodeLost | Trouble::PowerLost | Trouble::NodeCutOff | Trouble::ServiceEnded | Trouble::Planned | Trouble::StoragePath => world.hosts.values().map(|host| host.name.to_string()).collect(),
+        Trouble::NetworkDown | Trouble::Flapping => world.networks.values().map(|network| network.name.to_string()).collect(),
+        Trouble::WitnessLost => world.configured_witness().map(|_| "Witness".into()).into_iter().collect(),
+        Trouble::StorageDown => vec!["Storage".into()],
+        Trouble::RoleFailed | Trouble::MoveFailed => world.vms.values().map(|vm| vm.name.to_string()).collect(),
+    }
+}
+
+/// An incident while it is played.
+struct Night {
+    session: Session,
+    rng: Rng,
+    told: Vec<(SimTime, String)>,
+    repairs: Vec<Command>,
+}
+
+impl Night {
+    /// A first cause, often a second failure that distracts from it, and the repair.
+    fn play(&mut self) -> (Trouble, String) {
+        self.wait(QUIET, 60);
+        let first = self.strike(&TROUBLES);
+        self.wait(150, 120);
+        if self.rng.chance_permille(400) {
+            self.strike(&TROUBLES[..3]);
+        }
+        self.wait(150, 200);
+        let repairs = std::mem::take(&mut self.repairs);
+        if self.give(repairs) {
+            self.told.push((self.session.now(), "What was off or broken was brought back.".into()));
+        }
+        self.wait(240, 1);
+        first
+    }
+
+    fn wait(&mut self, seconds: u32, spread: u32) {
+        self.session.advance_by(SimDuration::from_millis((seconds * 1_000 + self.rng.below(spread * 1_000)).into()));
+    }
+
+    /// True if any was taken: a host that is off cannot fail again.
+    fn give(&mut self, commands: Vec<Command>) -> bool {
+        commands.into_iter().filter_map(|command| self.session.submit(command).ok()).count() > 0
+    }
+
+    fn strike(&mut self, kinds: &[(Trouble, &str)]) -> (Trouble, String) {
+        let world = self.session.world();
+        let possible: Vec<_> = kinds.iter().filter(|(kind, _)| !targets(world, *kind).is_empty()).collect();
+        let (trouble, words) = *pick(&mut self.rng, &possible);
+        let on = [pick(&mut self.rng, &targets(world, trouble))];
+        let Mishap { begin, end } = match trouble {
+            // Between two nodes that both keep their links, neither is the one that was cut off.
+            Trouble::NodeCutOff if world.hosts.len() == 2 || self.rng.chance_permille(500) => Mishap::unplugged(world, &on),
+            // The lab's own flapping is too quick for the heartbeats of newer versions to notice.
+            Trouble::Flapping => Mishap::of(world, Trouble::NetworkDown, &on),
+            _ => Mishap::of(world, trouble, &on),
+        };
+        let [on] = on;
+        if self.give(begin.clone()) {
+            self.told.push((self.session.now(), format!("{words} ({on}).")));
+        }
+        if trouble == Trouble::Flapping {
+            for commands in [&end, &begin].repeat(3) {
+                self.wait(40, 60);
+                self.give(commands.clone());
+            }
+        }
+        self.repairs.extend(end);
+        (trouble, on)
+    }
+
+    fn evidence(&mut self, start: SimTime) -> Evidence {
+        let mut evidence = Evidence::since(&self.session, start);
+        // Every host is known to run in the first and in the last minutes.
+        let late = start + self.session.now().since(start).saturating_sub(SimDuration::from_secs(QUIET.into()));
+        for host in self.session.world().node_hosts() {
+            for from in [start, start, late] {
+                let time = from + SimDuration::from_millis(self.rng.below(QUIET * 1_000).into());
+                let (level, source, id, message) = pick(&mut self.rng, &NOISE);
+                evidence.events.push((time, host, Logged { level, source, id, message: message.into() }));
+            }
+            evidence.lines.push((start, host, "INFO  [API] s_ApiGetQuorumResource final status 0.".into()));
+        }
+        evidence
+    }
+
+    fn complaint(&self, start: SimTime, clock: Clock) -> String {
+        let hit = self.session.log().iter().rfind(|record| record.time > start && is_outage(&record.event));
+        let noticed = match hit {
+            Some(_) => "Users say that at least one VM was unavailable",
+            None => "Monitoring raised an alert for the cluster",
+        };
+        let [from, to] = [start, self.session.now()].map(|time| clock.time(time));
+        format!("{noticed} on {} March between {} and {} UTC.", clock.day, &from[..5], &to[..5])
+    }
+
+    fn truth(&self, start: SimTime, clock: Clock) -> Vec<String> {
+        let matters = |event: &Event| is_outage(event) || matches!(event, Event::Cluster { note: Note::QuorumLost { .. } | Note::NodeIsolated(_) | Note::NodeQuarantined(_) | Note::WitnessFailed(_), .. });
+        let followed = self.session.log().iter().filter(|record| record.time > start && matters(&record.event));
+        let mut told = self.told.clone();
+        told.extend(followed.take(MOST_TOLD).map(|record| (record.time, sentence(self.session.world(), &record.event))));
+        told.sort_by_key(|(time, _)| *time);
+        told.dedup_by(|next, one| next.1 == one.1);
+        told.into_iter().map(|(time, words)| format!("{} {words}", clock.time(time))).collect()
+    }
+}
+
+fn is_outage(event: &Event) -> bool {
+    matches!(event, Event::VmCritical { critical: true, .. }) || matches!(event, Event::VmStopped { why, .. } if *why != VmStop::MovedAway)
 }

@@ -1,0 +1,42 @@
+//! The files that Windows would have after a run of the lab. A node writes what it noticed, never what was done to it.
+
+mod console;
+mod forms;
+mod notes;
+mod scribe;
+
+use lab_kernel::SimTime;
+use lab_session::Session;
+use lab_units::HostId;
+use lab_world::event::Level;
+
+pub(crate) use console::console;
+pub(crate) use forms::{Clock, Form};
+
+/// An event in the logs of Windows.
+pub(crate) struct Logged {
+    pub(crate) level: Level,
+    pub(crate) source: &'static str,
+    pub(crate) id: u32,
+    pub(crate) message: String,
+}
+
+/// What all nodes wrote.
+#[derive(Default)]
+pub(crate) struct Evidence {
+    pub(crate) events: Vec<(SimTime, HostId, Logged)>,
+    /// Of cluster.log, from the level on.
+    pub(crate) lines: Vec<(SimTime, HostId, String)>,
+}
+
+impl Evidence {
+    pub(crate) fn since(session: &Session, from: SimTime) -> Self {
+        let mut scribe = scribe::Scribe::new(session.world());
+        // From the start, because a node tells a view by how it differs from the one before.
+        session.log().iter().for_each(|record| scribe.take(record));
+        let mut evidence = scribe.written;
+        evidence.events.retain(|(time, ..)| *time >= from);
+        evidence.lines.retain(|(time, ..)| *time >= from);
+        evidence
+    }
+}
