@@ -22,15 +22,20 @@ impl FromIterator<(Command, Option<Command>)> for Mishap {
 
 fn faults(name: &'static str, struck: impl IntoIterator<Item = Struck>) -> Mishap {
     let faults = struck.into_iter().map(|struck| Fault { name, struck });
-    faults.map(|fault| (Command::Inject(fault), (!fault.kind().momentary).then_some(Command::Clear(fault)))).collect()
+    faults
+        .map(|fault| (Command::Inject(fault), (!fault.kind().momentary).then_some(Command::Clear(fault))))
+        .collect()
 }
 
 pub(crate) fn hosts_named(world: &World, names: &[String]) -> Vec<HostId> {
-    world.node_hosts().filter(|host| names.iter().any(|name| same_host(name, world.host_name(*host).as_str()))).collect()
+    world
+        .node_hosts()
+        .filter(|host| names.iter().any(|name| same_host(name, world.host_name(*host).as_str())))
+        .collect()
 }
 
 impl Mishap {
-    /// It has no commands if the lab has nothing of these names, or no such failure.
+    /// It has no commands if the lab has nothing of these names. Of flapping it is one outage.
     pub(crate) fn of(world: &World, trouble: Trouble, on: &[String]) -> Self {
         let hosts = hosts_named(world, on);
         let each = hosts.iter().copied();
@@ -40,22 +45,34 @@ impl Mishap {
             networks.extend(world.cluster_networks().map(Struck::Network));
         }
         match trouble {
-            Trouble::NodeLost | Trouble::PowerLost => each.map(|host| (Command::CutPower(vec![host]), Some(Command::PowerOn(vec![host])))).collect(),
-            Trouble::Planned => each.map(|host| (Command::ShutDown(vec![host]), Some(Command::PowerOn(vec![host])))).collect(),
-            Trouble::Flapping if hosts.is_empty() => faults("NetworkFlapping", networks),
+            Trouble::NodeLost | Trouble::PowerLost => {
+                each.map(|host| (Command::CutPower(vec![host]), Some(Command::PowerOn(vec![host])))).collect()
+            }
+            Trouble::Planned => {
+                each.map(|host| (Command::ShutDown(vec![host]), Some(Command::PowerOn(vec![host])))).collect()
+            }
+            Trouble::Flapping if hosts.is_empty() => faults("NetworkDown", networks),
             Trouble::NodeCutOff | Trouble::Flapping => Self::cut_off(world, &hosts),
             Trouble::ServiceEnded => faults("ClusterServiceKilled", each.map(Struck::Host)),
             Trouble::NetworkDown => faults("NetworkDown", networks),
-            Trouble::WitnessLost => faults("WitnessLost", [Struck::Witness(world.cluster_id())]),
+            Trouble::WitnessLost => {
+                faults("WitnessLost", world.configured_witness().map(|_| Struck::Witness(world.cluster_id())))
+            }
             Trouble::StoragePath => faults("StoragePathLost", each.map(Struck::Host)),
             Trouble::StorageDown => faults("ArrayDown", world.arrays.ids().map(Struck::Array)),
             Trouble::RoleFailed => {
-                let named = world.vms.iter().filter(|(_, vm)| on.iter().any(|name| vm.name.is(name.trim_start_matches("Virtual Machine "))));
+                let named = world.vms.iter().filter(|(_, vm)| {
+                    on.iter().any(|name| vm.name.is(name.trim_start_matches("Virtual Machine ")))
+                });
                 faults("GuestCrash", named.map(|(id, _)| Struck::Vm(id)))
             }
             // The lab tries the same drain; that it succeeds there is the finding.
             Trouble::MoveFailed => {
-                let owners = world.vms.iter().filter(|(_, vm)| on.iter().any(|name| vm.name.is(name))).map(|(id, _)| world.vm_place(id));
+                let owners = world
+                    .vms
+                    .iter()
+                    .filter(|(_, vm)| on.iter().any(|name| vm.name.is(name)))
+                    .map(|(id, _)| world.vm_place(id));
                 let nodes = each.chain(owners).take(1).filter_map(|host| world.node_of(host));
                 nodes.map(|node| (Command::Cluster(Order::Pause { node, drain: true }), None)).collect()
             }
@@ -67,12 +84,25 @@ impl Mishap {
         let others: Vec<HostId> = world.node_hosts().filter(|host| !hosts.contains(host)).collect();
         let between = (!others.is_empty()).then(|| (hosts.to_vec(), others));
         let networks = world.cluster_networks().filter(|_| !hosts.is_empty());
-        networks.map(|network| (Command::CutNetwork { network, between: between.clone() }, Some(Command::MendNetwork(network)))).collect()
+        networks
+            .map(|network| {
+                (
+                    Command::CutNetwork { network, between: between.clone() },
+                    Some(Command::MendNetwork(network)),
+                )
+            })
+            .collect()
     }
 
     /// The hosts lose their links, and notice it.
     pub(crate) fn unplugged(world: &World, on: &[String]) -> Self {
         let nics = hosts_named(world, on).into_iter().flat_map(|host| world.nics.ids_of(host));
-        nics.map(|nic| (Command::SetNicEnabled { nic, enabled: false }, Some(Command::SetNicEnabled { nic, enabled: true }))).collect()
+        nics.map(|nic| {
+            (
+                Command::SetNicEnabled { nic, enabled: false },
+                Some(Command::SetNicEnabled { nic, enabled: true }),
+            )
+        })
+        .collect()
     }
 }

@@ -1,6 +1,6 @@
 # Describes a failover cluster in one JSON file, which Wolfpack turns into a lab.
 #
-# It reads:  the cluster's settings, quorum, nodes, networks, roles, resources and shared volumes;
+# It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, resources and shared volumes;
 #            from each node that is up, its memory, its VMs and recent cluster events in the System log.
 # It writes: the one file, and nothing else. It changes nothing in the cluster and sends nothing anywhere.
 #            The file holds names, addresses and paths, but no passwords or keys.
@@ -40,7 +40,7 @@ $settings = @(
 )
 $found = [ordered]@{}
 $found['Cluster'] = Read-Part 'the cluster' {
-    Copy-Property (Get-Cluster -ErrorAction Stop) @('Name', 'Domain') $settings
+    Copy-Property (Get-Cluster -ErrorAction Stop) @('Name', 'Domain', 'PreferredSite') $settings
 }
 if (-not $found['Cluster']) {
     Write-Host 'No cluster answers here, so no file was written. Run this on a node that is up.'
@@ -61,11 +61,22 @@ $found['Quorum'] = Read-Part 'the quorum' {
 
 $found['Nodes'] = @(Read-Part 'the nodes' {
     foreach ($node in (Get-ClusterNode -ErrorAction Stop)) {
-        $row = Copy-Property $node @('Name', 'Id', 'State', 'StatusInformation') @('NodeWeight', 'DynamicWeight', 'BuildNumber')
-        if ($node.FaultDomain) { $row['FaultDomain'] = [string[]]$node.FaultDomain }
-        $row
+        Copy-Property $node @('Name', 'Id', 'State', 'StatusInformation') @('NodeWeight', 'DynamicWeight', 'BuildNumber')
     }
 })
+
+# Sites exist from Windows Server 2016 on. A node may stand in a chassis in a rack in a site.
+if ($found['Cluster']['ClusterFunctionalLevel'] -ge 9) {
+    $domains = @(Read-Part 'the sites' { Get-ClusterFaultDomain -ErrorAction Stop })
+    foreach ($node in $found['Nodes']) {
+        $name = $node['Name']
+        foreach ($level in 1..4) {
+            $domain = $domains | Where-Object { $_.Name -eq $name } | Select-Object -First 1
+            if ([string]$domain.Type -eq 'Site') { $node['FaultDomain'] = @("Site:$name") }
+            $name = $domain.ParentName
+        }
+    }
+}
 
 $found['Networks'] = @(Read-Part 'the networks' {
     foreach ($network in (Get-ClusterNetwork -ErrorAction Stop)) {

@@ -27,9 +27,24 @@ const TROUBLES: [(Trouble, &str); 10] = [
 ];
 /// What every server logs on a quiet night.
 const NOISE: [(Level, &str, u32, &str); 4] = [
-    (Level::Information, "Service Control Manager", 7036, "The Windows Update service entered the stopped state."),
-    (Level::Information, "Microsoft-Windows-GroupPolicy", 1500, "The Group Policy settings for the computer were processed successfully."),
-    (Level::Warning, "Microsoft-Windows-DNS-Client", 1014, "Name resolution for the name wpad timed out after none of the configured DNS servers responded."),
+    (
+        Level::Information,
+        "Service Control Manager",
+        7036,
+        "The Windows Update service entered the stopped state.",
+    ),
+    (
+        Level::Information,
+        "Microsoft-Windows-GroupPolicy",
+        1500,
+        "The Group Policy settings for the computer were processed successfully.",
+    ),
+    (
+        Level::Warning,
+        "Microsoft-Windows-DNS-Client",
+        1014,
+        "Name resolution for the name wpad timed out after none of the configured DNS servers responded.",
+    ),
     (Level::Error, "Schannel", 36887, "A fatal alert was received from the remote endpoint."),
 ];
 /// Seconds of evidence before anything goes wrong.
@@ -61,7 +76,8 @@ impl Incident {
     /// The same seed gives the same incident. The lab is small, so this is quick.
     pub fn new(seed: u64) -> Incident {
         let mut rng = Rng::stream(seed, "autopsy");
-        let session = cluster::random(&mut rng).begin(seed).finish().expect("every small design can be built");
+        let session =
+            cluster::random(&mut rng).begin(seed).finish().expect("every small design can be built");
         let (start, before) = (session.now(), console(session.world()).unwrap_or_default());
         let clock = Clock { day: 13 + rng.below(15), midnight: -i64::from(rng.below(4 * 3_600_000)) };
         let mut night = Night { session, rng, told: Vec::new(), repairs: Vec::new() };
@@ -69,7 +85,13 @@ impl Incident {
         let mut files = vec![("console-the-day-before.txt".into(), before)];
         let form = pick(&mut night.rng, &[Form::Viewer, Form::Csv]);
         files.extend(night.evidence(start).files(night.session.world(), clock, form));
-        let kinds = [Trouble::PowerLost, Trouble::NetworkDown, Trouble::WitnessLost, Trouble::StorageDown, Trouble::RoleFailed];
+        let kinds = [
+            Trouble::PowerLost,
+            Trouble::NetworkDown,
+            Trouble::WitnessLost,
+            Trouble::StorageDown,
+            Trouble::RoleFailed,
+        ];
         Incident {
             complaint: night.complaint(start, clock),
             files,
@@ -90,11 +112,20 @@ fn pick<T: Clone>(rng: &mut Rng, all: &[T]) -> T {
 /// What a kind of trouble can strike.
 fn targets(world: &World, trouble: Trouble) -> Vec<String> {
     match trouble {
-        Trouble::NodeLost | Trouble::PowerLost | Trouble::NodeCutOff | Trouble::ServiceEnded | Trouble::Planned | Trouble::StoragePath => world.hosts.values().map(|host| host.name.to_string()).collect(),
-        Trouble::NetworkDown | Trouble::Flapping => world.networks.values().map(|network| network.name.to_string()).collect(),
+        Trouble::NodeLost
+        | Trouble::PowerLost
+        | Trouble::NodeCutOff
+        | Trouble::ServiceEnded
+        | Trouble::Planned
+        | Trouble::StoragePath => world.hosts.values().map(|host| host.name.to_string()).collect(),
+        Trouble::NetworkDown | Trouble::Flapping => {
+            world.networks.values().map(|network| network.name.to_string()).collect()
+        }
         Trouble::WitnessLost => world.configured_witness().map(|_| "Witness".into()).into_iter().collect(),
         Trouble::StorageDown => vec!["Storage".into()],
-        Trouble::RoleFailed | Trouble::MoveFailed => world.vms.values().map(|vm| vm.name.to_string()).collect(),
+        Trouble::RoleFailed | Trouble::MoveFailed => {
+            world.vms.values().map(|vm| vm.name.to_string()).collect()
+        }
     }
 }
 
@@ -125,7 +156,8 @@ impl Night {
     }
 
     fn wait(&mut self, seconds: u32, spread: u32) {
-        self.session.advance_by(SimDuration::from_millis((seconds * 1_000 + self.rng.below(spread * 1_000)).into()));
+        self.session
+            .advance_by(SimDuration::from_millis((seconds * 1_000 + self.rng.below(spread * 1_000)).into()));
     }
 
     /// True if any was taken: a host that is off cannot fail again.
@@ -140,9 +172,9 @@ impl Night {
         let on = [pick(&mut self.rng, &targets(world, trouble))];
         let Mishap { begin, end } = match trouble {
             // Between two nodes that both keep their links, neither is the one that was cut off.
-            Trouble::NodeCutOff if world.hosts.len() == 2 || self.rng.chance_permille(500) => Mishap::unplugged(world, &on),
-            // The lab's own flapping is too quick for the heartbeats of newer versions to notice.
-            Trouble::Flapping => Mishap::of(world, Trouble::NetworkDown, &on),
+            Trouble::NodeCutOff if world.hosts.len() == 2 || self.rng.chance_permille(500) => {
+                Mishap::unplugged(world, &on)
+            }
             _ => Mishap::of(world, trouble, &on),
         };
         let [on] = on;
@@ -162,7 +194,8 @@ impl Night {
     fn evidence(&mut self, start: SimTime) -> Evidence {
         let mut evidence = Evidence::since(&self.session, start);
         // Every host is known to run in the first and in the last minutes.
-        let late = start + self.session.now().since(start).saturating_sub(SimDuration::from_secs(QUIET.into()));
+        let late =
+            start + self.session.now().since(start).saturating_sub(SimDuration::from_secs(QUIET.into()));
         for host in self.session.world().node_hosts() {
             for from in [start, start, late] {
                 let time = from + SimDuration::from_millis(self.rng.below(QUIET * 1_000).into());
@@ -185,10 +218,27 @@ impl Night {
     }
 
     fn truth(&self, start: SimTime, clock: Clock) -> Vec<String> {
-        let matters = |event: &Event| is_outage(event) || matches!(event, Event::Cluster { note: Note::QuorumLost { .. } | Note::NodeIsolated(_) | Note::NodeQuarantined(_) | Note::WitnessFailed(_), .. });
-        let followed = self.session.log().iter().filter(|record| record.time > start && matters(&record.event));
+        let matters = |event: &Event| {
+            is_outage(event)
+                || matches!(
+                    event,
+                    Event::Cluster {
+                        note: Note::QuorumLost { .. }
+                            | Note::NodeIsolated(_)
+                            | Note::NodeQuarantined(_)
+                            | Note::WitnessFailed(_),
+                        ..
+                    }
+                )
+        };
+        let followed =
+            self.session.log().iter().filter(|record| record.time > start && matters(&record.event));
         let mut told = self.told.clone();
-        told.extend(followed.take(MOST_TOLD).map(|record| (record.time, sentence(self.session.world(), &record.event))));
+        told.extend(
+            followed
+                .take(MOST_TOLD)
+                .map(|record| (record.time, sentence(self.session.world(), &record.event))),
+        );
         told.sort_by_key(|(time, _)| *time);
         told.dedup_by(|next, one| next.1 == one.1);
         told.into_iter().map(|(time, words)| format!("{} {words}", clock.time(time))).collect()
@@ -196,5 +246,6 @@ impl Night {
 }
 
 fn is_outage(event: &Event) -> bool {
-    matches!(event, Event::VmCritical { critical: true, .. }) || matches!(event, Event::VmStopped { why, .. } if *why != VmStop::MovedAway)
+    matches!(event, Event::VmCritical { critical: true, .. })
+        || matches!(event, Event::VmStopped { why, .. } if *why != VmStop::MovedAway)
 }

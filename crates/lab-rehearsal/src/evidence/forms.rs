@@ -3,7 +3,6 @@
 use lab_kernel::SimTime;
 use lab_units::HostId;
 use lab_world::World;
-use lab_world::event::Level;
 
 use super::{Evidence, Logged};
 use crate::plan::BUILDS;
@@ -34,7 +33,12 @@ impl Clock {
 
     fn american(self, time: SimTime) -> String {
         let [hour, minute, second, _] = self.parts(time);
-        format!("3/{}/2026 {}:{minute:02}:{second:02} {}", self.day, (hour + 11) % 12 + 1, if hour < 12 { "AM" } else { "PM" })
+        format!(
+            "3/{}/2026 {}:{minute:02}:{second:02} {}",
+            self.day,
+            (hour + 11) % 12 + 1,
+            if hour < 12 { "AM" } else { "PM" }
+        )
     }
 }
 
@@ -45,29 +49,10 @@ pub(crate) enum Form {
     Viewer,
     /// `Get-WinEvent | Select-Object … | Export-Csv`.
     Csv,
-    /// Saved from Event Viewer as XML.
-    Xml,
 }
 
 fn quoted(text: &str) -> String {
     format!("\"{}\"", text.replace('"', "\"\""))
-}
-
-fn xml(clock: Clock, time: SimTime, host: &str, Logged { level, source, id, message }: &Logged) -> String {
-    let [host, message] = [host, message].map(|text| text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"));
-    let number = match level {
-        Level::Critical => 1,
-        Level::Error => 2,
-        Level::Warning => 3,
-        Level::Information => 4,
-    };
-    format!(
-        "<Event xmlns='http://schemas.microsoft.com/win/2004/08/events/event'><System><Provider Name='{source}'/>\
-         <EventID>{id}</EventID><Level>{number}</Level><TimeCreated SystemTime='2026-03-{}T{}0000Z'/>\
-         <Computer>{host}</Computer></System><RenderingInfo Culture='en-US'><Message>{message}</Message>\
-         </RenderingInfo></Event>\n",
-        clock.day, clock.exact(time)
-    )
 }
 
 impl Evidence {
@@ -75,7 +60,10 @@ impl Evidence {
     pub(crate) fn files(mut self, world: &World, clock: Clock, form: Form) -> Vec<(String, String)> {
         self.events.sort_by_key(|event| event.0);
         self.lines.sort_by_key(|line| line.0);
-        world.node_hosts().flat_map(|host| [self.export(world, host, clock, form), self.log(world, host, clock)]).collect()
+        world
+            .node_hosts()
+            .flat_map(|host| [self.export(world, host, clock, form), self.log(world, host, clock)])
+            .collect()
     }
 
     fn export(&self, world: &World, host: HostId, clock: Clock, form: Form) -> (String, String) {
@@ -83,23 +71,26 @@ impl Evidence {
         let rows = self.events.iter().rev().filter(|event| event.1 == host).map(|(time, _, event)| {
             let (Logged { level, source, id, message }, when) = (event, clock.american(*time));
             match form {
-                Form::Viewer if message.contains([',', '"', '\n']) => format!("{level:?},{when},{source},{id},None,{}\n", quoted(message)),
+                Form::Viewer if message.contains([',', '"', '\n']) => {
+                    format!("{level:?},{when},{source},{id},None,{}\n", quoted(message))
+                }
                 Form::Viewer => format!("{level:?},{when},{source},{id},None,{message}\n"),
-                Form::Csv => format!("\"{when}\",\"{name}\",\"{source}\",\"{id}\",\"{level:?}\",{}\n", quoted(message)),
-                Form::Xml => xml(clock, *time, name.as_str(), event),
+                Form::Csv => {
+                    format!("\"{when}\",\"{name}\",\"{source}\",\"{id}\",\"{level:?}\",{}\n", quoted(message))
+                }
             }
         });
-        let (ending, head, foot) = match form {
-            Form::Viewer => ("csv", "Level,Date and Time,Source,Event ID,Task Category", ""),
-            Form::Csv => ("csv", r#""TimeCreated","MachineName","ProviderName","Id","LevelDisplayName","Message""#, ""),
-            Form::Xml => ("xml", "<Events>", "</Events>\n"),
+        let head = match form {
+            Form::Viewer => "Level,Date and Time,Source,Event ID,Task Category",
+            Form::Csv => r#""TimeCreated","MachineName","ProviderName","Id","LevelDisplayName","Message""#,
         };
-        (format!("{name}_events.{ending}"), format!("{head}\n{}{foot}", rows.collect::<String>()))
+        (format!("{name}_events.csv"), format!("{head}\n{}", rows.collect::<String>()))
     }
 
     fn log(&self, world: &World, host: HostId, clock: Clock) -> (String, String) {
         let (name, id) = (world.host_name(host), world.node_of(host).map_or(0, |node| node.0));
-        let build = BUILDS.iter().find(|(era, _)| *era == world.hosts[host].era).map_or(0, |(_, build)| *build);
+        let build =
+            BUILDS.iter().find(|(era, _)| *era == world.hosts[host].era).map_or(0, |(_, build)| *build);
         let mut text = format!(
             "[=== Cluster ===]\n\nBuild Number {build}\n\
              UTC = localtime + time zone offset;the time zone offset of this machine is 0 minutes, or 0 hours\n\
@@ -108,7 +99,12 @@ impl Evidence {
         );
         let process = 0xe10 + 0x1c4 * id;
         for (time, _, line) in self.lines.iter().filter(|line| line.1 == host) {
-            text += &format!("{process:08x}.{:08x}::2026/03/{}-{} {line}\n", process + 0x580, clock.day, clock.exact(*time));
+            text += &format!(
+                "{process:08x}.{:08x}::2026/03/{}-{} {line}\n",
+                process + 0x580,
+                clock.day,
+                clock.exact(*time)
+            );
         }
         (format!("{name}_cluster.log"), text)
     }

@@ -14,18 +14,37 @@ fn ids(nodes: NodeSet) -> String {
 
 impl Scribe<'_> {
     pub(super) fn note(&mut self, host: HostId, note: &Note, filing: Filing) {
+        if matches!(note, Note::QuorumLost { .. }) {
+            self.remove_silent(host);
+        }
         if let Some((id, message)) = filing.id.zip(message(self.world, note)) {
             self.event(host, filing.level, CLUSTERING, id, &message);
         }
         let Some(NodeId(own)) = self.world.node_of(host) else { return };
         match *note {
             Note::ViewInstalled { members, .. } => self.view(host, own, members),
-            Note::Leaving(node) | Note::NodePaused { node, paused: true } => self.leaving = self.leaving.with(node),
-            Note::NodeJoined(node) | Note::NodePaused { node, paused: false } => self.leaving = self.leaving.without(node),
+            Note::Leaving(node) | Note::NodePaused { node, paused: true } => {
+                self.leaving = self.leaving.with(node)
+            }
+            Note::NodeJoined(node) | Note::NodePaused { node, paused: false } => {
+                self.leaving = self.leaving.without(node)
+            }
             Note::QuorumLost { .. } => self.line(host, "WARN  lost quorum (status = 5925), executing OnStop"),
-            Note::WitnessWon => self.line(host, &format!("INFO  [QUORUM] Node {own}: quorum is arbitrated by node {own}")),
+            Note::WitnessWon => {
+                self.line(host, &format!("INFO  [QUORUM] Node {own}: quorum is arbitrated by node {own}"))
+            }
             Note::GroupOwner { group, from, to, .. } if from != to => self.taken(host, group, from, to),
             _ => (),
+        }
+    }
+
+    /// Both sides of a cut write 1135 (facts: import §3); the lab notes it only on the side that goes on.
+    fn remove_silent(&mut self, host: HostId) {
+        for node in self.views.get(&host).copied().unwrap_or_default().1.iter() {
+            let is_lost = self.world.host_of(node).is_some_and(|peer| self.has_lost(host, peer));
+            if let Some(message) = message(self.world, &Note::NodeRemoved(node)).filter(|_| is_lost) {
+                self.event(host, Level::Critical, CLUSTERING, 1135, &message);
+            }
         }
     }
 
@@ -38,8 +57,18 @@ impl Scribe<'_> {
         let (serial, joins) = (self.serial, old.is_empty());
         self.line(host, &format!("INFO  [CORE] Node {own}: New View is <ViewChanged joiners=({joiners}) downers=({downers}) newView={serial}01({new}) oldView={before}01({former}) joiner={joins} form={is_formed}/> (Start Dispatch)"));
         if let Some(cluster) = self.world.cluster().filter(|_| joins) {
-            let (id, words) = if is_formed { (1061, "The Cluster service successfully formed") } else { (1062, "This node has successfully joined") };
-            self.event(host, Level::Information, CLUSTERING, id, &format!("{words} the failover cluster '{}'.", cluster.name));
+            let (id, words) = if is_formed {
+                (1061, "The Cluster service successfully formed")
+            } else {
+                (1062, "This node has successfully joined")
+            };
+            self.event(
+                host,
+                Level::Information,
+                CLUSTERING,
+                id,
+                &format!("{words} the failover cluster '{}'.", cluster.name),
+            );
         }
     }
 
@@ -53,7 +82,10 @@ impl Scribe<'_> {
             true => "Failover",
         };
         let [source, target] = [from, to].map(|node| format!("{}({})", node_name(world, node), node.0));
-        let line = format!("INFO  [RCM] move of group {} from {source} to {target} of type MoveType::{kind} is about to succeed", world.group_name(group));
+        let line = format!(
+            "INFO  [RCM] move of group {} from {source} to {target} of type MoveType::{kind} is about to succeed",
+            world.group_name(group)
+        );
         self.line(world.host_of(to).unwrap_or(leader), &line);
     }
 }
@@ -80,6 +112,7 @@ fn message(world: &World, note: &Note) -> Option<String> {
                 false => format!("Cluster resource '{name}' of type 'Physical Disk' in clustered role '{name}' failed."),
             }
         }
+        Note::DrainMoveFailed { group, .. } => format!("Move of cluster role '{}' during drain could not be completed.", world.group_name(group)),
         Note::LeftFailed(group) => format!("Clustered role '{}' has exceeded its failover threshold.", world.group_name(group)),
         Note::Network { network, state: state @ (NetworkState::Down | NetworkState::Partitioned | NetworkState::Up) } => {
             format!("Cluster network '{}' is {}.", world.networks.get(network)?.name, state.word().to_ascii_lowercase())

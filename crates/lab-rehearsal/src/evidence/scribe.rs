@@ -35,7 +35,17 @@ pub(super) struct Scribe<'a> {
 impl<'a> Scribe<'a> {
     pub(super) fn new(world: &'a World) -> Self {
         let (written, views, crashed, silent, redirected) = Default::default();
-        Self { world, written, now: SimTime::ZERO, views, serial: 0, leaving: NodeSet::EMPTY, crashed, silent, redirected }
+        Self {
+            world,
+            written,
+            now: SimTime::ZERO,
+            views,
+            serial: 0,
+            leaving: NodeSet::EMPTY,
+            crashed,
+            silent,
+            redirected,
+        }
     }
 
     pub(super) fn event(&mut self, host: HostId, level: Level, source: &'static str, id: u32, message: &str) {
@@ -60,32 +70,56 @@ impl<'a> Scribe<'a> {
             Event::HostStarted(host) => self.booted(host),
             Event::HostShuttingDown(host) => {
                 let name = self.world.host_name(host);
-                let message = format!("The process shutdown.exe ({name}) has initiated the restart of computer {name} on behalf of user LAB\\admin for the following reason: Other (Planned)");
+                let message = format!(
+                    "The process shutdown.exe ({name}) has initiated the restart of computer {name} on behalf of user LAB\\admin for the following reason: Other (Planned)"
+                );
                 self.event(host, Information, "User32", 1074, &message);
             }
             Event::NicEnabled { nic, enabled } => {
                 let Some(nic) = self.world.nics.get(nic) else { return };
-                let (level, id, state) = if enabled { (Information, 32, "has been established at 10Gbps full duplex") } else { (Warning, 27, "is disconnected") };
-                self.event(nic.host, level, "e1rexpress", id, &format!("Ethernet Adapter #{}\n Network link {state}.", nic.network.0 + 1));
+                let (level, id, state) = if enabled {
+                    (Information, 32, "has been established at 10Gbps full duplex")
+                } else {
+                    (Warning, 27, "is disconnected")
+                };
+                self.event(
+                    nic.host,
+                    level,
+                    "e1rexpress",
+                    id,
+                    &format!("Ethernet Adapter #{}\n Network link {state}.", nic.network.0 + 1),
+                );
             }
             Event::RouteDown { host, peer, network, .. } => self.route(host, peer, network, false),
             Event::RouteUp { host, peer, network } => self.route(host, peer, network, true),
             Event::ServiceStarted(host) => {
                 self.silent.retain(|(listener, ..)| *listener != host);
-                self.event(host, Information, SERVICES, 7036, "The Cluster Service service entered the running state.");
+                self.event(
+                    host,
+                    Information,
+                    SERVICES,
+                    7036,
+                    "The Cluster Service service entered the running state.",
+                );
                 self.line(host, "INFO  ---+ LOG BEGIN +---");
             }
             Event::ServiceStopped { host, reason } => self.stopped(host, reason),
             Event::CsvModeChanged { csv, host, mode } => self.volume(host, csv, mode),
             Event::CsvPaused(csv) => {
-                let message = format!("{} has entered a paused state because of 'STATUS_CONNECTION_DISCONNECTED(c000020c)'. All I/O will temporarily be queued until a path to the volume is reestablished.", self.volume_name(csv));
+                let message = format!(
+                    "{} has entered a paused state because of 'STATUS_CONNECTION_DISCONNECTED(c000020c)'. All I/O will temporarily be queued until a path to the volume is reestablished.",
+                    self.volume_name(csv)
+                );
                 for host in self.views.clone().into_keys() {
                     self.event(host, Warning, CLUSTERING, 5120, &message);
                 }
             }
             Event::VmStopped { vm, host, why: VmStop::GuestCrashed } => {
                 let name = self.world.vms.get(vm).map_or("", |vm| vm.name.as_str());
-                self.line(host, &format!("WARN  [RHS] Resource Virtual Machine {name} IsAlive has indicated failure."));
+                self.line(
+                    host,
+                    &format!("WARN  [RHS] Resource Virtual Machine {name} IsAlive has indicated failure."),
+                );
             }
             Event::Cluster { host, ref note } => self.note(host, note, record.event.filing()),
             // The rest is known to the lab alone, or goes to logs that nobody exports.
@@ -95,38 +129,76 @@ impl<'a> Scribe<'a> {
 
     fn booted(&mut self, host: HostId) {
         if self.crashed.remove(&host) {
-            self.event(host, Critical, "Microsoft-Windows-Kernel-Power", 41, "The system has rebooted without cleanly shutting down first.");
+            self.event(
+                host,
+                Critical,
+                "Microsoft-Windows-Kernel-Power",
+                41,
+                "The system has rebooted without cleanly shutting down first.",
+            );
         }
         self.event(host, Information, "EventLog", 6005, "The Event log service was started.");
     }
 
     fn route(&mut self, host: HostId, peer: HostId, network: NetworkId, is_up: bool) {
         let world = self.world;
-        let [here, there] = [host, peer].map(|end| world.nic_on(end, network).map_or("", |nic| world.nics[nic].address.as_str()));
+        let [here, there] = [host, peer]
+            .map(|end| world.nic_on(end, network).map_or("", |nic| world.nics[nic].address.as_str()));
         if is_up {
             if self.silent.remove(&(host, peer, network)) {
-                self.line(host, &format!("INFO  [IM] Marking Route from {here}:~3343~ to {there}:~3343~ as up"));
+                self.line(
+                    host,
+                    &format!("INFO  [IM] Marking Route from {here}:~3343~ to {there}:~3343~ as up"),
+                );
             }
             return;
         }
         self.silent.insert((host, peer, network));
-        self.line(host, &format!("INFO  [IM] got event: Remote endpoint {there}:~3343~ unreachable from {here}:~3343~"));
-        if world.cluster_networks().all(|network| self.silent.contains(&(host, peer, network))) {
+        self.line(
+            host,
+            &format!("INFO  [IM] got event: Remote endpoint {there}:~3343~ unreachable from {here}:~3343~"),
+        );
+        if self.has_lost(host, peer) {
             self.line(host, &format!("WARN  [NETWORK] Lost connection to node {}", world.host_name(peer)));
         }
+    }
+
+    pub(super) fn has_lost(&self, host: HostId, peer: HostId) -> bool {
+        self.world.cluster_networks().all(|network| self.silent.contains(&(host, peer, network)))
     }
 
     fn stopped(&mut self, host: HostId, reason: StopReason) {
         let members = self.views.remove(&host).unwrap_or_default().1;
         if reason == StopReason::Removed {
-            self.event(host, Critical, CLUSTERING, 1006, "Cluster service was halted due to incomplete connectivity with other cluster nodes.");
+            self.event(
+                host,
+                Critical,
+                CLUSTERING,
+                1006,
+                "Cluster service was halted due to incomplete connectivity with other cluster nodes.",
+            );
         }
         if reason != StopReason::Killed {
-            self.event(host, Information, SERVICES, 7036, "The Cluster Service service entered the stopped state.");
+            self.event(
+                host,
+                Information,
+                SERVICES,
+                7036,
+                "The Cluster Service service entered the stopped state.",
+            );
         }
-        self.line(host, "WARN  [RHS] Cluster service has terminated. Cluster.Service.Running.Event got signaled.");
+        self.line(
+            host,
+            "WARN  [RHS] Cluster service has terminated. Cluster.Service.Running.Event got signaled.",
+        );
         if reason != StopReason::Ordered {
-            return self.event(host, Error, SERVICES, 7031, "The Cluster Service service terminated unexpectedly.");
+            return self.event(
+                host,
+                Error,
+                SERVICES,
+                7031,
+                "The Cluster Service service terminated unexpectedly.",
+            );
         }
         let world = self.world;
         for other in members.iter().filter_map(|node| world.host_of(node)).filter(|other| *other != host) {
@@ -135,19 +207,29 @@ impl<'a> Scribe<'a> {
     }
 
     fn volume_name(&self, csv: CsvId) -> String {
-        let named = self.world.csvs.get(csv).map(|csv| format!("Cluster Shared Volume '{}' ('{}')", csv.folder, self.world.group_name(csv.group)));
+        let named = self.world.csvs.get(csv).map(|csv| {
+            format!("Cluster Shared Volume '{}' ('{}')", csv.folder, self.world.group_name(csv.group))
+        });
         named.unwrap_or_default()
     }
 
     fn volume(&mut self, host: HostId, csv: CsvId, mode: CsvMode) {
         let (level, id, words) = match mode {
-            CsvMode::Direct if self.redirected.remove(&(host, csv)) => (Information, 5122, "has now resumed normal operation."),
+            CsvMode::Direct if self.redirected.remove(&(host, csv)) => {
+                (Information, 5122, "has now resumed normal operation.")
+            }
             CsvMode::Direct | CsvMode::Paused => return,
             CsvMode::Block | CsvMode::FileSystem(_) => {
                 self.redirected.insert((host, csv));
-                (Warning, 5121, "is no longer directly accessible from this cluster node. I/O access will be redirected to the storage device over the network to the node that owns the volume.")
+                (
+                    Warning,
+                    5121,
+                    "is no longer directly accessible from this cluster node. I/O access will be redirected to the storage device over the network to the node that owns the volume.",
+                )
             }
-            CsvMode::NoAccess => (Error, 5142, "is no longer accessible from this cluster node because of error '(1460)'."),
+            CsvMode::NoAccess => {
+                (Error, 5142, "is no longer accessible from this cluster node because of error '(1460)'.")
+            }
         };
         if self.views.contains_key(&host) {
             self.event(host, level, CLUSTERING, id, &format!("{} {words}", self.volume_name(csv)));

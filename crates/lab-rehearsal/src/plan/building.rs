@@ -52,7 +52,11 @@ impl Building {
         let Some(step) = self.steps.pop_front() else { return Some(Ok(self.session.clone())) };
         self.left = self.left.min(self.steps.len());
         match step {
-            Step::Must(command) => return self.give(command).map(|why| Err(format!("The lab cannot be built with these values: {why}"))),
+            Step::Must(command) => {
+                return self
+                    .give(command)
+                    .map(|why| Err(format!("The lab cannot be built with these values: {why}")));
+            }
             Step::May(command) => {
                 let why = self.give(command).filter(|why| !self.refused.contains(why));
                 self.refused.extend(why);
@@ -63,7 +67,9 @@ impl Building {
                     self.steps.push_front(Step::Until(time));
                 }
             }
-            Step::Then(steps) => steps(self.session.world()).into_iter().rev().for_each(|step| self.steps.push_front(step)),
+            Step::Then(steps) => {
+                steps(self.session.world()).into_iter().rev().for_each(|step| self.steps.push_front(step))
+            }
         }
         None
     }
@@ -88,6 +94,10 @@ impl Building {
     }
 
     fn give(&mut self, command: Command) -> Option<String> {
-        self.session.submit(command).err().filter(|why| !matches!(why, Refusal::AlreadySo)).map(|why| why.to_string())
+        self.session
+            .submit(command)
+            .err()
+            .filter(|why| !matches!(why, Refusal::AlreadySo))
+            .map(|why| why.to_string())
     }
 }

@@ -22,6 +22,7 @@ pub(crate) struct Design {
 #[derive(Default)]
 pub(crate) struct Settings {
     pub(crate) share: Option<Name>,
+    pub(crate) preferred_site: Option<Name>,
     pub(crate) core_owner: Option<u32>,
     pub(crate) has_fixed_votes: bool,
     pub(crate) loses_tie: Option<u32>,
@@ -98,7 +99,8 @@ impl<'a> Thing<'a> {
 impl Design {
     pub(super) fn of(plan: &Plan) -> Self {
         let things = |section: &'static str| {
-            let all = plan.entries.chunk_by(|one, next| one.section == next.section && one.thing == next.thing);
+            let all =
+                plan.entries.chunk_by(|one, next| one.section == next.section && one.thing == next.thing);
             all.filter(move |entries| entries[0].section == section).map(Thing)
         };
         let cluster = things(CLUSTER).next().unwrap_or_default();
@@ -106,7 +108,10 @@ impl Design {
         let witness = WITNESSES.iter().position(|word| *word == cluster.get("Witness"));
         Self {
             name: cluster.get("Name").into(),
-            era: Era::ALL.into_iter().find(|era| era.to_string() == cluster.get("Version")).unwrap_or(Era::Ws2022),
+            era: Era::ALL
+                .into_iter()
+                .find(|era| era.to_string() == cluster.get("Version"))
+                .unwrap_or(Era::Ws2022),
             witness: WitnessKind::ALL[witness.unwrap_or(0)],
             settings: settings(cluster),
             networks: things(NETWORKS).map(network).collect(),
@@ -121,6 +126,7 @@ fn settings(cluster: Thing<'_>) -> Settings {
     let value = |property: Property| Some((property, cluster.get(property.name()).parse().ok()?));
     Settings {
         share: cluster.named("Witness path"),
+        preferred_site: cluster.named("Preferred site"),
         core_owner: cluster.chosen("Core group owner"),
         has_fixed_votes: cluster.get("DynamicQuorum") == "0",
         loses_tie: cluster.chosen("Loses a tie"),
@@ -144,7 +150,11 @@ fn node(thing: Thing<'_>) -> Node {
 
 fn network(thing: Thing<'_>) -> Network {
     let role = NetworkRole::ALL.into_iter().find(|role| role.word() == thing.get("Role"));
-    Network { name: thing.name(), subnet: thing.get("Subnet").into(), role: role.unwrap_or(NetworkRole::ClusterAndClient) }
+    Network {
+        name: thing.name(),
+        subnet: thing.get("Subnet").into(),
+        role: role.unwrap_or(NetworkRole::ClusterAndClient),
+    }
 }
 
 fn volume(thing: Thing<'_>) -> Volume {

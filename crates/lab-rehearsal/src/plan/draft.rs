@@ -31,7 +31,9 @@ pub(super) fn text(row: &Row, name: &str) -> String {
 }
 
 pub(super) fn said_as(row: Option<&Row>, name: &str, word: &dyn Fn(&str) -> Option<String>) -> Said {
-    let Some(Field { value, source, others, .. }) = row.and_then(|row| row.field(name)) else { return Said::new() };
+    let Some(Field { value, source, others, .. }) = row.and_then(|row| row.field(name)) else {
+        return Said::new();
+    };
     let all = [(value, source)].into_iter().chain(others.iter().map(|(value, source)| (value, source)));
     all.filter_map(|(value, source)| Some((word(&plain(value))?, source.clone()))).collect()
 }
@@ -118,14 +120,23 @@ impl<'a> Draft<'a> {
             }
             match name.is_usable() {
                 true => kept.push(name.to_string()),
-                false => self.leave_out(format!("The lab leaves out {what} whose names are not one line of up to 64 characters.")),
+                false => self.leave_out(format!(
+                    "The lab leaves out {what} whose names are not one line of up to 64 characters."
+                )),
             }
         }
         kept
     }
 
     /// Adds a value that is always needed, with its default and the reason for that.
-    pub(super) fn add(&mut self, label: &'static str, said: Said, choices: &[&str], default: &str, why: &str) {
+    pub(super) fn add(
+        &mut self,
+        label: &'static str,
+        said: Said,
+        choices: &[&str],
+        default: &str,
+        why: &str,
+    ) {
         let mut entry = Entry {
             section: self.at.0,
             thing: self.at.1.clone(),
@@ -161,11 +172,27 @@ impl<'a> Draft<'a> {
         rows.sort_by_key(|row| text(row, "id").parse().unwrap_or(u32::MAX));
         let mut names: Vec<String> = rows.iter().map(|row| text(row, "name")).collect();
         let is_listed = rows.iter().any(|row| row.field("state").is_some());
-        let mut others = [self.column(Kind::Group, "owner"), self.column(Kind::Volume, "owner"), self.column(Kind::Interface, "node")].concat();
-        others.extend(["node-", "connection-lost", "shutdown-in-order"].into_iter().flat_map(|word| self.named_by(word)));
+        let mut others = [
+            self.column(Kind::Group, "owner"),
+            self.column(Kind::Volume, "owner"),
+            self.column(Kind::Interface, "node"),
+        ]
+        .concat();
+        others.extend(
+            ["node-", "connection-lost", "shutdown-in-order"]
+                .into_iter()
+                .flat_map(|word| self.named_by(word)),
+        );
         if !is_listed {
             others.extend([self.column(Kind::Host, "name"), self.column(Kind::Vm, "host")].concat());
-            others.extend(self.findings.events.iter().flat_map(|fact| [&fact.on, &fact.from, &fact.to]).flatten().cloned());
+            others.extend(
+                self.findings
+                    .events
+                    .iter()
+                    .flat_map(|fact| [&fact.on, &fact.from, &fact.to])
+                    .flatten()
+                    .cloned(),
+            );
         }
         others.retain(|name| !name.ends_with(['…', '.']) && short(name).parse::<u32>().is_err());
         others.sort();
@@ -187,7 +214,9 @@ impl<'a> Draft<'a> {
     fn keep_ids(&self, names: &mut [String]) {
         for row in self.rows(Kind::Node) {
             let id = text(row, "id").parse().ok().filter(|id| (1..=names.len()).contains(id));
-            if let Some((id, place)) = id.zip(names.iter().position(|name| same_host(name, &text(row, "name")))) {
+            if let Some((id, place)) =
+                id.zip(names.iter().position(|name| same_host(name, &text(row, "name"))))
+            {
                 names.swap(id - 1, place);
             }
         }
@@ -200,9 +229,23 @@ impl<'a> Draft<'a> {
         self.add("Name", name, &[], "CLUSTER1", "the name changes nothing");
         let versions = BUILDS.map(|(era, _)| era.to_string());
         let choices = versions.each_ref().map(String::as_str);
-        self.add("Version", self.version(row), &choices, &Era::Ws2022.to_string(), "2022 is a common version");
-        self.add("Witness", self.witness(), &WITNESSES, "None", "the lab counts on no witness until you name one");
-        if let Some(entry) = self.plan.entries.last_mut().filter(|entry| matches!(entry.origin, Origin::Assumed(_))) {
+        self.add(
+            "Version",
+            self.version(row),
+            &choices,
+            &Era::Ws2022.to_string(),
+            "2022 is a common version",
+        );
+        self.add(
+            "Witness",
+            self.witness(),
+            &WITNESSES,
+            "None",
+            "the lab counts on no witness until you name one",
+        );
+        if let Some(entry) =
+            self.plan.entries.last_mut().filter(|entry| matches!(entry.origin, Origin::Assumed(_)))
+        {
             entry.question = Some("Which witness does the cluster have?".into());
         }
         self.add_if_said("Witness path", said(self.rows(Kind::Quorum).first().copied(), "sharePath"), &[]);
@@ -212,11 +255,15 @@ impl<'a> Draft<'a> {
         let known = self.rows(Kind::Node);
         let by_id = |id: &str| known.iter().find(|row| text(row, "id") == id).map(|row| text(row, "name"));
         self.add_if_said("Loses a tie", said_as(row, "LowerQuorumPriorityNodeId", &by_id), nodes);
+        self.add_if_said("Preferred site", said(row, "PreferredSite"), &[]);
         for property in Property::ALL {
             self.add_if_said(property.name(), said(row, property.name()), &[]);
         }
         if row.is_some_and(|row| text(row, "S2DEnabled") == "1") {
-            self.leave_out("Storage Spaces Direct is not simulated: in the lab, losing nodes does not cost any disks.".into());
+            self.leave_out(
+                "Storage Spaces Direct is not simulated: in the lab, losing nodes does not cost any disks."
+                    .into(),
+            );
         }
     }
 
@@ -224,10 +271,21 @@ impl<'a> Draft<'a> {
     fn version(&self, cluster: Option<&Row>) -> Said {
         let of_build = |build: &str| {
             let build: i64 = build.parse().ok()?;
-            Some(BUILDS.iter().rfind(|(_, first)| *first <= build).map_or(Era::Ws2008, |(era, _)| *era).to_string())
+            Some(
+                BUILDS
+                    .iter()
+                    .rfind(|(_, first)| *first <= build)
+                    .map_or(Era::Ws2008, |(era, _)| *era)
+                    .to_string(),
+            )
         };
-        let of_level = |level: &str| Some(BUILDS[2..].get(level.parse::<usize>().ok()?.checked_sub(8)?)?.0.to_string());
-        let mut builds: Said = self.rows(Kind::Node).into_iter().flat_map(|row| said_as(Some(row), "build", &of_build)).collect();
+        let of_level =
+            |level: &str| Some(BUILDS[2..].get(level.parse::<usize>().ok()?.checked_sub(8)?)?.0.to_string());
+        let mut builds: Said = self
+            .rows(Kind::Node)
+            .into_iter()
+            .flat_map(|row| said_as(Some(row), "build", &of_build))
+            .collect();
         builds.sort_by(|one, other| one.0.cmp(&other.0));
         first_of([builds, said_as(cluster, "ClusterFunctionalLevel", &of_level)])
     }
@@ -236,11 +294,19 @@ impl<'a> Draft<'a> {
         let quorum = self.rows(Kind::Quorum).first().copied();
         let mut all = ["type", "resourceType"].map(|field| said_as(quorum, field, &witness_in)).concat();
         all.truncate(1);
-        let cores: Vec<String> = self.rows(Kind::Group).into_iter().filter(|row| is_core(row)).map(|row| text(row, "name")).collect();
+        let cores: Vec<String> = self
+            .rows(Kind::Group)
+            .into_iter()
+            .filter(|row| is_core(row))
+            .map(|row| text(row, "name"))
+            .collect();
         let resource = quorum.map(|row| text(row, "resource")).unwrap_or_default();
         let resources = self.rows(Kind::Resource).into_iter().filter(|row| {
             let group = text(row, "group");
-            group == "Cluster Group" || cores.contains(&group) || text(row, "type").contains("Witness") || text(row, "name") == resource
+            group == "Cluster Group"
+                || cores.contains(&group)
+                || text(row, "type").contains("Witness")
+                || text(row, "name") == resource
         });
         let by_resource = resources.flat_map(|row| said_as(Some(row), "type", &witness_in)).collect();
         let facts = self.findings.events.iter().filter(|fact| fact.says.starts_with("witness"));
@@ -253,11 +319,18 @@ impl<'a> Draft<'a> {
             Some((kind, fact.source.clone()))
         });
         let none = said_as(quorum, "type", &|_| resource.is_empty().then(|| "None".into()));
-        first_of([all, by_resource, said_as(quorum, "resource", &witness_in), none, by_event.take(1).collect()])
+        first_of([
+            all,
+            by_resource,
+            said_as(quorum, "resource", &witness_in),
+            none,
+            by_event.take(1).collect(),
+        ])
     }
 
     fn nodes(&mut self, nodes: &[&str]) {
-        let known = self.rows(Kind::Host).into_iter().flat_map(|row| said_size(Some(row), "memoryBytes")).next();
+        let known =
+            self.rows(Kind::Host).into_iter().flat_map(|row| said_size(Some(row), "memoryBytes")).next();
         let (memory, why) = match known {
             Some((memory, _)) => (memory, "it gets as much as another node has"),
             None => (size_text(self.ample_memory()), "it gets plenty, so a shortage will not show"),
@@ -265,7 +338,12 @@ impl<'a> Draft<'a> {
         for name in nodes {
             let (node, host) = (self.row(Kind::Node, name), self.row(Kind::Host, name));
             self.at = (NODES, name.to_string());
-            let state = said_as(node, "state", &|state| Some(if matches!(state, "Joining" | "Isolated" | "Quarantined") { "Down" } else { state }.into()));
+            let state = said_as(node, "state", &|state| {
+                Some(
+                    if matches!(state, "Joining" | "Isolated" | "Quarantined") { "Down" } else { state }
+                        .into(),
+                )
+            });
             self.add("State", state, &["Up", "Paused", "Down"], "Up", "it is taken to be up");
             self.add("Vote", said(node, "vote"), &["1", "0"], "1", "a node has a vote by default");
             self.add_if_said("Current vote", said(node, "currentVote"), &["1", "0"]);
@@ -283,22 +361,48 @@ impl<'a> Draft<'a> {
     }
 
     fn networks(&mut self) {
-        let names = [self.column(Kind::Network, "name"), self.column(Kind::Interface, "network"), self.named_by("network-")];
-        let mut names = self.usable(names.into_iter().find(|names| !names.is_empty()).unwrap_or_default(), MOST - 1, "networks");
-        if names.iter().all(|name| self.row(Kind::Network, name).is_some_and(|row| text(row, "role") == "None")) {
+        let names = [
+            self.column(Kind::Network, "name"),
+            self.column(Kind::Interface, "network"),
+            self.named_by("network-"),
+        ];
+        let mut names = self.usable(
+            names.into_iter().find(|names| !names.is_empty()).unwrap_or_default(),
+            MOST - 1,
+            "networks",
+        );
+        if names
+            .iter()
+            .all(|name| self.row(Kind::Network, name).is_some_and(|row| text(row, "role") == "None"))
+        {
             self.leave_out("The files name no network for the cluster, so one is made up; add the output of Get-ClusterNetwork.".into());
             names.push("Assumed network".into());
         }
         let carried = self.column(Kind::Interface, "network");
         let adapters = |name: &String| carried.iter().filter(|network| *network == name).count();
         if names.iter().any(|name| adapters(name) != adapters(&names[0])) {
-            self.leave_out("The files do not show every node on every network; in the lab each is connected to all.".into());
+            self.leave_out(
+                "The files do not show every node on every network; in the lab each is connected to all."
+                    .into(),
+            );
         }
         for (index, name) in names.iter().enumerate() {
             let row = self.row(Kind::Network, name);
             self.at = (NETWORKS, name.clone());
-            self.add("Role", said(row, "role"), &NetworkRole::ALL.map(NetworkRole::word), "ClusterAndClient", "it carries heartbeats and clients");
-            self.add("Subnet", said(row, "subnet"), &[], &format!("198.18.{index}.0/24"), "it gets a subnet that is reserved for tests");
+            self.add(
+                "Role",
+                said(row, "role"),
+                &NetworkRole::ALL.map(NetworkRole::word),
+                "ClusterAndClient",
+                "it carries heartbeats and clients",
+            );
+            self.add(
+                "Subnet",
+                said(row, "subnet"),
+                &[],
+                &format!("198.18.{index}.0/24"),
+                "it gets a subnet that is reserved for tests",
+            );
             if let Some((state, _)) = said(row, "state").first().filter(|(state, _)| state != "Up") {
                 self.leave_out(format!("The network {name} is {state} in the files; in the lab it works."));
             }
@@ -323,11 +427,19 @@ impl<'a> Draft<'a> {
 
 /// By its type if that is known, since its name is translated.
 pub(super) fn is_core(group: &Row) -> bool {
-    text(group, "type") == "Cluster" || ["Cluster Group", "Clustergruppe", "Groupe du cluster"].contains(&text(group, "name").as_str())
+    text(group, "type") == "Cluster"
+        || ["Cluster Group", "Clustergruppe", "Groupe du cluster"].contains(&text(group, "name").as_str())
 }
 
 fn witness_in(text: &str) -> Option<String> {
     let text = text.to_ascii_lowercase().replace(' ', "");
-    let words = [("diskonly", "Disk only"), ("cloud", "Cloud"), ("fileshare", "File share"), ("disk", "Disk"), ("physicald", "Disk"), ("nodemajority", "None")];
+    let words = [
+        ("diskonly", "Disk only"),
+        ("cloud", "Cloud"),
+        ("fileshare", "File share"),
+        ("disk", "Disk"),
+        ("physicald", "Disk"),
+        ("nodemajority", "None"),
+    ];
     words.iter().find(|(word, _)| text.contains(word)).map(|(_, kind)| kind.to_string())
 }

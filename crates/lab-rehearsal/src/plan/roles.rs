@@ -9,8 +9,17 @@ use super::values::{PRIORITIES, short};
 const MOST_VMS: usize = 8_000;
 /// Groups that Windows makes for itself, by type or name.
 const BUILT_IN: [&str; 11] = [
-    "Cluster Group", "AvailableStorage", "Available Storage", "Verfügbarer Speicher", "Verf?gbarer Speicher", "Stockage disponible",
-    "ClusterSharedVolume", "SharedVolume", "ClusterStoragePool", "CoreSddc", "SDDC Group",
+    "Cluster Group",
+    "AvailableStorage",
+    "Available Storage",
+    "Verfügbarer Speicher",
+    "Verf?gbarer Speicher",
+    "Stockage disponible",
+    "ClusterSharedVolume",
+    "SharedVolume",
+    "ClusterStoragePool",
+    "CoreSddc",
+    "SDDC Group",
 ];
 
 /// Virtual Machine Manager wraps the VM's name when it names the role.
@@ -38,7 +47,10 @@ fn priority(number: &str) -> Option<String> {
 
 impl Draft<'_> {
     pub(super) fn roles(&mut self, nodes: &[&str], volumes: &[String]) {
-        let groups = self.rows(Kind::Group).into_iter().filter(|row| !is_core(row) && !is_built_in(&text(row, "type")));
+        let groups = self
+            .rows(Kind::Group)
+            .into_iter()
+            .filter(|row| !is_core(row) && !is_built_in(&text(row, "type")));
         let mut names: Vec<String> = groups.map(|row| vm_name(&text(row, "name")).into()).collect();
         let has_roles = !names.is_empty();
         names.extend(self.column(Kind::Vm, "name"));
@@ -47,19 +59,43 @@ impl Draft<'_> {
         }
         names.retain(|name| !is_built_in(name) && !volumes.contains(name));
         let volumes: Vec<&str> = volumes.iter().map(String::as_str).collect();
-        let is_up = |name: &&str| self.row(Kind::Node, name).is_none_or(|row| matches!(text(row, "state").as_str(), "Up" | ""));
+        let is_up = |name: &&str| {
+            self.row(Kind::Node, name).is_none_or(|row| matches!(text(row, "state").as_str(), "Up" | ""))
+        };
         let up: Vec<&str> = nodes.iter().copied().filter(is_up).collect();
         for (index, name) in self.usable(names, MOST_VMS, "VMs").iter().enumerate() {
-            let group = self.row(Kind::Group, name).or_else(|| self.row(Kind::Group, &format!("SCVMM {name} Resources")));
+            let group = self
+                .row(Kind::Group, name)
+                .or_else(|| self.row(Kind::Group, &format!("SCVMM {name} Resources")));
             let vm = self.row(Kind::Vm, name);
             self.at = (VMS, name.clone());
-            let owner = first_of([[said_host(group, "owner"), said_host(vm, "host")].concat(), self.first_seen_on(name)]);
-            self.add("Owner", owner, nodes, up.get(index % up.len().max(1)).unwrap_or(&nodes[0]), "VMs are spread over the nodes");
-            self.add("Volume", self.volume_of(vm), &volumes, volumes[index % volumes.len()], "VMs are spread over the volumes");
+            let owner = first_of([
+                [said_host(group, "owner"), said_host(vm, "host")].concat(),
+                self.first_seen_on(name),
+            ]);
+            self.add(
+                "Owner",
+                owner,
+                nodes,
+                up.get(index % up.len().max(1)).unwrap_or(&nodes[0]),
+                "VMs are spread over the nodes",
+            );
+            self.add(
+                "Volume",
+                self.volume_of(vm),
+                &volumes,
+                volumes[index % volumes.len()],
+                "VMs are spread over the volumes",
+            );
             self.settings(group, vm);
             if group.is_none() {
-                let clustered = said_as(vm, "clustered", &|truth| Some(if truth == "0" { "No" } else { "Yes" }.into()));
-                let (default, why) = if has_roles { ("No", "no role has its name") } else { ("Yes", "most VMs on a node are") };
+                let clustered =
+                    said_as(vm, "clustered", &|truth| Some(if truth == "0" { "No" } else { "Yes" }.into()));
+                let (default, why) = if has_roles {
+                    ("No", "no role has its name")
+                } else {
+                    ("Yes", "most VMs on a node are")
+                };
                 self.add("Clustered", clustered, &["Yes", "No"], default, why);
             }
         }
@@ -68,28 +104,44 @@ impl Draft<'_> {
     fn settings(&mut self, group: Option<&Row>, vm: Option<&Row>) {
         let states = [said_as(group, "state", &state), said_as(vm, "state", &state)].concat();
         self.add("State", states, &["Running", "Off"], "Running", "it is taken to run");
-        let memory = first_of([said_size(vm, "assignedBytes"), said_size(vm, "startupBytes"), said_size(group, "memoryBytes")]);
+        let memory = first_of([
+            said_size(vm, "assignedBytes"),
+            said_size(vm, "startupBytes"),
+            said_size(group, "memoryBytes"),
+        ]);
         self.add("Memory", memory, &[], "4 GB", "4 GB is a common size");
-        self.add("Priority", said_as(group, "priority", &priority), &PRIORITIES.map(|(word, _)| word), "Medium", "Medium is the default");
+        self.add(
+            "Priority",
+            said_as(group, "priority", &priority),
+            &PRIORITIES.map(|(word, _)| word),
+            "Medium",
+            "Medium is the default",
+        );
         self.add_if_said("Anti-affinity", said(group, "antiAffinity"), &[]);
-            self.add_if_said("Preferred owners", said(group, "preferredOwners"), &[]);
+        self.add_if_said("Preferred owners", said(group, "preferredOwners"), &[]);
         if group.is_some_and(|row| !matches!(text(row, "failback").as_str(), "" | "0")) {
             self.leave_out("Failback settings are not taken over.".into());
         }
-        if let Some((kind, _)) = said(group, "type").first().filter(|(kind, _)| !kind.starts_with("Virtual")) {
+        if let Some((kind, _)) = said(group, "type").first().filter(|(kind, _)| !kind.starts_with("Virtual"))
+        {
             self.leave_out(format!("{} is a role of the type {kind}; a VM stands in for it.", self.at.1));
         }
     }
 
     fn first_seen_on(&self, role: &str) -> Said {
         let facts = self.findings.events.iter().filter(|fact| fact.about.as_deref() == Some(role));
-        facts.filter_map(|fact| Some((short(fact.from.as_ref()?).into(), fact.source.clone()))).take(1).collect()
+        facts
+            .filter_map(|fact| Some((short(fact.from.as_ref()?).into(), fact.source.clone())))
+            .take(1)
+            .collect()
     }
 
     fn volume_of(&self, vm: Option<&Row>) -> Said {
         let folder = |path: &str| format!("{}\\", path.trim_end_matches('\\').to_ascii_lowercase());
         said_as(vm, "path", &|path| {
-            let holds = |row: &&Row| row.field("path").is_some() && folder(path).starts_with(&folder(&text(row, "path")));
+            let holds = |row: &&Row| {
+                row.field("path").is_some() && folder(path).starts_with(&folder(&text(row, "path")))
+            };
             self.rows(Kind::Volume).into_iter().find(holds).map(|row| text(row, "name"))
         })
     }

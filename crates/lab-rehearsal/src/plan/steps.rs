@@ -3,7 +3,10 @@
 use lab_cluster::{CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Witness, rules};
 use lab_session::{Session, Start};
 use lab_units::{ArrayId, BitsPerSec, Bytes, CsvId, HostId, LunId, NetworkId, NicId, NodeId, VmId};
-use lab_world::command::{ArrayKind, ArraySpec, Edition, Feature, HostSpec, LunSpec, NetworkSpec, NicSpec, SwitchKind, SwitchSpec, VmAction, VmSpec};
+use lab_world::command::{
+    ArrayKind, ArraySpec, Edition, Feature, HostSpec, LunSpec, NetworkSpec, NicSpec, SwitchKind, SwitchSpec,
+    VmAction, VmSpec,
+};
 use lab_world::preset::{Preset, WitnessKind, format_commands};
 use lab_world::state::NetworkRole;
 use lab_world::{Command, World};
@@ -17,7 +20,13 @@ const SWITCH: &str = "VM switch";
 const SETTLE: u64 = 30;
 
 pub(crate) fn network(name: &str, subnet: &str) -> Command {
-    Command::AddNetwork(NetworkSpec { name: name.into(), subnet: subnet.into(), bandwidth: BitsPerSec::giga(10), latency_nanos: 100_000, loss_permille: 0 })
+    Command::AddNetwork(NetworkSpec {
+        name: name.into(),
+        subnet: subnet.into(),
+        bandwidth: BitsPerSec::giga(10),
+        latency_nanos: 100_000,
+        loss_permille: 0,
+    })
 }
 
 pub(crate) fn adapter(host: HostId, network: NetworkId, name: &str) -> Command {
@@ -35,8 +44,17 @@ fn node(place: u32) -> NodeId {
 impl Design {
     pub(crate) fn begin(self, seed: u64) -> Building {
         let stages: [fn(&Self, &World) -> Vec<Step>; 11] = [
-            Self::machines, Self::storage, Self::cluster, Self::quorum, Self::properties, Self::sites, Self::owners,
-            Self::virtual_machines, Self::roles, Self::absences, Self::current_votes,
+            Self::machines,
+            Self::storage,
+            Self::cluster,
+            Self::quorum,
+            Self::properties,
+            Self::sites,
+            Self::owners,
+            Self::virtual_machines,
+            Self::roles,
+            Self::absences,
+            Self::current_votes,
         ];
         let design = std::rc::Rc::new(self);
         let steps = stages.into_iter().flat_map(|stage| {
@@ -51,14 +69,23 @@ impl Design {
     }
 
     fn machines(&self, _: &World) -> Vec<Step> {
-        let mut commands: Vec<Command> = self.networks.iter().map(|it| network(&it.name, &it.subnet)).collect();
+        let mut commands: Vec<Command> =
+            self.networks.iter().map(|it| network(&it.name, &it.subnet)).collect();
         for (host, node) in (0..).map(HostId).zip(&self.nodes) {
             commands.push(Command::AddHost(HostSpec {
-                name: node.name.as_str().into(), era: self.era, edition: Edition::Datacenter, processor: "Xeon Gold 6226".into(),
-                stepping: 7, cores: node.cores.unwrap_or(32), memory: node.memory,
+                name: node.name.as_str().into(),
+                era: self.era,
+                edition: Edition::Datacenter,
+                processor: "Xeon Gold 6226".into(),
+                stepping: 7,
+                cores: node.cores.unwrap_or(32),
+                memory: node.memory,
             }));
             commands.extend((0..).zip(&self.networks).map(|(id, it)| adapter(host, NetworkId(id), &it.name)));
-            commands.extend([Feature::HyperV, Feature::FailoverClustering].map(|feature| Command::InstallFeature { host, feature }));
+            commands.extend(
+                [Feature::HyperV, Feature::FailoverClustering]
+                    .map(|feature| Command::InstallFeature { host, feature }),
+            );
             commands.push(Command::Restart(host));
         }
         commands.into_iter().map(Must).chain([Step::wait(90)]).collect()
@@ -66,29 +93,60 @@ impl Design {
 
     fn storage(&self, _: &World) -> Vec<Step> {
         let pool = Bytes::gib(16_384 * 1_024);
-        let mut commands = vec![Command::AddArray(ArraySpec { name: "ARRAY1".into(), kind: ArrayKind::FibreChannel, pool, network: None })];
-        let mut disks: Vec<(String, Bytes)> = (1..).zip(&self.volumes).map(|(number, it)| (format!("Volume{number}"), it.size)).collect();
+        let mut commands = vec![Command::AddArray(ArraySpec {
+            name: "ARRAY1".into(),
+            kind: ArrayKind::FibreChannel,
+            pool,
+            network: None,
+        })];
+        let mut disks: Vec<(String, Bytes)> =
+            (1..).zip(&self.volumes).map(|(number, it)| (format!("Volume{number}"), it.size)).collect();
         if matches!(self.witness, WitnessKind::Disk | WitnessKind::DiskOnly) {
             disks.push(("Witness".into(), Bytes::gib(1)));
         }
         for (lun, (name, size)) in (0..).map(LunId).zip(&disks) {
-            commands.push(Command::AddLun(LunSpec { array: ArrayId(0), name: name.as_str().into(), size: *size, thin: true, persistent_reservation: true, alua: false }));
+            commands.push(Command::AddLun(LunSpec {
+                array: ArrayId(0),
+                name: name.as_str().into(),
+                size: *size,
+                thin: true,
+                persistent_reservation: true,
+                alua: false,
+            }));
             commands.push(Command::GrantLun { lun, hosts: self.hosts() });
         }
         commands.extend(self.hosts().into_iter().map(Command::Rescan));
-        commands.extend((1..).zip(disks).flat_map(|(disk, (name, _))| format_commands(HostId(0), disk, None, name.into())));
+        commands.extend(
+            (1..)
+                .zip(disks)
+                .flat_map(|(disk, (name, _))| format_commands(HostId(0), disk, None, name.into())),
+        );
         commands.into_iter().map(Must).collect()
     }
 
     fn cluster(&self, _: &World) -> Vec<Step> {
-        let public = self.networks.iter().position(|it| it.role == NetworkRole::ClusterAndClient).unwrap_or(0);
+        let public =
+            self.networks.iter().position(|it| it.role == NetworkRole::ClusterAndClient).unwrap_or(0);
         let switch = |host: HostId| {
             let nic = NicId(host.0 * self.networks.len() as u32 + public as u32);
-            Must(Command::AddSwitch(SwitchSpec { host, name: SWITCH.into(), kind: SwitchKind::External(nic) }))
+            Must(Command::AddSwitch(SwitchSpec {
+                host,
+                name: SWITCH.into(),
+                kind: SwitchKind::External(nic),
+            }))
         };
         let mut steps: Vec<Step> = self.hosts().into_iter().map(switch).collect();
-        steps.extend([Must(Command::CreateCluster { name: self.name.clone(), hosts: self.hosts(), no_storage: true }), Step::wait(60), Must(Command::EnableCsv)]);
-        steps.extend((0..).map(NetworkId).zip(&self.networks).map(|(network, it)| May(Command::SetNetworkRole { network, role: it.role })));
+        steps.extend([
+            Must(Command::CreateCluster { name: self.name.clone(), hosts: self.hosts(), no_storage: true }),
+            Step::wait(60),
+            Must(Command::EnableCsv),
+        ]);
+        steps.extend(
+            (0..)
+                .map(NetworkId)
+                .zip(&self.networks)
+                .map(|(network, it)| May(Command::SetNetworkRole { network, role: it.role })),
+        );
         // Each is renamed before the next comes, whose given name might be the one that is wanted.
         for (lun, volume) in (0..).map(LunId).zip(&self.volumes) {
             let name = lab_units::Name::from(volume.name.as_str());
@@ -96,7 +154,12 @@ impl Design {
                 let differs = world.cluster().and_then(|cluster| cluster.disks.get(&lun)) != Some(&name);
                 differs.then_some(May(Command::RenameDisk { lun, name })).into_iter().collect()
             });
-            steps.extend([Must(Command::AddClusterDisk(lun)), Step::wait(15), rename, Must(Command::AddCsv(lun))]);
+            steps.extend([
+                Must(Command::AddClusterDisk(lun)),
+                Step::wait(15),
+                rename,
+                Must(Command::AddCsv(lun)),
+            ]);
         }
         steps
     }
@@ -109,20 +172,31 @@ impl Design {
             WitnessKind::Cloud => Witness::Cloud,
         };
         let name = self.settings.share.clone().unwrap_or_else(|| "Witness".into());
-        let share = (!matches!(witness, Witness::Disk(_))).then_some(Command::AddWitnessShare { name, cloud: witness == Witness::Cloud });
-        let set = Order::SetQuorum { witness: Some(witness), disk_only: self.witness == WitnessKind::DiskOnly };
+        let share = (!matches!(witness, Witness::Disk(_)))
+            .then_some(Command::AddWitnessShare { name, cloud: witness == Witness::Cloud });
+        let set =
+            Order::SetQuorum { witness: Some(witness), disk_only: self.witness == WitnessKind::DiskOnly };
         share.into_iter().chain([Command::Cluster(set)]).map(Must).collect()
     }
 
     fn properties(&self, world: &World) -> Vec<Step> {
         let (settings, rules) = (&self.settings, rules(self.era));
-        let changed = settings.properties.iter().filter(|(property, value)| world.database().is_some_and(|it| it.properties.get(*property) != *value));
-        let mut orders: Vec<Order> = changed.map(|(property, value)| Order::SetProperty(*property, *value)).collect();
-        orders.extend((settings.has_fixed_votes && rules.dynamic_quorum).then_some(Order::SetDynamicQuorum(false)));
+        let changed = settings.properties.iter().filter(|(property, value)| {
+            world.database().is_some_and(|it| it.properties.get(*property) != *value)
+        });
+        let mut orders: Vec<Order> =
+            changed.map(|(property, value)| Order::SetProperty(*property, *value)).collect();
+        orders.extend(
+            (settings.has_fixed_votes && rules.dynamic_quorum).then_some(Order::SetDynamicQuorum(false)),
+        );
         orders.extend(settings.loses_tie.map(|place| Order::SetLowerPriority(Some(node(place)))));
         for (id, it) in (0..).map(node).zip(&self.nodes) {
             orders.extend(it.has_no_vote.then_some(Order::SetNodeWeight(id, 0)));
-            orders.extend(it.migrations.filter(|_| rules.queues_migrations).map(|limit| Order::SetMigrationLimit(id, limit)));
+            orders.extend(
+                it.migrations
+                    .filter(|_| rules.queues_migrations)
+                    .map(|limit| Order::SetMigrationLimit(id, limit)),
+            );
         }
         orders.into_iter().flat_map(|it| [order(it), Step::wait(2)]).collect()
     }
@@ -136,13 +210,22 @@ impl Design {
             }
             changes.push(DomainChange::Assign(node(place as u32), Some(site.clone())));
         }
+        changes.extend(
+            self.settings.preferred_site.clone().map(|site| DomainChange::Prefer(CORE_GROUP, Some(site))),
+        );
         changes.into_iter().flat_map(|change| [order(Order::ChangeDomain(change)), Step::wait(1)]).collect()
     }
 
     fn owners(&self, world: &World) -> Vec<Step> {
-        let volumes = (0..).map(CsvId).zip(&self.volumes).filter(|(csv, it)| world.csvs[*csv].coordinator != Some(HostId(it.owner)));
-        let core = self.settings.core_owner.filter(|place| world.owner_of(CORE_GROUP) != Some(HostId(*place)));
-        let core = core.map(|place| order(Order::Move { group: CORE_GROUP, to: Some(node(place)), kind: MoveKind::Quick }));
+        let volumes = (0..)
+            .map(CsvId)
+            .zip(&self.volumes)
+            .filter(|(csv, it)| world.csvs[*csv].coordinator != Some(HostId(it.owner)));
+        let core =
+            self.settings.core_owner.filter(|place| world.owner_of(CORE_GROUP) != Some(HostId(*place)));
+        let core = core.map(|place| {
+            order(Order::Move { group: CORE_GROUP, to: Some(node(place)), kind: MoveKind::Quick })
+        });
         volumes.map(|(csv, it)| May(Command::MoveCsv { csv, to: HostId(it.owner) })).chain(core).collect()
     }
 
@@ -150,7 +233,14 @@ impl Design {
         let mut steps = Vec::new();
         for (vm, it) in (0..).map(VmId).zip(&self.vms) {
             let path = Some(format!(r"C:\ClusterStorage\Volume{}", it.volume + 1).into());
-            steps.push(Must(Command::AddVm(VmSpec { host: HostId(it.owner), name: it.name.as_str().into(), memory: it.memory, path, vhd: None, switch: Some(SWITCH.into()) })));
+            steps.push(Must(Command::AddVm(VmSpec {
+                host: HostId(it.owner),
+                name: it.name.as_str().into(),
+                memory: it.memory,
+                path,
+                vhd: None,
+                switch: Some(SWITCH.into()),
+            })));
             steps.extend((!it.is_unclustered).then_some(May(Command::AddVmRole(vm))));
             steps.extend((vm.0 % 64 == 63).then(|| Step::wait(1)));
         }
@@ -168,7 +258,10 @@ impl Design {
             starts.extend((!it.is_off).then(|| order(Order::Online(group))));
             settings.extend(it.priority.map(|priority| Order::SetPriority(group, priority)));
             settings.extend((!it.classes.is_empty()).then(|| Order::SetClasses(group, it.classes.clone())));
-            settings.extend((!it.preferred.is_empty()).then(|| Order::SetPreferred(group, it.preferred.iter().copied().map(node).collect())));
+            settings.extend(
+                (!it.preferred.is_empty())
+                    .then(|| Order::SetPreferred(group, it.preferred.iter().copied().map(node).collect())),
+            );
         }
         starts.into_iter().chain([Step::wait(90)]).chain(settings.into_iter().map(order)).collect()
     }
@@ -176,15 +269,24 @@ impl Design {
     /// Nodes go one by one, so that dynamic quorum can follow as it must have done.
     fn absences(&self, _: &World) -> Vec<Step> {
         let nodes = || (0..).zip(&self.nodes);
-        let pauses = nodes().filter(|(_, it)| it.is_paused).map(|(place, _)| order(Order::Pause { node: node(place), drain: false }));
-        let downs = nodes().filter(|(_, it)| it.is_down).flat_map(|(place, _)| [May(Command::ShutDown(vec![HostId(place)])), Step::wait(180)]);
+        let pauses = nodes()
+            .filter(|(_, it)| it.is_paused)
+            .map(|(place, _)| order(Order::Pause { node: node(place), drain: false }));
+        let downs = nodes()
+            .filter(|(_, it)| it.is_down)
+            .flat_map(|(place, _)| [May(Command::ShutDown(vec![HostId(place)])), Step::wait(180)]);
         pauses.chain(downs).collect()
     }
 
     /// Which node gave up its vote to avoid a tie depends on a past that the files do not tell.
     fn current_votes(&self, world: &World) -> Vec<Step> {
-        let Some(database) = world.database().filter(|it| it.lower_priority.is_none()) else { return Vec::new() };
-        let differs = (0..).map(node).zip(&self.nodes).find(|(id, it)| it.has_no_vote_now && !it.is_down && database.votes.nodes.contains(*id));
+        let Some(database) = world.database().filter(|it| it.lower_priority.is_none()) else {
+            return Vec::new();
+        };
+        let differs = (0..)
+            .map(node)
+            .zip(&self.nodes)
+            .find(|(id, it)| it.has_no_vote_now && !it.is_down && database.votes.nodes.contains(*id));
         differs.map(|(id, _)| order(Order::SetLowerPriority(Some(id)))).into_iter().collect()
     }
 }

@@ -9,12 +9,18 @@ use super::{Entry, VMS};
 
 /// Each version with its first build number. 2008 is missing because it has no shared volumes.
 pub(crate) const BUILDS: [(Era, i64); 7] = [
-    (Era::Ws2008R2, 7_600), (Era::Ws2012, 9_200), (Era::Ws2012R2, 9_600), (Era::Ws2016, 14_393),
-    (Era::Ws2019, 17_763), (Era::Ws2022, 20_348), (Era::Ws2025, 26_100),
+    (Era::Ws2008R2, 7_600),
+    (Era::Ws2012, 9_200),
+    (Era::Ws2012R2, 9_600),
+    (Era::Ws2016, 14_393),
+    (Era::Ws2019, 17_763),
+    (Era::Ws2022, 20_348),
+    (Era::Ws2025, 26_100),
 ];
 /// In the order of `WitnessKind::ALL`.
 pub(super) const WITNESSES: [&str; 5] = ["None", "Disk", "File share", "Cloud", "Disk only"];
-pub(super) const PRIORITIES: [(&str, u32); 4] = [("High", 3_000), ("Medium", 2_000), ("Low", 1_000), ("No auto start", 0)];
+pub(super) const PRIORITIES: [(&str, u32); 4] =
+    [("High", 3_000), ("Medium", 2_000), ("Low", 1_000), ("No auto start", 0)];
 
 /// A host's name without its domain.
 pub(super) fn short(host: &str) -> &str {
@@ -70,7 +76,9 @@ pub(super) fn checked(entry: &Entry, value: &str) -> Result<String, String> {
         "Memory" if entry.section == VMS => between(Bytes::mib(32), Bytes::gib(1_024)),
         "Memory" | "Size" => between(Bytes::gib(1), Bytes::gib(64 * 1_024)),
         "Subnet" => (as_typed(is_subnet(value)), "an IPv4 subnet such as 10.0.1.0/24".into()),
-        "Name" | "Site" | "Witness path" => (as_typed(Name::from(value).is_usable()), "1 to 64 characters long".into()),
+        "Name" | "Site" | "Preferred site" | "Witness path" => {
+            (as_typed(Name::from(value).is_usable()), "1 to 64 characters long".into())
+        }
         "Anti-affinity" | "Preferred owners" => (
             as_typed(list(value).all(|name| Name::from(name).is_usable())),
             "names of up to 64 characters, separated by commas".into(),

@@ -1,9 +1,22 @@
 //! An incident played again in the lab, beside its evidence.
 
-use lab_import::Findings;
-use lab_import::events::Time;
+mod compare;
+mod script;
+
+use lab_import::events::{Fact, Time};
 use lab_import::story::Story;
+use lab_import::{Findings, Reader};
+use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
+
+use crate::evidence::{Clock, Evidence, Form};
+use crate::plan::{Building, Step};
+
+const MINUTE: i64 = 60_000;
+/// An export may cover months; one incident does not.
+const MOST_HOURS: i64 = 6;
+/// In which nodes come back and roles go to where the incident found them.
+const PREPARATION: SimDuration = SimDuration::from_secs(900);
 
 /// One row of the timeline.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,20 +39,101 @@ pub struct Replay {
     pub differences: Vec<String>,
 }
 
+/// The part of the evidence that is played.
+#[derive(Clone, Copy)]
+struct Window {
+    from: Time,
+    until: i64,
+    /// The lab's time at `from`.
+    start: SimTime,
+}
+
+impl Window {
+    fn holds(self, millis: i64) -> bool {
+        (self.from.millis..=self.until).contains(&millis)
+    }
+
+    fn in_lab(self, millis: i64) -> SimTime {
+        self.start + SimDuration::from_millis((millis - self.from.millis).max(0) as u64)
+    }
+}
+
 /// A replay under way.
-pub struct Replaying {}
+pub struct Replaying {
+    building: Building,
+    window: Window,
+    facts: Vec<Fact>,
+    unplayed: Vec<String>,
+}
 
 impl Replaying {
     /// Starts, or says why the causes cannot be played.
     pub fn new(lab: Session, findings: &Findings, story: &Story) -> Result<Replaying, String> {
-        todo!()
+        let first = story
+            .causes
+            .first()
+            .ok_or("The files show no cause to play; add the System log or cluster.log of each node.")?;
+        let facts = findings.events.clone();
+        let from = Time { millis: first.from.millis - MINUTE, ..first.from };
+        let last = facts.last().map_or(first.from, |fact| fact.at).millis;
+        let until = (last + 2 * MINUTE).min(from.millis + MOST_HOURS * 60 * MINUTE);
+        let window = Window { from, until, start: lab.now() + PREPARATION };
+        let (mut moments, mut unplayed) = (Vec::new(), Vec::new());
+        for cause in story.causes.iter().filter(|cause| window.holds(cause.from.millis)) {
+            let own = script::moments(lab.world(), cause, &facts);
+            if own.is_empty() {
+                unplayed.push(format!(
+                    "Not played, because the lab has nothing of that name: {}",
+                    cause.claim.sentence
+                ));
+            }
+            moments.extend(own.into_iter().filter(|(at, _)| *at <= until));
+        }
+        if moments.is_empty() {
+            return Err("The lab has nothing that the causes name; add the collector's file or the logs of the other nodes.".into());
+        }
+        if last > until {
+            unplayed.push(format!(
+                "Only the first {MOST_HOURS} hours are played; export a shorter time to see a later incident."
+            ));
+        }
+        moments.sort_by_key(|(at, _)| *at);
+        let mut steps = script::preparation(&facts, window);
+        steps.extend(
+            moments
+                .into_iter()
+                .flat_map(|(at, command)| [Step::Until(window.in_lab(at)), Step::May(command)]),
+        );
+        steps.push(Step::Until(window.in_lab(until)));
+        Ok(Self { building: Building::new(lab, steps), window, facts, unplayed })
     }
+
     /// Works for a few milliseconds.
     pub fn go_on(&mut self) -> Option<Replay> {
-        todo!()
+        let session = self.building.go_on()?.expect("a replay has no step that must succeed");
+        let own = facts_of(&session, self.window);
+        let differences =
+            [compare::differences(&self.facts, &own, self.window), self.unplayed.clone()].concat();
+        Some(Replay { pairs: compare::pairs(&self.facts, &own), differences, session })
     }
+
     /// How far it has come.
     pub fn permille(&self) -> u32 {
-        todo!()
+        self.building.permille()
     }
+}
+
+/// The lab writes its own logs and reads them like the real ones, so both sides speak in the same words.
+fn facts_of(session: &Session, window: Window) -> Vec<Fact> {
+    let clock = Clock { day: 20, midnight: window.start.as_millis() as i64 };
+    let mut reader = Reader::default();
+    for (name, text) in Evidence::since(session, window.start).files(session.world(), clock, Form::Csv) {
+        reader.open(&name);
+        reader.feed(text.as_bytes());
+    }
+    let mut facts = reader.finish().events;
+    for fact in &mut facts {
+        fact.at = Time { millis: window.from.millis + fact.at.millis % (24 * 60 * MINUTE), ..window.from };
+    }
+    facts
 }

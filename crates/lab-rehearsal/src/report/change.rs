@@ -30,7 +30,8 @@ impl Change {
             Some(Ok(survey)) => survey.go_on(),
             Some(Err(_)) => true,
             None => {
-                self.outcome = self.building.go_on().map(|built| built.map(|lab| Survey::new(&lab, services)));
+                self.outcome =
+                    self.building.go_on().map(|built| built.map(|lab| Survey::new(&lab, services)));
                 false
             }
         }
@@ -74,9 +75,12 @@ fn second_network(lab: &Session) -> Option<Change> {
 fn memory(lab: &Session, today: &Survey) -> Option<Change> {
     let world = lab.world();
     let lost = (1..=2).find(|count| {
-        today.cases(*count).flatten().any(|point| !point.is_back && point.failures.iter().all(|fault| matches!(fault.struck, Struck::Host(_))))
+        today.cases(*count).flatten().any(|point| {
+            !point.is_back && point.failures.iter().all(|fault| matches!(fault.struck, Struck::Host(_)))
+        })
     })?;
-    let usable = world.cluster_services().count().saturating_sub(world.database()?.paused_nodes().len() as usize);
+    let usable =
+        world.cluster_services().count().saturating_sub(world.database()?.paused_nodes().len() as usize);
     let sizes = || world.hosts.values().flat_map(|host| host.instances.values()).map(|vm| vm.memory.0);
     let share = sizes().sum::<u64>().checked_div(usable.saturating_sub(lost) as u64)?;
     // VMs do not divide evenly, and the host needs some memory itself.
@@ -86,7 +90,11 @@ fn memory(lab: &Session, today: &Survey) -> Option<Change> {
         return None;
     }
     let empty = Session::new(Start { preset: Preset::Empty, ..lab.start() });
-    let mut change = Change::new(&format!("Give every host at least {} of memory", size_text(memory)), empty, rebuilt(lab, memory));
+    let mut change = Change::new(
+        &format!("Give every host at least {} of memory", size_text(memory)),
+        empty,
+        rebuilt(lab, memory),
+    );
     if lab.is_frozen() || !lab.start().preset.tiers().is_empty() {
         change.outcome = Some(Err("This lab cannot be built again with other hosts.".into()));
     }
@@ -104,6 +112,8 @@ fn rebuilt(lab: &Session, memory: Bytes) -> Vec<Step> {
         preset::Step::Do(command) => larger(command),
         preset::Step::Wait(span) => Step::Wait(span),
     });
-    let run = lab.journal()[..lab.played()].iter().flat_map(|entry| [Step::Until(entry.time), larger((*entry.command).clone())]);
+    let run = lab.journal()[..lab.played()]
+        .iter()
+        .flat_map(|entry| [Step::Until(entry.time), larger((*entry.command).clone())]);
     start.chain(run).chain([Step::Until(lab.now())]).collect()
 }

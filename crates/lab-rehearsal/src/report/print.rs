@@ -7,7 +7,9 @@ table{border-collapse:collapse;width:100%}th,td{border:1px solid #888;padding:.3
 tr{break-inside:avoid}h2{break-after:avoid}";
 
 fn markdown(text: &str) -> String {
-    text.chars().flat_map(|letter| r"\`*_[]<>|&#~$".contains(letter).then_some('\\').into_iter().chain([letter])).collect()
+    text.chars()
+        .flat_map(|letter| r"\`*_[]<>|&#~$".contains(letter).then_some('\\').into_iter().chain([letter]))
+        .collect()
 }
 
 fn markdown_row(cells: &[impl AsRef<str>]) -> String {
@@ -30,7 +32,11 @@ impl Report {
             text += &format!("\n## {}\n", markdown(&section.title));
             text.extend(section.sentences.iter().map(|sentence| format!("\n{}\n", markdown(sentence))));
             if !section.rows.is_empty() {
-                text += &format!("\n{}|{}\n", markdown_row(&section.columns), "---|".repeat(section.columns.len()));
+                text += &format!(
+                    "\n{}|{}\n",
+                    markdown_row(&section.columns),
+                    "---|".repeat(section.columns.len())
+                );
                 text.extend(section.rows.iter().map(|row| markdown_row(row)));
             }
         }
@@ -40,13 +46,16 @@ impl Report {
     /// As a page to print.
     pub fn html(&self) -> String {
         let [title, heading] = ["title", "h1"].map(|tag| element(tag, &self.title));
-        let mut page = format!("<!DOCTYPE html>\n<html lang=\"en\"><meta charset=\"utf-8\">{title}<style>{STYLE}</style>\n{heading}\n");
+        let mut page = format!(
+            "<!DOCTYPE html>\n<html lang=\"en\"><meta charset=\"utf-8\">{title}<style>{STYLE}</style>\n{heading}\n"
+        );
         for section in &self.sections {
             page += &element("h2", &section.title);
             page.extend(section.sentences.iter().map(|sentence| element("p", sentence)));
             if !section.rows.is_empty() {
                 let rows: String = section.rows.iter().map(|row| html_row("td", row)).collect();
-                page += &format!("<table><thead>{}</thead>{rows}</table>\n", html_row("th", &section.columns));
+                page +=
+                    &format!("<table><thead>{}</thead>{rows}</table>\n", html_row("th", &section.columns));
             }
         }
         page + "</html>\n"

@@ -24,7 +24,9 @@ impl Survey {
         let quiet: Vec<Struck> = hosts.iter().skip(PAIRED_HOSTS).map(|(id, _)| Struck::Host(*id)).collect();
         let losses = possible_failures(&lab.fork()).into_iter().filter(|fault| LOSSES.contains(&fault.name));
         let (alone, paired) = losses.partition(|fault| quiet.contains(&fault.struck));
-        let search = |pairs, faults| Search::new(lab, Plan { pairs, ..Plan::USUAL }, Some(services.to_vec())).among(faults);
+        let search = |pairs, faults| {
+            Search::new(lab, Plan { pairs, ..Plan::USUAL }, Some(services.to_vec())).among(faults)
+        };
         Self([search(true, paired), search(false, alone)])
     }
 
@@ -40,7 +42,10 @@ impl Survey {
 
     /// What each case of so many failures at once takes down.
     pub(super) fn cases(&self, failures: usize) -> impl Iterator<Item = &[WeakPoint]> {
-        let all = self.0.iter().flat_map(|search| search.found().chunk_by(|one, next| one.failures == next.failures));
+        let all = self
+            .0
+            .iter()
+            .flat_map(|search| search.found().chunk_by(|one, next| one.failures == next.failures));
         all.filter(move |case| case[0].failures.len() == failures)
     }
 

@@ -20,7 +20,13 @@ pub(super) fn report(world: &World, today: &Survey, changes: &[Change]) -> Repor
     let sections = vec![
         prose("Summary", summary(world, today, changes)),
         table(world, today, 1, "Single failures", "Failures that are not listed take nothing down."),
-        table(world, today, 2, "Two failures at once", "A pair is listed only with what it adds to either failure alone."),
+        table(
+            world,
+            today,
+            2,
+            "Two failures at once",
+            "A pair is listed only with what it adds to either failure alone.",
+        ),
         comparison(today, changes),
         prose("What the figures leave out", limits(world)),
     ];
@@ -57,8 +63,14 @@ fn summary(world: &World, today: &Survey, changes: &[Change]) -> Vec<String> {
         false => format!("Single points of failure, whose loss keeps a service down: {}.", few(lasting)),
     }];
     let longest = today.cases(1).flatten().filter(|point| point.is_back).map(|point| point.down).max();
-    sentences.extend(longest.map(|down| format!("What recovers by itself from a single failure is back within {}.", span(down))));
-    let tried = changes.iter().filter_map(|change| Some((change.outcome.as_ref()?.as_ref().ok()?.harm(), &change.title)));
+    sentences.extend(
+        longest.map(|down| {
+            format!("What recovers by itself from a single failure is back within {}.", span(down))
+        }),
+    );
+    let tried = changes
+        .iter()
+        .filter_map(|change| Some((change.outcome.as_ref()?.as_ref().ok()?.harm(), &change.title)));
     sentences.push(match tried.filter(|(harm, _)| *harm < today.harm()).min() {
         Some((_, title)) => format!("{title}: this one change helps most."),
         None => "The lab found no gain from adding a witness, a second network or memory.".into(),
@@ -97,16 +109,32 @@ fn table(world: &World, today: &Survey, failures: usize, title: &str, note: &str
         all if all > MOST_ROWS => format!("These are the worst {MOST_ROWS} of {all} outcomes."),
         _ => note.into(),
     };
-    let rows = groups.into_iter().take(MOST_ROWS).map(|(lost, effect)| [vec![lost.join(", or ")], effect].concat());
-    Section { columns: vec!["Loss of", "Stays down", "Comes back", "Back within"], rows: rows.collect(), ..prose(title, vec![note]) }
+    let rows =
+        groups.into_iter().take(MOST_ROWS).map(|(lost, effect)| [vec![lost.join(", or ")], effect].concat());
+    Section {
+        columns: vec!["Loss of", "Stays down", "Comes back", "Back within"],
+        rows: rows.collect(),
+        ..prose(title, vec![note])
+    }
 }
 
 fn comparison(today: &Survey, changes: &[Change]) -> Section {
-    let mut section = prose("What would help", vec![
-        "The lab tries a witness, a second cluster network and more memory, each where it is lacking.".into(),
-        "Downtime is added up over all services and all single failures.".into(),
-    ]);
-    let row = |title: &str, survey: &Survey| vec![title.into(), survey.lasting(1).to_string(), span(survey.downtime(1)), survey.lasting(2).to_string()];
+    let mut section = prose(
+        "What would help",
+        vec![
+            "The lab tries a witness, a second cluster network and more memory, each where it is lacking."
+                .into(),
+            "Downtime is added up over all services and all single failures.".into(),
+        ],
+    );
+    let row = |title: &str, survey: &Survey| {
+        vec![
+            title.into(),
+            survey.lasting(1).to_string(),
+            span(survey.downtime(1)),
+            survey.lasting(2).to_string(),
+        ]
+    };
     section.columns = vec!["Change", "Single points of failure", "Downtime", "Pairs that keep more down"];
     section.rows.push(row("As it is", today));
     for Change { title, outcome, .. } in changes {

@@ -1,0 +1,70 @@
+//! The lab's own incidents, explained and played again. `WOLFPACK_FIRST_INCIDENT=1000` tries another hundred.
+
+use lab_import::story::{Sure, Trouble, explain};
+use lab_rehearsal::autopsy::Incident;
+use lab_rehearsal::plan::Plan;
+use lab_rehearsal::replay::{Replay, Replaying};
+
+use crate::{done, number_from, read};
+
+#[test]
+#[expect(clippy::print_stdout, reason = "the score is of interest with --nocapture")]
+fn the_first_cause_is_found_in_90_of_100_and_never_wrong_with_certainty() {
+    let first = number_from("WOLFPACK_FIRST_INCIDENT", 0);
+    let mut missed = Vec::new();
+    for seed in first..first + 100 {
+        let Incident { files, trouble, on, suspects, .. } = Incident::new(seed);
+        assert!(suspects.contains(&on));
+        let cause = explain(&read(&files)).causes.into_iter().next();
+        let is_nameless = matches!(trouble, Trouble::WitnessLost | Trouble::StorageDown);
+        if !cause
+            .as_ref()
+            .is_some_and(|cause| cause.trouble == trouble && (is_nameless || cause.on == [on.as_str()]))
+        {
+            println!(
+                "{seed}: {trouble:?} {on}, not {:?}",
+                cause.as_ref().map(|cause| (cause.trouble, &cause.on, cause.claim.sure))
+            );
+            missed.push(cause.map(|cause| cause.claim.sure));
+        }
+    }
+    println!("{} of 100", 100 - missed.len());
+    assert!(missed.len() <= 10 && !missed.contains(&Some(Sure::Shown)));
+}
+
+#[test]
+fn a_seed_gives_the_same_files() {
+    assert_eq!(Incident::new(7).files, Incident::new(7).files);
+}
+
+/// Of three nodes C falls silent; `more` are further events of A.
+fn replay(more: &str) -> Replay {
+    let nodes = "Name,Id,State,NodeWeight\nA,1,Up,1\nB,2,Up,1\nC,3,Down,1\n";
+    let events = format!(
+        "TimeCreated,MachineName,ProviderName,Id,Message\n\
+         2026-01-20T02:00:00Z,A,Microsoft-Windows-FailoverClustering,1135,Cluster node 'C' was removed.\n{more}"
+    );
+    let findings = read(&[("nodes.csv", nodes), ("events.csv", &events)]);
+    let lab = Plan::of(&findings).begin().finish().expect("it can be built");
+    let mut replaying = Replaying::new(lab, &findings, &explain(&findings)).expect("it has a cause");
+    done(|| replaying.go_on())
+}
+
+#[test]
+fn a_node_that_is_down_in_the_inventory_fails_again_in_the_replay() {
+    let replay = replay("");
+    assert!(replay.pairs.iter().any(|pair| pair.fact == Some(0) && pair.lab.is_some()));
+    assert_eq!(replay.differences, [""; 0]);
+}
+
+#[test]
+fn an_outcome_that_the_causes_do_not_explain_is_a_difference() {
+    let replay = replay(
+        "2026-01-20T02:00:05Z,A,Microsoft-Windows-FailoverClustering,1672,Cluster node 'C' has been quarantined.\n",
+    );
+    assert!(
+        replay.differences[0].starts_with("In the files C went into quarantine"),
+        "{:?}",
+        replay.differences
+    );
+}

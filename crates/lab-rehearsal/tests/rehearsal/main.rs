@@ -1,0 +1,24 @@
+//! From files to a lab, its report and its incidents. One program, because each takes seconds to link.
+
+mod incidents;
+mod plan;
+mod round_trip;
+
+use lab_import::{Findings, Reader};
+
+fn read(files: &[(impl AsRef<str>, impl AsRef<str>)]) -> Findings {
+    let mut reader = Reader::default();
+    for (name, text) in files {
+        reader.open(name.as_ref());
+        reader.feed(text.as_ref().as_bytes());
+    }
+    reader.finish()
+}
+
+fn done<T>(go_on: impl FnMut() -> Option<T>) -> T {
+    std::iter::repeat_with(go_on).take(1_000_000).flatten().next().expect("the work ends")
+}
+
+fn number_from(variable: &str, default: u64) -> u64 {
+    std::env::var(variable).map_or(default, |text| text.parse().expect("a number"))
+}

@@ -1,0 +1,80 @@
+//! Plans, the labs built from them, and their reports.
+
+use lab_import::Findings;
+use lab_rehearsal::plan::{Origin, Plan};
+use lab_rehearsal::report::{Report, Reporting};
+use lab_units::Bytes;
+
+use crate::{done, read};
+
+const NODES: &str = "Name,Id,State,NodeWeight\nB,2,Up,1\nA,1,Up,1\n";
+const GROUPS: &str = "Name,OwnerNode,State,Priority\n<b>|SQL,B,Online,3000\nWEB,A,Online,2000\n";
+const NETWORKS: &str = "Name,State,Metric,Role\nFront,Up,70000,ClusterAndClient\nBack,Up,30000,Cluster\n";
+
+fn plan(texts: &[&str]) -> Plan {
+    Plan::of(&read(&texts.iter().map(|text| ("some.csv", text)).collect::<Vec<_>>()))
+}
+
+fn place(plan: &Plan, thing: &str, label: &str) -> usize {
+    plan.entries.iter().position(|entry| entry.thing == thing && entry.label == label).expect("it is planned")
+}
+
+fn report(texts: &[&str], corrections: &[(&str, &str, &str)]) -> Report {
+    let mut plan = plan(texts);
+    for (thing, label, value) in corrections {
+        plan.correct(place(&plan, thing, label), value).expect("the value fits");
+    }
+    let mut reporting = Reporting::new(&plan.begin().finish().expect("it can be built")).expect("it runs");
+    done(|| reporting.go_on())
+}
+
+#[test]
+fn without_files_all_is_assumed_and_only_the_witness_is_asked() {
+    let plan = Plan::of(&Findings::default());
+    assert!(plan.entries.iter().all(|entry| matches!(entry.origin, Origin::Assumed(_))));
+    assert!(plan.entries.iter().all(|entry| entry.question.is_some() == (entry.label == "Witness")));
+    assert!(plan.begin().finish().is_ok());
+}
+
+#[test]
+fn a_contradiction_is_shown_with_its_line() {
+    let plan = plan(&[NODES, GROUPS, "Name,ComputerName,State,MemoryStartup\nWEB,B,Running,1073741824\n"]);
+    let owner = &plan.entries[place(&plan, "WEB", "Owner")];
+    assert_eq!((owner.value.as_str(), owner.others[0].0.as_str(), owner.others[0].1.line), ("A", "B", 2));
+}
+
+#[test]
+fn a_correction_is_checked_and_reaches_the_lab() {
+    let mut plan = plan(&[NODES, GROUPS]);
+    let memory = place(&plan, "<b>|SQL", "Memory");
+    for bad in ["", "-1", "much", "1,024 MB", "40000000 TB", "ü"] {
+        assert!(plan.correct(memory, bad).is_err(), "{bad}");
+    }
+    plan.correct(memory, "2,5 gb").unwrap();
+    let lab = plan.begin().finish().unwrap();
+    let (id, vm) = lab.world().vms.iter().next().unwrap();
+    assert_eq!(vm.memory, Bytes::mib(2_560));
+    assert!(lab.world().host_name(lab.world().running_on(id)[0]).is("B"));
+}
+
+#[test]
+fn the_report_finds_the_change_that_helps_most() {
+    let (old, share) =
+        (("CLUSTER1", "Version", "Windows Server 2012 R2"), ("CLUSTER1", "Witness", "File share"));
+    let large = [share, ("WEB", "Memory", "40 GB"), ("<b>|SQL", "Memory", "40 GB")];
+    for (report, advice) in [
+        (report(&[NODES, GROUPS, NETWORKS], &[old]), "Add a file share witness"),
+        (report(&[NODES, GROUPS], &[share]), "Add a second cluster network"),
+        (report(&[NODES, GROUPS, NETWORKS], &large), "Give every host at least 96 GB"),
+        (report(&[NODES, GROUPS, NETWORKS], &[share]), "The lab found no gain"),
+    ] {
+        assert!(report.sections[0].sentences.last().unwrap().starts_with(advice), "{}", report.markdown());
+    }
+}
+
+#[test]
+fn names_stay_text_in_the_report() {
+    let report = report(&[NODES, GROUPS, NETWORKS], &[]);
+    assert!(report.html().contains("&lt;b&gt;|SQL") && !report.html().contains("<b>"));
+    assert!(report.markdown().contains(r"\<b\>\|SQL"));
+}

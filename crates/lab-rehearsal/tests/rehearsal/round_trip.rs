@@ -1,0 +1,107 @@
+//! The collector runs in a lab, and its file gives the same lab back. `WOLFPACK_ROUND_TRIPS=200` tries more clusters.
+
+use lab_cluster::{CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Property};
+use lab_kernel::{Rng, SimDuration};
+use lab_rehearsal::plan::Plan;
+use lab_session::explore::Explorer;
+use lab_session::{Session, Start};
+use lab_shell::{Item, Offer, Shell};
+use lab_units::{Era, HostId, NodeId};
+use lab_world::Command;
+use lab_world::preset::{Preset, WitnessKind};
+
+use crate::{number_from, read};
+
+const COLLECTOR: &str = include_str!("../../../../www/docs/scripts/Get-ClusterInventory.ps1");
+
+/// From a preset, so that a mistake in building from a plan cannot be on both sides.
+fn random_cluster(seed: u64) -> Session {
+    let mut rng = Rng::stream(seed, "round trip");
+    let (nodes, era) = (2 + rng.below(4), Era::ALL[1 + rng.below(7) as usize]);
+    let preset = Preset::Cluster { nodes, witness: WitnessKind::ALL[rng.below(5) as usize], era };
+    let preset =
+        if preset.check().is_ok() { preset } else { Preset::Datacenter { nodes, luns: 2, vms: 3, era } };
+    let mut lab = Session::new(Start { preset, seed });
+    let mut node = || NodeId(1 + rng.below(nodes));
+    let orders = [
+        Order::SetNodeWeight(node(), 0),
+        Order::SetDynamicQuorum(false),
+        Order::SetLowerPriority(Some(node())),
+        Order::SetProperty(Property::SameSubnetThreshold, 25),
+        Order::Move { group: CORE_GROUP, to: Some(node()), kind: MoveKind::Quick },
+        Order::Pause { node: node(), drain: false },
+    ];
+    for command in
+        orders.map(Command::Cluster).into_iter().chain([Command::CutPower(vec![HostId(rng.below(nodes))])])
+    {
+        let mut changed = lab.clone();
+        if rng.chance_permille(300) && changed.submit(command).is_ok() {
+            changed.advance_by(SimDuration::from_secs(400));
+            lab = if changed.world().database().is_some() { changed } else { lab };
+        }
+    }
+    lab
+}
+
+fn imported(lab: &mut Session) -> Session {
+    let (mut shell, before) = (Shell::new(), lab.journal().len());
+    let outcome = shell.run(COLLECTOR, lab);
+    let errors: Vec<String> =
+        outcome.items.iter().filter(|item| matches!(item, Item::Error(_))).flat_map(Item::lines).collect();
+    assert_eq!(errors, [""; 0]);
+    assert_eq!(lab.journal().len(), before, "the collector only reads");
+    let [Offer::File { path, text }] = &shell.take_offers()[..] else { panic!("it writes one file") };
+    let mut building = Plan::of(&read(&[(path, text)])).begin();
+    let copy = building.finish().expect("it can be built");
+    assert_eq!(building.refused(), [""; 0]);
+    copy
+}
+
+/// For every set of losses, how many ways to it the cluster survives.
+fn matrix(lab: &Session) -> Option<impl PartialEq> {
+    let mut explorer = Explorer::new(lab).ok()?;
+    while !explorer.advance(u64::MAX) {}
+    Some(
+        explorer
+            .matrix()
+            .cells
+            .iter()
+            .map(|cell| (cell.lost, cell.at_once.alive, cell.in_turn.alive))
+            .collect::<Vec<_>>(),
+    )
+}
+
+#[test]
+fn collected_clusters_have_the_same_quorum_matrix() {
+    let differing = (0..number_from("WOLFPACK_ROUND_TRIPS", 12)).filter_map(|seed| {
+        let mut lab = random_cluster(seed);
+        let copy = imported(&mut lab);
+        (matrix(&lab) != matrix(&copy)).then(|| format!("{:?} {:?}\n", lab.start(), lab.journal()))
+    });
+    let differing: String = differing.collect();
+    assert!(differing.is_empty(), "{differing}");
+}
+
+#[test]
+fn vms_and_sites_come_back_as_they_were() {
+    let mut lab = Session::new(Start { preset: Preset::TwoNodeCsv(Era::Ws2019), seed: 1 });
+    let group = lab.world().vms.values().find_map(|vm| vm.group).unwrap();
+    for order in [
+        Order::SetPriority(group, 3_000),
+        Order::SetPreferred(group, vec![NodeId(2)]),
+        Order::SetClasses(group, vec!["Databases".into()]),
+        Order::ChangeDomain(DomainChange::Create("North".into(), DomainKind::Site)),
+        Order::ChangeDomain(DomainChange::Assign(NodeId(2), Some("North".into()))),
+        Order::ChangeDomain(DomainChange::Prefer(CORE_GROUP, Some("North".into()))),
+    ] {
+        lab.submit(Command::Cluster(order)).unwrap();
+        lab.advance_by(SimDuration::from_secs(5));
+    }
+    let mut copy = imported(&mut lab);
+    let look = "Get-ClusterGroup | ft Name, OwnerNode, State, Priority, AntiAffinityClassNames
+        Get-VM | ft Name, MemoryStartup; Get-ClusterOwnerNode -Group SQL1 | ft; Get-ClusterNetwork | ft Name, Role, Address
+        Get-ClusterSharedVolume | ft; Get-ClusterFaultDomain | ft Name, ParentName; (Get-Cluster).PreferredSite";
+    let [one, other] = [&mut lab, &mut copy]
+        .map(|lab| Shell::new().run(look, lab).items.iter().flat_map(Item::lines).collect::<Vec<_>>());
+    assert_eq!(one, other);
+}
