@@ -7,6 +7,8 @@ mod log_line;
 mod meaning;
 mod record;
 mod structured;
+#[cfg(test)]
+mod tests;
 mod text;
 mod time;
 

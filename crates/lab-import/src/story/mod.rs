@@ -8,6 +8,8 @@ mod missing;
 mod node_causes;
 mod quorum;
 mod roles;
+#[cfg(test)]
+mod tests;
 
 pub use absence::{Absence, Exit};
 use case::Case;

@@ -1,0 +1,102 @@
+use super::*;
+
+const XML: &str = "<Event><System><Provider Name='Microsoft-Windows-FailoverClustering'/><EventID>1135</EventID>\
+    <TimeCreated SystemTime='2025-03-04T13:05:06.0000001Z'/></System><EventData><Data Name='N'>N2</Data></EventData></Event>";
+const FORMS: [&str; 12] = [
+    XML,
+    "Level,Date and Time,Source,Event ID,Task Category\r\nCritical,3/4/2025 1:05:06 PM,FailoverClustering,1135,x,Node 'N2' left",
+    "Niveau\tDate et heure\tSource\tID de l’événement\tC\nCritique\t04/03/2025 13:05:06\tFailoverClustering\t1135\tx\tL'hôte « N2 » n'est plus",
+    "수준,날짜,원본,이벤트,작업\n위험,2025-03-04 오후 1:05:06,FailoverClustering,1135,x,클러스터 노드 'N2'이(가) 제거",
+    "#TYPE x\n\"Message\";\"Id\";\"TimeCreated\"\n\"Knoten \"\"N2\"\"\nfehlt\";\"1135\";\"04.03.2025 13:05:06\"",
+    r#"{"Nodes":[{"Id":1}],"Events":[{"TimeCreated":"2025-03-04T14:05:06+01:00","Id":1135,"Message":"'N2'"}]}"#,
+    "TimeCreated  : 3/4/2025 1:05:06\u{202f}PM\nId           : 1135\nMessage      : Node 'N\n               2' left\n",
+    "Name : N1\nId   : 1\n\nMessage     : Node 'N2'\nId          : 1135\nTimeCreated : 04.03.2025 13:05:06\n",
+    "   ProviderName: Microsoft-Windows-FailoverClustering\n\nTimeCreated           Id Message\n-----------           -- -------\n3/4/2025 1:05:06 PM 1135 Node 'N2' w...\n",
+    "Log Name: System\nSource: FailoverClustering\nDate: 3/4/2025 1:05:06 PM\nEvent ID: 1135\nDescription:\nNode 'N2' left",
+    "Event[0]:\n  Source: FailoverClustering\n  Date: 2025-03-04T13:05:06.000\n  Event ID: 1135\n  Description: \nNode 'N2' left",
+    r#"<Objs><Obj RefId="0"><MS><DT N="TimeCreated">2025-03-04T13:05:06Z</DT><I32 N="Id">1135</I32><S N="Message">'N2'</S></MS></Obj></Objs>"#,
+];
+
+fn facts(text: &str) -> Vec<Fact> {
+    from_text(0, "", text).unwrap_or_default().facts
+}
+
+fn log(text: &str) -> Evidence {
+    let mut log = ClusterLog::recognise(1, "N1_cluster.log", text).unwrap();
+    (1..).zip(text.lines()).for_each(|(number, line)| log.line(number, line));
+    log.finish()
+}
+
+#[test]
+fn every_form_gives_the_same_fact() {
+    let copied = format!("{}\nEvent Xml:\n{XML}", FORMS[9]);
+    for form in FORMS.into_iter().chain([copied.as_str()]) {
+        let read: Vec<_> = facts(form).iter().map(|fact| format!("{:.19} {} {:?}", fact.at.spoken(), fact.says, fact.about)).collect();
+        assert_eq!(read, [r#"2025-03-04 13:05:06 node-removed Some("N2")"#], "{form}");
+    }
+    assert_eq!(facts(FORMS[1])[0].source.line, 2);
+}
+
+#[test]
+fn file_cut_anywhere_gives_no_false_name() {
+    for form in FORMS {
+        for (end, _) in form.char_indices() {
+            assert!(facts(&form[..end]).iter().flat_map(|fact| &fact.about).all(|name| name == "N2"));
+        }
+    }
+}
+
+#[test]
+fn same_id_of_another_provider_says_nothing() {
+    assert!(from_text(0, "", &XML.replace("FailoverClustering", "GroupPolicy")).unwrap().problem.is_some());
+}
+
+#[test]
+fn cluster_log_gives_inventory_and_lends_its_zone() {
+    let read = log("[=== Cluster ===]\nthe time zone offset of this machine is 300 minutes\nThe logs were generated using local time\n\
+        [=== Nodes ===]\nName,Odd,NodeWeight,Name\nN1,x,1,other\n\n[=== Cluster Logs ===]\n\
+        [Verbose] 0a.0b::2025/03/04-13:05:07.000 WARN  Lost quorum (1)\n13:05:09.000 INFO LOG BEGIN");
+    assert_eq!(read.rows[0].fields.len(), 2);
+    let times: Vec<_> = merged([read.facts, facts(FORMS[1])].concat()).iter().map(|fact| fact.at.to_string()).collect();
+    assert_eq!(times, [6, 7, 9].map(|second| format!("2025-03-04T18:05:0{second}.000Z")));
+}
+
+#[test]
+fn flood_is_thinned_and_reported_and_the_rare_line_stays() {
+    let flood = "13:05:07.000 WARN of the heart beats with node\n".repeat(FACTS_MAX / 2);
+    let read = log(&format!("{flood}13:05:07.000 WARN Lost quorum (1)\n{flood}"));
+    assert!(read.facts.len() < FACTS_MAX);
+    assert!(read.facts.iter().any(|fact| fact.says == "quorum-lost-here"));
+    assert!(read.reads.iter().any(|(key, _)| *key == LEFT_OUT));
+}
+
+/// One record with a template, whose only value is the id. A name is marked by the token before it.
+fn evtx_file() -> Vec<u8> {
+    let wide = |text: &str| [text.len() as u8].into_iter().chain(text.bytes()).flat_map(|byte| [byte, 0]).collect::<Vec<_>>();
+    let mut chunk = b"ElfChnk\0".to_vec();
+    chunk.resize(574, 0);
+    chunk[48..50].copy_from_slice(&513_u16.to_le_bytes());
+    chunk[512..518].copy_from_slice(b"**\0\0\0\x02");
+    chunk[536..548].copy_from_slice(&[15, 1, 1, 0, 12, 1, 0, 0, 0, 0, 0x26, 2]);
+    let names: [(u8, &str, &[u8]); 5] = [(1, "Event", &[2]), (1, "System", &[2]), (1, "EventID", &[2, 13, 0, 0, 6, 4]), (0x41, "TimeCreated", &[0; 4]), (6, "SystemTime", &[5, 1])];
+    for (token, name, rest) in names {
+        chunk.extend(&[token, 255, 255, 0, 0, 0, 0][..if token == 6 { 1 } else { 7 }]);
+        chunk.extend([&(chunk.len() as u32 + 4).to_le_bytes()[..], &[0; 6], &wide(name), &[0; 2], rest].concat());
+    }
+    chunk.extend([&wide("2025-03-04T13:05:06Z")[..], &[3, 4, 4, 0]].concat());
+    let size = chunk.len() as u32 - 574;
+    chunk[570..574].copy_from_slice(&size.to_le_bytes());
+    [&[0; 4096][..], &chunk, &[1, 0, 0, 0, 2, 0, 6, 0], &1177_u16.to_le_bytes()].concat()
+}
+
+#[test]
+fn evtx_is_read_and_any_damage_gets_an_answer() {
+    let file = evtx_file();
+    assert_eq!(from_evtx(0, &file).facts[0].says, "quorum-lost-here");
+    for (at, byte) in (4608..file.len()).flat_map(|at| [(at, 12), (at, 255)]) {
+        let mut damaged = file.clone();
+        damaged[at] = byte;
+        let read = from_evtx(0, &damaged);
+        assert_eq!(read.facts.is_empty(), read.problem.is_some());
+    }
+}
