@@ -23,7 +23,7 @@ pub(super) fn of(record: &Record, at: Time) -> Option<Fact> {
         // The message puts the type before the role, the data after it.
         1069 => fact.detail = name(2).filter(|third| !is_from_data && !third.starts_with("0x")).or(name(1)),
         1127 => (fact.about, fact.detail) = (name(1), name(2)),
-        1135 | 1673 => fact.about = names.first().map(|node| short_name(node).to_owned()),
+        1135 | 1673 => fact.about = name(0).map(|node| short_name(&node).to_owned()),
         1562..=1564 => fact.detail = name(1),
         1641 if names.len() > 2 => (fact.from, fact.to) = (name(1), name(2)),
         1641 if is_cut(&record.message) => (),

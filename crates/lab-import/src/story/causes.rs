@@ -19,6 +19,10 @@ type Run<'a> = [&'a Seen<'a>];
 pub(super) fn all(case: &Case<'_>, left: &[Absence], losses: &[Loss]) -> Vec<Cause> {
     let mut causes = node_causes::all(case, left, losses);
     add_networks(case, &mut causes);
+    causes.sort_by_key(|cause| cause.from);
+    for cause in causes.clone() {
+        node_causes::fold_flapping(&mut causes, &cause.on, left);
+    }
     type Judge = fn(&Case<'_>, &Run<'_>) -> Cause;
     let layers: [(&[&str], Judge); 4] = [(STORAGE, storage), (WITNESS_AWAY, witness), (MOVES, failed_move), (ROLES, role)];
     for (words, judge) in layers {

@@ -20,9 +20,6 @@ pub(super) fn all(case: &Case<'_>, left: &[Absence], losses: &[Loss]) -> Vec<Cau
             None => causes.push(cause),
         }
     }
-    for node in distinct(left.iter().map(|out| &out.node)) {
-        fold_flapping(&mut causes, &node, left);
-    }
     causes
 }
 
@@ -141,15 +138,15 @@ impl Inquiry<'_> {
     }
 }
 
-/// Three losses of one node within hours are one trouble.
-fn fold_flapping(causes: &mut Vec<Cause>, node: &str, left: &[Absence]) {
-    let is_drop = |cause: &Cause| cause.on == [node] && matches!(cause.trouble, Trouble::NodeLost | Trouble::NodeCutOff);
+/// Three losses of one node or network within hours are one trouble.
+pub(super) fn fold_flapping(causes: &mut Vec<Cause>, on: &[String], left: &[Absence]) {
+    let is_drop = |cause: &Cause| cause.on == on && matches!(cause.trouble, Trouble::NetworkDown | Trouble::NodeLost | Trouble::NodeCutOff);
     let drops: Vec<_> = causes.iter().filter(|cause| is_drop(cause)).collect();
-    let is_quarantined = left.iter().any(|out| out.node == node && out.quarantine.is_some());
+    let is_quarantined = left.iter().any(|out| on == [out.node.as_str()] && out.quarantine.is_some());
     let is_often = drops.windows(3).any(|three| is_within(three[0].from, three[2].from, 4 * HOUR));
     let (Some(first), Some(last), true) = (drops.first(), drops.last(), is_often || is_quarantined) else { return };
     let sure = Sure::shown_if(is_often && drops.iter().all(|drop| drop.claim.sure == Sure::Shown));
-    let sentence = format!("The network path to {node} fails and comes back: the node dropped out again and again.");
+    let sentence = format!("The network fails and comes back: {} dropped out again and again.", listed(on, "it"));
     let claim = Claim::new(sure, sentence, drops.iter().flat_map(|drop| drop.claim.facts.iter().take(3).copied()));
     let flapping = Cause { trouble: Trouble::Flapping, on: first.on.clone(), from: first.from, until: last.until, claim };
     causes.retain(|cause| !is_drop(cause));
