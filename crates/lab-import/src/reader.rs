@@ -1,7 +1,8 @@
 //! Files in, findings out.
 
-use crate::events::Fact;
-use crate::inventory::Inventory;
+use crate::events::{self, Fact};
+use crate::file::OpenFile;
+use crate::inventory::{Inventory, Reading};
 
 /// Where something was read.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -38,19 +39,38 @@ pub struct Findings {
 
 /// Reads files piece by piece, so that a large log need not fit into memory.
 #[derive(Default)]
-pub struct Reader {}
+pub struct Reader {
+    current: Option<OpenFile>,
+    files: Vec<FileReport>,
+    readings: Vec<(String, Reading)>,
+    facts: Vec<Fact>,
+}
 
 impl Reader {
     /// Ends the current file and begins another.
     pub fn open(&mut self, name: &str) {
-        todo!()
+        self.close();
+        self.current = Some(OpenFile::new(self.files.len(), name));
     }
+
     /// The next bytes of the current file.
     pub fn feed(&mut self, bytes: &[u8]) {
-        todo!()
+        let file = self.current.get_or_insert_with(|| OpenFile::new(0, "pasted text"));
+        bytes.chunks(1 << 16).for_each(|piece| file.feed(piece));
     }
+
     /// What all files say together.
-    pub fn finish(self) -> Findings {
-        todo!()
+    pub fn finish(mut self) -> Findings {
+        self.close();
+        let inventory = Inventory::merged(self.readings);
+        Findings { files: self.files, inventory, events: events::merged(self.facts) }
+    }
+
+    fn close(&mut self) {
+        let Some(file) = self.current.take() else { return };
+        let (report, reading, facts) = file.finish();
+        self.readings.push((report.name.clone(), reading));
+        self.files.push(report);
+        self.facts.extend(facts);
     }
 }

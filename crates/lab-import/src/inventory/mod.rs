@@ -1,4 +1,22 @@
 //! What a cluster consists of, field by field, each with its line.
+//!
+//! `forms` turns a text into records of titled cells, `kinds` says what each describes, `fields` reads its values,
+//! `merge` joins the rows of all files, and `conclude` says what follows and what is missing.
+
+mod conclude;
+mod dates;
+mod fields;
+mod forms;
+mod kinds;
+mod merge;
+mod numbers;
+mod reading;
+mod record;
+mod words;
+
+use std::fmt;
+
+pub(crate) use reading::Reading;
 
 use crate::Source;
 
@@ -40,6 +58,17 @@ pub enum Datum {
     List(Vec<String>),
 }
 
+impl fmt::Display for Datum {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Text(text) => f.write_str(text),
+            Self::Number(number) => write!(f, "{number}"),
+            Self::Truth(truth) => f.write_str(if *truth { "yes" } else { "no" }),
+            Self::List(names) => f.write_str(&names.join(", ")),
+        }
+    }
+}
+
 /// One thing that a file says.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Field {
@@ -69,15 +98,24 @@ impl Row {
     pub fn field(&self, name: &str) -> Option<&Field> {
         self.fields.iter().find(|field| field.name == name)
     }
+
+    /// A field as text, unless it is cut.
+    pub(crate) fn whole(&self, name: &str) -> Option<String> {
+        self.field(name).filter(|field| !field.is_cut).map(|field| field.value.to_string())
+    }
 }
 
 /// All rows.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Inventory {
-    /// In the order of the files.
+    /// In the order of the files' names, then of their lines.
     pub rows: Vec<Row>,
     /// What may be concluded, in sentences.
     pub follows: Vec<String>,
+    /// What no file says.
+    pub not_said: Vec<String>,
+    /// Values and rows that were left out, each with file, line and reason.
+    pub unread: Vec<String>,
 }
 
 impl Inventory {

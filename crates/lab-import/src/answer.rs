@@ -1,0 +1,160 @@
+//! Findings as JSON.
+
+use serde_json::{Map, Value, json};
+
+use crate::events::Fact;
+use crate::inventory::{Datum, Kind, Row};
+use crate::{FileReport, Findings, Source, story};
+
+impl Kind {
+    /// Every kind, with what its rows are called.
+    pub const NAMED: [(Kind, &str); 10] = [
+        (Kind::Cluster, "cluster"),
+        (Kind::Quorum, "quorum"),
+        (Kind::Node, "nodes"),
+        (Kind::Host, "hosts"),
+        (Kind::Group, "groups"),
+        (Kind::Resource, "resources"),
+        (Kind::Volume, "volumes"),
+        (Kind::Network, "networks"),
+        (Kind::Interface, "interfaces"),
+        (Kind::Vm, "vms"),
+    ];
+}
+
+impl Findings {
+    /// `files`, `reads`, `inventory`, `cut`, `follows`, `events`, `truth` and `notSaid`; then `details` (quorum,
+    /// hosts, interfaces, preferred owners, paths), `contradictions`, `unread` and `problems`. Empty parts are left out.
+    pub fn json(&self) -> Value {
+        let problem =
+            |file: &FileReport| Some(json!({ "file": file.name, "problem": file.problem.as_ref()? }));
+        let mut answer = json!({
+            "files": self.files.iter().map(|file| file.name.as_str()).collect::<Value>(),
+            "reads": reads(&self.files),
+            "follows": self.inventory.follows,
+            "notSaid": self.inventory.not_said,
+            "unread": self.inventory.unread,
+            "problems": self.files.iter().filter_map(problem).collect::<Value>(),
+        });
+        for (kind, key) in Kind::NAMED {
+            for (index, row) in self.inventory.of(kind).enumerate() {
+                put_row(&mut answer, key, row);
+                self.put_doubts(&mut answer, key, index, row);
+            }
+        }
+        if !self.events.is_empty() {
+            let story = story::explain(self);
+            answer["events"] = events(&self.events);
+            answer["truth"] = story.json();
+            story.missing.into_iter().for_each(|what| push(&mut answer["notSaid"], what.into()));
+        }
+        if let Value::Object(parts) = &mut answer {
+            parts.retain(|_, part| !part.as_array().is_some_and(Vec::is_empty));
+        }
+        answer
+    }
+
+    fn put_doubts(&self, answer: &mut Value, key: &str, index: usize, row: &Row) {
+        let said = |datum: &Datum, source: &Source| {
+            let file = self.files.get(source.file).map(|file| &file.name);
+            json!({ "value": value(datum), "file": file, "line": source.line })
+        };
+        for field in &row.fields {
+            let place = || json!([key, index, field.name]);
+            if field.is_cut && !is_detail(row.kind, &field.name) {
+                push(&mut answer["cut"], place());
+            }
+            for (other, source) in &field.others {
+                let (taken, other) = (said(&field.value, &field.source), said(other, source));
+                push(
+                    &mut answer["contradictions"],
+                    json!({ "field": place(), "taken": taken, "other": other }),
+                );
+            }
+        }
+    }
+}
+
+/// The writer is named only where there are several.
+fn events(facts: &[Fact]) -> Value {
+    let has_one_writer = facts.windows(2).all(|pair| pair[0].on == pair[1].on);
+    let event = |fact: &Fact| Fact { on: fact.on.clone().filter(|_| !has_one_writer), ..fact.clone() }.json();
+    facts.iter().filter(|fact| fact.says != "connected").map(event).collect()
+}
+
+fn is_detail(kind: Kind, field: &str) -> bool {
+    matches!(
+        (kind, field),
+        (Kind::Quorum | Kind::Host | Kind::Interface, _) | (Kind::Vm, "path") | (_, "preferredOwners")
+    )
+}
+
+fn put_row(answer: &mut Value, key: &str, row: &Row) {
+    let (mut main, mut details) = (Value::Null, Value::Null);
+    for field in &row.fields {
+        let place = match field.name.as_str() {
+            name if is_detail(row.kind, name) => &mut details[name],
+            name if name.starts_with(char::is_uppercase) => &mut main["properties"][name],
+            "failback" => &mut main["failback"]["allowed"],
+            "failbackFrom" => &mut main["failback"]["fromHour"],
+            "failbackTo" => &mut main["failback"]["toHour"],
+            name => &mut main[name],
+        };
+        *place = value(&field.value);
+    }
+    if let Some(name) = main.get("name").filter(|_| !details.is_null()) {
+        details["name"] = name.clone();
+    }
+    for (part, object) in [("inventory", main), ("details", details)] {
+        match row.kind {
+            _ if object.is_null() => {}
+            Kind::Cluster | Kind::Quorum => answer[part][key] = object,
+            _ => push(&mut answer[part][key], object),
+        }
+    }
+}
+
+/// What the files agree on stands once; the rest stands under each file's writer, or its name.
+fn reads(files: &[FileReport]) -> Value {
+    let read = |file: &FileReport, key: &str| {
+        file.reads.iter().find(|read| read.0 == key).map(|read| read.1.clone())
+    };
+    let mut by_file = Map::new();
+    for file in files {
+        let is_only = |writer: &String| {
+            files.iter().filter(|file| read(file, "writer").as_ref() == Some(writer)).count() == 1
+        };
+        let label = read(file, "writer").filter(is_only).unwrap_or_else(|| file.name.clone());
+        for (key, text) in &file.reads {
+            let number = text.parse::<i64>().ok().filter(|_| *key != "writer");
+            by_file.entry(*key).or_insert(Value::Null)[&label] =
+                number.map_or_else(|| json!(text), Value::from);
+        }
+    }
+    for said in by_file.values_mut() {
+        let mut values = said.as_object().into_iter().flat_map(Map::values);
+        if let Some(agreed) = values.next().filter(|first| values.all(|other| other == *first)).cloned() {
+            *said = agreed;
+        }
+    }
+    if by_file.contains_key("clock") {
+        by_file.entry("writer").or_insert(Value::Null);
+    }
+    by_file.into()
+}
+
+fn push(list: &mut Value, item: Value) {
+    match list {
+        Value::Array(items) => items.push(item),
+        _ => *list = Value::Array(vec![item]),
+    }
+}
+
+fn value(datum: &Datum) -> Value {
+    match datum {
+        Datum::Text(text) => json!(text),
+        Datum::Number(number) => json!(number),
+        Datum::Truth(truth) => json!(truth),
+        Datum::List(names) => json!(names),
+    }
+}

@@ -1,0 +1,169 @@
+//! One file on its way in: its first bytes decide whether it is refused, streamed or held.
+
+use crate::FileReport;
+use crate::decode::Decoder;
+use crate::events::{self, ClusterLog, Evidence, Fact};
+use crate::inventory::Reading;
+
+/// So much text tells a cluster.log from other files.
+const HEAD_BYTES: usize = 1 << 16;
+const SIGNATURE_BYTES: usize = 512;
+/// Reading a file that is held takes several times its size, and a browser's tab has to bear that.
+const HELD_BYTES_MAX: usize = 64 << 20;
+const TOO_LARGE: &str = "The file holds more than 64 MB, which only a cluster.log may; export fewer properties, or only the hours of the incident.";
+const EMPTY: &str = "The file is empty; run the command again and check that it prints something.";
+const UNKNOWN: &str = "No nodes, roles, machines or events of a cluster were found; bring the output of a command such as Get-ClusterNode with its column titles, an event export or a cluster.log.";
+
+enum Content {
+    Unseen(Vec<u8>),
+    Evtx(Vec<u8>),
+    Head(String),
+    Text(String),
+    Log(Box<ClusterLog>, u32),
+    Refused(&'static str),
+}
+
+pub(crate) struct OpenFile {
+    index: usize,
+    name: String,
+    decoder: Decoder,
+    content: Content,
+}
+
+impl OpenFile {
+    pub(crate) fn new(index: usize, name: &str) -> Self {
+        Self {
+            index,
+            name: name.to_owned(),
+            decoder: Decoder::default(),
+            content: Content::Unseen(Vec::new()),
+        }
+    }
+
+    pub(crate) fn feed(&mut self, bytes: &[u8]) {
+        self.take(bytes, false);
+        let held = match &self.content {
+            Content::Evtx(bytes) => bytes.len(),
+            Content::Head(text) | Content::Text(text) => text.len(),
+            _ => 0,
+        };
+        if held + self.decoder.pending_bytes() > HELD_BYTES_MAX {
+            (self.content, self.decoder) = (Content::Refused(TOO_LARGE), Decoder::default());
+        }
+    }
+
+    pub(crate) fn finish(mut self) -> (FileReport, Reading, Vec<Fact>) {
+        self.take(&[], true);
+        self.content.recognise(self.index, &self.name);
+        let refused = |why: &str| Evidence { problem: Some(why.to_owned()), ..Evidence::default() };
+        let mut reading = Reading::default();
+        let evidence = match self.content {
+            Content::Evtx(bytes) => events::from_evtx(self.index, &bytes),
+            Content::Log(log, _) => log.finish(),
+            Content::Refused(why) => refused(why),
+            Content::Text(text) if !text.trim().is_empty() => {
+                reading = Reading::of(self.index, &self.name, &text);
+                events::from_text(self.index, &self.name, &text).unwrap_or_else(|| refused(UNKNOWN))
+            }
+            _ => refused(EMPTY),
+        };
+        let has_rows = !reading.rows.is_empty();
+        let mut reads = if has_rows { std::mem::take(&mut reading.reads) } else { Vec::new() };
+        for read in evidence.reads.into_iter().chain([("encoding", self.decoder.encoding())]) {
+            if !read.1.is_empty() && reads.iter().all(|known| known.0 != read.0) {
+                reads.push(read);
+            }
+        }
+        let problem = match evidence.problem {
+            _ if has_rows => None,
+            Some(why) if why == UNKNOWN && !reading.unread.is_empty() => Some(reading.unread.remove(0)),
+            problem => problem,
+        };
+        if !has_rows {
+            reading.unread.clear();
+        }
+        reading.rows.extend(evidence.rows);
+        (FileReport { name: self.name, reads, problem }, reading, evidence.facts)
+    }
+
+    fn take(&mut self, bytes: &[u8], is_last: bool) {
+        match &mut self.content {
+            Content::Unseen(head) => {
+                head.extend_from_slice(bytes);
+                if is_last || head.len() >= SIGNATURE_BYTES {
+                    let head = std::mem::take(head);
+                    self.content = Content::of(&head[..head.len().min(SIGNATURE_BYTES)]);
+                    self.take(&head, is_last);
+                }
+            }
+            Content::Evtx(held) => held.extend_from_slice(bytes),
+            Content::Refused(_) => {}
+            content => self.decoder.feed(bytes, is_last, |line| content.line(self.index, &self.name, line)),
+        }
+    }
+}
+
+impl Content {
+    fn of(head: &[u8]) -> Self {
+        if head.starts_with(b"ElfFile") {
+            return Self::Evtx(Vec::new());
+        }
+        refusal(head).map_or(Self::Head(String::new()), Self::Refused)
+    }
+
+    fn line(&mut self, file: usize, name: &str, line: &str) {
+        match self {
+            Self::Log(log, number) => {
+                *number = number.saturating_add(1);
+                log.line(*number, line);
+            }
+            Self::Head(text) | Self::Text(text) => {
+                text.extend([line, "\n"]);
+                if text.len() >= HEAD_BYTES {
+                    self.recognise(file, name);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn recognise(&mut self, file: usize, name: &str) {
+        let Self::Head(text) = self else { return };
+        let text = std::mem::take(text);
+        match ClusterLog::recognise(file, name, &text[..text.floor_char_boundary(HEAD_BYTES)]) {
+            Some(log) => {
+                *self = Self::Log(Box::new(log), 0);
+                text.lines().for_each(|line| self.line(file, name, line));
+            }
+            None => *self = Self::Text(text),
+        }
+    }
+}
+
+/// What to do with a file that is no text.
+fn refusal(head: &[u8]) -> Option<&'static str> {
+    let begins = |marks: &[&[u8]]| marks.iter().any(|mark| head.starts_with(mark));
+    let holds =
+        |words: &[&str]| words.iter().any(|word| memchr::memmem::find(head, word.as_bytes()).is_some());
+    let is_zip = begins(&[b"PK\x03\x04", b"PK\x05\x06"]);
+    let is_office = is_zip && holds(&["[Content_Types]", "xl/", "_rels/", "docProps/", "opendocument"]);
+    let is_wide = begins(&[b"\xff\xfe", b"\xfe\xff"]) || holds(&["\r\0\n"]);
+    let controls = head.iter().filter(|byte| matches!(byte, 1..=8 | 14..=25)).count();
+    Some(if is_office || begins(&[b"\xd0\xcf\x11\xe0"]) {
+        "This is an Excel workbook or another Office document; save the sheet as CSV and bring that."
+    } else if is_zip || begins(&[b"\x1f\x8b", b"7z\xbc\xaf", b"Rar!", b"MSCF\0"]) {
+        "This is a ZIP file or another archive; unpack it and bring the files inside."
+    } else if begins(&[b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"RIFF", b"II*\0"])
+        || begins(&[b"BM"]) && head.contains(&0)
+    {
+        "This is a picture; select the text in the console, copy it and bring that."
+    } else if begins(&[b"%PDF", b"{\\rtf"]) {
+        "This is a PDF or RTF document; copy its text and bring that."
+    } else if begins(&[b"\xff\xfe\0\0", b"\0\0\xfe\xff"]) {
+        "This text is in the encoding UTF-32; save it as UTF-8."
+    } else if !is_wide && controls * 25 > head.len() {
+        "This is a binary file of an unknown kind; bring text, CSV, JSON, XML, HTML or an .evtx file."
+    } else {
+        return None;
+    })
+}

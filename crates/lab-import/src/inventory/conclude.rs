@@ -1,0 +1,159 @@
+//! What a careful reader may add, and what nobody may. Both are sentences and never become fields.
+
+use std::collections::BTreeSet;
+
+use super::{Inventory, Kind, Row};
+
+/// A field, a value of it, and what that means for the row.
+const MEANINGS: [(Kind, &str, &str, &str); 13] = [
+    (Kind::Cluster, "ClusterFunctionalLevel", "9", "runs Windows Server 2016 or later: functional level 9"),
+    (Kind::Cluster, "ClusterFunctionalLevel", "10", "runs Windows Server 2019 or later: functional level 10"),
+    (Kind::Cluster, "ClusterFunctionalLevel", "11", "runs Windows Server 2022 or later: functional level 11"),
+    (
+        Kind::Cluster,
+        "ResiliencyDefaultPeriod",
+        "0",
+        "starts the machines of a silent node elsewhere at once: ResiliencyDefaultPeriod 0",
+    ),
+    (Kind::Cluster, "WitnessDynamicWeight", "1", "has a witness that votes now"),
+    (Kind::Node, "status", "DrainCompleted", "is in maintenance: its drain is done"),
+    (Kind::Node, "vote", "0", "never votes: NodeWeight 0"),
+    (Kind::Group, "priority", "0", "does not start by itself: priority 0"),
+    (Kind::Group, "type", "Cluster", "is the core group, not a role: type Cluster"),
+    (Kind::Network, "role", "None", "is not used by the cluster: role None"),
+    (Kind::Resource, "type", "File Share Witness", "shows that the witness is a file share"),
+    (Kind::Resource, "type", "Cloud Witness", "shows that the witness is in the cloud"),
+    (Kind::Vm, "clustered", "no", "is no role of the cluster: it stays on its host when that fails"),
+];
+const BUILDS: [(&str, &str); 5] =
+    [("9600", "2012 R2"), ("14393", "2016"), ("17763", "2019"), ("20348", "2022"), ("26100", "2025")];
+/// What a lab needs. Of each kind's fields, the name stands first.
+const NEEDS: [(Kind, &str, &str); 13] = [
+    (Kind::Cluster, "name", "cluster name"),
+    (Kind::Node, "name", "nodes"),
+    (Kind::Node, "state", "state of the nodes"),
+    (Kind::Node, "vote", "votes"),
+    (Kind::Host, "name", "memory and processors of the hosts"),
+    (Kind::Group, "name", "roles"),
+    (Kind::Group, "priority", "priority"),
+    (Kind::Group, "type", "kind of the roles"),
+    (Kind::Network, "name", "networks"),
+    (Kind::Network, "subnet", "subnets"),
+    (Kind::Volume, "name", "shared volumes"),
+    (Kind::Volume, "sizeBytes", "sizes of the volumes"),
+    (Kind::Vm, "startupBytes", "startup memory of the machines"),
+];
+
+pub(super) fn follows(inventory: &Inventory) -> Vec<String> {
+    let mut sentences = of_names(inventory);
+    for (kind, field, value, meaning) in MEANINGS {
+        let name =
+            |row: &Row| row.field("name").map_or("The cluster".to_owned(), |name| name.value.to_string());
+        sentences
+            .extend(having(inventory, kind, field, value).map(|row| format!("{} {meaning}.", name(row))));
+    }
+    let builds = values(inventory.of(Kind::Node), "build");
+    let versions = BUILDS.iter().filter(|(build, _)| builds.contains(*build));
+    sentences.extend(versions.map(|(build, year)| format!("Build {build} is Windows Server {year}.")));
+    sentences.extend(inventory.of(Kind::Cluster).filter_map(patience));
+    let voters = values(having(inventory, Kind::Node, "currentVote", "1"), "name");
+    if voters.len() == 1 && having(inventory, Kind::Node, "currentVote", "0").count() > 0 {
+        sentences.push(format!("{} is the only listed node that votes now.", listed(voters)));
+    }
+    sentences
+}
+
+pub(super) fn not_said(inventory: &Inventory) -> Vec<String> {
+    let mut missing = Vec::new();
+    for (kind, field, what) in NEEDS {
+        let without = values(inventory.of(kind).filter(|row| row.field(field).is_none()), "name");
+        let is_said = inventory.of(kind).any(|row| row.field(field).is_some());
+        if !is_said && (field == "name" || !without.is_empty()) {
+            missing.push(what.to_owned());
+        } else if !without.is_empty() {
+            missing.push(format!("{what}: {}", listed(without)));
+        }
+    }
+    let has_witness =
+        values(inventory.of(Kind::Resource), "type").iter().any(|kind| kind.ends_with("Witness"));
+    let fields = || inventory.rows.iter().flat_map(|row| &row.fields);
+    let is_loose = inventory.of(Kind::Group).count() == 0
+        && inventory.of(Kind::Vm).any(|vm| vm.field("clustered").is_none());
+    let gaps = [
+        (!has_witness && inventory.of(Kind::Quorum).count() == 0, "witness"),
+        (is_loose, "whether the machines are roles of a cluster"),
+        (fields().any(|field| field.is_cut), "the full text of the values that the console cut short"),
+        (
+            fields().any(|field| field.name == "name" && field.value.to_string().contains('?')),
+            "the letters saved as ? in names: export with -Encoding UTF8",
+        ),
+        (
+            inventory.of(Kind::Group).any(|role| role.field("memoryBytes").is_some()),
+            "whether the hand-made column of the roles means memory: only its title suggests it",
+        ),
+    ];
+    missing.extend(gaps.iter().filter(|gap| gap.0).map(|gap| gap.1.to_owned()));
+    missing
+}
+
+/// What rows say about others by naming them.
+fn of_names(inventory: &Inventory) -> Vec<String> {
+    let unlisted = |mut names: BTreeSet<String>, kind| {
+        let known: BTreeSet<String> =
+            values(inventory.of(kind), "name").iter().map(|name| name.to_lowercase()).collect();
+        names.retain(|name| !known.contains(&name.to_lowercase()));
+        names
+    };
+    let has_roles = inventory.of(Kind::Group).any(|role| role.field("state").is_some());
+    let machines = inventory.of(Kind::Vm).filter(|vm| has_roles && vm.field("clustered").is_none());
+    let is_machine = |row: &&Row| {
+        ["name", "type"].iter().filter_map(|field| row.whole(field)).any(|text| {
+            text == "Virtual Machine"
+                || text.starts_with("Virtual Machine Configuration")
+                || row.whole("group").is_some_and(|group| text == format!("Virtual Machine {group}"))
+        })
+    };
+    let lists = [
+        ("Nodes, since they own something", unlisted(values(inventory.rows.iter(), "owner"), Kind::Node)),
+        ("Hosts, since machines are on them", unlisted(values(inventory.of(Kind::Vm), "host"), Kind::Node)),
+        (
+            "Virtual machines, by their resources",
+            values(inventory.of(Kind::Resource).filter(is_machine), "group"),
+        ),
+        (
+            "Probably outside the cluster, since no role has their name",
+            unlisted(values(machines, "name"), Kind::Group),
+        ),
+    ];
+    lists
+        .into_iter()
+        .filter(|list| !list.1.is_empty())
+        .map(|(what, names)| format!("{what}: {}.", listed(names)))
+        .collect()
+}
+
+fn patience(cluster: &Row) -> Option<String> {
+    let number = |name| cluster.whole(name)?.parse::<u32>().ok();
+    let (delay, beats) = (number("SameSubnetDelay")?, number("SameSubnetThreshold")?);
+    let seconds = f64::from(delay) * f64::from(beats) / 1000.0;
+    Some(format!("A silent node is given up after {delay} ms × {beats} = {seconds} s."))
+}
+
+fn having<'a>(
+    inventory: &'a Inventory,
+    kind: Kind,
+    field: &'a str,
+    value: &'a str,
+) -> impl Iterator<Item = &'a Row> {
+    inventory.of(kind).filter(move |row| row.whole(field).as_deref() == Some(value))
+}
+
+fn values<'a>(rows: impl Iterator<Item = &'a Row>, field: &str) -> BTreeSet<String> {
+    rows.filter_map(|row| row.whole(field)).collect()
+}
+
+fn listed(names: BTreeSet<String>) -> String {
+    const SHOWN: usize = 16;
+    let more = if names.len() > SHOWN { format!(" and {} more", names.len() - SHOWN) } else { String::new() };
+    names.into_iter().take(SHOWN).collect::<Vec<_>>().join(", ") + &more
+}

@@ -1,0 +1,102 @@
+//! `Export-Clixml`. Types and objects are written once and referred to later.
+
+use std::collections::BTreeMap;
+
+use super::tags::{Tag, tags, unescaped};
+use super::tree::{DEPTH_MAX, Tree};
+use super::{ENDS_EARLY, Found, type_hint};
+
+#[derive(Default)]
+struct Known<'a> {
+    types: BTreeMap<&'a str, String>,
+    /// Only their plain values, so that references to references cannot multiply.
+    objects: BTreeMap<&'a str, Tree>,
+    values: usize,
+}
+
+pub(super) fn read(text: &str, found: &mut Found) {
+    let mut known = Known::default();
+    let mut open: Vec<(Tag<'_>, Tree)> = Vec::new();
+    for tag in tags(text).filter(|tag| !tag.name.ends_with("Objs")) {
+        if open.len() > DEPTH_MAX * 8 || known.values > super::CELLS_MAX {
+            return found.leave_out(
+                tag.at,
+                "the objects are too deep or too many; export with -Depth 2 and fewer properties",
+            );
+        }
+        let ends = tag.is_closed() || tag.name.starts_with('/');
+        if !tag.name.starts_with('/') {
+            let name = plain(tag.attribute("N").unwrap_or_default());
+            let tree = Tree { name, text: plain(tag.text().trim()), at: tag.at, ..Tree::default() };
+            open.push((tag, tree));
+        }
+        let Some((tag, tree)) = open.pop_if(|_| ends) else { continue };
+        let tree = known.resolve(&tag, tree);
+        match open.last_mut() {
+            Some((outer, parent)) => attach(tag.name, tree, outer.name, parent),
+            None => tree.flatten("clixml", "", found),
+        }
+    }
+    if let Some((tag, _)) = open.last() {
+        found.leave_out(tag.at, ENDS_EARLY);
+    }
+}
+
+impl<'a> Known<'a> {
+    fn resolve(&mut self, tag: &Tag<'a>, mut tree: Tree) -> Tree {
+        let id = tag.attribute("RefId").unwrap_or_default();
+        match tag.name {
+            "TN" => {
+                tree.type_hint = tree.members.first().map(|name| type_hint(&name.text)).unwrap_or_default();
+                self.types.insert(id, tree.type_hint.clone());
+            }
+            "TNRef" => tree.type_hint = self.types.get(id).cloned().unwrap_or_default(),
+            "Obj" => {
+                self.objects.insert(
+                    id,
+                    Tree { properties: tree.properties.iter().map(flat).collect(), ..flat(&tree) },
+                );
+            }
+            "Ref" => {
+                tree = Tree {
+                    name: tree.name,
+                    at: tree.at,
+                    ..self.objects.get(id).cloned().unwrap_or_default()
+                };
+                self.values += tree.properties.len();
+            }
+            _ => self.values += 1,
+        }
+        tree
+    }
+}
+
+fn flat(tree: &Tree) -> Tree {
+    let text = format!("{:.500}", tree.as_text());
+    Tree { name: tree.name.clone(), type_hint: tree.type_hint.clone(), text, at: tree.at, ..Tree::default() }
+}
+
+fn attach(tag: &str, tree: Tree, outer: &str, parent: &mut Tree) {
+    match tag {
+        "TN" | "TNRef" => parent.type_hint = tree.type_hint,
+        "MS" | "Props" | "DCT" => parent.properties.extend(tree.properties),
+        "LST" | "IE" => parent.members = tree.members,
+        "En" => {
+            if let Ok([key, value]) = <[Tree; 2]>::try_from(tree.properties) {
+                parent.properties.push(Tree { name: key.text, ..value });
+            }
+        }
+        _ if !tree.name.is_empty() => parent.properties.push(tree),
+        _ if outer != "Obj" => parent.members.push(tree),
+        // The word of an enumeration comes before its number.
+        _ if parent.text.is_empty() => parent.text = tree.text,
+        _ => {}
+    }
+}
+
+/// `_x000A_` is a line break.
+fn plain(text: &str) -> String {
+    unescaped(text, "_x", '_', |hex| {
+        char::from_u32(u32::from_str_radix(hex, 16).ok().filter(|_| hex.len() == 4)?)
+    })
+}

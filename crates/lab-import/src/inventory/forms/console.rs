@@ -1,0 +1,133 @@
+//! What a console shows: tables, lists and objects as text, among prompts, warnings and errors.
+
+use super::tags::unescaped;
+use super::{COLUMNS_MAX, Found, INLINE, offset, table};
+use crate::inventory::record::{Cell, Record, key};
+
+/// A line without colours, and its offset in the file's text.
+pub(super) struct Line<'a> {
+    pub(super) text: std::borrow::Cow<'a, str>,
+    pub(super) at: usize,
+}
+
+pub(super) fn read(text: &str, found: &mut Found) {
+    let mut all = text.lines().map(|line| Line { text: colourless(line), at: offset(text, line) });
+    let lines: Vec<Line<'_>> = all.by_ref().take(super::CELLS_MAX).collect();
+    if let Some(line) = all.next() {
+        found.leave_out(line.at, "reading stops after a million lines; export fewer properties");
+    }
+    let (mut index, mut hint) = (0, String::new());
+    while let Some(line) = lines.get(index).filter(|_| !found.is_full()) {
+        index += if let Some(command) = command(&line.text) {
+            hint = command;
+            1
+        } else if table::begins(&lines[index..]) {
+            table::read(lines[..index].last(), &lines[index..], &std::mem::take(&mut hint), found)
+        } else if property(&line.text).is_some() {
+            list(&lines[index..], &hint, found)
+        } else {
+            for object in line
+                .text
+                .split("@{")
+                .skip(1)
+                .filter(|_| !line.text.starts_with(">>") && found.form != "json")
+                .collect::<Vec<_>>()
+            {
+                found.add(
+                    INLINE,
+                    Record { hint: hint.clone(), cells: inline(&format!("@{{{object}"), line.at) },
+                );
+            }
+            1
+        };
+    }
+    name_the_form(text, found);
+}
+
+fn name_the_form(text: &str, found: &mut Found) {
+    if text.trim_start().starts_with("**********") && text.contains("PowerShell") {
+        found.form = "transcript";
+        let host = text
+            .lines()
+            .take(20)
+            .find_map(|line| line.split_once(" (Microsoft Windows")?.0.rsplit(' ').next());
+        found.follows.extend(host.map(|host| format!("The transcript was made on {host}, so Get-VM without -ComputerName lists the machines of {host}.")));
+    } else if text.contains("Listing status for") {
+        found.form = "cluster.exe";
+        found.follows.push(
+            "An old version of Windows Server is likely: from 2012 on, cluster.exe is an extra.".to_owned(),
+        );
+    }
+}
+
+/// For a prompt, the last `Get-` command of its line as a hint.
+pub(super) fn command(line: &str) -> Option<String> {
+    let (prompt, typed) = line.trim_start().split_once('>')?;
+    let is_prompt = prompt == "PS"
+        || prompt.starts_with("PS ")
+        || prompt.contains("]: PS ")
+        || prompt.get(1..3) == Some(":\\");
+    let mut words = typed.split(['{', ';']).next()?.split([' ', '|', '(', ')']);
+    let getter = words.rfind(|word| word.get(..4).is_some_and(|verb| verb.eq_ignore_ascii_case("get-")));
+    is_prompt.then(|| getter.map(key).unwrap_or_default())
+}
+
+/// `@{Name=HV1; State=Up}`. There are no quotes: a piece that begins with no name belongs to the value before.
+pub(super) fn inline(text: &str, at: usize) -> Vec<Cell> {
+    let mut cells: Vec<Cell> = Vec::new();
+    let Some((inside, _)) = text.strip_prefix("@{").and_then(|text| text.rsplit_once('}')) else {
+        return cells;
+    };
+    for piece in inside.split("; ") {
+        match (piece.split_once('=').filter(|(title, _)| is_title(title)), cells.last_mut()) {
+            (Some((title, value)), _) => cells.push(Cell::titled(title).with(value, at)),
+            (None, Some(last)) => last.text.extend(["; ", piece]),
+            (None, None) => {}
+        }
+    }
+    cells
+}
+
+/// Reads one object of `Format-List` and returns the number of its lines.
+fn list(lines: &[Line<'_>], hint: &str, found: &mut Found) -> usize {
+    let mut cells: Vec<Cell> = Vec::new();
+    let (mut column, mut count, mut first) = (0, 0, None);
+    for (index, line) in lines.iter().enumerate() {
+        let indented =
+            |line: &Line<'_>| line.text.get(..column).is_some_and(|margin| margin.trim().is_empty());
+        let goes_on = indented(line) || line.text.is_empty() && lines.get(index + 1).is_some_and(indented);
+        if let Some(last) = cells.last_mut().filter(|_| goes_on) {
+            // A break between words has kept its blank, and a long word is broken anywhere.
+            last.text.push_str(line.text.get(column..).unwrap_or_default());
+        } else if let Some((title, value)) =
+            property(&line.text).filter(|(title, _)| first != Some(*title) && cells.len() < COLUMNS_MAX)
+        {
+            first = first.or(Some(title));
+            column = title.chars().count() + 3;
+            cells.push(Cell { text: value.to_owned(), at: line.at, ..Cell::titled(title) });
+        } else {
+            break;
+        }
+        count += 1;
+    }
+    cells.iter_mut().for_each(|cell| cell.text = cell.text.trim().to_owned());
+    found.add("list", Record { hint: hint.to_owned(), cells });
+    count.max(1)
+}
+
+fn property(line: &str) -> Option<(&str, &str)> {
+    line.split_once(" :").filter(|(title, _)| is_title(title.trim()))
+}
+
+fn is_title(text: &str) -> bool {
+    text.starts_with(char::is_alphabetic)
+        && text.chars().all(|letter| letter.is_alphanumeric() || " _()[]%".contains(letter))
+}
+
+/// PowerShell 7 colours titles, and a page or a mail makes blanks unbreakable.
+fn colourless(line: &str) -> std::borrow::Cow<'_, str> {
+    if !line.contains('\u{1b}') && !line.contains('\u{a0}') {
+        return line.into();
+    }
+    unescaped(line, "\u{1b}[", 'm', |_| Some('\0')).replace('\0', "").replace('\u{a0}', " ").into()
+}

@@ -1,0 +1,83 @@
+//! The forms in which PowerShell and spreadsheets write objects.
+
+mod clixml;
+mod console;
+mod html;
+mod json;
+mod separated;
+mod table;
+mod tags;
+mod tree;
+
+use super::record::Record;
+
+/// The form of `@{Name=HV1; State=Up}`.
+pub(super) const INLINE: &str = "objects as text";
+/// The largest cluster has 8,000 machines, each with about 100 properties.
+const CELLS_MAX: usize = 1_000_000;
+const COLUMNS_MAX: usize = 400;
+const ENDS_EARLY: &str = "the file ends in the middle of its data; copy or export it again";
+
+#[derive(Default)]
+pub(super) struct Found {
+    pub(super) form: &'static str,
+    pub(super) separator: Option<char>,
+    pub(super) records: Vec<Record>,
+    pub(super) follows: Vec<String>,
+    /// Offsets in the text, and why something there was left out.
+    pub(super) unread: Vec<(usize, String)>,
+    cells: usize,
+}
+
+impl Found {
+    fn add(&mut self, form: &'static str, record: Record) {
+        // Events have their own reader, and there may be very many.
+        let Some(first) = record.cells.first().filter(|_| !self.is_full() && !record.has("timecreated"))
+        else {
+            return;
+        };
+        self.cells += record.cells.len();
+        if self.is_full() {
+            return self.leave_out(first.at, "reading stops after a million values; export fewer properties");
+        }
+        if (self.form.is_empty() || form == "console") && super::kinds::kind(&record).is_some() {
+            self.form = form;
+        }
+        self.records.push(record);
+    }
+
+    fn is_full(&self) -> bool {
+        self.cells > CELLS_MAX
+    }
+
+    fn leave_out(&mut self, at: usize, why: &str) {
+        if self.unread.len() < 1000 {
+            self.unread.push((at, why.to_owned()));
+        }
+    }
+}
+
+pub(super) fn read(text: &str) -> Found {
+    let mut found = Found::default();
+    if let Some(at) = text.find("ClassId2e4f51ef") {
+        found.leave_out(at, "this is the layout of Format-Table instead of data; export again without Format-Table or Format-List");
+    } else if text.contains("<Objs") {
+        clixml::read(text, &mut found);
+    } else if text.contains("<table") || text.contains("<TABLE") {
+        html::read(text, &mut found);
+    } else if !text.trim_start().starts_with('<') && !json::read(text, &mut found) {
+        separated::read(text, &mut found);
+        console::read(text, &mut found);
+    }
+    found
+}
+
+/// Where a slice of a text begins in it.
+fn offset(text: &str, slice: &str) -> usize {
+    slice.as_ptr().addr().saturating_sub(text.as_ptr().addr())
+}
+
+/// `ClusterNode` of `Selected.Microsoft.FailoverClusters.PowerShell.ClusterNode`.
+fn type_hint(name: &str) -> String {
+    super::record::key(name.rsplit('.').next().unwrap_or(name))
+}

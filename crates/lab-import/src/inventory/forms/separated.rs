@@ -1,0 +1,102 @@
+//! `Export-Csv`, and what a spreadsheet makes of it: another separator, headlines, empty rows, sums.
+
+use super::{COLUMNS_MAX, Found, console, offset, table, type_hint};
+use crate::inventory::kinds::{self, NAMES};
+use crate::inventory::record::{Cell, Record, among, key};
+
+/// The titles are looked for in so many lines.
+const HEAD_LINES: usize = 60;
+
+pub(super) fn read(text: &str, found: &mut Found) {
+    let mut hint = String::new();
+    for line in text.lines().take(HEAD_LINES) {
+        if let Some(new) =
+            line.split_once("#TYPE").map(|(_, name)| type_hint(name)).or_else(|| console::command(line))
+        {
+            hint = new;
+            continue;
+        }
+        let start = offset(text, line);
+        let has_titles = |sign: &u8| {
+            line.as_bytes().contains(sign) && rows(line, *sign).next().and_then(|row| titles(&row)).is_some()
+        };
+        let is_table = text[start..].lines().nth(1).is_some_and(table::is_rule);
+        if let Some(sign) = b",;\t|".iter().copied().find(has_titles).filter(|_| !is_table) {
+            found.separator = Some(sign.into());
+            return body(text, start, sign, hint, found);
+        }
+    }
+}
+
+fn body(text: &str, start: usize, sign: u8, mut hint: String, found: &mut Found) {
+    let mut columns: Vec<Cell> = Vec::new();
+    for row in rows(&text[start..], sign) {
+        let at = start + row.position().and_then(|place| usize::try_from(place.byte()).ok()).unwrap_or(0);
+        let at = offset(text, text[text.floor_char_boundary(at)..].trim_start_matches('\n'));
+        let filled: Vec<&str> =
+            row.iter().map(str::trim).filter(|cell| cell.contains(char::is_alphanumeric)).collect();
+        let Some(first) = filled.first() else { continue };
+        if first.starts_with("#TYPE") {
+            hint = type_hint(first);
+        } else if let Some(command) = console::command(first) {
+            (hint, columns) = (command, Vec::new());
+        } else if let Some(titles) = titles(&row) {
+            columns = titles;
+        } else if columns.is_empty() || first.starts_with('#') {
+            continue;
+        } else if filled.len() == 1 && (columns.len() > 2 || row.len() == 1)
+            || among(&key(first), "total totals sum summe gesamt")
+        {
+            found.leave_out(
+                at,
+                &format!("'{first:.60}' looks like a remark or a sum; if it is a row, fill in its columns"),
+            );
+        } else if row.iter().skip(columns.len()).any(|cell| !cell.trim().is_empty()) {
+            found.leave_out(
+                at,
+                "the row has more values than there are titles; put values that hold the separator in quotes",
+            );
+        } else {
+            let cells = columns
+                .iter()
+                .zip(row.iter().chain(std::iter::repeat("")))
+                .map(|(title, text)| title.with(unquoted(text), at));
+            found.add("csv", Record { hint: hint.clone(), cells: cells.collect() });
+        }
+        if found.is_full() {
+            return;
+        }
+    }
+}
+
+/// Quotes survive after a blank, and in `="007"`, which keeps a spreadsheet from making a number.
+fn unquoted(text: &str) -> &str {
+    text.strip_prefix([' ', '='])
+        .and_then(|text| text.trim().strip_prefix('"')?.strip_suffix('"'))
+        .unwrap_or(text)
+}
+
+fn rows(text: &str, sign: u8) -> impl Iterator<Item = csv::StringRecord> {
+    let reader = csv::ReaderBuilder::new()
+        .has_headers(false)
+        .flexible(true)
+        .delimiter(sign)
+        .from_reader(text.as_bytes());
+    reader.into_records().map_while(Result::ok)
+}
+
+fn titles(row: &csv::StringRecord) -> Option<Vec<Cell>> {
+    let titles =
+        Record { cells: row.iter().take(COLUMNS_MAX).map(Cell::titled).collect(), ..Record::default() };
+    let is_known = || {
+        titles.has("state status ownernode processorcount memory role domain size value samesubnetdelay")
+            || kinds::kind(&titles).is_some()
+    };
+    // Node, Cluster and VirtualMachine are values as well as titles, but a row of values has a state or a number.
+    let has_values = || {
+        !titles.has("name")
+            && (titles.has("up down online offline running off")
+                || row.iter().any(|cell| cell.parse::<u64>().is_ok()))
+    };
+    (row.len() > 1 && titles.has(NAMES) && is_known() && !has_values()).then_some(titles.cells)
+}

@@ -1,0 +1,140 @@
+//! `Format-Table` and cluster.exe: titles, a line of dashes, rows.
+
+use std::ops::Range;
+
+use super::console::{Line, command};
+use super::{COLUMNS_MAX, Found};
+use crate::inventory::record::{Cell, Record, is_cut};
+use crate::inventory::{Kind, kinds, words};
+
+/// Stands in the second place that a Chinese, Japanese or Korean letter takes on the screen.
+const SECOND_HALF: char = '\0';
+
+pub(super) fn is_rule(line: &str) -> bool {
+    line.bytes().all(|byte| b"- \t".contains(&byte)) && line.contains("--")
+}
+
+pub(super) fn begins(lines: &[Line<'_>]) -> bool {
+    matches!(lines, [titles, rule, ..] if is_rule(&rule.text) && titles.text.contains(char::is_alphabetic))
+}
+
+/// Reads the table that [`begins`] here and returns the number of its lines.
+pub(super) fn read(above: Option<&Line<'_>>, lines: &[Line<'_>], hint: &str, found: &mut Found) -> usize {
+    let count = (2..lines.len()).find(|index| ends(&lines[*index..])).unwrap_or(lines.len());
+    let grid: Vec<Vec<char>> = lines[..count].iter().map(|line| places(&line.text)).collect();
+    let dashes = runs(&grid[1]);
+    let columns = columns(&grid, &dashes);
+    let split = |index: usize| match &columns {
+        Some(columns) => Some(cut(&grid[index], columns)),
+        None => loose(&lines[index].text, dashes.len()),
+    };
+    let mut titles = split(0).unwrap_or_default();
+    if let Some((above, columns)) =
+        above.zip(columns.as_ref()).filter(|_| titles.iter().any(|title| title.trim().is_empty()))
+    {
+        // A long title goes on in a second line, in which the others are blank.
+        titles = cut(&places(&above.text), columns)
+            .iter()
+            .zip(&titles)
+            .map(|(one, two)| [one.trim(), two.trim()].concat())
+            .collect();
+    }
+    let titles: Vec<Cell> = titles.iter().map(|title| Cell::titled(title)).collect();
+    let mut records = Vec::new();
+    for (index, line) in
+        lines[..count].iter().enumerate().skip(2).take(super::CELLS_MAX / dashes.len().max(1) + 1)
+    {
+        let Some(values) = split(index) else {
+            found.leave_out(
+                line.at,
+                "the row does not line up with the titles; copy the table again as plain text",
+            );
+            continue;
+        };
+        let cells = titles.iter().zip(&values).map(|(title, value)| title.with(value, line.at)).collect();
+        records.push(Record { hint: hint.to_owned(), cells });
+    }
+    add(records, found);
+    count
+}
+
+/// A script's later objects land under the titles of its first, and must not be taken for more of those.
+fn add(records: Vec<Record>, found: &mut Found) {
+    let Some(first) = records.first().cloned() else { return };
+    let kind = kinds::kind(&first);
+    let mut is_foreign = false;
+    for record in records {
+        let lacks = |title| first.get(title).is_some() && record.get(title).is_none();
+        let state = record.text("state");
+        let is_odd = !state.is_empty() && !is_cut(state) && words::word(words::NODE, state).is_none();
+        let is_sure = first.cells.len() > 2 || first.hint.contains("node");
+        is_foreign |=
+            kind == Some(Kind::Node) && (lacks("state") || lacks("nodeweight") || is_odd && is_sure);
+        match record.cells.iter().find(|cell| !cell.text.is_empty()) {
+            Some(cell) if is_foreign || kind.is_some() && lacks("state") => {
+                let why = "stands under titles that are not its own, or continues the line above; export each command with Format-List";
+                found.leave_out(cell.at, &format!("'{:.60}' {why}", cell.text));
+            }
+            _ => found.add("console", record),
+        }
+    }
+}
+
+fn ends(lines: &[Line<'_>]) -> bool {
+    let text = lines[0].text.trim();
+    let is_message = ["WARNING:", "WARNUNG:", "VERBOSE:", "Get-", "*****", "```", ">>"]
+        .iter()
+        .any(|start| text.starts_with(start));
+    text.is_empty() || is_message || command(text).is_some() || begins(lines)
+}
+
+fn places(line: &str) -> Vec<char> {
+    let mut places = Vec::new();
+    for letter in line.chars() {
+        match u32::from(letter) {
+            9 => places.resize((places.len() / 8 + 1) * 8, ' '),
+            0x1100..=0x115f
+            | 0x2e80..=0xa4cf
+            | 0xac00..=0xd7a3
+            | 0xf900..=0xfaff
+            | 0xff00..=0xff60
+            | 0x1_0000.. => places.extend([letter, SECOND_HALF]),
+            _ => places.push(letter),
+        }
+    }
+    places
+}
+
+fn runs(rule: &[char]) -> Vec<Range<usize>> {
+    let mut end = 0;
+    let runs = rule.chunk_by(char::eq).filter_map(|run| {
+        end += run.len();
+        (run[0] == '-').then(|| end - run.len()..end)
+    });
+    runs.take(COLUMNS_MAX).collect()
+}
+
+/// Values stand on the left or on the right, so a column ends at the last place that is blank in every line.
+fn columns(grid: &[Vec<char>], dashes: &[Range<usize>]) -> Option<Vec<usize>> {
+    let mut is_blank = vec![true; grid[1].len()];
+    for line in grid {
+        is_blank.iter_mut().zip(line).for_each(|(is_blank, letter)| *is_blank &= *letter == ' ');
+    }
+    let borders = dashes.windows(2).map(|pair| (pair[0].end..pair[1].start).rfind(|place| is_blank[*place]));
+    [Some(0)].into_iter().chain(borders).chain([Some(usize::MAX)]).collect()
+}
+
+fn cut(line: &[char], borders: &[usize]) -> Vec<String> {
+    let value = |pair: &[usize]| {
+        line.iter().take(pair[1]).skip(pair[0]).filter(|letter| **letter != SECOND_HALF).collect()
+    };
+    borders.windows(2).map(value).collect()
+}
+
+/// A table whose blanks a mail or a chat has changed can be read where the number of values leaves no doubt.
+fn loose(line: &str, count: usize) -> Option<Vec<String>> {
+    let values = |gap: &str| {
+        line.split(gap).filter(|value| !value.trim().is_empty()).map(str::to_owned).collect::<Vec<_>>()
+    };
+    ["\t", "  ", " "].into_iter().map(values).find(|values| values.len() == count)
+}

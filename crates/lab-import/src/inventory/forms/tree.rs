@@ -1,0 +1,92 @@
+//! Nested objects, from JSON or Clixml, as flat records.
+
+use super::Found;
+use crate::inventory::record::{Cell, Record, among, key};
+
+/// Nothing of use lies deeper.
+pub(super) const DEPTH_MAX: usize = 12;
+
+/// A value, a list or an object.
+#[derive(Clone, Default)]
+pub(super) struct Tree {
+    /// Of the property that holds it.
+    pub(super) name: String,
+    pub(super) type_hint: String,
+    pub(super) text: String,
+    pub(super) members: Vec<Tree>,
+    pub(super) properties: Vec<Tree>,
+    pub(super) at: usize,
+}
+
+impl Tree {
+    pub(super) fn flatten(&self, form: &'static str, hint: &str, found: &mut Found) {
+        self.list().iter().for_each(|member| member.flatten(form, hint, found));
+        let is_typed = !self.type_hint.is_empty()
+            && !among(&self.type_hint, "pscustomobject hashtable ordereddictionary");
+        let mut record =
+            Record { hint: if is_typed { &self.type_hint } else { hint }.to_owned(), cells: Vec::new() };
+        self.cells(&mut record.cells);
+        let is_thing = record.has("name vmname quorumtype") || record.has("quorumresource");
+        if record.cells.is_empty() && !self.text.is_empty() && among(hint, "cluster clustername nodes") {
+            record =
+                Record { hint: hint.replace("name", ""), cells: super::console::inline(&self.text, self.at) };
+            if record.cells.is_empty() && self.text.contains(char::is_alphabetic) {
+                record.cells.push(Cell::titled("name").with(&self.text, self.at));
+            }
+        } else if record.cells.is_empty() {
+            // ConvertTo-Json writes what lies too deep as text.
+            record.cells = super::console::inline(&self.text, self.at);
+        } else if record.has("nodes") && record.has("name") && !record.has("state") && hint.is_empty() {
+            record.hint = "cluster".to_owned();
+        }
+        found.add(form, record);
+        for property in self.properties.iter().filter(|property| property.name != "value") {
+            let name = key(&property.name);
+            // An owner inside a role is only named by it, however much of it was written.
+            if !is_thing
+                || among(
+                    &name,
+                    "nodes hosts groups roles resources networks volumes sharedvolumes vms virtualmachines quorum",
+                )
+            {
+                property.flatten(form, &name, found);
+            }
+        }
+    }
+
+    /// As the value of another object's property.
+    pub(super) fn as_text(&self) -> String {
+        if let Some(ticks) = self.property("Ticks").and_then(|ticks| ticks.text.parse::<i64>().ok()) {
+            return format!("PT{}S", ticks / 10_000_000);
+        }
+        match ["Name", "Value", "value"].iter().find_map(|name| self.property(name)) {
+            Some(inner) => inner.as_text(),
+            None if self.members.is_empty() => self.text.clone(),
+            None => self.members.iter().map(Self::as_text).collect::<Vec<_>>().join(", "),
+        }
+    }
+
+    fn cells(&self, cells: &mut Vec<Cell>) {
+        for property in &self.properties {
+            let members = property.list().iter().map(Self::as_text).filter(|name| !name.is_empty()).collect();
+            cells.push(Cell {
+                members,
+                ..Cell::titled(&property.name).with(&property.as_text(), property.at)
+            });
+        }
+        for part in ["SharedVolumeInfo", "Partition"].iter().filter_map(|name| self.property(name)) {
+            let part = part.list().first().unwrap_or(part);
+            part.cells(cells);
+            cells.extend(super::console::inline(&part.text, part.at));
+        }
+    }
+
+    /// Windows PowerShell may wrap a list as `{"value": […], "Count": 3}`.
+    fn list(&self) -> &[Tree] {
+        &self.property("value").unwrap_or(self).members
+    }
+
+    fn property(&self, name: &str) -> Option<&Tree> {
+        self.properties.iter().find(|property| property.name == name)
+    }
+}

@@ -1,0 +1,117 @@
+//! What a record describes: told by its titles, then by the words around it, then by its state.
+
+use super::Kind;
+use super::fields::CLUSTER_PROPERTIES;
+use super::record::{Record, among, key};
+use super::words::{self, Words};
+
+/// Titles that name the thing itself.
+pub(super) const NAMES: &str =
+    "name vmname node group groupname resource network cluster clusterobject computername host";
+/// Titles of events, switches, adapters, disks and checkpoints, which also carry names of machines and hosts.
+const FOREIGN: &str = "timecreated providername eventid switchtype controllertype snapshottype macaddress stateinfo frequencysec childrennames";
+
+pub(super) fn kind(record: &Record) -> Option<Kind> {
+    if record.has(FOREIGN) && !record.has("processorcount memorystartup") {
+        return None;
+    }
+    by_titles(record).or_else(|| by_hint(record)).or_else(|| by_state(record))
+}
+
+fn by_titles(record: &Record) -> Option<Kind> {
+    let has = |titles| record.has(titles);
+    Some(if has("quorumresource quorumtype sharepath") {
+        Kind::Quorum
+    } else if record.get(CLUSTER_PROPERTIES).is_some() || has("sharedvolumesroot") {
+        Kind::Cluster
+    } else if has("nodeweight dynamicweight statusinformation drainstatus nodeid")
+        || record.text("type") == "Node"
+    {
+        Kind::Node
+    } else if has("logicalprocessorcount memorycapacity maximumvirtualmachinemigrations") {
+        Kind::Host
+    } else if has("sharedvolumeinfo friendlyvolumename") || has("size freespace") && has("ownernode node") {
+        Kind::Volume
+    } else if has("ownergroup resourcetype") || has("group") && has("resource") {
+        Kind::Resource
+    } else if has(
+        "grouptype iscoregroup autofailbacktype antiaffinityclassnames ownernodes failoverthreshold",
+    ) || has("priority") && has("ownernode")
+    {
+        Kind::Group
+    } else if has("network") && has("node") {
+        Kind::Interface
+    } else if has("addressmask autometric") || has("name") && has("metric") || has("role") && has("address") {
+        Kind::Network
+    } else if has("memorystartup memoryassigned cpuusagepercent isclustered ishighlyavailable")
+        || has("vmname") && has("state processorcount memory")
+    {
+        Kind::Vm
+    } else {
+        return None;
+    })
+}
+
+fn by_hint(record: &Record) -> Option<Kind> {
+    let hints = [
+        (Kind::Interface, "networkinterface interface"),
+        (Kind::Network, "network netze netzwerke"),
+        (Kind::Volume, "sharedvolume volume csv"),
+        (Kind::Resource, "resource ressourcen"),
+        (Kind::Group, "group role rollen gruppen"),
+        (Kind::Node, "node knoten"),
+        (Kind::Host, "vmhost host"),
+        (Kind::Vm, "vm virtualmachine scvirtualmachine virtuellemaschinen"),
+    ];
+    // Get-Volume and Get-Host know nothing of a cluster.
+    if among(&record.hint, "getvolume gethost") {
+        return None;
+    }
+    let hint = record.hint.trim_start_matches("get");
+    if hint == "cluster" && !record.has("state status") {
+        return Some(Kind::Cluster);
+    }
+    let hint = hint.trim_start_matches("cluster").trim_end_matches('s');
+    let kind = hints.iter().find(|(_, words)| among(hint, words))?.0;
+    // The command above a table may not be the one that wrote it.
+    let is_owned = record.has("ownernode") || among(record.text("state"), "Online Offline Running Off");
+    (!(is_owned && matches!(kind, Kind::Node | Kind::Network))).then_some(kind)
+}
+
+fn by_state(record: &Record) -> Option<Kind> {
+    let has = |titles| record.has(titles);
+    let state = record.text("state status");
+    let is = |words: Words| state.parse::<i64>().is_err() && words::word(words, state).is_some();
+    let name = key(record.text("name"));
+    let is_disk = ["clusterdisk", "clustervirtualdisk", "clusterdatentr", "disqueducluster"]
+        .iter()
+        .any(|disk| name.starts_with(disk));
+    let has_role = has("role") && words::word(words::NETWORK_ROLE, record.text("role")).is_some();
+    Some(
+        if is_disk && has("ownernode size") || has("size") && record.text("path").contains("ClusterStorage") {
+            Kind::Volume
+        } else if has("ownernode") && has("state status name") || has("group") && has("node") && !has("name")
+        {
+            Kind::Group
+        } else if has("processorcount memory uptime") && has("vmhost host computername") && has("name") {
+            Kind::Vm
+        } else if has("name") && has("node") && has("state") && !is(words::VM) {
+            Kind::Volume
+        } else if has_role
+            || is(words::NETWORK)
+                && (has("network") || has("state") && (!is(words::NODE) || record.text("name").contains(' ')))
+        {
+            Kind::Network
+        } else if is(words::VM) && has("vmhost host computername processorcount memory uptime") {
+            Kind::Vm
+        } else if has("state node") && is(words::NODE) || has("state") && has("buildnumber") {
+            Kind::Node
+        } else if has("state") && is(words::VM) && !has("taskname startmode psjobtypename") {
+            Kind::Vm
+        } else if has("state priority") && is(words::GROUP) && !is(words::VM) {
+            Kind::Group
+        } else {
+            return None;
+        },
+    )
+}

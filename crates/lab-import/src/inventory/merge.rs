@@ -1,0 +1,94 @@
+//! The rows of all files as one inventory.
+
+use std::collections::BTreeMap;
+
+use super::{Field, Inventory, Kind, Reading, Row, conclude};
+
+/// More values than these for one field tell a reader nothing new.
+const OTHERS_MAX: usize = 16;
+
+impl Inventory {
+    /// Where files disagree, the first by name counts: the order in which they were dropped must not matter.
+    pub(crate) fn merged(mut readings: Vec<(String, Reading)>) -> Self {
+        readings.sort_by(|one, other| one.0.cmp(&other.0));
+        let (mut inventory, mut rows, mut named) = (Self::default(), Rows::default(), Vec::new());
+        for (name, reading) in readings {
+            rows.add_file(reading.rows);
+            named.extend(reading.named);
+            inventory.follows.extend(reading.follows);
+            inventory.unread.extend(reading.unread.iter().map(|why| format!("{name}: {why}")));
+        }
+        named.retain(|role| {
+            !rows.places.contains_key(&(Kind::Group, lower(role, "name").unwrap_or_default()))
+        });
+        rows.add_file(named);
+        inventory.rows = rows.rows;
+        inventory.follows.extend(conclude::follows(&inventory));
+        inventory.not_said = conclude::not_said(&inventory);
+        inventory
+    }
+}
+
+#[derive(Default)]
+struct Rows {
+    rows: Vec<Row>,
+    places: BTreeMap<(Kind, String), usize>,
+}
+
+impl Rows {
+    fn add_file(&mut self, rows: Vec<Row>) {
+        let (mut repeats, mut hosts) = (BTreeMap::new(), BTreeMap::new());
+        for row in rows {
+            let identity = match (lower(&row, "name"), lower(&row, "host")) {
+                _ if matches!(row.kind, Kind::Cluster | Kind::Quorum) => String::new(),
+                // Two hosts may each have a machine of one name, such as a replica.
+                (Some(name), Some(host)) if *hosts.entry(name.clone()).or_insert(host.clone()) != host => {
+                    format!("{name}\n{host}")
+                }
+                (Some(name), _) => name,
+                // Cut names that look alike are different things, unless another file repeats the rows.
+                (None, _) => {
+                    let all =
+                        row.fields.iter().map(|field| field.value.to_string()).collect::<Vec<_>>().join("\n");
+                    let count = repeats.entry(all.clone()).and_modify(|count| *count += 1).or_insert(1);
+                    format!("{all}\n{count}")
+                }
+            };
+            let place = *self.places.entry((row.kind, identity)).or_insert(self.rows.len());
+            match self.rows.get_mut(place) {
+                Some(known) => row.fields.into_iter().for_each(|field| join(known, field)),
+                None => self.rows.push(row),
+            }
+        }
+    }
+}
+
+fn lower(row: &Row, field: &str) -> Option<String> {
+    row.whole(field).map(|text| text.to_lowercase())
+}
+
+fn join(row: &mut Row, mut new: Field) {
+    let Some(known) = row.fields.iter_mut().find(|known| known.name == new.name) else {
+        return row.fields.push(new);
+    };
+    if known.is_cut && !new.is_cut {
+        std::mem::swap(known, &mut new);
+        known.others = std::mem::take(&mut new.others);
+    }
+    let is_listed = known.others.len() >= OTHERS_MAX || known.others.iter().any(|other| other.0 == new.value);
+    if !is_listed && !agree(known, &new) {
+        known.others.push((new.value, new.source));
+    }
+}
+
+fn agree(known: &Field, new: &Field) -> bool {
+    let [one, other] = [known, new].map(|field| field.value.to_string().to_lowercase());
+    let is_part = |part: &str, whole: &str| whole.contains(part.trim_matches(['.', '…']));
+    // The uptime differs from one command to the next, and a time without a zone cannot be compared.
+    let is_incomparable =
+        known.name == "uptimeSeconds" || known.name == "created" && one.len() != other.len();
+    one == other
+        || is_incomparable
+        || new.is_cut && is_part(&other, &one)
+        || known.is_cut && is_part(&one, &other)
+}

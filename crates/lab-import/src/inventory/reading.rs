@@ -1,0 +1,143 @@
+//! The rows of one file.
+
+use super::fields::{self, As, Region, Rule};
+use super::forms::{self, Found};
+use super::record::{Cell, Record, is_cut};
+use super::{Field, Kind, Row, dates, kinds, numbers, words};
+use crate::Source;
+
+const EXCERPT_BYTES: usize = 160;
+const UNREAD_MAX: usize = 50;
+
+#[derive(Default)]
+pub(crate) struct Reading {
+    pub(crate) rows: Vec<Row>,
+    /// Roles that resources name. They count only where no file lists them.
+    pub(super) named: Vec<Row>,
+    pub(super) follows: Vec<String>,
+    pub(crate) reads: Vec<(&'static str, String)>,
+    /// What was left out and why, each beginning with its line.
+    pub(crate) unread: Vec<String>,
+}
+
+impl Reading {
+    pub(crate) fn of(file: usize, name: &str, text: &str) -> Self {
+        let found = forms::read(text);
+        let region = region(&found);
+        let mut reading = Self { follows: found.follows, ..Self::default() };
+        reading.reads.push(("form", found.form.to_owned()));
+        reading.reads.extend(found.separator.map(|sign| ("separator", sign.to_string())));
+        reading.reads.extend((region.decimal == Some(',')).then(|| ("decimal", ",".to_owned())));
+        let line_ends = memchr::memchr_iter(b'\n', text.as_bytes()).collect();
+        let mut taking = Taking { file, text, line_ends, region, reading };
+        found.unread.iter().for_each(|(at, why)| taking.leave_out(*at, why));
+        let stem = name.rsplit(['/', '\\']).next().and_then(|name| name.split('.').next()).unwrap_or(name);
+        for mut record in found.records {
+            // The name of the file is the last resort, for objects with little but a name and a state as a number.
+            if record.has("state") && kinds::kind(&record).is_none() {
+                record.hint = super::record::key(stem);
+            }
+            taking.record(&record);
+        }
+        taking.reading
+    }
+}
+
+fn region(found: &Found) -> Region {
+    let sizes = found.records.iter().flat_map(|record| &record.cells).filter(|cell| cell.unit.is_some());
+    let decimal = sizes.filter_map(|cell| numbers::decimal_sign(&cell.text)).min();
+    let day_first = found.records.iter().find_map(|record| dates::is_day_first(record.text(fields::CREATED)));
+    // What a script puts together as text is written the same way in every region.
+    let is_invariant = matches!(found.form, "json" | "clixml" | forms::INLINE);
+    Region {
+        decimal: decimal.or(is_invariant.then_some('.')),
+        day_first: day_first.or((found.form == forms::INLINE).then_some(false)),
+    }
+}
+
+struct Taking<'a> {
+    file: usize,
+    text: &'a str,
+    line_ends: Vec<usize>,
+    region: Region,
+    reading: Reading,
+}
+
+impl Taking<'_> {
+    fn record(&mut self, record: &Record) {
+        if record.text("name") == "SharePath" {
+            return self.add(Kind::Quorum, [("sharePath", "value", As::Text)], record);
+        }
+        let Some(kind) = kinds::kind(record) else {
+            if let Some(name) = record.get("name").filter(|_| record.has("state")) {
+                let why =
+                    "is not recognisable as a node, role, network or machine; export more of its properties";
+                self.leave_out_value(name, why);
+            }
+            return;
+        };
+        if words::word(words::TRUTH, record.text("template")) == Some("True") {
+            return;
+        }
+        self.add(kind, fields::rules(kind), record);
+        self.add(Kind::Cluster, [("name", "cluster", As::Host)], record);
+        if kind == Kind::Node && record.has("memorycapacity memory logicalprocessorcount") {
+            self.add(Kind::Host, fields::rules(Kind::Host), record);
+        }
+        if kind == Kind::Resource {
+            let role = self.row(Kind::Group, [("name", "ownergroup group", As::Text), fields::OWNER], record);
+            self.reading.named.extend(role.whole("name").map(|_| role));
+        }
+    }
+
+    fn add(&mut self, kind: Kind, rules: impl IntoIterator<Item = Rule>, record: &Record) {
+        let row = self.row(kind, rules, record);
+        if row.fields.is_empty() {
+            return;
+        }
+        let may_be_nameless = matches!(kind, Kind::Cluster | Kind::Quorum | Kind::Interface)
+            || kind == Kind::Volume && row.field("path").is_some();
+        if may_be_nameless || row.field("name").is_some() {
+            self.reading.rows.push(row);
+        } else if let Some(cell) = record.cells.first() {
+            self.leave_out(cell.at, "the row has no name; export the property Name as well");
+        }
+    }
+
+    fn row(&mut self, kind: Kind, rules: impl IntoIterator<Item = Rule>, record: &Record) -> Row {
+        Row { kind, fields: rules.into_iter().filter_map(|rule| self.field(rule, record)).collect() }
+    }
+
+    fn field(&mut self, (name, titles, how): Rule, record: &Record) -> Option<Field> {
+        let cell = record.get(titles)?;
+        let value = fields::value(how, cell, record, self.region)
+            .map_err(|why| self.leave_out_value(cell, why))
+            .ok()??;
+        let is_cut = is_cut(&value.to_string());
+        Some(Field { name: name.to_owned(), value, is_cut, source: self.source(cell.at), others: Vec::new() })
+    }
+
+    fn leave_out_value(&mut self, cell: &Cell, why: &str) {
+        self.leave_out(cell.at, &format!("'{:.60}' {why}", cell.text));
+    }
+
+    fn leave_out(&mut self, at: usize, why: &str) {
+        let why = match self.reading.unread.len() {
+            ..UNREAD_MAX => why,
+            UNREAD_MAX => "more is left out from here on; correct the lines above first",
+            _ => return,
+        };
+        self.reading.unread.push(format!("Line {}: {why}.", self.source(at).line));
+    }
+
+    fn source(&self, at: usize) -> Source {
+        let at = self.text.floor_char_boundary(at);
+        let index = self.line_ends.partition_point(|end| *end < at);
+        let start = index.checked_sub(1).map_or(0, |above| self.line_ends[above] + 1);
+        let end = self.line_ends.get(index).copied().unwrap_or(self.text.len());
+        // HTML and JSON may be one long line, whose beginning would tell nothing.
+        let line = self.text[if end - start > EXCERPT_BYTES { at } else { start }..end].trim();
+        let text = line[..line.floor_char_boundary(EXCERPT_BYTES)].to_owned();
+        Source { file: self.file, line: u32::try_from(index + 1).unwrap_or(u32::MAX), text }
+    }
+}

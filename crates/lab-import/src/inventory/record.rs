@@ -1,0 +1,99 @@
+//! What all forms come down to: objects whose values have titles.
+
+/// Other titles for a property: those of the managers' windows, and of lists made by hand.
+const SYNONYMS: [(&str, &str); 12] = [
+    ("name", "nom nombre"),
+    ("state", "zustand état etat estado powerstate vmstate nodestate"),
+    ("node", "nodename knoten nœud noeud"),
+    ("ownernode", "owner currentowner besitzer besitzerknoten propriétaire"),
+    ("vmname", "vm virtualmachine"),
+    ("cluster", "clustername"),
+    ("nodeweight", "assignedvote vote"),
+    ("dynamicweight", "currentvote"),
+    ("processorcount", "cpucount cpus vcpu vcpus numcpu processors prozessoren"),
+    ("memory", "ram speicher arbeitsspeicher mémoire memoire"),
+    ("size", "totalsize capacity größe groesse taille"),
+    ("freespace", "free frei libre sizeremaining"),
+];
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Cell {
+    /// In small letters, without blanks and unit.
+    pub(super) title: String,
+    /// Bytes in the unit that the title names.
+    pub(super) unit: Option<i64>,
+    pub(super) text: String,
+    /// Where the form keeps the members of a list apart.
+    pub(super) members: Vec<String>,
+    /// Offset in the file's text.
+    pub(super) at: usize,
+}
+
+impl Cell {
+    /// A cell without a value yet.
+    pub(super) fn titled(title: &str) -> Self {
+        let title = title.trim();
+        let plain = key(&title[..title.floor_char_boundary(80)].replace("(M)", "MB").replace('%', "percent"));
+        let with_unit = |(name, unit): &(&str, i64)| Some((plain.strip_suffix(name)?, Some(*unit)));
+        let (title, unit) = super::numbers::UNITS.iter().find_map(with_unit).unwrap_or((&plain, None));
+        let title = if unit.is_some() { title.trim_end_matches("in") } else { &plain };
+        let title = SYNONYMS.iter().find(|(_, others)| among(title, others)).map_or(title, |known| known.0);
+        Self { title: title.to_owned(), unit, ..Self::default() }
+    }
+
+    pub(super) fn with(&self, text: &str, at: usize) -> Self {
+        Self { text: text.trim().to_owned(), at, ..self.clone() }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Record {
+    /// Type, key, heading or command, as a [`key`]. It decides only where the titles do not.
+    pub(super) hint: String,
+    pub(super) cells: Vec<Cell>,
+}
+
+impl Record {
+    /// Whether it has one of these titles, which blanks keep apart.
+    pub(super) fn has(&self, titles: &str) -> bool {
+        titles.split(' ').any(|title| self.cells.iter().any(|cell| cell.title == title))
+    }
+
+    /// The first of these titles that has a value.
+    pub(super) fn get(&self, titles: &str) -> Option<&Cell> {
+        let find = |title: &str| {
+            self.cells.iter().find(|cell| cell.title.eq_ignore_ascii_case(title) && is_value(&cell.text))
+        };
+        titles.split(' ').find_map(find)
+    }
+
+    pub(super) fn text(&self, titles: &str) -> &str {
+        self.get(titles).map_or("", |cell| &cell.text)
+    }
+}
+
+/// PowerShell writes the name of a type for what lies too deep.
+fn is_value(text: &str) -> bool {
+    let types = [
+        "System.Collections.",
+        "System.Object",
+        "System.String",
+        "Microsoft.FailoverClusters.",
+        "Microsoft.HyperV.",
+    ];
+    !matches!(text, "" | "{}" | "-")
+        && !types.iter().any(|name| text.trim_start_matches('{').starts_with(name))
+}
+
+/// Letters and digits only, and small.
+pub(super) fn key(text: &str) -> String {
+    text.chars().filter(|letter| letter.is_alphanumeric()).take(120).flat_map(char::to_lowercase).collect()
+}
+
+pub(super) fn among(word: &str, words: &str) -> bool {
+    words.contains(word) && words.split(' ').any(|known| known == word)
+}
+
+pub(super) fn is_cut(text: &str) -> bool {
+    ["...", "…"].iter().any(|dots| text.starts_with(dots) || text.trim_end_matches('}').ends_with(dots))
+}
