@@ -115,9 +115,10 @@ impl Roll<'_> {
     }
 
     fn removed(&mut self, node: &str, seen: &Seen<'_>) {
-        // A node on its way out loses its connections to all who stay.
+        // A node on its way out, or kept out, loses its connections to all who stay.
         let is_leaving = |out: &Absence| out.node == seen.writer && out.exit == Exit::InOrder && out.covers(seen.at) && is_within(out.at, seen.at, 30);
-        if self.left.iter().any(is_leaving) {
+        let is_barred = |out: &Absence| out.node == seen.writer && out.quarantine.is_some() && out.covers(seen.at);
+        if self.left.iter().any(|out| is_leaving(out) || is_barred(out)) {
             return;
         }
         let was_silent = self.case.around(seen.at, 30, 0).rev().take(200).any(|old| old.is(&["heartbeats-missed", "route-down"]));

@@ -124,7 +124,7 @@ fn network(case: &Case<'_>, run: &Run<'_>) -> Cause {
 fn storage(case: &Case<'_>, run: &Run<'_>) -> Cause {
     let start = &run[..run.partition_point(|seen| is_within(seen.at, run[0].at, 30))];
     let cut = writers(start, &["storage-connection-lost"]);
-    let blind = writers(run, &["csv-redirected", "csv-lost", "disk-missing"]);
+    let blind = writers(run, &["csv-redirected", "disk-missing"]);
     let hosts = [cut.clone(), blind].into_iter().find(|hosts| !hosts.is_empty()).unwrap_or_else(|| writers(run, STORAGE));
     let has = |words: &[&str]| run.iter().any(|seen| seen.is(words));
     let is_lost = has(&["csv-lost", "disk-missing"]);

@@ -1,9 +1,10 @@
 //! Why a node left. Only its own log proves that: from outside, a dead node and one cut off look alike.
 
-use super::case::{Case, EPISODE, Seen, distinct, is_within, listed};
+use super::case::{Case, EPISODE, Seen, distinct, is_within, listed, text};
 use super::quorum::Loss;
 use super::{Absence, Cause, Claim, Exit, Sure, Trouble};
 use crate::events::Time;
+use crate::inventory::Kind;
 
 const HOUR: i64 = 3600;
 
@@ -111,17 +112,28 @@ impl Inquiry<'_> {
         }
         let locked = self.case.around(loss.at, EPISODE, 1).find(|seen| seen.writer == *node && seen.is_witness_locked());
         let others = listed(&loss.unheard, "the others");
-        let mut cause = if losers.len() > 1 || locked.is_some() {
+        // Of two nodes that both keep their links, neither is more cut off than the other.
+        let is_pair = loss.unheard.len() == 1 && self.case.nodes().count() <= 2;
+        let mut cause = if losers.len() > 1 || is_pair {
             let witness = if locked.is_some() { " Both sides reached the witness." } else { "" };
             let sentence = format!("The network was split: {node} could not reach {others}, though both sides ran.{witness}");
-            let cause = self.found(Trouble::NetworkDown, Sure::shown_if(locked.is_some()), sentence, locked.as_slice());
-            Cause { on: distinct(losers.iter().chain(&loss.unheard)), ..cause }
+            let network = self.only_network().filter(|_| loss.unheard.len() + 1 >= self.case.nodes().count());
+            let sure = Sure::shown_if(locked.is_some() && network.is_none());
+            let cause = self.found(Trouble::NetworkDown, sure, sentence, locked.as_slice());
+            Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
         } else {
             self.found(Trouble::NodeCutOff, Sure::Likely, format!("{node} ran on, but was cut off from {others}."), &[])
         };
         let mended = self.case.since(loss.at).find(|seen| seen.by(node, &["connected", "joined-here"]));
         cause.until = mended.map(|seen| seen.at).or(cause.until);
         Some(self.backdated(cause))
+    }
+
+    /// When the last network fails, no cluster is left to write its name into an event.
+    fn only_network(&self) -> Option<Vec<String>> {
+        let used = self.case.findings.inventory.of(Kind::Network).filter(|row| text(row, "role") != Some("None"));
+        let names: Vec<_> = used.filter_map(|row| text(row, "name")).map(str::to_owned).collect();
+        (names.len() == 1).then_some(names)
     }
 
     fn silent(&self) -> Cause {
