@@ -25,8 +25,8 @@ pub(crate) fn console(world: &World) -> Option<String> {
     let group = |id: GroupId| {
         Some([
             world.group_name(id).to_string(),
-            host(world.owner_of(id)?),
-            format!("{:?}", world.group(id)?.state),
+            host(world.host_of(database.groups.get(&id)?.owner)?),
+            format!("{:?}", database.groups.get(&id)?.state),
         ])
     };
     let nodes = cluster.nodes.iter().filter_map(|(node, id)| {

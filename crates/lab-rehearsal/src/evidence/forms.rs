@@ -7,7 +7,7 @@ use lab_world::World;
 use super::{Evidence, Logged};
 use crate::plan::BUILDS;
 
-/// The clock of the nodes, which is UTC. A run ends on the day in March 2026 on which it began.
+/// The clock of the nodes, which is UTC. A run lies in March 2026, after the 12th, so that day and month cannot be confused.
 #[derive(Clone, Copy)]
 pub(crate) struct Clock {
     pub(crate) day: u32,
@@ -16,9 +16,19 @@ pub(crate) struct Clock {
 }
 
 impl Clock {
+    /// The first midnight, in milliseconds since 1970.
+    pub(crate) fn epoch(self) -> i64 {
+        const END_OF_FEBRUARY: i64 = 20_512;
+        (END_OF_FEBRUARY + i64::from(self.day)) * 86_400_000
+    }
+
+    fn day_at(self, time: SimTime) -> i64 {
+        i64::from(self.day) + (time.as_millis() as i64 - self.midnight) / 86_400_000
+    }
+
     fn parts(self, time: SimTime) -> [i64; 4] {
         let millis = time.as_millis() as i64 - self.midnight;
-        [millis / 3_600_000, millis / 60_000 % 60, millis / 1_000 % 60, millis % 1_000]
+        [millis / 3_600_000 % 24, millis / 60_000 % 60, millis / 1_000 % 60, millis % 1_000]
     }
 
     /// `02:14:07`.
@@ -35,7 +45,7 @@ impl Clock {
         let [hour, minute, second, _] = self.parts(time);
         format!(
             "3/{}/2026 {}:{minute:02}:{second:02} {}",
-            self.day,
+            self.day_at(time),
             (hour + 11) % 12 + 1,
             if hour < 12 { "AM" } else { "PM" }
         )
@@ -102,7 +112,7 @@ impl Evidence {
             text += &format!(
                 "{process:08x}.{:08x}::2026/03/{}-{} {line}\n",
                 process + 0x580,
-                clock.day,
+                clock.day_at(*time),
                 clock.exact(*time)
             );
         }

@@ -257,7 +257,7 @@ impl<'a> Draft<'a> {
         self.add_if_said("Loses a tie", said_as(row, "LowerQuorumPriorityNodeId", &by_id), nodes);
         self.add_if_said("Preferred site", said(row, "PreferredSite"), &[]);
         for property in Property::ALL {
-            self.add_if_said(property.name(), said(row, property.name()), &[]);
+            self.add_if_said(property.name(), said_as(row, property.name(), &numbered), &[]);
         }
         if row.is_some_and(|row| text(row, "S2DEnabled") == "1") {
             self.leave_out(
@@ -286,6 +286,16 @@ impl<'a> Draft<'a> {
             .into_iter()
             .flat_map(|row| said_as(Some(row), "build", &of_build))
             .collect();
+        // A cluster.log gives the build in its head.
+        for (file, report) in self.findings.files.iter().enumerate() {
+            let head = report.reads.iter().filter(|(key, _)| *key == "build");
+            builds.extend(head.filter_map(|(_, build)| {
+                Some((
+                    of_build(build)?,
+                    Source { file, line: 1, text: format!("[=== Cluster ===] … Build Number {build}") },
+                ))
+            }));
+        }
         builds.sort_by(|one, other| one.0.cmp(&other.0));
         first_of([builds, said_as(cluster, "ClusterFunctionalLevel", &of_level)])
     }
@@ -376,7 +386,7 @@ impl<'a> Draft<'a> {
             .all(|name| self.row(Kind::Network, name).is_some_and(|row| text(row, "role") == "None"))
         {
             self.leave_out("The files name no network for the cluster, so one is made up; add the output of Get-ClusterNetwork.".into());
-            names.push("Assumed network".into());
+            names.push(super::ASSUMED_NETWORK.into());
         }
         let carried = self.column(Kind::Interface, "network");
         let adapters = |name: &String| carried.iter().filter(|network| *network == name).count();
@@ -429,6 +439,16 @@ impl<'a> Draft<'a> {
 pub(super) fn is_core(group: &Row) -> bool {
     text(group, "type") == "Cluster"
         || ["Cluster Group", "Clustergruppe", "Groupe du cluster"].contains(&text(group, "name").as_str())
+}
+
+/// Windows shows ResiliencyLevel as a word.
+fn numbered(value: &str) -> Option<String> {
+    let number = match value {
+        "IsolateOnSpecialHeartbeat" => "1",
+        "AlwaysIsolate" => "2",
+        number => number,
+    };
+    Some(number.into())
 }
 
 fn witness_in(text: &str) -> Option<String> {

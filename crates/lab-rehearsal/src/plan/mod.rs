@@ -14,6 +14,8 @@ pub(crate) use building::Step;
 pub(crate) use steps::{adapter, network};
 pub(crate) use values::{BUILDS, same_host, size_text};
 
+/// Stands in where the files name no network.
+pub(crate) const ASSUMED_NETWORK: &str = "Assumed network";
 const CLUSTER: &str = "Cluster";
 const NODES: &str = "Nodes";
 const NETWORKS: &str = "Networks";

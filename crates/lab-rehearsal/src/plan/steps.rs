@@ -221,8 +221,10 @@ impl Design {
             .map(CsvId)
             .zip(&self.volumes)
             .filter(|(csv, it)| world.csvs[*csv].coordinator != Some(HostId(it.owner)));
-        let core =
-            self.settings.core_owner.filter(|place| world.owner_of(CORE_GROUP) != Some(HostId(*place)));
+        let core = self.settings.core_owner.filter(|place| {
+            world.database().and_then(|it| it.groups.get(&CORE_GROUP)).map(|core| core.owner)
+                != Some(node(*place))
+        });
         let core = core.map(|place| {
             order(Order::Move { group: CORE_GROUP, to: Some(node(place)), kind: MoveKind::Quick })
         });

@@ -46,7 +46,7 @@ const OUTCOMES: [Outcome; 7] = [
         only_lab: "The real witness may be reached in a way that the plan lacks.",
     },
     Outcome {
-        says: &["csv-lost"],
+        says: &["csv-lost", "csv-paused"],
         words: "lost access to a shared volume",
         only_real: "Storage may depend on the network or host that failed.",
         only_lab: "The real storage may have more paths or arrays than the lab's.",
@@ -118,7 +118,7 @@ pub(super) fn pairs(real: &[Fact], lab: &[Fact]) -> Vec<Pair> {
 
 /// Whom an outcome happened to.
 fn subject(fact: &Fact) -> &Option<String> {
-    if matches!(fact.says, "quorum-lost-here" | "witness-unhealthy" | "csv-lost") {
+    if matches!(fact.says, "quorum-lost-here" | "witness-unhealthy" | "csv-lost" | "csv-paused") {
         &fact.on
     } else {
         &fact.about
@@ -133,10 +133,13 @@ impl Outcome {
     /// Those to whom it happened on one side and never on the other.
     fn only<'a>(&self, side: impl Iterator<Item = &'a Fact>, other: &[Fact]) -> Option<String> {
         let others = self.subjects(other.iter());
-        let alone =
-            self.subjects(side).into_iter().filter(|name| !others.iter().any(|other| agree(name, other)));
+        // A volume pauses in any failover: that answers a loss on the other side, but is no finding itself.
+        let alone = self
+            .subjects(side.filter(|fact| fact.says != "csv-paused"))
+            .into_iter()
+            .filter(|name| !others.iter().any(|other| agree(name, other)));
         let mut names: Vec<String> =
-            alone.map(|name| name.clone().unwrap_or_else(|| "one that is not named".into())).collect();
+            alone.map(|name| name.clone().unwrap_or_else(|| "an unnamed node or role".into())).collect();
         if names.len() > MOST_NAMES {
             names.splice(MOST_NAMES.., ["others".into()]);
         }

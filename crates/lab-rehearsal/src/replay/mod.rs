@@ -4,7 +4,7 @@ mod compare;
 mod script;
 
 use lab_import::events::{Fact, Time};
-use lab_import::story::Story;
+use lab_import::story::{Cause, Story, Trouble};
 use lab_import::{Findings, Reader};
 use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
@@ -14,7 +14,8 @@ use crate::plan::{Building, Step};
 
 const MINUTE: i64 = 60_000;
 /// An export may cover months; one incident does not.
-const MOST_HOURS: i64 = 6;
+const MOST_DAYS: i64 = 10;
+const DAY: i64 = 24 * 60 * MINUTE;
 /// In which nodes come back and roles go to where the incident found them.
 const PREPARATION: SimDuration = SimDuration::from_secs(900);
 
@@ -76,11 +77,21 @@ impl Replaying {
         let facts = findings.events.clone();
         let from = Time { millis: first.from.millis - MINUTE, ..first.from };
         let last = facts.last().map_or(first.from, |fact| fact.at).millis;
-        let until = (last + 2 * MINUTE).min(from.millis + MOST_HOURS * 60 * MINUTE);
+        let until = (last + 2 * MINUTE).min(from.millis + MOST_DAYS * DAY);
         let window = Window { from, until, start: lab.now() + PREPARATION };
         let (mut moments, mut unplayed) = (Vec::new(), Vec::new());
         for cause in story.causes.iter().filter(|cause| window.holds(cause.from.millis)) {
-            let own = script::moments(lab.world(), cause, &facts);
+            let mut own = script::moments(lab.world(), cause, &facts);
+            let stand_in = lab
+                .world()
+                .node_hosts()
+                .next()
+                .filter(|_| own.is_empty() && cause.trouble == Trouble::StoragePath);
+            if let Some(name) = stand_in.map(|host| lab.world().host_name(host).to_string()) {
+                unplayed
+                    .push(format!("The files do not say which node lost its storage; the lab uses {name}."));
+                own = script::moments(lab.world(), &Cause { on: vec![name], ..cause.clone() }, &facts);
+            }
             if own.is_empty() {
                 unplayed.push(format!(
                     "Not played, because the lab has nothing of that name: {}",
@@ -94,7 +105,7 @@ impl Replaying {
         }
         if last > until {
             unplayed.push(format!(
-                "Only the first {MOST_HOURS} hours are played; export a shorter time to see a later incident."
+                "Only the first {MOST_DAYS} days are played; export a shorter time to see a later incident."
             ));
         }
         moments.sort_by_key(|(at, _)| *at);
@@ -133,7 +144,7 @@ fn facts_of(session: &Session, window: Window) -> Vec<Fact> {
     }
     let mut facts = reader.finish().events;
     for fact in &mut facts {
-        fact.at = Time { millis: window.from.millis + fact.at.millis % (24 * 60 * MINUTE), ..window.from };
+        fact.at = Time { millis: window.from.millis + fact.at.millis - clock.epoch(), ..window.from };
     }
     facts
 }

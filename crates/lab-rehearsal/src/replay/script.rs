@@ -55,7 +55,12 @@ pub(super) fn moments(world: &World, cause: &Cause, facts: &[Fact]) -> Moments {
     let (from, until) = (cause.from.millis, cause.until.map(|time| time.millis));
     let during = || facts.iter().filter(|fact| (from..=until.unwrap_or(i64::MAX)).contains(&fact.at.millis));
     let detection = world.detection_time().as_millis() as i64;
-    let Mishap { begin, end } = Mishap::of(world, cause.trouble, &cause.on);
+    // 1554: the node knew that it had no network left, and did not wait for votes.
+    let has_no_link = during().any(|fact| fact.id == Some(1554) && fact.at.millis < from + MINUTE);
+    let Mishap { begin, end } = match cause.trouble {
+        Trouble::NodeCutOff if has_no_link => Mishap::unplugged(world, &cause.on),
+        trouble => Mishap::of(world, trouble, &cause.on),
+    };
     let ending = until.map(|until| at(until, &end)).unwrap_or_default();
     match cause.trouble {
         Trouble::Flapping => {

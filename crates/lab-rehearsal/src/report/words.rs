@@ -75,6 +75,12 @@ fn summary(world: &World, today: &Survey, changes: &[Change]) -> Vec<String> {
         Some((_, title)) => format!("{title}: this one change helps most."),
         None => "The lab found no gain from adding a witness, a second network or memory.".into(),
     });
+    if world.networks.values().any(|network| network.name.is(crate::plan::ASSUMED_NETWORK)) {
+        sentences.push(
+            "The imported files named no network, so what this report says about networks may not apply."
+                .into(),
+        );
+    }
     sentences
 }
 
