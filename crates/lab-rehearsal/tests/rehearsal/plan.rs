@@ -68,7 +68,11 @@ fn the_report_finds_the_change_that_helps_most() {
         (report(&[NODES, GROUPS, NETWORKS], &large), "Give every host at least 96 GB"),
         (report(&[NODES, GROUPS, NETWORKS], &[share]), "The lab found no gain"),
     ] {
-        assert!(report.sections[0].sentences.last().unwrap().starts_with(advice), "{}", report.markdown());
+        assert!(
+            report.sections[0].sentences.iter().any(|it| it.starts_with(advice)),
+            "{}",
+            report.markdown()
+        );
     }
 }
 

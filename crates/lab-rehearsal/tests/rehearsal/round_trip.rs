@@ -105,3 +105,10 @@ fn vms_and_sites_come_back_as_they_were() {
         .map(|lab| Shell::new().run(look, lab).items.iter().flat_map(Item::lines).collect::<Vec<_>>());
     assert_eq!(one, other);
 }
+
+#[test]
+fn the_collector_survives_a_node_that_is_still_listed_as_up() {
+    let mut lab = Session::new(Start { preset: Preset::TwoNodeCsv(Era::Ws2019), seed: 1 });
+    lab.submit(Command::CutPower(vec![HostId(1)])).unwrap();
+    assert_eq!(imported(&mut lab).world().hosts.len(), 2);
+}
