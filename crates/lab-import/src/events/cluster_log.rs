@@ -39,10 +39,15 @@ enum Section {
 impl ClusterLog {
     /// From the first 64 kB.
     pub(crate) fn recognise(file: usize, name: &str, head: &str) -> Option<ClusterLog> {
-        let is_line = |line: &str| log_line::time(line).is_some() && has_any(line, &["::", " [", " INFO ", " WARN ", " ERR "]);
+        let is_line = |line: &str| {
+            log_line::time(line).is_some() && has_any(line, &["::", " [", " INFO ", " WARN ", " ERR "])
+        };
         let is_log = head.lines().any(|line| line.starts_with("[=== ") || is_line(line));
         let name = name.rsplit(['/', '\\']).next()?;
-        let writer = name.to_ascii_lowercase().find("_cluster.log").map(|end| super::short_name(&name[..end]).to_owned());
+        let writer = name
+            .to_ascii_lowercase()
+            .find("_cluster.log")
+            .map(|end| super::short_name(&name[..end]).to_owned());
         is_log.then(|| ClusterLog { file, writer, ..ClusterLog::default() })
     }
 
@@ -54,12 +59,16 @@ impl ClusterLog {
             return;
         }
         match self.section {
-            Section::Head | Section::Table(_) if log_line::time(text).is_some() => self.section = Section::Lines,
+            Section::Head | Section::Table(_) if log_line::time(text).is_some() => {
+                self.section = Section::Lines
+            }
             Section::Head => return self.head(number, text),
             Section::Table(kind) => return self.row(kind, number, text),
             Section::Events | Section::Lines => (),
         }
-        let is_event = self.section == Section::Events || text.starts_with("[System]") || text.starts_with("[Operational]");
+        let is_event = self.section == Section::Events
+            || text.starts_with("[System]")
+            || text.starts_with("[Operational]");
         if let Some(fact) = log_line::fact(text).or_else(|| is_event.then(|| log_line::event(text)).flatten())
             && let Some(at) = log_line::time(text)
         {
@@ -77,14 +86,19 @@ impl ClusterLog {
             fact.at = offset.map_or(fact.at, |minutes| fact.at.in_utc(minutes));
             fact.zone = self.zone_minutes.map_or(Zone::Unsaid, Zone::Minutes);
             fact.on.clone_from(&self.writer);
-            if matches!(fact.says, "witness-won" | "connection-lost" | "connect-failed" | "shutdown-in-order") {
-                fact.about = fact.about.take().map(|node| node.parse().ok().and_then(name_of).unwrap_or(node));
+            if matches!(fact.says, "witness-won" | "connection-lost" | "connect-failed" | "shutdown-in-order")
+            {
+                fact.about =
+                    fact.about.take().map(|node| node.parse().ok().and_then(name_of).unwrap_or(node));
             }
         }
         let reads = self.reads();
         let nodes = self.nodes.into_iter().map(|(id, (name, source))| Row {
             kind: Kind::Node,
-            fields: vec![field("name", Datum::Text(name), &source), field("id", Datum::Number(id.into()), &source)],
+            fields: vec![
+                field("name", Datum::Text(name), &source),
+                field("id", Datum::Number(id.into()), &source),
+            ],
         });
         self.rows.extend(nodes);
         let problem = (self.facts.is_empty() && self.rows.is_empty()).then(|| {
@@ -117,7 +131,8 @@ impl ClusterLog {
         } else if let Some(offset) = between(text, "offset of this machine is", "minutes") {
             self.zone_minutes = offset.trim().parse::<i16>().ok().map(|offset| -i64::from(offset));
         } else if let Some(clock) = after(text, "generated using") {
-            self.is_local = Some(clock.split('.').next().is_some_and(|clock| has_any(clock, &["local", "Local"])));
+            self.is_local =
+                Some(clock.split('.').next().is_some_and(|clock| has_any(clock, &["local", "Local"])));
         } else if let Some(name) = between(text, "Current node: name (", ")") {
             self.writer = Some(name.to_owned());
             self.writer_id = between(text, " id (", ")").and_then(|id| id.parse().ok());
@@ -132,7 +147,8 @@ impl ClusterLog {
     }
 
     fn row(&mut self, kind: Kind, number: u32, text: &str) {
-        let reader = csv::ReaderBuilder::new().has_headers(false).trim(csv::Trim::All).from_reader(text.as_bytes());
+        let reader =
+            csv::ReaderBuilder::new().has_headers(false).trim(csv::Trim::All).from_reader(text.as_bytes());
         let Some(Ok(cells)) = reader.into_records().next() else {
             if !self.titles.is_empty() {
                 self.section = Section::Lines;
@@ -145,7 +161,9 @@ impl ClusterLog {
         }
         let source = source(self.file, number, text);
         let mut row = Row { kind, fields: Vec::new() };
-        for (name, value) in self.titles.iter().zip(&cells).filter_map(|(title, cell)| datum(kind, title, cell)) {
+        for (name, value) in
+            self.titles.iter().zip(&cells).filter_map(|(title, cell)| datum(kind, title, cell))
+        {
             if row.field(name).is_none() {
                 row.fields.push(field(name, value, &source));
             }
@@ -159,7 +177,9 @@ impl ClusterLog {
 
     /// A line without a date is of the day of the fact before it.
     fn dated(&self, at: Time) -> Time {
-        let Some(last) = self.facts.back().filter(|last| at.millis < DAY && last.at.millis >= DAY) else { return at };
+        let Some(last) = self.facts.back().filter(|last| at.millis < DAY && last.at.millis >= DAY) else {
+            return at;
+        };
         Time { millis: at.millis + (last.at.millis - at.millis + DAY / 2) / DAY * DAY, ..at }
     }
 

@@ -167,7 +167,8 @@ impl Walk {
             0x14 | 0x15 => self.put(&format!("{:x}", little_endian(bytes))),
             0x21 => self.fragment(Cursor { chunk, at: place.start }, &[], depth + 1)?,
             0x81 if self.is_in_data() => {
-                self.record.data = utf16(bytes).split_terminator('\0').take(DATA_MAX).map(str::to_owned).collect();
+                self.record.data =
+                    utf16(bytes).split_terminator('\0').take(DATA_MAX).map(str::to_owned).collect();
             }
             _ => (),
         }

@@ -42,12 +42,16 @@ impl Fact {
         let about = |otherwise| self.about.as_deref().unwrap_or(otherwise);
         let writer = self.on.as_deref().unwrap_or("This host");
         let (node, role, volume) = (about("a node"), about("a role"), about("a shared volume"));
-        let part = |word, name: &Option<String>| name.as_ref().map(|name| format!(" {word} {name}")).unwrap_or_default();
+        let part = |word, name: &Option<String>| {
+            name.as_ref().map(|name| format!(" {word} {name}")).unwrap_or_default()
+        };
         let way = part("from", &self.from) + &part("to", &self.to);
         let did = match self.says {
             "node-removed" => format!("no longer heard {node} and took it off its list of members"),
             "node-isolated" => format!("marked {node} as isolated: its machines may run on, unwatched"),
-            "node-quarantined" => format!("reported {node} in quarantine{}", part("until", &self.until.map(Time::spoken))),
+            "node-quarantined" => {
+                format!("reported {node} in quarantine{}", part("until", &self.until.map(Time::spoken)))
+            }
             "joined-here" => "joined a cluster that was running".into(),
             "cluster-formed" => "started the cluster: nobody held the quorum".into(),
             "join-failed" => "could not join the cluster".into(),
@@ -87,7 +91,9 @@ impl Fact {
             "storage-connection-back" => "reached the storage again".into(),
             "network-partitioned" => format!("reported {} split", about("a network")),
             "network-down" => format!("reported {} down", about("a network")),
-            "interface-failed" => format!("reported a failed interface of {node}{}", part("on", &self.detail)),
+            "interface-failed" => {
+                format!("reported a failed interface of {node}{}", part("on", &self.detail))
+            }
             "link-down" => format!("lost the link of {}", about("a network adapter")),
             "link-up" => format!("had the link of {} again", about("a network adapter")),
             other => format!("reported {other}"),

@@ -2,8 +2,6 @@
 
 use std::sync::LazyLock;
 
-use memchr::memmem::Finder;
-
 use super::{Fact, Record, Time, after, between, meaning};
 
 const PHRASES: [(&str, &str); 22] = [
@@ -51,22 +49,30 @@ const EVENTS: [(&str, u32); 16] = [
     ("' is partitioned", 1129),
 ];
 
-/// Nearly all of millions of lines say nothing, so the searches are prepared once.
-static FINDERS: LazyLock<[Finder<'static>; 22]> = LazyLock::new(|| PHRASES.map(|(phrase, _)| Finder::new(phrase)));
+/// For each of the first three places and each byte: the phrases that have it there, one bit each.
+static STARTS: LazyLock<[[u32; 256]; 3]> = LazyLock::new(|| {
+    let mut starts = [[0; 256]; 3];
+    for (bit, (phrase, _)) in PHRASES.iter().enumerate() {
+        starts.iter_mut().zip(phrase.bytes()).for_each(|(place, byte)| place[usize::from(byte)] |= 1 << bit);
+    }
+    starts
+});
 
 /// Without time, writer and source.
 pub(super) fn fact(text: &str) -> Option<Fact> {
-    let found = FINDERS.iter().position(|finder| finder.find(text.as_bytes()).is_some())?;
-    let (phrase, says) = PHRASES[found];
+    let (phrase, says) = phrase_in(text.as_bytes())?;
     let (before, rest) = text.split_once(phrase)?;
     let mut fact = Fact { says, ..Fact::default() };
     let about = match says {
-        "heartbeats-missed" | "connection-lost" | "connect-failed" | "witness-won" | "shutdown-in-order" => first_word(rest),
+        "heartbeats-missed" | "connection-lost" | "connect-failed" | "witness-won" | "shutdown-in-order" => {
+            first_word(rest)
+        }
         "route-down" => Some(after(before, "Remote endpoint ")?.rsplit_once(':')?.0),
         "connected" => Some(rest),
         "view" => {
             let ids = |name| between(after(rest, name)?, "(", ")");
-            fact.members = ids("newView=")?.split([' ', ',']).filter_map(|id| id.parse().ok()).take(64).collect();
+            fact.members =
+                ids("newView=")?.split([' ', ',']).filter_map(|id| id.parse().ok()).take(64).collect();
             fact.detail = ids("downers=").map(str::to_owned);
             None
         }
@@ -92,7 +98,9 @@ pub(super) fn fact(text: &str) -> Option<Fact> {
 }
 
 pub(super) fn event(text: &str) -> Option<Fact> {
-    let (_, id) = EVENTS.iter().find(|(phrase, id)| text.contains(phrase) && (*id != 1069 || text.contains("Cluster resource")))?;
+    let (_, id) = EVENTS
+        .iter()
+        .find(|(phrase, id)| text.contains(phrase) && (*id != 1069 || text.contains("Cluster resource")))?;
     let record = Record { id: id.to_string(), message: text.to_owned(), ..Record::default() };
     meaning::of(&record, Time::default())
 }
@@ -110,10 +118,31 @@ pub(super) fn time(text: &str) -> Option<Time> {
         let stamp = word.rsplit("::").next()?;
         match stamp.as_bytes() {
             [_, _, _, _, b'/', _, _, b'/', _, _, b'-', ..] => Time::parse(stamp, false),
-            [_, _, b':', _, _, b':', _, _, b'.', _, _, _] => Time::parse(&format!("1970/01/01-{stamp}"), false),
+            [_, _, b':', _, _, b':', _, _, b'.', _, _, _] => {
+                Time::parse(&format!("1970/01/01-{stamp}"), false)
+            }
             _ => None,
         }
     })
+}
+
+/// Nearly all of millions of lines say nothing, so one pass looks for all phrases.
+fn phrase_in(mut rest: &[u8]) -> Option<(&'static str, &'static str)> {
+    let [first, second, third] = &*STARTS;
+    while let [a, tail @ ..] = rest
+        && let [b, c, ..] = tail
+    {
+        let mut candidates = first[*a as usize] & second[*b as usize] & third[*c as usize];
+        while candidates != 0 {
+            let found = PHRASES[candidates.trailing_zeros() as usize];
+            if rest.starts_with(found.0.as_bytes()) {
+                return Some(found);
+            }
+            candidates &= candidates - 1;
+        }
+        rest = tail;
+    }
+    None
 }
 
 fn moved(rest: &str) -> Option<(&str, &str, &str)> {
@@ -122,5 +151,8 @@ fn moved(rest: &str) -> Option<(&str, &str, &str)> {
 }
 
 fn first_word(text: &str) -> Option<&str> {
-    text.trim_start_matches([' ', '\'']).split([' ', '\'', ',', '(', '.', ':', ';']).next().filter(|word| !word.is_empty())
+    text.trim_start_matches([' ', '\''])
+        .split([' ', '\'', ',', '(', '.', ':', ';'])
+        .next()
+        .filter(|word| !word.is_empty())
 }

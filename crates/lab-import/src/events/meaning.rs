@@ -3,10 +3,19 @@
 use super::{Fact, Record, Time, after, has_any, short_name};
 
 const CLUSTER: [&str; 7] = ["cluster", "clúster", "clussvc", "кластер", "클러스터", "群集", "クラスター"];
-const STOPPED: [&str; 10] = ["stopp", "beendet", "arrêt", "arr?t", "deten", "arrest", "parado", "останов", "중지", "停止"];
-const RUNNING: [&str; 10] = ["running", "ausgef", "en cours", "ejecuci", "esecuz", "execu", "работает", "실행", "运行", "実行"];
-const LINK_DOWN: [&str; 5] = ["link is disconnected", "link has been disconnected", "link is down", "link down", "link connected to it is down"];
-const LINK_UP: [&str; 4] = ["link has been established", "link is up", "link up", "link connected to it is up"];
+const STOPPED: [&str; 10] =
+    ["stopp", "beendet", "arrêt", "arr?t", "deten", "arrest", "parado", "останов", "중지", "停止"];
+const RUNNING: [&str; 10] =
+    ["running", "ausgef", "en cours", "ejecuci", "esecuz", "execu", "работает", "실행", "运行", "実行"];
+const LINK_DOWN: [&str; 5] = [
+    "link is disconnected",
+    "link has been disconnected",
+    "link is down",
+    "link down",
+    "link connected to it is down",
+];
+const LINK_UP: [&str; 4] =
+    ["link has been established", "link is up", "link up", "link connected to it is up"];
 
 pub(super) fn of(record: &Record, at: Time) -> Option<Fact> {
     let id = record.id.parse().ok()?;
@@ -44,11 +53,14 @@ pub(super) fn of(record: &Record, at: Time) -> Option<Fact> {
 fn word(id: u32, record: &Record) -> Option<&'static str> {
     let provider = record.provider.to_lowercase();
     let stem = provider.trim_end_matches(['.', '…']);
-    let by = |name: &str| stem.contains(name) || name.starts_with(stem) || format!("microsoft-windows-{name}").starts_with(stem);
+    let by = |name: &str| {
+        stem.contains(name) || name.starts_with(stem) || format!("microsoft-windows-{name}").starts_with(stem)
+    };
     let text = format!("{} {}", record.message, record.data.join(" ")).to_lowercase();
     let is_service = || by("service control") && has_any(&text, &CLUSTER) && !text.contains("aware");
     let is_iscsi = || stem.contains("iscsi") || by("iscsi") && text.contains("initiat");
-    let is_intel = ["e1", "e2f", "ixg", "ixn", "ixt", "i40e", "icea"].iter().any(|name| stem.starts_with(name));
+    let is_intel =
+        ["e1", "e2f", "ixg", "ixn", "ixt", "i40e", "icea"].iter().any(|name| stem.starts_with(name));
     Some(match id {
         41 if by("kernel-power") => "restarted-unexpectedly",
         6008 if by("eventlog") => "restarted-unexpectedly",
@@ -141,7 +153,9 @@ fn zoned(end: Time, at: Time) -> Time {
 
 /// The local endpoint comes first.
 fn remote_address(message: &str) -> Option<String> {
-    let mut addresses = message.split([' ', '\n', '\'']).filter_map(|word| word.split_once(":~").or(word.split_once(":3343")));
+    let mut addresses = message
+        .split([' ', '\n', '\''])
+        .filter_map(|word| word.split_once(":~").or(word.split_once(":3343")));
     addresses.nth(1).map(|(address, _)| address.to_owned())
 }
 
@@ -153,7 +167,8 @@ fn drained_node(message: &str) -> Option<String> {
 
 fn error_code(message: &str) -> Option<String> {
     let word = after(message, "code ")?.split_whitespace().next()?;
-    (word.starts_with(|c: char| c.is_ascii_digit()) && !is_cut(word)).then(|| word.trim_end_matches('.').to_owned())
+    (word.starts_with(|c: char| c.is_ascii_digit()) && !is_cut(word))
+        .then(|| word.trim_end_matches('.').to_owned())
 }
 
 fn status(reason: &str) -> Option<String> {
@@ -162,6 +177,7 @@ fn status(reason: &str) -> Option<String> {
 
 fn adapter(record: &Record) -> Option<String> {
     let named = ["\n", " Network link", ": "].iter().find_map(|end| Some(record.message.split_once(end)?.0));
-    let given = || record.data.iter().map(String::as_str).find(|value| !value.is_empty() && !value.starts_with('\\'));
+    let given =
+        || record.data.iter().map(String::as_str).find(|value| !value.is_empty() && !value.starts_with('\\'));
     named.or_else(given).map(|name| name.trim().to_owned())
 }

@@ -31,8 +31,12 @@ pub(super) enum Part {
 impl Part {
     pub(super) fn titled(title: &str) -> Option<Part> {
         Some(match title.trim().to_lowercase().as_str() {
-            "timecreated" | "timecreatedutc" | "timegenerated" | "time" | "timeutc" | "utc" | "date" => Part::Time,
-            "date and time" | "datum" | "datum und uhrzeit" | "date et heure" | "fecha" | "logged" => Part::Time,
+            "timecreated" | "timecreatedutc" | "timegenerated" | "time" | "timeutc" | "utc" | "date" => {
+                Part::Time
+            }
+            "date and time" | "datum" | "datum und uhrzeit" | "date et heure" | "fecha" | "logged" => {
+                Part::Time
+            }
             "id" | "eventid" | "event id" | "ereignis-id" | "id. del evento" => Part::Id,
             "id de l'événement" | "id de l’événement" => Part::Id,
             "providername" | "provider" | "source" | "quelle" | "origen" => Part::Provider,
@@ -83,7 +87,11 @@ impl Record {
 pub(super) fn evidence(file: usize, form: &str, records: &[Record], damaged: usize) -> Evidence {
     let mut reads = vec![("form", form.to_owned())];
     let is_day_first = date_order(records, &mut reads);
-    let mut timed: Vec<_> = records.iter().filter_map(|record| Some((Time::parse(&record.time, is_day_first)?, record))).collect();
+    let mut timed: Vec<_> = records
+        .iter()
+        .filter(|record| record.is_event())
+        .filter_map(|record| Some((Time::parse(&record.time, is_day_first)?, record)))
+        .collect();
     // Windows lists the newest first, also within one second.
     if form != "evtx" && timed.first().map(|first| first.0) >= timed.last().map(|last| last.0) {
         timed.reverse();
@@ -92,10 +100,14 @@ pub(super) fn evidence(file: usize, form: &str, records: &[Record], damaged: usi
     facts.sort_by_key(|fact| fact.at);
     let dropped = facts.drain(..facts.len().saturating_sub(FACTS_MAX)).count();
     let losses = [
-        (damaged + records.len() - timed.len(), "events that are damaged or have no readable time".to_owned()),
+        (
+            damaged + records.len() - timed.len(),
+            "events that are damaged or have no readable time or id".to_owned(),
+        ),
         (dropped, format!("facts before the newest {FACTS_MAX}")),
     ];
-    let losses: Vec<_> = losses.iter().filter(|loss| loss.0 > 0).map(|(count, what)| format!("{what}: {count}")).collect();
+    let losses: Vec<_> =
+        losses.iter().filter(|loss| loss.0 > 0).map(|(count, what)| format!("{what}: {count}")).collect();
     if !losses.is_empty() {
         reads.push((LEFT_OUT, losses.join("; ")));
     }
@@ -103,7 +115,7 @@ pub(super) fn evidence(file: usize, form: &str, records: &[Record], damaged: usi
     reads.push(("clock", if is_utc { "UTC" } else { "local time, zone not said" }.to_owned()));
     name_writer(&mut facts, &mut reads);
     let problem = facts.is_empty().then(|| match timed.len() {
-        0 => "It holds no event with a readable time; save the log again from Event Viewer, as XML.".to_owned(),
+        0 => "It holds no event with a readable time and id; save the log again from Event Viewer, as XML.".to_owned(),
         count => format!("None of its events ({count} read) tells of a cluster's trouble; export the System log of a node for the time of the incident."),
     });
     Evidence { facts, rows: Vec::new(), reads, problem }
@@ -128,5 +140,6 @@ fn name_writer(facts: &mut [Fact], reads: &mut Vec<(&'static str, String)>) {
         reads.push(("writerFrom", format!("event {id} names the node that could not join: itself")));
         facts.iter_mut().for_each(|fact| fact.on = Some(writer.clone()));
     }
-    reads.extend(only(facts.iter().filter_map(|fact| fact.on.clone()).collect()).map(|name| ("writer", name)));
+    reads
+        .extend(only(facts.iter().filter_map(|fact| fact.on.clone()).collect()).map(|name| ("writer", name)));
 }

@@ -69,7 +69,9 @@ pub(super) fn clixml(text: &str) -> Found {
 
 pub(super) fn xml(text: &str) -> Vec<Record> {
     let events = pieces(text, "<System>").map(|(line, event)| {
-        let given = |tag, name| after(event, tag).and_then(|rest| attribute(rest, name)).unwrap_or_default().to_owned();
+        let given = |tag, name| {
+            after(event, tag).and_then(|rest| attribute(rest, name)).unwrap_or_default().to_owned()
+        };
         let inner = |tag| after(event, tag).map(content).unwrap_or_default();
         Record {
             line,
@@ -115,7 +117,10 @@ pub(super) fn unescaped(text: &str) -> String {
     let mut pieces = text.split('&');
     let mut plain = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
-        let (c, rest) = piece.split_once(';').and_then(|(name, rest)| Some((character(name)?, rest))).unwrap_or(('&', piece));
+        let (c, rest) = piece
+            .split_once(';')
+            .and_then(|(name, rest)| Some((character(name)?, rest)))
+            .unwrap_or(('&', piece));
         plain.push(c);
         plain.push_str(rest);
     }

@@ -31,7 +31,10 @@ fn log(text: &str) -> Evidence {
 fn every_form_gives_the_same_fact() {
     let copied = format!("{}\nEvent Xml:\n{XML}", FORMS[9]);
     for form in FORMS.into_iter().chain([copied.as_str()]) {
-        let read: Vec<_> = facts(form).iter().map(|fact| format!("{:.19} {} {:?}", fact.at.spoken(), fact.says, fact.about)).collect();
+        let read: Vec<_> = facts(form)
+            .iter()
+            .map(|fact| format!("{:.19} {} {:?}", fact.at.spoken(), fact.says, fact.about))
+            .collect();
         assert_eq!(read, [r#"2025-03-04 13:05:06 node-removed Some("N2")"#], "{form}");
     }
     assert_eq!(facts(FORMS[1])[0].source.line, 2);
@@ -47,17 +50,28 @@ fn file_cut_anywhere_gives_no_false_name() {
 }
 
 #[test]
+fn id_from_a_spreadsheet_is_read_and_a_missing_one_reported() {
+    let rows = "Id;TimeCreated\n1.177;04.03.2025 13:05\n1177,0;04.03.2025 13:06\n;04.03.2025 13:07";
+    let read = from_text(0, "", rows).unwrap();
+    assert_eq!(read.facts.len(), 2);
+    assert!(read.reads.iter().any(|(key, what)| *key == LEFT_OUT && what.ends_with(": 1")));
+}
+
+#[test]
 fn same_id_of_another_provider_says_nothing() {
     assert!(from_text(0, "", &XML.replace("FailoverClustering", "GroupPolicy")).unwrap().problem.is_some());
 }
 
 #[test]
 fn cluster_log_gives_inventory_and_lends_its_zone() {
-    let read = log("[=== Cluster ===]\nthe time zone offset of this machine is 300 minutes\nThe logs were generated using local time\n\
+    let read = log(
+        "[=== Cluster ===]\nthe time zone offset of this machine is 300 minutes\nThe logs were generated using local time\n\
         [=== Nodes ===]\nName,Odd,NodeWeight,Name\nN1,x,1,other\n\n[=== Cluster Logs ===]\n\
-        [Verbose] 0a.0b::2025/03/04-13:05:07.000 WARN  Lost quorum (1)\n13:05:09.000 INFO LOG BEGIN");
+        [Verbose] 0a.0b::2025/03/04-13:05:07.000 WARN  Lost quorum (1)\n13:05:09.000 INFO LOG BEGIN",
+    );
     assert_eq!(read.rows[0].fields.len(), 2);
-    let times: Vec<_> = merged([read.facts, facts(FORMS[1])].concat()).iter().map(|fact| fact.at.to_string()).collect();
+    let times: Vec<_> =
+        merged([read.facts, facts(FORMS[1])].concat()).iter().map(|fact| fact.at.to_string()).collect();
     assert_eq!(times, [6, 7, 9].map(|second| format!("2025-03-04T18:05:0{second}.000Z")));
 }
 
@@ -72,16 +86,26 @@ fn flood_is_thinned_and_reported_and_the_rare_line_stays() {
 
 /// One record with a template, whose only value is the id. A name is marked by the token before it.
 fn evtx_file() -> Vec<u8> {
-    let wide = |text: &str| [text.len() as u8].into_iter().chain(text.bytes()).flat_map(|byte| [byte, 0]).collect::<Vec<_>>();
+    let wide = |text: &str| {
+        [text.len() as u8].into_iter().chain(text.bytes()).flat_map(|byte| [byte, 0]).collect::<Vec<_>>()
+    };
     let mut chunk = b"ElfChnk\0".to_vec();
     chunk.resize(574, 0);
     chunk[48..50].copy_from_slice(&513_u16.to_le_bytes());
     chunk[512..518].copy_from_slice(b"**\0\0\0\x02");
     chunk[536..548].copy_from_slice(&[15, 1, 1, 0, 12, 1, 0, 0, 0, 0, 0x26, 2]);
-    let names: [(u8, &str, &[u8]); 5] = [(1, "Event", &[2]), (1, "System", &[2]), (1, "EventID", &[2, 13, 0, 0, 6, 4]), (0x41, "TimeCreated", &[0; 4]), (6, "SystemTime", &[5, 1])];
+    let names: [(u8, &str, &[u8]); 5] = [
+        (1, "Event", &[2]),
+        (1, "System", &[2]),
+        (1, "EventID", &[2, 13, 0, 0, 6, 4]),
+        (0x41, "TimeCreated", &[0; 4]),
+        (6, "SystemTime", &[5, 1]),
+    ];
     for (token, name, rest) in names {
         chunk.extend(&[token, 255, 255, 0, 0, 0, 0][..if token == 6 { 1 } else { 7 }]);
-        chunk.extend([&(chunk.len() as u32 + 4).to_le_bytes()[..], &[0; 6], &wide(name), &[0; 2], rest].concat());
+        chunk.extend(
+            [&(chunk.len() as u32 + 4).to_le_bytes()[..], &[0; 6], &wide(name), &[0; 2], rest].concat(),
+        );
     }
     chunk.extend([&wide("2025-03-04T13:05:06Z")[..], &[3, 4, 4, 0]].concat());
     let size = chunk.len() as u32 - 574;

@@ -4,13 +4,22 @@ use super::record::{Found, Part, Record};
 use super::{Time, structured};
 
 /// Event Viewer's columns in every language. The message has no title.
-const VIEWER: [Option<Part>; 6] = [None, Some(Part::Time), Some(Part::Provider), Some(Part::Id), None, Some(Part::Message)];
+const VIEWER: [Option<Part>; 6] =
+    [None, Some(Part::Time), Some(Part::Provider), Some(Part::Id), None, Some(Part::Message)];
 /// How many rows may stand above the titles.
 const HEAD_ROWS_MAX: usize = 10;
 
 /// By Event Viewer's first title.
 pub(super) fn language(text: &str) -> Option<&'static str> {
-    let titles = [("Ebene", "de"), ("Protokollname", "de"), ("Niveau,Date", "fr"), ("Niveau\tDate", "fr"), ("Nom du journal", "fr"), ("Nivel", "es"), ("Livello", "it")];
+    let titles = [
+        ("Ebene", "de"),
+        ("Protokollname", "de"),
+        ("Niveau,Date", "fr"),
+        ("Niveau\tDate", "fr"),
+        ("Nom du journal", "fr"),
+        ("Nivel", "es"),
+        ("Livello", "it"),
+    ];
     titles.iter().find(|(title, _)| text.starts_with(title)).map(|found| found.1)
 }
 
@@ -19,17 +28,26 @@ pub(super) fn separated(text: &str) -> Found {
 }
 
 fn separated_by(text: &str, separator: u8) -> Option<Found> {
-    let reader = csv::ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text.as_bytes());
+    let reader = csv::ReaderBuilder::new()
+        .delimiter(separator)
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
     let mut rows = reader.into_records().map_while(Result::ok);
-    let (first, (is_viewer, columns)) = rows.by_ref().take(HEAD_ROWS_MAX).find_map(|row| columns(&row).map(|found| (row, found)))?;
+    let (first, (is_viewer, columns)) =
+        rows.by_ref().take(HEAD_ROWS_MAX).find_map(|row| columns(&row).map(|found| (row, found)))?;
     let mut records: Vec<Record> = Vec::new();
     for row in std::iter::once(first).chain(rows) {
         // The reader stands before the line feed of a CR LF.
         let start = row.position()?;
-        let breaks = text.as_bytes().get(start.byte() as usize..)?.iter().take_while(|byte| b"\r\n".contains(byte));
-        let mut record = Record::at_line(start.line() as u32 + breaks.filter(|byte| **byte == b'\n').count() as u32);
+        let breaks =
+            text.as_bytes().get(start.byte() as usize..)?.iter().take_while(|byte| b"\r\n".contains(byte));
+        let mut record =
+            Record::at_line(start.line() as u32 + breaks.filter(|byte| **byte == b'\n').count() as u32);
         columns.iter().zip(&row).for_each(|(part, value)| record.set(*part, value));
-        if record.is_event() {
+        record.id = plain_number(&record.id);
+        // Half an event is kept, so that it is counted as damaged.
+        if record.id.parse::<u32>().is_ok() || is_time(&record.time) {
             records.push(record);
         } else if let Some(last) = records.last_mut() {
             last.message.extend(["\n", row.as_slice()]);
@@ -50,10 +68,26 @@ fn columns(row: &csv::StringRecord) -> Option<(bool, Vec<Option<Part>>)> {
         }
         return Some((is_viewer, parts));
     }
-    let is_time = |text| Time::parse(text, true).or(Time::parse(text, false)).is_some();
     let is_provider = |text: &str| text.contains(char::is_alphabetic);
-    let fits = row.len() == 6 && is_time(&row[1]) && is_provider(&row[2]) && row[3].parse::<u16>().is_ok() && row[5].len() > 20;
+    let fits = row.len() == 6
+        && is_time(&row[1])
+        && is_provider(&row[2])
+        && row[3].parse::<u16>().is_ok()
+        && row[5].len() > 20;
     fits.then(|| (true, VIEWER.to_vec()))
+}
+
+fn is_time(text: &str) -> bool {
+    Time::parse(text, true).or(Time::parse(text, false)).is_some()
+}
+
+/// A spreadsheet may have made 1,135 or 1135.0 of an id.
+fn plain_number(id: &str) -> String {
+    let whole = [".0", ",0", ".00", ",00"].iter().find_map(|zeros| id.strip_suffix(zeros)).unwrap_or(id);
+    match whole.split_once([',', '.', '\'', ' ', '\u{a0}', '\u{202f}']) {
+        Some((thousands, rest)) if rest.len() == 3 => format!("{thousands}{rest}"),
+        _ => whole.to_owned(),
+    }
 }
 
 fn names_events(parts: &[Option<Part>]) -> bool {
@@ -94,7 +128,10 @@ fn lists(text: &str) -> Vec<Record> {
         let part = Part::titled(title);
         match indent {
             Some(0) if part.is_none() && !title.to_lowercase().contains("xml") && !line.starts_with('<') => {
-                record.message.extend([line.trim(), if record.message.is_empty() && line.is_empty() { "" } else { "\n" }]);
+                record.message.extend([
+                    line.trim(),
+                    if record.message.is_empty() && line.is_empty() { "" } else { "\n" },
+                ]);
                 continue;
             }
             Some(width @ 1..) if line.bytes().take(width).all(|byte| byte == b' ') => {
@@ -126,7 +163,9 @@ fn tables(text: &str) -> Vec<Record> {
     let (mut provider, mut above) = ("", "");
     let mut lines = (1..).zip(text.lines());
     while let Some((_, line)) = lines.next() {
-        if let Some(name) = line.trim().strip_prefix("ProviderName") .and_then(|rest| rest.trim().strip_prefix(':')) {
+        if let Some(name) =
+            line.trim().strip_prefix("ProviderName").and_then(|rest| rest.trim().strip_prefix(':'))
+        {
             provider = name.trim();
         } else if line.contains("--") && line.trim_matches([' ', '-']).is_empty() {
             let parts: Vec<_> = above.split_whitespace().map(Part::titled).collect();

@@ -7,7 +7,8 @@ use super::{between, has_any};
 const DAY: i64 = 86_400_000;
 const BEFORE_NOON: [&str; 6] = ["AM", "A.M", "A. M", "오전", "上午", "午前"];
 const AFTER_NOON: [&str; 6] = ["PM", "P.M", "P. M", "오후", "下午", "午後"];
-const MONTHS: [&str; 12] = ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
+const MONTHS: [&str; 12] =
+    ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
 
 /// A time as a file gives it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -49,7 +49,10 @@ impl Absence {
         let words = match (self.quarantine, self.exit) {
             (Some(Some(until)), _) => {
                 let until = until.spoken();
-                return format!("quarantined until {}", until.split_once(' ').map_or(&*until, |parts| parts.1));
+                return format!(
+                    "quarantined until {}",
+                    until.split_once(' ').map_or(&*until, |parts| parts.1)
+                );
             }
             (Some(None), _) => "quarantined",
             (None, Exit::Unexplained) => "not in this log",
@@ -68,9 +71,20 @@ impl Absence {
     }
 
     pub(super) fn claim(&self) -> Claim {
-        let back = self.back.map_or("The files do not show its return".to_owned(), |back| format!("It was back at {}", back.spoken()));
-        let sentence = format!("{} was out of the cluster at {} (reason: {}). {back}.", self.node, self.at.spoken(), self.how());
-        Claim::new(Sure::shown_if(self.exit > Exit::Silent || self.back.is_some() || self.quarantine.is_some()), sentence, self.facts.iter().copied())
+        let back = self.back.map_or("The files do not show its return".to_owned(), |back| {
+            format!("It was back at {}", back.spoken())
+        });
+        let sentence = format!(
+            "{} was out of the cluster at {} (reason: {}). {back}.",
+            self.node,
+            self.at.spoken(),
+            self.how()
+        );
+        Claim::new(
+            Sure::shown_if(self.exit > Exit::Silent || self.back.is_some() || self.quarantine.is_some()),
+            sentence,
+            self.facts.iter().copied(),
+        )
     }
 }
 
@@ -95,7 +109,13 @@ impl Roll<'_> {
     fn note(&mut self, seen: &Seen<'_>, losses: &[Loss]) {
         let (case, writer) = (self.case, &seen.writer);
         let named = || seen.about.as_ref().map(|node| case.spelled(node));
-        let was_asked = || case.around(seen.at, 1800, 0).rev().take(1000).find(|old| old.by(writer, &["restart-asked", "service-running"])).is_some_and(|old| old.says == "restart-asked");
+        let was_asked = || {
+            case.around(seen.at, 1800, 0)
+                .rev()
+                .take(1000)
+                .find(|old| old.by(writer, &["restart-asked", "service-running"]))
+                .is_some_and(|old| old.says == "restart-asked")
+        };
         match seen.says {
             "quorum-lost-here" => self.leave(writer, seen, Exit::QuorumLost),
             "service-crashed" => self.leave(writer, seen, Exit::ServiceEnded),
@@ -107,7 +127,12 @@ impl Roll<'_> {
             "node-quarantined" => named().iter().for_each(|node| self.leave(node, seen, Exit::Unexplained)),
             _ => (),
         }
-        let is_minority = |loss: &Loss| loss.node == *writer && loss.others_kept() == Some(true) && seen.at <= loss.at.plus(2) && is_within(loss.at, seen.at, EPISODE);
+        let is_minority = |loss: &Loss| {
+            loss.node == *writer
+                && loss.others_kept() == Some(true)
+                && seen.at <= loss.at.plus(2)
+                && is_within(loss.at, seen.at, EPISODE)
+        };
         if !seen.gone.is_empty() && !losses.iter().any(is_minority) {
             seen.gone.iter().for_each(|node| self.removed(node, seen));
         }
@@ -116,12 +141,23 @@ impl Roll<'_> {
 
     fn removed(&mut self, node: &str, seen: &Seen<'_>) {
         // A node on its way out, or kept out, loses its connections to all who stay.
-        let is_leaving = |out: &Absence| out.node == seen.writer && out.exit == Exit::InOrder && out.covers(seen.at) && is_within(out.at, seen.at, 30);
-        let is_barred = |out: &Absence| out.node == seen.writer && out.quarantine.is_some() && out.covers(seen.at);
+        let is_leaving = |out: &Absence| {
+            out.node == seen.writer
+                && out.exit == Exit::InOrder
+                && out.covers(seen.at)
+                && is_within(out.at, seen.at, 30)
+        };
+        let is_barred =
+            |out: &Absence| out.node == seen.writer && out.quarantine.is_some() && out.covers(seen.at);
         if self.left.iter().any(|out| is_leaving(out) || is_barred(out)) {
             return;
         }
-        let was_silent = self.case.around(seen.at, 30, 0).rev().take(200).any(|old| old.is(&["heartbeats-missed", "route-down"]));
+        let was_silent = self
+            .case
+            .around(seen.at, 30, 0)
+            .rev()
+            .take(200)
+            .any(|old| old.is(&["heartbeats-missed", "route-down"]));
         let exit = match seen.says {
             "node-isolated" => Exit::Isolated,
             _ if was_silent => Exit::Silent,
@@ -134,21 +170,38 @@ impl Roll<'_> {
         let all = &self.case.all;
         let quarantine = (seen.says == "node-quarantined").then_some(seen.until);
         // To be removed again by the same writer, it must have been back.
-        let is_again = |out: &Absence| !seen.gone.is_empty() && out.facts.iter().map(|fact| &all[*fact]).any(|old| old.by(&seen.writer, &[seen.says]) && !is_within(old.at, seen.at, 15));
+        let is_again = |out: &Absence| {
+            !seen.gone.is_empty()
+                && out
+                    .facts
+                    .iter()
+                    .map(|fact| &all[*fact])
+                    .any(|old| old.by(&seen.writer, &[seen.says]) && !is_within(old.at, seen.at, 15))
+        };
         let is_late_word = |back| seen.at == back || exit == Exit::Crashed && is_within(back, seen.at, 30);
         let last = self.left.iter_mut().rfind(|out| out.node == node);
         let Some(out) = last.filter(|out| out.back.is_none_or(is_late_word) && !is_again(out)) else {
-            self.left.push(Absence { node: node.to_owned(), at: seen.at, back: None, exit, quarantine, facts: vec![seen.index] });
+            self.left.push(Absence {
+                node: node.to_owned(),
+                at: seen.at,
+                back: None,
+                exit,
+                quarantine,
+                facts: vec![seen.index],
+            });
             return;
         };
         out.quarantine = quarantine.or(out.quarantine);
         let is_first_hand = out.exit >= Exit::Crashed && !is_within(out.at, seen.at, 2);
-        let is_better = exit > out.exit && !is_first_hand && (exit == Exit::Crashed || is_within(out.at, seen.at, EPISODE));
+        let is_better = exit > out.exit
+            && !is_first_hand
+            && (exit == Exit::Crashed || is_within(out.at, seen.at, EPISODE));
         if is_better {
             out.exit = exit;
         }
         // A lost connection only announces the end of a membership.
-        let is_first_view = seen.says == "view" && out.facts.iter().all(|fact| all[*fact].says == "connection-lost");
+        let is_first_view =
+            seen.says == "view" && out.facts.iter().all(|fact| all[*fact].says == "connection-lost");
         if is_better && exit == Exit::QuorumLost || is_first_view {
             out.at = seen.at;
         }
@@ -161,8 +214,11 @@ impl Roll<'_> {
         let Some(out) = self.left.iter_mut().rfind(|out| out.node == node) else { return };
         let is_own = seen.writer == node;
         let last = out.facts.last().map_or("", |fact| self.case.all[*fact].says);
-        let is_better = last == "connected" && seen.says == "view" || is_own && matches!(last, "connected" | "view");
-        if out.back.map_or(is_own || !is_within(out.at, seen.at, 2), |back| is_better && is_within(back, seen.at, 30)) {
+        let is_better =
+            last == "connected" && seen.says == "view" || is_own && matches!(last, "connected" | "view");
+        if out.back.map_or(is_own || !is_within(out.at, seen.at, 2), |back| {
+            is_better && is_within(back, seen.at, 30)
+        }) {
             out.back = Some(seen.at);
             out.facts.push(seen.index);
         }

@@ -65,8 +65,15 @@ pub(super) struct Case<'a> {
 impl<'a> Case<'a> {
     pub(super) fn new(findings: &'a Findings) -> Self {
         let (facts, rows) = (&findings.events, || findings.inventory.of(Kind::Node));
-        let named = facts.iter().filter(|fact| fact.says.starts_with("node-")).filter_map(|fact| fact.about.as_deref());
-        let names = facts.iter().filter_map(|fact| fact.on.as_deref()).chain(named).chain(rows().filter_map(|row| text(row, "name")));
+        let named = facts
+            .iter()
+            .filter(|fact| fact.says.starts_with("node-"))
+            .filter_map(|fact| fact.about.as_deref());
+        let names = facts
+            .iter()
+            .filter_map(|fact| fact.on.as_deref())
+            .chain(named)
+            .chain(rows().filter_map(|row| text(row, "name")));
         let nodes = names.map(|name| (name.to_uppercase(), name.to_owned())).collect();
         let ids = rows().filter_map(|row| Some((number(row, "id")?, text(row, "name")?))).collect();
         let mut case = Case { findings, all: Vec::new(), writers: Vec::new(), nodes };
@@ -74,7 +81,10 @@ impl<'a> Case<'a> {
         for (index, fact) in facts.iter().enumerate() {
             let writer = match &fact.on {
                 Some(name) => case.spelled(name),
-                None => guesses.entry(fact.source.file).or_insert_with(|| case.writer_of(fact.source.file)).clone(),
+                None => guesses
+                    .entry(fact.source.file)
+                    .or_insert_with(|| case.writer_of(fact.source.file))
+                    .clone(),
             };
             let (gone, present) = case.gone_and_present(fact, &ids);
             case.all.push(Seen { fact, index, writer, gone, present });
@@ -112,9 +122,14 @@ impl<'a> Case<'a> {
     /// People name an export after its node.
     fn writer_of(&self, file: usize) -> String {
         let name = self.findings.files.get(file).map_or("", |file| &file.name);
-        let words = |text: &str| format!(" {} ", text.to_uppercase().replace(|c: char| !c.is_alphanumeric(), " "));
+        let words =
+            |text: &str| format!(" {} ", text.to_uppercase().replace(|c: char| !c.is_alphanumeric(), " "));
         let facts = || self.findings.events.iter();
-        let removes = |node| facts().any(|fact| fact.source.file == file && fact.says == "node-removed" && fact.about.as_ref() == Some(node));
+        let removes = |node| {
+            facts().any(|fact| {
+                fact.source.file == file && fact.says == "node-removed" && fact.about.as_ref() == Some(node)
+            })
+        };
         match self.nodes().filter(|node| words(name).contains(&words(node))).collect::<Vec<_>>()[..] {
             [node] if !removes(node) => node.clone(),
             _ if facts().all(|fact| fact.source.file == file) => format!("{UNNAMED} the log"),
@@ -123,13 +138,20 @@ impl<'a> Case<'a> {
     }
 
     fn gone_and_present(&self, fact: &Fact, ids: &BTreeMap<i64, &str>) -> (Vec<String>, Vec<String>) {
-        let names = || fact.about.iter().flat_map(|names| names.split(',')).map(|name| self.spelled(name.trim())).collect();
+        let names = || {
+            fact.about
+                .iter()
+                .flat_map(|names| names.split(','))
+                .map(|name| self.spelled(name.trim()))
+                .collect()
+        };
         let name = |id: u32| ids.get(&id.into()).map(|name| self.spelled(name));
         match fact.says {
             "node-removed" | "node-isolated" | "connection-lost" => (names(), Vec::new()),
             "connected" => (Vec::new(), names()),
             "view" => {
-                let downers = fact.detail.iter().flat_map(|ids| ids.split(' ')).filter_map(|id| name(id.parse().ok()?));
+                let downers =
+                    fact.detail.iter().flat_map(|ids| ids.split(' ')).filter_map(|id| name(id.parse().ok()?));
                 (downers.collect(), fact.members.iter().copied().filter_map(name).collect())
             }
             _ => (Vec::new(), Vec::new()),

@@ -27,7 +27,11 @@ impl Story {
 
     fn chain(&self) -> Vec<&Cause> {
         let Some((first, later)) = self.causes.split_first() else { return Vec::new() };
-        let adds = |cause: &&Cause| self.quorum_kept == Some(false) && first.from <= cause.from && first.until.is_none_or(|until| cause.from < until);
+        let adds = |cause: &&Cause| {
+            self.quorum_kept == Some(false)
+                && first.from <= cause.from
+                && first.until.is_none_or(|until| cause.from < until)
+        };
         std::iter::once(first).chain(later.iter().filter(adds)).collect()
     }
 }
@@ -52,7 +56,9 @@ fn absence(out: &Absence) -> Value {
 }
 
 fn fate(fate: &Fate) -> Value {
-    without_nulls(json!({"role": fate.role, "from": fate.from, "to": fate.to, "at": time(fate.at), "how": fate.how}))
+    without_nulls(
+        json!({"role": fate.role, "from": fate.from, "to": fate.to, "at": time(fate.at), "how": fate.how}),
+    )
 }
 
 fn claim(claim: &Claim) -> Value {

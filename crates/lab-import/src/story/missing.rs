@@ -12,7 +12,10 @@ pub(super) fn all(case: &Case<'_>, story: &Story) -> Vec<String> {
     let mut missing = distinct(&story.causes.iter().filter_map(behind).collect::<Vec<_>>());
     let unheard = distinct(case.nodes().filter(|node| !case.writers.contains(node)));
     if !unheard.is_empty() {
-        missing.push(format!("What {} saw. Add the System log and cluster.log of each node.", listed(&unheard, "")));
+        missing.push(format!(
+            "What {} saw. Add the System log and cluster.log of each node.",
+            listed(&unheard, "")
+        ));
     }
     for writer in distinct(case.all.iter().filter(|seen| seen.on.is_none()).map(|seen| &seen.writer)) {
         missing.push(if writer.starts_with(UNNAMED) {
@@ -38,12 +41,30 @@ fn gaps(case: &Case<'_>, story: &Story) -> impl Iterator<Item = &'static str> {
     let longest = story.left.len().max(story.roles.len()).max(story.causes.len());
     let gaps = [
         (story.causes.is_empty(), "No event points to a cause. Add the logs of the hours before."),
-        (story.quorum_kept.is_none(), "Whether any node kept the quorum. The logs of the other nodes would tell."),
-        (has_left && !has_votes, "How many nodes there are, their votes and the witness. Add the collector's file."),
-        (has_left && story.roles.iter().all(|fate| fate.at.is_none()), "Which roles ran on the nodes that left, and where they went. A move stands in the cluster.log of the node that took the role."),
-        (case.has_two_clocks(), "Some times are UTC and others have no zone, so their order may be wrong. Save the events as XML."),
-        (case.all.iter().any(|seen| seen.zone == Zone::Borrowed), "Some times have no zone. They are read as local time in the zone that the cluster.log states."),
-        (longest >= TOLD_MAX, "Too much happened to tell it all, and the story stops early. Export only the hours of the incident."),
+        (
+            story.quorum_kept.is_none(),
+            "Whether any node kept the quorum. The logs of the other nodes would tell.",
+        ),
+        (
+            has_left && !has_votes,
+            "How many nodes there are, their votes and the witness. Add the collector's file.",
+        ),
+        (
+            has_left && story.roles.iter().all(|fate| fate.at.is_none()),
+            "Which roles ran on the nodes that left, and where they went. A move stands in the cluster.log of the node that took the role.",
+        ),
+        (
+            case.has_two_clocks(),
+            "Some times are UTC and others have no zone, so their order may be wrong. Save the events as XML.",
+        ),
+        (
+            case.all.iter().any(|seen| seen.zone == Zone::Borrowed),
+            "Some times have no zone. They are read as local time in the zone that the cluster.log states.",
+        ),
+        (
+            longest >= TOLD_MAX,
+            "Too much happened to tell it all, and the story stops early. Export only the hours of the incident.",
+        ),
     ];
     gaps.into_iter().filter(|gap| gap.0).map(|gap| gap.1)
 }

@@ -2,7 +2,7 @@
 
 use super::case::{Case, EPISODE, Seen, distinct, is_within, listed, text};
 use super::quorum::Loss;
-use super::{Absence, Cause, Claim, Exit, Sure, Trouble};
+use super::{Absence, Cause, Claim, Exit, Sure, TOLD_MAX, Trouble};
 use crate::events::Time;
 use crate::inventory::Kind;
 
@@ -13,15 +13,47 @@ pub(super) fn all(case: &Case<'_>, left: &[Absence], losses: &[Loss]) -> Vec<Cau
     for out in left {
         let loss = losses.iter().find(|loss| loss.node == out.node && loss.at == out.at);
         let first = case.all[out.facts[0]].at;
-        let noticed = case.around(first, EPISODE, 0).find(|seen| loss.is_some() && seen.writer == out.node && !seen.gone.is_empty());
+        let noticed = case
+            .around(first, EPISODE, 0)
+            .find(|seen| loss.is_some() && seen.writer == out.node && !seen.gone.is_empty());
         let inquiry = Inquiry { case, out, noticed: noticed.map_or(first, |seen| seen.at) };
         let Some(cause) = inquiry.cause(loss, losses) else { continue };
-        match causes.iter_mut().find(|old| old.trouble == cause.trouble && old.on == cause.on && is_within(old.from, cause.from, 15)) {
+        match causes.iter_mut().find(|old| {
+            old.trouble == cause.trouble && old.on == cause.on && is_within(old.from, cause.from, 15)
+        }) {
             Some(old) => old.until = old.until.max(cause.until),
             None => causes.push(cause),
         }
     }
+    add_later_crashes(case, &mut causes);
     causes
+}
+
+/// A node that is out already can crash without anybody missing it.
+fn add_later_crashes(case: &Case<'_>, causes: &mut Vec<Cause>) {
+    for boot in case.saying(&["restarted-unexpectedly"]).take(TOLD_MAX) {
+        let on = vec![boot.writer.clone()];
+        let is_told = |old: &Cause| {
+            old.trouble == Trouble::PowerLost
+                && old.on == on
+                && old.from <= boot.at
+                && old.until.is_none_or(|until| boot.at <= until.plus(EPISODE))
+        };
+        if !causes.iter().any(is_told) {
+            let claim = Claim::new(
+                Sure::Shown,
+                format!("{} started again without having shut down.", boot.writer),
+                [boot.index],
+            );
+            causes.push(Cause {
+                trouble: Trouble::PowerLost,
+                on,
+                from: boot.at,
+                until: Some(boot.at),
+                claim,
+            });
+        }
+    }
 }
 
 struct Inquiry<'a> {
@@ -38,22 +70,33 @@ impl Inquiry<'_> {
             Exit::Crashed => self.unplugged().or_else(|| Some(self.crashed())),
             Exit::ServiceEnded => self.unplugged().or_else(|| Some(self.service_ended())),
             Exit::QuorumLost => self.unplugged().or_else(|| self.split(loss?, losses)),
-            Exit::Unexplained | Exit::Silent | Exit::Isolated => self.unplugged().or_else(|| Some(self.silent())),
+            Exit::Unexplained | Exit::Silent | Exit::Isolated => {
+                self.unplugged().or_else(|| Some(self.silent()))
+            }
         }
     }
 
     fn found(&self, trouble: Trouble, sure: Sure, sentence: String, proof: &[&Seen<'_>]) -> Cause {
         let facts = proof.iter().map(|seen| seen.index).chain(self.out.facts.iter().copied());
         let from = proof.iter().map(|seen| seen.at).fold(self.noticed, Time::min);
-        Cause { trouble, on: vec![self.out.node.clone()], from, until: self.out.back, claim: Claim::new(sure, sentence, facts) }
+        Cause {
+            trouble,
+            on: vec![self.out.node.clone()],
+            from,
+            until: self.out.back,
+            claim: Claim::new(sure, sentence, facts),
+        }
     }
 
     /// Silence begins before anybody writes of it.
     fn backdated(&self, mut cause: Cause) -> Cause {
-        if let Some(first) = self.case.around(self.noticed, 30, 1).find(|seen| seen.is(&["heartbeats-missed", "route-down"])) {
+        if let Some(first) =
+            self.case.around(self.noticed, 30, 1).find(|seen| seen.is(&["heartbeats-missed", "route-down"]))
+        {
             cause.from = first.at.plus(if first.says == "route-down" { -10 } else { -4 });
             cause.claim.facts.insert(0, first.index);
-            cause.claim.sentence += " The start is counted back, assuming a limit of ten heartbeats of one second.";
+            cause.claim.sentence +=
+                " The start is counted back, assuming a limit of ten heartbeats of one second.";
         }
         cause
     }
@@ -61,11 +104,23 @@ impl Inquiry<'_> {
     fn planned(&self) -> Cause {
         let node = &self.out.node;
         let is_move = |seen: &Seen<'_>| seen.is_move_by_hand() || seen.says == "role-moving";
-        let is_node = |name: &Option<String>| name.as_ref().is_some_and(|name| name.eq_ignore_ascii_case(node));
-        let steps: Vec<_> = self.case.around(self.noticed, HOUR / 2, 0).filter(|seen| is_move(seen) && is_node(&seen.from) || seen.by(node, &["restart-asked"])).collect();
-        let refilled = self.out.back.and_then(|back| self.case.around(back, 0, HOUR).rfind(|seen| is_move(seen) && is_node(&seen.to)));
+        let is_node =
+            |name: &Option<String>| name.as_ref().is_some_and(|name| name.eq_ignore_ascii_case(node));
+        let steps: Vec<_> = self
+            .case
+            .around(self.noticed, HOUR / 2, 0)
+            .filter(|seen| is_move(seen) && is_node(&seen.from) || seen.by(node, &["restart-asked"]))
+            .collect();
+        let refilled = self.out.back.and_then(|back| {
+            self.case.around(back, 0, HOUR).rfind(|seen| is_move(seen) && is_node(&seen.to))
+        });
         let emptied = if steps.iter().any(|step| is_move(step)) { " handed over roles and" } else { "" };
-        let cause = self.found(Trouble::Planned, Sure::Shown, format!("{node}{emptied} left the cluster in order."), &steps);
+        let cause = self.found(
+            Trouble::Planned,
+            Sure::Shown,
+            format!("{node}{emptied} left the cluster in order."),
+            &steps,
+        );
         Cause { until: refilled.map(|seen| seen.at).or(cause.until), ..cause }
     }
 
@@ -73,56 +128,95 @@ impl Inquiry<'_> {
         let node = &self.out.node;
         // Had it written on after it was missed, somebody reset a host that was in trouble already.
         let next = self.case.since(self.noticed).find(|seen| seen.writer == *node);
-        let boot = next.and_then(|next| self.case.around(next.at, 0, 30).find(|seen| seen.by(node, &["restarted-unexpectedly"])));
-        let sentence = format!("{node} crashed, froze or lost power: it started again without having shut down.");
-        self.backdated(self.found(Trouble::PowerLost, Sure::shown_if(boot.is_some()), sentence, boot.as_slice()))
+        let boot = next.and_then(|next| {
+            self.case.around(next.at, 0, 30).find(|seen| seen.by(node, &["restarted-unexpectedly"]))
+        });
+        let sentence =
+            format!("{node} crashed, froze or lost power: it started again without having shut down.");
+        self.backdated(self.found(
+            Trouble::PowerLost,
+            Sure::shown_if(boot.is_some()),
+            sentence,
+            boot.as_slice(),
+        ))
     }
 
     fn service_ended(&self) -> Cause {
         let node = &self.out.node;
-        let had_trouble = self.case.around(self.noticed, 30, 0).any(|seen| seen.writer == *node && (!seen.gone.is_empty() || seen.is(&["heartbeats-missed", "route-down"])));
+        let had_trouble = self.case.around(self.noticed, 30, 0).any(|seen| {
+            seen.writer == *node && (!seen.gone.is_empty() || seen.is(&["heartbeats-missed", "route-down"]))
+        });
         let end = self.case.around(self.noticed, 0, 3).find(|seen| seen.by(node, &["service-crashed"]));
         let sentence = format!("The cluster service of {node} ended unexpectedly while the host ran on.");
-        self.found(Trouble::ServiceEnded, Sure::shown_if(end.is_some() && !had_trouble), sentence, end.as_slice())
+        self.found(
+            Trouble::ServiceEnded,
+            Sure::shown_if(end.is_some() && !had_trouble),
+            sentence,
+            end.as_slice(),
+        )
     }
 
     fn unplugged(&self) -> Option<Cause> {
         let node = &self.out.node;
         let before = || self.case.around(self.noticed, 60, 1);
         let last = before().rfind(|seen| seen.by(node, &["link-down"]))?;
-        let links: Vec<_> = self.case.around(last.at, 15, 5).filter(|seen| seen.says == "link-down").collect();
+        let links: Vec<_> =
+            self.case.around(last.at, 15, 5).filter(|seen| seen.says == "link-down").collect();
         // Links of several hosts are a matter of the network; links of a host that is starting, of nothing.
-        if links.iter().any(|link| link.writer != *node) || before().any(|seen| seen.by(node, &["restarted-unexpectedly"])) {
+        if links.iter().any(|link| link.writer != *node)
+            || before().any(|seen| seen.by(node, &["restarted-unexpectedly"]))
+        {
             return None;
         }
         let adapters = listed(&distinct(links.iter().flat_map(|link| &link.about)), "an adapter");
         let sentence = format!("{node} ran on, but was cut off: it lost the network link of {adapters}.");
         let sure = Sure::shown_if(self.out.exit != Exit::Crashed);
         let mended = self.case.since(last.at).find(|seen| seen.by(node, &["link-up"]));
-        Some(Cause { until: mended.map(|seen| seen.at), ..self.found(Trouble::NodeCutOff, sure, sentence, &links) })
+        Some(Cause {
+            until: mended.map(|seen| seen.at),
+            ..self.found(Trouble::NodeCutOff, sure, sentence, &links)
+        })
     }
 
     /// `None` where the node only fell with the others.
     fn split(&self, loss: &Loss, losses: &[Loss]) -> Option<Cause> {
         let node = &self.out.node;
-        let losers = distinct(losses.iter().filter(|other| is_within(other.at, loss.at, EPISODE)).map(|other| &other.node));
-        let is_mutual = loss.unheard.iter().any(|other| losers.contains(other) && self.case.around(self.noticed, 15, 15).any(|seen| seen.writer == *other && seen.gone.contains(node)));
+        let losers = distinct(
+            losses.iter().filter(|other| is_within(other.at, loss.at, EPISODE)).map(|other| &other.node),
+        );
+        let is_mutual = loss.unheard.iter().any(|other| {
+            losers.contains(other)
+                && self
+                    .case
+                    .around(self.noticed, 15, 15)
+                    .any(|seen| seen.writer == *other && seen.gone.contains(node))
+        });
         if loss.others_kept() != Some(true) && !is_mutual {
             return None;
         }
-        let locked = self.case.around(loss.at, EPISODE, 1).find(|seen| seen.writer == *node && seen.is_witness_locked());
+        let locked = self
+            .case
+            .around(loss.at, EPISODE, 1)
+            .find(|seen| seen.writer == *node && seen.is_witness_locked());
         let others = listed(&loss.unheard, "the others");
         // Of two nodes that both keep their links, neither is more cut off than the other.
         let is_pair = loss.unheard.len() == 1 && self.case.nodes().count() <= 2;
         let mut cause = if losers.len() > 1 || is_pair {
             let witness = if locked.is_some() { " Both sides reached the witness." } else { "" };
-            let sentence = format!("The network was split: {node} could not reach {others}, though both sides ran.{witness}");
+            let sentence = format!(
+                "The network was split: {node} could not reach {others}, though both sides ran.{witness}"
+            );
             let network = self.only_network().filter(|_| loss.unheard.len() + 1 >= self.case.nodes().count());
             let sure = Sure::shown_if(locked.is_some() && network.is_none());
             let cause = self.found(Trouble::NetworkDown, sure, sentence, locked.as_slice());
             Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
         } else {
-            self.found(Trouble::NodeCutOff, Sure::Likely, format!("{node} ran on, but was cut off from {others}."), &[])
+            self.found(
+                Trouble::NodeCutOff,
+                Sure::Likely,
+                format!("{node} ran on, but was cut off from {others}."),
+                &[],
+            )
         };
         let mended = self.case.since(loss.at).find(|seen| seen.by(node, &["connected", "joined-here"]));
         cause.until = mended.map(|seen| seen.at).or(cause.until);
@@ -131,19 +225,42 @@ impl Inquiry<'_> {
 
     /// When the last network fails, no cluster is left to write its name into an event.
     fn only_network(&self) -> Option<Vec<String>> {
-        let used = self.case.findings.inventory.of(Kind::Network).filter(|row| text(row, "role") != Some("None"));
+        let used =
+            self.case.findings.inventory.of(Kind::Network).filter(|row| text(row, "role") != Some("None"));
         let names: Vec<_> = used.filter_map(|row| text(row, "name")).map(str::to_owned).collect();
         (names.len() == 1).then_some(names)
     }
 
     fn silent(&self) -> Cause {
         let node = &self.out.node;
+        let last_order = self
+            .case
+            .around(self.noticed, HOUR / 6, 0)
+            .rfind(|seen| seen.by(node, &["restart-asked", "service-running", "joined-here"]));
+        if let Some(asked) = last_order.filter(|seen| seen.says == "restart-asked") {
+            return self.found(
+                Trouble::Planned,
+                Sure::Likely,
+                format!("{node} was asked to shut down or restart shortly before it left."),
+                &[asked],
+            );
+        }
         let own = || self.case.around(self.noticed, 25, 30).filter(|seen| seen.writer == *node);
         if let Some(alive) = own().find(|seen| !seen.gone.is_empty() || seen.says == "join-failed") {
-            return self.backdated(self.found(Trouble::NodeCutOff, Sure::Likely, format!("{node} ran, but got no answer from the others."), &[alive]));
+            return self.backdated(self.found(
+                Trouble::NodeCutOff,
+                Sure::Likely,
+                format!("{node} ran, but got no answer from the others."),
+                &[alive],
+            ));
         }
         if let Some(stop) = own().find(|seen| seen.says == "service-stopped") {
-            return self.found(Trouble::ServiceEnded, Sure::Likely, format!("The cluster service of {node} stopped, and the files show no request for it."), &[stop]);
+            return self.found(
+                Trouble::ServiceEnded,
+                Sure::Likely,
+                format!("The cluster service of {node} stopped, and the files show no request for it."),
+                &[stop],
+            );
         }
         let sentence = format!("{node} fell silent. It may have crashed, lost power or lost its network.");
         self.backdated(self.found(Trouble::NodeLost, Sure::Likely, sentence, &[]))
@@ -152,15 +269,28 @@ impl Inquiry<'_> {
 
 /// Three losses of one node or network within hours are one trouble.
 pub(super) fn fold_flapping(causes: &mut Vec<Cause>, on: &[String], left: &[Absence]) {
-    let is_drop = |cause: &Cause| cause.on == on && matches!(cause.trouble, Trouble::NetworkDown | Trouble::NodeLost | Trouble::NodeCutOff);
+    let is_drop = |cause: &Cause| {
+        cause.on == on
+            && matches!(cause.trouble, Trouble::NetworkDown | Trouble::NodeLost | Trouble::NodeCutOff)
+    };
     let drops: Vec<_> = causes.iter().filter(|cause| is_drop(cause)).collect();
     let is_quarantined = left.iter().any(|out| on == [out.node.as_str()] && out.quarantine.is_some());
     let is_often = drops.windows(3).any(|three| is_within(three[0].from, three[2].from, 4 * HOUR));
-    let (Some(first), Some(last), true) = (drops.first(), drops.last(), is_often || is_quarantined) else { return };
+    let (Some(first), Some(last), true) = (drops.first(), drops.last(), is_often || is_quarantined) else {
+        return;
+    };
     let sure = Sure::shown_if(is_often && drops.iter().all(|drop| drop.claim.sure == Sure::Shown));
-    let sentence = format!("The network fails and comes back: {} dropped out again and again.", listed(on, "it"));
-    let claim = Claim::new(sure, sentence, drops.iter().flat_map(|drop| drop.claim.facts.iter().take(3).copied()));
-    let flapping = Cause { trouble: Trouble::Flapping, on: first.on.clone(), from: first.from, until: last.until, claim };
+    let sentence =
+        format!("The network fails and comes back: {} dropped out again and again.", listed(on, "it"));
+    let claim =
+        Claim::new(sure, sentence, drops.iter().flat_map(|drop| drop.claim.facts.iter().take(3).copied()));
+    let flapping = Cause {
+        trouble: Trouble::Flapping,
+        on: first.on.clone(),
+        from: first.from,
+        until: last.until,
+        claim,
+    };
     causes.retain(|cause| !is_drop(cause));
     causes.push(flapping);
 }

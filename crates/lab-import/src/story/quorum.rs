@@ -39,8 +39,11 @@ pub(super) fn losses(case: &Case<'_>) -> Vec<Loss> {
     let mut losses: Vec<Loss> = Vec::new();
     for lost in case.saying(&["quorum-lost-here"]).take(TOLD_MAX) {
         let last = losses.iter().rfind(|loss| loss.node == lost.writer);
-        let is_news = |seen: &Seen<'_>| seen.writer == lost.writer && (seen.is(BACK) || !seen.gone.is_empty());
-        if last.is_some_and(|last| is_within(last.at, lost.at, 5) || !case.all[last.fact..lost.index].iter().any(is_news)) {
+        let is_news =
+            |seen: &Seen<'_>| seen.writer == lost.writer && (seen.is(BACK) || !seen.gone.is_empty());
+        if last.is_some_and(|last| {
+            is_within(last.at, lost.at, 5) || !case.all[last.fact..lost.index].iter().any(is_news)
+        }) {
             continue;
         }
         let own = case.around(lost.at, EPISODE, 2).filter(|seen| seen.writer == lost.writer);
@@ -56,55 +59,124 @@ fn verdict(case: &Case<'_>, lost: &Seen<'_>, unheard: &[String]) -> Option<(bool
     let node = &lost.writer;
     let near = || case.around(lost.at, EPISODE, EPISODE);
     let losers = distinct(near().filter(|seen| seen.says == "quorum-lost-here").map(|seen| &seen.writer));
-    let say = |kept, sure, proof: &Seen<'_>, why: String| Some((kept, Claim::new(sure, why, [lost.index, proof.index])));
-    let back = case.all[lost.index..].iter().find(|seen| seen.says == "cluster-formed" || seen.by(node, BACK));
+    let say = |kept, sure, proof: &Seen<'_>, why: String| {
+        Some((kept, Claim::new(sure, why, [lost.index, proof.index])))
+    };
+    let back =
+        case.all[lost.index..].iter().find(|seen| seen.says == "cluster-formed" || seen.by(node, BACK));
     if let Some(formed) = back.filter(|back| back.says == "cluster-formed") {
-        return say(false, Sure::Shown, formed, format!("The whole cluster stopped: {} had to form it again at {}.", formed.writer, formed.at.spoken()));
+        return say(
+            false,
+            Sure::Shown,
+            formed,
+            format!(
+                "The whole cluster stopped: {} had to form it again at {}.",
+                formed.writer,
+                formed.at.spoken()
+            ),
+        );
     }
     if let Some(other) = near().find(|seen| seen.gone.contains(node) && !losers.contains(&seen.writer)) {
-        return say(true, Sure::Shown, other, format!("{} went on without {node} and reports no loss of quorum.", other.writer));
+        return say(
+            true,
+            Sure::Shown,
+            other,
+            format!("{} went on without {node} and reports no loss of quorum.", other.writer),
+        );
     }
     if !unheard.is_empty() && unheard.iter().all(|other| losers.contains(other)) {
-        return say(false, Sure::Shown, lost, format!("No side had a majority: {} lost the quorum.", listed(&losers, "")));
+        return say(
+            false,
+            Sure::Shown,
+            lost,
+            format!("No side had a majority: {} lost the quorum.", listed(&losers, "")),
+        );
     }
     if let Some(locked) = near().find(|seen| seen.writer == *node && seen.is_witness_locked()) {
-        return say(true, Sure::Shown, locked, "Another node held the lock on the witness file, so it was alive and had the witness's vote.".into());
+        return say(
+            true,
+            Sure::Shown,
+            locked,
+            "Another node held the lock on the witness file, so it was alive and had the witness's vote."
+                .into(),
+        );
     }
     let is_unplugged = case.around(lost.at, EPISODE, 0).any(|seen| seen.by(node, &["link-down"]));
-    let earlier = case.all[..lost.index].iter().rev().take_while(|seen| !seen.by(node, BACK) && seen.says != "witness-won");
-    let is_vote_gone = |seen: &&Seen<'_>| seen.is(WITNESS_AWAY) && !is_within(seen.at, lost.at, EPISODE) || seen.says == "shutdown-in-order" && unheard.iter().any(|other| seen.names(other)) && is_within(seen.at, lost.at, EPISODE);
+    let earlier = case.all[..lost.index]
+        .iter()
+        .rev()
+        .take_while(|seen| !seen.by(node, BACK) && seen.says != "witness-won");
+    let is_vote_gone = |seen: &&Seen<'_>| {
+        seen.is(WITNESS_AWAY) && !is_within(seen.at, lost.at, EPISODE)
+            || seen.says == "shutdown-in-order"
+                && unheard.iter().any(|other| seen.names(other))
+                && is_within(seen.at, lost.at, EPISODE)
+    };
     if let Some(gone) = earlier.filter(|_| !is_unplugged && unheard.len() < 2).find(is_vote_gone) {
-        return say(false, Sure::Likely, gone, "A vote was missing before, so probably no side had a majority and every role stopped.".into());
+        return say(
+            false,
+            Sure::Likely,
+            gone,
+            "A vote was missing before, so probably no side had a majority and every role stopped.".into(),
+        );
     }
-    say(true, Sure::Likely, back?, format!("{node} later joined a running cluster and did not have to form it, so others probably kept the quorum."))
+    say(
+        true,
+        Sure::Likely,
+        back?,
+        format!(
+            "{node} later joined a running cluster and did not have to form it, so others probably kept the quorum."
+        ),
+    )
 }
 
-pub(super) fn judge(case: &Case<'_>, losses: &[Loss], left: &[Absence]) -> (Option<bool>, Quorum, Vec<Claim>) {
-    let mut claims: Vec<_> = losses.iter().flat_map(|loss| [moment(loss), arithmetic(case, loss, left)]).collect();
-    let verdict = match losses.iter().min_by_key(|loss| (loss.others_kept() != Some(false), loss.others_kept())) {
-        Some(worst) => worst.verdict.clone(),
-        None => without_loss(case, left),
-    };
+pub(super) fn judge(
+    case: &Case<'_>,
+    losses: &[Loss],
+    left: &[Absence],
+) -> (Option<bool>, Quorum, Vec<Claim>) {
+    let mut claims: Vec<_> =
+        losses.iter().flat_map(|loss| [moment(loss), arithmetic(case, loss, left)]).collect();
+    let verdict =
+        match losses.iter().min_by_key(|loss| (loss.others_kept() != Some(false), loss.others_kept())) {
+            Some(worst) => worst.verdict.clone(),
+            None => without_loss(case, left),
+        };
     let kept = verdict.as_ref().map(|verdict| verdict.0);
     let mut by = Vec::new();
     if kept == Some(true) {
-        let writers = case.all.iter().filter(|seen| seen.on.is_some() || !seen.gone.is_empty()).map(|seen| &seen.writer);
+        let writers = case
+            .all
+            .iter()
+            .filter(|seen| seen.on.is_some() || !seen.gone.is_empty())
+            .map(|seen| &seen.writer);
         let members = case.saying(&["view"]).filter(|_| losses.is_empty()).flat_map(|view| &view.present);
         by = distinct(writers.chain(members).chain(losses.iter().flat_map(|loss| &loss.unheard)));
         by.retain(|node| left.iter().all(|absence| absence.node != *node));
     }
     let locker = by.first().filter(|_| by.len() == 1 && case.all.iter().any(Seen::is_witness_locked));
     let witness = case.saying(&["witness-won"]).find_map(|won| won.about.as_ref()).or(locker).cloned();
-    let why = verdict.as_ref().map_or("The files do not say whether any node kept the quorum.", |verdict| &verdict.1.sentence).to_owned();
+    let why = verdict
+        .as_ref()
+        .map_or("The files do not say whether any node kept the quorum.", |verdict| &verdict.1.sentence)
+        .to_owned();
     claims.extend(verdict.map(|verdict| verdict.1).filter(|claim| !claim.facts.is_empty()));
-    claims.extend(case.saying(&["newer-data-elsewhere"]).take(1).map(|seen| Claim::new(Sure::Shown, seen.sentence(), [seen.index])));
+    claims.extend(
+        case.saying(&["newer-data-elsewhere"])
+            .take(1)
+            .map(|seen| Claim::new(Sure::Shown, seen.sentence(), [seen.index])),
+    );
     (kept, Quorum { by, lost_by: distinct(losses.iter().map(|loss| &loss.node)), witness, why }, claims)
 }
 
 fn without_loss(case: &Case<'_>, left: &[Absence]) -> Option<(bool, Claim)> {
     let first = left.first().map_or(case.all.last()?.at, |absence| absence.at);
     if let Some(formed) = case.since(first).find(|seen| seen.says == "cluster-formed") {
-        let why = format!("No node was running the cluster: {} formed it at {}.", formed.writer, formed.at.spoken());
+        let why = format!(
+            "No node was running the cluster: {} formed it at {}.",
+            formed.writer,
+            formed.at.spoken()
+        );
         return Some((false, Claim::new(Sure::Shown, why, [formed.index])));
     }
     let is_out = |node: &String| left.iter().any(|absence| absence.node == *node && absence.back.is_none());
@@ -123,33 +195,57 @@ fn without_loss(case: &Case<'_>, left: &[Absence]) -> Option<(bool, Claim)> {
 }
 
 fn moment(loss: &Loss) -> Claim {
-    let sentence = format!("{} lost the quorum at {}, which stops its cluster service.", loss.node, loss.at.spoken());
+    let sentence =
+        format!("{} lost the quorum at {}, which stops its cluster service.", loss.node, loss.at.spoken());
     Claim::new(Sure::Shown, sentence, [loss.fact])
 }
 
 /// Never more than likely: dynamic quorum moves votes, and no event says where they lay at that moment.
 fn arithmetic(case: &Case<'_>, loss: &Loss, left: &[Absence]) -> Claim {
     let inventory = &case.findings.inventory;
-    let vote = |node: &str| number(inventory.of(Kind::Node).find(|row| text(row, "name") == Some(node))?, "vote");
-    let was_out = |node: &String| left.iter().any(|out| out.node == *node && out.at.plus(EPISODE) < loss.at && out.covers(loss.at));
-    let nodes = distinct(case.nodes().chain(&loss.unheard).chain([&loss.node].into_iter().filter(|_| inventory.of(Kind::Node).count() <= loss.unheard.len())));
-    let side = distinct(nodes.iter().filter(|node| **node == loss.node || !loss.unheard.contains(node) && !was_out(node)));
+    let vote =
+        |node: &str| number(inventory.of(Kind::Node).find(|row| text(row, "name") == Some(node))?, "vote");
+    let was_out = |node: &String| {
+        left.iter().any(|out| out.node == *node && out.at.plus(EPISODE) < loss.at && out.covers(loss.at))
+    };
+    let nodes =
+        distinct(case.nodes().chain(&loss.unheard).chain(
+            [&loss.node].into_iter().filter(|_| inventory.of(Kind::Node).count() <= loss.unheard.len()),
+        ));
+    let side = distinct(
+        nodes.iter().filter(|node| **node == loss.node || !loss.unheard.contains(node) && !was_out(node)),
+    );
     let votes = |nodes: &[String]| nodes.iter().filter(|node| vote(node) != Some(0)).count();
-    let has_witness = case.all.iter().any(|seen| seen.says.starts_with("witness")) || inventory.of(Kind::Quorum).any(|row| text(row, "resource").is_some_and(|name| !name.is_empty()));
+    let has_witness = case.all.iter().any(|seen| seen.says.starts_with("witness"))
+        || inventory.of(Kind::Quorum).any(|row| text(row, "resource").is_some_and(|name| !name.is_empty()));
     // A witness has its vote only where the nodes' votes are even.
     let witness = usize::from(has_witness && votes(&nodes) % 2 == 0);
     let (had, total) = (votes(&side), votes(&nodes) + witness);
     let needed = total / 2 + 1;
-    let voters = listed(&nodes.iter().filter(|node| vote(node) != Some(0)).cloned().chain((witness == 1).then(|| "the witness".to_owned())).collect::<Vec<_>>(), "nobody");
+    let voters = listed(
+        &nodes
+            .iter()
+            .filter(|node| vote(node) != Some(0))
+            .cloned()
+            .chain((witness == 1).then(|| "the witness".to_owned()))
+            .collect::<Vec<_>>(),
+        "nobody",
+    );
     let basis = if nodes.iter().all(|node| vote(node).is_some()) {
         "These are the votes of the inventory; dynamic quorum may have moved them."
     } else {
         "The votes are unknown: this counts one for each node that the files name."
     };
     let sentence = if had < needed {
-        format!("{} had {had} of {total} votes ({voters}) and needed {needed}. {basis}", listed(&side, &loss.node))
+        format!(
+            "{} had {had} of {total} votes ({voters}) and needed {needed}. {basis}",
+            listed(&side, &loss.node)
+        )
     } else {
-        format!("The votes are unknown: the files do not name enough lost voters to explain why {} had no majority.", loss.node)
+        format!(
+            "The votes are unknown: the files do not name enough lost voters to explain why {} had no majority.",
+            loss.node
+        )
     };
     Claim::new(Sure::Likely, sentence, [loss.fact])
 }
