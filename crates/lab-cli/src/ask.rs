@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use lab_session::link;
 use lexopt::{Arg, Parser, ValueExt};
 
+use crate::import::Answer;
 use crate::input::Input;
 use crate::say::Trouble;
 
@@ -21,6 +22,9 @@ wolfpack - the failover-cluster lab without a browser
                                               lists those that take a service down
   wolfpack sweep FILE.ps1 --seeds A..B [--shard I/N] [--json]
                                               runs a script under each seed, one line for each
+  wolfpack import FILE | FOLDER ... [--json | --script | --report]
+                                              reads a real cluster's console output, CSV, JSON, Clixml, HTML,
+                                              events and cluster.log, and prints what they say, with the lines
   wolfpack lesson test [FILE.lesson.md ...]   plays every variant of each lesson unsolved, solved and by its
                                               wrong ways; without a file, the whole course
   wolfpack lesson pack LESSON --site URL --out DIR [--lab FILE]
@@ -33,13 +37,16 @@ wolfpack - the failover-cluster lab without a browser
   --site     the address at which learners open the lab
   --lab      the site's wolfpack.html, if it is not beside this program
   --seed N   the seed of the lab the script begins in; 1 by default
-  --json     prints the objects as one JSON array
+  --json     prints the objects as one JSON array; an import as one JSON object
+  --script   prints the script that builds the imported cluster as a lab
+  --report   prints the weak points of the imported cluster as Markdown
   --pairs    also tries pairs of failures, and lists those that do more harm together than alone
   --seeds    the seeds from A to B, both included, for scripts that do not say their own
   --shard    runs part I of N equal parts of the seeds; I starts at 1
 
 Messages go to standard error. The exit code is 0; 1 after a mistake in the script, shown as
-FILE:LINE:COLUMN: message, such as an unknown command or a value that can never be right; 2 when the command line is not understood.
+FILE:LINE:COLUMN: message, such as an unknown command or a value that can never be right, or when no file
+of an import is of use; 2 when the command line is not understood.
 ";
 
 /// The seed when nobody says: that of Use-LabPreset.
@@ -53,6 +60,7 @@ pub(crate) enum Ask {
     Run { file: Input, seed: u64, json: bool },
     Link { file: Input, seed: u64 },
     Open(Source),
+    Import { files: Vec<Input>, answer: Answer },
     TestLessons(Vec<Input>),
     Pack { file: Input, site: String, out: PathBuf, lab: Option<PathBuf> },
     Mark { lesson: Input, hand_ins: Vec<Input>, csv: bool },
@@ -94,6 +102,7 @@ const EXPLORE: &str = "explore FILE.ps1 [--pairs] [--seed N] [--json]";
 const TEST: &str = "lesson test [FILE.lesson.md ...]";
 const PACK: &str = "lesson pack LESSON --site URL --out DIR [--lab FILE]";
 const MARK: &str = "mark LESSON HANDINS ... [--csv]";
+const IMPORT: &str = "import FILE | FOLDER ... [--json | --script | --report]";
 const SWEEP: &str = "sweep FILE.ps1 --seeds A..B [--shard I/N] [--json]";
 
 /// Reads the words after the program's name.
@@ -114,6 +123,7 @@ pub(crate) fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Ask, Tr
         "explore" => EXPLORE,
         "sweep" => SWEEP,
         "mark" => return Given::read(&mut parser, MARK)?.map_or(Ok(Ask::Help), Given::mark),
+        "import" => return Given::read(&mut parser, IMPORT)?.map_or(Ok(Ask::Help), Given::import),
         "lesson" => return of_lessons(&mut parser),
         other => return Err(usage(format!("there is no command '{other}'; `wolfpack --help` lists them"))),
     };
@@ -158,6 +168,8 @@ struct Given {
     seeds: Option<String>,
     shard: Option<String>,
     csv: bool,
+    script: bool,
+    report: bool,
     site: Option<String>,
     out: Option<PathBuf>,
     lab: Option<PathBuf>,
@@ -181,6 +193,8 @@ impl Given {
                     return Err(usage(format!("there is no option '--{name}' here: wolfpack {form}")));
                 }
                 Arg::Long("json") => given.json = true,
+                Arg::Long("script") => given.script = true,
+                Arg::Long("report") => given.report = true,
                 Arg::Long("csv") => given.csv = true,
                 Arg::Long("site") => given.site = Some(parser.value()?.string()?),
                 Arg::Long("out") => given.out = Some(parser.value()?.into()),
@@ -218,6 +232,18 @@ impl Given {
             return Err(usage("--site takes the whole address of the lab: https://example.org/wolfpack/"));
         }
         Ok(Ask::Pack { file: Input::of(file), site, out, lab: self.lab })
+    }
+
+    fn import(self) -> Result<Ask, Trouble> {
+        let answer = match (self.json, self.script, self.report) {
+            (false, false, false) => Answer::Text,
+            (true, false, false) => Answer::Json,
+            (false, true, false) => Answer::Script,
+            (false, false, true) => Answer::Report,
+            _ => return Err(usage("choose one of --json, --script and --report")),
+        };
+        let first = self.file.ok_or_else(|| usage(format!("name files or a folder: wolfpack {IMPORT}")))?;
+        Ok(Ask::Import { files: [first].into_iter().chain(self.more).map(Input::of).collect(), answer })
     }
 
     fn mark(self) -> Result<Ask, Trouble> {

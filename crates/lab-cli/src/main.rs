@@ -1,10 +1,11 @@
-//! The lab without a browser: `wolfpack run`, `link`, `open`, `explore`, `sweep`, `lesson` and `mark`.
+//! The lab without a browser: `wolfpack run`, `link`, `open`, `explore`, `sweep`, `import`, `lesson` and `mark`.
 //!
 //! What a script says goes to standard output, what went wrong to standard error; [`ask::HELP`] says what the exit codes
 //! mean.
 
 mod ask;
 mod explore;
+mod import;
 mod input;
 mod lesson;
 mod link;
@@ -41,6 +42,7 @@ fn carry_out(ask: Ask) -> Result<(), Trouble> {
         Ask::TestLessons(files) => lesson::test(&files),
         Ask::Pack { file, site, out, lab } => pack::pack(&lesson::text(&file)?, &site, &out, lab),
         Ask::Mark { lesson, hand_ins, csv } => mark::mark(&lesson::text(&lesson)?, &hand_ins, csv),
+        Ask::Import { files, answer } => import::import(&files, answer),
         Ask::Open(source) => link::open(&source),
     }
 }

@@ -268,3 +268,16 @@ fn a_lesson_is_tested_packed_and_marked() {
     assert!(text(&marked.stdout).ends_with("line 4)\",3,0,2,0,0,\r\n"), "{}", text(&marked.stdout));
     assert!(text(&marked.stderr).contains("holds no hand-in") && marked.status.code() == Some(1));
 }
+
+#[test]
+fn an_import_names_its_lines_and_says_why_a_file_is_of_no_use() {
+    let nodes = script("nodes.csv", "Name,State\nN1,Up\nN2,Up\n");
+    let archive = script("logs.zip", "PK\x03\x04");
+    let both = wolfpack(&["import", &nodes, &archive]);
+    assert!(text(&both.stdout).contains(&format!("N2, state Up [{nodes}:3]")));
+    assert!(text(&both.stderr).contains("unpack it"));
+    assert_eq!(both.status.code(), Some(0));
+    assert_eq!(wolfpack(&["import", &archive]).status.code(), Some(1));
+    assert!(text(&wolfpack(&["import", &nodes, "--json"]).stdout).contains(r#""name": "N2""#));
+    assert_eq!(wolfpack(&["import", &nodes, "--json", "--script"]).status.code(), Some(2));
+}

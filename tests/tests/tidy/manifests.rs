@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::source::root;
 
 /// What each crate may know, directly.
-const MAY_KNOW: [(&str, &[&str]); 16] = [
+const MAY_KNOW: [(&str, &[&str]); 18] = [
     ("lab-kernel", &[]),
     ("lab-units", &[]),
     ("lab-cluster", &["lab-kernel", "lab-units"]),
@@ -44,6 +44,8 @@ const MAY_KNOW: [(&str, &[&str]); 16] = [
             "lab-shell",
             "lab-lessons",
             "lab-workshop",
+            "lab-import",
+            "lab-rehearsal",
         ],
     ),
     (
@@ -60,9 +62,25 @@ const MAY_KNOW: [(&str, &[&str]); 16] = [
             "lab-charts",
             "lab-lessons",
             "lab-workshop",
+            "lab-import",
+            "lab-rehearsal",
         ],
     ),
     ("lab-workshop", &["lab-session", "lab-charts", "lab-shell", "lab-lessons"]),
+    ("lab-import", &[]),
+    (
+        "lab-rehearsal",
+        &[
+            "lab-kernel",
+            "lab-units",
+            "lab-cluster",
+            "lab-world",
+            "lab-session",
+            "lab-view",
+            "lab-import",
+            "lab-shell",
+        ],
+    ),
     ("xtask", &[]),
     ("page-tools", &[]),
     (
@@ -79,6 +97,8 @@ const MAY_KNOW: [(&str, &[&str]); 16] = [
             "lab-charts",
             "lab-lessons",
             "lab-workshop",
+            "lab-import",
+            "lab-rehearsal",
             "xtask",
         ],
     ),

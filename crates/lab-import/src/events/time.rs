@@ -62,7 +62,7 @@ impl Time {
         Time { millis: self.millis - zone_minutes * 60_000, is_utc: true }
     }
 
-    pub(super) fn parse(text: &str, is_day_first: bool) -> Option<Time> {
+    pub(crate) fn parse(text: &str, is_day_first: bool) -> Option<Time> {
         if let Some(inside) = between(text, "Date(", ")") {
             let millis = digits(inside).first()?.parse().ok().filter(|millis| *millis < 3_000_000 * DAY)?;
             return Some(Time { millis, is_utc: true });

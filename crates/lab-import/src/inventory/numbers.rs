@@ -54,7 +54,7 @@ pub(super) fn bytes(cell: &Cell, unit: Option<i64>, decimal: Option<char>) -> Re
 fn number(text: &str, decimal: Option<char>) -> Result<f64, &'static str> {
     let text = text.trim_start_matches('+').replace([' ', '\u{a0}', '\u{202f}', '\'', '’'], "");
     if text.contains("e+") || text.contains("E+") {
-        return Err("was rounded by a spreadsheet; bring the file as PowerShell wrote it");
+        return Err("may have been rounded by a spreadsheet; bring the file as PowerShell wrote it");
     }
     let sign = match decimal_sign(&text) {
         Some(sign) => sign,

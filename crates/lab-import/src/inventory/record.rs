@@ -42,7 +42,7 @@ impl Cell {
     }
 
     pub(super) fn with(&self, text: &str, at: usize) -> Self {
-        Self { text: text.trim().to_owned(), at, ..self.clone() }
+        Self { text: text.trim().replace('\u{a0}', " "), at, ..self.clone() }
     }
 }
 

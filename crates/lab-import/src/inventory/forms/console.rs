@@ -25,14 +25,10 @@ pub(super) fn read(text: &str, found: &mut Found) {
             table::read(lines[..index].last(), &lines[index..], &std::mem::take(&mut hint), found)
         } else if property(&line.text).is_some() {
             list(&lines[index..], &hint, found)
+        } else if line.text.starts_with(">>") || found.form == "json" {
+            1
         } else {
-            for object in line
-                .text
-                .split("@{")
-                .skip(1)
-                .filter(|_| !line.text.starts_with(">>") && found.form != "json")
-                .collect::<Vec<_>>()
-            {
+            for object in line.text.split("@{").skip(1) {
                 found.add(
                     INLINE,
                     Record { hint: hint.clone(), cells: inline(&format!("@{{{object}"), line.at) },
@@ -98,6 +94,9 @@ fn list(lines: &[Line<'_>], hint: &str, found: &mut Found) -> usize {
         let goes_on = indented(line) || line.text.is_empty() && lines.get(index + 1).is_some_and(indented);
         if let Some(last) = cells.last_mut().filter(|_| goes_on) {
             // A break between words has kept its blank, and a long word is broken anywhere.
+            while last.text.ends_with("  ") {
+                last.text.pop();
+            }
             last.text.push_str(line.text.get(column..).unwrap_or_default());
         } else if let Some((title, value)) =
             property(&line.text).filter(|(title, _)| first != Some(*title) && cells.len() < COLUMNS_MAX)

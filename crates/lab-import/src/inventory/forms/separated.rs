@@ -23,6 +23,9 @@ pub(super) fn read(text: &str, found: &mut Found) {
         let is_table = text[start..].lines().nth(1).is_some_and(table::is_rule);
         if let Some(sign) = b",;\t|".iter().copied().find(has_titles).filter(|_| !is_table) {
             found.separator = Some(sign.into());
+            if text[start + line.len()..].trim().is_empty() {
+                found.leave_out(start, "there are titles but no rows; export again");
+            }
             return body(text, start, sign, hint, found);
         }
     }
@@ -42,7 +45,7 @@ fn body(text: &str, start: usize, sign: u8, mut hint: String, found: &mut Found)
             (hint, columns) = (command, Vec::new());
         } else if let Some(titles) = titles(&row) {
             columns = titles;
-        } else if columns.is_empty() || first.starts_with('#') {
+        } else if columns.is_empty() || first.starts_with("# ") {
             continue;
         } else if filled.len() == 1 && (columns.len() > 2 || row.len() == 1)
             || among(&key(first), "total totals sum summe gesamt")

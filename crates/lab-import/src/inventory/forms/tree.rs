@@ -56,8 +56,8 @@ impl Tree {
 
     /// As the value of another object's property.
     pub(super) fn as_text(&self) -> String {
-        if let Some(ticks) = self.property("Ticks").and_then(|ticks| ticks.text.parse::<i64>().ok()) {
-            return format!("PT{}S", ticks / 10_000_000);
+        if let Some(ticks) = self.property("Ticks").and_then(|ticks| ticks.text.parse::<f64>().ok()) {
+            return format!("PT{}S", ticks / 1e7);
         }
         match ["Name", "Value", "value"].iter().find_map(|name| self.property(name)) {
             Some(inner) => inner.as_text(),
