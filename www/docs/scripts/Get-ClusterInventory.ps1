@@ -150,7 +150,7 @@ foreach ($node in $found['Nodes']) {
         $wanted = @{ LogName = 'System'; ProviderName = 'Microsoft-Windows-FailoverClustering'; StartTime = $since }
         foreach ($entry in (Get-WinEvent -ComputerName $computer -FilterHashtable $wanted -MaxEvents 500 -ErrorAction Stop)) {
             $row = Copy-Property $entry @('MachineName', 'ProviderName', 'Message') @('Id')
-            $row['TimeCreated'] = $entry.TimeCreated.ToUniversalTime().ToString('o')
+            $row['TimeCreated'] = $entry.TimeCreated.ToUniversalTime().ToString('s') + 'Z'
             $row
         }
     })
