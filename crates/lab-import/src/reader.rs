@@ -1,0 +1,76 @@
+//! Files in, findings out.
+
+use crate::events::{self, Fact};
+use crate::file::OpenFile;
+use crate::inventory::{Inventory, Reading};
+
+/// Where something was read.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Source {
+    /// Index into [`Findings::files`].
+    pub file: usize,
+    /// From 1; in a binary file, the number of the record.
+    pub line: u32,
+    /// The line, shortened.
+    pub text: String,
+}
+
+/// How a file was read.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct FileReport {
+    /// As given.
+    pub name: String,
+    /// Form, encoding, separator, language, clock, writer.
+    pub reads: Vec<(&'static str, String)>,
+    /// Why it is of no use, and what to do, in one sentence.
+    pub problem: Option<String>,
+}
+
+/// All that the files say.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Findings {
+    /// In the order given.
+    pub files: Vec<FileReport>,
+    /// The cluster.
+    pub inventory: Inventory,
+    /// In order of time.
+    pub events: Vec<Fact>,
+}
+
+/// Reads files piece by piece, so that a large log need not fit into memory.
+#[derive(Default)]
+pub struct Reader {
+    current: Option<OpenFile>,
+    files: Vec<FileReport>,
+    readings: Vec<(String, Reading)>,
+    facts: Vec<Fact>,
+}
+
+impl Reader {
+    /// Ends the current file and begins another.
+    pub fn open(&mut self, name: &str) {
+        self.close();
+        self.current = Some(OpenFile::new(self.files.len(), name));
+    }
+
+    /// The next bytes of the current file.
+    pub fn feed(&mut self, bytes: &[u8]) {
+        let file = self.current.get_or_insert_with(|| OpenFile::new(0, "pasted text"));
+        bytes.chunks(1 << 16).for_each(|piece| file.feed(piece));
+    }
+
+    /// What all files say together.
+    pub fn finish(mut self) -> Findings {
+        self.close();
+        let inventory = Inventory::merged(self.readings);
+        Findings { files: self.files, inventory, events: events::merged(self.facts) }
+    }
+
+    fn close(&mut self) {
+        let Some(file) = self.current.take() else { return };
+        let (report, reading, facts) = file.finish();
+        self.readings.push((report.name.clone(), reading));
+        self.files.push(report);
+        self.facts.extend(facts);
+    }
+}

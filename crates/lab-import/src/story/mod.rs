@@ -1,0 +1,142 @@
+//! What the facts say about an incident: what they prove, what they only suggest, and what is missing.
+
+mod absence;
+mod case;
+mod causes;
+mod json;
+mod missing;
+mod node_causes;
+mod quorum;
+mod roles;
+#[cfg(test)]
+mod tests;
+
+pub use absence::{Absence, Exit};
+use case::Case;
+pub use quorum::Quorum;
+pub use roles::Fate;
+
+use crate::Findings;
+use crate::events::Time;
+
+/// How well the evidence supports something.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Sure {
+    /// It proves it.
+    Shown,
+    /// It suggests it.
+    Likely,
+}
+
+/// A kind of first cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Trouble {
+    /// A node fell silent, and the evidence does not say why.
+    NodeLost,
+    /// A node crashed or lost power.
+    PowerLost,
+    /// A node ran, but lost its network.
+    NodeCutOff,
+    /// A cluster service ended suddenly.
+    ServiceEnded,
+    /// A drain or an orderly restart.
+    Planned,
+    /// A whole network failed or was split.
+    NetworkDown,
+    /// A connection failed repeatedly.
+    Flapping,
+    /// The witness could not be reached.
+    WitnessLost,
+    /// One host lost its storage.
+    StoragePath,
+    /// All hosts lost their storage.
+    StorageDown,
+    /// A role failed by itself.
+    RoleFailed,
+    /// A role could not be moved.
+    MoveFailed,
+}
+
+/// A statement and its evidence.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Claim {
+    /// In plain words.
+    pub sentence: String,
+    /// Proved or suggested.
+    pub sure: Sure,
+    /// Indices into [`Findings::events`].
+    pub facts: Vec<usize>,
+}
+
+/// Something that happened to the cluster from outside.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Cause {
+    /// Its kind.
+    pub trouble: Trouble,
+    /// The nodes, network or role that it struck, where they are known.
+    pub on: Vec<String>,
+    /// Its first trace.
+    pub from: Time,
+    /// When it was over.
+    pub until: Option<Time>,
+    /// Why we think so.
+    pub claim: Claim,
+}
+
+/// An incident.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Story {
+    /// The first cause comes first.
+    pub causes: Vec<Cause>,
+    /// `None`: the evidence does not say.
+    pub quorum_kept: Option<bool>,
+    /// What followed, in order: who left, the arithmetic of the votes, the roles.
+    pub claims: Vec<Claim>,
+    /// What the files do not say, and which file would.
+    pub missing: Vec<String>,
+    /// Who was out of the cluster.
+    pub left: Vec<Absence>,
+    /// Who kept the quorum and who lost it.
+    pub quorum: Quorum,
+    /// What became of the roles.
+    pub roles: Vec<Fate>,
+}
+
+/// Of each kind of statement: nobody reads more, and each takes a search through the facts.
+const TOLD_MAX: usize = 200;
+const FACTS_PER_CLAIM_MAX: usize = 12;
+
+/// Explains the events.
+pub fn explain(findings: &Findings) -> Story {
+    let case = Case::new(findings);
+    let losses = quorum::losses(&case);
+    let left = absence::all(&case, &losses);
+    let causes = causes::all(&case, &left, &losses);
+    let (quorum_kept, quorum, mut claims) = quorum::judge(&case, &losses, &left);
+    let roles = roles::fates(&case, &losses);
+    claims.extend(left.iter().map(Absence::claim));
+    claims.extend(roles.iter().map(|fate| fate.claim.clone()));
+    claims.extend(roles::volumes(&case));
+    claims.sort_by_key(|claim| claim.facts.first().copied().unwrap_or(usize::MAX));
+    let mut story = Story { causes, quorum_kept, claims, missing: Vec::new(), left, quorum, roles };
+    story.missing = missing::all(&case, &story);
+    story
+}
+
+impl Sure {
+    fn shown_if(is_proved: bool) -> Sure {
+        if is_proved { Sure::Shown } else { Sure::Likely }
+    }
+}
+
+impl Claim {
+    fn new(sure: Sure, mut sentence: String, facts: impl IntoIterator<Item = usize>) -> Claim {
+        if sentence.starts_with("the ") {
+            sentence.replace_range(..1, "T");
+        }
+        let mut facts: Vec<_> = facts.into_iter().take(FACTS_PER_CLAIM_MAX).collect();
+        facts.sort_unstable();
+        facts.dedup();
+        Claim { sentence, sure, facts }
+    }
+}

@@ -1,0 +1,71 @@
+//! The short report for a meeting.
+
+mod change;
+mod print;
+mod survey;
+mod words;
+
+use lab_session::Session;
+use lab_view::weak_point::{Service, services_up};
+
+use change::Change;
+use survey::Survey;
+
+/// A heading, sentences and perhaps a table.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Section {
+    /// The heading.
+    pub title: String,
+    /// Above the table.
+    pub sentences: Vec<String>,
+    /// Its headings.
+    pub columns: Vec<&'static str>,
+    /// Its cells.
+    pub rows: Vec<Vec<String>>,
+}
+
+/// Which failures take a service down, and which change would help most.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Report {
+    /// With the cluster's name.
+    pub title: String,
+    /// The summary comes first.
+    pub sections: Vec<Section>,
+}
+
+/// A report being worked out on copies of any lab.
+pub struct Reporting {
+    lab: Session,
+    services: Vec<Service>,
+    today: Survey,
+    /// Which changes are worth trying follows from today's weak points.
+    changes: Option<Vec<Change>>,
+}
+
+impl Reporting {
+    /// Starts, or says why not.
+    pub fn new(session: &Session) -> Result<Reporting, String> {
+        if session.world().database().is_none() {
+            return Err("No cluster is running in this lab; create or start one first.".into());
+        }
+        let services = services_up(session.world());
+        Ok(Self { lab: session.clone(), today: Survey::new(session, &services), services, changes: None })
+    }
+
+    /// Works for a few milliseconds.
+    pub fn go_on(&mut self) -> Option<Report> {
+        if !self.today.go_on() {
+            return None;
+        }
+        let changes = self.changes.get_or_insert_with(|| change::worth_trying(&self.lab, &self.today));
+        let is_done = changes.iter_mut().all(|change| change.go_on(&self.services));
+        is_done.then(|| words::report(self.lab.world(), &self.today, changes))
+    }
+
+    /// How far it has come.
+    pub fn permille(&self) -> u32 {
+        let changes = self.changes.as_deref().unwrap_or_default();
+        let tried = changes.iter().map(Change::permille).sum::<u32>() / changes.len().max(1) as u32;
+        (self.today.permille() + tried) / 2
+    }
+}
