@@ -132,6 +132,7 @@ fn what_cannot_be_asked_yet_is_no_error_while_waiting() {
         script,
         &[
             "Up",
+            "Continue",
             "ERROR: The term 'Get-Nonsense' is not recognized as the name of a cmdlet or alias.",
             "  Get-Command lists what there is.",
             "  line 4, column 27: ObjectNotFound, CommandNotFoundException",
@@ -266,7 +267,7 @@ fn an_exported_run_is_imported_whole_although_the_rules_refuse_a_line_of_it() {
 fn a_scenario_that_imports_itself_is_stopped() {
     let mut session = empty();
     let outcome = run(&mut session, "$s = 'Import-LabScenario $s'; Import-LabScenario $s; 'next'");
-    assert!(outcome.lines().join("\n").contains("deeper inside each other"), "{:?}", outcome.lines());
+    assert!(outcome.lines().join("\n").contains("call depth overflow"), "{:?}", outcome.lines());
 }
 
 #[test]

@@ -55,7 +55,7 @@ pub(super) const GROUP: Cmdlet<Run> = Cmdlet {
     changes: false,
     examples: &[Example {
         script: "'Up', 'Down', 'Up' | Group-Object -NoElement",
-        output: "Count Name\n----- ----\n    1 Down\n    2 Up",
+        output: "Count Name\n----- ----\n    2 Up\n    1 Down",
     }],
     run: Run::Waits(|run| Box::pin(group(run))),
 };
