@@ -85,7 +85,9 @@ fn files_tables_and_blank_lines_can_be_read_at_two_sizes_in_light_and_dark() {
         tab.wait_for_script("[...document.querySelectorAll('.line-output')].slice(0, 3).map((it) => it.offsetHeight).join() === '20,20,20'");
         for (width, height) in [(1280, 800), (390, 844)] {
             tab.resize(width, height);
-            tab.script(&format!("{INPUT}?.scrollIntoView(false)"), &[]);
+            if width == 390 {
+                tab.find("button", "Console").click();
+            }
             for dark in [false, true] {
                 tab.prefer(dark, false);
                 tab.screenshot(&format!("script-{width}-{}", if dark { "dark" } else { "light" }));
