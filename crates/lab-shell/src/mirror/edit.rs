@@ -10,6 +10,7 @@ use super::host;
 use super::upkeep::{on_its_host, truth};
 use super::words::{Line, size};
 use crate::bind::signature::Kind;
+use crate::cmdlet::windows::host::{HOST_SETTERS, Setter, VM_SETTERS};
 
 pub(super) fn edit(world: &World, edit: &Edit) -> Line {
     match edit {
@@ -74,11 +75,10 @@ fn of_vm(world: &World, id: VmId, edit: &VmEdit) -> Line {
 }
 
 /// The line of the cmdlet that has a parameter with the name of the setting.
-fn by_parameter(cmdlets: &[&str], stored: &Stored) -> Option<Line> {
-    let mut cmdlets = crate::cmdlet::all().iter().filter(|cmdlet| cmdlets.contains(&cmdlet.name));
-    cmdlets.find_map(|cmdlet| {
-        let param = cmdlet.signature.iter().find(|param| stored.key.is(param.name))?;
-        let line = optional(Line::new(cmdlet.name), "Name", Some(&stored.part).filter(|part| !part.is("")));
+fn by_parameter(cmdlets: &[Setter], stored: &Stored) -> Option<Line> {
+    cmdlets.iter().find_map(|(name, signature)| {
+        let param = signature.iter().find(|param| stored.key.is(param.name))?;
+        let line = optional(Line::new(name), "Name", Some(&stored.part).filter(|part| !part.is("")));
         Some(if param.kind == Kind::Bool {
             line.raw(param.name, truth(stored.value.is("True")))
         } else {
@@ -91,11 +91,10 @@ fn vm_setting(stored: &Stored) -> Line {
     if stored.key.is("Vlan") {
         return vlan(stored.value.as_str()).name("VMNetworkAdapterName", stored.part.as_str());
     }
-    by_parameter(&["Set-VM", "Set-VMMemory", "Set-VMProcessor", "Set-VMNetworkAdapter"], stored)
-        .unwrap_or_else(|| {
-            let verb = if stored.value.is("True") { "Enable" } else { "Disable" };
-            Line::new(&format!("{verb}-VMIntegrationService")).arg(stored.key.as_str())
-        })
+    by_parameter(VM_SETTERS, stored).unwrap_or_else(|| {
+        let verb = if stored.value.is("True") { "Enable" } else { "Disable" };
+        Line::new(&format!("{verb}-VMIntegrationService")).arg(stored.key.as_str())
+    })
 }
 
 fn vlan(value: &str) -> Line {
@@ -113,7 +112,7 @@ fn host_setting(stored: &Stored) -> Line {
     if stored.key.is("Feature") {
         return Line::new("Install-WindowsFeature").arg(stored.part.as_str());
     }
-    by_parameter(&["Set-VMHost", "Set-VMSwitch"], stored).unwrap_or_else(|| match stored.value.as_str() {
+    by_parameter(HOST_SETTERS, stored).unwrap_or_else(|| match stored.value.as_str() {
         "" => Line::new("Remove-VMMigrationNetwork").arg(stored.part.as_str()),
         priority => Line::new("Add-VMMigrationNetwork").arg(stored.part.as_str()).name("Priority", priority),
     })

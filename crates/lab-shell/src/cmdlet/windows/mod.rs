@@ -2,7 +2,7 @@
 
 pub(crate) mod cluster;
 mod guid;
-mod host;
+pub(crate) mod host;
 pub(super) mod place;
 mod remoting;
 mod shared_folder;

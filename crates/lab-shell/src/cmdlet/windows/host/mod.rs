@@ -168,3 +168,22 @@ pub(in crate::cmdlet) const ALL: &[&Cmdlet] = &[
     &volume::REMOVE_PARTITION,
     &volume::SET,
 ];
+
+/// The name and parameters of a cmdlet, for the mirror. A whole cmdlet would bring the interpreter into the part of
+/// the page that every lab fetches.
+pub(crate) type Setter = (&'static str, &'static [crate::bind::signature::Param]);
+
+/// The cmdlets that store settings of a VM.
+pub(crate) const VM_SETTERS: &[Setter] = &[
+    setter(&set_vm::CMDLET),
+    setter(&vm_settings::SET_MEMORY),
+    setter(&vmadapter_settings::SET),
+    setter(&set_vmprocessor::CMDLET),
+];
+
+/// The same for a host.
+pub(crate) const HOST_SETTERS: &[Setter] = &[setter(&set_vmhost::CMDLET), setter(&vmswitch::SET)];
+
+const fn setter(cmdlet: &crate::cmdlet::Cmdlet) -> Setter {
+    (cmdlet.name, cmdlet.signature)
+}
