@@ -20,6 +20,8 @@ const EXTRAS = [
   "style.css",
   "mark.html",
   "docs/docs.css",
+  "docs/import.html",
+  "docs/scripts/Get-ClusterInventory.ps1",
   "docs/lessons.html",
   "docs/rules.html",
   "docs/versions.html",

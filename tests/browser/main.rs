@@ -15,6 +15,7 @@ mod first_light;
 mod first_steps;
 mod front_page;
 mod guests;
+mod import;
 mod large;
 mod lessons;
 mod memory;

@@ -135,3 +135,11 @@ pub(crate) fn packed(output: Output) -> Vec<u8> {
     let lab = std::fs::read_to_string(Site::folder().join("wolfpack.html")).expect("it is part of the site");
     pack.file(output, &lab).expect("it is the lab")
 }
+
+/// On a phone the page has no barrier and loses nothing.
+pub(crate) fn suits_everybody(tab: &Tab) {
+    tab.resize(390, 844);
+    tab.must_be_accessible();
+    assert_eq!(tab.losses(), Vec::<String>::new());
+    tab.resize(1280, 800);
+}

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use zip::ZipArchive;
 
 use crate::steps::{
-    EXERCISE, escape, fill, finish_lesson, html, packed, press, stored, type_line, wait_for_parts,
+    EXERCISE, escape, fill, finish_lesson, html, packed, press, stored, suits_everybody, type_line, wait_for_parts,
 };
 
 const OWNERS: &str = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners HV1";
@@ -34,13 +34,6 @@ fn hand_in(tab: &Tab, name: &str) -> String {
     });
     escape(tab);
     line
-}
-
-fn suits_everybody(tab: &Tab) {
-    tab.resize(390, 844);
-    tab.must_be_accessible();
-    assert_eq!(tab.losses(), Vec::<String>::new());
-    tab.resize(1280, 800);
 }
 
 fn link() -> String {

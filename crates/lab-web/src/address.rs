@@ -19,6 +19,8 @@ pub enum Wish {
     Designs,
     /// CloudStack above a failover cluster.
     Cloud,
+    /// The lab that was built from files, or the run of an incident.
+    Imported,
     /// A lesson of the course: its name, and after a slash its variant.
     Lesson(String),
     /// A page without a lab.
@@ -38,6 +40,19 @@ pub enum Sheet {
     Author,
     /// Marks hand-ins.
     Mark,
+    /// About the reader's own cluster.
+    Own(Own),
+}
+
+/// The pages about an administrator's files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Own {
+    /// Reads them.
+    Import,
+    /// The report on the open lab.
+    WeakPoints,
+    /// The exercise with this seed.
+    Autopsy(u32),
 }
 
 impl Wish {
@@ -57,6 +72,13 @@ impl Wish {
             "author" => Wish::Sheet(Sheet::Author),
             "mark" => Wish::Sheet(Sheet::Mark),
             "learn" => Wish::Sheet(Sheet::Course),
+            "imported" => Wish::Imported,
+            "import" => Wish::Sheet(Sheet::Own(Own::Import)),
+            "weak-points" => Wish::Sheet(Sheet::Own(Own::WeakPoints)),
+            name if name.starts_with("autopsy") => {
+                let seed = name.strip_prefix("autopsy-").and_then(|seed| seed.parse().ok());
+                Wish::Sheet(Sheet::Own(Own::Autopsy(seed.unwrap_or(1))))
+            }
             name if name.starts_with("lesson-") => Wish::Lesson(name["lesson-".len()..].to_owned()),
             link if is_link(link) => Wish::Link(link.to_owned()),
             // A place on the front page.
@@ -75,6 +97,10 @@ impl Wish {
             Wish::Sheet(Sheet::Course) => "learn".into(),
             Wish::Sheet(Sheet::Author) => "author".into(),
             Wish::Sheet(Sheet::Mark) => "mark".into(),
+            Wish::Sheet(Sheet::Own(Own::Import)) => "import".into(),
+            Wish::Sheet(Sheet::Own(Own::WeakPoints)) => "weak-points".into(),
+            Wish::Sheet(Sheet::Own(Own::Autopsy(seed))) => format!("autopsy-{seed}"),
+            Wish::Imported => "imported".into(),
             Wish::Lesson(name) => format!("lesson-{name}"),
             Wish::Guests => "guests".into(),
             Wish::Cloud => "cloud".into(),
@@ -151,6 +177,8 @@ mod tests {
             ("#free", Wish::Free),
             ("#hosts-16", Wish::Room(16)),
             ("#hosts-64", Wish::Room(64)),
+            ("#autopsy", Wish::Sheet(Sheet::Own(Own::Autopsy(1)))),
+            ("#autopsy-42", Wish::Sheet(Sheet::Own(Own::Autopsy(42)))),
             ("#hosts-65", Wish::Front),
             ("#model-card", Wish::Front),
             ("#s1.AbC-_~9f", Wish::Link("s1.AbC-_~9f".into())),

@@ -90,7 +90,7 @@ impl Lab {
     pub fn start(wish: &Wish) -> Option<Start> {
         let for_guests = VERSION.get().map_or(Era::Ws2012R2, |era| era.max(Era::Ws2012R2));
         let preset = match wish {
-            Wish::Front | Wish::Link(_) | Wish::Lesson(_) | Wish::Sheet(_) => return None,
+            Wish::Front | Wish::Link(_) | Wish::Lesson(_) | Wish::Sheet(_) | Wish::Imported => return None,
             Wish::Watch | Wish::Break | Wish::Free => Preset::TwoNodeCsv(chosen_version()),
             Wish::Build => Preset::Empty,
             Wish::Guests => Preset::GuestCluster {
@@ -151,6 +151,7 @@ impl Lab {
             Wish::Link(_)
             | Wish::Lesson(_)
             | Wish::Sheet(_)
+            | Wish::Imported
             | Wish::Front
             | Wish::Watch
             | Wish::Break

@@ -20,6 +20,7 @@ pub mod keep;
 pub mod keys;
 pub mod lab;
 mod opening;
+mod own;
 pub mod panel;
 pub mod parts;
 pub mod prompt;
@@ -80,6 +81,8 @@ fn obey(page: &Rc<RefCell<Option<Page>>>) {
         Wish::Link(link) => follow(page.clone(), wish.clone(), Here::paused(link)),
         Wish::Lesson(_) => go_to_school(page.clone(), wish, None),
         Wish::Sheet(sheet) => show_sheet(page, *sheet),
+        // This tab has kept no such lab, so the files are needed again.
+        Wish::Imported => drop(gloo::utils::window().location().replace("#import")),
         Wish::Room(_) | Wish::Guests | Wish::Designs | Wish::Cloud => build(page.clone(), wish),
         Wish::Front | Wish::Watch | Wish::Build | Wish::Break | Wish::Free => match Lab::open_first(&wish) {
             Some(lab) => enter(page, lab),
@@ -173,13 +176,13 @@ fn go_to_school(page: Rc<RefCell<Option<Page>>>, wish: Wish, link: Option<String
 fn show_sheet(page: &Rc<RefCell<Option<Page>>>, sheet: address::Sheet) {
     rest(page);
     front::say_busy("Loading the page…");
+    let page = page.clone();
     yew::platform::spawn_local(async move {
-        match parts::sheets().await {
+        match parts::sheets(sheet).await {
             _ if address::wish() != Wish::Sheet(sheet) => (),
             Ok(show) => {
                 front::say("");
-                show_only("sheet");
-                show(sheet);
+                show(sheet, Box::new(move |lab| enter(&page, lab)));
             }
             Err(missing) => cannot_open("page", &missing.into()),
         }
@@ -212,7 +215,7 @@ fn mount(page: &Rc<RefCell<Option<Page>>>, lab: Lab) {
 }
 
 fn show_only(shown: &str) {
-    ["front", "lab", "sheet"].into_iter().for_each(|id| dom::show(id, id == shown));
+    ["front", "lab", "sheet", "own"].into_iter().for_each(|id| dom::show(id, id == shown));
 }
 
 /// Shows either the lab or the front page.

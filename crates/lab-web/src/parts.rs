@@ -10,7 +10,7 @@ use std::rc::Rc;
 use lab_session::Session;
 use lab_world::invariant::{ALL, Guard};
 
-use crate::address::Wish;
+use crate::address::{Sheet, Wish};
 use crate::dom;
 use crate::lab::Lab;
 use crate::panel::datacenter::Picture;
@@ -42,7 +42,10 @@ pub trait School {
 }
 
 /// Draws a page without a lab.
-pub type ShowSheet = fn(crate::address::Sheet);
+pub type ShowSheet = fn(Sheet, EnterLab);
+
+/// Shows a lab that such a page has made.
+pub type EnterLab = Box<dyn FnOnce(Lab)>;
 
 /// Builds the lab of a wish, and hands it over.
 pub type BuildLab = fn(Wish, Box<dyn FnOnce(Lab)>);
@@ -90,13 +93,13 @@ pub async fn school() -> Result<Box<dyn School>, Missing> {
     cut::school().await
 }
 
-/// The list of lessons and the trainer's pages.
+/// The list of lessons and the trainer's pages, or the part that reads an administrator's files.
 ///
 /// # Errors
 /// The part could not be fetched.
-pub async fn sheets() -> Result<ShowSheet, Missing> {
+pub async fn sheets(sheet: Sheet) -> Result<ShowSheet, Missing> {
     dress().await;
-    cut::sheets().await
+    if matches!(sheet, Sheet::Own(_)) { cut::own().await } else { cut::sheets().await }
 }
 
 /// What builds every preset. It comes with the picture, which those labs need at once.
@@ -220,6 +223,11 @@ mod cut {
         Ok(crate::sheet::show)
     }
 
+    #[wasm_split_helpers::wasm_split(own, fallible)]
+    pub(super) fn own() -> Result<super::ShowSheet, Missing> {
+        Ok(crate::own::show)
+    }
+
     #[wasm_split_helpers::wasm_split(guard, fallible)]
     pub(super) fn guard() -> Result<Guard, Missing> {
         Ok(super::guard_here())
@@ -266,6 +274,10 @@ mod cut {
 
     pub(super) async fn sheets() -> Result<super::ShowSheet, Missing> {
         Ok(crate::sheet::show)
+    }
+
+    pub(super) async fn own() -> Result<super::ShowSheet, Missing> {
+        Ok(crate::own::show)
     }
 
     pub(super) async fn guard() -> Result<Guard, Missing> {

@@ -28,6 +28,7 @@ pub(super) fn export() -> Html {
                 { script_button() }
                 { save("Report", |lab| ("wolfpack-report-simulated.md".into(), "text/markdown", report::markdown(lab))) }
                 { link_button(Branches::Open) }
+                <a class="button to-report" href="#weak-points">{ "Weak points" }</a>
             </div>
             <table class="table">
                 <caption class="unseen">{ "Series" }</caption>

@@ -14,7 +14,7 @@ use crate::widget::action::Reason;
 use crate::wizard;
 
 /// Worlds one can begin with: words and the fragment of the address.
-const WORLDS: [(&str, &str); 9] = [
+const WORLDS: [(&str, &str); 12] = [
     ("Open: watch a VM move", "watch"),
     ("Open: an empty rack to build in", "build"),
     ("Open: a healthy cluster to break", "break"),
@@ -24,6 +24,9 @@ const WORLDS: [(&str, &str); 9] = [
     ("Open: host HA, guest cluster and load balancing compared", "designs"),
     ("Open: 16 hosts, 64 LUNs, 200 VMs", "hosts-16"),
     ("Open: 64 hosts, 64 LUNs, 8,000 VMs", "hosts-64"),
+    ("Your cluster: import its files and logs", "import"),
+    ("Weak points of this lab: the report", "weak-points"),
+    ("Autopsy: find the cause of an incident", "autopsy"),
 ];
 
 /// What the page itself can do.

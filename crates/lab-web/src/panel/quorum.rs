@@ -65,6 +65,7 @@ fn Quorum() -> Html {
                 <p class="sub">{ "Assigned: the vote that the administrator gave the node. Current: the vote that counts now. The rule in the last column explains it." }</p>
                 { table(&view) }
             </section>
+            <p class="to-report"><a class="button" href="#weak-points">{ "Report the weak points" }</a></p>
         </div>
     }
 }

@@ -22,7 +22,8 @@ const EXERCISE: &str = "exercise";
 thread_local! { static SHOWN: RefCell<Option<AppHandle<Frame>>> = const { RefCell::new(None) }; }
 
 /// Draws a page in place of the last one.
-pub(super) fn show(sheet: Sheet) {
+pub(super) fn show(sheet: Sheet, _: crate::parts::EnterLab) {
+    crate::show_only("sheet");
     let props = FrameProps { sheet, visit: crate::pump::wall_ms() };
     SHOWN.with_borrow_mut(|shown| match shown {
         Some(frame) => frame.update(props),
@@ -50,6 +51,7 @@ fn Frame(props: &FrameProps) -> Html {
         Sheet::Course => ("The course", course::list()),
         Sheet::Author => ("Make an exercise", html! { <author::Author visit={props.visit} /> }),
         Sheet::Mark => ("Mark hand-ins", html! { <mark::Marking /> }),
+        Sheet::Own(_) => return Html::default(),
     };
     html! {
         <div class="front sheet">
@@ -63,19 +65,19 @@ fn Frame(props: &FrameProps) -> Html {
 }
 
 /// The text of the input, textarea or select in which something happened.
-fn value(event: &Event) -> String {
+pub(crate) fn value(event: &Event) -> String {
     event.target_unchecked_into::<web_sys::HtmlInputElement>().value()
 }
 
 /// What came of the last action.
-fn outcome(outcome: &Result<String, String>) -> Html {
+pub(crate) fn outcome(outcome: &Result<String, String>) -> Html {
     let (Ok(text) | Err(text)) = outcome;
     let class = classes!("lesson-note", if outcome.is_ok() { "is-ok" } else { "is-warn" });
     html! { <div role="status">if !text.is_empty() { <p {class}>{ text }</p> }</div> }
 }
 
 /// Saves a file, and says what became of it.
-fn save(name: &str, bytes: &[u8]) -> Result<String, String> {
+pub(crate) fn save(name: &str, bytes: &[u8]) -> Result<String, String> {
     let is_saved = if name.ends_with(".csv") {
         dom::save_file(name, "text/csv", &String::from_utf8_lossy(bytes))
     } else {

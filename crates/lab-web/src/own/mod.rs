@@ -1,0 +1,149 @@
+//! The reader's own cluster: its files, plan, weak points and incident, and incidents to practise on.
+//!
+//! The state outlives the page, so that the way back from the lab finds the files. It is never written to storage.
+
+mod autopsy;
+mod entries;
+mod files;
+mod import;
+mod jobs;
+mod night;
+mod pager;
+mod reading;
+mod report;
+
+use lab_import::{Findings, Source};
+use lab_session::Session;
+use yew::prelude::*;
+
+use crate::address::{self, Own, Sheet, Wish};
+use crate::lab::Lab;
+use crate::parts::EnterLab;
+use crate::store::{Store, use_watch};
+use crate::widget::action::{Action, Weight};
+use crate::{dom, sheet};
+
+#[derive(Default)]
+struct State {
+    shown: Option<Own>,
+    enter: Option<EnterLab>,
+    import: import::Import,
+    /// Of the open lab.
+    report: jobs::Awaited<lab_rehearsal::report::Report>,
+    autopsy: Option<autopsy::Autopsy>,
+    pages: pager::Pages,
+    /// What became of the last file that was saved.
+    saved: Option<Result<String, String>>,
+    /// The id of what takes the focus once it is drawn.
+    focus: std::cell::Cell<Option<&'static str>>,
+}
+
+thread_local! { static STATE: Store<State> = Store::new(State::default()); }
+
+/// Draws a page in place of the last one.
+pub(super) fn show(sheet: Sheet, enter: EnterLab) {
+    let (Sheet::Own(own), Some(root)) = (sheet, dom::by_id("own")) else { return };
+    let before = change(|state| {
+        (state.enter, state.saved) = (Some(enter), None);
+        state.focus.set(Some("own-title"));
+        state.shown.replace(own)
+    });
+    match own {
+        Own::Import => (),
+        Own::WeakPoints => report::of_open_lab(),
+        Own::Autopsy(seed) => autopsy::begin(seed),
+    }
+    crate::show_only("own");
+    gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+    if before.is_none() {
+        files::listen();
+        yew::Renderer::<Frame>::with_root(root.into()).render();
+    }
+}
+
+#[component]
+fn Frame() -> Html {
+    use_watch(STATE.with(Store::clone), Box::new(|_| true));
+    use_effect(|| look(|state| state.focus.take()).into_iter().for_each(dom::focus_id));
+    let (title, body) = look(|state| match state.shown {
+        None | Some(Own::Import) => ("Your cluster".to_owned(), import::view(state)),
+        Some(Own::WeakPoints) => ("Weak points".to_owned(), report::page(state)),
+        Some(Own::Autopsy(seed)) => (format!("Autopsy of incident {seed}"), autopsy::view(state)),
+    });
+    html! {
+        <div class="front sheet own">
+            <header class="front-bar">
+                { crate::widget::icon::mark() }<a class="name" href="#">{ "Wolfpack" }</a>
+                <nav aria-label="Pages"><a href="#import">{ "Import" }</a><a href="#autopsy">{ "Autopsy" }</a><a href="docs/import.html" target="_blank">{ "Help" }</a></nav>
+            </header>
+            <main><h1 id="own-title" tabindex="-1">{ title.clone() }</h1><div key={title} class="stack">{ body }</div></main>
+        </div>
+    }
+}
+
+fn look<R>(at: impl FnOnce(&State) -> R) -> R {
+    STATE.with(Store::clone).read(at)
+}
+
+fn change<R>(how: impl FnOnce(&mut State) -> R) -> R {
+    STATE.with(Store::clone).write(how)
+}
+
+/// The run is handed over as it is: a link would put the names of real servers into the browser's history.
+fn open_lab(session: Session) {
+    if let Some(enter) = change(|state| state.enter.take()) {
+        // Otherwise it would replace the last such lab among the kept runs.
+        crate::autosave::here::forget(&Wish::Imported);
+        address::go(&Wish::Imported);
+        enter(Lab::around(session, &Wish::Imported));
+    }
+}
+
+fn button(label: &str, press: impl Fn() + 'static) -> Action {
+    Action::text(label.to_owned(), Callback::from(move |()| press()))
+}
+
+fn primary(action: Action) -> Html {
+    Action { weight: Weight::Primary, ..action }.html()
+}
+
+fn switch(action: Action, is_on: bool) -> Html {
+    Action { pressed: Some(is_on), ..action }.html()
+}
+
+fn search(label: &'static str, text: &str, keep: fn(&mut State, String)) -> Html {
+    let oninput = move |event: InputEvent| {
+        change(|state| {
+            state.pages.clear();
+            keep(state, sheet::value(&event));
+        });
+    };
+    html! { <input class="field" type="search" aria-label={label} placeholder={label} value={text.to_owned()} {oninput} /> }
+}
+
+/// Sentences under a heading, if there are any.
+fn points(title: &str, sentences: &[String]) -> Html {
+    html! {
+        if !sentences.is_empty() {
+            <div><h3>{ title }</h3><ul class="points">{ for sentences.iter().map(|it| html! { <li>{ it }</li> }) }</ul></div>
+        }
+    }
+}
+
+fn place(findings: &Findings, source: &Source) -> String {
+    format!("{}, line {}", findings.files.get(source.file).map_or("", |file| &file.name), source.line)
+}
+
+/// File and line number, which unfold to the line.
+fn cite(findings: &Findings, source: &Source) -> Html {
+    html! { <details class="origin"><summary>{ place(findings, source) }</summary><code>{ &source.text }</code></details> }
+}
+
+fn save(name: &str, text: &str) {
+    let saved = sheet::save(name, text.as_bytes());
+    change(|state| state.saved = Some(saved));
+}
+
+fn saved(state: &State) -> Html {
+    sheet::outcome(state.saved.as_ref().unwrap_or(&Ok(String::new())))
+}

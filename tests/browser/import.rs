@@ -1,0 +1,101 @@
+//! An administrator's files become a lab, a report and an explained night; and the autopsy.
+
+use lab_tests::browser::{Tab, in_browser};
+use serde_json::json;
+
+use crate::steps::{fill, press, suits_everybody};
+
+const NODES: (&str, &str) = ("nodes.csv", "Name,Id,State,NodeWeight\nOAK,1,Up,1\nELM,2,Up,1\n");
+const GROUPS: (&str, &str) = ("groups.csv", "Name,OwnerNode,State,GroupType\nSHOP,OAK,Online,VirtualMachine\n");
+const VMS: (&str, &str) = ("vms.csv", "Name,ComputerName,State,MemoryStartup\nSHOP,OAK,Running,4294967296\n");
+
+fn drop_files(tab: &Tab, files: &[(&str, &str)]) {
+    let script = "const dataTransfer = new DataTransfer();
+        for (const [name, text] of arguments[1]) dataTransfer.items.add(new File([text], name));
+        arguments[0].dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }))";
+    tab.script(script, &[tab.css(".own-drop").as_argument(), json!(files)]);
+}
+
+#[test]
+fn three_files_and_one_answer_give_the_weak_points_and_a_lab_within_four_clicks() {
+    in_browser(|tab| {
+        tab.prefer(false, true);
+        tab.goto("#");
+        tab.css("#import").click();
+        drop_files(tab, &[VMS, NODES, GROUPS]);
+        tab.wait_for_text("vms.csv, line 2");
+        assert_eq!(tab.script("return document.querySelectorAll('.own-question').length", &[]), 1);
+        suits_everybody(tab);
+        tab.css(".own-question button").click();
+        press(tab, "Weak points");
+        assert!(tab.css(".own-report").text().contains("OAK"));
+        suits_everybody(tab);
+
+        press(tab, "Build the lab");
+        tab.wait_for_script("document.getElementById('diagram-host-0')");
+        tab.script("location.hash = 'weak-points'", &[]);
+        tab.wait_for_text("Back to the lab");
+        assert!(tab.css(".own-report").text().contains("OAK"));
+    });
+}
+
+#[test]
+fn a_bad_file_says_why_and_is_removed_while_the_answer_stays() {
+    in_browser(|tab| {
+        tab.prefer(true, true);
+        tab.goto("#import");
+        drop_files(tab, &[("<b>lunch.txt", "Soup, then cake.")]);
+        assert!(!tab.css(".own-files .own-problem").text().is_empty());
+        assert!(!tab.has("button", "Build the lab"));
+        tab.must_be_accessible();
+
+        press(tab, "Paste text");
+        fill(tab, "Text from a console", NODES.1);
+        press(tab, "Read this text");
+        tab.css(".own-question button").click();
+        tab.find("button", "Remove <b>lunch.txt").click();
+        tab.wait_until("the file is gone", |tab| !tab.text().contains("lunch"));
+        tab.wait_for_text("Set by you");
+    });
+}
+
+#[test]
+fn the_night_of_the_example_is_explained_beside_a_run_that_opens() {
+    in_browser(|tab| {
+        tab.goto("#import");
+        press(tab, "Try an example");
+        press(tab, "The night");
+        tab.wait_for_text("The first cause");
+        tab.wait_for_script("document.querySelector('.own-cause code')?.textContent");
+        tab.wait_for_text("Open the lab’s run");
+        suits_everybody(tab);
+        press(tab, "Open the lab’s run");
+        tab.wait_for_script("document.getElementById('diagram-host-0')");
+        tab.script("history.back()", &[]);
+        tab.wait_for_text("The first cause");
+    });
+}
+
+#[test]
+fn an_autopsy_tells_the_truth_only_after_an_answer() {
+    in_browser(|tab| {
+        tab.prefer(false, true);
+        tab.goto("#autopsy-7");
+        press(tab, "Check my answer");
+        tab.wait_for_text("Choose what happened and where.");
+        assert!(!tab.text().contains("What really happened"));
+        tab.find("searchbox", "Search all files").click();
+        tab.type_text("zebra");
+        tab.wait_for_text("No line of this file matches.");
+        suits_everybody(tab);
+
+        tab.css("[name=what]").click();
+        tab.css("[name=where]").click();
+        press(tab, "Check my answer");
+        tab.wait_for_text("What really happened");
+        tab.must_be_accessible();
+        tab.find("link", "Next incident").click();
+        tab.wait_for_text("Autopsy of incident 8");
+        tab.wait_for_text("Check my answer");
+    });
+}
