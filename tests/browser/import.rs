@@ -6,7 +6,8 @@ use serde_json::json;
 use crate::steps::{fill, press, suits_everybody};
 
 const NODES: (&str, &str) = ("nodes.csv", "Name,Id,State,NodeWeight\nOAK,1,Up,1\nELM,2,Up,1\n");
-const GROUPS: (&str, &str) = ("groups.csv", "Name,OwnerNode,State,GroupType\nSHOP,OAK,Online,VirtualMachine\n");
+const GROUPS: (&str, &str) =
+    ("groups.csv", "Name,OwnerNode,State,GroupType\nSHOP,OAK,Online,VirtualMachine\n");
 const VMS: (&str, &str) = ("vms.csv", "Name,ComputerName,State,MemoryStartup\nSHOP,OAK,Running,4294967296\n");
 
 fn drop_files(tab: &Tab, files: &[(&str, &str)]) {

@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 use zip::ZipArchive;
 
 use crate::steps::{
-    EXERCISE, escape, fill, finish_lesson, html, packed, press, stored, suits_everybody, type_line, wait_for_parts,
+    EXERCISE, escape, fill, finish_lesson, html, packed, press, stored, suits_everybody, type_line,
+    wait_for_parts,
 };
 
 const OWNERS: &str = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners HV1";

@@ -17,7 +17,10 @@ fn limit(lab: &Lab) -> (Option<Era>, &'static str) {
     match lab.wish {
         _ if lab.lesson.is_some() => (None, LESSON),
         Wish::Lesson(_) | Wish::Sheet(_) | Wish::Front => (None, LESSON),
-        Wish::Link(_) | Wish::Imported => {
+        Wish::Imported => {
+            (None, "To change the version, correct it on the page Your cluster and build the lab again.")
+        }
+        Wish::Link(_) => {
             (None, "You cannot change the version here, because a link replays a run as it was recorded.")
         }
         Wish::Cloud => {

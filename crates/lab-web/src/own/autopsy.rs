@@ -32,7 +32,8 @@ struct Work {
 pub(super) fn begin(seed: u32) {
     change(|state| {
         if state.autopsy.as_ref().is_none_or(|it| it.seed != seed) {
-            state.autopsy = Some(Autopsy { seed, incident: Incident::new(seed.into()), work: Work::default() });
+            state.autopsy =
+                Some(Autopsy { seed, incident: Incident::new(seed.into()), work: Work::default() });
             state.pages.clear();
         }
     });
@@ -78,7 +79,8 @@ fn evidence(state: &State, Autopsy { incident, work, .. }: &Autopsy) -> Html {
     let Some((name, text)) = incident.files.get(work.file) else { return Html::default() };
     let sought = work.sought.trim().to_lowercase();
     let tab = |(at, (name, text)): (usize, &(String, String))| {
-        let label = if sought.is_empty() { name.clone() } else { format!("{name} ({})", found(text, &sought).len()) };
+        let label =
+            if sought.is_empty() { name.clone() } else { format!("{name} ({})", found(text, &sought).len()) };
         let open = move || {
             change(|state| state.pages.clear());
             note(|work| work.file = at);
@@ -118,10 +120,20 @@ fn form(Autopsy { incident, work, .. }: &Autopsy) -> Html {
         html! { <label class="check"><input type="radio" {name} {checked} {onchange} />{ words }</label> }
     };
     let troubles = incident.troubles.iter().map(|&(it, words)| {
-        radio("what", words, work.what == Some(it), Callback::from(move |_| note(|work| work.what = Some(it))))
+        radio(
+            "what",
+            words,
+            work.what == Some(it),
+            Callback::from(move |_| note(|work| work.what = Some(it))),
+        )
     });
     let suspects = incident.suspects.iter().enumerate().map(|(at, name)| {
-        radio("where", name, work.suspect == Some(at), Callback::from(move |_| note(|work| work.suspect = Some(at))))
+        radio(
+            "where",
+            name,
+            work.suspect == Some(at),
+            Callback::from(move |_| note(|work| work.suspect = Some(at))),
+        )
     });
     html! {
         <section class="card stack">
@@ -145,7 +157,11 @@ fn truth(Autopsy { seed, incident, work }: &Autopsy) -> Html {
         (false, false) => "It was something else",
     };
     let what = incident.troubles.iter().find(|(it, _)| Some(*it) == work.what).map_or("", |(_, words)| words);
-    let open = || look(|state| state.autopsy.as_ref().map(|it| it.incident.session.clone())).into_iter().for_each(open_lab);
+    let open = || {
+        look(|state| state.autopsy.as_ref().map(|it| it.incident.session.clone()))
+            .into_iter()
+            .for_each(open_lab)
+    };
     html! {
         <section class={classes!("card", "stack", "own-question", (is_what && is_where).then_some("is-answered"))}>
             <h2 id="own-verdict" tabindex="-1">{ verdict }</h2>

@@ -10,7 +10,7 @@ use crate::sheet::value;
 const THINGS_PER_PAGE: usize = 10;
 
 pub(super) fn questions(import: &Import) -> Html {
-    let asked = import.plan.entries.iter().filter_map(|entry| Some((entry, import.question(entry)?)));
+    let asked = import.plan.entries.iter().filter_map(|entry| Some((entry, entry.question.as_ref()?)));
     asked.map(|(entry, words)| question(import, entry, words)).collect()
 }
 
@@ -53,13 +53,12 @@ pub(super) fn tables(state: &State) -> Html {
             </div>
             if things.is_empty() { <p class="card" role="status">{ "Nothing matches." }</p> }
             <>{ for things.chunk_by(|a, b| a[0].section == b[0].section).map(|things| section(state, things)) }</>
-            { notes(state, "What the lab leaves out", &import.plan.left_out) }
             { notes(state, "What follows from the files", &import.findings.inventory.follows) }
         </>
     }
 }
 
-fn notes(state: &State, title: &'static str, sentences: &[String]) -> Html {
+pub(super) fn notes(state: &State, title: &'static str, sentences: &[String]) -> Html {
     let (shown, pager) = state.pages.of(title, sentences, THINGS_PER_PAGE);
     html! { if !shown.is_empty() { <div class="card stack">{ points(title, shown) }{ pager }</div> } }
 }
@@ -86,7 +85,9 @@ fn section(state: &State, things: &[&[Entry]]) -> Html {
 fn cell(import: &Import, entry: &Entry) -> Html {
     let origin = match &entry.origin {
         Origin::Read(source) => cite(&import.findings, source),
-        Origin::Assumed(why) => html! { <details class="origin is-assumed"><summary>{ "Assumed" }</summary>{ why }</details> },
+        Origin::Assumed(why) => {
+            html! { <details class="origin is-assumed"><summary>{ "Assumed" }</summary>{ why }</details> }
+        }
         Origin::Corrected => html! { <p class="origin">{ "Set by you" }</p> },
     };
     let others = entry.others.iter().map(|(other, source)| {
@@ -109,7 +110,8 @@ fn field(import: &Import, entry: &Entry) -> Html {
         return html! { <input class="field" aria-label={label} aria-invalid={refused.map(|_| "true")} spellcheck="false" value={text} {onchange} /> };
     }
     // An option that was once picked ignores its attribute, so the options are made anew for each value.
-    let option = |it: &String| html! { <option value={it.clone()} selected={*it == entry.value}>{ it }</option> };
+    let option =
+        |it: &String| html! { <option value={it.clone()} selected={*it == entry.value}>{ it }</option> };
     let unlisted = Some(&entry.value).filter(|it| !entry.choices.contains(it));
     html! {
         <select class="field" aria-label={label} {onchange}>

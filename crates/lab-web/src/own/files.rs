@@ -21,7 +21,9 @@ const EXAMPLE_SEED: u64 = 0;
 
 /// The whole window takes files: one that is dropped beside a target would replace the page.
 pub(super) fn listen() {
-    for (name, carrier) in [("dragover", None), ("drop", Some("dataTransfer")), ("paste", Some("clipboardData"))] {
+    for (name, carrier) in
+        [("dragover", None), ("drop", Some("dataTransfer")), ("paste", Some("clipboardData"))]
+    {
         let hear = move |event: &Event| {
             if address::wish() == Wish::Sheet(Sheet::Own(Own::Import))
                 && carrier.is_none_or(|carrier| receive(event, carrier).is_some())
@@ -67,7 +69,9 @@ fn add_text(text: &str) {
 
 fn try_example() {
     let example = Incident::new(EXAMPLE_SEED).files.into_iter();
-    read(|files| *files = example.map(|(name, text)| Given { is_example: true, ..Given::text(name, &text) }).collect());
+    read(|files| {
+        *files = example.map(|(name, text)| Given { is_example: true, ..Given::text(name, &text) }).collect()
+    });
 }
 
 pub(super) fn view(import: &Import) -> Html {
@@ -113,7 +117,9 @@ fn toggle_paste() {
 
 fn paste_field(text: &str) -> Html {
     let oninput = |event: InputEvent| change(|state| state.import.pasted = Some(value(&event)));
-    let take = || add_text(&change(|state| state.import.pasted.take_if(|it| !it.trim().is_empty())).unwrap_or_default());
+    let take = || {
+        add_text(&change(|state| state.import.pasted.take_if(|it| !it.trim().is_empty())).unwrap_or_default())
+    };
     html! {
         <>
             <textarea id="own-paste" class="field mono" rows="6" wrap="off" spellcheck="false" aria-label="Text from a console" placeholder="The output of Get-ClusterNode, Get-VM, Get-WinEvent…" value={text.to_owned()} {oninput} />

@@ -47,6 +47,8 @@ pub(super) struct Import {
     pub(super) story: Story,
     pub(super) plan: Plan,
     pub(super) corrections: Vec<Correction>,
+    /// Why the lab did not take some settings when it was last built.
+    pub(super) not_taken: Vec<String>,
     pub(super) sought: String,
     pub(super) only_doubts: bool,
     pub(super) replay: Awaited<Replay>,
@@ -59,7 +61,8 @@ impl Import {
     pub(super) fn take(&mut self, files: Vec<Given>, findings: Findings) {
         let goes_on = files.iter().any(|new| self.files.iter().any(|old| old.blob == new.blob));
         let is_blank = findings.inventory.rows.is_empty() && findings.events.is_empty();
-        let (plan, story) = if is_blank { Default::default() } else { (Plan::of(&findings), explain(&findings)) };
+        let (plan, story) =
+            if is_blank { Default::default() } else { (Plan::of(&findings), explain(&findings)) };
         let before = std::mem::replace(self, Import { files, findings, plan, story, ..Import::default() });
         before.corrections.into_iter().filter(|_| goes_on).for_each(|it| self.correct(it));
     }
@@ -67,19 +70,14 @@ impl Import {
     fn correct(&mut self, mut new: Correction) {
         let Some(at) = self.plan.entries.iter().position(|entry| new.is_for(entry)) else { return };
         new.refused = self.plan.correct(at, &new.value).err();
-        new.of.question = self.question(&new.of).cloned();
         self.corrections.retain(|old| !old.is_for(&new.of));
         self.corrections.push(new);
+        self.not_taken.clear();
         (self.report, self.replay) = (None, None);
     }
 
     pub(super) fn correction(&self, entry: &Entry) -> Option<&Correction> {
         self.corrections.iter().find(|it| it.is_for(entry))
-    }
-
-    /// A question stays in sight when it is answered, so that another answer can be tried.
-    pub(super) fn question<'a>(&'a self, entry: &'a Entry) -> Option<&'a String> {
-        entry.question.as_ref().or_else(|| self.correction(entry)?.of.question.as_ref())
     }
 }
 
@@ -113,7 +111,11 @@ pub(super) fn work_out() {
 fn build_lab() {
     change(|state| state.import.trouble.clear());
     jobs::build(|lab| match lab {
-        Ok(session) => open_lab(session),
+        Ok(session) => {
+            open_lab(session);
+            let page = std::rc::Rc::new(crate::app::page().into());
+            crate::tell(&page, &look(|state| state.import.not_taken.clone()));
+        }
         Err(why) => change(|state| {
             state.import.trouble = why;
             state.focus.set(Some("own-trouble"));
@@ -152,6 +154,8 @@ pub(super) fn view(state: &State) -> Html {
                         View::Report => report::view(state, &import.report, work_out),
                         View::Night => night::view(state),
                     } }
+                    { entries::notes(state, "Settings that the lab did not take", &import.not_taken) }
+                    { entries::notes(state, "What the lab leaves out", &import.plan.left_out) }
                 </div>
             }
         </>

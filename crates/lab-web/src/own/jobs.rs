@@ -7,7 +7,7 @@ use lab_rehearsal::report::{Report, Reporting};
 use lab_session::Session;
 use yew::prelude::*;
 
-use super::{button, look};
+use super::{button, change, look};
 use crate::work::{self, Job, Share, Slice};
 
 const CANCELLED: &str = "This was cancelled.";
@@ -47,7 +47,11 @@ impl<T> Job for Steps<T> {
 /// Builds the lab of the plan.
 pub(super) fn build(then: fn(Result<Session, String>)) {
     let mut work = look(|state| state.import.plan.begin());
-    let step = move || work.go_on().map_or_else(|| Continue(work.permille()), Break);
+    let step = move || {
+        let Some(built) = work.go_on() else { return Continue(work.permille()) };
+        change(|state| state.import.not_taken = work.refused().to_vec());
+        Break(built)
+    };
     start("Building your cluster", step, move |built| then(built.and_then(|lab| lab)));
 }
 

@@ -71,7 +71,8 @@ fn claim(findings: &Findings, claim: &Claim) -> Html {
         Sure::Likely => ("own-sure is-likely", "Suggested"),
     };
     let lines = claim.facts.iter().take(MOST_LINES).filter_map(|at| findings.events.get(*at));
-    let lines = lines.map(|fact| html! { <p>{ place(findings, &fact.source) }<code>{ &fact.source.text }</code></p> });
+    let lines = lines
+        .map(|fact| html! { <p>{ place(findings, &fact.source) }<code>{ &fact.source.text }</code></p> });
     let summary = match claim.facts.len() {
         1 => "The line behind it".to_owned(),
         count if count > MOST_LINES => format!("The first {MOST_LINES} of {count} lines behind it"),
@@ -92,8 +93,12 @@ fn claim(findings: &Findings, claim: &Claim) -> Html {
 fn timeline(state: &State) -> Html {
     let findings = &state.import.findings;
     let rows: Vec<_> = match &state.import.replay {
-        Some(Ok(replay)) => replay.pairs.iter().map(|pair| (pair.at, pair.fact, pair.lab.as_deref())).collect(),
-        Some(Err(_)) | None => findings.events.iter().enumerate().map(|(at, fact)| (fact.at, Some(at), None)).collect(),
+        Some(Ok(replay)) => {
+            replay.pairs.iter().map(|pair| (pair.at, pair.fact, pair.lab.as_deref())).collect()
+        }
+        Some(Err(_)) | None => {
+            findings.events.iter().enumerate().map(|(at, fact)| (fact.at, Some(at), None)).collect()
+        }
     };
     let (shown, pager) = state.pages.of("Timeline", &rows, ROWS_PER_PAGE);
     let row = |&(at, fact, lab): &(Time, Option<usize>, Option<&str>)| {

@@ -78,7 +78,9 @@ impl Reading {
         let answer = self.answer.clone();
         yew::platform::spawn_local(async move {
             let buffer = async { JsFuture::from(slice?.array_buffer()).await }.await;
-            answer.set(buffer.map_or(Answer::Failed, |it| Answer::Bytes(js_sys::Uint8Array::new(&it).to_vec())));
+            answer.set(
+                buffer.map_or(Answer::Failed, |it| Answer::Bytes(js_sys::Uint8Array::new(&it).to_vec())),
+            );
         });
     }
 
@@ -119,16 +121,17 @@ impl Job for Reading {
     }
 
     fn finish(self: Box<Self>) {
-        let mut findings = self.reader.finish();
+        let Reading { reader, files, unreadable, .. } = *self;
+        let mut findings = reader.finish();
         for (at, file) in findings.files.iter_mut().enumerate() {
-            if self.unreadable.contains(&at) {
+            if unreadable.contains(&at) {
                 file.problem = Some(UNREADABLE.into());
             }
         }
         change(|state| {
-            state.focus.set(Some(if self.files.is_empty() { "own-title" } else { "own-files" }));
+            state.focus.set(Some(if files.is_empty() { "own-title" } else { "own-files" }));
             state.pages.clear();
-            state.import.take(self.files, findings);
+            state.import.take(files, findings);
         });
     }
 

@@ -53,7 +53,8 @@ pub(super) fn view(state: &State, awaited: &Awaited<Report>, again: fn()) -> Htm
 }
 
 fn section(section: &Section) -> Html {
-    let row = |cells: &Vec<String>| html! { <tr>{ for cells.iter().map(|it| html! { <td>{ it }</td> }) }</tr> };
+    let row =
+        |cells: &Vec<String>| html! { <tr>{ for cells.iter().map(|it| html! { <td>{ it }</td> }) }</tr> };
     html! {
         <section>
             <h3>{ &section.title }</h3>
