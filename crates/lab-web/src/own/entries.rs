@@ -53,6 +53,7 @@ pub(super) fn tables(state: &State) -> Html {
             </div>
             if things.is_empty() { <p class="card" role="status">{ "Nothing matches." }</p> }
             <>{ for things.chunk_by(|a, b| a[0].section == b[0].section).map(|things| section(state, things)) }</>
+            { notes(state, "What could not be read", &import.findings.inventory.unread) }
             { notes(state, "What follows from the files", &import.findings.inventory.follows) }
         </>
     }

@@ -149,7 +149,7 @@ fn collector() -> Html {
     html! {
         <section class="card stack">
             <h2>{ "Everything in one file" }</h2>
-            <p>{ "Run the collector on one node. It reads the cluster’s settings, quorum, nodes, networks, volumes, roles and VMs, and writes one JSON file. It changes nothing and sends nothing." }</p>
+            <p>{ "Run the collector on one node. It reads the cluster’s settings, quorum, nodes, networks, volumes, roles, VMs and recent events, and writes one JSON file. It changes nothing and sends nothing." }</p>
             <div class="own-tools">
                 <a class="button" href="docs/scripts/Get-ClusterInventory.ps1" download="Get-ClusterInventory.ps1">{ "Save the collector" }</a>
                 <a href="docs/import.html#collect" target="_blank">{ "How to run it" }</a>
