@@ -7,7 +7,8 @@ use super::{between, has_any};
 const DAY: i64 = 86_400_000;
 const BEFORE_NOON: [&str; 6] = ["AM", "A.M", "A. M", "오전", "上午", "午前"];
 const AFTER_NOON: [&str; 6] = ["PM", "P.M", "P. M", "오후", "下午", "午後"];
-const MONTHS: [&str; 12] = ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
+const MONTHS: [&str; 12] =
+    ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
 
 /// A time as a file gives it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,7 +62,7 @@ impl Time {
         Time { millis: self.millis - zone_minutes * 60_000, is_utc: true }
     }
 
-    pub(super) fn parse(text: &str, is_day_first: bool) -> Option<Time> {
+    pub(crate) fn parse(text: &str, is_day_first: bool) -> Option<Time> {
         if let Some(inside) = between(text, "Date(", ")") {
             let millis = digits(inside).first()?.parse().ok().filter(|millis| *millis < 3_000_000 * DAY)?;
             return Some(Time { millis, is_utc: true });
