@@ -20,7 +20,7 @@ const EXTRAS = [
   "style.css",
   "mark.html",
   "docs/docs.css",
-  "docs/console.html",
+  "docs/console.html", "docs/import.html",
   "docs/lessons.html",
   "docs/rules.html",
   "docs/versions.html",
