@@ -49,6 +49,11 @@ fn settings_are_read_back_and_move_with_the_vm() {
 }
 
 #[test]
+fn renaming_a_vm_frees_its_old_name_and_takes_the_new_one() {
+    check("$null = New-VM A; Rename-VM A B; (New-VM A).Name; @(New-VM B -ErrorAction Ignore).Count", "A|0");
+}
+
+#[test]
 fn a_renamed_vm_keeps_its_role_and_its_disk() {
     check(
         "$path = (Get-VM APP).HardDrives.Path; Rename-VM APP WEB; (Get-VM WEB).HardDrives.Path -eq $path

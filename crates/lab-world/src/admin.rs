@@ -118,7 +118,7 @@ impl World {
     pub(crate) fn on_admin(&mut self, command: Admin, cx: &mut Cx<'_>) {
         match command {
             Admin::Write(key, name, value) => self.write_down(key, name, value),
-            Admin::RenameGroup(group, name) => _ = self.info().labels.insert(group, name),
+            Admin::RenameGroup(group, name) => self.info().labels.insert(group, name),
             Admin::RenameCluster(name) => self.info().name = name,
             Admin::ManualStart(host, on) => {
                 let node = self.node_of(host).expect("the host was admitted as a node");

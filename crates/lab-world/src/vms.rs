@@ -36,6 +36,12 @@ impl Vms {
         Some(vm)
     }
 
+    pub(crate) fn rename(&mut self, id: VmId, name: Name) {
+        self.names.remove(&self.all[id].name);
+        self.names.insert(name.clone());
+        self.all[id].name = name;
+    }
+
     /// The name of a VM that reads like this one.
     pub(crate) fn name_like(&self, name: &Name) -> Option<&Name> {
         self.names.like(name)

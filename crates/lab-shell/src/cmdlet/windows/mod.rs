@@ -12,7 +12,7 @@ pub(super) use cluster::ALL as CLUSTER;
 pub(crate) use cluster::witness_name;
 pub(super) use host::ALL as HOST;
 pub(super) use host::install;
-pub(super) use place::{named, on_each_host};
+pub(super) use place::named;
 pub(super) use remoting::ALL as REMOTING;
 pub(crate) use shared_folder::shared_folder;
 pub(super) use system::ALL as SYSTEM;

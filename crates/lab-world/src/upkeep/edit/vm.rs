@@ -222,7 +222,7 @@ impl World {
         if let Some(first) = self.vm_drives(id).first() {
             self.set_disk_path(id, first.file.path.clone());
         }
-        self.vms[id].name = name;
+        self.vms.rename(id, name);
     }
 
     pub(crate) fn set_disk_path(&mut self, vm: VmId, path: Name) {

@@ -150,20 +150,6 @@ pub(super) fn holds(subnet: &str, address: Ipv4Addr) -> bool {
     u32::from(base).checked_shr(ignored) == u32::from(address).checked_shr(ignored)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_subnet_holds_its_addresses_and_no_others() {
-        let at = |text: &str| text.parse::<Ipv4Addr>().expect("an address");
-        assert!(holds("10.0.1.0/24", at("10.0.1.100")));
-        assert!(!holds("10.0.1.0/24", at("10.0.2.100")));
-        assert!(holds("0.0.0.0/0", at("10.0.2.100")));
-        assert!(!holds("nonsense", at("10.0.2.100")));
-    }
-}
-
 /// Stores the first address, unless the cluster has it anyway.
 fn keep_address(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let own = address_of(run.world(), CORE_GROUP).map(|(_, address)| address.to_string());
@@ -186,4 +172,18 @@ fn check_access_point(run: &Invocation<'_>, hosts: &[HostId]) -> Result<(), Erro
         format!("In the lab a cluster of these hosts has the access point {own}."),
         "It follows from whether they are in the domain; Add-Computer and Remove-Computer change that.",
     ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_subnet_holds_its_addresses_and_no_others() {
+        let at = |text: &str| text.parse::<Ipv4Addr>().expect("an address");
+        assert!(holds("10.0.1.0/24", at("10.0.1.100")));
+        assert!(!holds("10.0.1.0/24", at("10.0.2.100")));
+        assert!(holds("0.0.0.0/0", at("10.0.2.100")));
+        assert!(!holds("nonsense", at("10.0.2.100")));
+    }
 }

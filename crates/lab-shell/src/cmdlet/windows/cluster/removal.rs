@@ -79,7 +79,8 @@ pub(super) const WHOLE: Cmdlet = Cmdlet {
         output: "Name     DNSHostName           Enabled\n----     -----------           -------\nCLUSTER1 CLUSTER1.lab.wolfpack   False",
     }],
     run: Run::Now(|run| {
-        keep_up(run, &info(run.world())?.name.to_string(), Upkeep::RemoveCluster(run.flag("CleanupAD")))
+        let name = info(run.world())?.name.clone();
+        keep_up(run, name.as_str(), Upkeep::RemoveCluster(run.flag("CleanupAD")))
     }),
 };
 
