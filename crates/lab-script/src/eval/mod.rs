@@ -19,6 +19,7 @@ pub(crate) mod state;
 mod statement;
 pub(crate) mod stream;
 mod system;
+mod table;
 mod validate;
 
 use std::cell::RefCell;

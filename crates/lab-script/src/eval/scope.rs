@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::Code;
+use super::table::Table;
 use crate::dotnet::Type;
 use crate::parse::ast::{Attribute, Key, Prefix};
 use crate::value::{Shared, Value};
@@ -30,8 +31,8 @@ impl Slot {
 /// What one scope holds.
 #[derive(Clone, Default)]
 pub(crate) struct Locals {
-    variables: BTreeMap<Key, Slot>,
-    functions: BTreeMap<Key, Slot>,
+    variables: Table,
+    functions: Table,
     parent: Option<Scope>,
     is_script: bool,
     /// The version of Set-StrictMode; 0 is off.
@@ -97,18 +98,18 @@ impl Scope {
 
     /// Works on a variable of this very scope.
     pub(crate) fn local<T>(&self, key: Key, work: impl FnOnce(&mut Slot) -> T) -> Option<T> {
-        self.0.borrow_mut().variables.get_mut(&key).map(work)
+        self.0.borrow_mut().variables.get_mut(key).map(work)
     }
 
     /// The nearest scope that has a variable.
     pub(crate) fn owner(&self, key: Key) -> Option<Scope> {
-        self.outwards().find(|scope| scope.0.borrow().variables.contains_key(&key))
+        self.outwards().find(|scope| scope.0.borrow().variables.get(key).is_some())
     }
 
     /// What the nearest variable of this name holds, if there is one.
     pub(super) fn read(&self, key: Key) -> Option<Option<Value>> {
         let locals = self.0.borrow();
-        match locals.variables.get(&key) {
+        match locals.variables.get(key) {
             Some(slot) => Some(slot.value.clone()),
             None => locals.parent.as_ref()?.inherited(key),
         }
@@ -116,7 +117,7 @@ impl Scope {
 
     fn inherited(&self, key: Key) -> Option<Option<Value>> {
         let locals = self.0.borrow();
-        match locals.variables.get(&key) {
+        match locals.variables.get(key) {
             Some(slot) if !slot.is_private => Some(slot.value.clone()),
             _ => locals.parent.as_ref()?.inherited(key),
         }
@@ -136,7 +137,7 @@ impl Scope {
     }
 
     pub(crate) fn remove(&self, name: &str) {
-        self.0.borrow_mut().variables.remove(&Key::of(name));
+        self.0.borrow_mut().variables.remove(Key::of(name));
     }
 
     /// Gives a variable another value until the answer is dropped, even if the script is cancelled.
@@ -146,14 +147,14 @@ impl Scope {
 
     pub(crate) fn function(&self, name: &str) -> Option<Rc<Code>> {
         let key = Key::of(name);
-        match self.outwards().find_map(|scope| scope.0.borrow().functions.get(&key)?.value.clone())? {
+        match self.outwards().find_map(|scope| scope.0.borrow().functions.get(key)?.value.clone())? {
             Value::Block(code) => Some(code),
             _ => None,
         }
     }
 
     pub(crate) fn remove_function(&self, name: &str) {
-        self.outwards().find_map(|scope| scope.0.borrow_mut().functions.remove(&Key::of(name)));
+        self.outwards().find_map(|scope| scope.0.borrow_mut().functions.remove(Key::of(name)));
     }
 
     pub(super) fn define_function(&self, name: &str, code: Value) {
@@ -170,7 +171,7 @@ impl Scope {
         self.visible(|locals| &locals.functions)
     }
 
-    fn visible(&self, table: fn(&Locals) -> &BTreeMap<Key, Slot>) -> Vec<Slot> {
+    fn visible(&self, table: fn(&Locals) -> &Table) -> Vec<Slot> {
         let mut seen = BTreeMap::new();
         for scope in self.outwards() {
             for slot in table(&scope.0.borrow()).values() {

@@ -29,6 +29,10 @@ pub fn binary(op: BinaryOp, left: &Value, right: &Value, meter: &mut Meter) -> R
     {
         return Ok(result);
     }
+    // A sum that has outgrown Int32 is a Double from then on.
+    if let (BinaryOp::Add, Value::Float(sum), Value::Int(more)) = (op, left, right) {
+        return Ok(Value::Float(sum + *more as f64));
+    }
     match op {
         BinaryOp::And => Ok((left.is_true() && right.is_true()).into()),
         BinaryOp::Or => Ok((left.is_true() || right.is_true()).into()),

@@ -57,7 +57,7 @@ pub(crate) struct Variable {
 
 /// A hash of a name in lower case, so that loops compare no text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Key(u64);
+pub(crate) struct Key(pub(crate) u64);
 
 impl Key {
     /// FNV-1a. `$PSItem` is `$_`.
