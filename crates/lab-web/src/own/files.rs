@@ -131,7 +131,9 @@ fn paste_field(text: &str) -> Html {
 fn file((report, given): (&FileReport, &Given)) -> Html {
     let blob = given.blob.clone();
     let remove = Callback::from(move |()| read(|files| files.retain(|file| file.blob != blob)));
-    let reads: Vec<String> = report.reads.iter().map(|(what, how)| format!("{what}: {how}")).collect();
+    // The clock already says the zone in words.
+    let reads = report.reads.iter().filter(|(what, _)| *what != "zoneMinutes");
+    let reads: Vec<String> = reads.map(|(what, how)| format!("{what}: {how}")).collect();
     html! {
         <li>
             { dot(if report.problem.is_some() { Mark::Bad } else { Mark::Ok }) }

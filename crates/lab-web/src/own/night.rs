@@ -45,7 +45,7 @@ pub(super) fn explanation(state: &State, findings: &Findings, story: &Story) -> 
         html! { if !shown.is_empty() { <div><h3>{ title }</h3><ol>{ for shown.iter().map(|it| claim(findings, it)) }</ol>{ pager }</div> } }
     };
     let quorum = match story.quorum_kept {
-        Some(true) => "The cluster kept its quorum.",
+        Some(true) => "The files show no loss of quorum.",
         Some(false) => "The cluster lost its quorum.",
         None => "The files do not say whether the cluster kept its quorum.",
     };
