@@ -85,7 +85,7 @@ fn an_autopsy_tells_the_truth_only_after_an_answer() {
         press(tab, "Check my answer");
         tab.wait_for_text("Choose what happened and where.");
         assert!(!tab.text().contains("What really happened"));
-        tab.find("searchbox", "Search all files").click();
+        tab.css("#own [type=search]").click();
         tab.type_text("zebra");
         tab.wait_for_text("No line of this file matches.");
         suits_everybody(tab);
