@@ -154,6 +154,7 @@ fn an_endless_loop_shows_its_output_and_is_cancelled() {
 
 /// The goal is one second, and `cargo xtask bench` follows it.  `--nocapture` shows the time in the page.
 #[test]
+#[expect(clippy::print_stdout)]
 fn a_million_turns_of_a_loop_are_within_the_limits() {
     in_browser(|tab| {
         open_lab(tab);

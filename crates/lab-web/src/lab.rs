@@ -427,7 +427,7 @@ mod tests {
     fn the_labs_that_come_with_the_page_are_those_that_their_links_open() {
         let state = |lab: Option<Lab>| lab.map(|lab| (lab.session.now(), lab.session.digest()));
         for era in versions() {
-            VERSION.set(era);
+            VERSION.set(Some(era));
             for wish in [Wish::Watch, Wish::Break, Wish::Free, Wish::Build] {
                 assert_eq!(state(Lab::open_first(&wish)), state(Lab::open(&wish)), "{era}");
             }
@@ -437,7 +437,7 @@ mod tests {
     #[test]
     fn the_line_of_the_first_move_is_what_the_mirror_says() {
         for era in versions() {
-            VERSION.set(era);
+            VERSION.set(Some(era));
             let lab = Lab::open(&Wish::Watch).expect("it is a lab");
             let line = lab_shell::mirror::line(lab.session.world(), &lab.session.journal()[0].command);
             assert_eq!(lab.console.lines().last().map(|it| it.text.to_string()), Some(line), "{era}");

@@ -32,6 +32,12 @@ impl Deref for Seen<'_> {
 }
 
 impl Seen<'_> {
+    /// The fact in words, with its writer even if only the file's name gives that.
+    pub(super) fn sentence(&self) -> String {
+        let on = Some(self.writer.clone()).filter(|writer| !writer.starts_with(UNNAMED));
+        Fact { on, ..Fact::clone(self) }.sentence()
+    }
+
     pub(super) fn is(&self, words: &[&str]) -> bool {
         words.contains(&self.says)
     }
