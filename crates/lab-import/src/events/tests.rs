@@ -41,6 +41,12 @@ fn every_form_gives_the_same_fact() {
 }
 
 #[test]
+fn a_zone_may_be_written_without_its_colon() {
+    let read = |text| super::Time::parse(text, true).unwrap();
+    assert_eq!(read("2025-03-04T14:05:06+0130"), read("2025-03-04T12:35:06Z"));
+}
+
+#[test]
 fn file_cut_anywhere_gives_no_false_name() {
     for form in FORMS {
         for (end, _) in form.char_indices() {

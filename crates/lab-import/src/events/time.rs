@@ -116,7 +116,8 @@ fn split_zone(text: &str) -> (&str, Option<i64>) {
     }
     let offset = || {
         let (time, zone) = text.split_at(text.rfind(['+', '-'])?);
-        let (hours, minutes) = zone[1..].split_once(':').filter(|_| time.contains(':'))?;
+        let (hours, minutes) =
+            zone[1..].split_once(':').or(zone[1..].split_at_checked(2)).filter(|_| time.contains(':'))?;
         let minutes = i64::from(hours.parse::<u8>().ok()?) * 60 + i64::from(minutes.parse::<u8>().ok()?);
         Some((time, Some(if zone.starts_with('-') { -minutes } else { minutes })))
     };
