@@ -100,7 +100,7 @@ where
 /// Whether what was drawn last no longer shows the state.
 type IsStale<S> = Box<dyn Fn(&S) -> bool>;
 
-/// Renders anew after a change that makes the last render stale. It knows nothing of what is shown, so that its code is
+/// Renders again after a change that makes the last render stale. It knows nothing of what is shown, so that its code is
 /// there once for each store and not once for each kind of answer.
 ///
 /// It looks once more after subscribing, because the state may have moved between render and effect.

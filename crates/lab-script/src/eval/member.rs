@@ -166,7 +166,7 @@ impl Machine {
             )));
         }
         if let Some(found) = dotnet::property(whole, name).or_else(|| adapted(whole, name)) {
-            // The length of a text is counted anew each time.
+            // The length of a text is counted again each time.
             self.meter.charge(whole.as_str().map_or(0, str::len) as u64 / 1_024)?;
             if ["PSObject", "PSBase", "PSTypeNames"].iter().any(|it| same_name(name, it)) {
                 self.meter.charge(super::adapter::cost(whole))?;

@@ -63,7 +63,7 @@ pub(super) fn choice() -> Html {
             if !offered.is_empty() {
                 <p class="quiet">{ "The lab starts again with the version that you choose. If you have given commands, you can reopen that run from the front page." }</p>
             }
-            <p><a href="docs/versions.html" target="_blank">{ "All versions side by side" }</a></p>
+            <p><a class="button" href="docs/versions.html" target="_blank">{ "All versions side by side" }</a></p>
         </div>
     }
 }

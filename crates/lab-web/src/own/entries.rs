@@ -110,7 +110,7 @@ fn field(import: &Import, entry: &Entry) -> Html {
         let text = refused.map_or(&entry.value, |it| &it.value).clone();
         return html! { <input class="field" aria-label={label} aria-invalid={refused.map(|_| "true")} spellcheck="false" value={text} {onchange} /> };
     }
-    // An option that was once picked ignores its attribute, so the options are made anew for each value.
+    // An option that was once picked ignores its attribute, so the options are rebuilt for each value.
     let option =
         |it: &String| html! { <option value={it.clone()} selected={*it == entry.value}>{ it }</option> };
     let unlisted = Some(&entry.value).filter(|it| !entry.choices.contains(it));

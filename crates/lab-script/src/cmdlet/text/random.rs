@@ -17,7 +17,7 @@ pub(super) const GET_RANDOM: Cmdlet<Run> = Cmdlet {
         Param::new("InputObject", Kind::Any, "What to pick from.").from_pipe(Pipe::Value),
         Param::new("Count", Kind::IntIn(1, i32::MAX as i64), "How many; no item is picked twice."),
         Param::new("Shuffle", Kind::Switch, "Picks all items."),
-        Param::new("SetSeed", Kind::Int, "Starts the numbers anew; they differ from those of Windows."),
+        Param::new("SetSeed", Kind::Int, "Restarts the numbers; they differ from those of Windows."),
     ],
     input: Input::All,
     changes: false,

@@ -222,7 +222,7 @@ async fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     pass_on(run).await
 }
 
-/// A rule gets another type by being made anew with the same roles.
+/// A rule gets another type by being created again with the same roles.
 async fn retype(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let rules = database(run)?.affinity.rules.iter().map(|rule| (rule, rule.name.clone()));
     let old = find::pick("affinity rule", &run.word("Name"), rules, "")?.clone();
