@@ -110,7 +110,12 @@ impl World {
         // Storage resiliency is for virtual disks only (facts: storage §7, D3).
         let lost = self.vms[vm].pass_through.iter().any(|disk| !self.may_write(host, disk.lun));
         let resilient = host_rules(self.level_of(host)).storage_resiliency && !lost;
-        if !resilient || instance.state == InstanceState::Critical {
+        // A save cannot be paused: it goes on if the disks are back, and fails otherwise.
+        let is_saving = instance.state == InstanceState::Saving;
+        if is_saving && self.reaches_disks(host, vm) {
+            return;
+        }
+        if !resilient || is_saving || instance.state == InstanceState::Critical {
             return self.stop_instance(vm, host, VmStop::StorageLost, cx);
         }
         self.pause_critically(vm, host, cx);
