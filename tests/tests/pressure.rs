@@ -180,7 +180,13 @@ impl Night {
 
     fn all_run_that_can(&self) -> Result<(), String> {
         let world = self.session.world();
-        let most = world.hosts.values().map(|host| host.free_memory()).max().unwrap_or_default();
+        let most = world
+            .hosts
+            .values()
+            .filter(|host| host.service().is_some())
+            .map(|host| host.free_memory())
+            .max()
+            .unwrap_or_default();
         none(world.database().ok_or("the cluster is down")?.groups.values().find(|group| match group.waits {
             Some(Wait::Memory | Wait::Preempted) => group.kind.memory() <= most,
             _ => {
@@ -199,7 +205,8 @@ fn none(found: Option<impl std::fmt::Debug>) -> Result<(), String> {
 fn roles_give_way_start_in_order_and_settle_after_any_night() {
     let runs = std::env::var("SWARM_RUNS").ok().and_then(|it| it.parse().ok()).unwrap_or(20);
     let (mut seen, mut failed) = ([false; 3], Vec::new());
-    for seed in 0..runs {
+    // In night 159 a grown VM was balanced back and forth; in 189 lost storage interrupted a save.
+    for seed in (0..runs).chain([159, 189]) {
         let mut night = Night::new(seed);
         failed.extend(
             night

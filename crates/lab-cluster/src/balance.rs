@@ -3,6 +3,7 @@
 //! A move never takes its destination over the threshold, so no VM has a reason to move back. Processors are not
 //! modelled, and the load is the share of the memory that a node has for clustered VMs.
 
+use lab_units::map::Map;
 use lab_units::{Bytes, GroupId, NodeId, NodeSet};
 
 use crate::database::Group;
@@ -35,6 +36,9 @@ impl Running {
             && self.db.properties.get(Property::AutoBalancerMode) >= mode;
         if let Some(leader) = &mut self.leader {
             leader.balances |= is_on && !leader.memory.is_empty();
+            if mode == ON_JOIN {
+                leader.relieved = Map::new();
+            }
         }
     }
 
@@ -83,6 +87,8 @@ impl Running {
             };
             note(Note::Role(id, Decision::Balanced(step)), out);
             self.order_move(id, to, MoveKind::Live, out);
+            let left = self.leader.as_mut()?.relieved.entry(id).or_default();
+            *left = left.with(node);
             used = used.saturating_sub(memory);
         }
         Some(())
@@ -112,6 +118,9 @@ impl Running {
     fn lighter_nodes(&self, id: GroupId, group: &Group, threshold: u32) -> NodeSet {
         let barred =
             self.forbidden(id).or(self.beside_classmates(id)).or(self.db.domains.in_other_sites(group.owner));
+        // A VM with dynamic memory may be larger than the cluster knows, and would be moved back and forth.
+        let left = self.leader.as_ref().and_then(|leader| leader.relieved.get(&id).copied());
+        let barred = barred.or(left.unwrap_or_default());
         let nodes = crate::placement::possible_among(group, self.takers()).minus(barred).without(group.owner);
         nodes
             .iter()

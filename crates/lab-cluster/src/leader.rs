@@ -58,6 +58,8 @@ pub(crate) struct Leader {
     pub(crate) may_help: Derived<bool>,
     /// The load is to be balanced.
     pub(crate) balances: bool,
+    /// The nodes that the balancer has moved each role off, since a node last joined.
+    pub(crate) relieved: Map<GroupId, NodeSet>,
     /// The cluster has formed with this view.
     pub(crate) is_cold: bool,
     /// The shared volumes are spread evenly over the members of this view, or were left as they are in the one before.
@@ -148,6 +150,7 @@ impl Running {
             placements: Derived(Map::new()),
             may_help: Derived(true),
             balances: false,
+            relieved: Map::new(),
             is_cold: false,
             spread: same_members,
             pulse: 0,
