@@ -286,7 +286,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "roles §10",
-        "From 2016 on a group set starts 20 seconds after the set that it depends on, and waits for it 10 minutes at most. What was online when the cluster stopped starts with it again, unless it is set not to.",
+        "From 2016 on a group set starts 20 seconds after the set that it depends on, and waits for it 10 minutes at most. When the cluster restarts, roles that were online start again, unless their settings prevent it.",
         "“Failover Clustering Sets for Start Ordering”, clustering team blog, 2016-10",
     ),
     rule(

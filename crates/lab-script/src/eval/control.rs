@@ -45,7 +45,7 @@ impl Machine {
     /// One turn of a loop, or one call. This is where a script that only computes can be suspended.
     pub(super) async fn turn(&mut self, body: &[Statement], sink: &Sink) -> Result<(), Stop> {
         self.meter.charge(1)?;
-        if self.is_due() {
+        if self.count_turn() {
             self.pause(0).await;
         }
         self.block(body, sink).await

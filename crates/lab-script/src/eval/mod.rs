@@ -231,7 +231,7 @@ impl Machine {
     }
 
     /// Counts a turn of a loop, and says whether to pause.
-    fn is_due(&mut self) -> bool {
+    fn count_turn(&mut self) -> bool {
         self.turns = self.turns.wrapping_add(1);
         self.turns.is_multiple_of(TURNS) && self.is_over() == Some(true)
     }

@@ -221,7 +221,7 @@ impl Machine {
 
     /// Sends one object into a stage.
     pub(super) async fn feed(&mut self, stage: &Stage, value: Value) -> Result<(), Stop> {
-        if self.is_due() {
+        if self.count_turn() {
             self.pause(0).await;
         }
         if !stage.has_begun.replace(true) {

@@ -1,4 +1,4 @@
-//! `+ - * / %` and `..`. The left side decides what is meant.
+//! `+ - * / %` and `..`. The type of the left operand selects the operation.
 
 use rust_decimal::Decimal;
 
