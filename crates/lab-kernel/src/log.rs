@@ -1,30 +1,39 @@
-//! An append-only log in shared segments: a clone costs one pointer per 256 entries.
+//! An append-only log in shared segments. A clone costs one pointer per segment, and copies no entry.
 
 use std::sync::Arc;
 
+/// The most entries in a segment.
 const SEGMENT: usize = 256;
 
 /// A list that can only be appended to.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Log<T> {
-    full: Vec<Arc<[T]>>,
-    tail: Vec<T>,
+    /// The entries of each segment, after the index of its first. The last one grows until it is full or shared.
+    segments: Vec<(usize, Arc<Vec<T>>)>,
+    len: usize,
     sealed: usize,
 }
 
 impl<T> Default for Log<T> {
     fn default() -> Self {
-        Self { full: Vec::new(), tail: Vec::new(), sealed: 0 }
+        Self { segments: Vec::new(), len: 0, sealed: 0 }
+    }
+}
+
+impl<T> Clone for Log<T> {
+    fn clone(&self) -> Self {
+        Self { segments: self.segments.clone(), ..*self }
     }
 }
 
 impl<T> Log<T> {
     /// Appends an entry.
     pub fn push(&mut self, entry: T) {
-        self.tail.push(entry);
-        if self.tail.len() == SEGMENT {
-            self.full.push(std::mem::take(&mut self.tail).into());
+        match self.segments.last_mut().and_then(|(_, last)| Arc::get_mut(last)) {
+            Some(last) if last.len() < SEGMENT => last.push(entry),
+            Some(_) | None => self.segments.push((self.len, Arc::new(vec![entry]))),
         }
+        self.len += 1;
     }
 
     /// How many entries there were when the run was [sealed](crate::Engine::seal); none if it never was.
@@ -38,20 +47,19 @@ impl<T> Log<T> {
 
     /// Number of entries.
     pub fn len(&self) -> usize {
-        self.full.len() * SEGMENT + self.tail.len()
+        self.len
     }
 
     /// True before the first entry.
     pub fn is_empty(&self) -> bool {
-        self.full.is_empty() && self.tail.is_empty()
+        self.len == 0
     }
 
     /// The entry at `index`, counted from the start.
     pub fn get(&self, index: usize) -> Option<&T> {
-        match self.full.get(index / SEGMENT) {
-            Some(segment) => segment.get(index % SEGMENT),
-            None => self.tail.get(index - self.full.len() * SEGMENT),
-        }
+        let after = self.segments.partition_point(|(first, _)| *first <= index);
+        let (first, entries) = &self.segments[after.checked_sub(1)?];
+        entries.get(index - first)
     }
 
     /// Entries from `index` on, oldest first.
@@ -81,5 +89,16 @@ mod tests {
             (Some(&255), Some(&256), Some(&1_000), None)
         );
         assert!(log.iter_from(990).copied().eq(990..=1_000));
+    }
+
+    #[test]
+    fn a_log_and_its_clone_grow_apart() {
+        let mut log = Log::default();
+        (0..3).for_each(|n| log.push(n));
+        let mut other = log.clone();
+        log.push(3);
+        other.push(30);
+        assert!(log.iter().copied().eq([0, 1, 2, 3]) && other.iter().copied().eq([0, 1, 2, 30]));
+        assert_eq!(Log::<u8>::default().get(0), None);
     }
 }
