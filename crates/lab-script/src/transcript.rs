@@ -153,8 +153,8 @@ impl Transcript {
         self.printer.say(item);
     }
 
-    /// Whether this message is new in the current statement.
-    pub(crate) fn is_new(&mut self, told: String) -> bool {
+    /// Remembers a message, and returns true if it is new in the current statement.
+    pub(crate) fn note_told(&mut self, told: String) -> bool {
         self.told.insert(told)
     }
 

@@ -324,7 +324,7 @@ impl Ledger {
             }
             Event::Cluster { note: Note::NodeRemoved(node), host } => {
                 if let Some(host) = host_of_or_former(&world.about(cluster_of_speaker(world, *host)), *node) {
-                    self.is_known_lost(host, time);
+                    self.note_detected(host, time);
                 }
             }
             Event::VmCritical { vm, critical: false, .. } => self.over(*vm, Cause::Storage, time),
@@ -490,7 +490,7 @@ impl Ledger {
     }
 
     /// The other nodes have detected the loss of this host, so its VMs now wait for an owner.
-    fn is_known_lost(&mut self, host: HostId, time: SimTime) {
+    fn note_detected(&mut self, host: HostId, time: SimTime) {
         for (_, account) in &mut self.vms {
             if account.was_on(host) && account.cause() == Some(Cause::Detection) {
                 account.begin(Cause::Waiting, time);

@@ -164,7 +164,7 @@ impl Console {
     }
 
     /// Claims the job of fetching the shell. If it returns true, the caller must fetch it.
-    fn is_to_be_fetched(&mut self) -> bool {
+    fn claim_fetch(&mut self) -> bool {
         self.shell.is_none() && !self.is_busy && !std::mem::replace(&mut self.is_coming, true)
     }
 
@@ -240,7 +240,7 @@ pub(crate) async fn open_sample(store: Store<Lab>, number: usize) {
 
 /// Fetches the shell, unless it is already loaded or loading.
 pub fn wake(store: &Store<Lab>) {
-    if !store.write(|lab| lab.console.is_to_be_fetched()) {
+    if !store.write(|lab| lab.console.claim_fetch()) {
         return;
     }
     let store = store.clone();
@@ -367,13 +367,13 @@ mod tests {
     #[test]
     fn lines_typed_before_the_shell_is_there_or_while_it_runs_one_wait_and_run_once_in_turn() {
         let mut console = Console::new();
-        assert!(console.is_to_be_fetched());
+        assert!(console.claim_fetch());
         console.queue("one".into());
-        assert!(!console.is_to_be_fetched() && console.take_up().is_none(), "it is on its way");
+        assert!(!console.claim_fetch() && console.take_up().is_none(), "it is on its way");
         console.arrive(Box::new(Echo), Vec::new());
         let (shell, text) = console.take_up().expect("a line waits");
         console.queue("two".into());
-        assert!(!console.is_to_be_fetched() && console.take_up().is_none(), "it is busy");
+        assert!(!console.claim_fetch() && console.take_up().is_none(), "it is busy");
         console.arrive(shell, answer(&text.to_uppercase()));
         assert_eq!(console.spoken(), "ONE");
         let (shell, text) = console.take_up().expect("another line waits");
@@ -400,11 +400,11 @@ mod tests {
     #[test]
     fn a_shell_that_cannot_be_had_is_said_and_asked_for_again() {
         let mut console = Console::new();
-        assert!(console.is_to_be_fetched());
+        assert!(console.claim_fetch());
         console.queue("one".into());
         console.stay_away();
         assert_eq!(console.spoken(), NOT_TO_BE_HAD);
-        assert!(console.is_to_be_fetched());
+        assert!(console.claim_fetch());
         console.arrive(Box::new(Echo), Vec::new());
         assert!(console.take_up().is_none(), "what was said not to run does not run");
     }

@@ -197,7 +197,7 @@ impl Machine {
             || object.is_absent(name)
             || is_count(name)
             || OF_REMOTING.iter().any(|known| same_name(known, name));
-        if may_lack || !self.transcript.is_new(format!("{}.{}", object.type_name(), name.to_lowercase())) {
+        if may_lack || !self.transcript.note_told(format!("{}.{}", object.type_name(), name.to_lowercase())) {
             return None;
         }
         let error = not_modelled(name, object.view.map_or(object.type_name(), |view| view.what));

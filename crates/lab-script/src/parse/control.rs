@@ -97,7 +97,7 @@ impl Parser<'_> {
         let mut switch = self.switch_head(label)?;
         let opened = self.expect("{", "Missing '{' in switch statement.")?;
         let mut default = None;
-        while self.has_next()? {
+        while self.go_to_next()? {
             let mut test = self.single_argument()?;
             let body = self.braces("in switch statement clause")?;
             if let ExprKind::Bare { text, number } = test.kind {

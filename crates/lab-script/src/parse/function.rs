@@ -72,7 +72,7 @@ impl Parser<'_> {
     /// `using` and `param`.
     fn head(&mut self, block: &mut ScriptBlock) -> Parsed<()> {
         let start = self.scan.mark();
-        while self.has_next()? && self.ahead(Self::keyword).eq_ignore_ascii_case("using") {
+        while self.go_to_next()? && self.ahead(Self::keyword).eq_ignore_ascii_case("using") {
             block.begin.push(self.statement()?);
         }
         block.attributes = self.attributes_before(&["param"])?;
@@ -90,7 +90,7 @@ impl Parser<'_> {
     fn named_blocks(&mut self, block: &mut ScriptBlock) -> Parsed<bool> {
         const NAMES: [&str; 4] = ["begin", "process", "end", "clean"];
         let mut found = [None, None, None, None];
-        while self.has_next()? {
+        while self.go_to_next()? {
             let start = self.scan.mark();
             let word = self.keyword();
             let index = NAMES.iter().position(|name| name.eq_ignore_ascii_case(word));

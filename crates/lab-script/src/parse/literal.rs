@@ -133,7 +133,7 @@ impl<'s> Parser<'s> {
         let opened = self.scan.here();
         self.scan.eat("@{");
         let (mut entries, mut keys) = (Vec::new(), BTreeSet::new());
-        while self.has_next()? {
+        while self.go_to_next()? {
             let key = self.key()?;
             check_unique(&key, &mut keys)?;
             self.expect("=", "Missing '=' operator after key in hash literal.")?;

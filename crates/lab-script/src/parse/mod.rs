@@ -122,7 +122,7 @@ impl<'s> Parser<'s> {
     }
 
     /// Skips what separates statements or entries, and tells whether there is another.
-    fn has_next(&mut self) -> Parsed<bool> {
+    fn go_to_next(&mut self) -> Parsed<bool> {
         while self.take(";")? {}
         self.lines()?;
         Ok(!matches!(self.scan.peek(), None | Some(')' | '}')))

@@ -13,7 +13,7 @@ impl Parser<'_> {
     /// Statements up to a closing bracket, which is left unread, or the end of the text.
     pub(super) fn statements(&mut self) -> Parsed<Block> {
         let (mut traps, mut types, mut others) = (Vec::new(), Vec::new(), Vec::new());
-        while self.has_next()? {
+        while self.go_to_next()? {
             let statement = self.statement()?;
             self.end_of_statement(&statement)?;
             let list = match statement.kind {

@@ -60,7 +60,7 @@ impl World {
     }
 
     /// Marks the service as having been hung or slow.
-    pub(crate) fn is_late(&mut self, struck: FaultTarget) {
+    pub(crate) fn mark_late(&mut self, struck: FaultTarget) {
         let FaultTarget::Host(host) = struck else { return };
         if let Some(member) = self.member_mut(host) {
             member.late = true;
@@ -121,7 +121,7 @@ impl World {
     }
 
     pub(crate) fn watch_hang(&mut self, struck: FaultTarget, cx: &mut Cx<'_>) {
-        self.is_late(struck);
+        self.mark_late(struck);
         let FaultTarget::Host(host) = struck else { return };
         if let Some(member) = self.member_mut(host) {
             member.hangs_since = cx.now();

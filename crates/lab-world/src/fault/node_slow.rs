@@ -9,6 +9,6 @@ pub(super) const KIND: Kind = Kind {
     strikes: FaultTargetKind::Host,
     momentary: false,
     admit: |world, struck| world.admit_ill_service(struck),
-    inject: |world, struck, _| world.is_late(struck),
+    inject: |world, struck, _| world.mark_late(struck),
     clear: |world, struck, cx| world.reacts_again(struck, cx),
 };

@@ -89,7 +89,7 @@ impl World {
             self.service_ended(machine, StopReason::Removed, cx);
         }
         // Like a service that hung, it may not know yet that its witness was taken.
-        self.is_late(FaultTarget::Host(machine));
+        self.mark_late(FaultTarget::Host(machine));
         self.reacts_again(FaultTarget::Host(machine), cx);
         self.paths_of_changed(&[machine], cx);
         self.storage_changed(cx);
