@@ -4,7 +4,9 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use crate::database::{Change, Database};
+use lab_units::{NodeId, NodeSet};
+
+use crate::database::{Change, Database, Group, GroupKind};
 use crate::index::Pending;
 
 /// Changes in order.
@@ -18,6 +20,8 @@ pub struct Batch {
     before: Arc<Database>,
     after: Arc<Database>,
     pending: Pending,
+    /// The old and new owners of the changed groups, if the changes only start, stop or move plain VMs.
+    owners: Option<NodeSet>,
 }
 
 impl Batch {
@@ -27,7 +31,9 @@ impl Batch {
         after: &Arc<Database>,
         pending: Pending,
     ) -> Self {
-        let batch = Self { changes, before, after: Arc::clone(after), pending };
+        let with_owners = |all: NodeSet, change| Some(all.or(owners(change, &before, after)?));
+        let owners = changes.iter().try_fold(NodeSet::EMPTY, with_owners);
+        let batch = Self { changes, before, after: Arc::clone(after), pending, owners };
         debug_assert!(batch.is_consistent());
         batch
     }
@@ -37,12 +43,28 @@ impl Batch {
         Arc::ptr_eq(database, &self.before).then_some((&self.after, self.pending))
     }
 
+    /// False if the changes are only about the VMs of other nodes.
+    pub(crate) fn concerns(&self, node: NodeId) -> bool {
+        self.owners.is_none_or(|owners| owners.contains(node))
+    }
+
     fn is_consistent(&self) -> bool {
         let mut made = Database::clone(&self.before);
         self.changes.iter().for_each(|change| made.apply(change));
         // Counting thousands of groups for every batch would be too slow.
         made == *self.after && (made.groups.len() > 100 || Pending::of(&made) == self.pending)
     }
+}
+
+/// The owners of the plain VM that a change adds, starts, stops or moves; `None` for any other change.
+fn owners(change: &Change, before: &Database, after: &Database) -> Option<NodeSet> {
+    let (id, put) = match change {
+        Change::PutGroup(id, group) => (id, Some(&**group)),
+        Change::Owner { group: id, .. } | Change::State(id, _) | Change::Wanted(id, _) => (id, None),
+        _ => return None,
+    };
+    let owner = |group: &Group| matches!(group.kind, GroupKind::Vm(..)).then_some(group.owner);
+    [before.groups.get(id), put, after.groups.get(id)].into_iter().flatten().map(owner).collect()
 }
 
 impl std::ops::Deref for Batch {

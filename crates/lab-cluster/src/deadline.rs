@@ -141,6 +141,11 @@ impl DeadlineTimers {
     pub(crate) fn are_current(&self, db: &Database) -> bool {
         self.version.0 == Some(db.tag)
     }
+
+    /// The database has a new version with the same deadlines.
+    pub(crate) fn stay_current(&mut self, db: &Database) {
+        self.version.0 = Some(db.tag);
+    }
 }
 
 impl Running {

@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::{Arc, OnceLock};
 
 use lab_units::map::{Map, Set};
-use lab_units::{GroupId, NodeId};
+use lab_units::{GroupId, LunId, NodeId};
 
 use crate::database::{Group, GroupKind, GroupState};
 
@@ -32,6 +32,8 @@ pub(crate) struct Index {
     pub(crate) owned: Map<NodeId, Set<GroupId>>,
     /// The groups with a disk.
     pub(crate) disks: Set<GroupId>,
+    /// Their disks.
+    pub(crate) luns: Set<(GroupId, LunId)>,
     /// The groups that are coming online.
     pub(crate) coming: Set<GroupId>,
 }
@@ -124,8 +126,9 @@ impl Index {
         if group.kind != GroupKind::Core {
             self.owned.entry(group.owner).or_default().insert(id);
         }
-        if group.kind.lun().is_some() {
+        for lun in group.kind.luns() {
             self.disks.insert(id);
+            self.luns.insert((id, lun));
         }
         if group.state == GroupState::OnlinePending {
             self.coming.insert(id);

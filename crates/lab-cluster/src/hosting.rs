@@ -93,6 +93,12 @@ impl Hosting {
     pub(crate) fn state(&self, id: GroupId) -> Option<Local> {
         self.local.get(&id).copied()
     }
+
+    /// True if none of the changed groups is here or on its way here, and no group here waits for its turn.
+    pub(crate) fn ignores(&self, changes: &[Change]) -> bool {
+        let is_elsewhere = |id| self.local.get(&id).is_none() && self.incoming.get(&id).is_none();
+        self.queued.is_empty() && changes.iter().filter_map(Change::group).all(is_elsewhere)
+    }
 }
 
 impl Running {
@@ -371,8 +377,7 @@ impl Running {
 
     /// The group of a disk or CSV.
     pub(crate) fn group_of_lun(&self, lun: LunId) -> Option<GroupId> {
-        let holders =
-            || self.db.owned().disks(&self.db).filter(|(_, group)| group.kind.holds(lun)).map(|(id, _)| id);
+        let holders = || self.db.owned().holders(lun);
         holders().find(|id| self.hosting.local.contains_key(id)).or_else(|| holders().next())
     }
 

@@ -1,7 +1,7 @@
 //! Summaries of the groups in the database, which a node updates with every change.
 
 use lab_units::map::Set;
-use lab_units::{GroupId, NodeId};
+use lab_units::{GroupId, LunId, NodeId};
 
 use crate::database::{Database, Group, GroupKind, GroupState};
 use crate::rules::rules;
@@ -49,6 +49,8 @@ pub(crate) struct Owned {
     mine: Set<GroupId>,
     /// All groups with a disk.
     disks: Derived<Set<GroupId>>,
+    /// Their disks.
+    luns: Derived<Set<(GroupId, LunId)>>,
 }
 
 impl Owned {
@@ -57,14 +59,29 @@ impl Owned {
         Self {
             mine: index.owned.get(&node).cloned().unwrap_or_default(),
             disks: Derived(index.disks.clone()),
+            luns: Derived(index.luns.clone()),
         }
     }
 
     pub(crate) fn update(&mut self, db: &Database, node: NodeId, id: GroupId) {
         let group = db.groups.get(&id);
-        let mine = group.is_some_and(|group| group.owner == node && group.kind != GroupKind::Core);
-        put(&mut self.mine, id, mine);
-        put(&mut self.disks.0, id, group.is_some_and(|group| group.kind.lun().is_some()));
+        if group.is_some_and(|group| group.owner == node && group.kind != GroupKind::Core) {
+            self.mine.insert(id);
+        } else {
+            self.mine.remove(&id);
+        }
+        if self.disks.0.remove(&id) {
+            self.luns.0.retain(|(holder, _)| *holder != id);
+        }
+        for lun in group.iter().flat_map(|group| group.kind.luns()) {
+            self.disks.0.insert(id);
+            self.luns.0.insert((id, lun));
+        }
+    }
+
+    /// The groups that have this disk. There are two while it passes from one to the other.
+    pub(crate) fn holders(&self, lun: LunId) -> impl Iterator<Item = GroupId> {
+        self.luns.0.iter().filter(move |(_, its)| *its == lun).map(|(id, _)| *id)
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &GroupId> {
@@ -74,14 +91,6 @@ impl Owned {
     /// The groups with a disk, on any owner.
     pub(crate) fn disks<'a>(&'a self, db: &'a Database) -> impl Iterator<Item = (GroupId, &'a Group)> {
         self.disks.0.iter().filter_map(|id| Some((*id, db.groups.get(id)?)))
-    }
-}
-
-fn put(set: &mut Set<GroupId>, id: GroupId, belongs: bool) {
-    if belongs {
-        set.insert(id);
-    } else if set.last() >= Some(&id) {
-        set.remove(&id);
     }
 }
 

@@ -255,9 +255,7 @@ impl Running {
     /// until the next owner preempts them, and keep isolated nodes out until then.
     fn say_goodbye(&mut self, out: &mut Vec<Out>) {
         self.release_witness(out);
-        for to in self.members().without(self.me).iter() {
-            out.push(Out::Send { to, message: Message::Goodbye });
-        }
+        self.tell_members(Message::Goodbye, out);
     }
 
     /// Marks a node for eviction; its vote is removed first. The last node cannot be evicted.

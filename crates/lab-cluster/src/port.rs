@@ -108,6 +108,13 @@ pub enum Out {
         /// The message.
         message: Message,
     },
+    /// The same as one [`Out::Send`] to each of these nodes, by rising id.
+    Broadcast {
+        /// The receivers.
+        to: NodeSet,
+        /// The message.
+        message: Message,
+    },
     /// Sends a command to a disk.
     Disk {
         /// Which disk.

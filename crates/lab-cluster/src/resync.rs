@@ -24,9 +24,7 @@ impl Running {
         let unheard = leader.unheard();
 
         let (tag, witness) = (self.db.tag, self.witness.is_held());
-        for to in self.members().without(self.me).iter() {
-            out.push(Out::Send { to, message: Message::Resync { tag, unheard, witness } });
-        }
+        self.tell_members(Message::Resync { tag, unheard, witness }, out);
         self.repeat_releases(out);
         self.repeat_moves(out);
         self.tell_outsiders(out);

@@ -125,12 +125,16 @@ impl Running {
     /// reports to check that. Without quorum, every node repeats its report each second, and these repeats are most of
     /// all messages.
     pub(crate) fn needs_not_hear(&self, from: NodeId, report: &Report) -> bool {
-        let idle = self.stopped.is_none()
-            && self.db.is_flushed()
-            && self.leader.is_none()
-            && self.deadlines.are_current(&self.db);
         let same = self.witness.unreachable_from().contains(from) == report.witness_unreachable;
-        idle && same && self.db.everyone().contains(from) && self.has_heard(from, report)
+        self.is_idle() && same && self.db.everyone().contains(from) && self.has_heard(from, report)
+    }
+
+    /// True if [`Self::finish`] has nothing to do.
+    pub(crate) fn is_idle(&self) -> bool {
+        self.stopped.is_none()
+            && self.db.is_flushed()
+            && !self.leads()
+            && self.deadlines.are_current(&self.db)
     }
 
     /// The work at the end of every step.
@@ -144,7 +148,7 @@ impl Running {
         if self.stopped.is_some() {
             return;
         }
-        if !self.db.nodes.contains_key(&from) {
+        if !self.db.everyone().contains(from) {
             return self.on_outsider(from, &message, out);
         }
         match message {
@@ -255,6 +259,11 @@ impl Running {
         }
     }
 
+    /// Sends to every other member of the view.
+    pub(crate) fn tell_members(&self, message: Message, out: &mut Vec<Out>) {
+        broadcast(self.members().without(self.me), message, out);
+    }
+
     /// Asks the leader, now or as soon as there is one.
     pub(crate) fn ask(&mut self, request: Request, out: &mut Vec<Out>) {
         match self.current_leader() {
@@ -300,6 +309,12 @@ impl Running {
 
 pub(crate) fn note(note: Note, out: &mut Vec<Out>) {
     out.push(Out::Note(note));
+}
+
+pub(crate) fn broadcast(to: NodeSet, message: Message, out: &mut Vec<Out>) {
+    if !to.is_empty() {
+        out.push(Out::Broadcast { to, message });
+    }
 }
 
 pub(crate) fn after(span: SimDuration, timer: Timer, out: &mut Vec<Out>) {

@@ -116,6 +116,13 @@ impl ClusterService {
         self.running.as_ref().is_some_and(|running| running.needs_not_hear(from, report))
     }
 
+    /// Takes in a message as [`Self::on`] would, if it is an update that asks nothing of this node. Otherwise it returns
+    /// false and changes nothing. In a large cluster nearly all messages are such updates; the tests compare both ways.
+    pub fn overhear(&mut self, from: NodeId, message: &Message) -> bool {
+        let Message::Update { changes, .. } = message else { return false };
+        self.running.as_mut().is_some_and(|running| running.overhear(from, changes))
+    }
+
     /// True if the next defence of its disks and witness ([`Timer::Defend`]) would do nothing, provided that they have
     /// not changed since the last one.
     pub fn needs_not_look(&self) -> bool {

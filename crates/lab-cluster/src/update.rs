@@ -219,12 +219,7 @@ impl Running {
         let Some(before) = std::mem::take(&mut self.db.unchanged).0 else { return };
         let after = before.tag;
         let changes = Batch::new(std::mem::take(&mut self.db.batch), before, &self.db, self.db.pending);
-        let changes = Arc::new(changes);
-        out.reserve(self.db.nodes.len());
-        for to in self.members().without(self.me).iter() {
-            let message = Message::Update { after, changes: Arc::clone(&changes) };
-            out.push(Out::Send { to, message });
-        }
+        self.tell_members(Message::Update { after, changes: Arc::new(changes) }, out);
         self.write_witness(out);
     }
 
@@ -246,6 +241,22 @@ impl Running {
         }
         changes.iter().for_each(|change| self.carry_out(change, out));
         self.drive_queued(out);
+    }
+
+    /// Stores an update that is only about other nodes' VMs, and returns true. Otherwise it changes nothing.
+    pub(crate) fn overhear(&mut self, from: NodeId, changes: &Batch) -> bool {
+        let Some((database, pending)) = changes.known_result(&self.db) else { return false };
+        let is_bystander = !changes.concerns(self.me)
+            && self.is_idle()
+            && self.current_leader() == Some(from)
+            && self.db.everyone().contains(from)
+            && !self.networks_are_due()
+            && self.hosting.ignores(changes);
+        if is_bystander {
+            (self.db.current, self.db.pending) = (Arc::clone(database), pending);
+            self.deadlines.stay_current(&self.db);
+        }
+        is_bystander
     }
 
     pub(crate) fn on_need_database(&mut self, from: NodeId, out: &mut Vec<Out>) {

@@ -535,10 +535,7 @@ impl Running {
         }
         if is_needed {
             let (epoch, votes, total) = (self.db.tag.epoch, found.nodes, found.total);
-            for to in self.members().without(self.me).iter() {
-                let message = Message::NoQuorum { epoch, votes, total, outdated: false };
-                out.push(Out::Send { to, message });
-            }
+            self.tell_members(Message::NoQuorum { epoch, votes, total, outdated: false }, out);
             return self.lose_quorum((votes, total, false), out);
         }
         if again && self.hand_core_on(out) {

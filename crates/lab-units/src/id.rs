@@ -81,23 +81,27 @@ impl NodeSet {
     pub const MAX_ID: u32 = 64;
 
     /// The set of one node.
+    #[inline]
     pub fn of(node: NodeId) -> Self {
         Self::EMPTY.with(node)
     }
 
     /// This set and `node`.
     #[must_use]
+    #[inline]
     pub fn with(self, node: NodeId) -> Self {
         Self(self.0 | Self::bit(node))
     }
 
     /// This set without `node`.
     #[must_use]
+    #[inline]
     pub fn without(self, node: NodeId) -> Self {
         Self(self.0 & !Self::bit(node))
     }
 
     /// True if `node` is in it.
+    #[inline]
     pub fn contains(self, node: NodeId) -> bool {
         self.0 & Self::bit(node) != 0
     }
@@ -136,6 +140,7 @@ impl NodeSet {
     }
 
     /// The node with the lowest id.
+    #[inline]
     pub fn lowest(self) -> Option<NodeId> {
         (!self.is_empty()).then(|| NodeId(self.0.trailing_zeros() + 1))
     }
@@ -145,7 +150,7 @@ impl NodeSet {
         let mut rest = self;
         std::iter::from_fn(move || {
             let node = rest.lowest()?;
-            rest = rest.without(node);
+            rest.0 &= rest.0 - 1;
             Some(node)
         })
     }
@@ -155,6 +160,7 @@ impl NodeSet {
         self.0
     }
 
+    #[inline]
     fn bit(node: NodeId) -> u64 {
         assert!((1..=Self::MAX_ID).contains(&node.0), "node ids run from 1 to 64, not {}", node.0);
         1 << (node.0 - 1)

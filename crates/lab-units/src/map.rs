@@ -9,7 +9,7 @@ use std::ops::{Deref, DerefMut};
 
 use litemap::LiteMap;
 
-use crate::id::GroupId;
+use crate::id::{GroupId, NodeId};
 
 /// A map sorted by key: a [`LiteMap`] whose `Debug` output looks like a map.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -98,22 +98,23 @@ impl<K: fmt::Debug, V: fmt::Debug> fmt::Debug for Map<K, V> {
     }
 }
 
-/// Group ids are consecutive and rarely removed, so an id usually gives the index directly. This saves a
-/// binary search among thousands of roles on every node.
-impl<V> Map<GroupId, V> {
+/// Ids that are consecutive and rarely removed.
+pub trait Consecutive: Copy + Ord + Into<u32> {}
+
+impl Consecutive for GroupId {}
+impl Consecutive for NodeId {}
+
+/// Such an id usually gives the index directly, which saves a binary search for every message.
+impl<K: Consecutive, V> Map<K, V> {
     /// The value for `id`.
-    pub fn get(&self, id: &GroupId) -> Option<&V> {
-        match self.0.get_indexed(self.place(id)) {
+    pub fn get(&self, id: &K) -> Option<&V> {
+        let place = (*id).into().wrapping_sub((*self.0.first()?.0).into());
+        match self.0.get_indexed(place as usize) {
             Some((found, value)) if found == id => Some(value),
             // Most updates are about a role that is newer than any this node has.
             None if self.0.last()?.0 < id => None,
             Some(_) | None => self.0.get(id),
         }
-    }
-
-    fn place(&self, id: &GroupId) -> usize {
-        let first = self.0.first().map_or(0, |(first, _)| first.0);
-        id.0.wrapping_sub(first) as usize
     }
 }
 

@@ -1,7 +1,5 @@
 //! The World's calendar entries. Entries from an earlier boot, run or generation are dropped.
 
-use std::sync::Arc;
-
 use crate::event::VmStop;
 use crate::fault::Fault;
 use lab_cluster::{DiskCommand, DiskReply, Input, Message, StartMode, Timer, VmReport};
@@ -50,7 +48,7 @@ pub enum Due {
         /// The sender's node id. There is no run number, because the sender does not know the receiver's.
         from: NodeId,
         /// What it says.
-        message: Arc<Message>,
+        message: Box<Message>,
         /// Where it came from, to check the path once more.
         sender: HostId,
     },
@@ -61,7 +59,7 @@ pub enum Due {
         /// The sender's node id.
         from: NodeId,
         /// What it says.
-        message: Arc<Message>,
+        message: Box<Message>,
         /// Where it came from.
         sender: HostId,
     },

@@ -1,7 +1,5 @@
 //! The World's state, and the dispatch of commands and due entries to the modules.
 
-use std::sync::Arc;
-
 use lab_cluster::{Order, Timer};
 use lab_kernel::{Digest, Model, SimDuration, SimTime};
 use lab_units::{HostId, Name};
@@ -293,18 +291,14 @@ impl World {
     }
 
     fn handle_due(&mut self, due: Due, cx: &mut Cx<'_>) {
-        let Some(due) = self.hold_while_paused(due) else { return };
-        let cluster = due.machine().and_then(|host| self.cluster_of(host));
-        let (is_message, events) = (matches!(due, Due::Deliver { .. }), cx.events());
-        if matches!(due, Due::Broadcast { .. }) {
-            // Each of its copies comes through here, and is watched then.
+        if matches!(due, Due::Deliver { .. } | Due::Broadcast { .. }) {
+            // Each copy of a message is held, focused and watched when it is delivered.
             return self.dispatch_due(due, cx);
         }
+        let Some(due) = self.hold_while_paused(due) else { return };
+        let (cluster, events) = (due.machine().and_then(|host| self.cluster_of(host)), cx.events());
         self.within(cluster, |world| world.dispatch_due(due, cx));
-        // A regroup sends thousands of messages. Only those that log an event can affect a service.
-        if !is_message || cx.events() > events {
-            self.watch_services(cx);
-        }
+        self.watch_services(cx);
         if cx.events() > events {
             self.watch_cloud(cx);
         }
@@ -316,15 +310,8 @@ impl World {
             Due::HostOff { host, boot } => self.host_off(host, boot, cx),
             Due::StartService { host, boot, mode } => self.service_due(host, boot, mode, cx),
             Due::ServiceTimer { host, run, timer } => self.timer_due(host, run, timer, cx),
-            Due::Deliver { to, from, message, sender } => self.deliver(to, from, message, sender, cx),
-            Due::Broadcast { to, from, message, sender } => {
-                cx.count_steps(to.len() as u64 - 1);
-                let cause = cx.cause();
-                for to in to {
-                    cx.set_cause(cause);
-                    self.handle_due(Due::Deliver { to, from, message: Arc::clone(&message), sender }, cx);
-                }
-            }
+            Due::Deliver { to, from, message, sender } => self.deliver(&[to], from, &message, sender, cx),
+            Due::Broadcast { to, from, message, sender } => self.deliver(&to, from, &message, sender, cx),
             Due::DiskReply { host, run, lun, command, reply } => {
                 let input = lab_cluster::Input::Disk { lun, command: *command, reply: *reply };
                 self.feed_run(host, run, input, cx);

@@ -26,7 +26,7 @@ use crate::message::{Install, Message, Report};
 use crate::port::{Note, Out, StopReason, Timer};
 use crate::reports::Reports;
 use crate::rules::timing;
-use crate::running::{Running, after, note};
+use crate::running::{Running, after, broadcast, note};
 
 impl Running {
     /// This node and everyone it hears.
@@ -77,7 +77,7 @@ impl Running {
     fn report(&mut self, out: &mut Vec<Out>) {
         let Some(epoch) = self.membership.regroup.as_ref().map(|regroup| regroup.epoch) else { return };
         let report = self.own_report(epoch);
-        tell_all(report.sees.without(self.me), report, out);
+        broadcast(report.sees.without(self.me), Message::Report(report), out);
         let regroup = self.membership.regroup.as_mut().expect("it was just read");
         regroup.reports.insert(self.me, report);
     }
@@ -85,7 +85,7 @@ impl Running {
     /// Tells some nodes what this one sees, and which view it is in.
     pub(super) fn report_to(&self, to: NodeSet, out: &mut Vec<Out>) {
         if !to.is_empty() {
-            tell_all(to, self.own_report(self.db.promised), out);
+            out.push(Out::Broadcast { to, message: Message::Report(self.own_report(self.db.promised)) });
         }
     }
 
@@ -452,8 +452,4 @@ impl Running {
             self.next_regroup(out);
         }
     }
-}
-
-fn tell_all(peers: NodeSet, report: Report, out: &mut Vec<Out>) {
-    out.extend(peers.iter().map(|to| Out::Send { to, message: Message::Report(report) }));
 }

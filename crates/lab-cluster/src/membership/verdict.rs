@@ -11,15 +11,14 @@ use crate::message::{Install, Message};
 use crate::port::{Note, Out, StopReason, Timer};
 use crate::quorum::{Tally, Verdict, tally};
 use crate::rules::timing;
-use crate::running::{Running, after, note};
+use crate::running::{Running, after, broadcast, note};
 
 impl Running {
     pub(super) fn propose(&mut self, members: NodeSet, out: &mut Vec<Out>) {
         let accepted = NodeSet::of(self.me);
         self.enter(Stage::Proposed { members, accepted }, timing::REGROUP_STAGE, out);
         let epoch = self.db.promised;
-        let message = Message::Propose { epoch, members };
-        members.without(self.me).iter().for_each(|to| out.push(Out::Send { to, message: message.clone() }));
+        broadcast(members.without(self.me), Message::Propose { epoch, members }, out);
         if members == accepted {
             self.judge(members, out);
         }
@@ -166,9 +165,7 @@ impl Running {
             total: found.total,
             database: Arc::new(self.view_database()),
         };
-        for to in members.without(self.me).iter() {
-            out.push(Out::Send { to, message: Message::Install(install.clone()) });
-        }
+        broadcast(members.without(self.me), Message::Install(install.clone()), out);
         self.note_core(out);
         self.note_removed(before.minus(members).or(rejoined), &install.database, out);
         let joined = members.minus(before).or(rejoined);
@@ -261,8 +258,7 @@ impl Running {
     fn give_up(&mut self, members: NodeSet, verdict: (u32, u32, bool), out: &mut Vec<Out>) {
         let (votes, total, outdated) = verdict;
         let epoch = self.db.promised;
-        let message = Message::NoQuorum { epoch, votes, total, outdated };
-        members.without(self.me).iter().for_each(|to| out.push(Out::Send { to, message: message.clone() }));
+        broadcast(members.without(self.me), Message::NoQuorum { epoch, votes, total, outdated }, out);
         self.lose_quorum(verdict, out);
     }
 

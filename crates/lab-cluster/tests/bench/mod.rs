@@ -425,14 +425,14 @@ impl Rack {
         let incarnation = machine.incarnation;
         let (service, mut out) = (&mut machine.service, std::mem::take(&mut self.buffer));
         let before = Standing::of(service);
-        if self.checks_known
-            && matches!(&input, Input::Message { from, message } if service.knows(*from, message))
-        {
-            let unchanged = service.clone();
-            service.on(input, &mut out);
-            assert!(unchanged == *service && out.is_empty(), "a known message had an effect");
-        } else {
-            service.on(input, &mut out);
+        let shortcut = self.checks_known.then(|| after_shortcut(service, &input)).flatten();
+        service.on(input, &mut out);
+        assert!(
+            shortcut.is_none_or(|other| other == *service && out.is_empty()),
+            "a shortcut missed an effect"
+        );
+        if out.iter().any(|out| matches!(out, Out::Broadcast { .. })) {
+            out = out.drain(..).flat_map(one_by_one).collect();
         }
         let after = Standing::of(service);
         if before != after {
@@ -460,6 +460,7 @@ impl Rack {
                     self.later(self.latency, Due::Message { from: id, to, message });
                 }
             }
+            Out::Broadcast { .. } => unreachable!("it was split into single messages"),
             Out::Disk { lun, command } => {
                 self.later(self.latency, Due::DiskCommand { node: id, incarnation, lun, command });
             }
@@ -608,3 +609,17 @@ fn pair(a: NodeId, b: NodeId) -> (NodeId, NodeId) {
 
 /// Used by the copies a disk witness holds.
 pub type Copy = Option<Arc<Database>>;
+
+/// The service after a message that the World would skip, or let it overhear; `None` for any other input.
+fn after_shortcut(service: &ClusterService, input: &Input) -> Option<ClusterService> {
+    let Input::Message { from, message } = input else { return None };
+    let is_known = service.knows(*from, message);
+    let mut copy = (is_known || matches!(message, Message::Update { .. })).then(|| service.clone())?;
+    (is_known || copy.overhear(*from, message)).then_some(copy)
+}
+
+/// Splits a broadcast, so that each of its copies can be lost or falsified.
+fn one_by_one(out: Out) -> Vec<Out> {
+    let Out::Broadcast { to, message } = out else { return vec![out] };
+    to.iter().map(|to| Out::Send { to, message: message.clone() }).collect()
+}

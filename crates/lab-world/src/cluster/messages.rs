@@ -3,61 +3,29 @@
 //! Most messages go to every member at once. Copies that arrive at the same moment share one calendar entry, and are
 //! delivered in the order in which they were sent.
 
-use std::iter::Peekable;
-use std::sync::Arc;
-
-use lab_cluster::{Input, Message, Out, Timer};
+use lab_cluster::{Input, Message, Timer};
 use lab_kernel::SimDuration;
 use lab_units::{HostId, NodeId, NodeSet};
 
 use crate::due::Due;
 use crate::world::{Cx, World};
 
-/// The outputs of a service that have not been carried out yet.
-pub(super) type Outs = Peekable<std::vec::IntoIter<Out>>;
-
-/// The node `first`, and the nodes to which the next outputs send the same message. It takes those outputs.
-pub(super) fn receivers(first: NodeId, message: &Message, rest: &mut Outs) -> NodeSet {
-    let (mut all, mut last) = (NodeSet::of(first), first);
-    // A set is walked by rising id, so only rising ids keep their order.
-    while let Some(Out::Send { to, .. }) = rest
-        .next_if(|out| matches!(out, Out::Send { to, message: next } if *to > last && is_same(message, next)))
-    {
-        (all, last) = (all.with(to), to);
-    }
-    all
-}
-
-/// True for equal messages of the kinds that go to every member all the time.
-fn is_same(one: &Message, other: &Message) -> bool {
-    match (one, other) {
-        (Message::Report(one), Message::Report(other)) => one == other,
-        (Message::Update { changes: one, .. }, Message::Update { changes: other, .. }) => {
-            Arc::ptr_eq(one, other)
-        }
-        (
-            Message::Resync { tag, unheard, witness },
-            Message::Resync { tag: its_tag, unheard: its_unheard, witness: its_witness },
-        ) => (tag, unheard, witness) == (its_tag, its_unheard, its_witness),
-        _ => false,
-    }
-}
-
 impl World {
     pub(super) fn send(&self, sender: HostId, to: NodeSet, message: Message, cx: &mut Cx<'_>) {
         let Some(from) = self.node_of(sender) else { return };
-        let (message, network_to) = (Arc::new(message), self.working_networks(sender));
+        let outlet = self.outlet(sender);
         let arrival = |node: NodeId| {
             let receiver = self.host_of(node)?;
             // A virtual switch hands packets to its guests one after the other. This also keeps the instants of a
             // regroup short.
             let queued = self.vm_of(receiver).map_or(0, |_| 100 * u64::from(node.0));
-            Some((receiver, self.networks[network_to(receiver)?].latency + SimDuration::from_nanos(queued)))
+            let network = self.network_from(outlet?, receiver)?;
+            Some((receiver, self.networks[network].latency + SimDuration::from_nanos(queued)))
         };
         let mut arrivals = to.iter().filter_map(arrival).peekable();
         while let Some((first, latency)) = arrivals.next() {
             let mut with_it = || arrivals.next_if(|(_, next)| *next == latency).map(|(receiver, _)| receiver);
-            let message = Arc::clone(&message);
+            let message = Box::new(message.clone());
             let due = match with_it() {
                 None => Due::Deliver { to: first, from, message, sender },
                 Some(second) => {
@@ -90,25 +58,48 @@ impl World {
 
     pub(crate) fn deliver(
         &mut self,
-        to: HostId,
+        receivers: &[HostId],
         from: NodeId,
-        message: Arc<Message>,
+        message: &Message,
         sender: HostId,
         cx: &mut Cx<'_>,
     ) {
-        if self.needs_not_hear(to, from, &message)
-            || !self.hosts.contains(sender)
-            || self.working_network(sender, to).is_none()
-        {
-            return;
+        cx.count_steps(receivers.len() as u64 - 1);
+        let (cause, mut outlet) = (cx.cause(), self.outlet(sender));
+        for &to in receivers {
+            let events = cx.events();
+            cx.set_cause(cause);
+            if self.is_paused(to) {
+                self.hold_while_paused(Due::Deliver { to, from, message: Box::new(message.clone()), sender });
+            } else if !self.needs_not_hear(to, from, message)
+                && outlet.is_some_and(|outlet| self.network_from(outlet, to).is_some())
+            {
+                self.receive(to, from, message, cx);
+            }
+            // A regroup sends thousands of messages. Only those that log an event can affect a service or a network.
+            if cx.events() > events {
+                self.watch_services(cx);
+                self.watch_cloud(cx);
+                outlet = self.outlet(sender);
+            }
         }
+    }
 
-        let message = Arc::unwrap_or_clone(message);
-        if matches!(message, Message::Welcome(_)) {
-            self.welcomed(to, from, message, cx);
-        } else {
-            self.feed(to, Input::Message { from, message }, cx);
+    fn receive(&mut self, host: HostId, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match message {
+            Message::Update { .. } if self.overhears(host, from, message) => (),
+            Message::Welcome(_) => {
+                self.within(self.cluster_of(host), |world| world.welcomed(host, from, message.clone(), cx));
+            }
+            _ => self.feed(host, Input::Message { from, message: message.clone() }, cx),
         }
+    }
+
+    /// Lets the service store an update that asks nothing of it. False if it has to be given as an input.
+    fn overhears(&mut self, host: HostId, from: NodeId, message: &Message) -> bool {
+        let is_awake = self.reacts_at_once(host);
+        let service = self.member_mut(host).and_then(|member| member.service.as_mut());
+        is_awake && service.is_some_and(|service| service.overhear(from, message))
     }
 
     /// True if the service would process this message at once and ignore it.

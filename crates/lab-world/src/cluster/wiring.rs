@@ -7,7 +7,6 @@ use lab_cluster::{
 };
 use lab_units::{ClusterId, GroupId, HostId, Name, NodeId, NodeSet};
 
-use super::messages::{Outs, receivers};
 use crate::due::Due;
 use crate::event::{Event, VmStop};
 use crate::refusal::{ClusterRefusal, Refusal};
@@ -339,8 +338,7 @@ impl World {
         // One batch of outputs can cover many groups. A disk's event is the cause of its roles' events, but
         // one role's event is not the cause of the next role's.
         let mut role = None;
-        let mut outs = out.into_iter().peekable();
-        while let Some(out) = outs.next() {
+        for out in out {
             let other = |group: &GroupId| role.is_none_or(|(last, _)| last != *group);
             if let Some(group) = self.group_of(&out).filter(other) {
                 if let Some((_, before)) = role {
@@ -348,7 +346,7 @@ impl World {
                 }
                 role = self.is_role(group).then(|| (group, cx.cause()));
             }
-            self.carry_out(host, out, &mut outs, cx);
+            self.carry_out(host, out, cx);
         }
         if new_view {
             self.repeat_orders(cx);
@@ -371,6 +369,7 @@ impl World {
             Out::Vm { vm, .. } => self.vms.get(*vm)?.group,
             Out::Note(_)
             | Out::Send { .. }
+            | Out::Broadcast { .. }
             | Out::Disk { .. }
             | Out::Share(_)
             | Out::After(..)
@@ -378,11 +377,11 @@ impl World {
         }
     }
 
-    /// Carries out one output. A message takes its copies to other nodes out of `rest`.
-    fn carry_out(&mut self, host: HostId, out: Out, rest: &mut Outs, cx: &mut Cx<'_>) {
+    fn carry_out(&mut self, host: HostId, out: Out, cx: &mut Cx<'_>) {
         let run = self.hosts[host].membership.as_ref().map_or(0, |member| member.run);
         match out {
-            Out::Send { to, message } => self.send(host, receivers(to, &message, rest), message, cx),
+            Out::Send { to, message } => self.send(host, NodeSet::of(to), message, cx),
+            Out::Broadcast { to, message } => self.send(host, to, message, cx),
             Out::Disk { lun, command } => {
                 let reply = self.disk_answer(host, lun, &command, cx);
                 let (command, reply) = (Box::new(command), Box::new(reply));

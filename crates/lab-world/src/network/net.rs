@@ -24,6 +24,14 @@ pub(crate) type RouteKey = (HostId, HostId, NetworkId);
 /// The networks that a cluster uses, in the order in which it prefers them.
 const USED: [NetworkRole; 2] = [NetworkRole::ClusterOnly, NetworkRole::ClusterAndClient];
 
+/// A node's first choice of network for its messages.
+#[derive(Clone, Copy)]
+pub(crate) struct Outlet {
+    host: HostId,
+    network: NetworkId,
+    port: Port,
+}
+
 /// A host at its end of a network.
 struct End {
     host: HostId,
@@ -362,24 +370,33 @@ impl World {
         }
     }
 
-    /// [`Self::working_network`] for many receivers. The sender's first choice is looked up only once.
-    pub(crate) fn working_networks(&self, from: HostId) -> impl Fn(HostId) -> Option<NetworkId> {
-        let first = self.cluster_networks().find_map(|network| Some((network, self.port(from, network)?)));
-        move |to| {
-            let (network, port) = first?;
-            let works = self.port(to, network).is_some_and(|to| port.reaches(to, &self.networks[network]));
-            if works { Some(network) } else { self.working_network(from, to) }
-        }
+    /// Where the messages of a node leave it; `None` if it is on none of its cluster's networks.
+    pub(crate) fn outlet(&self, host: HostId) -> Option<Outlet> {
+        self.find_network(host, |network| Some(Outlet { host, network, port: self.port(host, network)? }))
+    }
+
+    /// [`Self::working_network`] for one of many receivers.
+    pub(crate) fn network_from(&self, outlet: Outlet, to: HostId) -> Option<NetworkId> {
+        let Outlet { host, network, port } = outlet;
+        let works = self.port(to, network).is_some_and(|to| port.reaches(to, &self.networks[network]));
+        if works { Some(network) } else { self.working_network(host, to) }
     }
 
     /// A network on which `from` reaches `to` now, cluster-only networks first.
     pub(crate) fn working_network(&self, from: HostId, to: HostId) -> Option<NetworkId> {
+        self.find_network(from, |network| self.path(from, to, network).then_some(network))
+    }
+
+    /// The first answer for the networks of a node's cluster, cluster-only networks first.
+    fn find_network<T>(&self, node: HostId, ask: impl Fn(NetworkId) -> Option<T>) -> Option<T> {
         // Called for every message: plain loops are cheaper than `cluster_networks`.
-        let networks = &self.clusters.get(self.cluster_of(from)?)?.networks;
+        let networks = &self.clusters.get(self.cluster_of(node)?)?.networks;
         for role in USED {
             for (network, its) in networks {
-                if *its == role && self.path(from, to, *network) {
-                    return Some(*network);
+                if *its == role
+                    && let Some(answer) = ask(*network)
+                {
+                    return Some(answer);
                 }
             }
         }
