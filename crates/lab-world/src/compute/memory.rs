@@ -78,9 +78,11 @@ impl World {
 
     /// A guest that has ended starts with its startup memory again.
     pub(crate) fn reset_memory(&mut self, id: VmId, cx: &mut Cx<'_>) {
-        let vm = &mut self.compute_part().vms[id];
-        vm.config.demand = None;
-        if vm.assigned != vm.memory {
+        // A write would copy the VM away from the checkpoints that share it.
+        if self.vms[id].config.demand.is_some() {
+            self.compute_part().vms[id].config.demand = None;
+        }
+        if self.vms[id].assigned != self.vms[id].memory {
             self.resize_guest(id, self.vms[id].memory, cx);
         }
     }

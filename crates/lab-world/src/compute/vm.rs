@@ -70,6 +70,10 @@ impl World {
 
     /// The host that holds the VM's memory, and the VM's state there. A reservation does not count.
     pub fn vm_instance(&self, vm: VmId) -> Option<(HostId, InstanceState)> {
+        // While a room is built, most VMs have never run.
+        if self.vms.get(vm).is_some_and(|vm| vm.runs == 0) {
+            return None;
+        }
         self.hosts
             .iter()
             .filter_map(|(id, host)| Some((id, host.instances.get(&vm)?.state)))

@@ -18,17 +18,18 @@ impl World {
     pub(crate) fn storage_changed(&mut self, cx: &mut Cx<'_>) {
         self.count_storage_change();
         self.tell_paths(cx);
-        self.disks_changed(None, cx);
+        self.disks_changed(&|_| true, None, cx);
     }
 
     /// The same when only a LUN's reservation or coordinator changed. Only the VMs on that LUN are checked,
     /// because every node registers on every LUN.
     pub(crate) fn access_changed(&mut self, lun: LunId, cx: &mut Cx<'_>) {
         let csv = self.csvs.iter().find(|(_, csv)| csv.lun == lun).map(|(id, _)| id);
-        let homes = [VmHome::Lun(lun)].into_iter().chain(csv.map(VmHome::Csv));
-        let vms: Vec<VmId> =
-            homes.flat_map(|home| self.vms.at_home(home)).chain(self.vms.users_of(lun)).collect();
-        self.disks_changed(Some(&vms), cx);
+        self.disks_changed(
+            &|home| home == VmHome::Lun(lun) || Some(home) == csv.map(VmHome::Csv),
+            Some(lun),
+            cx,
+        );
     }
 
     /// Rechecks redirected I/O after a coordinator's view changed, because it serves only its members.
@@ -40,31 +41,39 @@ impl World {
             .map(|(id, _)| id)
             .collect();
         if !carried.is_empty() {
-            let vms: Vec<VmId> = carried.iter().flat_map(|csv| self.vms.at_home(VmHome::Csv(*csv))).collect();
-            self.disks_changed(Some(&vms), cx);
+            self.disks_changed(&|home| matches!(home, VmHome::Csv(csv) if carried.contains(&csv)), None, cx);
         }
     }
 
-    /// Checks these VMs, or all.
-    fn disks_changed(&mut self, only: Option<&[VmId]>, cx: &mut Cx<'_>) {
+    /// Checks the VMs whose home is concerned, and those to which this LUN is passed through.
+    fn disks_changed(
+        &mut self,
+        is_concerned: &dyn Fn(VmHome) -> bool,
+        passed: Option<LunId>,
+        cx: &mut Cx<'_>,
+    ) {
         // Guests reach their shared virtual disks through their hosts.
         if !self.vhds.is_empty() {
             self.count_storage_change();
         }
-        let mut concerns = vec![only.is_none(); self.vms.next_id().0 as usize];
-        only.into_iter().flatten().for_each(|vm| concerns[vm.0 as usize] = true);
+        // A table from the index is quicker than reading thousands of VMs.
+        let mut homes = vec![None; self.vms.next_id().0 as usize];
+        self.vms.at_homes(is_concerned).for_each(|(vm, home)| homes[vm.0 as usize] = Some(home));
+        for vm in passed.into_iter().flat_map(|lun| self.vms.users_of(lun)) {
+            homes[vm.0 as usize] = Some(self.vms[vm].home);
+        }
         let mut changed = Vec::new();
         for (host, machine) in self.hosts.iter() {
             // Consecutive VMs are usually on the same volume.
             let mut last = None;
             for (&id, instance) in machine.instances.iter() {
-                if !concerns[id.0 as usize] || !instance.state.uses_disks() {
+                let Some(home) = homes[id.0 as usize].filter(|_| instance.state.uses_disks()) else {
                     continue;
-                }
-                let vm = &self.vms[id];
-                last = last.filter(|(home, _)| *home == vm.home);
-                let (_, at_home) = *last.get_or_insert_with(|| (vm.home, self.reaches_home(host, vm.home)));
-                let reached = at_home && self.disks_take_writes(host, id);
+                };
+                last = last.filter(|(last, _)| *last == home);
+                let (_, at_home) = *last.get_or_insert_with(|| (home, self.reaches_home(host, home)));
+                let reached =
+                    at_home && (!self.vms.needs_more_than_home(id) || self.disks_take_writes(host, id));
                 if instance.waiting.is_some() == reached {
                     changed.push((host, id, reached));
                 }

@@ -58,9 +58,15 @@ impl Vms {
         self.homes.entry(home).or_default().insert(id);
     }
 
-    /// Those whose files are there.
-    pub(super) fn at_home(&self, home: VmHome) -> impl Iterator<Item = VmId> {
-        self.homes.get(&home).into_iter().flatten().copied()
+    /// Those whose home fits, each with its home.
+    pub(crate) fn at_homes(&self, fits: impl Fn(VmHome) -> bool) -> impl Iterator<Item = (VmId, VmHome)> {
+        let homes = self.homes.iter().filter(move |(home, _)| fits(**home));
+        homes.flat_map(|(home, vms)| vms.iter().map(|vm| (*vm, *home)))
+    }
+
+    /// True if its I/O depends on more than the way to its home.
+    pub(super) fn needs_more_than_home(&self, id: VmId) -> bool {
+        self.passing.contains(&id) || self.busy.contains(&id)
     }
 
     pub(super) fn add_pass_through(&mut self, id: VmId, disk: PassThrough) {
@@ -69,7 +75,7 @@ impl Vms {
     }
 
     /// Those to which this LUN is passed through.
-    pub(super) fn users_of(&self, lun: LunId) -> impl Iterator<Item = VmId> {
+    pub(crate) fn users_of(&self, lun: LunId) -> impl Iterator<Item = VmId> {
         self.passing.iter().copied().filter(move |id| self.all.get(*id).is_some_and(|vm| vm.uses(lun)))
     }
 

@@ -4,7 +4,6 @@
 //! its key on the volume is preempted before they start elsewhere (facts: quorum §5).
 
 use lab_units::VmId;
-use lab_units::map::Set;
 
 use super::{Invariant, Touched};
 use crate::world::World;
@@ -19,10 +18,10 @@ pub(super) const INVARIANT: Invariant = Invariant {
 
 /// Iterates over hosts, because hosts list their VMs but VMs do not list their hosts.
 fn check(world: &World) -> Result<(), String> {
-    let mut seen: Set<VmId> = Set::new();
+    let mut seen = vec![false; world.vms.next_id().0 as usize];
     for host in world.hosts.values() {
         for (vm, _) in host.instances.iter().filter(|(_, instance)| instance.state.runs()) {
-            if !seen.insert(*vm) {
+            if std::mem::replace(&mut seen[vm.0 as usize], true) {
                 one(world, *vm)?;
             }
         }

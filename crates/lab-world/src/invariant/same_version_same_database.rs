@@ -30,7 +30,8 @@ fn one(world: &World, host: lab_units::HostId, groups: bool) -> Result<(), Strin
     let Some((ours, theirs)) = service.database().zip(leading.and_then(|leading| leading.database())) else {
         return Ok(());
     };
-    if ours.tag != theirs.tag || leader == Some(host) {
+    // Members usually share their leader's copy.
+    if ours.tag != theirs.tag || std::ptr::eq(ours, theirs) {
         return Ok(());
     }
     let same = (&ours.nodes, ours.witness, ours.votes, ours.prior_votes, ours.dynamic_quorum)

@@ -23,13 +23,12 @@ fn touched(world: &World, touched: &Touched) -> Result<(), String> {
         one(world, lun)?;
     }
     let Some(vm) = touched.vm.and_then(|vm| world.vms.get(vm)) else { return Ok(()) };
-    world.luns.ids().filter(|lun| vm.uses(*lun)).try_for_each(|lun| one(world, lun))
+    vm.pass_through.iter().try_for_each(|disk| one(world, disk.lun))
 }
 
 fn one(world: &World, id: LunId) -> Result<(), String> {
     let Some(lun) = world.luns.get(id) else { return Ok(()) };
-    let users: Vec<_> =
-        world.vms.iter().filter(|(_, vm)| vm.uses(id)).flat_map(|(vm, _)| world.running_on(vm)).collect();
+    let users: Vec<_> = world.vms.users_of(id).flat_map(|vm| world.running_on(vm)).collect();
     if users.is_empty() {
         return Ok(());
     }

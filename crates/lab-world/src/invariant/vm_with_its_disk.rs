@@ -3,6 +3,7 @@
 use lab_units::VmId;
 
 use super::{Invariant, Touched};
+use crate::state::VmHome;
 use crate::world::World;
 
 pub(super) const INVARIANT: Invariant = Invariant {
@@ -14,7 +15,7 @@ pub(super) const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World) -> Result<(), String> {
-    world.vms.ids().try_for_each(|vm| one(world, vm))
+    world.vms.at_homes(|home| matches!(home, VmHome::Lun(_))).try_for_each(|(vm, _)| one(world, vm))
 }
 
 fn touched(world: &World, touched: &Touched) -> Result<(), String> {
