@@ -48,7 +48,7 @@ impl Attempt {
             ));
         }
         let start = lesson.steps[0].start.as_ref().expect("a lesson without a start is not read");
-        let (console, begun) = Console::start(&lesson, start, variant)?;
+        let (console, begun) = Console::start(&lesson, start, variant, None)?;
         Ok((
             Self {
                 lesson,
@@ -180,7 +180,8 @@ impl Attempt {
                 return Ok(());
             }
             Some(Some(start)) => {
-                (self.console, self.begun) = Console::start(&self.lesson, start, self.variant)?
+                (self.console, self.begun) =
+                    Console::start(&self.lesson, start, self.variant, Some(&self.console))?
             }
             Some(None) => self.begun = passed,
         }
@@ -194,6 +195,12 @@ impl Attempt {
     /// # Errors
     /// When a check or a live value has a mistake.
     pub fn look(&mut self, session: &Session, last_error: &str) -> Result<Card, LessonError> {
+        self.console.forget_work();
+        self.look_again(session, last_error)
+    }
+
+    /// The same within one long piece of work, whose scripts share one limit.
+    pub(crate) fn look_again(&mut self, session: &Session, last_error: &str) -> Result<Card, LessonError> {
         let goals = self.goals(session)?;
         if self.phase() == Phase::Doing && goals.iter().all(|goal| goal.is_met) {
             self.record_mut().passed =

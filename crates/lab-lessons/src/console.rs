@@ -13,14 +13,22 @@ use crate::lesson::{Lesson, LessonError, Text};
 /// page.
 const MOST_SLICES: u32 = 100_000;
 
-pub(crate) struct Console(RefCell<Shell>);
+/// The same limit for all the scripts of one look at the lab, or of one link that is played again.
+const MOST_SLICES_IN_ALL: u32 = 4 * MOST_SLICES;
+
+pub(crate) struct Console {
+    shell: RefCell<Shell>,
+    /// The slices that its scripts have used since [`Self::forget_work`].
+    slices: Rc<Cell<u32>>,
+}
 
 impl Console {
-    /// Builds the lab of a start, and freezes it. The variant is the seed.
+    /// Builds the lab of a start, and freezes it. The variant is the seed. The work of the `earlier` console still counts.
     pub(crate) fn start(
         lesson: &Lesson,
         script: &Text,
         variant: u32,
+        earlier: Option<&Self>,
     ) -> Result<(Self, Session), LessonError> {
         let mut session = Session::new(Start { preset: Preset::Empty, seed: variant.into() });
         let windows =
@@ -29,9 +37,15 @@ impl Console {
         shell.set_width(200);
         lesson.step_limit.into_iter().for_each(|steps| shell.set_step_limit(steps));
         shell.run(&format!("$Variant = {variant}; $Windows = '{windows}'"), &mut session);
-        require_clean("start", script, &run(&mut shell, "start", script, &mut session)?)?;
+        let slices = earlier.map_or_else(Rc::default, |earlier| Rc::clone(&earlier.slices));
+        require_clean("start", script, &run(&mut shell, &slices, "start", script, &mut session)?)?;
         shell.run("$LabWaitPreference = $null; Exit-PSSession", &mut session);
-        Ok((Self(RefCell::new(shell)), session.frozen()))
+        Ok((Self { shell: RefCell::new(shell), slices }, session.frozen()))
+    }
+
+    /// Starts the count of work again, because the page has had its turn.
+    pub(crate) fn forget_work(&self) {
+        self.slices.set(0);
     }
 
     /// Runs a script, and forgets its variables.
@@ -41,18 +55,24 @@ impl Console {
         script: &Text,
         session: &mut Session,
     ) -> Result<Outcome, LessonError> {
-        let mut shell = self.0.borrow_mut();
+        let mut shell = self.shell.borrow_mut();
         let before = shell.before();
-        let outcome = run(&mut shell, field, script, session);
+        let outcome = run(&mut shell, &self.slices, field, script, session);
         shell.give_up(before);
         outcome
     }
 }
 
-fn run(shell: &mut Shell, field: &str, script: &Text, session: &mut Session) -> Result<Outcome, LessonError> {
+fn run(
+    shell: &mut Shell,
+    slices: &Rc<Cell<u32>>,
+    field: &str,
+    script: &Text,
+    session: &mut Session,
+) -> Result<Outcome, LessonError> {
     let mut run = shell.start(&script.text).map_err(|error| located(script.line, field, &error))?;
-    let slices = Cell::new(0);
-    let is_over: IsOver = Rc::new(move || slices.replace(slices.get() + 1) > MOST_SLICES);
+    let (slices, most) = (Rc::clone(slices), MOST_SLICES_IN_ALL.min(slices.get() + MOST_SLICES));
+    let is_over: IsOver = Rc::new(move || slices.replace(slices.get() + 1) > most);
     let items = shell.go_on(&mut run, session, &is_over);
     if !run.is_done() {
         return Err(LessonError::new(
@@ -78,4 +98,23 @@ pub(crate) fn located(line: usize, field: &str, error: &ErrorRecord) -> LessonEr
     let within = error.span.map_or(0, |span| span.line.saturating_sub(1) as usize);
     let message = format!("{} {}", error.message, error.hint.as_deref().unwrap_or_default());
     LessonError::new(line + within, field, message.trim_end())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scripts_that_are_each_within_the_limit_are_stopped_by_their_sum() {
+        let console = Console { shell: RefCell::new(Shell::new()), slices: Rc::default() };
+        let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
+        let mut run =
+            || console.run("check", &Text::at(7, "foreach ($n in 1..5000) { $m = $n }"), &mut session);
+        assert!(run().is_ok());
+        console.slices.set(MOST_SLICES_IN_ALL - console.slices.get());
+        assert!(run().is_ok());
+        assert!(run().is_err_and(|error| error.to_string().contains("takes too long")));
+        console.forget_work();
+        assert!(run().is_ok());
+    }
 }

@@ -110,7 +110,7 @@ impl Saved {
             step.picked.into_iter().for_each(|choice| attempt.pick(choice.into()));
             let Some(run) = &step.passed else { break };
             session = link::play(&session.at_origin(), run).map_err(said)?;
-            if attempt.look(&session, "").map_err(said)?.phase != Phase::Passed {
+            if attempt.look_again(&session, "").map_err(said)?.phase != Phase::Passed {
                 return Ok((attempt, session, Some(number)));
             }
             if number < self.steps.len() || self.is_over {
