@@ -293,6 +293,8 @@ fn copying(migration: &Migration, live: Option<&Live>, vm: &Name) -> String {
     let written = writes_per_second(live, migration);
     let stop = SimDuration::from_nanos(migration.rate.nanos_to_send(live.remaining).unwrap_or(u64::MAX));
     let limit = match (migration.policy.downtime_limit(), live.threshold) {
+        // The copy has not measured its rate yet.
+        (Some(limit), Some(Bytes::ZERO)) => format!(" The limit is {}.", span(limit)),
         (Some(limit), Some(threshold)) => format!(" The limit is {}, or {threshold}.", span(limit)),
         (Some(_), None) | (None, _) => String::new(),
     };
