@@ -9,7 +9,7 @@
 
 mod spare;
 
-use lab_kernel::{Engine, SimDuration, SimTime};
+use lab_kernel::{Engine, Model, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::{COPY, Rehearsal, possible_failures};
 use lab_units::{ClusterId, Name, ServiceId, VmId};
@@ -150,8 +150,9 @@ impl Search {
         }
     }
 
-    /// Limits the search to these failures. Call it before the first [`Self::advance`].
-    pub fn among(self, failures: Vec<Fault>) -> Self {
+    /// Limits the search to those of these failures that can happen. Call it before the first [`Self::advance`].
+    pub fn among(self, mut failures: Vec<Fault>) -> Self {
+        failures.retain(|fault| self.root.model().admit(self.root.now(), &Command::Inject(*fault)).is_ok());
         Self { now: self.now.filter(|_| !failures.is_empty()), failures, ..self }
     }
 
@@ -306,7 +307,7 @@ pub fn failures_text(world: &World, failures: &[Fault]) -> String {
 mod tests {
     use lab_session::Start;
     use lab_units::{Bytes, NetworkId, WindowsVersion};
-    use lab_world::command::{VmAction, VmSpec};
+    use lab_world::command::{SwitchKind, SwitchSpec, VmAction, VmSpec};
     use lab_world::preset::{Preset, WitnessKind};
 
     use super::*;
@@ -444,5 +445,35 @@ mod tests {
         };
         let dead = "HostPowerLost N1: VM1 back".to_owned();
         assert!(names(10).contains(&dead) && !names(30).contains(&dead));
+    }
+
+    #[test]
+    fn a_failure_that_cannot_happen_is_left_out() {
+        let mut session = two_nodes();
+        let all = possible_failures(&session.fork());
+        session.submit(Command::CutPower(vec![lab_units::HostId(0)])).expect("it is on");
+        let losses = all.into_iter().filter(|fault| fault.name == "HostPowerLost").collect();
+        let mut search = Search::new(&session, Plan { pairs: true, ..Plan::USUAL }, None).among(losses);
+        while !search.advance(u64::MAX) {}
+        assert_eq!(search.progress(), (1, 1));
+    }
+
+    /// A VM that loses its network moves to a host whose switch of that name leads elsewhere.
+    #[test]
+    fn no_pair_is_ruled_out_if_switches_of_one_name_lead_to_different_networks() {
+        let ruled_out = |networks: [u32; 2]| {
+            let mut session = two_nodes();
+            for (host, network) in (0..).map(lab_units::HostId).zip(networks.map(NetworkId)) {
+                let nic = session.world().nic_on(host, network).expect("both hosts are on both networks");
+                let spec = SwitchSpec { host, name: "Spare".into(), kind: SwitchKind::External(nic) };
+                session.submit(Command::AddSwitch(spec)).expect("the adapter has no switch");
+            }
+            let plan = Plan { pairs: true, watch: SimDuration::from_secs(30), ..Plan::USUAL };
+            let mut search = Search::new(&session, plan, None);
+            while !search.advance(u64::MAX) {}
+            search.ruled_out()
+        };
+        assert!(ruled_out([0, 0]) > 0);
+        assert_eq!(ruled_out([0, 1]), 0);
     }
 }
