@@ -330,4 +330,22 @@ mod tests {
         assert_eq!(lab.session.digest(), before);
         assert!(lab.redo().is_none());
     }
+
+    /// A branch is played out for a limited amount of work, to which its earlier rest must not count.
+    #[test]
+    fn a_compared_branch_finishes_its_migration_however_long_it_was_at_rest() {
+        let mut lab = lab();
+        lab.session.advance_by(SimDuration::from_secs(30 * 86_400));
+        let group = lab.session.world().vms.values().find_map(|vm| vm.group).expect("the lab has roles");
+        let order = lab_cluster::Order::Move { group, to: None, kind: lab_cluster::MoveKind::Live };
+        lab.submit(Command::Cluster(order)).expect("both hosts are up");
+        lab.session.advance_by(SimDuration::from_secs(2));
+        let (main, moves) = (lab.branch(), lab.session.world().migrations.len());
+        assert!(lab.session.world().migrations.values().any(|migration| migration.ended.is_none()));
+        lab.session.seek(lab.session.origin());
+        lab.session.branch_off("other").expect("the name is free");
+        in_slices(lab.compare_with(&main).expect("it is a branch"), &mut lab);
+        let end = lab.compared_branch().expect("it has arrived").end.model();
+        assert_eq!(end.migrations.values().filter(|migration| migration.ended.is_some()).count(), moves);
+    }
 }
