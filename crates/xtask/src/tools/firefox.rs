@@ -1,4 +1,7 @@
-//! Finds Firefox and its driver at the user's path or on PATH, or installs them with apt and cargo.
+//! Finds Firefox and its driver at the user's path or on PATH, or installs them. The driver comes from conda-forge
+//! if micromamba is there, and is otherwise built by cargo.
+
+use std::fs;
 
 use super::browser::{install, located};
 use super::{Had, Tool, begin};
@@ -31,10 +34,22 @@ pub(super) fn ensure(shop: &Workshop) -> Done<Had> {
         Ok(_) => (),
         Err(lacking) => install(shop, Tool::Firefox, &["firefox-esr"], lacking)?,
     }
-    if !has_driver {
+    if !has_driver && download_driver(shop).is_none() {
         build_driver(shop)?;
     }
     browser(shop).map(Had::Installed)
+}
+
+/// Takes seconds instead of a build of minutes. `None` if micromamba is missing or cannot get this version.
+fn download_driver(shop: &Workshop) -> Option<()> {
+    shop.located("micromamba")?;
+    begin(Tool::Firefox, "geckodriver", "drives Firefox", "seconds, by micromamba");
+    let (folder, package) = (shop.tools().join("conda"), format!("geckodriver={}", pins::GECKODRIVER));
+    let mut micromamba = shop.command("micromamba");
+    micromamba.args(["create", "--yes", "--channel", "conda-forge", &package, "--prefix"]).arg(&folder);
+    shop.quietly("micromamba", &mut micromamba).ok()?;
+    fs::create_dir_all(shop.bin()).ok()?;
+    fs::copy(folder.join("bin/geckodriver"), shop.bin().join("geckodriver")).ok().map(drop)
 }
 
 /// Builds without optimisation, because the driver only relays messages. An interrupted build resumes in its folder.
