@@ -109,12 +109,12 @@ pub const ALL: &[Bench] = &[
 ];
 
 /// The number of rounds per measurement. The best round counts, because other load disturbed it least.
-const ROUNDS: u32 = 5;
+const ROUNDS: u32 = 9;
 /// A round is at least this long, so that the clock's resolution does not matter.
-const ROUND_MS_MIN: f64 = 100.0;
+const ROUND_MS_MIN: f64 = 50.0;
 
 /// Work that takes longer than this runs only once.
-const LONG_MS: f64 = 1_000.0;
+const LONG_MS: f64 = 2_000.0;
 
 /// A clock in milliseconds, with an arbitrary origin.
 #[derive(Clone, Copy, Debug)]
@@ -149,25 +149,42 @@ impl Stopwatch {
 
     /// The average time of a call in the fastest round.
     pub fn milliseconds(&self, mut work: impl FnMut()) -> f64 {
+        let [best] = self.in_turns([&mut work]);
+        best
+    }
+
+    /// How many times as long `work` takes as `limit`.
+    pub fn ratio(&self, mut work: impl FnMut(), mut limit: impl FnMut()) -> f64 {
+        let [work, limit] = self.in_turns([&mut work, &mut limit]);
+        work / limit
+    }
+
+    /// The best round of each piece of work. They take turns, so that a change of the machine's speed affects all.
+    fn in_turns<const N: usize>(&self, mut works: [&mut dyn FnMut(); N]) -> [f64; N] {
         if self.is_counted {
-            return self.once(|| counted(&mut work));
+            return works.map(|work| self.once(|| counted(work)));
         }
-        let mut best = f64::INFINITY;
+        let mut best = [f64::INFINITY; N];
         for _ in 0..ROUNDS {
-            let begun = (self.now_ms)();
-            let mut calls = 0_u32;
-            let mut took = 0.0;
-            while took < ROUND_MS_MIN {
-                work();
-                calls += 1;
-                took = (self.now_ms)() - begun;
+            for (best, work) in best.iter_mut().zip(&mut works) {
+                *best = best.min(self.round(work));
             }
-            best = best.min(took / f64::from(calls));
-            if best > LONG_MS {
+            if best[0] > LONG_MS {
                 break;
             }
         }
         best
+    }
+
+    /// The average time of a call in one round.
+    fn round(&self, work: &mut dyn FnMut()) -> f64 {
+        let (begun, mut calls, mut took) = ((self.now_ms)(), 0_u32, 0.0);
+        while took < ROUND_MS_MIN {
+            work();
+            calls += 1;
+            took = (self.now_ms)() - begun;
+        }
+        took / f64::from(calls)
     }
 }
 

@@ -25,6 +25,9 @@ use reading::Reading;
 
 const NEEDS: [Tool; 3] = [Tool::WasmTarget, Tool::Npm, Tool::PageTools];
 
+/// Node would otherwise compile while the first rows run, and its threads would count as their processor time.
+const COMPILE_FIRST: [&str; 2] = ["--no-liftoff", "--no-wasm-lazy-compilation"];
+
 /// The benchmarks that do the same work without and with the invariants. The difference is too small for a clock.
 const OVERHEADS: [&str; 2] = [
     "64 nodes and flapping networks, every invariant checked",
@@ -46,7 +49,7 @@ pub(crate) fn bench(shop: &Workshop, store: bool) -> Done {
     println!("As Wasm in Node …");
     build_wasm(shop)?;
     let script = wasm_folder(shop).join("bench.js");
-    let wasm = readings("Wasm benchmark", shop.command("node").arg(script))?;
+    let wasm = readings("Wasm benchmark", shop.command("node").args(COMPILE_FIRST).arg(script))?;
     let rows = ledger::pair(native, &wasm)?;
     print_table(&rows);
     let peer = simgrid::compare(shop, &rows)?;
@@ -105,7 +108,7 @@ fn build_wasm(shop: &Workshop) -> Done {
     let out = wasm_folder(shop);
     shop.show("page-tools", shop.command(tools::PAGE_TOOLS).arg("node").arg(built).arg(&out))?;
     let wasm = out.join("bench_bg.wasm");
-    shop.show("wasm-opt", shop.command("wasm-opt").arg("-Oz").arg(&wasm).arg("-o").arg(&wasm))
+    shop.show("wasm-opt", shop.command("wasm-opt").arg("-O3").arg(&wasm).arg("-o").arg(&wasm))
 }
 
 fn readings(which: &str, command: &mut Command) -> Done<Vec<Reading>> {

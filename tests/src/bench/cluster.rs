@@ -64,9 +64,9 @@ pub(super) fn flapping_events(stopwatch: &Stopwatch) -> f64 {
 pub(super) fn idle_luns(stopwatch: &Stopwatch) -> f64 {
     let [few, many] = [6, 64].map(|luns| {
         let room = Preset::Datacenter { nodes: 16, luns, vms: 200, era: WindowsVersion::Ws2022 }.start(7);
-        milliseconds(stopwatch, &room, HOUR * 10)
+        move || drop(black_box(after(&room, HOUR * 10)))
     });
-    many / few
+    stopwatch.ratio(many, few)
 }
 
 pub(super) fn loss_in_a_room(stopwatch: &Stopwatch) -> f64 {

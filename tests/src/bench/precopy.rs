@@ -10,24 +10,24 @@ use lab_world::precopy::{Policy, Precopy};
 use super::Stopwatch;
 
 pub(super) fn four_gib(stopwatch: &Stopwatch) -> f64 {
-    whole(stopwatch, Bytes::gib(4), BitsPerSec::giga(10), 10)
+    stopwatch.milliseconds(whole(Bytes::gib(4), BitsPerSec::giga(10), 10))
 }
 
 pub(super) fn four_gib_half_dirty(stopwatch: &Stopwatch) -> f64 {
-    whole(stopwatch, Bytes::gib(4), BitsPerSec::giga(10), 50)
+    stopwatch.milliseconds(whole(Bytes::gib(4), BitsPerSec::giga(10), 50))
 }
 
 pub(super) fn sixty_four_gib(stopwatch: &Stopwatch) -> f64 {
-    whole(stopwatch, Bytes::gib(64), BitsPerSec::giga(25), 10)
+    stopwatch.milliseconds(whole(Bytes::gib(64), BitsPerSec::giga(25), 10))
 }
 
 /// The time of the copy divided by the time of the minimum work, done on a [`Bitmap`].
 pub(super) fn four_gib_over_floor(stopwatch: &Stopwatch) -> f64 {
-    four_gib(stopwatch) / floor(stopwatch, Bytes::gib(4), 10)
+    stopwatch.ratio(whole(Bytes::gib(4), BitsPerSec::giga(10), 10), floor(Bytes::gib(4), 10))
 }
 
 pub(super) fn sixty_four_gib_over_floor(stopwatch: &Stopwatch) -> f64 {
-    sixty_four_gib(stopwatch) / floor(stopwatch, Bytes::gib(64), 10)
+    stopwatch.ratio(whole(Bytes::gib(64), BitsPerSec::giga(25), 10), floor(Bytes::gib(64), 10))
 }
 
 /// Pages put on the wire per second of wall time, over a whole pre-copy.
@@ -46,8 +46,8 @@ pub(super) fn clones(stopwatch: &Stopwatch) -> f64 {
     stopwatch.milliseconds(|| drop(black_box(guests.clone())))
 }
 
-/// Times a copy up to the resume. The guest writes uniformly to 90 % of its memory, at `percent` of the link's rate.
-fn whole(stopwatch: &Stopwatch, memory: Bytes, rate: BitsPerSec, percent: u64) -> f64 {
+/// A copy up to the resume. The guest writes uniformly to 90 % of its memory, at `percent` of the link's rate.
+fn whole(memory: Bytes, rate: BitsPerSec, percent: u64) -> impl FnMut() {
     let pages = memory.pages();
     let memory = Memory::new(pages, pages).expect("all of it is held");
     let per_second = Bytes(rate.bytes_per_sec() * percent / 100).pages().0;
@@ -55,7 +55,7 @@ fn whole(stopwatch: &Stopwatch, memory: Bytes, rate: BitsPerSec, percent: u64) -
     let writes = Writes { base: 0, pages: working_set.0, per_second, pattern: Pattern::Uniform };
     let workload = Workload::steady(&memory, writes).expect("the working set is held");
     let guest = Writer::new(1, "VM1", workload, SimTime::ZERO);
-    stopwatch.milliseconds(|| {
+    move || {
         let mut guest = guest.clone();
         let mut precopy = Precopy::new(Policy::hyper_v(), memory.clone(), SimTime::ZERO);
         while let Some(sleep) = precopy.next_wake(rate) {
@@ -63,21 +63,21 @@ fn whole(stopwatch: &Stopwatch, memory: Bytes, rate: BitsPerSec, percent: u64) -
             precopy.advance(now, rate, &mut guest);
         }
         black_box(precopy.transferred());
-    })
+    }
 }
 
 /// The same passes on a bare bitmap.
-fn floor(stopwatch: &Stopwatch, memory: Bytes, percent: u64) -> f64 {
+fn floor(memory: Bytes, percent: u64) -> impl FnMut() {
     let pages = memory.pages().0;
     let mut bitmap = Bitmap::new(memory);
-    stopwatch.milliseconds(|| {
+    move || {
         let mut left = pages;
         while left > pages / 1_000 {
             bitmap.write(left * percent / 100);
             left = bitmap.count_and_clear();
         }
         black_box(left);
-    })
+    }
 }
 
 /// The least that a page-level copy must do: draw a page and set its bit for each write; count and clear once a pass.

@@ -15,7 +15,7 @@ pub(super) fn loop_over_floor(stopwatch: &Stopwatch) -> f64 {
     let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
     let mut shell = Shell::new();
     let script = || assert_eq!(shell.run(LOOP, &mut session).lines(), ["499999500000"]);
-    stopwatch.milliseconds(script) / stopwatch.milliseconds(floor)
+    stopwatch.ratio(script, floor)
 }
 
 /// The same loop in Rust, with its variables looked up by name.
