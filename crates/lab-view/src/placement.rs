@@ -2,7 +2,7 @@
 
 use lab_units::{HostId, VmId};
 use lab_world::World;
-use lab_world::state::{InstanceState, MigrationState};
+use lab_world::state::MigrationState;
 
 use crate::vm::{VmState, in_role, state_of};
 
@@ -16,19 +16,7 @@ pub struct Placement {
 impl Placement {
     /// As it is now.
     pub fn of(world: &World) -> Self {
-        let mut instances: Vec<Option<(HostId, InstanceState)>> =
-            vec![None; u32::from(world.vms.next_id()) as usize];
-        for (host, machine) in world.hosts.iter() {
-            for (vm, instance) in &machine.instances {
-                let slot = &mut instances[vm.0 as usize];
-                // As in `World::vm_instance`: a waiting skeleton does not count, and an isolated copy counts last.
-                let is_left = |state| state == InstanceState::Isolated;
-                let is_better = slot.is_none_or(|(_, known)| is_left(known) && !is_left(instance.state));
-                if instance.state != InstanceState::Reserved && is_better {
-                    *slot = Some((host, instance.state));
-                }
-            }
-        }
+        let instances = world.vm_instances();
         let mut moving = vec![false; instances.len()];
         for migration in world.migrations.values().filter(|one| one.state == MigrationState::Running) {
             if let Some(slot) = moving.get_mut(migration.vm.0 as usize) {

@@ -48,10 +48,11 @@ fn facts(world: &World) -> String {
         let power = if host.power == Power::On { "on" } else { "off" };
         facts += &format!("host {} {power}\n", host.name);
     }
+    let instances = world.vm_instances();
     for (id, vm) in world.vms.iter() {
-        let runs = world.vm_instance(id).filter(|(_, state)| state.runs());
-        let place = runs.map_or_else(|| "nowhere".into(), |(host, _)| world.host_name(host));
-        facts += &format!("vm {} {place}\n", vm.name);
+        let runs = instances[id.0 as usize].filter(|(_, state)| state.runs());
+        let place = runs.map_or("nowhere", |(host, _)| world.hosts[host].name.as_str());
+        facts.extend(["vm ", vm.name.as_str(), " ", place, "\n"]);
     }
     facts
 }

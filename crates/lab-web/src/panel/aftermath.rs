@@ -42,8 +42,8 @@ impl Hit {
                 None => took.push((span.cause, time)),
             }
         }
-        let is_up = matches!(vm_state(world, view.vm), VmState::Running | VmState::Moving);
         let last = spans.next_back()?;
+        let is_up = matches!(vm_state(world, view.vm), VmState::Running | VmState::Moving);
         let down = (!is_up && last.until == view.now).then_some(last.cause);
         Some(Hit { name: view.name.to_string(), host: world.vm_place(view.vm), down, took })
     }

@@ -43,6 +43,14 @@ fn guest(memory: Bytes, spec: &WorkloadSpec) -> Result<(Memory, Workload), Layou
     Ok((layout, work))
 }
 
+/// Keeps the first copy of a VM that counts. A reservation never counts, and an isolated copy only if there is no other.
+fn prefer(best: &mut Option<(HostId, InstanceState)>, host: HostId, state: InstanceState) {
+    let is_better = best.is_none_or(|(_, known)| known == InstanceState::Isolated && state != known);
+    if is_better && state != InstanceState::Reserved {
+        *best = Some((host, state));
+    }
+}
+
 impl World {
     /// Hosts on which the VM runs; more than one would be a broken invariant.
     ///
@@ -74,12 +82,24 @@ impl World {
         if self.vms.get(vm).is_some_and(|vm| vm.runs == 0) {
             return None;
         }
-        self.hosts
-            .iter()
-            .filter_map(|(id, host)| Some((id, host.instances.get(&vm)?.state)))
-            // An isolated copy counts only if there is no other.
-            .filter(|(_, state)| *state != InstanceState::Reserved)
-            .min_by_key(|(_, state)| *state == InstanceState::Isolated)
+        let mut best = None;
+        for (host, machine) in self.hosts.iter() {
+            if let Some(instance) = machine.instances.get(&vm) {
+                prefer(&mut best, host, instance.state);
+            }
+        }
+        best
+    }
+
+    /// [`Self::vm_instance`] for every VM, by its number. One walk over the hosts finds them all.
+    pub fn vm_instances(&self) -> Vec<Option<(HostId, InstanceState)>> {
+        let mut all = vec![None; self.vms.next_id().0 as usize];
+        for (host, machine) in self.hosts.iter() {
+            for (vm, instance) in &machine.instances {
+                prefer(&mut all[vm.0 as usize], host, instance.state);
+            }
+        }
+        all
     }
 
     /// Where the VM is: the host that has its memory, else the owner of its role, else the host that lists it.
