@@ -1,5 +1,8 @@
 //! `wolfpack explore`: finds the failures that take down a service of the lab that a script builds.
 
+use std::thread;
+
+use lab_session::Session;
 use lab_shell::Value;
 use lab_shell::format::render;
 use lab_view::weak_point::{Plan, Search};
@@ -17,16 +20,7 @@ const WIDTH: usize = 200;
 pub(crate) fn explore(script: &Text, seed: u64, pairs: bool, json: bool) -> Result<(), Trouble> {
     let played = play(script, seed, |_| Ok(()))?;
     let session = &played.session;
-    let mut search = Search::new(session, Plan { pairs, ..Plan::USUAL }, None);
-    let mut said = 0;
-    while !search.advance(SLICE) {
-        let (done, all) = search.progress();
-        let tenths = done * 10 / all.max(1);
-        if tenths > said {
-            said = tenths;
-            say::err(&format!("wolfpack: tried {done} of {all}\n"));
-        }
-    }
+    let search = search(session, pairs);
     let rows = search.found().iter().map(|point| Value::from(lab_shell::weak_point(session.world(), point)));
     let rows: Vec<Value> = rows.collect();
     if json {
@@ -42,4 +36,34 @@ pub(crate) fn explore(script: &Text, seed: u64, pairs: bool, json: bool) -> Resu
     say::err(&format!("wolfpack: tried {}; {} take a service down\n", search.progress().1, rows.len()));
     say::out(&render(&rows, WIDTH).into_iter().map(|line| line + "\n").collect::<String>())?;
     played.verdict()
+}
+
+/// Shares the pairs among the processor's cores.
+fn search(session: &Session, pairs: bool) -> Search {
+    let cores = if pairs { thread::available_parallelism().map_or(1, usize::from) } else { 1 };
+    let share = |number| Search::new(session, Plan { pairs, ..Plan::USUAL }, None).shared(number, cores);
+    let finish = |mut search: Search| {
+        thread::spawn(move || {
+            while !search.advance(u64::MAX) {}
+            search
+        })
+    };
+    let others: Vec<_> = (1..cores).map(share).map(finish).collect();
+    let mut search = share(0);
+    finish_aloud(&mut search);
+    others.into_iter().for_each(|other| search.merge(other.join().expect("a search does not panic")));
+    search
+}
+
+/// Reports each tenth of the work.
+fn finish_aloud(search: &mut Search) {
+    let mut said = 0;
+    while !search.advance(SLICE) {
+        let (done, all) = search.progress();
+        let tenths = done * 10 / all.max(1);
+        if tenths > said {
+            said = tenths;
+            say::err(&format!("wolfpack: tried {done} of {all}\n"));
+        }
+    }
 }

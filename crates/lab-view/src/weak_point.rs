@@ -81,6 +81,8 @@ pub struct Search {
     alone: Vec<Alone>,
     /// How many pairs needed no trial.
     ruled_out: usize,
+    /// Its number among the searches that share the pairs, and how many they are.
+    share: (usize, usize),
     found: Vec<WeakPoint>,
 }
 
@@ -146,6 +148,7 @@ impl Search {
             trial: None,
             alone,
             ruled_out,
+            share: (0, 1),
             found,
         }
     }
@@ -154,6 +157,19 @@ impl Search {
     pub fn among(self, mut failures: Vec<Fault>) -> Self {
         failures.retain(|fault| self.root.model().admit(self.root.now(), &Command::Inject(*fault)).is_ok());
         Self { now: self.now.filter(|_| !failures.is_empty()), failures, ..self }
+    }
+
+    /// Leaves most pairs to other searches of the same lab. This one is `number`, counted from 0, of `searches`.
+    pub fn shared(self, number: usize, searches: usize) -> Self {
+        Self { share: (number, searches), ..self }
+    }
+
+    /// Adds the pairs that another share has found, in the order of a single search.
+    pub fn merge(&mut self, other: Self) {
+        self.found.extend(other.found.into_iter().filter(|point| point.failures.len() > 1));
+        let place = |fault: &Fault| self.failures.iter().position(|other| other == fault);
+        let places = |faults: &[Fault]| (faults.len(), faults.iter().rev().map(place).collect::<Vec<_>>());
+        self.found.sort_by_cached_key(|point| places(&point.failures));
     }
 
     /// How many failures and pairs are done, and how many there are in total.
@@ -182,6 +198,8 @@ impl Search {
             if !self.can_differ(places) {
                 budget -= 1;
                 self.ruled_out += 1;
+            } else if places.first.is_some() && self.done % self.share.1 != self.share.0 {
+                budget -= 1;
             } else if let Some(mut trial) = self.trial.take().or_else(|| self.begin(places, &mut budget)) {
                 if !trial.go_on(&self.services, &mut budget) {
                     self.trial = Some(trial);
@@ -475,5 +493,20 @@ mod tests {
         };
         assert!(ruled_out([0, 0]) > 0);
         assert_eq!(ruled_out([0, 1]), 0);
+    }
+
+    #[test]
+    fn searches_that_share_the_pairs_find_what_one_finds() {
+        let (session, watch) = (two_nodes(), SimDuration::from_secs(60));
+        let finished = |number, searches| {
+            let plan = Plan { pairs: true, watch, ..Plan::USUAL };
+            let mut search = Search::new(&session, plan, None).shared(number, searches);
+            while !search.advance(u64::MAX) {}
+            search
+        };
+        let (whole, mut merged) = (finished(0, 1), finished(0, 3));
+        assert!(merged.found().len() < whole.found().len());
+        (1..3).for_each(|number| merged.merge(finished(number, 3)));
+        assert_eq!((merged.found(), merged.ruled_out()), (whole.found(), whole.ruled_out()));
     }
 }
