@@ -220,8 +220,11 @@ fn a_kept_run_has_its_branches_and_what_was_taken_back() {
 
     let link = keep(&run).expect("it is short");
     assert!(link.starts_with("#h1.") && link.len() < 400, "{link}");
-    let mut opened = open(&link).expect("it was just made").session;
-    assert_eq!(keep(&opened), Ok(link));
+    assert_eq!(keep(&open(&link).expect("it was just made").session), Ok(link));
+    // The same run as a browser has stored it. It must open for ever.
+    let stored = "#h1.k2BfqcXwo_P2FV4GppPiUUwcHGxMTEwMDEysJRmZRSnMTFyHWxRqFNIyi4pLGAXYTxowMDAwdqowcrGAlHEkFSXmJWcoGDFxg8wB\
+        AaCwCPtLMxBrpZY0ExfYPBCQZpBmAAA~Fs75Vg";
+    let mut opened = open(stored).expect("it is a kept run").session;
     assert_eq!((opened.branches(), opened.digest()), (run.branches(), run.digest()));
     for session in [&mut run, &mut opened] {
         session.redo().expect("it can be given again");
@@ -323,7 +326,7 @@ fn no_changed_link_is_accepted() {
         assert!(decode(&link[..end]).is_err(), "cut at {end}");
     }
     let mut rng = Rng::stream(1, "test/mutations");
-    for number in 0..100_000 {
+    for number in 0..20_000 {
         let mut changed = letters.to_vec();
         for _ in 0..=rng.below(3) {
             mutate(&mut changed, &mut rng);
