@@ -12,8 +12,8 @@ use crate::workshop::Workshop;
 use baseline::Baseline;
 use weigh::{Bytes, Group, Weighed};
 
-/// The goal for the first load is 350 kB brotli, and it is a few hundred bytes above that. The budget stops further growth.
-const BUDGET: Baseline = Baseline { first_load_brotli: 355_000, wasm_raw: 1_300_000 };
+/// The first load may be at most 350 kB brotli.
+const BUDGET: Baseline = Baseline { first_load_brotli: 350_000, wasm_raw: 1_300_000 };
 /// A change that adds more than this needs a reason.
 const GROWTH_PERCENT_MAX: u64 = 5;
 
