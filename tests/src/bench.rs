@@ -108,31 +108,40 @@ pub const ALL: &[Bench] = &[
     row("weak points of 16 hosts and 20 VMs, with pairs", "ms", session::pairs).natively(5_000.0),
 ];
 
-/// The number of rounds per measurement. The best round counts, because other load disturbed it least.
-const ROUNDS: u32 = 9;
+/// The number of rounds per measurement.
+const ROUNDS: usize = 15;
 /// A round is at least this long, so that the clock's resolution does not matter.
 const ROUND_MS_MIN: f64 = 50.0;
 
-/// Work that takes longer than this runs only once.
-const LONG_MS: f64 = 2_000.0;
+/// No further round begins after this time.
+const LONG_MS: f64 = 5_000.0;
 
 /// A clock in milliseconds, with an arbitrary origin.
 #[derive(Clone, Copy, Debug)]
 pub struct Stopwatch {
     now_ms: fn() -> f64,
-    /// Each piece of work is done once, for a tool that counts its instructions.
-    is_counted: bool,
+    unit: Unit,
+}
+
+/// What a [`Stopwatch`] gives for a piece of work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Unit {
+    Milliseconds,
+    /// Multiples of the time that a million events take in a bare queue.
+    Queues,
+    /// The work is done once, for a tool that counts its instructions.
+    Instructions,
 }
 
 impl Stopwatch {
     /// Uses the given clock.
     pub const fn new(now_ms: fn() -> f64) -> Self {
-        Self { now_ms, is_counted: false }
+        Self { now_ms, unit: Unit::Milliseconds }
     }
 
     /// The same, but each piece of work is done only once, in a function that callgrind can find.
     pub const fn counted(self) -> Self {
-        Self { is_counted: true, ..self }
+        Self { unit: Unit::Instructions, ..self }
     }
 
     /// Operations per second. Each call of `work` does `count` operations.
@@ -149,31 +158,40 @@ impl Stopwatch {
 
     /// The average time of a call in the fastest round.
     pub fn milliseconds(&self, mut work: impl FnMut()) -> f64 {
-        let [best] = self.in_turns([&mut work]);
-        best
+        match self.unit {
+            Unit::Instructions => self.once(|| counted(&mut work)),
+            Unit::Queues => self.ratio(work, kernel::queue()),
+            Unit::Milliseconds => self.rounds(|| self.round(&mut work))[0],
+        }
     }
 
-    /// How many times as long `work` takes as `limit`.
+    /// Converts a time that [`Self::once`] measured.
+    pub fn in_its_unit(&self, milliseconds: f64) -> f64 {
+        if self.unit == Unit::Queues { milliseconds / self.round(&mut kernel::queue()) } else { milliseconds }
+    }
+
+    /// How many times as long `work` takes as `limit`. A shared machine changes its speed from second to second, so each
+    /// round is compared with the limit just before and after it. The median counts.
     pub fn ratio(&self, mut work: impl FnMut(), mut limit: impl FnMut()) -> f64 {
-        let [work, limit] = self.in_turns([&mut work, &mut limit]);
-        work / limit
+        if self.unit == Unit::Instructions {
+            return self.milliseconds(work) / self.milliseconds(limit);
+        }
+        let mut before = self.round(&mut limit);
+        let ratios = self.rounds(|| {
+            let (took, after) = (self.round(&mut work), self.round(&mut limit));
+            2.0 * took / (std::mem::replace(&mut before, after) + after)
+        });
+        ratios[ratios.len() / 2]
     }
 
-    /// The best round of each piece of work. They take turns, so that a change of the machine's speed affects all.
-    fn in_turns<const N: usize>(&self, mut works: [&mut dyn FnMut(); N]) -> [f64; N] {
-        if self.is_counted {
-            return works.map(|work| self.once(|| counted(work)));
+    /// The results of several rounds, the lowest first.
+    fn rounds(&self, mut round: impl FnMut() -> f64) -> Vec<f64> {
+        let (begun, mut results) = ((self.now_ms)(), Vec::new());
+        while results.len() < ROUNDS && (self.now_ms)() - begun < LONG_MS {
+            results.push(round());
         }
-        let mut best = [f64::INFINITY; N];
-        for _ in 0..ROUNDS {
-            for (best, work) in best.iter_mut().zip(&mut works) {
-                *best = best.min(self.round(work));
-            }
-            if best[0] > LONG_MS {
-                break;
-            }
-        }
-        best
+        results.sort_by(f64::total_cmp);
+        results
     }
 
     /// The average time of a call in one round.
@@ -207,9 +225,9 @@ pub fn run_all(stopwatch: Stopwatch, words: &[String], mut print: impl FnMut(&st
             Some(Goal::Ratio(goal)) => print(&line(bench.name, bench.unit, value, Some(goal))),
             Some(Goal::Queues(goal)) => {
                 print(&line(bench.name, bench.unit, value, None));
-                // The limit is measured again each time, because a shared machine changes its speed.
-                if !stopwatch.is_counted {
-                    print(&line(bench.name, "queues", value / kernel::bare_queue(&stopwatch), Some(goal)));
+                if stopwatch.unit != Unit::Instructions {
+                    let queues = (bench.run)(&Stopwatch { unit: Unit::Queues, ..stopwatch });
+                    print(&line(bench.name, "queues", queues, Some(goal)));
                 }
             }
         }

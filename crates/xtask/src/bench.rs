@@ -78,7 +78,7 @@ fn overheads(shop: &Workshop, program: &std::path::Path) -> Done<Vec<Overhead>> 
         return Ok(Vec::new());
     }
     let overhead = |name| {
-        let [plain, checked] = count::instructions(shop, program, name)?[..] else {
+        let [checked, plain] = count::instructions(shop, program, name)?[..] else {
             return Err(Trouble::new("bench", format!("`{name}` is not two runs"), "See tests/src/bench.rs"));
         };
         let percent = (checked as f64 / plain as f64 - 1.0) * 100.0;

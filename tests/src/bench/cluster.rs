@@ -86,13 +86,12 @@ fn events(stopwatch: &Stopwatch, begin: &Engine<World>, span: SimDuration) -> f6
 /// The overhead of checking the invariants, in percent. Both runs step event by event.
 pub(super) fn watching(stopwatch: &Stopwatch) -> f64 {
     let begin = flapping();
-    let plain = stopwatch.milliseconds(|| {
+    let plain = || {
         let (mut run, end) = (begin.clone(), begin.now() + FLAPS);
         while run.step_to(end) {}
         black_box(run);
-    });
-    let watched = stopwatch.milliseconds(|| drop(black_box(watched(&begin))));
-    (watched / plain - 1.0) * 100.0
+    };
+    (stopwatch.ratio(|| drop(black_box(watched(&begin))), plain) - 1.0) * 100.0
 }
 
 /// A session like the page's, with 64 hosts and 8,000 VMs, just after a host has failed.
@@ -110,13 +109,13 @@ pub(super) fn guarding_a_room(stopwatch: &Stopwatch) -> f64 {
     let mut guarded = plain.clone();
     guarded.guard(Guard::new(ALL));
     let [plain, guarded] = [plain, guarded].map(|begin| {
-        stopwatch.milliseconds(|| {
+        move || {
             let mut room = begin.clone();
             room.advance_by(RESTART);
             black_box(room);
-        })
+        }
     });
-    (guarded / plain - 1.0) * 100.0
+    (stopwatch.ratio(guarded, plain) - 1.0) * 100.0
 }
 
 /// One check of every invariant in that session, as happens after every jump in time.

@@ -10,18 +10,21 @@ use super::Stopwatch;
 
 const BATCH: u32 = 10_000;
 
-/// The yardstick: milliseconds for a million events in the standard library's heap, with 1,000 pending.
 pub(super) fn bare_queue(stopwatch: &Stopwatch) -> f64 {
+    stopwatch.milliseconds(queue())
+}
+
+/// The yardstick: a million events in the standard library's heap, with 1,000 pending.
+pub(super) fn queue() -> impl FnMut() {
     let mut rng = Rng::stream(1, "bench/queue");
     let mut heap: BinaryHeap<_> =
         (0..1_000_u32).map(|number| Reverse((u64::from(rng.next_u32()), number))).collect();
-    let per_second = stopwatch.per_second(BATCH, || {
-        for _ in 0..BATCH {
+    move || {
+        for _ in 0..1_000_000 {
             let Reverse((now, number)) = heap.pop().expect("each taken entry is put back");
             heap.push(Reverse((now + u64::from(rng.next_u32()), black_box(number))));
         }
-    });
-    1e9 / per_second
+    }
 }
 
 pub(super) fn calendar_1_000(stopwatch: &Stopwatch) -> f64 {

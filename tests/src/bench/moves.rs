@@ -19,6 +19,8 @@ use crate::fluid;
 const NODES: u32 = 64;
 /// Simulated seconds a run may take before it counts as stuck.
 const LIMIT_S: u64 = 50_000;
+/// In seconds. The first pass of 4 GiB lasts longer than this.
+const SPAN: u32 = 2;
 
 /// 640 VMs on 64 hosts, 1,000 migrations, two at a time on each host.
 pub(super) fn thousand(stopwatch: &Stopwatch) -> f64 {
@@ -89,7 +91,7 @@ pub(super) fn drain_slice(stopwatch: &Stopwatch) -> f64 {
     while !(run.model().migrations.len() == 125 && idle(run.model())) {
         longest = longest.max(stopwatch.once(|| wait(&mut run, SimDuration::from_secs(1))));
     }
-    longest
+    stopwatch.in_its_unit(longest)
 }
 
 /// An hour in which 8,000 VMs run on 64 hosts and nothing happens but heartbeats.
@@ -102,12 +104,16 @@ pub(super) fn idle_full(stopwatch: &Stopwatch) -> f64 {
 pub(super) fn in_flight_over_floor(stopwatch: &Stopwatch) -> f64 {
     let writes = 2 * u64::from(NODES) * Bytes(BitsPerSec::giga(1).bytes_per_sec()).pages().0;
     let mut bitmap = Bitmap::new(Bytes::gib(4));
-    1_000.0 / in_flight(stopwatch) / stopwatch.milliseconds(|| black_box(&mut bitmap).write(writes))
+    stopwatch.ratio(many_in_flight(), || black_box(&mut bitmap).write(writes * u64::from(SPAN)))
 }
 
-/// Simulated seconds per real second while two VMs of 4 GiB leave each of 64 hosts. Each guest writes at a tenth
-/// of its link's speed.
+/// Simulated seconds per real second.
 pub(super) fn in_flight(stopwatch: &Stopwatch) -> f64 {
+    stopwatch.per_second(SPAN, many_in_flight())
+}
+
+/// Some seconds in which two VMs of 4 GiB leave each of 64 hosts. Each guest writes at a tenth of its link's speed.
+fn many_in_flight() -> impl FnMut() {
     let mut begin = full_cluster(2, Bytes::gib(4));
     // Two leave and two arrive.
     allow_migrations(&mut begin, 4);
@@ -125,14 +131,12 @@ pub(super) fn in_flight(stopwatch: &Stopwatch) -> f64 {
     while begin.model().migrations.len() < 2 * NODES as usize {
         wait(&mut begin, SimDuration::from_millis(10));
     }
-    // The first pass of every migration lasts longer than this.
-    const SPAN: u32 = 2;
-    stopwatch.per_second(SPAN, || {
+    move || {
         let mut run = begin.clone();
         wait(&mut run, SimDuration::from_secs(SPAN.into()));
         assert!(run.model().migrations.values().all(|migration| migration.ended.is_none()));
         black_box(run.now());
-    })
+    }
 }
 
 /// Creates, clusters and starts 8,000 VMs on 64 empty hosts, and waits until all of them run.

@@ -126,7 +126,7 @@ fn longest_seek(stopwatch: &Stopwatch, mut run: Session) -> f64 {
         let moment = at(rng.below(HOURS_2));
         longest = longest.max(stopwatch.once(|| run.seek(moment)));
     }
-    longest
+    stopwatch.in_its_unit(longest)
 }
 
 /// The work of `wolfpack explore --pairs`.
