@@ -262,7 +262,7 @@ impl World {
             Command::Cluster(Order::SetQuorum { witness, disk_only }) => {
                 self.set_quorum(witness, disk_only, cx)
             }
-            Command::Cluster(order) => self.give_order(order, cx),
+            Command::Cluster(order) => self.give_order(self.with_plain_move(order), cx),
             Command::AddNode(host) => self.add_node(host, cx),
             Command::AddWitnessShare { name, cloud } => self.add_witness_share(name, cloud, cx),
             Command::AddFabric { name, bandwidth } => self.add_fabric(name, bandwidth, cx),

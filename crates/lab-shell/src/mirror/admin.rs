@@ -23,7 +23,9 @@ pub(super) fn admin(world: &World, command: &Admin) -> Line {
 }
 
 fn write(world: &World, key: &Key, name: &str, value: &str) -> Line {
-    let assign = |get: Line| Line::whole(format!("({}).{} = {}", get.done(), word(name), quoted(value)));
+    // After a dot, a hyphen would be read as a minus.
+    let member = if name.contains('-') { quoted(name) } else { word(name) };
+    let assign = |get: Line| Line::whole(format!("({}).{member} = {}", get.done(), quoted(value)));
     let resource = match key {
         Key::Cluster => return assign(Line::new("Get-Cluster")),
         Key::Node(node) => {

@@ -1,7 +1,8 @@
 //! Orders that start, stop and move groups.
 
 use lab_cluster::{
-    ClusterService, Database, Group, GroupKind, GroupState, MoveKind, Wanted, WitnessHealth, host_rules,
+    ClusterService, Database, Group, GroupKind, GroupState, MoveKind, Order, Wanted, WitnessHealth,
+    host_rules,
 };
 use lab_units::{GroupId, HostId, Name, NodeId, VmId, WindowsVersion};
 
@@ -73,6 +74,16 @@ impl World {
         } else {
             Err(ClusterRefusal::NotFailing(self.group_name(group)).into())
         }
+    }
+
+    /// A group without VMs can move in only one way, so the console has no words for another.
+    pub(crate) fn with_plain_move(&self, mut order: Order) -> Order {
+        if let Order::Move { group, kind, .. } | Order::MoveAlone { group, kind, .. } = &mut order
+            && self.group(*group).is_some_and(|group| !group.kind.is_role())
+        {
+            *kind = MoveKind::Quick;
+        }
+        order
     }
 
     pub(super) fn admit_move(
