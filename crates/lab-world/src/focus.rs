@@ -81,15 +81,6 @@ impl World {
         self.focused(Focus { cluster: self.cluster_of(host).unwrap_or(self.focus.cluster), host: Some(host) })
     }
 
-    /// The focus for an order that names a node of the cluster in focus. The node itself is asked only if it is in
-    /// another partition than the first node that answers.
-    pub fn focus_through(&self, host: HostId) -> Focus {
-        let first = self.answering().and_then(|first| self.hosts[first].service());
-        let is_apart =
-            |first: &ClusterService| self.node_of(host).is_none_or(|node| !first.members().contains(node));
-        Focus { cluster: self.focus.cluster, host: first.is_some_and(is_apart).then_some(host) }
-    }
-
     /// Does something with this cluster in focus.
     pub(crate) fn within(&mut self, cluster: Option<ClusterId>, act: impl FnOnce(&mut Self)) {
         let outer = self.focus;

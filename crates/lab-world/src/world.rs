@@ -283,7 +283,7 @@ impl World {
             Command::Cloud(command) => self.on_cloud_command(command, cx),
             Command::Guest(command) => self.on_guest_command(command, cx),
             Command::ClusterAt { host, order } => {
-                self.focus = self.focus_through(host);
+                self.focus.host = Some(host);
                 self.dispatch(Command::Cluster(order), cx);
             }
             Command::In { command, .. } => self.dispatch(*command, cx),
