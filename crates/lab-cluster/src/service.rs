@@ -117,7 +117,7 @@ impl ClusterService {
     }
 
     /// Takes in a message as [`Self::on`] would, if it is an update that asks nothing of this node. Otherwise it returns
-    /// false and changes nothing. In a large cluster nearly all messages are such updates; the tests compare both ways.
+    /// false and changes nothing. In a large cluster nearly all messages are such updates.
     pub fn overhear(&mut self, from: NodeId, message: &Message) -> bool {
         let Message::Update { changes, .. } = message else { return false };
         self.running.as_mut().is_some_and(|running| running.overhear(from, changes))
