@@ -90,9 +90,14 @@ impl ClusterService {
     }
 
     /// A single network needs no report: a node that is not heard on it cannot be a member.
+    fn reports_networks(&self) -> bool {
+        self.adapters.as_ref().map_or(0, |adapters| adapters.len()).max(self.routes.len()) > 1
+    }
+
     fn report_networks(&mut self, out: &mut Vec<Out>) {
-        let networks = self.adapters.as_ref().map_or(0, |adapters| adapters.len()).max(self.routes.len());
-        if let Some(running) = self.running.as_mut().filter(|_| networks > 1) {
+        if self.reports_networks()
+            && let Some(running) = &mut self.running
+        {
             running.report_soon(out);
         }
     }
@@ -117,10 +122,12 @@ impl ClusterService {
     }
 
     /// Takes in a message as [`Self::on`] would, if it is an update that asks nothing of this node. Otherwise it returns
-    /// false and changes nothing. In a large cluster nearly all messages are such updates.
+    /// false and changes nothing. In a large cluster nearly all messages are such updates; the tests compare both ways.
     pub fn overhear(&mut self, from: NodeId, message: &Message) -> bool {
         let Message::Update { changes, .. } = message else { return false };
-        self.running.as_mut().is_some_and(|running| running.overhear(from, changes))
+        let reports = self.reports_networks();
+        let running = self.running.as_mut().filter(|running| !(reports && running.networks_are_due()));
+        running.is_some_and(|running| running.overhear(from, changes))
     }
 
     /// True if the next defence of its disks and witness ([`Timer::Defend`]) would do nothing, provided that they have

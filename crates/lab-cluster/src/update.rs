@@ -250,7 +250,6 @@ impl Running {
             && self.is_idle()
             && self.current_leader() == Some(from)
             && self.db.everyone().contains(from)
-            && !self.networks_are_due()
             && self.hosting.ignores(changes);
         if is_bystander {
             (self.db.current, self.db.pending) = (Arc::clone(database), pending);

@@ -594,3 +594,14 @@ fn a_vm_that_has_arrived_runs_on_though_nobody_heard_of_it() {
     assert_eq!(rack.group(1, vm_group(3)), (node(2), GroupState::Online));
     assert_eq!(rack.runs_on(3), set(&[2]));
 }
+
+/// The VM is ordered offline and then reported offline. Of five nodes, one leads and one owns the VM.
+#[test]
+fn only_the_other_members_overhear_the_updates_about_a_vm() {
+    let mut rack = Rack::running(WindowsVersion::Ws2012R2, 5, None, 2);
+    rack.shortcuts = 0;
+    rack.order(1, Order::Offline(vm_group(2)));
+    rack.run(secs(20));
+    assert_eq!(rack.group(5, vm_group(2)), (node(2), GroupState::Offline));
+    assert_eq!(rack.shortcuts, 2 * 3);
+}

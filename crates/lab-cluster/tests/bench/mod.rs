@@ -118,8 +118,10 @@ pub struct Rack {
     pub even: bool,
     /// If set, records every output of the services.
     pub outputs: Option<Vec<Out>>,
-    /// Checks that the messages a service claims to know change nothing.
+    /// Checks that a message which a service knows or overhears would do nothing else.
     pub checks_known: bool,
+    /// How many messages were checked in that way.
+    pub shortcuts: usize,
     /// Reused for the outputs of each step.
     buffer: Vec<Out>,
     pub latency: SimDuration,
@@ -151,6 +153,7 @@ impl Rack {
             outputs: None,
             burst: 0,
             checks_known: true,
+            shortcuts: 0,
             buffer: Vec::new(),
             trace: std::env::var_os("TRACE").is_some(),
             detect: rules.heartbeat_delay * u64::from(rules.missed_beats.same_subnet),
@@ -426,6 +429,7 @@ impl Rack {
         let (service, mut out) = (&mut machine.service, std::mem::take(&mut self.buffer));
         let before = Standing::of(service);
         let shortcut = self.checks_known.then(|| after_shortcut(service, &input)).flatten();
+        self.shortcuts += usize::from(shortcut.is_some());
         service.on(input, &mut out);
         assert!(
             shortcut.is_none_or(|other| other == *service && out.is_empty()),
