@@ -326,7 +326,7 @@ fn no_changed_link_is_accepted() {
         assert!(decode(&link[..end]).is_err(), "cut at {end}");
     }
     let mut rng = Rng::stream(1, "test/mutations");
-    for number in 0..20_000 {
+    for number in 0..100_000 {
         let mut changed = letters.to_vec();
         for _ in 0..=rng.below(3) {
             mutate(&mut changed, &mut rng);
