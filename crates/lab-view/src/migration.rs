@@ -510,4 +510,22 @@ mod tests {
         let handover = migration.policy.costs.handover;
         assert!(said.contains(&format!("{} to take over", span(handover))), "{said}");
     }
+
+    #[test]
+    fn the_limit_is_given_in_bytes_only_once_the_rate_is_known() {
+        let mut engine = Preset::TwoNodeCsv(WindowsVersion::Ws2019).start(1);
+        let group = engine.model().vms.values().find_map(|vm| vm.group).expect("a VM is a role");
+        engine
+            .submit(Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Live }))
+            .expect("it runs");
+        let mut said = String::new();
+        for _ in 0..300 {
+            engine.advance_to(engine.now() + SimDuration::from_millis(10), u64::MAX);
+            let world = engine.model();
+            let view = world.migrations.ids().next().and_then(|id| migration(world, id, engine.now()));
+            said.extend(view.map(|view| view.sentence));
+        }
+        assert!(said.contains("The limit is 300 ms.") && said.contains("The limit is 300 ms, or "));
+        assert!(!said.contains("or 0 B"));
+    }
 }
