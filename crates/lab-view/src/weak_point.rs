@@ -81,7 +81,7 @@ pub struct Search {
     alone: Vec<Alone>,
     /// How many pairs needed no trial.
     ruled_out: usize,
-    /// Its number among the searches that share the pairs, and how many they are.
+    /// The number of this search, and the count of searches that share the pairs.
     share: (usize, usize),
     found: Vec<WeakPoint>,
 }

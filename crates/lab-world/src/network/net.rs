@@ -370,7 +370,7 @@ impl World {
         }
     }
 
-    /// Where the messages of a node leave it; `None` if it is on none of its cluster's networks.
+    /// The network that a node tries first, with its port. `None` if the node has no port on any cluster network.
     pub(crate) fn outlet(&self, host: HostId) -> Option<Outlet> {
         self.find_network(host, |network| Some(Outlet { host, network, port: self.port(host, network)? }))
     }
