@@ -14,7 +14,7 @@ use crate::world::{Cx, World};
 impl World {
     /// The virtual machines that a group runs.
     pub fn vms_of(&self, group: GroupId) -> impl Iterator<Item = VmId> {
-        self.vms.iter().filter(move |(_, vm)| vm.group == Some(group)).map(|(id, _)| id)
+        self.vms.in_role(group)
     }
 
     /// The cluster disk that holds a VM's files, unless it is a CSV.

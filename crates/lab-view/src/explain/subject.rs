@@ -30,7 +30,7 @@ impl<'a> Past<'a> {
     }
 
     pub(super) fn is_role(&self, group: GroupId) -> bool {
-        self.world.vms.values().any(|vm| vm.group == Some(group))
+        self.world.vms_of(group).next().is_some()
     }
 
     /// The group that an event is about.

@@ -482,10 +482,7 @@ impl World {
 
     /// True if a VM is in this group.
     fn is_role(&self, group: GroupId) -> bool {
-        // Ask the database first, to avoid scanning thousands of VMs.
-        let first = self.database().and_then(|database| database.groups.get(&group)?.kind.vms().next());
-        let known = first.and_then(|vm| self.vms.get(vm));
-        known.is_some_and(|guest| guest.group == Some(group)) || self.vms_of(group).next().is_some()
+        self.vms_of(group).next().is_some()
     }
 
     /// Gives an order to the node that answers.

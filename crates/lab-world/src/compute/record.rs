@@ -15,7 +15,7 @@ impl World {
     }
 
     pub(crate) fn set_vm_role(&mut self, vm: VmId, role: Option<GroupId>) {
-        self.compute_part().vms[vm].group = role;
+        self.compute_part().vms.set_role(vm, role);
     }
 
     pub(crate) fn set_vm_guest(&mut self, vm: VmId, machine: HostId) {

@@ -3,16 +3,18 @@
 use std::ops::{Deref, Index, IndexMut};
 
 use lab_units::map::{Map, Set};
-use lab_units::{Arena, BitsPerSec, LunId, Name, Names, Shared, VmId};
+use lab_units::{Arena, BitsPerSec, GroupId, LunId, Name, Names, Shared, VmId};
 
 use crate::state::{PassThrough, Vm, VmHome};
 
-/// All VMs, indexed by name, home, pass-through disks and disk load.
+/// All VMs, indexed by name, home, role, pass-through disks and disk load.
 #[derive(Clone, Debug, Default)]
 pub struct Vms {
     all: Arena<VmId, Vm>,
     names: Names,
     homes: Shared<Map<VmHome, Set<VmId>>>,
+    /// Those that are in a role, sorted by role.
+    roles: Shared<Vec<(GroupId, VmId)>>,
     /// Those that have, or once had, a pass-through disk.
     passing: Set<VmId>,
     /// Those with a disk load.
@@ -20,7 +22,7 @@ pub struct Vms {
 }
 
 impl Vms {
-    /// Adds a VM without a disk load under the next id.
+    /// Adds a VM without a role or a disk load under the next id.
     pub(super) fn insert(&mut self, vm: Vm) -> VmId {
         self.names.insert(vm.name.clone());
         self.homes.entry(vm.home).or_default().insert(self.all.next_id());
@@ -38,6 +40,7 @@ impl Vms {
         self.names.remove(&vm.name);
         self.homes.entry(vm.home).or_default().remove(&id);
         self.busy.remove(&id);
+        self.forget_role(id, vm.group);
         Some(vm)
     }
 
@@ -62,6 +65,32 @@ impl Vms {
     pub(crate) fn at_homes(&self, fits: impl Fn(VmHome) -> bool) -> impl Iterator<Item = (VmId, VmHome)> {
         let homes = self.homes.iter().filter(move |(home, _)| fits(**home));
         homes.flat_map(|(home, vms)| vms.iter().map(|vm| (*vm, *home)))
+    }
+
+    pub(super) fn set_role(&mut self, id: VmId, role: Option<GroupId>) {
+        let former = std::mem::replace(&mut self.all[id].group, role);
+        self.forget_role(id, former);
+        if let Some(role) = role {
+            let at = self.place_in_roles(role, id);
+            self.roles.insert(at, (role, id));
+        }
+    }
+
+    fn forget_role(&mut self, id: VmId, role: Option<GroupId>) {
+        if let Some(role) = role {
+            let at = self.place_in_roles(role, id);
+            self.roles.remove(at);
+        }
+    }
+
+    fn place_in_roles(&self, role: GroupId, id: VmId) -> usize {
+        self.roles.partition_point(|known| *known < (role, id))
+    }
+
+    /// Those in this role, in the order of their ids.
+    pub(crate) fn in_role(&self, role: GroupId) -> impl Iterator<Item = VmId> {
+        let from = &self.roles[self.place_in_roles(role, VmId(0))..];
+        from.iter().take_while(move |(known, _)| *known == role).map(|(_, id)| *id)
     }
 
     /// True if its I/O depends on more than the way to its home.
@@ -110,7 +139,7 @@ impl Index<VmId> for Vms {
     }
 }
 
-/// Do not change the name, the home or the disk load this way, or add a pass-through disk: they are indexed.
+/// Do not change the name, the home, the role or the disk load this way, or add a pass-through disk: they are indexed.
 impl IndexMut<VmId> for Vms {
     fn index_mut(&mut self, id: VmId) -> &mut Vm {
         &mut self.all[id]
