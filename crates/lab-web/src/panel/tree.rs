@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::dom;
 use crate::lab::{Lab, use_lab, use_lab_still};
-use crate::show::tree::{self, Line};
+use crate::show::tree::{self, Line, Subject};
 use crate::store::{Store, use_store};
 use crate::thing::Thing;
 use crate::ui_state::UiState;
@@ -67,7 +67,8 @@ pub fn ClusterTree() -> Html {
     use_effect_with(selected.clone(), {
         let (reach, lines) = (reach.clone(), lines.clone());
         move |selected| {
-            let at = selected.as_ref().and_then(|key| lines.iter().position(|line| line.key() == *key));
+            let subject = selected.as_ref().and_then(|key| Thing::of(key)).map(Subject::Thing);
+            let at = lines.iter().position(|line| Some(line.subject) == subject);
             if let Some(at) = at.filter(|at| height > 0 && !(first..last).contains(at)) {
                 reach(at);
             }
