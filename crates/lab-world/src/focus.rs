@@ -81,6 +81,24 @@ impl World {
         self.focused(Focus { cluster: self.cluster_of(host).unwrap_or(self.focus.cluster), host: Some(host) })
     }
 
+    /// True if the node on `host` is outside the partition of the first node that answers. Only then is it asked itself.
+    pub fn is_apart(&self, host: HostId) -> bool {
+        let members =
+            self.answering().and_then(|first| self.hosts[first].service()).map(ClusterService::members);
+        members.is_some_and(|members| self.node_of(host).is_none_or(|node| !members.contains(node)))
+    }
+
+    /// An administrator's command as the console would give it, so that an exported script gives the same run.
+    pub(crate) fn as_in_console(&self, command: Command) -> Command {
+        let Command::ClusterAt { host, order } = command else { return command };
+        let world = self.about(self.cluster_of(host));
+        if world.is_apart(host) {
+            Command::ClusterAt { host, order }
+        } else {
+            world.address(Command::Cluster(order))
+        }
+    }
+
     /// Does something with this cluster in focus.
     pub(crate) fn within(&mut self, cluster: Option<ClusterId>, act: impl FnOnce(&mut Self)) {
         let outer = self.focus;

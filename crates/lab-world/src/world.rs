@@ -40,7 +40,7 @@ impl Model for World {
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_>) {
-        self.execute(command, cx);
+        self.execute(self.as_in_console(command), cx);
         self.watch_services(cx);
         self.watch_cloud(cx);
     }

@@ -69,12 +69,10 @@ fn unknown(world: &World, given: &str) -> ErrorRecord {
 /// The node itself is asked only if it is in another partition than the first node that answers.
 fn through_node(world: &World, host: HostId) -> Result<Option<Focus>, ErrorRecord> {
     let cluster = world.cluster_id();
-    let Some(first) = world.answering().and_then(|first| world.hosts[first].service()) else {
-        return Ok(focus_on(Some(cluster)));
-    };
-    world.told_by(host).answering().ok_or_else(|| error_of(&Refusal::ClusterNotAnswering))?;
-    let is_with_first = world.node_of(host).is_some_and(|node| first.members().contains(node));
-    Ok(if is_with_first { focus_on(Some(cluster)) } else { Some(Focus { cluster, host: Some(host) }) })
+    if world.answering().is_some() {
+        world.told_by(host).answering().ok_or_else(|| error_of(&Refusal::ClusterNotAnswering))?;
+    }
+    Ok(if world.is_apart(host) { Some(Focus { cluster, host: Some(host) }) } else { focus_on(Some(cluster)) })
 }
 
 fn names_cluster(param: &Param) -> bool {
