@@ -245,6 +245,7 @@ impl World {
         if self.disk_group(lun).is_none() || self.has_service(lun) {
             return Err(Refusal::DiskNotAvailable(disk.name.clone()));
         }
+        self.admit_not_passed_through(lun)?;
         if disk.volume().is_none() {
             return Err(Refusal::DiskNotFormatted(disk.name.clone()));
         }
@@ -277,6 +278,7 @@ impl World {
         if self.disk_group(lun).is_none() || self.has_service(lun) {
             return Err(Refusal::DiskNotAvailable(disk.name.clone()));
         }
+        self.admit_not_passed_through(lun)?;
         admit_file_system(disk, database.era)?;
         if disk.volume().is_some() { Ok(()) } else { Err(Refusal::DiskNotFormatted(disk.name.clone())) }
     }
@@ -418,6 +420,7 @@ impl World {
                 if self.has_service(lun) {
                     return Err(Refusal::DiskNotAvailable(disk.name.clone()));
                 }
+                self.admit_not_passed_through(lun)?;
                 match self.vms.values().find(|vm| vm.home == VmHome::Lun(lun)) {
                     Some(vm) => Err(Refusal::DiskInUse { disk: disk.name.clone(), vm: vm.name.clone() }),
                     None => Ok(()),

@@ -46,10 +46,7 @@ impl World {
         if disk.online || !lun.mounted.is_empty() {
             return Err(StorageRefusal::DiskNotOffline { disk: number, host: self.host_name(host) }.into());
         }
-        if let Some(user) = self.user_of(disk.lun) {
-            let vm = self.vms[user].name.clone();
-            return Err(StorageRefusal::DiskInUse { lun: lun.name.clone(), vm }.into());
-        }
+        self.admit_not_passed_through(disk.lun)?;
         if ide && guest.config.is_generation_2 {
             return Err(UpkeepRefusal::NoIde(guest.name.clone()).into());
         }
@@ -59,6 +56,13 @@ impl World {
         let has_room =
             if ide { guest.ide_devices() < IDE_DEVICES } else { guest.pass_through.len() < SCSI_DISKS };
         if has_room { Ok(()) } else { Err(StorageRefusal::ControllerFull(guest.name.clone()).into()) }
+    }
+
+    /// A disk that a VM uses directly cannot serve anything else (facts: storage §7).
+    pub(crate) fn admit_not_passed_through(&self, lun: LunId) -> Result<(), Refusal> {
+        let Some(user) = self.user_of(lun) else { return Ok(()) };
+        let (lun, vm) = (self.luns[lun].name.clone(), self.vms[user].name.clone());
+        Err(StorageRefusal::DiskInUse { lun, vm }.into())
     }
 
     /// The VM that a LUN is passed through to.
