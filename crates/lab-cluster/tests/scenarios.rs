@@ -605,3 +605,16 @@ fn only_the_other_members_overhear_the_updates_about_a_vm() {
     assert_eq!(rack.group(5, vm_group(2)), (node(2), GroupState::Offline));
     assert_eq!(rack.shortcuts, 2 * 3);
 }
+
+/// Node 3 neither leads nor owns VM 2, but it must notice that VM 2 has started.
+#[test]
+fn a_node_whose_vm_waits_for_a_higher_priority_is_no_bystander() {
+    let mut rack = Rack::running(WindowsVersion::Ws2012R2, 5, None, 3);
+    rack.order(1, Order::SetPriority(vm_group(2), 3_000));
+    for order in [Order::Offline, Order::Online] {
+        rack.order(1, order(vm_group(2)));
+        rack.order(1, order(vm_group(3)));
+        rack.run(secs(60));
+    }
+    assert_eq!((rack.runs_on(2), rack.runs_on(3)), (set(&[2]), set(&[3])));
+}
