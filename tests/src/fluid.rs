@@ -40,15 +40,15 @@ struct Link {
 }
 
 /// Plays a queue of migrations, one after the other.
-struct Worker {
-    queue: std::vec::IntoIter<Move>,
-    current: Option<Sending>,
+struct Worker<'a> {
+    queue: std::slice::Iter<'a, Move>,
+    current: Option<Sending<'a>>,
     seen: u32,
     due: Option<Ticket>,
 }
 
-struct Sending {
-    plan: Move,
+struct Sending<'a> {
+    plan: &'a Move,
     began: SimTime,
     pass_began: SimTime,
     last: bool,
@@ -59,9 +59,11 @@ struct Sending {
     rate: BitsPerSec,
 }
 
-struct Fluid {
+struct Fluid<'a> {
     links: Vec<Link>,
-    workers: Vec<Worker>,
+    workers: Vec<Worker<'a>>,
+    /// The flows of the last round of sharing. The next round reuses their memory.
+    flows: Vec<Flow>,
     calendar: Calendar<u32>,
     now: SimTime,
     round: u32,
@@ -69,12 +71,13 @@ struct Fluid {
 }
 
 /// Plays the queues side by side, each in its order. Returns the results in the order in which the migrations ended.
-pub fn play(capacities: &[BitsPerSec], queues: Vec<Vec<Move>>) -> Vec<Done> {
+pub fn play(capacities: &[BitsPerSec], queues: &[Vec<Move>]) -> Vec<Done> {
     let link = |capacity: &BitsPerSec| Link { capacity: *capacity, on: Vec::new(), seen: (0, 0) };
-    let worker = |queue: Vec<Move>| Worker { queue: queue.into_iter(), current: None, seen: 0, due: None };
+    let worker = |queue| Worker { queue, current: None, seen: 0, due: None };
     let mut fluid = Fluid {
         links: capacities.iter().map(link).collect(),
-        workers: queues.into_iter().map(worker).collect(),
+        workers: queues.iter().map(|queue| worker(queue.iter())).collect(),
+        flows: Vec::new(),
         calendar: Calendar::default(),
         now: SimTime::ZERO,
         round: 0,
@@ -97,7 +100,7 @@ pub fn play(capacities: &[BitsPerSec], queues: Vec<Vec<Move>>) -> Vec<Done> {
     fluid.done
 }
 
-impl Fluid {
+impl Fluid<'_> {
     fn begin_next(&mut self, worker: u32, touched: &mut Vec<u32>) {
         let own = &mut self.workers[worker as usize];
         let Some(plan) = own.queue.next() else { return };
@@ -158,17 +161,22 @@ impl Fluid {
         }
         let capacities: Vec<BitsPerSec> =
             links.iter().map(|link| self.links[*link as usize].capacity).collect();
-        let flows: Vec<Flow> = workers.iter().map(|worker| self.flow(*worker)).collect();
-        for (worker, rate) in workers.into_iter().zip(max_min(&flows, &capacities)) {
+        self.describe_flows(&workers);
+        let rates = max_min(&self.flows[..workers.len()], &capacities);
+        for (worker, rate) in workers.into_iter().zip(rates) {
             self.set_rate(worker, rate);
         }
     }
 
-    /// A worker's flow among the links of this round.
-    fn flow(&self, worker: u32) -> Flow {
-        let crosses = self.workers[worker as usize].current.iter().flat_map(|sending| &sending.plan.crosses);
-        let crosses = crosses.map(|link| self.links[*link as usize].seen.1).collect();
-        Flow { crosses, wants: BitsPerSec(u64::MAX) }
+    /// Writes each worker's flow, with the links numbered as in this round.
+    fn describe_flows(&mut self, workers: &[u32]) {
+        let unlimited = Flow { crosses: Vec::new(), wants: BitsPerSec(u64::MAX) };
+        self.flows.resize(self.flows.len().max(workers.len()), unlimited);
+        for (flow, worker) in self.flows.iter_mut().zip(workers) {
+            let sending = self.workers[*worker as usize].current.as_ref().expect("only who sends has a flow");
+            flow.crosses.clear();
+            flow.crosses.extend(sending.plan.crosses.iter().map(|link| self.links[*link as usize].seen.1));
+        }
     }
 
     fn set_rate(&mut self, worker: u32, rate: BitsPerSec) {
@@ -186,7 +194,7 @@ impl Fluid {
     }
 }
 
-impl Sending {
+impl Sending<'_> {
     fn advance(&mut self, now: SimTime) {
         let gone = u128::from(self.rate.0) * u128::from(now.since(self.since).as_nanos());
         self.left = self.left.saturating_sub(gone);

@@ -66,7 +66,7 @@ pub(super) fn thousand_fluid(stopwatch: &Stopwatch) -> f64 {
         queues[(vm % NODES * 2 + vm / NODES % 2) as usize].push(step(vm, round));
     }
     stopwatch.milliseconds(|| {
-        let done = fluid::play(&capacities, queues.clone());
+        let done = fluid::play(&capacities, &queues);
         assert_eq!(black_box(done).len(), 1_000);
     })
 }

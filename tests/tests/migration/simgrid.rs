@@ -139,7 +139,7 @@ fn the_closed_form_gives_all_120_answers() {
 fn alone_among_many_a_migration_is_the_closed_form() {
     for (n, row) in rows().iter().enumerate() {
         let plan = fluid::Move { textbook: row.textbook(), crosses: vec![0] };
-        let done = fluid::play(&[BitsPerSec(row.rate * 8)], vec![vec![plan]])[0];
+        let done = fluid::play(&[BitsPerSec(row.rate * 8)], &[vec![plan]])[0];
         let expected = row.textbook().play();
         // Time is whole nanoseconds, in which a fast link carries dozens of bytes: each pass rounds a little.
         let near = |a: u64, b: u64| a.abs_diff(b) <= b / 1_000_000 + 1;
@@ -158,7 +158,7 @@ fn those_that_share_a_link_take_twice_as_long_and_others_take_no_notice() {
     let textbook = Textbook { dirtied: 0, ..rows()[0].textbook() };
     let plan = |link| fluid::Move { textbook, crosses: vec![link] };
     let rate = BitsPerSec(textbook.rate * 8);
-    let done = fluid::play(&[rate, rate], vec![vec![plan(0)], vec![plan(0)], vec![plan(1), plan(1)]]);
+    let done = fluid::play(&[rate, rate], &[vec![plan(0)], vec![plan(0)], vec![plan(1), plan(1)]]);
     let alone = textbook.play().total.as_secs_f64();
     let totals: Vec<f64> =
         done.iter().map(|done| (done.total.as_secs_f64() / alone * 100.0).round()).collect();

@@ -74,6 +74,10 @@ impl Textbook {
 
 /// `a · b / c`, to the nearest whole number.
 fn scaled(a: u64, b: u64, c: u64) -> u64 {
+    // Dividing 128 bits is slow, above all in Wasm.
+    if let Some(rounded) = a.checked_mul(b).and_then(|product| product.checked_add(c / 2)) {
+        return rounded / c;
+    }
     let (product, c) = (u128::from(a) * u128::from(b), u128::from(c));
     u64::try_from((product + c / 2) / c).unwrap_or(u64::MAX)
 }
