@@ -1,6 +1,9 @@
 //! A large datacenter: networks above, hosts in a grid with their VMs counted, storage below, one host unfolded.
 //!
 //! To a screen reader and a keyboard it is one list with a roving tab stop, as the small diagram is.
+//!
+//! The browser paints every SVG and every hidden text separately, which took half of a frame with 64 hosts. So a healthy
+//! item is drawn with CSS alone, and a label holds the words for screen readers.
 
 use yew::prelude::*;
 
@@ -63,6 +66,13 @@ impl Tile {
     /// How many VMs it has.
     pub fn vms(&self) -> usize {
         self.counts.iter().sum()
+    }
+
+    /// The count, the class and the word of each state that some of its VMs are in.
+    fn parts(&self) -> impl Iterator<Item = (usize, &'static str, &'static str)> {
+        let parts =
+            Strip::ALL.iter().map(|(strip, class, word)| (self.counts[*strip as usize], *class, *word));
+        parts.filter(|(count, ..)| *count > 0)
     }
 }
 
@@ -184,8 +194,8 @@ struct Draw<'a> {
 }
 
 impl Draw<'_> {
-    /// A selectable item. Its accessible name is its text, including any screen-reader-only text.
-    fn option(&self, key: &AttrValue, class: Classes, inner: Html) -> Html {
+    /// A selectable item.
+    fn option(&self, key: &AttrValue, class: Classes, label: String, inner: Html) -> Html {
         let onclick = {
             let (select, key) = (self.onselect.clone(), key.clone());
             Callback::from(move |_: MouseEvent| select.emit(key.clone()))
@@ -194,7 +204,7 @@ impl Draw<'_> {
         let tabindex = if self.stop.as_ref() == Some(key) { "0" } else { "-1" };
         html! {
             <div key={key.to_string()} id={format!("room-{key}")} role="option" {class} {tabindex} {onclick}
-                aria-selected={is_selected.to_string()}>{ inner }</div>
+                aria-label={label} aria-selected={is_selected.to_string()}>{ inner }</div>
         }
     }
 
@@ -203,47 +213,35 @@ impl Draw<'_> {
         self.option(
             &chip.key,
             classes!("room-rail", kind.class(), is_cut),
+            format!("{} network, {}", chip.name, chip.state),
             html! {
                 <>
                     <svg class="room-line" viewBox="0 0 24 4" aria-hidden="true"><path class="d-line" d="M0 2H24" /></svg>
                     { if chip.mark == Mark::Ok { Html::default() } else { dot(chip.mark) } }
-                    <span title={chip.note.clone()}>{ &chip.name }{ screen_reader_text(&format!(" network, {}", chip.state)) }</span>
+                    <span title={chip.note.clone()}>{ &chip.name }</span>
                 </>
             },
         )
     }
 
     fn tile(&self, tile: &Tile, open: Option<&OpenHost>) -> Html {
-        let total = tile.vms();
-        let parts = Strip::ALL.iter().filter(|(strip, _, _)| tile.counts[*strip as usize] > 0);
-        let words: String = parts
-            .clone()
-            .map(|(strip, _, word)| format!(", {} {word}", tile.counts[*strip as usize]))
-            .collect();
+        let total = format!("{} VMs", tile.vms());
+        let counts: String = tile.parts().map(|(count, _, word)| format!(", {count} {word}")).collect();
         let is_open = open.is_some_and(|open| open.key == tile.key);
-        let class = classes!("room-tile", tile.mark.class(), is_open.then_some("is-open"));
-        let mut x = 0;
-        let blocks = parts.map(|(strip, class, _)| {
-            let from = x;
-            x += tile.counts[*strip as usize] * STRIP_WIDTH / total;
-            html! { <rect class={*class} x={from.to_string()} width={(x - from).max(4).to_string()} height="6" /> }
-        });
-        let nics = tile.nics.len() * 11;
         self.option(
             &tile.key,
-            class,
+            classes!("room-tile", tile.mark.class(), is_open.then_some("is-open")),
+            format!("{} host, {}, {total}{counts}", tile.name, with_note(&tile.state, &tile.note)),
             html! {
                 <>
                     <span class="room-head">
-                        { dot(tile.mark) }<strong>{ &tile.name }</strong>{ screen_reader_text(&format!("host, {}", tile.state)) }
+                        { mark(tile.mark) }<strong>{ &tile.name }</strong>
                         <span class="quiet small" title="Free memory, or what is wrong">{ &tile.note }</span>
                     </span>
-                    <svg class="room-strip" viewBox={format!("0 0 {STRIP_WIDTH} 6")} preserveAspectRatio="none" aria-hidden="true">{ for blocks }</svg>
+                    { strip(tile) }
                     <span class="room-foot">
-                        <span>{ format!("{total} VMs") }{ screen_reader_text(&words) }</span>
-                        <svg class="room-nics" viewBox={format!("0 0 {nics} 8")} width={nics.to_string()} height="8" aria-hidden="true">
-                            { for tile.nics.iter().enumerate().map(|(i, (kind, link))| nic(i, *kind, *link)) }
-                        </svg>
+                        <span>{ total }</span>
+                        { for tile.nics.iter().map(|(kind, link)| nic(*kind, *link)) }
                     </span>
                 </>
             },
@@ -253,7 +251,7 @@ impl Draw<'_> {
     fn open(&self, open: &OpenHost) -> Html {
         html! {
             <div key="open" class="room-open" role="group" aria-label={format!("VMs of {}", open.name)}>
-                <p class="small" role="presentation"><strong>{ format!("VMs of {}", open.name) }</strong><span class="quiet">{ format!(", {}", open.vms.len()) }</span></p>
+                <p class="small" role="presentation"><strong>{ format!("VMs of {}", open.name) }</strong><span class="quiet">{ format!(" ({})", open.vms.len()) }</span></p>
                 if open.vms.is_empty() { <p class="quiet" role="presentation">{ "No VM is here." }</p> }
                 <div class="room-vms" role="presentation">{ for open.vms.iter().map(|chip| self.chip(chip, "VM")) }</div>
             </div>
@@ -264,9 +262,10 @@ impl Draw<'_> {
         self.option(
             &chip.key,
             classes!("room-chip", chip.mark.class()),
+            format!("{} {kind}, {}", chip.name, with_note(&chip.state, &chip.note)),
             html! {
                 <>
-                    { dot(chip.mark) }<span>{ &chip.name }{ screen_reader_text(&format!(" {kind}, {}", chip.state)) }</span>
+                    { mark(chip.mark) }{ &chip.name }
                     if !chip.note.is_empty() { <span class="quiet small">{ &chip.note }</span> }
                 </>
             },
@@ -274,23 +273,45 @@ impl Draw<'_> {
     }
 }
 
-/// Text for screen readers only.
-fn screen_reader_text(words: &str) -> Html {
-    html! { <span class="unseen">{ words }</span> }
+/// A state, and the note unless the state already says it.
+fn with_note(state: &str, note: &str) -> String {
+    if state.contains(note) { state.to_owned() } else { format!("{state}, {note}") }
+}
+
+fn mark(mark: Mark) -> Html {
+    if mark == Mark::Ok {
+        html! { <span class="room-ok" /> }
+    } else {
+        dot(mark)
+    }
 }
 
 /// Width of a strip in its own units.
 const STRIP_WIDTH: usize = 1_000;
 
-fn nic(index: usize, kind: RailKind, link: Link) -> Html {
-    let x = index * 11;
-    let class = classes!("room-nic", kind.class(), (link != Link::Up).then_some("is-cut"));
-    html! {
-        <g {class}>
-            <rect x={x.to_string()} y="0" width="8" height="8" rx="2" />
-            if link == Link::Cut { <path class="d-cross" d={format!("M{x} 0l8 8m0-8l-8 8")} /> }
-        </g>
+/// The shares of a host's VMs by state.
+fn strip(tile: &Tile) -> Html {
+    if tile.parts().count() <= 1 {
+        return html! { <span class={classes!("room-strip", tile.parts().next().map(|(_, class, _)| class))} /> };
     }
+    let mut x = 0;
+    let blocks = tile.parts().map(|(count, class, _)| {
+        let from = x;
+        x += count * STRIP_WIDTH / tile.vms();
+        html! { <rect {class} x={from.to_string()} width={(x - from).max(4).to_string()} height="6" /> }
+    });
+    html! {
+        <svg class="room-strip" viewBox={format!("0 0 {STRIP_WIDTH} 6")} preserveAspectRatio="none" aria-hidden="true">{ for blocks }</svg>
+    }
+}
+
+fn nic(kind: RailKind, link: Link) -> Html {
+    let state = match link {
+        Link::Up => None,
+        Link::Dark => Some("is-dark"),
+        Link::Cut => Some("is-cut"),
+    };
+    html! { <span class={classes!("room-nic", kind.class(), state)} /> }
 }
 
 fn grouped(count: usize) -> String {

@@ -117,6 +117,10 @@ impl World<'_> {
         self.say(&format!("{what}, between frames, painting included"), "ms (p50)", of("whole", "p50"));
         let long = got["long"].as_f64().unwrap_or(f64::NAN);
         self.say(&format!("{what}, tasks above 50 ms"), "of all frames", long);
+        if long > 0.0 {
+            let longest = got["longest"].as_f64().unwrap_or(f64::NAN);
+            self.say(&format!("{what}, the longest task, painting included"), "ms", longest);
+        }
     }
 
     fn click(&self, what: &str, selector: &str, text: &str) {
