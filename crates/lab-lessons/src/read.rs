@@ -224,7 +224,7 @@ fn check(label: &Text, test: Text) -> Read<Check> {
         .and_then(|(points, title)| Some((points.trim_end_matches('s').strip_suffix(" point")?, title)));
     let (points, title) = counted.unwrap_or(("1", label.text.trim_start_matches(':')));
     if title.trim().is_empty() {
-        return Err(wrong("It has no title. Write, for example: check 2 points: SQL1 runs".into()));
+        return Err(wrong("It has no title. Write one, such as 'check 2 points: SQL1 runs'.".into()));
     }
     form::require_readable("check", &test)?;
     Ok(Check { title: Text::at(label.line, title.trim()), points: number(points, 100).map_err(wrong)?, test })
