@@ -1,10 +1,11 @@
 //! The settings of a VM (facts: versions; upgrade §6; roles §8).
 
 use lab_kernel::SimDuration;
-use lab_units::{Bytes, Name, VmId};
+use lab_units::{Bytes, HostId, Name, VmId};
 
 use crate::command::VmSpec;
 use crate::refusal::{Refusal, UpkeepRefusal};
+use crate::state::VmHome;
 use crate::timing;
 use crate::upkeep::{UpkeepEvent, log};
 use crate::version::{admit_in_cluster, admit_on_host};
@@ -77,6 +78,22 @@ impl World {
         } else {
             Err(UpkeepRefusal::VersionNotSupported(spec.name.clone(), self.host_name(spec.host)).into())
         }
+    }
+
+    /// The lab keeps one folder for a VM. If only its configuration is on a CSV, that is the folder of its disk, which
+    /// keeps the VM from being made highly available (S1-53).
+    pub fn disk_decides_home(&self, host: HostId, configuration: &Name, disk: &Name) -> bool {
+        let is_on_csv = |folder| matches!(self.home_of(host, folder), Ok(VmHome::Csv(_)));
+        is_on_csv(configuration) && !is_on_csv(disk)
+    }
+
+    /// The VM as it is created with a new disk in this file.
+    pub(crate) fn with_disk_in(&self, spec: &VmSpec, file: &Name) -> Result<VmSpec, Refusal> {
+        let folder = Name::from(file.as_str().rsplit_once('\\').map_or("", |(folder, _)| folder));
+        self.home_of(spec.host, &folder)?;
+        let configuration = spec.path.as_ref().unwrap_or(&self.hosts[spec.host].vm_path);
+        let decides = self.disk_decides_home(spec.host, configuration, &folder);
+        Ok(VmSpec { path: if decides { Some(folder) } else { spec.path.clone() }, ..spec.clone() })
     }
 
     pub(crate) fn create_vm(&mut self, spec: VmSpec, generation: u32, version: Option<u32>, cx: &mut Cx<'_>) {

@@ -19,7 +19,7 @@ use lab_units::{Bytes, ClusterId, GroupId, HostId, LunId, Name, VmId, WindowsVer
 use crate::command::VmSpec;
 use crate::due::Due;
 use crate::event::Event;
-use crate::refusal::Refusal;
+use crate::refusal::{Refusal, admitted};
 use crate::world::{Cx, World};
 
 crate::parts::part!(upkeep_part -> UpkeepPart);
@@ -167,9 +167,10 @@ impl World {
     pub(crate) fn admit_upkeep(&self, command: &Upkeep) -> Result<(), Refusal> {
         match command {
             Upkeep::Edit(edit) => self.admit_edit(edit),
-            Upkeep::CreateVmWithDisk(spec, generation, version, _)
-            | Upkeep::CreateVm(spec, generation, version) => {
-                self.admit_create_vm(spec, *generation, *version)
+            Upkeep::CreateVm(spec, generation, version) => self.admit_create_vm(spec, *generation, *version),
+            Upkeep::CreateVmWithDisk(spec, generation, version, path) => {
+                self.admit_create_vm(spec, *generation, *version)?;
+                self.with_disk_in(spec, path).map(drop)
             }
             Upkeep::Vm(vm, change) => self.admit_vm_change(*vm, change),
             Upkeep::RemoveVm(vm) => self.admit_remove_vm(*vm),
@@ -192,6 +193,7 @@ impl World {
         match command {
             Upkeep::CreateVm(spec, generation, version) => self.create_vm(spec, generation, version, cx),
             Upkeep::CreateVmWithDisk(spec, generation, version, path) => {
+                let spec = admitted(self.with_disk_in(&spec, &path));
                 self.set_disk_path(self.vms.next_id(), path);
                 self.create_vm(spec, generation, version, cx);
             }

@@ -145,8 +145,7 @@ fn bytes(size: i64) -> Bytes {
     Bytes(u64::try_from(size).unwrap_or(0))
 }
 
-/// The one folder the lab keeps for a VM. If configuration and disk lie apart, the one that is not on a Cluster
-/// Shared Volume: it is what keeps the VM from being made highly available (S1-53). Both must be reachable.
+/// The one folder that the lab keeps for a VM. The host must reach both the configuration and the disk.
 fn home(
     run: &mut Invocation<'_>,
     spec: &VmSpec,
@@ -157,10 +156,5 @@ fn home(
     for path in [&configuration, &disk] {
         run.admit(&Command::AddVm(VmSpec { path: Some(path.clone()), ..spec.clone() }))?;
     }
-    Ok(if is_on_csv(&configuration) && !is_on_csv(&disk) { disk } else { configuration })
-}
-
-fn is_on_csv(path: &Name) -> bool {
-    const ROOT: &str = r"C:\ClusterStorage\";
-    path.as_str().get(..ROOT.len()).is_some_and(|head| head.eq_ignore_ascii_case(ROOT))
+    Ok(if run.world().disk_decides_home(spec.host, &configuration, &disk) { disk } else { configuration })
 }
