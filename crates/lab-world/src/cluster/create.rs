@@ -426,6 +426,7 @@ impl World {
                     None => Ok(()),
                 }
             }
+            _ if disk_only => Err(Refusal::NoWitness),
             Some(Witness::FileShare | Witness::Cloud) => {
                 let cloud = witness == Some(Witness::Cloud);
                 let workgroup = self.cluster().into_iter().flat_map(|cluster| cluster.nodes.values());
@@ -438,7 +439,6 @@ impl World {
                 let fits = self.witness_share().is_some_and(|share| share.cloud == cloud);
                 if fits { Ok(()) } else { Err(Refusal::NoWitnessShare) }
             }
-            None if disk_only => Err(Refusal::NoWitness),
             None => Ok(()),
         }
     }
