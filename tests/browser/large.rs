@@ -35,7 +35,7 @@ fn a_large_room_is_walked_by_keys_and_its_tree_scrolls_to_what_is_chosen() {
         room(tab);
         tab.css("#room-host-0").click();
         tab.press(&[Key::Right]);
-        assert!(tab.focused().name().starts_with("N2 "), "{}", tab.focused().name());
+        assert_eq!(tab.focused().name(), "N2, 972 GB free, 13 VMs: host, up, 13 running");
         tab.press(&[Key::Enter]);
         tab.wait_until("N2 is unfolded", |tab| tab.text().contains("VMs of N2"));
         tab.wait_until("the tree shows it, too", |tab| {

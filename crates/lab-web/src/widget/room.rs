@@ -160,7 +160,7 @@ impl Room {
                 <p class="sub">{ self.sentence() }{ " Choose a host to see its VMs." }</p>
                 <div role="listbox" aria-label="Datacenter" class="room-list" onkeydown={walk}>
                     <div key="rails" class="room-rails" role="presentation">{ for self.rails.iter().map(|(chip, kind)| draw.rail(chip, *kind)) }</div>
-                    <div key="bands" class="room-arrays room-bands" role="presentation">{ for self.bands.iter().map(|band| draw.chip(&band.chip, &format!("of {} VMs", band.members.len()))) }</div>
+                    <div key="bands" class="room-arrays room-bands" role="presentation">{ for self.bands.iter().map(|band| draw.chip(&band.chip, &format!("{} VMs", band.members.len()))) }</div>
                     <div key="hosts" class="room-hosts" role="presentation">{ for self.hosts.iter().map(|tile| draw.tile(tile, self.open.as_ref())) }</div>
                     { for self.open.iter().map(|open| draw.open(open)) }
                     <div key="arrays" class="room-arrays" role="presentation">{ for self.arrays.iter().map(|chip| draw.chip(chip, "storage")) }</div>
@@ -213,7 +213,7 @@ impl Draw<'_> {
         self.option(
             &chip.key,
             classes!("room-rail", kind.class(), is_cut),
-            format!("{} network, {}", chip.name, chip.state),
+            label(&[&chip.name], "network", &chip.state),
             html! {
                 <>
                     <svg class="room-line" viewBox="0 0 24 4" aria-hidden="true"><path class="d-line" d="M0 2H24" /></svg>
@@ -231,16 +231,16 @@ impl Draw<'_> {
         self.option(
             &tile.key,
             classes!("room-tile", tile.mark.class(), is_open.then_some("is-open")),
-            format!("{} host, {}, {total}{counts}", tile.name, with_note(&tile.state, &tile.note)),
+            label(&[&tile.name, &tile.note, &total], "host", &tile.state) + &counts,
             html! {
                 <>
                     <span class="room-head">
                         { mark(tile.mark) }<strong>{ &tile.name }</strong>
-                        <span class="quiet small" title="Free memory, or what is wrong">{ &tile.note }</span>
+                        <span class="quiet small" title="Free memory, or what is wrong">{ word(&tile.note) }</span>
                     </span>
                     { strip(tile) }
                     <span class="room-foot">
-                        <span>{ total }</span>
+                        <span>{ word(&total) }</span>
                         { for tile.nics.iter().map(|(kind, link)| nic(*kind, *link)) }
                     </span>
                 </>
@@ -262,20 +262,28 @@ impl Draw<'_> {
         self.option(
             &chip.key,
             classes!("room-chip", chip.mark.class()),
-            format!("{} {kind}, {}", chip.name, with_note(&chip.state, &chip.note)),
+            label(&[&chip.name, &chip.note], kind, &chip.state),
             html! {
                 <>
                     { mark(chip.mark) }{ &chip.name }
-                    if !chip.note.is_empty() { <span class="quiet small">{ &chip.note }</span> }
+                    if !chip.note.is_empty() { <span class="quiet small">{ word(&chip.note) }</span> }
                 </>
             },
         )
     }
 }
 
-/// A state, and the note unless the state already says it.
-fn with_note(state: &str, note: &str) -> String {
-    if state.contains(note) { state.to_owned() } else { format!("{state}, {note}") }
+/// The words for a screen reader. They begin with the visible ones, so that voice control finds the item.
+fn label(visible: &[&str], kind: &str, state: &str) -> String {
+    let mut words = visible.to_vec();
+    words.retain(|word| !word.is_empty());
+    let state = if words.contains(&state) { String::new() } else { format!(", {state}") };
+    format!("{}: {kind}{state}", words.join(", "))
+}
+
+/// Text that stays a separate word when an item is read without its layout.
+fn word(text: &str) -> String {
+    format!(" {text}")
 }
 
 fn mark(mark: Mark) -> Html {
