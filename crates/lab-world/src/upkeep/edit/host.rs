@@ -47,7 +47,7 @@ impl World {
     pub(super) fn admit_host_edit(&self, id: HostId, edit: &HostEdit) -> Result<(), Refusal> {
         let host = self.admit_running(id)?;
         match edit {
-            HostEdit::Store(_) => Ok(()),
+            HostEdit::Store(stored) => stored.admit(),
             HostEdit::RenameSwitch(name, to) => {
                 admit_name(to, host.switches.iter().map(|it| &it.name).filter(|other| *other != name))?;
                 self.admit_idle_switch(id, name)

@@ -49,6 +49,13 @@ pub struct Stored {
     pub value: Name,
 }
 
+impl Stored {
+    /// An exported script would read a key with a wildcard as a pattern.
+    fn admit(&self) -> Result<(), Refusal> {
+        if self.key.as_str().contains(['*', '?', '[']) { Err(Refusal::NameUnusable) } else { Ok(()) }
+    }
+}
+
 /// Devices that few labs have. They enter the digest only when there are any.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Devices {

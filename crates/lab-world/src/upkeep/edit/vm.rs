@@ -128,7 +128,7 @@ impl World {
             }
         };
         match edit {
-            VmEdit::Store(_) => Ok(()),
+            VmEdit::Store(stored) => stored.admit(),
             VmEdit::Attach(path, ide) => self.admit_attach(id, path, *ide),
             VmEdit::Detach(path) if self.changeable_drive(id, path)?.is_system => self.admit_compatible(id),
             VmEdit::Detach(_) => Ok(()),
