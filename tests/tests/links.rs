@@ -65,6 +65,17 @@ fn the_script_of_every_kept_link_plays_the_same_run() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
 }
 
+/// This forged link addresses an order to N2, which is in the same partition as the first node.
+#[test]
+fn an_order_for_a_node_of_the_first_partition_is_exported_as_the_same_run() {
+    let forged = "#r1.AB8A4P8BygQAkeqO6wIBAU4CygQAAlRSCwQEAgQGAgICDgAAAQAA__8~r5qP2w";
+    let session = link::open(forged).expect("it is a link").session;
+    let mut again = Session::new(Start { preset: Preset::Empty, seed: 0 });
+    let said = Shell::new().run(&scenario::write(&session), &mut again).lines();
+    assert!(!said.iter().any(|line| line.starts_with("ERROR")), "{said:?}");
+    assert_eq!(again.digest(), session.digest());
+}
+
 /// In an empty lab most commands are refused. None is lost, and the run can still be described.
 #[test]
 fn a_run_whose_commands_are_refused_is_told_all_the_same() {
