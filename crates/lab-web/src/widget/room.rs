@@ -2,7 +2,7 @@
 //!
 //! To a screen reader and a keyboard it is one list with a roving tab stop, as the small diagram is.
 //!
-//! The browser paints every SVG and every hidden text separately, which took half of a frame with 64 hosts. So a healthy
+//! The browser paints every SVG and every hidden text separately, which is slow with 64 hosts. So a healthy
 //! item is drawn with CSS alone, and a label holds the words for screen readers.
 
 use yew::prelude::*;
