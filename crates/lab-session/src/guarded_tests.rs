@@ -132,3 +132,15 @@ fn every_kind_of_sabotage_is_found_by_the_real_invariants() {
         assert!(seen(&session).iter().any(|(found, _)| *found == name), "{name}: {:?}", seen(&session));
     }
 }
+
+#[test]
+fn only_a_new_command_counts_as_submitted() {
+    let mut session = lab();
+    cut(&mut session);
+    session.undo();
+    session.redo();
+    session.replace_with(lab());
+    assert_eq!(session.submitted(), 1);
+    cut(&mut session);
+    assert_eq!((session.submitted(), session.journal().len()), (2, 1));
+}

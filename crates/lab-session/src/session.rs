@@ -40,6 +40,7 @@ pub struct Session {
     again_to: Option<SimTime>,
     /// The revisions of the sessions that this one replaced.
     earlier_revisions: u64,
+    submitted: u64,
     is_frozen: bool,
 }
 
@@ -55,8 +56,15 @@ impl Session {
     /// Wraps a lab that the caller has built. `engine` must be its start as [`Preset::begin`] builds it.
     pub fn of(start: Start, engine: Engine<World>) -> Self {
         let timeline = Timeline::new(engine);
-        let mut session =
-            Self { start, timeline, guarded: None, again_to: None, earlier_revisions: 0, is_frozen: false };
+        let mut session = Self {
+            start,
+            timeline,
+            guarded: None,
+            again_to: None,
+            earlier_revisions: 0,
+            submitted: 0,
+            is_frozen: false,
+        };
         session.fit_checkpoints();
         session
     }
@@ -84,7 +92,7 @@ impl Session {
     pub fn replace_with(&mut self, other: Self) {
         let earlier_revisions = self.revision() + 1;
         let guarded = self.guarded.take().map(Guarded::restarted);
-        *self = Self { earlier_revisions, guarded, ..other };
+        *self = Self { earlier_revisions, guarded, submitted: self.submitted, ..other };
         self.look();
     }
 
@@ -198,8 +206,14 @@ impl Session {
     /// When the lab refuses the command. Nothing changes then.
     pub fn submit(&mut self, command: Command) -> Result<(), Refusal> {
         self.admit(&command)?;
+        self.submitted += 1;
         self.replay(command);
         Ok(())
+    }
+
+    /// How many commands [`Self::submit`] has accepted. Undo, redo, branches and [`Self::replace_with`] leave it unchanged.
+    pub fn submitted(&self) -> u64 {
+        self.submitted
     }
 
     /// As [`Self::submit`], for a command of an earlier run. If today's rules refuse it, it keeps its place in the journal
