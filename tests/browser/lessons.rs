@@ -28,6 +28,16 @@ fn every_variant_of_every_lesson_is_taken_to_its_summary() {
     });
 }
 
+#[test]
+fn a_command_starts_the_clock_even_if_it_comes_before_the_effects_of_its_step() {
+    in_browser(|tab| {
+        tab.delay_effects();
+        tab.goto("#lesson-a-host-dies");
+        tab.reload();
+        assert!(finish_lesson(tab).contains("Lesson done: 2 points"));
+    });
+}
+
 fn by_keys(tab: &Tab, label: &str) {
     tab.wait_for_text(label);
     let is_reached = (0..20).any(|_| {

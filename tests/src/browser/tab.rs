@@ -48,6 +48,9 @@ impl Tab {
     fn emulate(&self, setup: &Setup) {
         self.resize(setup.size.0, setup.size.1);
         self.prefer(setup.dark, setup.reduced_motion);
+        if env::var_os("LAB_LATE_EFFECTS").is_some() {
+            self.delay_effects();
+        }
         if !setup.has_room {
             let quota = json!({ "origin": self.site.url, "quotaSize": LITTLE_ROOM_KB * 1_024 });
             self.session().devtools("Storage.overrideQuotaForOrigin", &quota);
@@ -204,6 +207,13 @@ impl Tab {
     /// Makes the browser run this before every page's own scripts.
     pub fn before_scripts(&self, source: &str) {
         self.session().devtools("Page.addScriptToEvaluateOnNewDocument", &json!({ "source": source }));
+    }
+
+    /// From the next page load on, a click can come between a render and its effects, as on a busy machine.
+    ///
+    /// Yew hands control to the browser once `Date.now` has moved on by 16 ms, so here each call adds that much.
+    pub fn delay_effects(&self) {
+        self.before_scripts("{ const now = Date.now; let late = 0; Date.now = () => now() + (late += 16); }");
     }
 
     /// Runs the page's garbage collector.

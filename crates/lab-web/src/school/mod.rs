@@ -56,7 +56,7 @@ fn lesson_of(saved: &Saved) -> Result<Lesson, Reason> {
 fn open(saved: &Saved, wish: &Wish) -> Result<(Lab, Vec<String>), Reason> {
     let (attempt, session, failed) = saved.play(Rc::new(lesson_of(saved)?)).map_err(said)?;
     let mut lab = Lab::around(session, wish);
-    lab.lesson = Some(Rc::new(sitting::Sitting::new(attempt, saved, lab.given().0)));
+    lab.lesson = Some(Rc::new(sitting::Sitting::new(attempt, saved, &lab)));
     let news = failed.map(|step| {
         format!(
             "The saved run does not pass step {step} under today's rules, so the lesson goes on from there."

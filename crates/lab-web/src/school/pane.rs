@@ -69,14 +69,9 @@ pub(super) fn Pane(PaneProps { sitting }: &PaneProps) -> Html {
 /// or nothing more happens.
 #[hook]
 fn use_stage(page: &Page, sitting: &Rc<Sitting>, place: ((usize, usize), Phase)) {
-    let (commands, is_calm) =
-        use_lab((), |lab, ()| ((lab.branch(), lab.session.journal().len()), is_calm(&lab.session)));
-    let known = use_mut_ref(|| commands.1);
-    use_effect_with((page.clone(), commands, is_calm), move |(page, (_, commands), is_calm)| {
-        let is_new = *commands > known.replace(*commands);
-        if is_new || *is_calm && page.lab.read(|lab| self::is_calm(&lab.session)) {
-            page.lab.write(|lab| lab.is_running = is_new);
-        }
+    let activity = use_lab((), |lab, ()| (lab.session.submitted(), is_calm(&lab.session)));
+    use_effect_with((page.clone(), sitting.clone(), activity), |(page, sitting, _)| {
+        page.lab.write(|lab| sitting.set_clock(lab));
     });
     use_effect_with((page.clone(), sitting.clone(), place), |(page, sitting, (_, phase))| {
         let speed = sitting.attempt.borrow().speed() * 1_000;

@@ -40,6 +40,8 @@ pub(super) struct Sitting {
     /// Which lab it belongs to.
     pub(super) serial: u64,
     revision: Cell<u32>,
+    /// How many submitted commands have had their chance to start the clock.
+    commands_seen: Cell<u64>,
     /// The wall clock when it began, less the time that was spent on it before.
     began_ms: f64,
     /// The last card, and the earliest wall time to recompute it while the simulation runs.
@@ -53,12 +55,13 @@ impl PartialEq for Sitting {
 }
 
 impl Sitting {
-    pub(super) fn new(attempt: Attempt, saved: &Saved, serial: u64) -> Self {
+    pub(super) fn new(attempt: Attempt, saved: &Saved, lab: &Lab) -> Self {
         Self {
             attempt: attempt.into(),
             printed: RefCell::default(),
-            serial,
+            serial: lab.given().0,
             revision: Cell::new(0),
+            commands_seen: Cell::new(lab.session.submitted()),
             began_ms: wall_ms() - f64::from(saved.seconds) * 1_000.0,
             card: (Ok(Card::default()), 0.0).into(),
         }
@@ -142,7 +145,15 @@ impl Sitting {
         Ok(())
     }
 
+    /// Starts the clock after a new command, and stops it when nothing more happens.
+    pub(super) fn set_clock(&self, lab: &mut Lab) {
+        let submitted = lab.session.submitted();
+        let is_new = submitted > self.commands_seen.replace(submitted);
+        lab.is_running = is_new || lab.is_running && !is_calm(&lab.session);
+    }
+
     fn begin_step(&self, lab: &mut Lab, comment: &str) {
+        self.commands_seen.set(lab.session.submitted());
         self.printed.take();
         lab.console.mirror(comment);
         lab.stop_comparing();
