@@ -44,7 +44,9 @@ impl<'a> Keys<'a> {
     }
 
     fn must_be_seen(&self) {
-        let wrong = self.tab.script(FOCUS, &[]);
+        // An effect gives the focus to a new element, and may run a moment after the render.
+        let look = |tab: &Tab| Some(tab.script(FOCUS, &[])).filter(|it| it != "nothing has the focus");
+        let wrong = self.tab.wait_for("something has the focus", look);
         assert_eq!(wrong, "", "the focus is seen");
     }
 

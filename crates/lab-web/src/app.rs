@@ -19,7 +19,7 @@ use crate::parts;
 use crate::pump::{Pump, next_speed};
 use crate::seek::{self, Step};
 use crate::share::Branches;
-use crate::store::{Store, use_store};
+use crate::store::{Store, use_store, use_whenever};
 use crate::thing::Thing;
 use crate::ui_state::{Dialogue, Part, SIZES, UiState};
 use crate::widget::button::Reason;
@@ -277,7 +277,7 @@ fn Whole(props: &AppProps) -> Html {
     });
     // Panels can also start the simulation.
     let is_running = use_lab((), |l, ()| l.is_running);
-    use_effect_with((page.clone(), is_running), |(page, _)| page.keep_running());
+    use_whenever(is_running, page.clone(), Page::keep_running);
     // Move the focus into the lab, because the link that opened it is now hidden.
     use_effect_with((), |()| crate::dom::focus_id("centre"));
     let (is_presenting, folded) = use_store((), |d: &UiState, ()| {

@@ -413,7 +413,10 @@ where
 /// Calls `go_on` in slices while there is work to do.
 #[hook]
 pub fn use_slices(lab: &Store<Lab>, is_working: bool, go_on: fn(&mut Lab) -> bool) {
-    use_effect_with((lab.clone(), is_working), move |(lab, is_working)| {
+    // The slices end by themselves, so they must begin again even if the effect of the idle render is dropped.
+    let idle_renders = use_mut_ref(|| 0_u32);
+    *idle_renders.borrow_mut() += u32::from(!is_working);
+    use_effect_with((lab.clone(), is_working, *idle_renders.borrow()), move |(lab, is_working, _)| {
         let lab = lab.clone();
         let slices = is_working.then(|| Slices::new(move || lab.write(go_on)));
         move || drop(slices)

@@ -120,3 +120,16 @@ pub(crate) fn use_watch<S: 'static>(store: Store<S>, is_stale: IsStale<S>) {
         store.subscribe(check)
     });
 }
+
+/// Calls `act` after every render in which `is_due` is true.
+///
+/// On a busy machine Yew drops the effects of a render when the next one comes first. An effect that depended on `is_due`
+/// would then miss a change from true to false and back.
+#[hook]
+pub(crate) fn use_whenever<T: 'static>(is_due: bool, subject: T, act: fn(&T)) {
+    use_effect(move || {
+        if is_due {
+            act(&subject);
+        }
+    });
+}

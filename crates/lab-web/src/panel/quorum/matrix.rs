@@ -10,7 +10,7 @@ use crate::dom;
 use crate::explore::MatrixNow;
 use crate::lab::{Lab, use_lab};
 use crate::show::quorum::{self, Detail, Ways};
-use crate::store::Store;
+use crate::store::{Store, use_whenever};
 use crate::ui_state::UiState;
 use crate::widget::button::{Button, Reason, Weight};
 use crate::widget::icon::Icon;
@@ -60,15 +60,10 @@ pub fn WhatIf() -> Html {
     let frame = use_node_ref();
     let (width, _) = dom::use_size(&frame);
     crate::lab::use_slices(&hands.lab, now.permille.is_some(), Lab::go_on_with_matrix);
-    use_effect_with(
-        (is_answering && now.is_due(is_running), hands.lab.clone(), cluster),
-        |(is_due, lab, cluster)| {
-            if *is_due {
-                // If the cluster has just gone down, the next render reports it.
-                let _ = lab.write(|lab| lab.begin_matrix(*cluster));
-            }
-        },
-    );
+    use_whenever(is_answering && now.is_due(is_running), (hands.lab.clone(), cluster), |(lab, cluster)| {
+        // If the cluster has just gone down, the next render reports it.
+        let _ = lab.write(|lab| lab.begin_matrix(*cluster));
+    });
     let bits = if width < ROOM_FOR_16 { 3 } else { 4 };
     let view = use_memo((now.matrix.clone(), *ways, bits), |(matrix, ways, bits)| {
         let matrix = matrix.as_ref()?;

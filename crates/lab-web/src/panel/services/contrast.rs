@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::{bar, causes, for_whom, how_long};
 use crate::lab::{Lab, use_lab, use_slices};
-use crate::store::Store;
+use crate::store::{Store, use_whenever};
 use crate::ui_state::UiState;
 use crate::widget::button::Button;
 use crate::widget::icon::Icon;
@@ -51,11 +51,7 @@ pub(super) fn Table() -> Html {
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
     let view = use_lab((), view);
     use_slices(&lab, view.as_ref().is_some_and(|view| view.permille < 1_000), Lab::go_on_with_contrast);
-    use_effect_with((view.is_none(), lab.clone()), |(is_due, lab)| {
-        if *is_due {
-            lab.write(Lab::begin_contrast);
-        }
-    });
+    use_whenever(view.is_none(), lab.clone(), |lab| lab.write(Lab::begin_contrast));
     let Some(view) = view else { return Html::default() };
     let ended = view.rows.iter().flat_map(|(_, trial)| &trial.costs).filter(|(_, cost)| !cost.is_open);
     let full = ended.map(|(_, cost)| cost.lost()).max().unwrap_or_default();
