@@ -1,5 +1,6 @@
 //! `cargo xtask build`: the static site in `dist/`.
 
+mod bundle;
 mod program;
 mod release;
 mod site;

@@ -47,7 +47,7 @@ pub struct Setup {
     pub logs_errors: bool,
     /// Whether the front page is open when the test begins.
     pub visits: bool,
-    /// Whether the real service worker is served, or an empty one. The real one first stores a hundred files.
+    /// Whether the real service worker is served, or an empty one. The real one first stores the whole site.
     pub service_worker: bool,
     /// Width and height of the page in CSS pixels; in Firefox, of the window.
     pub size: (u32, u32),

@@ -10,7 +10,7 @@ use std::process::Command;
 use std::sync::Mutex;
 use std::thread;
 
-use super::{Profile, minify};
+use super::{Profile, bundle, minify};
 use crate::pins::{self, WASM_TARGET};
 use crate::tools::{self, Tool};
 use crate::trouble::{Done, Trouble};
@@ -87,6 +87,8 @@ pub(super) fn make(shop: &Workshop, profile: Profile) -> Done<Program> {
     shop.show("page-tools", shop.command(tools::PAGE_TOOLS).arg(form).arg(&wasm).arg(&folder))?;
     if profile == Profile::Release {
         make_small(shop, &folder)?;
+        bundle::pack(&folder, &names(&folder)?)?;
+        minify_scripts(shop, &folder)?;
         arrange(shop, &folder)?;
     }
     fs::write(&note, made_from).map_err(|error| Trouble::unwritable(&note, &error))?;
@@ -132,22 +134,28 @@ fn made_from(shop: &Workshop, wasm: &Path) -> Done<String> {
         [wasm, &tools, &shop.root.join(ARRANGE)].map(|path| read(path).map(|bytes| digest(&[bytes])));
     let [wasm, tools, arrange] = digests;
     Ok(format!(
-        "Wasm {}\npage-tools {}\narrange {}\nbinaryen {} {WASM_OPT:?} {EVERY_PART:?} {FIRST_PART:?}\nesbuild {}\n",
+        "Wasm {}\npage-tools {}\narrange {}\nbinaryen {} {WASM_OPT:?} {EVERY_PART:?} {FIRST_PART:?}\nesbuild {}\nbundle {} {}",
         wasm?,
         tools?,
         arrange?,
         pins::BINARYEN,
-        pins::ESBUILD
+        pins::ESBUILD,
+        bundle::SMALL_CHUNK,
+        bundle::FROM_BUNDLE,
     ))
 }
 
-/// Minifies the scripts, and runs wasm-opt over every part, the largest first.
-fn make_small(shop: &Workshop, folder: &Path) -> Done {
+fn minify_scripts(shop: &Workshop, folder: &Path) -> Done {
     let names = names(folder)?;
     let scripts: Vec<&str> = names.iter().map(String::as_str).filter(|name| name.ends_with(".js")).collect();
-    minify(shop, folder, &scripts)?;
+    minify(shop, folder, &scripts)
+}
+
+/// Runs wasm-opt over every part, the largest first.
+fn make_small(shop: &Workshop, folder: &Path) -> Done {
+    tools::ensure(shop, &[Tool::Npm])?;
     println!("  making it small (about 2 minutes)");
-    let mut parts: Vec<PathBuf> = names.iter().map(|name| folder.join(name)).collect();
+    let mut parts: Vec<PathBuf> = names(folder)?.iter().map(|name| folder.join(name)).collect();
     parts.retain(|path| path.extension().is_some_and(|ending| ending == "wasm"));
     parts.sort_by_key(|path| size(path));
     let parts = Mutex::new(parts);

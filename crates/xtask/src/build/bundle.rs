@@ -1,0 +1,100 @@
+//! Packs the program's small chunks into one file.
+//!
+//! The splitter writes a chunk for each set of parts that share code. Most chunks have less than a kilobyte, and a lab
+//! would ask for about eighty of them, six at a time. The bundle is a Wasm module with one custom section for each
+//! (<https://webassembly.github.io/spec/core/binary/modules.html#custom-section>), so hosts need no further file type.
+
+use std::fs;
+use std::path::Path;
+
+use crate::trouble::{Done, Trouble};
+
+/// In bytes. A larger chunk keeps its own file, so that only the labs that need it fetch it.
+pub(super) const SMALL_CHUNK: u64 = 8_000;
+
+const BUNDLE: &str = "chunks.wasm";
+const LOADER: &str = "parts.js";
+const EMPTY_MODULE: &[u8] = b"\0asm\x01\0\0\0";
+const CUSTOM_SECTION: u8 = 0;
+
+/// Like the splitter's own fetchers, it starts the download at once, and tries again after a failure.
+pub(super) const FROM_BUNDLE: &str = r#"
+function fromBundle(name) {
+    return () => {
+        const bundle = fromBundle.module ??= WebAssembly.instantiateStreaming(fetch(new URL("./chunks.wasm", import.meta.url)));
+        bundle.catch(() => { fromBundle.module = undefined; });
+        return async (imports) => WebAssembly.instantiate(WebAssembly.Module.customSections((await bundle).module, name)[0], imports);
+    };
+}
+"#;
+
+/// Replaces the small chunks among these files with the bundle. The loader must not be minified yet.
+pub(super) fn pack(folder: &Path, names: &[String]) -> Done {
+    let unreadable = |error| Trouble::unreadable(folder, &error);
+    let unwritable = |error| Trouble::unwritable(folder, &error);
+    let mut loader = fs::read_to_string(folder.join(LOADER)).map_err(unreadable)?;
+    let mut bundle = EMPTY_MODULE.to_vec();
+    for name in names.iter().filter(|name| name.starts_with("chunk_")) {
+        let chunk = fs::read(folder.join(name)).map_err(unreadable)?;
+        if (chunk.len() as u64) < SMALL_CHUNK {
+            loader = redirected(&loader, name)?;
+            bundle.extend(custom_section(name, &chunk));
+            fs::remove_file(folder.join(name)).map_err(unwritable)?;
+        }
+    }
+    fs::write(folder.join(BUNDLE), bundle).map_err(unwritable)?;
+    fs::write(folder.join(LOADER), loader + FROM_BUNDLE).map_err(unwritable)
+}
+
+/// The loader, with this chunk taken from the bundle.
+fn redirected(loader: &str, name: &str) -> Done<String> {
+    let start = format!("() => {{\n    const src = fetch(new URL(\"./{name}\"");
+    let around =
+        loader.split_once(&start).and_then(|(before, rest)| Some((before, rest.split_once("\n}")?.1)));
+    let (before, after) = around.ok_or_else(|| {
+        Trouble::new(
+            LOADER,
+            format!("{name} is not fetched in the expected way"),
+            "Adapt crates/xtask/src/build/bundle.rs to this version of wasm-split",
+        )
+    })?;
+    Ok(format!("{before}fromBundle(\"{name}\"){after}"))
+}
+
+fn custom_section(name: &str, content: &[u8]) -> Vec<u8> {
+    let body = [sized(name.as_bytes()), content.to_vec()].concat();
+    [vec![CUSTOM_SECTION], sized(&body)].concat()
+}
+
+/// The bytes after their length in LEB128.
+fn sized(bytes: &[u8]) -> Vec<u8> {
+    let (mut written, mut length) = (Vec::new(), bytes.len());
+    while length >= 0x80 {
+        written.push(length as u8 | 0x80);
+        length >>= 7;
+    }
+    written.push(length as u8);
+    written.extend(bytes);
+    written
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_section_has_its_length_its_name_and_its_content() {
+        assert_eq!(custom_section("a", b"xy"), b"\0\x04\x01axy");
+        assert_eq!(custom_section("a", &[7; 298])[..6], [0, 0xAC, 0x02, 1, b'a', 7]);
+    }
+
+    #[test]
+    fn only_the_named_chunk_is_redirected_and_an_unknown_loader_is_refused() {
+        let fetcher =
+            |name| format!("load(() => {{\n    const src = fetch(new URL(\"./{name}\", base));\n}}, []);");
+        let loader = fetcher("chunk_1.wasm") + &fetcher("chunk_10.wasm");
+        let expected = format!("load(fromBundle(\"chunk_1.wasm\"), []);{}", fetcher("chunk_10.wasm"));
+        assert_eq!(redirected(&loader, "chunk_1.wasm").unwrap(), expected);
+        assert!(redirected(&loader, "chunk_2.wasm").is_err());
+    }
+}
