@@ -2,8 +2,8 @@
 //!
 //! A new test file is one file here and one `mod` line below. A test is an ordinary `#[test]` that hands
 //! [`lab_tests::browser::in_browser`] what to do; it fails by panicking. Every test also fails when the page logged an error,
-//! broke its policy or asked another origin for anything. Pictures land in `target/e2e/`. The tests of
-//! `every_browser` run in Firefox too: `cargo xtask test firefox`.
+//! broke its policy or asked another origin for anything. The tests of `every_browser` run in Firefox too:
+//! `cargo xtask test firefox`.
 
 mod branches;
 mod builder;

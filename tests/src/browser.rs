@@ -45,7 +45,7 @@ pub fn in_browser_with(setup: Setup, test: impl FnOnce(&Tab)) {
     }));
     if outcome.is_err() {
         // The screenshot may fail too, but the first panic is the one worth reading.
-        catch_unwind(AssertUnwindSafe(|| tab.screenshot(&test_name()))).ok();
+        catch_unwind(AssertUnwindSafe(|| tab.save_screenshot(&test_name()))).ok();
     }
     tab.close(outcome.is_ok());
     if let Err(panic) = outcome {

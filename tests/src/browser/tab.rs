@@ -233,8 +233,15 @@ impl Tab {
             .expect("the browser gives the picture")
     }
 
-    /// Saves a screenshot of the viewport as `target/e2e/<name>.png`.
+    /// Saves a screenshot for people to look at, if `LAB_SCREENSHOTS` is set. No test reads it.
     pub fn screenshot(&self, name: &str) {
+        if env::var_os("LAB_SCREENSHOTS").is_some() {
+            self.save_screenshot(name);
+        }
+    }
+
+    /// Saves a screenshot of the viewport as `target/e2e/<name>.png`.
+    pub(super) fn save_screenshot(&self, name: &str) {
         let png = if is_firefox() {
             self.session().wait("taking a picture", self.session().client.screenshot())
         } else {
