@@ -133,6 +133,8 @@ pub(super) fn time_span(span: SimDuration) -> TimeSpan {
 
 /// The things that match the given names, or all of them if no name is given. A name without wildcards that
 /// matches nothing causes a non-terminating error.
+///
+/// A thing's exact name is never read as a pattern, or an exported script would miss a VM called `SQL [prod]`.
 pub(in crate::cmdlet) fn named<T: Clone>(
     run: &mut Invocation<'_>,
     param: &str,
@@ -146,8 +148,9 @@ pub(in crate::cmdlet) fn named<T: Clone>(
     let mut found = Vec::new();
     for pattern in wanted {
         let before = found.len();
+        let is_exact = all.iter().any(|(name, _)| name.is(&pattern));
         for (name, thing) in all {
-            if is_like(run, name.as_str(), &pattern)? {
+            if name.is(&pattern) || !is_exact && is_like(run, name.as_str(), &pattern)? {
                 found.push(thing.clone());
             }
         }
