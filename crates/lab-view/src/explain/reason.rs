@@ -181,7 +181,9 @@ impl<'a> Past<'a> {
                 }
                 (None, Some(_)) => decided,
                 // A role can wait for its disk, but not for another role.
-                (Some(own), Some(theirs)) => own != theirs && (self.is_role(theirs) || !self.is_role(own)),
+                (Some(own), Some(theirs)) => {
+                    own != theirs && (self.world.is_role(theirs) || !self.world.is_role(own))
+                }
             };
             if !other {
                 return Some(record.id);

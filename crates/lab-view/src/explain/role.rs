@@ -35,7 +35,7 @@ impl<'a> Past<'a> {
 
     /// Why a node lost a group; `None` if the node is still a member. An isolated node keeps its VMs.
     pub(super) fn gone(&self, group: GroupId, node: NodeId) -> Found<'a> {
-        let role = self.is_role(group);
+        let role = self.world.is_role(group);
         let fate = self.newest_note(&|note| match note {
             Note::NodeRemoved(id) | Note::NodeJoined(id) => *id == node,
             Note::NodeIsolated(id) => *id == node && role,
@@ -151,7 +151,7 @@ impl<'a> Past<'a> {
             matches!(event, Event::Service(_, ServiceEvent::Failed(..))) && self.subject(event) == Some(group)
         };
         let service = || self.newest(&failed).filter(|record| self.is_recent(record));
-        if self.is_role(group) { vm } else { service() }.or_else(disk)
+        if self.world.is_role(group) { vm } else { service() }.or_else(disk)
     }
 
     pub(super) fn of_drain(&self, node: NodeId, drain: Drain) -> Found<'a> {

@@ -29,10 +29,6 @@ impl<'a> Past<'a> {
         }
     }
 
-    pub(super) fn is_role(&self, group: GroupId) -> bool {
-        self.world.vms_of(group).next().is_some()
-    }
-
     /// The group that an event is about.
     pub(super) fn subject(&self, event: &Event) -> Option<GroupId> {
         let of = |vm: VmId| self.world.vms.get(vm)?.group;

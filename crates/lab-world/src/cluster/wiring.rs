@@ -481,7 +481,7 @@ impl World {
     }
 
     /// True if a VM is in this group.
-    fn is_role(&self, group: GroupId) -> bool {
+    pub fn is_role(&self, group: GroupId) -> bool {
         self.vms_of(group).next().is_some()
     }
 
