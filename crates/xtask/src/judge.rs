@@ -24,7 +24,10 @@ pub(crate) struct Step {
     run: fn(&Workshop) -> Done,
 }
 
-const BUILD: &str = "build";
+/// The steps that begin together with the native tests.
+const BESIDE_NATIVE: [&str; 2] = ["wasm", "build"];
+/// The first line of the summary.
+const SUMMARY: &str = "step     outcome      seconds";
 
 /// In the order they run: the quick ones first, and what is built before what looks at it.
 pub(crate) const STEPS: [Step; 8] = [
@@ -42,7 +45,7 @@ pub(crate) const STEPS: [Step; 8] = [
         needs: &wasm::NEEDS,
         run: wasm::tests,
     },
-    Step { name: BUILD, what: "release build of the site", needs: &tools::FOR_BUILD, run: release_build },
+    Step { name: "build", what: "release build of the site", needs: &tools::FOR_BUILD, run: release_build },
     Step { name: "e2e", what: "the built site in Chromium", needs: &e2e::NEEDS, run: e2e::in_chromium },
     Step {
         name: "firefox",
@@ -80,7 +83,7 @@ enum Outcome {
 pub(crate) fn judge(shop: &Workshop, names: &[String], keep_going: bool) -> Done {
     let chosen = choose(names)?;
     prepare(shop, &chosen)?;
-    let mut ahead = Ahead::none();
+    let mut ahead = Vec::new();
     let mut rows = Vec::new();
     let mut failed = false;
     for (at, step) in chosen.iter().enumerate() {
@@ -91,8 +94,10 @@ pub(crate) fn judge(shop: &Workshop, names: &[String], keep_going: bool) -> Done
         }
         println!("\n=== {}: {}", step.name, step.what);
         let begun = Instant::now();
-        if step.name == "native" && later.iter().any(|step| step.name == BUILD) {
-            ahead = Ahead::start(shop)?;
+        if step.name == "native" {
+            let beside =
+                later.iter().filter(|it| BESIDE_NATIVE.contains(&it.name) && it.find_browser(shop).is_ok());
+            ahead = beside.map(|it| Ahead::start(shop, it.name)).collect::<Done<_>>()?;
         }
         let outcome = run(shop, step, &mut ahead);
         failed |= matches!(outcome, Outcome::Failed(_));
@@ -128,13 +133,13 @@ fn prepare(shop: &Workshop, steps: &[&Step]) -> Done {
     Ok(())
 }
 
-fn run(shop: &Workshop, step: &Step, ahead: &mut Ahead) -> Outcome {
+fn run(shop: &Workshop, step: &Step, ahead: &mut Vec<Ahead>) -> Outcome {
     if let Err(trouble) = step.find_browser(shop) {
         println!("{}: NOT RUN. {trouble}", step.name);
         return if shop.ci { Outcome::Failed(trouble) } else { Outcome::NotRun(trouble) };
     }
-    let begun_before = if step.name == BUILD { ahead.finish(shop) } else { None };
-    match begun_before.unwrap_or_else(|| (step.run)(shop)) {
+    let begun_before = ahead.extract_if(.., |it| it.step == step.name).next();
+    match begun_before.map_or_else(|| (step.run)(shop), |it| it.finish(shop)) {
         Ok(()) => Outcome::Passed,
         Err(trouble) => {
             println!("{}: FAILED. {trouble}", step.name);
@@ -148,7 +153,7 @@ fn release_build(shop: &Workshop) -> Done {
 }
 
 fn summarise(rows: &[(&Step, Outcome, Duration)]) -> Done {
-    println!("\nstep     outcome      seconds");
+    println!("\n{SUMMARY}");
     let (mut passed, mut failed, mut skipped) = (0, Vec::new(), 0);
     for (step, outcome, took) in rows {
         let (word, remark) = match outcome {

@@ -1,51 +1,66 @@
-//! The release build of the site, begun while the native tests run: its last minutes need one core, and so do theirs.
+//! A later step that is begun while the native tests run. Much of either needs only one core.
 
 use std::env;
 use std::fs::{self, File};
 use std::process::{Child, Command, Stdio};
 
+use super::SUMMARY;
 use crate::trouble::{Done, Trouble};
 use crate::workshop::Workshop;
 
-/// `cargo xtask build` as a process of its own, which writes to a log.
+/// `cargo xtask test STEP` as a process of its own, which writes to a log.
 #[derive(Debug)]
-pub(super) struct Ahead(Option<Child>);
+pub(super) struct Ahead {
+    pub(super) step: &'static str,
+    child: Child,
+}
 
 impl Ahead {
-    pub(super) fn none() -> Self {
-        Self(None)
-    }
-
-    pub(super) fn start(shop: &Workshop) -> Done<Self> {
-        let log = shop.log_path("build");
+    pub(super) fn start(shop: &Workshop, step: &'static str) -> Done<Self> {
+        let log = shop.log_path(step);
         let begin = || {
             fs::create_dir_all(shop.tools().join("log"))?;
             let file = File::create(&log)?;
-            let mut build = Command::new(env::current_exe()?);
-            build.arg("build").stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file);
-            build.spawn()
+            let mut xtask = Command::new(env::current_exe()?);
+            xtask.args(["test", step]).stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file);
+            xtask.spawn()
         };
         let child = begin().map_err(|error| Trouble::unwritable(&log, &error))?;
-        println!("(The site is built beside it; what that says comes at its own step.)");
-        Ok(Self(Some(child)))
+        println!("(The step `{step}` runs beside it, and shows its output when its turn comes.)");
+        Ok(Self { step, child })
     }
 
-    /// Waits for the build and shows what it said; `None` when it was not begun.
-    pub(super) fn finish(&mut self, shop: &Workshop) -> Option<Done> {
-        let status = self.0.take()?.wait();
-        println!("{}", fs::read_to_string(shop.log_path("build")).unwrap_or_default().trim_end());
-        let is_built = status.is_ok_and(|status| status.success());
-        Some(is_built.then_some(()).ok_or_else(|| Trouble::new("build", "it failed", "See its output above")))
+    /// Waits for the step and shows what it said.
+    pub(super) fn finish(mut self, shop: &Workshop) -> Done {
+        let status = self.child.wait();
+        println!("{}", without_frame(&fs::read_to_string(shop.log_path(self.step)).unwrap_or_default()));
+        let has_passed = status.is_ok_and(|status| status.success());
+        has_passed.then_some(()).ok_or_else(|| Trouble::new(self.step, "it failed", "See its output above"))
     }
 }
 
 impl Drop for Ahead {
-    /// An earlier step has failed: nobody needs the site.
+    /// If the step still runs, an earlier one has failed and nobody needs its result.
     fn drop(&mut self) {
-        if let Some(mut child) = self.0.take() {
-            // Already ended: nothing is left to do.
-            child.kill().ok();
-            child.wait().ok();
-        }
+        // An error means that it has already ended.
+        self.child.kill().ok();
+        self.child.wait().ok();
+    }
+}
+
+/// Leaves out the heading and the summary, because the whole run prints its own.
+fn without_frame(log: &str) -> String {
+    let lines = log.lines().take_while(|line| *line != SUMMARY).filter(|line| !line.starts_with("=== "));
+    lines.collect::<Vec<_>>().join("\n").trim_matches('\n').to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_output_of_the_step_itself_is_shown() {
+        let log = format!("\n=== wasm: tests\none\ntwo\n\n{SUMMARY}\nwasm     ok\n\nSteps: 1 passed\n");
+        assert_eq!(without_frame(&log), "one\ntwo");
     }
 }
