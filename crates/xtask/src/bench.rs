@@ -42,14 +42,12 @@ struct Overhead {
 
 /// Runs both builds, prints the table, appends it to the ledger, and writes the figures into the page on performance.
 pub(crate) fn bench(shop: &Workshop, store: bool) -> Done {
-    tools::ensure(shop, &NEEDS)?;
     println!("Natively …");
     let program = build_native(shop)?;
     let native = readings("native benchmark", &mut Command::new(&program))?;
     println!("As Wasm in Node …");
     build_wasm(shop)?;
-    let script = wasm_folder(shop).join("bench.js");
-    let wasm = readings("Wasm benchmark", shop.command("node").args(COMPILE_FIRST).arg(script))?;
+    let wasm = wasm_readings(shop, &[])?;
     let rows = ledger::pair(native, &wasm)?;
     print_table(&rows);
     let peer = simgrid::compare(shop, &rows)?;
@@ -101,6 +99,7 @@ fn wasm_folder(shop: &Workshop) -> PathBuf {
 
 /// Optimised for speed like the native program, so that the two can be compared. `frames` times the page itself.
 fn build_wasm(shop: &Workshop) -> Done {
+    tools::ensure(shop, &NEEDS)?;
     let mut cargo = shop.cargo();
     cargo.args(["build", "--quiet", "--locked", "--release", "--target", WASM_TARGET]);
     shop.show("Wasm benchmark", cargo.args(["-p", "lab-tests", "--bin", "bench"]))?;
@@ -109,6 +108,12 @@ fn build_wasm(shop: &Workshop) -> Done {
     shop.show("page-tools", shop.command(tools::PAGE_TOOLS).arg("node").arg(built).arg(&out))?;
     let wasm = out.join("bench_bg.wasm");
     shop.show("wasm-opt", shop.command("wasm-opt").arg("-O3").arg(&wasm).arg("-o").arg(&wasm))
+}
+
+/// Runs the Wasm benchmarks whose names contain one of these words, or all.
+fn wasm_readings(shop: &Workshop, words: &[&str]) -> Done<Vec<Reading>> {
+    let script = wasm_folder(shop).join("bench.js");
+    readings("Wasm benchmark", shop.command("node").args(COMPILE_FIRST).arg(script).args(words))
 }
 
 fn readings(which: &str, command: &mut Command) -> Done<Vec<Reading>> {

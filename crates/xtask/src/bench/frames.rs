@@ -13,13 +13,19 @@ use crate::workshop::Workshop;
 
 const NEEDS: [Tool; 2] = [Tool::Npm, Tool::Browser];
 const LARGEST: &str = "64 hosts";
+const QUEUE: &str = "a million events in a bare queue";
+const SCRUBBING: &str = "64 hosts, 8,000 VMs: the longest task while scrubbing";
 
 /// Measures the site in `dist/`, prints the table, appends it to the ledger.
 pub(crate) fn frames(shop: &Workshop, store: bool) -> Done {
-    let output = program(shop, "frames")?.stderr(Stdio::inherit()).output().map_err(|error| {
+    let mut program = program(shop, "frames")?;
+    super::build_wasm(shop)?;
+    let before = queue_ms(shop)?;
+    let output = program.stderr(Stdio::inherit()).output().map_err(|error| {
         Trouble::new("frames", format!("cannot be run ({error})"), "Run `cargo xtask tools`")
     })?;
-    let readings = reading::parse_all(&String::from_utf8_lossy(&output.stdout))?;
+    let mut readings = reading::parse_all(&String::from_utf8_lossy(&output.stdout))?;
+    readings.extend(in_queues(&readings, before.midpoint(queue_ms(shop)?)));
     print_table(&readings);
     if store {
         let path = ledger::append_frames(shop, &readings, goal)?;
@@ -30,6 +36,23 @@ pub(crate) fn frames(shop: &Workshop, store: bool) -> Done {
     } else {
         Err(Trouble::new("frames", "did not finish", "See its output above"))
     }
+}
+
+fn queue_ms(shop: &Workshop) -> Done<f64> {
+    Ok(super::wasm_readings(shop, &[QUEUE])?[0].value)
+}
+
+/// The yardstick, and the longest task while scrubbing the largest room as a multiple of it. The browser reports only
+/// tasks above 50 ms; below that, script and layout stand for the task.
+fn in_queues(readings: &[Reading], queue_ms: f64) -> Vec<Reading> {
+    let is_wanted = |it: &&Reading| {
+        it.name.starts_with(LARGEST) && it.name.contains("scrubbing") && it.name.contains("longest")
+    };
+    let longest = readings.iter().filter(is_wanted).map(|it| it.value).reduce(f64::max);
+    let row =
+        |name: &str, unit: &str, value| Reading { name: name.into(), unit: unit.into(), value, goal: None };
+    let ratio = longest.map(|ms| row(SCRUBBING, "queues", ms / queue_ms));
+    [row(QUEUE, "ms in Wasm", queue_ms)].into_iter().chain(ratio).collect()
 }
 
 /// Takes the pictures of the README again.
@@ -57,7 +80,9 @@ pub(super) fn goal(name: &str) -> Option<f64> {
     if name.starts_with("8 hosts, 64 guests") && name.ends_with("longest") {
         return Some(33.0);
     }
-    let table: [(&str, f64, f64); 12] = [
+    let table: [(&str, f64, f64); 13] = [
+        // 50 ms, on a machine where a queue took 48 ms.
+        (SCRUBBING, 1.05, 1.05),
         ("processor when paused", 1.0, 1.0),
         ("click to effect", 100.0, 100.0),
         ("scrubbing to random moments, script and layout, longest", 50.0, 50.0),
@@ -92,6 +117,19 @@ fn print_table(readings: &[Reading]) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn scrubbing_is_judged_by_the_longest_task_of_the_largest_room() {
+        let row = |name: &str, value| Reading { name: name.into(), unit: "ms".into(), value, goal: None };
+        let readings = [
+            row("2 hosts: scrubbing, the longest task", 90.0),
+            row("64 hosts: scrubbing, script and layout, longest", 30.0),
+            row("64 hosts: scrubbing, the longest task", 60.0),
+        ];
+        let values = |readings| in_queues(readings, 40.0).iter().map(|it| it.value).collect::<Vec<_>>();
+        assert_eq!(values(&readings), [40.0, 1.5]);
+        assert_eq!(values(&readings[..2]), [40.0, 0.75]);
+    }
 
     #[test]
     fn the_narrowest_words_decide_the_goal_and_the_largest_world_has_its_own() {
