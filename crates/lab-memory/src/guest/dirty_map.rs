@@ -11,6 +11,8 @@ use lab_units::Pages;
 const CHUNK_WORDS: usize = 512;
 /// Words counted at a time: small enough that a scan seldom looks at one twice.
 const BLOCK_WORDS: usize = 8;
+/// Words in a cache line.
+const LINE_WORDS: usize = 8;
 const WORD_PAGES: u64 = 64;
 const CHUNK_PAGES: u64 = CHUNK_WORDS as u64 * WORD_PAGES;
 
@@ -335,6 +337,9 @@ impl Batch<'_> {
     /// Makes `writes` marks, each drawn from the `pages` pages at `start`. A live migration spends most of its time
     /// in this loop.
     pub(super) fn set_random(&mut self, start: u64, pages: u32, writes: u64, rng: &mut Rng) {
+        if writes >= (self.chunks.len() * CHUNK_WORDS / LINE_WORDS) as u64 {
+            self.load_into_cache();
+        }
         let first = (start - self.first_page) as u32;
         let (chunks, mut new) = (&mut self.chunks[..], 0_u32);
         rng.each_below(pages, writes, |drawn| {
@@ -345,6 +350,14 @@ impl Batch<'_> {
             *word = marked;
         });
         self.new += u64::from(new);
+    }
+
+    /// Reads every cache line in order. Many migrations at once evict each other's maps, and the processor fetches
+    /// lines in order several times as fast as at random.
+    fn load_into_cache(&self) {
+        let touch =
+            |seen, chunk: &&mut Chunk| chunk.chunks_exact(LINE_WORDS).fold(seen, |seen, line| seen | line[0]);
+        std::hint::black_box(self.chunks.iter().fold(0, touch));
     }
 
     /// Marks pages of the word that `page` is in, a bit for each.
