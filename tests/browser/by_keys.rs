@@ -44,9 +44,7 @@ impl<'a> Keys<'a> {
     }
 
     fn must_be_seen(&self) {
-        // An effect gives the focus to a new element, and may run a moment after the render.
-        let look = |tab: &Tab| Some(tab.script(FOCUS, &[])).filter(|it| it != "nothing has the focus");
-        let wrong = self.tab.wait_for("something has the focus", look);
+        let wrong = self.tab.script(FOCUS, &[]);
         assert_eq!(wrong, "", "the focus is seen");
     }
 
@@ -115,6 +113,8 @@ impl<'a> Keys<'a> {
     /// Accepts the defaults up to the end of the wizard.
     fn enter_to_the_end(&self) {
         while !self.tab.all("dialog").is_empty() {
+            // An effect gives the focus to the new step, and may run a moment after the render.
+            self.tab.wait_for_script("document.activeElement !== document.body");
             self.must_be_seen();
             let before = self.tab.text();
             self.press(Key::Enter);
