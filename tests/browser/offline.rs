@@ -5,7 +5,7 @@ use std::thread;
 
 use lab_tests::browser::{Answer, Setup, in_browser_with};
 
-use super::steps::{broken, cut_power, everything_works, html, wait_until_kept};
+use super::steps::{broken, cut_power, everything_works, html, press, wait_until_kept};
 
 #[test]
 fn the_kept_lab_is_shown_when_a_proxy_fails_and_when_the_line_hangs() {
@@ -89,6 +89,24 @@ fn a_sign_in_page_is_never_kept_as_a_part_of_the_lab() {
         tab.site.go_offline();
         tab.reload();
         everything_works(tab);
+    });
+}
+
+#[test]
+fn the_bundle_of_small_chunks_is_fetched_again_after_a_failure() {
+    in_browser_with(Setup { logs_errors: true, ..Setup::default() }, |tab| {
+        tab.wait_for_lab();
+        tab.site.behave(|name, usual| {
+            Some(if name.ends_with("/chunks.wasm") { Answer::text("503 Service Unavailable") } else { usual })
+        });
+        tab.css("#free").click();
+        tab.wait_for_text("This part of the lab could not be loaded.");
+        tab.site.behave(|_, usual| Some(usual));
+        // A request that the host has already refused may still be on its way.
+        tab.wait_until("the link is shown", |tab| {
+            press(tab, "Share");
+            tab.has("textbox", "Link to this run")
+        });
     });
 }
 
