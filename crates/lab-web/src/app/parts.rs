@@ -94,9 +94,9 @@ entries! {
     microscope: microscope -> DrawPiece = panels::draw_microscope;
     panels: other_panels -> DrawPiece = panels::draw_others;
     console: shell -> Box<dyn ConsoleShell> = Box::new(ShellAdapter::default());
-    console: samples -> &'static [&'static str] = SAMPLE_TEXTS;
-    console: open_files -> OpenFiles = editor::open_files_at_prompt;
-    console: editor_panel -> DrawPiece = panels::draw_editor;
+    samples: samples -> &'static [&'static str] = SAMPLE_TEXTS;
+    editor: open_files -> OpenFiles = editor::open_files_at_prompt;
+    editor: editor_panel -> DrawPiece = panels::draw_editor;
     lessons: lessons -> OpenLesson = open_lesson;
     address: short_address -> fn(String) -> Resolving = crate::state::short_address::resolve;
     lessons: take_over -> fn(&Page, &lesson::PreviewState) -> Result<(), Reason> = lesson::take_over;
