@@ -4,9 +4,9 @@
 //! lab-web marks with `wasm_split`, and wasm-bindgen writes the JavaScript between the first part and the
 //! browser.
 //!
-//! `page-tools frames FOLDER` rewrites the optimised parts in a folder, so that they compress better.
+//! `page-tools compact FOLDER` rewrites the optimised parts in a folder, so that they compress better.
 
-mod frames;
+mod compact;
 
 use std::error::Error;
 use std::fs;
@@ -14,6 +14,8 @@ use std::path::{Path, PathBuf};
 
 use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::Options;
+
+use compact::Copies;
 
 type Result<T = (), E = Box<dyn Error + Send + Sync>> = std::result::Result<T, E>;
 
@@ -26,18 +28,21 @@ fn main() -> Result {
         ["web", input, folder] => bind(Path::new(input), Path::new(folder), Runtime::Web),
         ["web-parts", input, folder] => bind_parts(Path::new(input), Path::new(folder)),
         ["node", input, folder] => bind(Path::new(input), Path::new(folder), Runtime::Node),
-        ["frames", folder] => put_frames_first(Path::new(folder)),
+        ["compact", folder] => compact_parts(Path::new(folder)),
         _ => {
-            Err("usage: page-tools web|web-parts|node INPUT.wasm FOLDER, or page-tools frames FOLDER".into())
+            Err("usage: page-tools web|web-parts|node INPUT.wasm FOLDER, or page-tools compact FOLDER".into())
         }
     }
 }
 
-fn put_frames_first(folder: &Path) -> Result {
+fn compact_parts(folder: &Path) -> Result {
     for entry in fs::read_dir(folder)? {
         let part = entry?.path();
         if part.extension().is_some_and(|ending| ending == "wasm") {
-            fs::write(&part, frames::put_first(&fs::read(&part)?)?)?;
+            // The first part holds the simulator.
+            let is_first = part.to_string_lossy().ends_with("_bg.wasm");
+            let copies = if is_first { Copies::Inline } else { Copies::Shared };
+            fs::write(&part, compact::rewrite(&fs::read(&part)?, copies)?)?;
         }
     }
     Ok(())

@@ -1,54 +1,17 @@
-//! Makes Wasm compress better by giving every function's stack frame the same local.
+//! Gives every function's stack frame the same local.
 //!
 //! About every fifth instruction names the local that points to the frame. Its number depends on the count of
 //! parameters, so equal code has unequal bytes. Here it trades places with the first parameter, which wasm-opt cannot do.
 
-use wasm_encoder::{CodeSection, Module, RawSection};
-use wasmparser::{BinaryReader, CodeSectionReader, FunctionBody, Operator, Parser, Payload, ValType};
+use wasmparser::{FunctionBody, Operator};
 
 use crate::Result;
 
 const LOCAL_GET: u8 = 0x20;
 const LOCAL_SET: u8 = 0x21;
 
-/// The same module, in which local 0 points to the frame wherever that is possible.
-pub(crate) fn put_first(wasm: &[u8]) -> Result<Vec<u8>> {
-    let mut module = Module::new();
-    // Whether the first parameter has the type of a pointer: by type, and by function.
-    let (mut type_fits, mut function_fits) = (Vec::new(), Vec::new());
-    for payload in Parser::new(0).parse_all(wasm) {
-        let payload = payload?;
-        let Some((id, range)) = payload.as_section() else { continue };
-        let data = &wasm[range.clone()];
-        match payload {
-            Payload::TypeSection(types) => {
-                for signature in types.into_iter_err_on_gc_types() {
-                    type_fits.push(signature?.params().first() == Some(&ValType::I32));
-                }
-            }
-            Payload::FunctionSection(functions) => {
-                for signature in functions {
-                    function_fits.push(type_fits.get(signature? as usize) == Some(&true));
-                }
-            }
-            Payload::CodeSectionStart { .. } => {
-                let bodies = CodeSectionReader::new(BinaryReader::new(data, range.start))?;
-                let mut code = CodeSection::new();
-                for (body, fits) in bodies.into_iter().zip(&function_fits) {
-                    let body = body?;
-                    code.raw(&if *fits { with_frame_first(&body)? } else { body.as_bytes().to_vec() });
-                }
-                module.section(&code);
-                continue;
-            }
-            _ => {}
-        }
-        module.section(&RawSection { id, data });
-    }
-    Ok(module.finish())
-}
-
-fn with_frame_first(body: &FunctionBody<'_>) -> Result<Vec<u8>> {
+/// The same function, in which local 0 points to the frame. Its first parameter must have the type of a pointer.
+pub(super) fn put_first(body: &FunctionBody<'_>) -> Result<Vec<u8>> {
     let mut bytes = body.as_bytes().to_vec();
     let Some(frame) = frame_local(body)? else { return Ok(bytes) };
     let (start, operators) = (body.range().start, body.get_operators_reader()?);

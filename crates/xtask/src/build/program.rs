@@ -20,6 +20,9 @@ use crate::workspace::Workspace;
 const PAGE: &str = "lab-web";
 /// Keeps the relocations in the linked Wasm, which the splitter needs.
 const LINK_ARGUMENT: &str = "-Clink-args=--emit-relocs";
+/// Turns off the passes of LLVM that keep values in registers. Wasm has none: they only add locals, which compress badly.
+const LLVM_ARGUMENTS: &str = "-Cllvm-args=-enable-pre=false -enable-load-pre=false -disable-lsr -disable-machine-licm \
+    -disable-licm-promotion -disable-machine-cse";
 /// The feature that marks the points at which the page is split.
 const PARTS: &str = "parts";
 /// Optimises for the compressed size, which is what a visitor downloads. Repeated code compresses better than merged or
@@ -91,7 +94,7 @@ fn write_files(workspace: &Workspace, profile: Profile, wasm: &Path, folder: &Pa
     workspace.run("page-tools", workspace.command(tools::PAGE_TOOLS).arg(form).arg(wasm).arg(folder))?;
     if profile == Profile::Release {
         shrink(workspace, folder)?;
-        workspace.run("page-tools", workspace.command(tools::PAGE_TOOLS).arg("frames").arg(folder))?;
+        workspace.run("page-tools", workspace.command(tools::PAGE_TOOLS).arg("compact").arg(folder))?;
         bundle::pack(folder, &names(folder)?)?;
         minify_scripts(workspace, folder)?;
     }
@@ -110,7 +113,7 @@ fn compile(workspace: &Workspace, profile: Profile) -> Result<PathBuf> {
     let mut cargo = workspace.cargo();
     cargo.args(["build", "--locked", "-p", PAGE, "--target", WASM_TARGET, "--profile", name(profile)]);
     if profile == Profile::Release {
-        let flags = [remapped_paths(workspace), vec![LINK_ARGUMENT.into()]].concat();
+        let flags = [remapped_paths(workspace), vec![LINK_ARGUMENT.into(), LLVM_ARGUMENTS.into()]].concat();
         // `RUSTFLAGS` would be split at a space in a path.
         cargo.args(["--features", PARTS]).env("CARGO_ENCODED_RUSTFLAGS", flags.join("\x1f"));
     }

@@ -9,7 +9,6 @@ use super::native::{self, BROWSER_FEATURE};
 use super::wasm;
 use crate::error::Result;
 use crate::pins::WASM_TARGET;
-use crate::tools::PAGE_TOOLS;
 use crate::workspace::Workspace;
 
 pub(super) fn lint(workspace: &Workspace) -> Result {
@@ -31,12 +30,14 @@ pub(super) fn cargo_test(workspace: &Workspace) -> Command {
 fn build_tests(workspace: &Workspace) -> Result {
     let mut browser = native::cargo_test(workspace);
     browser.arg("--test=browser");
-    // With this feature, its dependencies are those that were built for the runner of the Wasm tests.
-    let mut tools = cargo_test(workspace);
-    tools.args(["--package", PAGE_TOOLS, "--features=tests"]);
-    [wasm::cargo_test(workspace), native::cargo_test(workspace), browser, tools]
-        .into_iter()
-        .try_for_each(|mut cargo| workspace.run("clippy", cargo.arg("--no-run")))
+    [
+        wasm::cargo_test(workspace),
+        native::cargo_test(workspace),
+        browser,
+        wasm::cargo_test_of_tools(workspace),
+    ]
+    .into_iter()
+    .try_for_each(|mut cargo| workspace.run("clippy", cargo.arg("--no-run")))
 }
 
 /// Lints the page for Wasm, and all the rest for this machine.
