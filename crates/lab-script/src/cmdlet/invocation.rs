@@ -193,6 +193,18 @@ impl<'i> Invocation<'i> {
         self.machine.gap(what.into(), hint, self.stage.span);
     }
 
+    /// Call this before listing all properties of a value. It is no gap, because what is listed is true.
+    pub(crate) fn warn_if_partial(&mut self, value: &Value) {
+        // Windows has nothing like the lab's own objects.
+        if matches!(value, Value::Object(object) if object.borrow().is_model)
+            && !value.type_name().starts_with("Lab")
+        {
+            self.machine
+                .tree()
+                .warn_once("The lab lists only the properties that it models. Windows may have more.".into());
+        }
+    }
+
     /// With `-WhatIf`, prints what would be done to the target and returns false.
     pub fn should_process(&mut self, target: &str) -> bool {
         let what_if = self.machine.is_what_if(&self.bound.common);

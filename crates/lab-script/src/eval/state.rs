@@ -87,8 +87,8 @@ pub(crate) struct State {
 #[derive(Clone, Default)]
 pub(crate) struct SessionState {
     pub(crate) files: Files,
-    /// The missing drives, shares and folders of which the user was told, in lower case.
-    pub(crate) told_places: BTreeSet<String>,
+    /// The warnings that appear only once and have appeared, in lower case.
+    pub(crate) given_warnings: BTreeSet<String>,
     /// What scripts have written to the registry: each key's path and values, by computer and path in lower case.
     pub(crate) registry: BTreeMap<String, (String, Map)>,
     /// What scripts have set of `[Net.ServicePointManager]`.

@@ -83,13 +83,17 @@ impl Tree<'_> {
         self.tell(if full.starts_with('\\') { "share" } else { "drive" }, path::root(full));
     }
 
-    /// Not through the warning stream, which the script may have silenced.
     fn tell(&mut self, kind: &str, place: &str) {
         self.status.borrow_mut().doubt.get_or_insert("has used a place that exists only in memory");
-        if self.told.insert(place.to_lowercase()) {
-            self.transcript.push_item(Item::Warning(format!(
-                "The lab has no {kind} '{place}', so an empty one in memory stands in. On Windows it must exist."
-            )));
+        self.warn_once(format!(
+            "The lab has no {kind} '{place}', so an empty one in memory stands in. On Windows it must exist."
+        ));
+    }
+
+    /// Not through the warning stream, which the script may have silenced.
+    pub(crate) fn warn_once(&mut self, text: String) {
+        if self.told.insert(text.to_lowercase()) {
+            self.transcript.push_item(Item::Warning(text));
         }
     }
 

@@ -27,7 +27,7 @@ impl Machine {
         Tree {
             files: self.state.session.files.at(now),
             host: &mut *self.state.host,
-            told: &mut self.state.session.told_places,
+            told: &mut self.state.session.given_warnings,
             transcript: &mut self.transcript,
             status: &self.status,
         }

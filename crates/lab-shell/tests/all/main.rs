@@ -5,6 +5,7 @@ mod administration;
 mod classroom;
 mod completion;
 mod console;
+mod differences;
 mod examples;
 mod gaps;
 mod hosts;

@@ -124,6 +124,7 @@ fn lines(
 ) -> Result<Vec<Value>, ErrorRecord> {
     let Some(first) = items.iter().find(|it| !it.is_null()) else { return Ok(Vec::new()) };
     let (delimiter, mut lines) = (super::delimiter(run, ',')?, Vec::new());
+    super::check_export(run, items);
     let has_header = columns.is_none() && !run.flag("NoHeader");
     let table = Table::of(items, columns, run.meter())?;
     if has_header && run.flag("IncludeTypeInformation") {

@@ -36,6 +36,7 @@ pub(super) const CONVERTTO_HTML: Cmdlet<Run> = Cmdlet {
 
 async fn convert(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let items = settled_input(run).await?;
+    super::check_export(run, &items);
     let table = chosen_table(run, &items).await?;
     let is_page = !run.flag("Fragment");
     if is_page {

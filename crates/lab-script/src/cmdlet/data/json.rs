@@ -35,6 +35,7 @@ pub(super) const CONVERTTO_JSON: Cmdlet<Run> = Cmdlet {
 
 async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let input = settled_input(run).await?;
+    super::check_export(run, &input);
     let value = match input.len() {
         0 => return Ok(()),
         _ if run.flag("AsArray") => Value::list(input),

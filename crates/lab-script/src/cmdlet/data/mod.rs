@@ -109,6 +109,19 @@ async fn settled_input(run: &mut Invocation<'_>) -> Result<Vec<Value>, Stop> {
     Ok(items)
 }
 
+/// Says how an export of these objects differs from that of Windows.
+fn check_export(run: &mut Invocation<'_>, items: &[Value]) {
+    let Some(first) = items.first() else { return };
+    if first.type_name().ends_with(".FormatStartData") {
+        run.gap(
+            "The lab does not model the layout records that the Format cmdlets yield.",
+            "To export the data, use Select-Object instead.",
+        );
+    } else if !run.takes("Property") || run.value("Property").is_none() {
+        run.warn_if_partial(first);
+    }
+}
+
 /// The values, with the items of arrays in place of the arrays.
 fn unrolled(values: &[Value], meter: &mut Meter) -> Result<Vec<Value>, ErrorRecord> {
     let mut all = Vec::new();

@@ -123,6 +123,10 @@ fn written<'r>(run: &'r mut Invocation<'_>, path: &str) -> Result<&'r mut Map, E
 /// The values of a key, if it exists. It is a model if Windows has more values, so that reading another is a gap.
 fn look_up(run: &Invocation<'_>, path: &str) -> Result<Option<Object>, ErrorRecord> {
     let (own, is_model) = (run.machine.state.session.registry.get(&slot(run, path)), !is_of_scripts(path));
+    if own.is_none() && path.contains(['*', '?']) {
+        let message = format!("The lab does not search the registry for {path}.");
+        return Err(ErrorRecord::gap("NotModelled", message).hint("Name the key without wildcards."));
+    }
     let blank = || if is_model { Object::new("a registry key") } else { Object::custom() };
     let known = match run.machine.state.host.registry_key(path) {
         _ if !is_model => None,
@@ -247,6 +251,7 @@ fn set_value(run: &mut Invocation<'_>, full: &str, is_new: bool) -> Done {
     let (path, name) = (changed_key(full)?, run.word("Name"));
     let old = match look_up(run, &path) {
         Ok(None) => return Err(no_path(&path)),
+        Err(error) if path.contains(['*', '?']) => return Err(error),
         key => key.ok().flatten().and_then(|key| key.get(&name).cloned()),
     };
     if is_new && old.is_some() && !run.flag("Force") {

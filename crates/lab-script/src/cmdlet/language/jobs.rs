@@ -90,6 +90,13 @@ async fn start(run: &mut Invocation<'_>) -> Result<(), Stop> {
             results = Some(run.run_apart(block, &input, &scope, true).await?);
         }
     }
+    // A job hands back copies, which no longer follow the lab.
+    for value in results.iter_mut().flat_map(|results| &mut results.output) {
+        if matches!(value, Value::Object(it) if it.borrow().revision().is_some() && it.borrow().get("PSComputerName").is_none())
+        {
+            *value = run.with_computer_name(value, "localhost", false);
+        }
+    }
     let name = run.text("Name").map(str::to_owned);
     let children = results.map(|results| ("localhost".to_owned(), results)).into_iter().collect();
     run.emit_job("BackgroundJob", name, code.text(), children);

@@ -188,6 +188,8 @@ pub(crate) fn resolved(
                 }
                 if found.len() == before {
                     report_unmatched(run, item, &selector.name)?;
+                } else if &*selector.name == "*" && run.cmdlet.name != "Format-Wide" {
+                    run.warn_if_partial(item);
                 }
             }
             None => found.push(selector.clone()),

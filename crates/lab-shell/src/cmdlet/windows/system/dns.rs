@@ -1,5 +1,6 @@
 //! `Resolve-DnsName`: the names and addresses of the lab's machines, clusters and roles.
 
+use super::arguments::not_modelled;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::computer_names::{LOOPBACK, computer, look_up};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -38,6 +39,12 @@ fn answer(run: &Invocation<'_>) -> Result<Object, ErrorRecord> {
     let (world, given) = (run.world(), run.word("Name"));
     if same_name(&given, "localhost") {
         return Ok(forward(given, Some(LOOPBACK)));
+    }
+    if same_name(given.trim_end_matches('.'), world.domain_name()) {
+        return Err(not_modelled(
+            "The lab does not model the DNS records of the domain itself.",
+            "Ask for a host, cluster or role.",
+        ));
     }
     let found = look_up(world, None, &given);
     if let Some(found) = found.as_ref().filter(|found| found.address == given) {

@@ -36,8 +36,9 @@ const METHODS: &[Method] = &[
     (RESOURCE, "TakeOffline", "TimeOut", r"PS\Stop-ClusterResource $n -Cluster $s"),
     (RESOURCE, "UpdateVirtualMachine", "", r"PS\Update-ClusterVirtualMachineConfiguration $n -Cluster $s"),
     (SERVICE, "ChangeStartMode", "StartMode", r"PS\Set-Service $n -StartupType $a -ComputerName $s; $r.ReturnValue = 0"),
-    (SERVICE, "StartService", "", r"PS\Set-Service $n -Status Running -ComputerName $s; $r.ReturnValue = 0"),
-    (SERVICE, "StopService", "", r"PS\Set-Service $n -Status Stopped -ComputerName $s; $r.ReturnValue = 0"),
+    // Assumed: 10 is "already running", and 5 is "cannot accept the control".
+    (SERVICE, "StartService", "", r"$r.ReturnValue = 10; if ((PS\Get-Service $n -ComputerName $s).Status -ne 'Running') { PS\Set-Service $n -Status Running -ComputerName $s; $r.ReturnValue = 0 }"),
+    (SERVICE, "StopService", "", r"$r.ReturnValue = 5; if ((PS\Get-Service $n -ComputerName $s).Status -ne 'Stopped') { PS\Set-Service $n -Status Stopped -ComputerName $s; $r.ReturnValue = 0 }"),
     (SYSTEM, "Reboot", "", r"PS\Restart-Computer $s -Force; $r.ReturnValue = 0"),
     (SYSTEM, "Shutdown", "", r"PS\Stop-Computer $s -Force; $r.ReturnValue = 0"),
     (VOLUME, "MoveToNewHost", "HostName", r"PS\Move-ClusterSharedVolume $n $a -Cluster $s"),
