@@ -44,6 +44,7 @@ pub trait Host: Any {
     }
 
     /// The gap and its hint, if a property of the host's object has a value that the real object would not have.
+    /// The name `ToString` asks about its text.
     fn difference(&self, _object: &Object, _name: &str) -> Option<(&'static str, &'static str)> {
         None
     }
@@ -79,6 +80,11 @@ pub trait Host: Any {
 
     /// A type that the host adds.
     fn find_type(&self, _name: &str) -> Option<Type> {
+        None
+    }
+
+    /// The name that .NET has for a type of the host's objects.
+    fn full_type_name(&self, _name: &str) -> Option<String> {
         None
     }
 

@@ -37,6 +37,7 @@ pub(crate) enum Words {
 pub(crate) struct Json {
     pub(crate) text: String,
     pub(crate) is_truncated: bool,
+    pub(crate) has_date: bool,
 }
 
 /// The value as JSON; containers deeper than `depth` become their text.
@@ -46,11 +47,12 @@ pub(crate) fn to_json(
     depth: u16,
     meter: &mut Meter,
 ) -> Result<Json, ErrorRecord> {
-    let mut writer = Writer { text: String::new(), layout, words, depth, is_truncated: false, meter };
+    let mut writer =
+        Writer { text: String::new(), layout, words, depth, is_truncated: false, has_date: false, meter };
     writer.value(value, 0)?;
-    let (text, is_truncated) = (writer.text, writer.is_truncated);
+    let Writer { text, is_truncated, has_date, .. } = writer;
     meter.text(text.len())?;
-    Ok(Json { text, is_truncated })
+    Ok(Json { text, is_truncated, has_date })
 }
 
 impl Value {
@@ -94,6 +96,7 @@ struct Writer<'m> {
     words: Words,
     depth: u16,
     is_truncated: bool,
+    has_date: bool,
     meter: &'m mut Meter,
 }
 
@@ -104,11 +107,12 @@ impl Writer<'_> {
             Value::Null => self.text.push_str("null"),
             Value::Bool(b) | Value::Switch(b) => self.text.push_str(if *b { "true" } else { "false" }),
             Value::Int(_) | Value::Whole(..) => self.text.push_str(&value.to_string()),
-            Value::Decimal(_) => self.with_fraction(&value.to_string()),
+            Value::Decimal(_) => self.number(&value.to_string()),
             Value::Single(f) => self.float(f.to_string().parse().unwrap_or(f64::NAN)),
             Value::Float(f) => self.float(*f),
             Value::Str(text) => self.string(text),
             Value::Date(_) => {
+                self.has_date = true;
                 let text = formatted(value, "yyyy-MM-ddTHH:mm:ss.fffffff")?;
                 self.string(text.trim_end_matches('0').trim_end_matches('.'));
             }
@@ -185,15 +189,15 @@ impl Writer<'_> {
         let is_plain = self.layout == Layout::Plain;
         let text = if is_plain && (1e-5..1.0).contains(&f.abs()) { f.to_string() } else { float_text(f) };
         match f.is_finite() {
-            true => self.with_fraction(&text),
+            true => self.number(&text),
             false if is_plain => self.string(&text),
             false => self.string(&text.replace('∞', "Infinity")),
         }
     }
 
-    fn with_fraction(&mut self, number: &str) {
+    fn number(&mut self, number: &str) {
         self.text.push_str(number);
-        if !number.contains(['.', 'E']) {
+        if self.layout == Layout::Plain && !number.contains(['.', 'E']) {
             self.text.push_str(".0");
         }
     }
@@ -233,7 +237,7 @@ mod tests {
             let json = to_json(&value, (layout, Words::Numbers), 2, &mut Meter::new(1_000))
                 .expect("a small value fits");
             let read: serde_json::Value = serde_json::from_str(&json.text).expect("it is JSON");
-            assert_eq!(read, serde_json::json!([odd, 3.0, 1e20, null, true]));
+            assert_eq!(read, serde_json::json!([odd, 3, 1e20, null, true]));
         }
     }
 }

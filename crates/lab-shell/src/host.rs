@@ -3,10 +3,12 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use lab_kernel::SimTime;
 use lab_script::dotnet::{Call, Type};
 use lab_script::{DateTime, FileChange, Host, HostFile, Object, Value};
 use lab_session::Session;
 use lab_units::{HostId, Name};
+use lab_world::command::Feature;
 
 use crate::cmdlet::windows::host::{FileList, seldom_read};
 use crate::cmdlet::windows::shared_folder;
@@ -18,6 +20,8 @@ use crate::{absent, cmdlet, find, live, types};
 
 /// The name of the management station, where the console is until it enters a host.
 pub(crate) const STATION: &str = "MGMT";
+
+const REPORTS: &str = r"C:\Windows\Cluster\Reports";
 
 /// A script that sets this variable to `None` controls time itself.
 pub(crate) const WAITS: &str = "LabWaitPreference";
@@ -58,6 +62,14 @@ impl Lab {
         let (mut kept, changes) = (self.files.borrow_mut(), self.session.changes());
         kept.take_if(|(listed, _)| *listed != changes);
         kept.get_or_insert_with(|| (changes, Rc::new(FileList::of(&self.session)))).1.clone()
+    }
+
+    /// Whether the path is a folder that Failover Clustering has made on the entered host.
+    fn is_cluster_folder(&self, path: &str) -> bool {
+        let has_feature =
+            |host: HostId| self.session.world().hosts[host].features.contains(&Feature::FailoverClustering);
+        [r"C:\Windows\Cluster", REPORTS].iter().any(|it| same_name(it, path))
+            && self.entered_host().is_some_and(has_feature)
     }
 
     pub(crate) fn entered_host(&self) -> Option<HostId> {
@@ -123,7 +135,9 @@ impl Host for Lab {
     }
 
     fn difference(&self, object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-        cmdlet::event_log::difference(object, name).or_else(|| guest_difference(object, name))
+        cmdlet::event_log::difference(object, name)
+            .or_else(|| guest_difference(object, name))
+            .or_else(|| stand_in(object, name))
     }
 
     fn set_property(
@@ -187,7 +201,15 @@ impl Host for Lab {
         words.map(|words| Type::of_words(words)).or_else(class).or_else(|| wmi::find_type(name))
     }
 
+    fn full_type_name(&self, name: &str) -> Option<String> {
+        crate::type_names::full(name)
+    }
+
     fn files_within(&self, path: &str, most: usize) -> Option<Result<Vec<HostFile>, ErrorRecord>> {
+        if self.is_cluster_folder(path) {
+            let installed = crate::calendar::date_time(SimTime::ZERO);
+            return Some(Ok(vec![HostFile::new(REPORTS.to_owned(), None, installed)]));
+        }
         shared_folder::files_within(self, path, most)
     }
 
@@ -229,4 +251,18 @@ fn guest_difference(object: &Object, name: &str) -> Option<(&'static str, &'stat
         "The lab does not know the IP addresses of this guest.",
         "Only a VM whose Windows the lab simulates has them, as in the preset guest-cluster.",
     ))
+}
+
+/// Values that only stand in for those of Windows.
+fn stand_in(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
+    if name == "ToString" && object.type_name() == "VirtualMachine" {
+        return Some((
+            "In a text the lab writes a VM as its name, where Windows writes its type.",
+            "Write $($vm.Name).",
+        ));
+    }
+    let is_load =
+        ["CPUUsage", "LoadPercentage", "ProcessorLoad"].iter().any(|it| it.eq_ignore_ascii_case(name));
+    (is_load && object.get("State").is_none_or(|state| state.to_string() == "Running"))
+        .then_some(("The lab does not model processor load.", "It is always 0."))
 }

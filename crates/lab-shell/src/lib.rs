@@ -24,6 +24,7 @@ pub mod mirror;
 pub mod scenario;
 mod settings;
 pub mod shell;
+mod type_names;
 mod types;
 
 pub use cmdlet::weak_point;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::Cmdlet;
 use crate::bind::Bound;
 use crate::error::{Ends, ErrorRecord};
-use crate::eval::pipeline::Stage;
+use crate::eval::pipeline::{Stage, operation};
 use crate::eval::stream::{Action, Message, Sink, Stream};
 use crate::eval::{Code, Machine, Stop};
 use crate::files::Files;
@@ -205,7 +205,7 @@ impl<'i> Invocation<'i> {
         }
     }
 
-    /// With `-WhatIf`, prints what would be done to the target and returns false.
+    /// With `-WhatIf`, prints what would be done to the target and returns false. `-Verbose` prints it too.
     pub fn should_process(&mut self, target: &str) -> bool {
         let what_if = self.machine.is_what_if(&self.bound.common);
         if what_if {
@@ -213,6 +213,8 @@ impl<'i> Invocation<'i> {
                 "What if: Performing operation \"{}\" on Target \"{target}\".",
                 self.cmdlet.name
             ));
+        } else if self.bound.common.get("Verbose").is_some_and(Value::is_true) {
+            self.verbose(operation(self.cmdlet, target));
         }
         !what_if
     }

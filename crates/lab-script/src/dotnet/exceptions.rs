@@ -107,6 +107,9 @@ const FAMILIES: &[(&str, &[&str])] = &[
             "System.AggregateException",
             "System.Net.Http.HttpRequestException",
             "Microsoft.ActiveDirectory.Management.ADIdentityNotFoundException",
+            "Microsoft.FailoverClusters.PowerShell.ClusterCmdletException",
+            "Microsoft.HyperV.PowerShell.VirtualizationException",
+            "Microsoft.PowerShell.Commands.ServiceCommandException",
         ],
     ),
     (

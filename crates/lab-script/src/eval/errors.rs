@@ -214,6 +214,9 @@ impl Machine {
                 }
             }
         }
+        if error.thrown.is_none() && handlers.iter().any(|handler| !handler.types.is_empty()) {
+            self.check_error(error, "type", error.span.unwrap_or_default());
+        }
         Ok(handlers
             .into_iter()
             .find(|handler| handler.types.is_empty())

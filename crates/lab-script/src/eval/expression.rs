@@ -67,6 +67,7 @@ impl Machine {
             }
             ExprKind::Chain(first, rest) => Box::pin(self.chain(first, rest)),
             ExprKind::Choice(parts) => Box::pin(async {
+                self.warn_of_newer("The operator ? :");
                 let [condition, yes, no] = &**parts;
                 let chosen = if self.value(condition).await?.is_true() { yes } else { no };
                 self.evaluate(chosen).await
@@ -114,6 +115,7 @@ impl Machine {
         let mut text = String::new();
         for part in parts {
             let value = self.value(part).await?;
+            self.check_difference(&value, "ToString", Some(part.span));
             text.push_str(&self.expand_to_text(&value).await?);
             if text.len() > crate::meter::MAX_TEXT_BYTES {
                 break;
@@ -131,7 +133,7 @@ impl Machine {
                 between => Some(ops::text::join(value, &between.to_string(), &mut self.meter)?),
             },
             Value::Object(_) => Box::pin(self.script_method(value, "ToString", &[])).await?,
-            _ => None,
+            _ => self.full_type_name(value).map(Value::from),
         };
         Ok(own.as_ref().unwrap_or(value).to_string())
     }
@@ -221,12 +223,18 @@ impl Machine {
     async fn chain(&mut self, first: &Expr, rest: &[(BinaryOp, Expr)]) -> Result<Option<Value>, Stop> {
         let mut left = self.value(first).await?;
         for (op, right) in rest {
+            if *op == BinaryOp::Coalesce {
+                self.warn_of_newer("The operator ??");
+            }
             left = match op {
                 BinaryOp::And => (left.is_true() && self.value(right).await?.is_true()).into(),
                 BinaryOp::Or => (left.is_true() || self.value(right).await?.is_true()).into(),
                 BinaryOp::Coalesce if !left.is_null() => left,
                 _ => {
                     let right = self.evaluate(right).await?;
+                    if let Some(right) = &right {
+                        self.check_operands(*op, &left, right, first.span);
+                    }
                     self.operate(*op, left, right).await?
                 }
             };
@@ -259,6 +267,7 @@ impl Machine {
             (BinaryOp::Replace(case), Value::List(_))
                 if let [pattern, Value::Block(code)] = &right.clone().into_items()[..] =>
             {
+                self.warn_of_newer("A block after -replace");
                 Box::pin(self.replace_by(left, pattern, case, code)).await
             }
             (BinaryOp::Split(_), Value::Block(code)) => {

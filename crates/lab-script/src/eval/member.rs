@@ -27,6 +27,11 @@ fn is_count(name: &str) -> bool {
     same_name(name, "Count") || same_name(name, "Length")
 }
 
+/// Whether its `Count` is `$null` in 5.1.
+fn has_no_count(object: &Object) -> bool {
+    object.is_custom() || object.get("CimClass").or(object.get("__CLASS")).is_some()
+}
+
 impl Machine {
     pub(super) async fn postfix(&mut self, base: &Expr, steps: &[Accessor]) -> Result<Option<Value>, Stop> {
         let mut current = self.evaluate(base).await?;
@@ -42,6 +47,7 @@ impl Machine {
             let whole = current.unwrap_or_default();
             current = match step {
                 Accessor::UnlessNull => {
+                    self.warn_of_newer("The operator ?.");
                     if whole.is_null() {
                         steps.next();
                     }
@@ -107,6 +113,8 @@ impl Machine {
             };
         };
         let args = self.values(args).await?;
+        self.check_arguments(whole, &name, &args, span);
+        self.check_remote_method(whole, &name, span);
         let result = if is_static {
             self.static_method(whole, &name, &args)
         } else {
@@ -132,6 +140,9 @@ impl Machine {
             }
             if self.frame.scope.strict() >= 2 && !(is_count(name) && matches!(whole, Value::Object(_))) {
                 return Err(no_property(name).into());
+            }
+            if is_count(name) && matches!(whole, Value::Object(object) if has_no_count(&object.borrow())) {
+                self.warn_of_newer("Counting a single custom or WMI object without @( )");
             }
             Ok(Some(is_count(name).then(|| i64::from(!whole.is_null())).into()))
         })
@@ -171,6 +182,10 @@ impl Machine {
                 self.invoke(&getter, &[], Some(("this", whole.clone()))).await?,
             )));
         }
+        self.check_remote_property(whole, span);
+        if let Some(full) = self.full_type_name(whole).filter(|_| same_name(name, "FullName")) {
+            return Ok(Some(full.into()));
+        }
         if let Some(found) = dotnet::property(whole, name).or_else(|| adapter_property(whole, name)) {
             // The length of a text is counted again each time.
             self.meter.charge(whole.as_str().map_or(0, str::len) as u64 / 1_024)?;
@@ -188,6 +203,9 @@ impl Machine {
         }
         let object = match self.expand_brief(whole.clone()) {
             Value::Object(object) if object.borrow().is_model => object,
+            other if same_name(name, "Value") && self.is_remote_word(&other) => {
+                return Ok(Some(other.to_string().into()));
+            }
             other if same_name(name, "PSComputerName") && !matches!(other, Value::List(_)) => {
                 return Ok(self.computer_name_of(&other, span));
             }
@@ -303,6 +321,9 @@ impl Machine {
         if let Some(result) = self.script_method(whole, name, args).await? {
             return Ok(Some(result));
         }
+        if let Some(full) = self.full_type_name(whole).filter(|_| same_name(name, "ToString")) {
+            return Ok(Some(full.into()));
+        }
         if let Some(result) = self.host_method(whole, name, args) {
             return Ok(Some(result?));
         }
@@ -313,6 +334,12 @@ impl Machine {
             None if !whole.is_null() => Ok(self.dotnet(dotnet::call, whole, name, args)?),
             result => Ok(result),
         }
+    }
+
+    /// The name with its namespace, if the value is a type of the host.
+    pub(super) fn full_type_name(&self, value: &Value) -> Option<String> {
+        let Value::Type(of) = value else { return None };
+        self.state.host.full_type_name(&of.name()).filter(|_| self.class(&of.name()).is_none())
     }
 
     fn host_script(&self, this: &Value, name: &str, args: &[Value]) -> Option<String> {

@@ -9,6 +9,7 @@ mod confirm;
 pub(crate) mod console;
 mod control;
 mod cursor;
+mod differences;
 pub(crate) mod errors;
 mod expression;
 mod fast_path;

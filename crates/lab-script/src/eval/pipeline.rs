@@ -11,7 +11,7 @@ use super::{Frame, Machine, Stop, Task};
 use crate::bind::{Bound, Common, bind_object, check_required};
 use crate::cmdlet::{Cmdlet, Input, Invocation, Phase};
 use crate::error::{Ends, ErrorRecord};
-use crate::format::render_charged;
+use crate::format::render_spaced;
 use crate::lex::Span;
 use crate::parse::ast::{Pipeline, Redirection};
 use crate::value::{List, Shared, Value};
@@ -165,7 +165,7 @@ impl Machine {
             .map(|value| if value.type_name().ends_with("Record") { value.to_string().into() } else { value })
             .collect();
 
-        let text: String = render_charged(&values, self.state.width, &mut self.meter)?
+        let text: String = render_spaced(&values, self.state.width, &mut self.meter)?
             .into_iter()
             .map(|line| line + "\n")
             .collect();
@@ -292,7 +292,7 @@ impl Machine {
         if acts && self.wants_confirmation(bound.common.get("Confirm")) && !self.is_what_if(&bound.common) {
             let given = || cmdlet.signature.iter().find_map(|param| bound.get(cmdlet, param.name));
             let target = input.first().or_else(given).map(Value::to_string).unwrap_or_default();
-            let what = format!("Performing the operation \"{}\" on target \"{target}\".", cmdlet.name);
+            let what = operation(cmdlet, &target);
             if !Box::pin(self.confirm(&what, &stage.confirmed)).await? {
                 return Ok(());
             }
@@ -343,4 +343,9 @@ impl Machine {
 
 fn first_sink(stages: &[Rc<Stage>], otherwise: &Sink) -> Sink {
     stages.first().map_or_else(|| otherwise.clone(), |stage| Sink::Stage(stage.clone()))
+}
+
+/// What `-Confirm` and `-Verbose` say about a change.
+pub(crate) fn operation(cmdlet: &Cmdlet, target: &str) -> String {
+    format!("Performing the operation \"{}\" on target \"{target}\".", cmdlet.name)
 }

@@ -19,6 +19,8 @@ pub(crate) struct Tree<'t> {
     pub(super) told: &'t mut BTreeSet<String>,
     pub(super) transcript: &'t mut Transcript,
     pub(super) status: &'t RefCell<RunStatus>,
+    /// Whether a remote block is running.
+    pub(super) is_remote: bool,
 }
 
 impl Machine {
@@ -30,6 +32,7 @@ impl Machine {
             told: &mut self.state.session.given_warnings,
             transcript: &mut self.transcript,
             status: &self.status,
+            is_remote: self.remote_scope.is_some(),
         }
     }
 }

@@ -46,7 +46,7 @@ fn trimmed(mut pieces: Vec<Piece>) -> Vec<String> {
     pieces.into_iter().skip_while(|piece| matches!(piece, Piece::Gap)).map(Piece::into_line).collect()
 }
 
-/// The lines with the blank ones at their edges, as Out-String gives them.
+/// The lines with the blank ones at their edges, as Out-String and files have them. Scripts count on those.
 pub(crate) fn render_spaced(
     values: &[Value],
     width: usize,
@@ -54,7 +54,16 @@ pub(crate) fn render_spaced(
 ) -> Result<Vec<String>, ErrorRecord> {
     let mut printer = printed(values, width);
     printer.charge(meter)?;
-    Ok(printer.lines().into_iter().map(Piece::into_line).collect())
+    let mut lines = printer.lines();
+    // The console prints the host's objects without them.
+    let is_of_host = |value: &Value| default_view::is_host_object(value) && !default_view::is_plain(value);
+    if values.first().is_some_and(is_of_host) && !matches!(lines.first(), Some(Piece::Gap)) {
+        lines.insert(0, Piece::Gap);
+    }
+    if values.last().is_some_and(is_of_host) && !matches!(lines.last(), Some(Piece::Gap)) {
+        lines.push(Piece::Gap);
+    }
+    Ok(lines.into_iter().map(Piece::into_line).collect())
 }
 
 fn printed(mut values: &[Value], width: usize) -> Printer {

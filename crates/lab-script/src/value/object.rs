@@ -28,6 +28,15 @@ pub enum Member {
     Script,
 }
 
+/// Whether an object has come back from a remote block or a job.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Distance {
+    #[default]
+    Local,
+    Result,
+    InsideResult,
+}
+
 /// Something with named properties.
 #[derive(Clone, Debug, Default)]
 pub struct Object {
@@ -35,7 +44,7 @@ pub struct Object {
     pub(crate) properties: Vec<Property>,
     /// Script methods by name.
     pub(crate) methods: Vec<(Rc<str>, Value)>,
-    /// The classes of a script from which its own class derives.
+    /// The classes from which its own class derives.
     pub(crate) bases: Vec<Rc<str>>,
     /// Properties that can be read, but are not listed.
     pub(crate) hidden: Vec<Rc<str>>,
@@ -43,6 +52,7 @@ pub struct Object {
     pub(crate) absent: Vec<&'static str>,
     handle: Option<Rc<dyn Any>>,
     revision: Option<u64>,
+    pub(crate) distance: Distance,
     /// What `"$object"` gives, unless that is its name or its properties.
     pub(crate) text: Option<Rc<str>>,
     /// How it is shown by default.
@@ -104,6 +114,12 @@ impl Object {
     /// Sets what `"$object"` gives.
     pub fn shown_as(self, text: impl Into<Rc<str>>) -> Object {
         Object { text: Some(text.into()), ..self }
+    }
+
+    /// Makes it count as an object of this type too.
+    pub fn derived_from(mut self, type_name: &str) -> Object {
+        self.bases.push(type_name.into());
+        self
     }
 
     /// Sets its default view.

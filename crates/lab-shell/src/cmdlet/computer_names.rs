@@ -49,6 +49,9 @@ pub(super) fn replace_other_names(run: &mut Invocation<'_>) -> Vec<(HostId, Stri
             if !world.host_name(host).is(&given) {
                 (*name, is_changed) = (world.host_name(host).as_str().into(), true);
             }
+            if connects(param) && run.entered() != Some(host) {
+                run.warn_of_second_hop();
+            }
             all.push((host, given));
         }
         if is_changed {

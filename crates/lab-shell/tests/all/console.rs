@@ -158,7 +158,14 @@ fn what_if_tells_and_does_nothing() {
             "What if: Performing operation \"Move-Group\" on Target \"VM2\".",
         ],
     );
-    check("Move-Group VM1 -WhatIf:$false -Confirm:$false -Verbose", &["VERBOSE: moving VM1", "VM1"]);
+    check(
+        "Move-Group VM1 -WhatIf:$false -Confirm:$false -Verbose",
+        &[
+            "VERBOSE: Performing the operation \"Move-Group\" on target \"VM1\".",
+            "VERBOSE: moving VM1",
+            "VM1",
+        ],
+    );
     check(
         "Move-Group VM1 -Confirm",
         &[

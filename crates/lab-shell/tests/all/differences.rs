@@ -46,7 +46,71 @@ fn a_job_returns_copies() {
 
 #[test]
 fn a_service_says_that_it_has_the_state_already() {
-    let script = "$it = gwmi Win32_Service -ComputerName HV2 | ? Name -eq ClusSvc
+    let script = "$it = gwmi Win32_Service -ComputerName HV2 -Filter 'Name = ''ClusSvc'''
         $it.StartService(), $it.StopService(), $it.StopService(), $it.StartService() | % ReturnValue";
     assert_eq!(output(script), "10|0|5|0");
+}
+
+#[test]
+fn answers_are_those_of_windows_powershell() {
+    for (script, answer) in [
+        (
+            "$os = gwmi Win32_OperatingSystem -ComputerName HV2; ($os.TotalVisibleMemorySize - $os.FreePhysicalMemory) / 1MB",
+            "2",
+        ),
+        (r"'x' > C:\Windows\Cluster\Reports\a.txt; (dir C:\Windows\Cluster\Reports\a.txt).Name", "a.txt"),
+        ("'a, b c'.Split(', '); 'a::b'.Split([string[]]'::', 'None')", "a||b|c|a|b"),
+        ("'{0} {1:N1}' -f (0.1 + 0.2), -0.01; 2.0, 2.5 | ConvertTo-Json -Compress", "0.3 0.0|[2,2.5]"),
+        ("Get-ClusterNode | ft Name > a.txt; (gc a.txt)[3]", "HV1"),
+        ("Get-ClusterNode | Out-File a.txt; (gc a.txt)[3].Split()[0]", "HV1"),
+        (
+            "(Get-VMHost).GetType().ToString(); (Get-Cluster).GetType().FullName",
+            "Microsoft.HyperV.PowerShell.VMHost|Microsoft.FailoverClusters.PowerShell.Cluster",
+        ),
+        (
+            "$it = gcim Win32_BIOS; $it -is [ciminstance]; $it -is [wmi]; ([ciminstance]$it).GetType().Name",
+            "True|False|CimInstance",
+        ),
+        ("$c = Get-PSDrive C; $c.Used / 1GB; $c.Free / 1GB", "32|224"),
+        ("(icm HV1 { Get-VM SQL1 | select State }).State.Value", "Running"),
+        ("Stop-VM SQL1 -Force -Verbose", r#"VERBOSE: Performing the operation "Stop-VM" on target "SQL1"."#),
+    ] {
+        assert_eq!(output(script), answer, "{script}");
+    }
+}
+
+#[test]
+fn a_difference_is_told_and_the_portable_form_runs_in_silence() {
+    for (script, told, portable) in [
+        ("(Get-VM SQL1).CPUUsage", "processor load", "(Get-VM TEST1).CPUUsage"),
+        (r#""$(Get-VM SQL1)""#, "as its name", r#""$(Get-ClusterNode HV1)""#),
+        (
+            "(icm HV1 { Get-ClusterGroup }).OwnerNode.Name",
+            "only their text",
+            "icm HV1 { Get-ClusterGroup } | sort OwnerNode | ft Name, OwnerNode",
+        ),
+        ("(icm HV1 { gwmi Win32_BIOS }).Dispose()", "only a copy", "(gwmi Win32_BIOS).Dispose()"),
+        ("icm HV2 { Get-VM -ComputerName HV1 }", "delegation", "icm HV2 { Get-VM -ComputerName HV2 }"),
+        (r"icm HV2 { 1 > C:\a.txt }", "each has its own", r"icm HV2 { 1 > C:\ClusterStorage\Volume1\a.txt }"),
+        (
+            "try { Get-VM X -ea Stop } catch { $_ -match 'unable' }",
+            "the wording",
+            "try { icm HV2 { throw 'x' } } catch { $_ -match 'x' }",
+        ),
+        (
+            "try { Get-VM X -ea Stop } catch [ArgumentException] { } catch { }",
+            "the type",
+            "try { Get-VM X -ea Stop } catch [Exception] { }",
+        ),
+        (r"(1, 2 | Out-String) -split '\r\n'", "CR LF", r"(1, 2 | Out-String) -split '\r?\n'"),
+        ("(Get-Cluster | select Name).Count", "5.1", "@(Get-Cluster | select Name).Count"),
+        ("1, 2 | sort -Top 1", "5.1", "1, 2 | sort | select -First 1"),
+        ("$a ?? 1", "5.1", "$a -or 1"),
+        ("gwmi Win32_Service", "most services", "gwmi Win32_Service -Filter \"Name = 'WinRM'\""),
+        ("Get-HotFix", "updates", "Get-HotFix KB0000001 -ea Ignore"),
+        ("Get-PSDrive", "only the drives", "Get-PSDrive -PSProvider FileSystem"),
+    ] {
+        assert!(output(script).contains(told), "{script}");
+        assert!(!output(portable).contains("WARNING"), "{portable}");
+    }
 }

@@ -31,11 +31,14 @@ fn every_class_has_instances_in_old_and_new_versions() {
             $classes = try { Get-CimClass -Namespace root\$name -ErrorAction Stop } catch { }
             $classes | Where-Object { -not (Get-WmiObject $_.Name -Namespace root\$name) } | ForEach-Object Name
         }";
+    let of_cimv2 = "WARNING: Gap in the lab, line 6: The lab does not model the updates that Windows comes with. \
+        Invoke-CauRun installs its only one.|Win32_QuickFixEngineering|WARNING: Gap in the lab, line 6: \
+        The lab does not model most services of Windows. Get-Service lists those that it has.";
     check(&[
-        (empty, "Win32_QuickFixEngineering|MSCluster_AvailableDisk|MSFT_StorageJob|MSFT_VirtualDisk"),
+        (empty, &format!("{of_cimv2}|MSCluster_AvailableDisk|MSFT_StorageJob|MSFT_VirtualDisk")),
         (
-            &format!("Use-LabPreset two-node-csv -Era 2008R2\n{empty}"),
-            "Win32_QuickFixEngineering|MSCluster_AvailableDisk",
+            &format!("Use-LabPreset two-node-csv -Era 2008R2; {empty}"),
+            &format!("{of_cimv2}|MSCluster_AvailableDisk"),
         ),
     ]);
 }

@@ -6,7 +6,7 @@ use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::eval::Stop;
 use crate::files::Entry;
-use crate::format::render;
+use crate::format::render_spaced;
 use crate::value::Value;
 
 const FILE_PATH: Param =
@@ -160,7 +160,7 @@ fn save_shown(run: &mut Invocation<'_>, path: &str, items: &[Value]) -> Done {
         .then(|| run.int("Width"))
         .flatten()
         .map_or(crate::format::DEFAULT_WIDTH, |width| width as usize);
-    let lines: Vec<Value> = render(&items, width).into_iter().map(Value::from).collect();
+    let lines: Vec<Value> = render_spaced(&items, width, run.meter())?.into_iter().map(Value::from).collect();
     let text = super::lines_text(&lines, line_end(run), run.meter())?;
     save(run, path, &text)
 }

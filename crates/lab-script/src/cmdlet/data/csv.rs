@@ -49,7 +49,7 @@ pub(super) const CONVERTTO_CSV: Cmdlet<Run> = Cmdlet {
     input: Input::All,
     changes: false,
     examples: &[Example {
-        script: "[pscustomobject]@{ Name = 'N1'; Id = 1 } | ConvertTo-Csv",
+        script: "[pscustomobject]@{ Name = 'N1'; Id = 1 } | ConvertTo-Csv -NoTypeInformation",
         output: "\"Name\",\"Id\"\n\"N1\",\"1\"",
     }],
     run: Run::Waits(|run| Box::pin(convert(run))),
@@ -57,6 +57,9 @@ pub(super) const CONVERTTO_CSV: Cmdlet<Run> = Cmdlet {
 
 async fn convert(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let items = settled_input(run).await?;
+    if !run.flag("NoTypeInformation") && !run.flag("IncludeTypeInformation") {
+        run.machine.warn_of_newer("Leaving out the #TYPE line without -NoTypeInformation");
+    }
     lines(run, &items, None)?.into_iter().for_each(|line| run.emit(line));
     Ok(())
 }

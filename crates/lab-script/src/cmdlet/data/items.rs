@@ -328,6 +328,14 @@ pub(super) const INVOKE_ITEM: Cmdlet<Run> = Cmdlet {
     signature: &[PATH.required()],
     input: Input::Each,
     changes: false,
-    examples: &[Example { script: "Set-Content a.html '<p>Up</p>'; Invoke-Item a.html", output: "" }],
-    run: Run::Now(|run| each_entry(run, |run, entry| run.files().offer_file(entry))),
+    examples: &[Example {
+        script: "Set-Content a.html '<p>Up</p>'; Invoke-Item a.html",
+        output: "WARNING: The lab starts no program to open a file.",
+    }],
+    run: Run::Now(|run| {
+        each_entry(run, |run, entry| {
+            run.machine.tree().warn_once("The lab starts no program to open a file.".into());
+            run.files().offer_file(entry)
+        })
+    }),
 };

@@ -45,6 +45,9 @@ async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let depth = run.int("Depth").and_then(|depth| u16::try_from(depth).ok()).unwrap_or(2);
     let words = if run.flag("EnumsAsStrings") { Words::Text } else { Words::Numbers };
     let json = to_json(&value, (layout, words), depth, run.meter())?;
+    if json.has_date {
+        run.machine.warn_of_newer("Writing a date to JSON in ISO format");
+    }
     if json.is_truncated {
         run.warn(format!(
             "Resulting JSON is truncated as serialization has exceeded the set depth of {depth}."

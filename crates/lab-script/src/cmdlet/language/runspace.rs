@@ -9,7 +9,7 @@ use crate::eval::scope::Scope;
 use crate::eval::stream::{Action, Sink};
 use crate::eval::{Code, Machine, Stop};
 use crate::lex::Span;
-use crate::value::{DateTime, Object, Value};
+use crate::value::{DateTime, Distance, Object, Value};
 
 /// Running a block apart takes the stack of this many expressions.
 const DEPTH: u32 = 10;
@@ -106,11 +106,29 @@ impl Invocation<'_> {
         results
     }
 
+    /// Call this when a cmdlet connects to another machine. It is no gap, because a site may have set up delegation.
+    pub fn warn_of_second_hop(&mut self) {
+        if self.machine.remote_scope.is_some() {
+            self.machine.tree().warn_once("A remote block connects to a further computer. Windows allows that only with credentials or delegation.".into());
+        }
+    }
+
     /// A result with the name of the machine that it comes from.
     pub fn with_computer_name(&mut self, value: &Value, name: &str, is_shown: bool) -> Value {
         let value = match value {
             Value::Object(object) => {
-                let copy = object.borrow().clone().with_hidden("PSShowComputerName", is_shown);
+                let mut copy = object.borrow().clone().with_hidden("PSShowComputerName", is_shown);
+                // An instance of CIM arrives whole.
+                if copy.get("CimClass").is_none() {
+                    copy.distance = Distance::Result;
+                    for property in &mut copy.properties {
+                        match &property.value {
+                            value if copy.is_model => property.value = inside_result(value),
+                            word @ Value::Word(_) => self.machine.note_remote(word, name),
+                            _ => (),
+                        }
+                    }
+                }
                 let add = if is_shown { Object::with } else { Object::with_hidden };
                 return add(copy, "PSComputerName", name).into();
             }
@@ -118,9 +136,7 @@ impl Invocation<'_> {
             Value::Str(text) => Value::from(&**text),
             other => other.clone(),
         };
-        let known = &mut self.machine.state.session.remote_values;
-        known.push_front((value.clone(), name.into()));
-        known.truncate(MAX_REMOTE_VALUES);
+        self.machine.note_remote(&value, name);
         value
     }
 
@@ -181,7 +197,37 @@ impl Invocation<'_> {
     }
 }
 
+/// A copy of a property's value in which the host's objects are marked.
+fn inside_result(value: &Value) -> Value {
+    let is_model = |item: &Value| matches!(item, Value::Object(object) if object.borrow().is_model);
+    match value {
+        Value::Object(object) if is_model(value) => {
+            let mut copy = object.borrow().clone();
+            copy.distance = Distance::InsideResult;
+            copy.into()
+        }
+        Value::List(list) if !value.is_partial_list() && list.borrow().items.iter().all(is_model) => {
+            Value::list(list.borrow().items.iter().map(inside_result).collect())
+        }
+        other => other.clone(),
+    }
+}
+
 impl Machine {
+    fn note_remote(&mut self, value: &Value, name: &str) {
+        let known = &mut self.state.session.remote_values;
+        known.push_front((value.clone(), name.into()));
+        known.truncate(MAX_REMOTE_VALUES);
+    }
+
+    /// Whether a remote block has returned this value of an enumeration. Such a value has its word in `Value`.
+    pub(crate) fn is_remote_word(&self, value: &Value) -> bool {
+        let Value::Word(word) = value else { return false };
+        self.state.session.remote_values.iter().any(|(known, _)| {
+        matches!(known, Value::Word(known) if known.number() == word.number() && known.of.name() == word.of.name())
+    })
+    }
+
     /// `PSComputerName` of a value that is no object. Texts and hashtables are recognised by their address.
     pub(crate) fn computer_name_of(&mut self, value: &Value, span: Option<Span>) -> Option<Value> {
         let known = &self.state.session.remote_values;

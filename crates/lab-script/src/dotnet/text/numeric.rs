@@ -12,7 +12,6 @@ struct Digits {
     digits: Vec<u8>,
     point: i32,
     is_negative: bool,
-    is_float: bool,
 }
 
 impl Digits {
@@ -29,8 +28,7 @@ impl Digits {
         let zeros = all.len() - all.trim_start_matches('0').len();
         let point =
             mantissa.find('.').unwrap_or(all.len()) as i32 - zeros as i32 + exponent.parse().unwrap_or(0);
-        let is_float = text.contains('e');
-        Digits { digits: all.trim_matches('0').into(), point, is_negative: text.starts_with('-'), is_float }
+        Digits { digits: all.trim_matches('0').into(), point, is_negative: text.starts_with('-') }
     }
 
     fn digit(&self, at: i32) -> u8 {
@@ -44,8 +42,7 @@ impl Digits {
         match self.digits.last_mut() {
             Some(last) => *last += u8::from(up),
             None if up => (self.digits, self.point) = (vec![b'1'], self.point + 1),
-            // Only a float has a negative zero.
-            None => (self.point, self.is_negative) = (0, self.is_negative && self.is_float),
+            None => (self.point, self.is_negative) = (0, false),
         }
     }
 
@@ -100,7 +97,7 @@ pub(crate) fn write(value: &Value, format: &str, culture: &Culture) -> Option<St
         return Some(float_text(endless));
     }
     match format.as_bytes() {
-        [] => standard(value, b'G', None, culture),
+        [] => standard(value, b'G', matches!(value, Value::Float(_)).then_some(15), culture),
         [letter, digits @ ..] if letter.is_ascii_alphabetic() && digits.iter().all(u8::is_ascii_digit) => {
             let precision = format[1..].parse().ok().filter(|precision| *precision <= MAX_PRECISION);
             standard(value, *letter, if digits.is_empty() { None } else { Some(precision?) }, culture)

@@ -273,11 +273,11 @@ fn split(call: &mut Call<'_>) -> MethodResult {
     if matches!(args, [_, count] if count.is_number()) {
         (args, most) = (&args[..1], call.natural(1, "count")?);
     }
-    // The empty text separates nothing, while no separator at all means white space.
-    if matches!(args, [Value::Str(text)] if text.is_empty()) {
-        most = most.min(1);
-    }
-    let separators = search_texts(args, call)?;
+    let separators = match args {
+        // In 5.1 each character of a single text is a separator.
+        [Value::Str(text)] => search_texts(&text.chars().map(Value::Char).collect::<Vec<_>>(), call)?,
+        _ => search_texts(args, call)?,
+    };
     let (mut rest, mut pieces) = (Some(this(call)?), Vec::new());
     let tidy = |piece| if options & TRIM == 0 { piece } else { str::trim(piece) };
     while let Some(text) = rest.filter(|_| pieces.len() < most) {

@@ -16,11 +16,16 @@ use crate::value::{Object, same_name};
 type Counter = (&'static str, fn(&Host) -> u64);
 
 const COUNTERS: &[Counter] = &[
-    (r"\Memory\Available Bytes", |host| host.free_memory().0),
-    (r"\Memory\Available KBytes", |host| host.free_memory().0 >> 10),
-    (r"\Memory\Available MBytes", |host| host.free_memory().0 >> 20),
+    (r"\Memory\Available Bytes", available_bytes),
+    (r"\Memory\Available KBytes", |host| available_bytes(host) >> 10),
+    (r"\Memory\Available MBytes", |host| available_bytes(host) >> 20),
     (r"\Hyper-V Hypervisor\Logical Processors", |host| host.cores.into()),
 ];
+
+/// The memory that neither a VM nor Windows has. Windows is assumed to take 2 GB, or half of a smaller machine.
+pub(super) fn available_bytes(host: &Host) -> u64 {
+    host.free_memory().0.saturating_sub((host.memory.0 / 2).min(2 << 30))
+}
 
 pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-Counter",

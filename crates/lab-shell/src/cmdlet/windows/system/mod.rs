@@ -10,6 +10,7 @@ mod counter;
 mod directory;
 mod dns;
 pub(crate) mod event_log;
+mod machine;
 mod ping;
 mod program;
 pub(super) mod registry;
@@ -35,6 +36,8 @@ pub(in crate::cmdlet) const MANAGEMENT: &[&Cmdlet] = &[
     &cim::HOTFIX,
     &cim::invoke::WMI,
     &event_log::CLASSIC,
+    &machine::DRIVES,
+    &machine::TIME_ZONE,
     &ping::TEST,
     &service::GET,
     &service::RESTART,

@@ -33,6 +33,16 @@ pub(super) struct Instance {
     pub(super) source: Rc<Object>,
 }
 
+impl Dialect {
+    /// The type that its objects have in .NET.
+    pub(super) const fn type_name(self) -> &'static str {
+        match self {
+            Dialect::Wmi => "System.Management.ManagementObject",
+            Dialect::Cim => "Microsoft.Management.Infrastructure.CimInstance",
+        }
+    }
+}
+
 impl Instance {
     pub(super) fn new(
         connection: &Connection<'_>,
@@ -118,7 +128,10 @@ impl Instance {
                 (name, value) => object.with(name.clone(), value.clone()),
             };
         }
-        let object = object.with("PSComputerName", self.server.as_str()).live(self.clone());
+        let object = object
+            .with("PSComputerName", self.server.as_str())
+            .live(self.clone())
+            .derived_from(self.dialect.type_name());
         if is_wmi { self.as_wmi(object) } else { self.as_cim(object) }
     }
 

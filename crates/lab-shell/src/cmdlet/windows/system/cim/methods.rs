@@ -14,8 +14,8 @@ use crate::host::Lab;
 use crate::value::{Object, Value, same_name};
 use crate::{find, types};
 
-static OBJECT: Class =
-    Class { short: &["wmi"], cast: refer, ..Class::new("System.Management.ManagementObject") };
+static OBJECT: Class = Class { short: &["wmi"], cast: refer, ..Class::new(Dialect::Wmi.type_name()) };
+static INSTANCE: Class = Class { short: &["ciminstance"], ..Class::new(Dialect::Cim.type_name()) };
 
 /// The path that a script has cast to `[wmi]`. A cast cannot reach the lab, so it is followed on use.
 struct Reference(String);
@@ -32,7 +32,7 @@ pub(crate) fn find_type(name: &str) -> Option<Type> {
         let names = [class.name, class.name.trim_start_matches("System.")];
         names.iter().chain(class.short).any(|known| same_name(known, name))
     };
-    [&OBJECT, &dates::CONVERTER].into_iter().find(is_meant).map(Type::from)
+    [&OBJECT, &INSTANCE, &dates::CONVERTER].into_iter().find(is_meant).map(Type::from)
 }
 
 /// The object behind `[wmi]$path`.
@@ -64,6 +64,9 @@ pub(crate) fn call_method(lab: &Lab, call: &mut Call<'_>) -> Option<Result<Value
     let Value::Object(object) = call.this else { return None };
     let object = object.borrow();
     let (instance, reference) = (object.handle::<Instance>(), object.handle::<Reference>());
+    if same_name(call.name, "GetType") {
+        return Some(Ok(Value::Type(find_type(instance?.dialect.type_name())?)));
+    }
     if reference.is_none() && instance?.dialect != Dialect::Wmi {
         return None;
     }

@@ -199,11 +199,17 @@ fn query(run: &mut Invocation<'_>, dialect: Dialect) -> Result<(), ErrorRecord> 
             }
         })?;
         match &query {
-            Query::Select(select) if found.is_empty() && seeks_other_service(select) => run.gap(
-                "The lab does not model most services of Windows.",
-                "Get-Service lists those that it has.",
-            ),
-            Query::Select(select) => emit(run, host, &found, &select.properties),
+            Query::Select(select) => {
+                if seeks_other_service(select, found.is_empty()) {
+                    run.gap(
+                        "The lab does not model most services of Windows.",
+                        "Get-Service lists those that it has.",
+                    );
+                } else if same_name(&select.class, "Win32_QuickFixEngineering") {
+                    win32::check_updates(run, found.is_empty());
+                }
+                emit(run, host, &found, &select.properties);
+            }
             Query::Associators(..) => emit(run, host, &found, &[]),
         }
         Ok(())
@@ -225,11 +231,11 @@ fn parse_query(run: &Invocation<'_>) -> Result<Query, ErrorRecord> {
     }
 }
 
-/// Whether it looks for a service by name that Windows may well have although the lab does not.
-fn seeks_other_service(select: &Select) -> bool {
+/// Whether it looks for a service that Windows may well have although the lab does not.
+fn seeks_other_service(select: &Select, has_found_none: bool) -> bool {
     let mentions = |words: [&str; 2]| words.iter().any(|word| select.condition.mentions(word));
     same_name(&select.class, "Win32_Service")
-        && mentions(["Name", "DisplayName"])
+        && (has_found_none || !mentions(["Name", "DisplayName"]))
         && !mentions(["ClusSvc", "vmms"])
 }
 

@@ -15,6 +15,7 @@ use crate::cmdlet::windows::common::{COMPUTER, check_reachable, host_name, on_ea
 use crate::cmdlet::windows::hardware::{caption, make};
 use crate::cmdlet::windows::host::wmi_adapters;
 use crate::cmdlet::windows::host::wmi_storage::{all_disks, drives, mounted_volumes, partitions};
+use crate::cmdlet::windows::system::counter::available_bytes;
 use crate::cmdlet::windows::system::service::installed_services;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
@@ -174,7 +175,7 @@ fn operating_system(session: &Session, host: HostId) -> Sources {
         .with("SystemDrive", format!("{}:", machine.system_drive))
         // Both in kilobytes, as in Windows.
         .with("TotalVisibleMemorySize", machine.memory.0 >> 10)
-        .with("FreePhysicalMemory", machine.free_memory().0 >> 10)
+        .with("FreePhysicalMemory", available_bytes(machine) >> 10)
         .with("InstallDate", last(&|event| matches!(event, Event::HostAdded(it) if *it == host)))
         .with(
             "LastBootUpTime",
@@ -185,7 +186,7 @@ fn operating_system(session: &Session, host: HostId) -> Sources {
 }
 
 fn counters(session: &Session, host: HostId) -> Sources {
-    let free = session.world().hosts[host].free_memory().0;
+    let free = available_bytes(&session.world().hosts[host]);
     let counted = |system: Object| {
         let ticks = |name: &str| if let Some(Value::Date(date)) = system.get(name) { date.0 } else { 0 };
         Object::new("Counters")
@@ -246,8 +247,19 @@ fn get_hotfixes(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn hotfixes(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     let all = Vec::from_iter(hotfix(run.session(), host).map(|it| (Name::from(UPDATE), it)));
+    check_updates(run, all.is_empty() && run.texts("Id") != [UPDATE]);
     for found in select_by_name(run, "Id", "update", &all)? {
         run.emit(found.with("PSComputerName", host_name(run, host)));
     }
     Ok(())
+}
+
+/// No real server is without updates.
+pub(super) fn check_updates(run: &mut Invocation<'_>, has_found_none: bool) {
+    if has_found_none {
+        run.gap(
+            "The lab does not model the updates that Windows comes with.",
+            "Invoke-CauRun installs its only one.",
+        );
+    }
 }

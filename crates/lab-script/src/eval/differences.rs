@@ -1,0 +1,137 @@
+//! What works here and gives another result in Windows PowerShell 5.1 (facts: powershell §4).
+
+use super::Machine;
+use super::stream::handle_of;
+use crate::bind::Bound;
+use crate::cmdlet::{Cmdlet, built_in_module};
+use crate::dotnet::is_among;
+use crate::error::ErrorRecord;
+use crate::lex::Span;
+use crate::ops::{BinaryOp, Comparison};
+use crate::value::{Distance, Value};
+
+/// Cmdlets, and their parameters that came after 5.1.
+const NEWER_PARAMETERS: &[(&str, &str)] = &[
+    ("ConvertFrom-Json", "AsHashtable Depth NoEnumerate"),
+    ("ConvertTo-Csv", "NoHeader QuoteFields UseQuotes"),
+    ("ConvertTo-Json", "AsArray EnumsAsStrings"),
+    ("Export-Csv", "NoHeader QuoteFields UseQuotes"),
+    ("Get-Date", "AsUTC UnixTimeSeconds"),
+    ("Join-Path", "AdditionalChildPath"),
+    ("Measure-Object", "AllStats StandardDeviation"),
+    ("Out-String", "NoNewline"),
+    ("Select-Object", "SkipIndex"),
+    ("Select-String", "NoEmphasis Raw"),
+    ("Sort-Object", "Bottom Stable Top"),
+    ("Split-Path", "Extension LeafBase"),
+];
+
+impl Machine {
+    /// It is no gap, because the result is true of PowerShell 7. The lab's own scripts may use anything.
+    pub(crate) fn warn_of_newer(&mut self, what: &str) {
+        if !self.frame.source.is_made.get() {
+            self.tree().warn_once(format!(
+                "{what} works here and in PowerShell 7, but not in Windows PowerShell 5.1."
+            ));
+        }
+    }
+
+    pub(super) fn check_newer_cmdlet(&mut self, cmdlet: &Cmdlet, bound: &Bound) {
+        if cmdlet.name == "Join-String" {
+            self.warn_of_newer(cmdlet.name);
+        }
+        let Some((_, newer)) = NEWER_PARAMETERS.iter().find(|(name, _)| *name == cmdlet.name) else { return };
+        for param in cmdlet.signature {
+            if is_among(newer, param.name) && bound.get(cmdlet, param.name).is_some() {
+                self.warn_of_newer(&[cmdlet.name, param.name].join(" -"));
+            }
+        }
+    }
+
+    pub(super) fn check_operands(&mut self, op: BinaryOp, left: &Value, right: &Value, span: Span) {
+        use Comparison::{Eq, Like, Match, Ne, NotLike, NotMatch};
+        if matches!(op, BinaryOp::Split(_) | BinaryOp::Replace(_) | BinaryOp::Compare(Match | NotMatch, _)) {
+            self.check_line_ends(left, right, span);
+        }
+        if matches!(op, BinaryOp::Compare(Eq | Ne | Like | NotLike | Match | NotMatch, _)) {
+            self.check_error_text(left, right, span);
+        }
+    }
+
+    /// The same for the methods of a text.
+    pub(super) fn check_arguments(&mut self, text: &Value, method: &str, args: &[Value], span: Span) {
+        if let (Value::Str(_), [sought, ..]) = (text, args)
+            && is_among("Contains EndsWith IndexOf Replace Split StartsWith", method)
+        {
+            self.check_line_ends(text, sought, span);
+            if is_among("Contains EndsWith StartsWith", method) {
+                self.check_error_text(text, sought, span);
+            }
+        }
+    }
+
+    fn check_line_ends(&mut self, text: &Value, sought: &Value, span: Span) {
+        let pattern = match sought {
+            Value::List(list) => list.borrow().items.first().cloned().unwrap_or_default(),
+            other => other.clone(),
+        };
+        let (Some(text), Some(pattern)) = (text.as_str(), pattern.as_str()) else { return };
+        // A class or an alternative takes either line end.
+        let needs_both =
+            (pattern.contains("\r\n") || pattern.contains(r"\r\n")) && !pattern.contains(['[', '|']);
+        if needs_both && text.contains('\n') && !text.contains('\r') {
+            let what = "The script looks for CR LF, but lines in the lab end in LF.";
+            self.gap(what.into(), r"The pattern \r?\n finds both.", span);
+        }
+    }
+
+    /// Reports a test of the last error's message or id.
+    fn check_error_text(&mut self, tested: &Value, sought: &Value, span: Span) {
+        if sought.as_str().is_none_or(str::is_empty) {
+            return;
+        }
+        let Some(error) = self.state.errors.borrow().items.first().and_then(handle_of::<ErrorRecord>) else {
+            return;
+        };
+        let is_of_error = |text: &str| text == error.id || text.ends_with(&error.message);
+        let is_tested = match tested {
+            Value::Object(object) => object.borrow().text.as_deref().is_some_and(is_of_error),
+            other => other.as_str().is_some_and(is_of_error),
+        };
+        if is_tested && error.id != "NoMatchingEventsFound" {
+            self.check_error(&error, "wording", span);
+        }
+    }
+
+    /// Reports that a script decides by a part of an error, if the lab has made that part up.
+    pub(super) fn check_error(&mut self, error: &ErrorRecord, part: &str, span: Span) {
+        if let Some(command) = error.origin.as_ref().and_then(|origin| origin.command)
+            && built_in_module(command).is_none()
+            && !command.contains("-Lab")
+        {
+            let what =
+                format!("The script tests the {part} of an error of {command}, which is the lab's own.");
+            self.gap(what, "On Windows it may take another branch.", span);
+        }
+    }
+
+    /// Reports a property of an object that remoting would have turned into text.
+    pub(super) fn check_remote_property(&mut self, whole: &Value, span: Option<Span>) {
+        if matches!(whole, Value::Object(object) if object.borrow().distance == Distance::InsideResult) {
+            let what =
+                "The lab keeps the objects inside a remote result, where Windows may keep only their text.";
+            self.gap(what.into(), "Read their properties inside the block.", span.unwrap_or_default());
+        }
+    }
+
+    pub(super) fn check_remote_method(&mut self, whole: &Value, name: &str, span: Span) {
+        if matches!(whole, Value::Object(object) if object.borrow().distance != Distance::Local)
+            && !is_among("Equals ForEach ToString Where", name)
+        {
+            let what = format!(
+                "The lab calls {name}() on a remote result, which is only a copy of the properties on Windows."
+            );
+            self.gap(what, "Call it inside the block.", span);
+        }
+    }
+}

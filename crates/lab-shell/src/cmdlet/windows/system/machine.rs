@@ -1,0 +1,77 @@
+//! The drives and the time zone of the entered machine.
+
+use lab_units::Name;
+
+use super::arguments::not_modelled;
+use super::program::entered_host;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::common::select_by_name;
+use crate::cmdlet::windows::host::wmi_storage::drives;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::ErrorRecord;
+use crate::value::number::to_int;
+use crate::value::{Object, TimeSpan, Value, same_name};
+
+pub(super) const DRIVES: Cmdlet = Cmdlet {
+    name: "Get-PSDrive",
+    aliases: &["gdr"],
+    synopsis: "Lists a host's volumes that have a letter.",
+    signature: &[
+        Param::new("Name", Kind::List(&Kind::Text), "Only these letters.").at(0),
+        Param::new("PSProvider", Kind::Text, "FileSystem; the lab lists no other."),
+    ],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset two-node-csv\nEnter-PSSession HV1\n(Get-PSDrive C).Root",
+        output: r"C:\",
+    }],
+    run: Run::Now(get_drives),
+};
+
+fn get_drives(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (what, hint) = ("The lab lists only the drives of the file system.", "Give -PSProvider FileSystem.");
+    let (host, names) = (entered_host(run)?, run.texts("Name"));
+    match run.text("PSProvider") {
+        Some(other) if !same_name(other, "FileSystem") => return Err(not_modelled(what.to_owned(), hint)),
+        None if names.is_empty() || names.iter().any(|name| name.len() > 1 || name == "*") => {
+            run.gap(what, hint)
+        }
+        _ => (),
+    }
+    let all: Vec<_> = drives(run.session(), host)?.into_iter().map(|volume| drive(&volume.into())).collect();
+    select_by_name(run, "Name", "drive", &all).map(|found| run.emit_all(found))
+}
+
+fn drive(volume: &Value) -> (Name, Object) {
+    let letter = volume.member("Drive").to_string().replace(':', "");
+    let [size, free] = ["Size", "SizeRemaining"].map(|name| to_int(&volume.member(name)));
+    let object = Object::new("PSDriveInfo")
+        .with("Name", letter.as_str())
+        .with("Used", size.zip(free).map(|(size, free)| size - free))
+        .with("Free", free)
+        .with("Root", format!(r"{letter}:\"))
+        .with("Description", volume.member("FileSystemLabel"));
+    (Name::from(letter.as_str()), object)
+}
+
+pub(super) const TIME_ZONE: Cmdlet = Cmdlet {
+    name: "Get-TimeZone",
+    aliases: &[],
+    synopsis: "Returns UTC, the time zone of every machine.",
+    signature: &[],
+    input: Input::None,
+    changes: false,
+    examples: &[Example { script: "(Get-TimeZone).Id", output: "UTC" }],
+    run: Run::Now(|run| {
+        let title = "(UTC) Coordinated Universal Time";
+        let zone = Object::new("TimeZoneInfo")
+            .with("Id", "UTC")
+            .with("DisplayName", title)
+            .with("StandardName", title.trim_start_matches("(UTC) "))
+            .with("BaseUtcOffset", Value::Duration(TimeSpan::default()))
+            .with("SupportsDaylightSavingTime", false);
+        run.emit(zone.shown_as(title));
+        Ok(())
+    }),
+};
