@@ -258,8 +258,9 @@ fn a_vm_is_stopped_and_started_on_a_node_that_does_not_lead() {
 #[test]
 fn reports_are_files_and_settings_are_enumerations() {
     let script = r"$report = Test-Cluster -Include Network -WarningAction Ignore
+        $logs = Get-ClusterLog -Destination C:\Temp
         $report.LastWriteTime.Year; ($report | Get-Item).Length -eq $report.Length
-        (Get-ClusterLog -Destination C:\Temp | Get-Item).Name; [int](Get-VM VM1).AutomaticStopAction";
+        ($logs | Get-Item).Name; [int](Get-VM VM1).AutomaticStopAction";
     check_part(ROLES, script, "2026\nTrue\nN1_cluster.log\nN2_cluster.log\n3");
 }
 

@@ -5,7 +5,7 @@ use lab_shell::{Gap, Item, Shell};
 use lab_world::preset::Preset;
 
 /// What a script prints on a host, and the gaps that it meets.
-fn run(script: &str) -> (Vec<String>, Vec<Gap>) {
+pub(crate) fn run(script: &str) -> (Vec<String>, Vec<Gap>) {
     let (mut shell, mut session) = (Shell::new(), Session::new(Start { preset: Preset::Empty, seed: 1 }));
     shell.run("Use-LabPreset two-node-csv -Era 2022; Enter-PSSession HV1", &mut session);
     let (mut run, mut lines) = (shell.start(script).expect("the script parses"), Vec::new());

@@ -13,6 +13,7 @@ mod lab;
 mod limits;
 mod mirror;
 mod neighbours;
+mod node_reports;
 mod objects;
 mod prompts;
 mod shipped;

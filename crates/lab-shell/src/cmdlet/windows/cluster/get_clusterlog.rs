@@ -1,14 +1,17 @@
 //! `Get-ClusterLog`: each node's cluster log, as a file.
 
 use lab_kernel::{SimDuration, SimTime};
+use lab_script::{DateTime, TimeSpan};
 use lab_session::Session;
 use lab_units::HostId;
 use lab_view::explain::view;
 use lab_view::text::clock;
+use lab_world::event::Level;
 
 use super::common::{CLUSTER_INPUT, cluster_info};
 use super::report_file::{REPORTS, file_object};
 use crate::bind::signature::{Kind, Param};
+use crate::calendar::date_time;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -20,7 +23,7 @@ const SOURCE: &str = "FailoverClustering";
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-ClusterLog",
     aliases: &[],
-    synopsis: "Makes a log file of each node that has power; the Content property holds the text.",
+    synopsis: "Makes a log file of each node that has power; the Content property lists its events.",
     signature: &[
         Param::new("Node", Kind::List(&Names::Node.kind()), "The nodes; all by default.").at(0),
         Param::new(
@@ -68,12 +71,15 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             None => format!(r"\\{name}\admin$\Cluster\Reports\Cluster.log"),
         };
         let span = minutes.map(|minutes| SimDuration::from_secs(60) * minutes);
-        let lines = log_lines(run.session(), host, span);
-        let text = lines.iter().fold(String::new(), |text, line| text + line + "\n");
+        let (lines, text) = log(run.session(), host, span);
         run.meter().text(text.len())?;
         // All machines share the console's drive, so its default folder holds the log of the entered one.
         if destination.is_some() || run.entered() == Some(host) {
             run.write_file(&path, &text, destination.is_some())?;
+            run.gap(
+                "The lab's cluster log holds only events, in its own words.",
+                "A search for the words of Windows, such as [RCM], finds nothing.",
+            );
         }
         let file = file_object(run, "ClusterLogFile", &path, &text);
         run.emit(file.with("Node", name.as_str()).with("Content", lines));
@@ -87,8 +93,8 @@ fn find_hosts(run: &Invocation<'_>) -> Result<Vec<HostId>, ErrorRecord> {
     find::hosts(run.world(), &named)
 }
 
-/// The log lines of a host's cluster service, oldest first.
-fn log_lines(session: &Session, host: HostId, span: Option<SimDuration>) -> Vec<String> {
+/// The events of a host's cluster service, oldest first: as lines for `Content`, and as the text of the file.
+fn log(session: &Session, host: HostId, span: Option<SimDuration>) -> (Vec<String>, String) {
     let world = session.world();
     let since = span.map_or(SimTime::ZERO, |span| {
         SimTime::from_nanos(session.now().as_nanos().saturating_sub(span.as_nanos()))
@@ -97,13 +103,27 @@ fn log_lines(session: &Session, host: HostId, span: Option<SimDuration>) -> Vec<
     let records = session.log().iter().rev().take_while(|record| record.time >= since);
     let views = records.map(|record| view(world, record));
     let own = views.filter(|view| name.is(view.who.as_str()) && view.source == SOURCE);
-    let mut lines: Vec<String> = own
-        .map(|view| {
-            let number = view.number.map_or_else(String::new, |number| format!(" [{number}]"));
-            let level = crate::cmdlet::lab::level_word(view.level);
-            format!("{}  {level}{number} {}", clock(view.time), view.sentence)
-        })
-        .collect();
-    lines.reverse();
-    lines
+    let (mut lines, mut text) = (Vec::new(), String::new());
+    for view in own.collect::<Vec<_>>().iter().rev() {
+        let number = view.number.map_or_else(String::new, |number| format!(" [{number}]"));
+        let level = crate::cmdlet::lab::level_word(view.level);
+        lines.push(format!("{}  {level}{number} {}", clock(view.time), view.sentence));
+        text +=
+            &format!("{} [System]{number} {}\n", line_start(date_time(view.time), view.level), view.sentence);
+    }
+    (lines, text)
+}
+
+/// Windows begins a line with process, thread, time and level. The lab has no processes or threads, so those are zero.
+fn line_start(time: DateTime, level: Level) -> String {
+    let [year, month, day, hour, minute, second] = time.parts();
+    let millis = time.0 % TimeSpan::SECOND * 1000 / TimeSpan::SECOND;
+    let level = match level {
+        Level::Information => "INFO",
+        Level::Warning => "WARN",
+        Level::Error | Level::Critical => "ERR",
+    };
+    format!(
+        "00000000.00000000::{year}/{month:02}/{day:02}-{hour:02}:{minute:02}:{second:02}.{millis:03} {level:5}"
+    )
 }

@@ -141,9 +141,9 @@ pub(super) const NEW_ADDRESS: Cmdlet = Cmdlet {
 
 pub(super) const CONFIGURATION: Cmdlet = Cmdlet {
     name: "Get-NetIPConfiguration",
-    aliases: &[],
+    aliases: &["gip"],
     synopsis: "Shows each adapter of a host together with its address.",
-    signature: &[ALIASES.at(0), INDEXES, CIM],
+    signature: &[ALIASES.at(0), INDEXES, CIM.alias(&["ComputerName", "PSComputerName"])],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -162,12 +162,21 @@ fn selected(run: &mut Invocation<'_>, host: HostId, param: &str) -> Result<Vec<N
     if run.takes(PHYSICAL.name) && run.flag(PHYSICAL.name) {
         adapters.retain(|(_, nic)| world.host_adapter_name(*nic).is_none());
     }
+    let is_virtual_pattern = |it: &str| it.contains('*') && it.to_ascii_lowercase().contains("veth");
+    let wants_virtual = given.iter().any(|it| is_virtual_pattern(it));
+    let listed = adapters.len();
     // The physical adapter of a plain switch also answers to the name of the virtual adapter that it stands for.
     for (name, nic) in world.hosts[host].switches.iter().flat_map(|switch| adapters_on(world, host, switch)) {
         let name = Name::from(format!("vEthernet ({name})"));
-        if world.host_adapter_name(nic).is_none() && given.iter().any(|it| name.is(it)) {
+        if world.host_adapter_name(nic).is_none() && (wants_virtual || given.iter().any(|it| name.is(it))) {
             adapters.push((name, nic));
         }
+    }
+    if wants_virtual && adapters.len() > listed {
+        run.gap(
+            "On this host a physical adapter stands for the vEthernet adapter of its switch.",
+            "Add-VMNetworkAdapter -ManagementOS makes a separate one.",
+        );
     }
     let by_name = select_by_name(run, param, "network adapter of this host", &adapters)?;
     let all: Vec<(Name, _)> =
@@ -276,6 +285,11 @@ fn interface(world: &World, id: NicId, type_name: &'static str) -> Object {
 }
 
 /// The description is the name, as in `Get-VMSwitch`: the lab knows no makes of adapters.
+fn description(world: &World, id: NicId) -> &str {
+    let nic = &world.nics[id];
+    if nic.switch.is_some() { "Hyper-V Virtual Ethernet Adapter" } else { nic.name.as_str() }
+}
+
 fn adapter_object(world: &World, id: NicId) -> Object {
     let (nic, is_up) = (&world.nics[id], world.has_link(id));
     let status = match (nic.enabled, is_up) {
@@ -294,10 +308,7 @@ fn adapter_object(world: &World, id: NicId) -> Object {
         .unwrap_or(("bps", 1.0));
     interface(world, id, "NetAdapter")
         .with("Name", nic.name.as_str())
-        .with(
-            "InterfaceDescription",
-            switch.map_or(nic.name.as_str(), |_| "Hyper-V Virtual Ethernet Adapter"),
-        )
+        .with("InterfaceDescription", description(world, id))
         .with("InterfaceGuid", format!("{{{}}}", adapter_id(world, id)))
         .with("Status", status)
         .with("MacAddress", mac(world, id).map(|byte| format!("{byte:02X}")).join("-"))
@@ -343,6 +354,8 @@ fn address_object(world: &World, nic: NicId) -> Object {
 
 fn configuration_object(world: &World, nic: NicId) -> Object {
     interface(world, nic, "NetIPConfiguration")
+        .with("ComputerName", world.host_name(world.nics[nic].host).as_str())
+        .with("InterfaceDescription", description(world, nic))
         .with("IPAddress", world.nics[nic].address.as_str())
         .with("IPv4Address", world.nics[nic].has_address().then(|| address_object(world, nic)))
         .with("NetAdapter", adapter_object(world, nic))

@@ -1,0 +1,29 @@
+//! What reports read from a node: its cluster log and its adapters.
+
+use crate::gaps::run;
+
+fn check(script: &str, last_line: &str, gaps: usize) {
+    let (lines, met) = run(script);
+    assert_eq!((lines.last().map(String::as_str), met.len()), (Some(last_line), gaps), "{lines:?}");
+}
+
+#[test]
+fn the_cluster_log_has_the_layout_of_windows_and_says_that_its_words_differ() {
+    let script = r"Stop-LabHost HV2 -TurnOff; Wait-Lab 1m
+        $lines = Get-Content (Get-ClusterLog HV1).FullName
+        $odd = $lines -notmatch '^\w{8}\.\w{8}::2026/\d\d/\d\d-[\d:]{8}\.\d{3} (INFO|WARN|ERR )  \['
+        $odd.Count, ($lines -match ' ERR .*1135').Count -join ' '";
+    check(script, "0 1", 1);
+}
+
+#[test]
+fn a_pattern_for_virtual_adapters_finds_what_stands_for_them() {
+    check("(Get-NetAdapter vEthernet*).Status", "Up", 1);
+    check("@(Get-NetAdapter *).Count -eq @(Get-NetAdapter -Physical).Count", "True", 0);
+}
+
+#[test]
+fn the_ip_configuration_of_another_host_is_found_by_computer_name() {
+    check("(gip -ComputerName HV2)[0].ComputerName", "HV2", 0);
+    check("@(gip | ? { $_.InterfaceDescription -ne $_.NetAdapter.InterfaceDescription }).Count", "0", 0);
+}
