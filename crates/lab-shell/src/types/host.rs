@@ -99,7 +99,16 @@ pub(super) const ALL: &[View] = &[
             same("LinkSpeed"),
         ],
     )
-    .aliases(&[("ifIndex", "InterfaceIndex"), ("ifAlias", "Name"), ("SystemName", "PSComputerName")])
+    .aliases(&[
+        ("ifIndex", "InterfaceIndex"),
+        ("ifAlias", "Name"),
+        ("SystemName", "PSComputerName"),
+        ("ifDesc", "InterfaceDescription"),
+        ("TransmitLinkSpeed", "Speed"),
+        ("ReceiveLinkSpeed", "Speed"),
+        ("DeviceID", "InterfaceGuid"),
+        ("LinkLayerAddress", "MacAddress"),
+    ])
     .gaps(&[(&["DriverVersion", "DriverName", "DriverDate", "MtuSize", "VlanID", "FullDuplex"], UNREAD)]),
     list(
         "NetIPAddress",

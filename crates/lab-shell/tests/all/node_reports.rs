@@ -27,3 +27,10 @@ fn the_ip_configuration_of_another_host_is_found_by_computer_name() {
     check("(gip -ComputerName HV2)[0].ComputerName", "HV2", 0);
     check("@(gip | ? { $_.InterfaceDescription -ne $_.NetAdapter.InterfaceDescription }).Count", "0", 0);
 }
+
+#[test]
+fn reports_can_tell_physical_adapters_from_virtual_ones() {
+    let script = "Add-VMNetworkAdapter -ManagementOS -Name Backup
+        (Get-NetAdapter | ? { -not ($_.HardwareInterface -or $_.ConnectorPresent) }).ifDesc -join ','";
+    check(script, "Hyper-V Virtual Ethernet Adapter", 0);
+}

@@ -317,6 +317,10 @@ fn adapter_object(world: &World, id: NicId) -> Object {
         .with("AdminStatus", if nic.enabled { "Up" } else { "Down" })
         .with("MediaConnectionState", if is_up { "Connected" } else { "Disconnected" })
         .with("Virtual", switch.is_some())
+        .with("HardwareInterface", switch.is_none())
+        .with("ConnectorPresent", switch.is_none())
+        .with("Hidden", false)
+        .with("MediaType", "802.3")
 }
 
 /// The adapters of a machine for WMI, each with its address.
@@ -346,6 +350,7 @@ fn address_object(world: &World, nic: NicId) -> Object {
         .with("IPAddress", world.nics[nic].address.as_str())
         .with("AddressFamily", "IPv4")
         .with("Type", "Unicast")
+        .with("SkipAsSource", false)
         .with("PrefixLength", subnet(world, nic).1)
         .with("PrefixOrigin", "Manual")
         .with("SuffixOrigin", "Manual")
