@@ -138,6 +138,7 @@ impl Host for Lab {
         cmdlet::event_log::difference(object, name)
             .or_else(|| guest_difference(object, name))
             .or_else(|| stand_in(object, name))
+            .or_else(|| cmdlet::windows::cluster::difference(object, name))
     }
 
     fn set_property(

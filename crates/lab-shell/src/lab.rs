@@ -178,6 +178,14 @@ pub(crate) fn command_for(
                 word => Err(invalid_value(property, &word).hint("Set it to 'Enabled/NoticeRead'.")),
             };
         }
+        Handle::Cluster if is("ResiliencyLevel") => {
+            let named = types::enums::RESILIENCY_LEVEL
+                .words
+                .iter()
+                .find(|(word, _)| same_name(word, &value.to_string()));
+            let level = named.map_or_else(|| value.clone(), |(_, number)| Value::from(*number));
+            Order::SetProperty(Property::ResiliencyLevel, to_u32(property, &level)?)
+        }
         Handle::Cluster if common_property(property).is_some() => {
             let known = common_property(property).expect("it was just found");
             Order::SetProperty(known, to_u32(property, value)?)

@@ -171,7 +171,6 @@ const PARAMETERS: &[AbsentParameters] = &[
         "The lab lists every disk that can be added; choose with Where-Object.",
     ),
     ("Get-ClusterLog", &["Health"], "The lab has no Health Service; leave it out."),
-    ("Get-ClusterOwnerNode", &["ResourceType"], "Every node of the lab has every type; use -Resource."),
     ("Get-ClusterResourceDependency", &["Guid"], "The lab writes dependencies with names; leave it out."),
     (
         "*-ClusterFaultDomain",
@@ -251,18 +250,43 @@ const PARAMETERS: &[AbsentParameters] = &[
 
 /// Parameters of resources.
 const PRIVATE: &[Absent] = &[
-    (&["ShutdownAction"], "OfflineAction says what happens to a VM that goes offline."),
     (
-        &["ArbitrationDelay", "EndpointInfo", "ContainerName"],
+        &[
+            "MigrationState",
+            "MigrationProgress",
+            "MigrationFailureReason",
+            "VmState",
+            "StartMemory",
+            "VirtualNumaCount",
+            "Dependent*",
+            "VmPhysicalDisks",
+        ],
+        "Get-VM shows the state, memory and disks of a VM.",
+    ),
+    (
+        &[
+            "Aliases",
+            "RemapPipeNames",
+            "ResourceData",
+            "ADAware",
+            "ProbeFailureThreshold",
+            "UseNetworkName",
+            "MaxIoLatency",
+            "Csv*",
+            "Snapshot*",
+            "VirtualDisk*",
+            "Pool*",
+        ],
+        "No rule of the lab reads it.",
+    ),
+    (
+        &["EndpointInfo", "ContainerName"],
         "The lab knows a witness only by its name; Set-ClusterQuorum chooses it.",
     ),
-    (
-        &["DiskSignature", "DiskPath", "DiskUniqueIds", "DiskVolumeInfo", "DiskGuid"],
-        "The lab knows a disk by DiskIdGuid.",
-    ),
+    (&["DiskPath", "DiskUniqueIds", "DiskVolumeInfo", "DiskGuid"], "The lab knows a disk by DiskIdGuid."),
     (&["Dhcp*", "Lease*"], "The lab has no DHCP; Address is static."),
     (
-        &["StatusDNS", "StatusKerberos", "StatusNetBIOS", "ObjectGUID", "CreatingDC"],
+        &["StatusDNS", "StatusKerberos", "StatusNetBIOS", "ObjectGUID", "CreatingDC", "LastDNSUpdateTime"],
         "The State of the resource and Get-ADComputer show the status of the name.",
     ),
 ];

@@ -60,6 +60,11 @@ pub(crate) static NODE_TYPE: Words = Words {
     words: &[("Node", 0), ("StorageNode", 1)],
 };
 
+pub(crate) static RESILIENCY_LEVEL: Words = Words {
+    name: "Microsoft.FailoverClusters.PowerShell.ResiliencyLevel",
+    words: &[("IsolateOnSpecialHeartbeat", 1), ("AlwaysIsolate", 2)],
+};
+
 pub(crate) static GROUP_STATE: Words = Words {
     name: "Microsoft.FailoverClusters.PowerShell.ClusterGroupState",
     words: &[

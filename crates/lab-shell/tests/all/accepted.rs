@@ -98,15 +98,6 @@ fn features_are_installed_with_their_tools() {
 }
 
 #[test]
-fn available_storage_without_a_disk_says_why_it_stays() {
-    // WRONG: Windows moves the empty group.
-    let shown = "ERROR: Available Storage has no disk, and the lab moves only its disks.
-  Add-ClusterDisk puts one into it.
-  line 5, column 1: InvalidOperation, NothingToMove";
-    check(ROLES, "Move-ClusterGroup 'Available Storage' -Node N2", shown);
-}
-
-#[test]
 fn a_name_has_64_characters_in_every_language() {
     let lab = "Use-LabPreset empty -Seed 1";
     let name = "ä".repeat(64);

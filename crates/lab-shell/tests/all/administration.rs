@@ -34,7 +34,7 @@ fn renamed_things_are_found_by_their_new_names() {
         (Get-Cluster).Name = 'PROD'
         (Get-ClusterNetworkInterface -Network Beats -Node N1).Name
         (Move-ClusterVirtualMachineRole Sales N2 -Cluster PROD).OwnerNode.Name",
-        &["N1 - Beats", "N2"],
+        &["N1 - Heartbeat", "N2"],
     );
 }
 
@@ -168,7 +168,7 @@ fn cluster_exe_changes_what_the_cmdlets_show() {
 fn a_role_answers_at_its_address_while_it_is_online() {
     check(
         "Add-ClusterGenericServiceRole -ServiceName Web -StaticAddress 10.0.1.100 -ea 0
-        (Add-ClusterGenericServiceRole -ServiceName Web -StaticAddress 10.0.1.60 | Get-ClusterResource).Name
+        (Add-ClusterGenericServiceRole -ServiceName Web -StaticAddress 10.0.1.60 | Get-ClusterResource) | % { [string]$_ }
         Test-Connection Web -Quiet
         Stop-ClusterGroup Web | Out-Null
         Test-Connection Web -Quiet",

@@ -51,7 +51,12 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if let Some(wanted) = &wanted {
         run.world().admit_vm_role_name(wanted).map_err(|refusal| error_of(&refusal))?;
     }
-    run.submit(Command::AddVmRole(vm))?;
+    run.submit(Command::AddVmRole(vm)).map_err(|error| match &*error.id {
+        "VmHasLocalMedia" => {
+            error.lacking("The lab makes no role of a VM with a local DVD or ISO; Windows may only warn.")
+        }
+        _ => error,
+    })?;
     if let Some((group, wanted)) = run.world().vms[vm].group.zip(wanted) {
         run.submit(Command::Admin(Admin::RenameGroup(group, wanted)))?;
     }

@@ -26,6 +26,7 @@ use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Handle;
+use crate::value::number::to_int;
 use crate::value::{Object, Value};
 
 const LIMIT: SimDuration = SimDuration::from_secs(60);
@@ -221,7 +222,15 @@ fn properties(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), ErrorR
     let mut rows = Vec::new();
     for thing in selected_objects(run.world(), call)? {
         let owner = cell(&thing, "Name");
-        let row = |name: &str, value: &Value| vec![owner.clone(), name.to_owned(), value.to_string()];
+        let row = |name: &str, value: &Value| {
+            // Only PowerShell has words for the values of settings.
+            let number = to_int(value).filter(|_| matches!(value, Value::Word(_)) && name != "State");
+            vec![
+                owner.clone(),
+                name.to_owned(),
+                number.map_or_else(|| value.to_string(), |it| it.to_string()),
+            ]
+        };
         if call.option.starts_with("priv") {
             rows.extend(private_properties(run.world(), &owner)?.iter().map(|it| row(it.name, &it.value)));
         } else {

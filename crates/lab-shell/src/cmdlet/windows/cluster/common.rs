@@ -3,6 +3,7 @@
 use lab_cluster::{
     CORE_GROUP, Database, Drain, Group, GroupKind, GroupState, Policy, Setting, VmFailure, Wait, Wanted,
 };
+use lab_script::dotnet::Type;
 use lab_units::{GroupId, HostId, Name, NodeId, WindowsVersion};
 use lab_view::hosts::NodeStatus;
 use lab_world::admin::Key;
@@ -19,7 +20,7 @@ use crate::error::{ErrorRecord, error_of};
 use crate::find;
 use crate::lab::{Handle, Names};
 use crate::types::enums;
-use crate::value::Object;
+use crate::value::{List, Object, Shared, Value};
 
 /// `-Cluster`, as every cmdlet of a cluster has it.
 pub(crate) const CLUSTER: Param =
@@ -297,7 +298,7 @@ pub(super) fn group_object(world: &World, database: &Database, row: &GroupRow) -
     let priority = group.map_or(DEFAULT_PRIORITY, |group| group.priority);
     let policy = group.map_or(Policy::NEW, |group| group.policy.clone());
     let number = row.groups.first().map_or(0, |id| id.0 + 1);
-    let object = Object::new("ClusterGroup")
+    let object = without("ClusterGroup", "Node Status ResourceType")
         .with("Cluster", object_ref::cluster(world))
         .with("IsCoreGroup", matches!(row.kind, "Cluster" | "AvailableStorage"))
         .with("OwnerNode", row.owner.map(|node| object_ref::node(world, node)))
@@ -318,7 +319,7 @@ pub(super) fn group_object(world: &World, database: &Database, row: &GroupRow) -
         .with("StatusInformation", group.map_or(0, |group| status_flags(world, database, group)));
     let classes = row.groups.iter().flat_map(|id| database.affinity.classes(*id));
     object
-        .with("AntiAffinityClassNames", classes.map(Name::to_string).collect::<Vec<_>>())
+        .with("AntiAffinityClassNames", string_collection(classes.map(|name| name.as_str().into()).collect()))
         .with(
             "Description",
             row.groups
@@ -328,6 +329,18 @@ pub(super) fn group_object(world: &World, database: &Database, row: &GroupRow) -
         )
         .with("Id", guid(world.seed, GuidKind::Group, number))
         .live(Handle::ClusterGroup(row.name.to_string()))
+}
+
+/// A new object. Scripts ask it for these properties, which are `$null` on Windows too (facts: powershell §2).
+pub(super) fn without(type_name: &'static str, names: &'static str) -> Object {
+    names.split(' ').fold(Object::new(type_name), |object, name| object.with_if(false, name, ""))
+}
+
+/// A list to which a script can add, unlike an array.
+fn string_collection(items: Vec<Value>) -> Value {
+    let mut list = List::array(items);
+    list.of = Some(Type::known("System.Collections.Specialized.StringCollection"));
+    Value::List(Shared::new(list))
 }
 
 pub(super) fn emit_role(run: &mut Invocation<'_>, name: &str) -> Result<(), ErrorRecord> {

@@ -16,6 +16,7 @@ use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Handle;
+use crate::types::enums::RESILIENCY_LEVEL;
 use crate::value::Object;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -87,6 +88,11 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
         .with_if(false, "QuorumType", "")
         .with("FixQuorum", u32::from(is_forced))
         .with_if(rules.drain_on_shutdown, "DrainOnShutdown", 1_u32)
+        // Defaults that the lab cannot change (facts: powershell §2).
+        .with("PlumbAllCrossSubnetRoutes", 0_u32)
+        .with("WitnessDatabaseWriteTimeout", 300_u32)
+        .with_if(rules.dynamic_witness, "CsvBalancer", 1_u32)
+        .with_if(rules.dynamic_witness, "DatabaseReadWriteMode", 0_u32)
         .with_if(rules.fault_domains, "AutoAssignNodeSite", 0_u32)
         .with(
             "AdministrativeAccessPoint",
@@ -110,7 +116,11 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
         )
         .with_if(lab_cluster::tool_rules(database.era).shows_s2d, "S2DEnabled", 0_i64);
     let object = Property::of_cluster().fold(object, |object, property| {
-        let value = i64::from(database.properties.get(property));
+        let number = i64::from(database.properties.get(property));
+        let value = match RESILIENCY_LEVEL.words.iter().find(|(_, level)| *level == number) {
+            Some((word, _)) if property == Property::ResiliencyLevel => RESILIENCY_LEVEL.value(word),
+            _ => number.into(),
+        };
         object.with_if(database.era >= property.since(), property.name(), value)
     });
     Ok(stored_settings::add_to(object, world, "Cluster", &Key::Cluster)

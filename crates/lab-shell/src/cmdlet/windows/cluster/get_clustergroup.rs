@@ -1,13 +1,13 @@
 //! `Get-ClusterGroup`: roles and core groups.
 
 use lab_cluster::Database;
-use lab_units::{Name, NodeId, VmId};
+use lab_units::{Name, NodeId};
 use lab_world::World;
 
 use super::common::{CLUSTER, GroupRow, database, find_group_row, group_object, group_rows, node_name};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::select_by_name;
-use crate::cmdlet::windows::guid::{GuidKind, guid};
+use crate::cmdlet::windows::host::vm_with_id;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
@@ -50,6 +50,9 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let owner =
         given.as_ref().filter(|value| value.type_name() == "ClusterNode").map(|node| node.member("Name"));
     let chosen = match (&given, &owner) {
+        (Some(value), None) if value.member("VMId").is_true() && !value.member("Name").is_true() => {
+            vec![role_of(run.world(), database(run)?, &value.member("VMId").to_string())?]
+        }
         (Some(value), None) => {
             let group = value.member("OwnerGroup");
             let name = if group.is_true() { group.member("Name") } else { value.member("Name") };
@@ -73,8 +76,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// The role in which the virtual machine with that identifier is.
 pub(super) fn role_of(world: &World, database: &Database, id: &str) -> Result<GroupRow, ErrorRecord> {
-    let is_it = |vm: &VmId| guid(world.seed, GuidKind::Vm, vm.0).eq_ignore_ascii_case(id);
-    let group = world.vms.ids().find(is_it).and_then(|vm| world.vms[vm].group);
+    let group = vm_with_id(world, id).ok().and_then(|vm| world.vms[vm].group);
     let group = group.ok_or_else(|| {
         let message = format!("No role has a virtual machine with the identifier '{id}'.");
         ErrorRecord::refusal(Category::ObjectNotFound, "NameNotFound", message)

@@ -5,7 +5,7 @@ use lab_units::NodeId;
 use lab_world::{ClusterNetwork, World};
 
 use super::common::{CLUSTER, database, node_name};
-use super::network::{find_cluster_network, interfaces, named_networks, network_name};
+use super::network::{find_cluster_network, interfaces, named_networks};
 use super::object_ref;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::emit_named;
@@ -25,7 +25,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
         Param::new("Node", Kind::List(&Names::Node.kind()), "Only those of these nodes.")
             .from_pipe(Pipe::Type(&["ClusterNode"])),
-        Param::new("Network", Names::Network.kind(), "Only those on this network.")
+        Param::new("Network", Kind::List(&Names::Network.kind()), "Only those on these networks.")
             .from_pipe(Pipe::Type(&["ClusterNetwork"])),
         CLUSTER,
     ],
@@ -41,8 +41,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (world, database) = (run.world(), database(run)?);
     let only_nodes = super::common::nodes(run, "Node")?;
-    let only_network = run.text("Network").map(|network| find_cluster_network(world, network)).transpose()?;
-    let objects = interface_objects(world, database, &only_nodes, only_network.as_ref());
+    let mut only_networks = Vec::new();
+    for name in run.texts("Network") {
+        only_networks.push(find_cluster_network(world, &name)?);
+    }
+    let objects = interface_objects(world, database, &only_nodes, &only_networks);
     emit_named(run, "Name", "network interface", objects)
 }
 
@@ -50,18 +53,18 @@ pub(super) fn interface_objects(
     world: &World,
     database: &Database,
     only_nodes: &[NodeId],
-    only_network: Option<&ClusterNetwork>,
+    only_networks: &[ClusterNetwork],
 ) -> Vec<Object> {
     let mut objects = Vec::new();
     for (name, network) in named_networks(world) {
         for interface in interfaces(world, database, &network) {
             let (node, adapter) = (node_name(world, interface.node), &world.nics[interface.adapter]);
             if (only_nodes.is_empty() || only_nodes.contains(&interface.node))
-                && only_network.is_none_or(|only| *only == network)
+                && (only_networks.is_empty() || only_networks.contains(&network))
             {
                 objects.push(
                     Object::new("ClusterNetworkInterface")
-                        .with("Name", format!("{node} - {}", network_name(world, adapter.network)))
+                        .with("Name", format!("{node} - {}", adapter.name))
                         .with("Node", object_ref::node(world, interface.node))
                         .with("Network", object_ref::network(name.as_str()))
                         .with("State", enums::INTERFACE_STATE.value(interface.state.word()))

@@ -1,7 +1,8 @@
 //! `Get-ClusterOwnerNode`: preferred and possible owners.
 
 use super::common::CLUSTER;
-use super::owners::{GROUP, OBJECT, RESOURCE, owner_target, owners_object};
+use super::owners::{GROUP, OBJECT, RESOURCE, owner_target, owners_object, type_owners};
+use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 
@@ -9,7 +10,15 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-ClusterOwnerNode",
     aliases: &[],
     synopsis: "Shows the nodes a role prefers, or those a resource may run on.",
-    signature: &[GROUP, RESOURCE, OBJECT, CLUSTER],
+    signature: &[
+        GROUP,
+        RESOURCE,
+        OBJECT,
+        CLUSTER,
+        Param::new("ResourceType", Kind::Text, "The resource type, for the nodes that have it.")
+            .not_with(&["Group", "Resource"])
+            .from_pipe(Pipe::Type(&["ClusterResourceType"])),
+    ],
     input: Input::Each,
     changes: false,
     examples: &[
@@ -26,7 +35,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let object = owners_object(run, &owner_target(run)?)?;
+    let object = match run.text("ResourceType") {
+        Some(name) => type_owners(run, name)?,
+        None => owners_object(run, &owner_target(run)?)?,
+    };
     run.emit(object);
     Ok(())
 }

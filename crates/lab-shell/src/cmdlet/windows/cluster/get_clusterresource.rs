@@ -36,7 +36,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 const HAVE_RESOURCES: [&str; 4] = ["ClusterGroup", "ClusterNode", "ClusterResourceType", "VirtualMachine"];
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if let Some(id) = run.text("VMId") {
+    // Windows binds VMId by property name, so a selection of a VM's properties will do.
+    let selection = run.value("InputObject").filter(|given| given.type_name() != "VirtualMachine");
+    let piped = selection.map(|given| given.member("VMId").to_string()).filter(|id| !id.is_empty());
+    if let Some(id) = run.text("VMId").or(piped.as_deref()) {
         let world = run.world();
         let vms = world.vms.iter().map(|(id, vm)| (&vm.name, guid(world.seed, GuidKind::Vm, id.0).into()));
         let name = format!("Virtual Machine {}", find::pick("VM identifier", id, vms, "")?);

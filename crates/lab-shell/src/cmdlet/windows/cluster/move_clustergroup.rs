@@ -1,6 +1,6 @@
 //! `Move-ClusterGroup`: a role changes its node; a VM is saved, moved and restored.
 
-use lab_cluster::{MoveKind, Order};
+use lab_cluster::{CORE_GROUP, MoveKind, Order};
 use lab_units::{GroupId, NodeId};
 use lab_view::hosts::NodeStatus;
 use lab_world::World;
@@ -84,8 +84,13 @@ pub(super) async fn move_groups(
     kind: MoveKind,
 ) -> Result<(), ErrorRecord> {
     if groups.is_empty() {
-        let message = format!("{name} has no disk, and the lab moves only its disks.");
-        return Err(ErrorRecord::gap("NothingToMove", message).hint("Add-ClusterDisk puts one into it."));
+        if to != group_owner(run.world(), CORE_GROUP) {
+            run.gap(
+                format!("{name} has no disk, so in the lab it stays with Cluster Group."),
+                "Move that group to move both.",
+            );
+        }
+        return Ok(());
     }
     // A move to the current owner succeeds and does nothing (MS-CMRP 3.1.4.2.53).
     let is_there = |group: &GroupId| to.is_some_and(|to| is_on(run.world(), *group, to));

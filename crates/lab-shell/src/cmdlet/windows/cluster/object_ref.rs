@@ -30,6 +30,14 @@ pub(super) fn resource(name: &str) -> Object {
     Object::brief("ClusterResource", name, Handle::ClusterResource(name.to_string()))
 }
 
+/// The disk of a shared volume is shown as that volume.
+pub(super) fn resource_or_volume(world: &World, name: &str) -> Object {
+    if !world.volumes().any(|(_, csv)| find::disk_name(world, csv.lun).is(name)) {
+        return resource(name);
+    }
+    Object::brief("ClusterSharedVolume", name, Handle::ClusterSharedVolume(name.to_string()))
+}
+
 /// The lab knows only the name of a resource type.
 pub(super) fn resource_type(name: &str) -> Object {
     Object::new("ClusterResourceType").with("Name", name).with("DisplayName", name)

@@ -5,10 +5,12 @@ use lab_units::NodeId;
 
 use super::common::{database, find_group_row};
 use super::object_ref;
+use super::parameter::TYPES;
 use super::resource::find_resource;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::error::{Category, ErrorRecord};
+use crate::find;
 use crate::lab::Names;
 use crate::value::{Object, Value};
 
@@ -64,9 +66,22 @@ pub(super) fn owners_object(run: &Invocation<'_>, owned: &OwnerTarget) -> Result
     let group = owned.groups.first().and_then(|id| database.groups.get(id));
     let nodes = group.map_or_else(Vec::new, |group| owners(database, group, owned.is_preference));
     let nodes: Vec<Object> = nodes.into_iter().map(|node| object_ref::node(world, node)).collect();
-    let object =
-        if owned.is_preference { object_ref::group(&owned.name) } else { object_ref::resource(&owned.name) };
+    let object = if owned.is_preference {
+        object_ref::group(&owned.name)
+    } else {
+        object_ref::resource_or_volume(world, &owned.name)
+    };
     Ok(Object::new("ClusterOwnerNodeList").with("ClusterObject", object).with("OwnerNodes", nodes))
+}
+
+/// Every node of the lab has every type of resource.
+pub(super) fn type_owners(run: &Invocation<'_>, given: &str) -> Result<Object, ErrorRecord> {
+    let name = find::pick("resource type", given, TYPES.into_iter().map(|name| (name, name.into())), "")?;
+    let nodes: Vec<Object> =
+        database(run)?.nodes.keys().map(|node| object_ref::node(run.world(), *node)).collect();
+    Ok(Object::new("ClusterOwnerNodeList")
+        .with("ClusterObject", object_ref::resource_type(name))
+        .with("OwnerNodes", nodes))
 }
 
 pub(super) fn owners(database: &Database, group: &Group, is_preference: bool) -> Vec<NodeId> {

@@ -13,10 +13,11 @@ use crate::cmdlet::windows::system::arguments::{hashtable_entries, missing_argum
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::ErrorRecord;
 use crate::find;
+use crate::value::number::to_int;
 use crate::value::{Object, Value, same_name};
 
 /// Types of resources that the lab's clusters have.
-const TYPES: [&str; 9] = [
+pub(super) const TYPES: [&str; 9] = [
     CLOUD_WITNESS,
     "File Server",
     "File Share Witness",
@@ -58,7 +59,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
         OWNER,
-        CLUSTER,
+        CLUSTER.from_pipe(Pipe::No),
     ],
     input: Input::Each,
     changes: false,
@@ -78,7 +79,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         Param::new("Value", Kind::Any, "Its value from now on.").at(1),
         Param::new("Multiple", Kind::Any, "A hashtable of names and values."),
         OWNER,
-        CLUSTER,
+        CLUSTER.from_pipe(Pipe::No),
     ],
     input: Input::Each,
     changes: true,
@@ -105,19 +106,31 @@ pub(super) fn resource_types(database: &Database) -> Vec<Object> {
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (owner, all) = parameters(run)?;
-    for name in run.texts("Name") {
-        check_modelled(&name)?;
+    let names = run.texts("Name");
+    for name in &names {
+        check_modelled(name, &all)?;
+    }
+    if names.is_empty() || names.concat().contains('*') {
+        run.gap("The lab does not list every parameter that Windows has.", "Ask for each by its name.");
     }
     let object = |it: Parameter| {
         Object::new("ClusterParameter")
             .with("Object", owner.clone())
             .with("Name", it.name)
-            .with("Value", it.value.clone())
+            .with("Value", shown_value(&it))
             .with("Type", if it.value.as_str().is_some() { "String" } else { "UInt32" })
             .with("IsReadOnly", it.is_read_only())
     };
     let all = all.into_iter().map(object).collect();
     emit_named(run, "Name", "parameter", all)
+}
+
+/// Windows gives a signature as text, although its type is a number (facts: powershell §2).
+fn shown_value(parameter: &Parameter) -> Value {
+    match to_int(&parameter.value) {
+        Some(number) if parameter.name == "DiskSignature" => format!("0x{number:X}").into(),
+        _ => parameter.value.clone(),
+    }
 }
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -154,13 +167,14 @@ fn changes(run: &Invocation<'_>) -> Result<Vec<(String, Value)>, ErrorRecord> {
 }
 
 fn command(run: &Invocation<'_>, name: &str, value: &Value) -> Result<Option<Command>, ErrorRecord> {
-    check_modelled(name)?;
     let (_, all) = parameters(run)?;
+    check_modelled(name, &all)?;
     find::pick("parameter", name, all.iter().map(|it| (it, it.name.into())), "")?.set(run.world(), value)
 }
 
-fn check_modelled(name: &str) -> Result<(), ErrorRecord> {
-    let why = crate::absent::cluster::private_parameter(name);
+fn check_modelled(name: &str, known: &[Parameter]) -> Result<(), ErrorRecord> {
+    let why = crate::absent::cluster::private_parameter(name)
+        .filter(|_| !known.iter().any(|it| same_name(it.name, name)));
     why.map_or(Ok(()), |why| {
         Err(not_modelled(format!("Windows has the parameter {name}, but the lab does not model it."), why))
     })
@@ -183,7 +197,7 @@ fn parameters(run: &Invocation<'_>) -> Result<(Object, Vec<Parameter>), ErrorRec
             Ok((object_ref::resource_type(&name), type_parameters(world, database, &name)))
         }
         _ => Ok((
-            object_ref::resource(&name),
+            object_ref::resource_or_volume(world, &name),
             resource_parameters(world, database, &find_resource(world, database, &name)?),
         )),
     }

@@ -9,7 +9,7 @@ use lab_world::admin::Key;
 use lab_world::upkeep::NameState;
 
 use super::address::{address_name, addresses_of, usable_addresses};
-use super::common::{AVAILABLE_STORAGE, database};
+use super::common::{AVAILABLE_STORAGE, database, without};
 use super::service_resources::{ServicePart, name_resource, part_state};
 use super::test_clusterresourcefailure::resource_vm;
 use super::{object_ref, stored_settings};
@@ -260,12 +260,13 @@ pub(super) fn emit_resource(run: &mut Invocation<'_>, name: &str) -> Result<(), 
 pub(super) fn resource_object(world: &World, resource: &Resource) -> Object {
     let is_core = world.group_name(resource.group).is(CORE_GROUP);
     let policy = world.group(resource.group).map(|group| group.policy.clone()).unwrap_or_default();
-    let is_wanted = world.group(resource.group).is_some_and(|it| it.wanted == Wanted::Online)
+    let stays_online = resource.kind == "Virtual Machine Configuration" && resource.state == "Online";
+    let is_wanted = world.group(resource.group).is_some_and(|it| it.wanted == Wanted::Online || stays_online)
         && !(resource.is_witness(world) && world.is_witness_stopped());
     // Either locks the resource, which is the flag 1.
     let is_backed_up =
         resource_vm(world, resource).is_some_and(|vm| world.hold_on(vm) == Some(VmFailure::Locked));
-    let object = Object::new("ClusterResource")
+    let object = without("ClusterResource", "Group Node Status")
         .with("Name", resource.name.as_str())
         .with("State", enums::RESOURCE_STATE.value(resource.state))
         .with("OwnerGroup", object_ref::group(resource.owner_group.as_str()))

@@ -32,6 +32,14 @@ const SUBNET: &str =
 /// The mask of an address behind a load balancer. It changes nothing in the lab.
 const SINGLE_ADDRESS: &str = "255.255.255.255";
 
+/// Parameters that no rule of the lab reads, by type of resource (facts: powershell §2).
+const DEFAULTS: &[(&str, &str, u32)] = &[
+    ("File Share Witness", "ArbitrationDelay", 6),
+    ("Physical Disk", "DiskArbInterval", 3),
+    ("Physical Disk", "DiskReload", 0),
+    ("Virtual Machine", "ShutdownAction", 0),
+];
+
 pub(super) struct Parameter {
     pub(super) name: &'static str,
     pub(super) value: Value,
@@ -147,6 +155,9 @@ pub(super) fn resource_parameters(world: &World, database: &Database, resource: 
     all.extend(stored_settings::for_type(world, resource.kind).map(|it| {
         parameter(it.name, stored_settings::read(it, world, &key), Destination::Stored(key.clone(), it))
     }));
+    for (_, name, value) in DEFAULTS.iter().filter(|(kind, ..)| *kind == resource.kind) {
+        all.push(parameter(name, *value, Destination::Fixed("It keeps the default of Windows.")));
+    }
     all
 }
 
@@ -163,9 +174,13 @@ fn parameter(name: &'static str, value: impl Into<Value>, destination: Destinati
 
 fn disk_parameters(world: &World, lun: LunId, resource: &Resource) -> Vec<Parameter> {
     let is_gpt = world.luns[lun].table.as_ref().is_some_and(|table| table.gpt);
+    let (id, is_mbr) = (disk_id(world, lun), world.luns[lun].table.is_some() && !is_gpt);
+    // The signature is that of Get-Disk: the first eight digits of the identifier.
+    let signature = u32::from_str_radix(&id[1..9], 16).ok().filter(|_| is_mbr);
     vec![
         parameter("DiskIdType", u32::from(is_gpt), Destination::Fixed(FOLLOWS)),
-        parameter("DiskIdGuid", disk_id(world, lun), Destination::Fixed(FOLLOWS)),
+        parameter("DiskSignature", signature.unwrap_or(0), Destination::Fixed(FOLLOWS)),
+        parameter("DiskIdGuid", if is_mbr { "" } else { &id }, Destination::Fixed(FOLLOWS)),
         parameter(
             "MaintenanceMode",
             u32::from(resource.in_maintenance),

@@ -16,10 +16,12 @@ pub(super) enum ServicePart {
     Service,
 }
 
+pub(super) const NAME_PREFIX: &str = "Network Name ";
+
 /// The name of the resource behind a role's name. In Windows it has the role's own name, which in the lab stands for
 /// the service.
 pub(super) fn name_resource(world: &World, group: GroupId) -> String {
-    format!("Network Name {}", world.group_name(group))
+    format!("{NAME_PREFIX}{}", world.group_name(group))
 }
 
 /// The state of one resource. In a failed role, whatever depends on the failed resource is offline.

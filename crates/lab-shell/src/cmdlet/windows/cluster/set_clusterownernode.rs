@@ -17,7 +17,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     aliases: &[],
     synopsis: "Sets the nodes a role prefers, in order, or those a resource may run on.",
     signature: &[
-        Param::new("Owners", Kind::List(&Names::Node.kind()), "The nodes.").at(0).required(),
+        Param::new("Owners", Kind::List(&Names::Node.kind()), "The nodes; '' clears the preferred owners.")
+            .at(0)
+            .required(),
         GROUP,
         RESOURCE,
         OBJECT,
@@ -34,7 +36,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let owned = owner_target(run)?;
-    let nodes = nodes(run, "Owners")?;
+    let clears = owned.is_preference && run.texts("Owners").concat().is_empty();
+    let nodes = if clears { Vec::new() } else { nodes(run, "Owners")? };
     if !run.should_process(&owned.name) {
         return Ok(());
     }

@@ -4,6 +4,7 @@ use lab_cluster::{Database, Group, GroupState};
 use lab_units::{CsvId, GroupId, Name};
 use lab_world::World;
 
+use super::common::without;
 use super::object_ref;
 use super::resource::state_word;
 use crate::cmdlet::windows::guid::{GuidKind, guid};
@@ -54,6 +55,7 @@ pub(super) fn volume_object(world: &World, database: &Database, csv: CsvId) -> O
         true => "NoFaults",
     };
     let info = Object::new("ClusterSharedVolumeInfo")
+        .shown_as(path.as_str())
         .with("FriendlyVolumeName", path)
         .with("Partition", partition)
         .with("PartitionNumber", 1_i64)
@@ -61,19 +63,19 @@ pub(super) fn volume_object(world: &World, database: &Database, csv: CsvId) -> O
         .with("MaintenanceMode", volume.maintenance)
         .with("RedirectedAccess", world.is_redirected(csv))
         // Windows has these two only on the partition object.
-        .with("Size", disk.volume_size().0)
-        .with("FreeSpace", free);
+        .with_hidden("Size", disk.volume_size().0)
+        .with_hidden("FreeSpace", free);
     let name = find::disk_name(world, volume.lun);
     let owner = group.map(|group| object_ref::node(world, group.owner));
-    Object::new("ClusterSharedVolume")
+    without("ClusterSharedVolume", "Cluster OwnerGroup ResourceType FriendlyVolumeName Path Size FreeSpace")
         .with("Name", name.as_str())
         .with("State", enums::RESOURCE_STATE.value(group.map_or("Offline", |group| state_word(group.state))))
         .with("OwnerNode", owner.clone())
         .with("SharedVolumeInfo", info)
-        .with("MaintenanceMode", volume.maintenance)
+        .with_hidden("MaintenanceMode", volume.maintenance)
         .with("Id", guid(world.seed, GuidKind::Disk, volume.lun.0))
         // The heading of a column in Windows.
-        .with("Node", owner)
+        .with_hidden("Node", owner)
         .live(Handle::ClusterSharedVolume(name.to_string()))
 }
 

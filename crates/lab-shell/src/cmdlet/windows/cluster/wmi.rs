@@ -75,7 +75,7 @@ const CLASSES: &[Class] = &[
     Class {
         name: "MSCluster_NetworkInterface",
         keys: "Name",
-        sources: |session, host| ask(session, host, |world, database| Ok(interface_objects(world, database, &[], None))),
+        sources: |session, host| ask(session, host, |world, database| Ok(interface_objects(world, database, &[], &[]))),
         properties: "Name, DeviceID=Name, Id, Description, State, Node=Node.Name, SystemName=Node.Name, Network=Network.Name,
             Adapter, AdapterId, Address, DhcpEnabled=DhcpEnabled as flag, IPv4Addresses, IPv6Addresses",
     },

@@ -1,0 +1,146 @@
+//! The properties, parameters and pipelines of the cluster's objects.
+
+use crate::gaps::run;
+
+fn check(script: &str, last_line: &str, gaps: usize) {
+    let (lines, met) = run(script);
+    assert_eq!((lines.last().map(String::as_str), met.len()), (Some(last_line), gaps), "{script}: {lines:?}");
+}
+
+#[test]
+fn a_property_that_windows_lacks_keeps_its_value_and_is_a_gap() {
+    check("(Get-ClusterSharedVolume | select Node).Node.Name", "HV1", 1);
+    check("(Get-ClusterSharedVolume).MaintenanceMode", "False", 1);
+    check("(Get-ClusterSharedVolume).SharedVolumeInfo.FreeSpace -gt 0", "True", 1);
+    check("(Get-ClusterNetwork Public).Subnet", "10.0.1.0/24", 1);
+}
+
+#[test]
+fn a_shared_volume_lists_the_properties_of_windows() {
+    check(
+        "((Get-ClusterSharedVolume | select *).PSObject.Properties.Name | sort) -join ' '",
+        "Id Name OwnerNode SharedVolumeInfo State",
+        0,
+    );
+    check("$null -eq (Get-ClusterSharedVolume).Path", "True", 0);
+    check("[string](Get-ClusterSharedVolume).SharedVolumeInfo", r"C:\ClusterStorage\Volume1", 0);
+    check(
+        "(Get-ClusterSharedVolume | Get-ClusterOwnerNode).ClusterObject.SharedVolumeInfo.FaultState",
+        "NoFaults",
+        0,
+    );
+}
+
+#[test]
+fn only_an_mbr_disk_has_a_signature() {
+    check("(Get-ClusterSharedVolume | Get-ClusterParameter DiskSignature).Value", "0x0", 0);
+    let script = "Use-LabPreset cluster -Nodes 2 -Era 2022; Enter-PSSession N1
+        New-LabLun ARRAY1 -Name Old -Size 7GB; Grant-LabLun Old -To N1, N2
+        Update-HostStorageCache -CimSession N1, N2
+        $n = (Get-Disk | ? Size -eq 7GB).Number
+        Set-Disk $n -IsOffline $false; Initialize-Disk $n -PartitionStyle MBR
+        $signature, $guid = Get-ClusterAvailableDisk | Add-ClusterDisk | Get-ClusterParameter DiskSignature, DiskIdGuid
+        $signature.Value -eq ('0x{0:X}' -f (Get-Disk $n).Signature) -and $guid.Value -eq ''";
+    check(script, "True", 0);
+}
+
+#[test]
+fn a_missing_parameter_is_never_silent() {
+    for ask in ["| ? Name -eq StatusDNS", "Status*", "Aliases -ErrorAction Ignore"] {
+        check(&format!("@(Get-ClusterResource 'Cluster Name' | Get-ClusterParameter {ask}).Count"), "0", 1);
+    }
+    check("try { Get-Cluster | Get-ClusterParameter -ErrorAction Stop } catch { 'none' }", "none", 1);
+}
+
+#[test]
+fn a_script_adds_to_the_anti_affinity_classes() {
+    let script = "$role = Get-ClusterGroup SQL1; $role.AntiAffinityClassNames += 'a'
+        $names = $role.AntiAffinityClassNames; $names.Add('b'); $role.AntiAffinityClassNames = $names
+        (Get-ClusterGroup SQL1).AntiAffinityClassNames -join ' '";
+    check(script, "a b", 0);
+}
+
+#[test]
+fn empty_text_clears_the_preferred_owners() {
+    let script = "Set-ClusterOwnerNode HV2 -Group SQL1; Set-ClusterOwnerNode '' -Group SQL1
+        (Get-ClusterOwnerNode -Group SQL1).OwnerNodes.Count";
+    check(script, "0", 0);
+}
+
+#[test]
+fn objects_stand_for_names() {
+    check("(Get-VM SQL1 | select VMId | Get-ClusterGroup).Name", "SQL1", 0);
+    check("(Get-VM SQL1 | select Name, VMId | Get-ClusterResource).Name", "Virtual Machine SQL1", 0);
+    check("(Get-ClusterResourceType 'IP Address' | Get-ClusterOwnerNode).OwnerNodes -join ' '", "HV1 HV2", 0);
+    check("(Get-ClusterNetworkInterface -Network (Get-ClusterNetwork Public, iSCSI)).Count", "4", 0);
+}
+
+#[test]
+fn an_interface_is_named_after_its_adapter() {
+    check(
+        "(Get-ClusterNetwork Heartbeat).Name = 'CSV'; (Get-ClusterNetworkInterface -Node HV1 -Network CSV).Name",
+        "HV1 - Heartbeat",
+        0,
+    );
+}
+
+#[test]
+fn empty_available_storage_does_not_stop_a_script_that_moves_every_group() {
+    check(
+        "Get-ClusterGroup | Move-ClusterGroup -Node HV2 -ErrorAction Stop; @(Get-ClusterNode HV1 | Get-ClusterGroup).Count",
+        "0",
+        1,
+    );
+    check("(Move-ClusterGroup 'Available Storage' HV1).OwnerNode.Name", "HV1", 0);
+}
+
+#[test]
+fn a_refusal_that_windows_may_not_share_is_a_gap() {
+    let script = r"New-VM APP1 1GB -Path C:\ClusterStorage\Volume1; Set-VMDvdDrive APP1 -Path C:\setup.iso
+        try { Add-ClusterVirtualMachineRole APP1 -ErrorAction Stop } catch { 'refused' }";
+    check(script, "refused", 1);
+    check(
+        "try { Stop-ClusterResource 'Cluster IP Address' -ErrorAction Stop } catch { 'refused' }",
+        "refused",
+        1,
+    );
+}
+
+#[test]
+fn the_resiliency_level_is_a_word_and_a_number() {
+    check("(Get-Cluster).ResiliencyLevel", "AlwaysIsolate", 0);
+    check(
+        "(Get-Cluster).ResiliencyLevel = 'isolateOnSpecialHeartbeat'; (Get-Cluster).ResiliencyLevel -eq 1",
+        "True",
+        0,
+    );
+    check(r"(gwmi MSCluster_Cluster -Namespace root\MSCluster).ResiliencyLevel", "2", 0);
+}
+
+#[test]
+fn cluster_exe_shows_settings_as_numbers() {
+    check("(-split ((cluster /prop) -match 'ResiliencyLevel')[0])[-1]", "2", 0);
+    check("(-split ((cluster group SQL1 /prop) -match 'GroupType')[0])[-1]", "111", 0);
+}
+
+#[test]
+fn a_property_that_windows_lacks_too_is_null() {
+    check(
+        "$null -eq (Get-ClusterResource 'Cluster Name').Group -and $null -eq (Get-ClusterGroup SQL1).Status",
+        "True",
+        0,
+    );
+}
+
+#[test]
+fn a_resource_name_that_differs_on_windows_is_a_gap() {
+    let script = "$role = Add-ClusterGenericServiceRole -ServiceName Spooler -Name SVC
+        ($role | Get-ClusterResource | ? ResourceType -eq 'Network Name').Name";
+    check(script, "Network Name SVC", 1);
+}
+
+#[test]
+fn a_new_cluster_has_the_defaults_of_windows() {
+    check("$c = Get-Cluster; $c.CsvBalancer, $c.WitnessDatabaseWriteTimeout -join ' '", "1 300", 0);
+    check("(Get-ClusterResource *TEST1).PersistentState -join ' '", "1 0", 0);
+}
