@@ -11,7 +11,9 @@ use super::upkeep::{on_its_host, truth};
 use super::words::{Line, quoted, size};
 use crate::bind::signature::Kind;
 use crate::cmdlet::windows::host::vm_drives::{CONTROLLERS, EMPTY, PLACE, Place, REMOVED, slots};
-use crate::cmdlet::windows::host::{HOST_SETTERS, RULE, RULE_ENABLED, SHARE, Setter, VM_SETTERS, session_id};
+use crate::cmdlet::windows::host::{
+    HOST_SETTERS, METERING, RULE, RULE_ENABLED, SHARE, Setter, VM_SETTERS, session_id,
+};
 
 pub(super) fn edit(world: &World, edit: &Edit) -> Line {
     match edit {
@@ -166,6 +168,9 @@ fn vm_setting(stored: &Stored) -> Line {
     }
     by_parameter(VM_SETTERS, stored).unwrap_or_else(|| {
         let verb = if stored.value.is("True") { "Enable" } else { "Disable" };
+        if stored.key.is(METERING) {
+            return Line::new(&format!("{verb}-VMResourceMetering"));
+        }
         Line::new(&format!("{verb}-VMIntegrationService")).arg(stored.key.as_str())
     })
 }

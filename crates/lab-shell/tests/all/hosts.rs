@@ -30,7 +30,7 @@ fn commands(session: &Session) -> Vec<&Command> {
 }
 
 #[track_caller]
-fn check(script: &str, expected: &str) {
+pub(crate) fn check(script: &str, expected: &str) {
     let (session, said) = play(&format!("{LAB}\n{script}"));
     assert_eq!(said, expected);
     let opened = link::open(&link::encode(&session).expect("the run is small")).expect("the link is whole");
@@ -332,7 +332,6 @@ fn objects_of_an_earlier_lab_keep_their_values() {
 }
 
 #[test]
-fn the_path_of_a_new_vm_is_the_folder_that_was_given() {
-    // WRONG: in Windows it is the folder with the name of the VM.
-    check(r"(Get-VM OFF).Path; Test-Path $csv\OFF", r"C:\ClusterStorage\Volume1|True");
+fn the_path_of_a_new_vm_ends_with_its_name() {
+    check(r"(Get-VM OFF).Path; Test-Path $csv\OFF", r"C:\ClusterStorage\Volume1\OFF|True");
 }

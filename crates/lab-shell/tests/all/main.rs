@@ -10,6 +10,7 @@ mod differences;
 mod examples;
 mod gaps;
 mod hosts;
+mod hyper_v;
 mod lab;
 mod limits;
 mod mirror;

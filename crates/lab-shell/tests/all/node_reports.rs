@@ -18,8 +18,9 @@ fn the_cluster_log_has_the_layout_of_windows_and_says_that_its_words_differ() {
 
 #[test]
 fn a_pattern_for_virtual_adapters_finds_what_stands_for_them() {
-    check("(Get-NetAdapter vEthernet*).Status", "Up", 1);
-    check("@(Get-NetAdapter *).Count -eq @(Get-NetAdapter -Physical).Count", "True", 0);
+    check("(Get-NetAdapter vEthernet*).Status", "Up", 0);
+    check("(Restart-NetAdapter vEthernet* -PassThru).Status", "Up", 1);
+    check("@(Get-NetAdapter *).Count - @(Get-NetAdapter -Physical).Count", "1", 0);
 }
 
 #[test]
@@ -32,5 +33,5 @@ fn the_ip_configuration_of_another_host_is_found_by_computer_name() {
 fn reports_can_tell_physical_adapters_from_virtual_ones() {
     let script = "Add-VMNetworkAdapter -ManagementOS -Name Backup
         (Get-NetAdapter | ? { -not ($_.HardwareInterface -or $_.ConnectorPresent) }).ifDesc -join ','";
-    check(script, "Hyper-V Virtual Ethernet Adapter", 0);
+    check(script, "Hyper-V Virtual Ethernet Adapter,Hyper-V Virtual Ethernet Adapter", 0);
 }

@@ -44,8 +44,8 @@ pub(super) const COMMANDS: &[Absent] = &[
         "The lab runs no real hypervisor; Show-LabWhy explains what happened to a VM.",
     ),
     (
-        &["Measure-VM", "*-VMResourceMetering", "*-VMResourcePool", "*-VMStoragePath", "Add-VMSwitch"],
-        "The lab has no resource pools or metering; Get-VM and Get-LabAvailability show a VM's figures.",
+        &["Measure-VM", "*-VMResourcePool", "*-VMStoragePath", "Add-VMSwitch"],
+        "The lab has no resource pools and meters nothing; Get-VM and Get-LabAvailability show a VM's figures.",
     ),
     (
         &["*-VMSecurity*", "*-VMTPM", "*-VMKeyProtector"],

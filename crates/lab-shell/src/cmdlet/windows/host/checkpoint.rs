@@ -113,6 +113,10 @@ pub(super) fn id(world: &World, vm: VmId, name: &str) -> Value {
 
 fn objects(session: &Session, vm: VmId) -> Vec<Object> {
     let (world, files) = (session.world(), &session.world().vms[vm].files);
+    if files.checkpoints.is_empty() {
+        return Vec::new();
+    }
+    let path = super::VmFolders::of(session).path(vm);
     let object = |(at, (name, _)): (usize, &(Name, _))| {
         let taken = Event::Upkeep(UpkeepEvent::Vm(vm, VmChange::Checkpoint(name.clone())));
         let time = session.log().iter().rev().find(|record| record.event == taken).map(|record| record.time);
@@ -126,7 +130,7 @@ fn objects(session: &Session, vm: VmId) -> Vec<Object> {
             .with("CreationTime", time.map(crate::calendar::date))
             .with("ParentSnapshotName", parent)
             .with("ParentSnapshotId", parent.map(|name| id(world, vm, name)))
-            .with("Path", world.vms[vm].path.as_str())
+            .with("Path", path.as_str())
             .with("HardDrives", frozen_drives(world, vm, at))
     };
     files.checkpoints.iter().enumerate().map(object).collect()

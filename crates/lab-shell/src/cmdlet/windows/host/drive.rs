@@ -73,13 +73,16 @@ pub(super) fn chosen(run: &Invocation<'_>, vm: VmId, dvds: bool) -> Vec<Slot> {
     let is_chosen = |slot: &Slot| {
         let drive = Value::from(object(run.world(), vm, slot));
         let is_same = |name, other: &Value| drive.member(name).to_string() == other.to_string();
-        let is_asked = |name| !run.takes(name) || run.value(name).is_none_or(|asked| is_same(name, asked));
         let is_given =
             |it: &Value| ["VMName", "Name"].into_iter().all(|name| is_same(name, &it.member(name)));
-        [TYPE.name, NUMBER.name, LOCATION.name].into_iter().all(is_asked)
-            && (given.is_empty() || given.iter().any(is_given))
+        is_at_asked_place(run, &drive) && (given.is_empty() || given.iter().any(is_given))
     };
     slots(run.world(), vm).into_iter().filter(|slot| slot.is_dvd() == dvds && is_chosen(slot)).collect()
+}
+
+pub(super) fn is_at_asked_place(run: &Invocation<'_>, drive: &Value) -> bool {
+    let fits = |name| run.value(name).is_none_or(|asked| drive.member(name).to_string() == asked.to_string());
+    [TYPE.name, NUMBER.name, LOCATION.name].into_iter().all(|name| !run.takes(name) || fits(name))
 }
 
 pub(super) fn no_drive() -> ErrorRecord {

@@ -3,8 +3,9 @@
 use lab_units::{HostId, Name, NicId};
 use lab_world::World;
 
+use super::netadapter::{Listed, selected};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{CIM, check_reachable, on_each_host, select_by_name};
+use crate::cmdlet::windows::common::{CIM, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
@@ -50,14 +51,12 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    check_reachable(run.world(), host)?;
     let component = run.text("ComponentID").map(str::to_string);
-    for nic in select_by_name(run, "Name", "network adapter of this host", &host_adapters(run.world(), host))?
-    {
+    for Listed { nic, virtual_name } in selected(run, host, "Name")? {
         let adapter = &run.world().nics[nic];
         let filter = run.world().has_filter(host).then_some((FILTER, adapter.filter));
         let rows = [(CLIENT, adapter.client), (SHARING, adapter.sharing)].into_iter().chain(filter);
-        let name = adapter.name.to_string();
+        let name = virtual_name.unwrap_or_else(|| adapter.name.clone());
         for ((id, shown), enabled) in rows {
             if component.as_deref().is_none_or(|wanted| wanted == id) {
                 let object = Object::new("NetAdapterBinding")

@@ -1,9 +1,11 @@
 //! `Get-VM`: the virtual machines of a host.
 
+use std::collections::BTreeMap;
+
 use lab_units::VmId;
 
 use super::edit::not_found;
-use super::vm::{selected_vms, vm_objects, vms_of_role};
+use super::vm::{selected_vms, vm_objects, vm_with_id, vms_of_role};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -28,7 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     changes: false,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nGet-VM -ComputerName HV1",
-        output: "Name  State   CPUUsage(%) MemoryAssigned(M) Uptime   Status\n----  -----   ----------- ----------------- ------   ------\nSQL1  Running           0              4096 00:00:20 Operating normally\nWEB1  Running           0              2048 00:00:19 Operating normally\nTEST1 Off               0                 0 00:00:00 Operating normally",
+        output: "Name  State   CPUUsage(%) MemoryAssigned(M) Uptime   Status\n----  -----   ----------- ----------------- ------   ------\nSQL1  Running           0              4096 00:00:20 Operating normally\nTEST1 Off               0                 0 00:00:00 Operating normally\nWEB1  Running           0              2048 00:00:19 Operating normally",
     }],
     run: Run::Now(run),
 };
@@ -36,18 +38,36 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let vms = match run.value("ClusterObject") {
         Some(given) => vms_of_role(run, given)?,
-        None if run.value("Id").is_some() => vec![with_id(run)?],
-        None => selected_vms(run, "Name")?,
+        None if run.value("Id").is_some() => vec![with_id(run, &run.word("Id"))?],
+        None if let [id] = &run.texts("Name")[..]
+            && vm_with_id(run.world(), id).is_ok() =>
+        {
+            vec![with_id(run, id)?]
+        }
+        None => by_name(run)?,
     };
     let objects = vm_objects(run.session(), &vms);
     run.emit_all(objects);
     Ok(())
 }
 
+/// Sorted by name, unless several names give an order. A lesson's scripts keep the order that they were written for.
+fn by_name(run: &mut Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
+    let vms = selected_vms(run, "Name")?;
+    if run.texts("Name").len() > 1 || run.lab().hides_system_drives {
+        return Ok(vms);
+    }
+    let mut sorted = BTreeMap::new();
+    for vm in vms {
+        sorted.insert(run.world().vms[vm].name.as_str().to_ascii_lowercase(), vm);
+    }
+    Ok(sorted.into_values().collect())
+}
+
 /// Scripts ask one host after another to find a VM.
-fn with_id(run: &Invocation<'_>) -> Result<VmId, ErrorRecord> {
-    let (world, id) = (run.world(), run.word("Id"));
-    let vm = super::vm::vm_with_id(world, &id)?;
+fn with_id(run: &Invocation<'_>, id: &str) -> Result<VmId, ErrorRecord> {
+    let world = run.world();
+    let vm = vm_with_id(world, id)?;
     let host = world.vm_place(vm);
     if run.value("ComputerName").is_some() && !run.hosts_or_entered("ComputerName")?.contains(&host) {
         let hint = format!("{} is on {}.", world.vms[vm].name, world.host_name(host));

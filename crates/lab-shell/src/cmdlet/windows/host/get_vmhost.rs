@@ -4,6 +4,7 @@ use lab_cluster::rules::host::host_rules;
 use lab_units::HostId;
 use lab_world::upkeep::edit::Owner;
 
+use crate::bind::signature::Pipe;
 use crate::cmdlet::windows::common::{VM_HOST, check_reachable, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
@@ -13,7 +14,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-VMHost",
     aliases: &[],
     synopsis: "Shows a host's processors, memory, and where it puts new VMs.",
-    signature: &[VM_HOST.at(0)],
+    signature: &[VM_HOST.at(0).from_pipe(Pipe::Either)],
     input: Input::Each,
     changes: false,
     examples: &[Example {

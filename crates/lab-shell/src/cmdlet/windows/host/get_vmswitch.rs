@@ -9,6 +9,7 @@ use lab_world::upkeep::edit::Owner;
 use super::hostadapter::adapters_on;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{VM_HOST, check_reachable, emit_named, on_each_host, select_by_name};
+use crate::cmdlet::windows::guid::{GuidKind, named_guid};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
@@ -87,6 +88,15 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
+pub(super) fn id(world: &World, host: HostId, switch: &Name) -> Value {
+    lab_script::dotnet::guid(&named_guid(
+        world.seed,
+        GuidKind::Machine,
+        host.0,
+        &switch.as_str().to_ascii_lowercase(),
+    ))
+}
+
 pub(super) fn switch_object(world: &World, host: HostId, switch: &Switch) -> Object {
     let kind = match switch.kind {
         SwitchKind::External(_) => "External",
@@ -96,6 +106,8 @@ pub(super) fn switch_object(world: &World, host: HostId, switch: &Switch) -> Obj
     let (members, is_team) = (member_names(world, switch), world.team_of(switch).is_some());
     Object::new("VMSwitch")
         .with("Name", switch.name.as_str())
+        .with("Id", id(world, host, &switch.name))
+        .with("IsDeleted", false)
         .with("SwitchType", enums::SWITCH_TYPE.value(kind))
         .with("NetAdapterInterfaceDescriptions", members.clone())
         .with(

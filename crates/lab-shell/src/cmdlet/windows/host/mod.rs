@@ -21,6 +21,8 @@ mod vm;
 pub(crate) mod vm_drives;
 mod vm_files;
 mod vm_firmware;
+mod vm_folder;
+mod vm_metering;
 mod vm_replication;
 mod vm_settings;
 mod vmadapter_settings;
@@ -80,6 +82,8 @@ pub(crate) use smbshare::SHARE;
 pub(in crate::cmdlet) use vm::vm_with_id;
 pub(crate) use vm::{reread, seldom_read};
 pub(crate) use vm_files::FileList;
+pub(crate) use vm_folder::VmFolders;
+pub(crate) use vm_metering::METERING;
 
 pub(in crate::cmdlet) const DISM: &[&Cmdlet] =
     &[&get_windowsfeature::ENABLE_OPTIONAL, &get_windowsfeature::OPTIONAL];
@@ -130,6 +134,9 @@ pub(in crate::cmdlet) const HYPER_V: &[&Cmdlet] = &[
     &vm_firmware::GET_FIRMWARE,
     &vm_firmware::SET_BIOS,
     &vm_firmware::SET_FIRMWARE,
+    &vm_metering::DISABLE,
+    &vm_metering::ENABLE,
+    &vm_metering::RESET,
     &vm_replication::GET,
     &vm_replication::MEASURE,
     &vm_replication::SERVER,

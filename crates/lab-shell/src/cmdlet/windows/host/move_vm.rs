@@ -52,7 +52,12 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in selected_vms(run, "Name")? {
         let name = run.world().vms[vm].name.to_string();
         if run.should_process(&name) {
-            run.submit(Command::MoveStorage { vm, to: Some(host), path: path.clone() })?;
+            match run.submit(Command::MoveStorage { vm, to: Some(host), path: path.clone() }) {
+                Err(error) if error.id == "VmClustered" && !run.flag("IncludeStorage") => {
+                    return Err(error.lacking("In the lab Move-VM does not move a clustered VM."));
+                }
+                other => other?,
+            }
             wait(run, LIMIT, &format!("Moving {name}"), |world| world.vms[vm].moving.is_none()).await?;
             super::move_vmstorage::check_arrival(run, vm, |world| world.vm_place(vm) == host)?;
             super::vm::pass_thru_vm(run, vm);

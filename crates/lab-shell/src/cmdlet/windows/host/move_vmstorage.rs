@@ -53,6 +53,12 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for vm in selected_vms(run, "Name")? {
         let name = run.world().vms[vm].name.to_string();
         if run.should_process(&name) {
+            if run.world().vms[vm].path == path && !path.is(&super::VmFolders::of(run.session()).path(vm)) {
+                run.gap(
+                    "The lab cannot move a VM to the folder that New-VM was given.",
+                    "Choose another folder.",
+                );
+            }
             run.submit(Command::MoveStorage { vm, to: None, path: path.clone() })?;
             wait(run, LIMIT, &format!("Moving the files of {name}"), |world| world.vms[vm].moving.is_none())
                 .await?;

@@ -10,12 +10,13 @@ use super::hostadapter::adapters_on;
 use super::set_vm::NEW_NAME;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{CIM, check_reachable, on_each_host, select_by_name, submit_if_changed};
+use crate::cmdlet::windows::guid::{GuidKind, named_guid};
 use crate::cmdlet::windows::hardware::adapter_id;
 use crate::cmdlet::windows::system::cim::schema::Sources;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
-use crate::value::Object;
+use crate::value::{Object, Value};
 
 const NAMES: Param =
     Param::new("Name", Kind::List(&Names::Nic.kind()), "The adapters; wildcards are allowed.")
@@ -27,6 +28,10 @@ const ALIASES: Param = Param::new("InterfaceAlias", Kind::List(&Names::Nic.kind(
     .from_pipe(Pipe::Property);
 const INDEXES: Param =
     Param::new("InterfaceIndex", Kind::List(&Kind::Int), "The adapters by number.").alias(&["ifIndex"]);
+const DESCRIPTIONS: Param =
+    Param::new("InterfaceDescription", Kind::List(&Kind::Text), "The adapters by description.")
+        .alias(&["ifDesc"]);
+const VIRTUAL_DEVICE: &str = "Hyper-V Virtual Ethernet Adapter";
 const FAMILY: Param =
     Param::new("AddressFamily", Kind::Choice(&["IPv4", "IPv6"]), "The lab has only IPv4 addresses.");
 const PHYSICAL: Param = Param::new("Physical", Kind::Switch, "Only physical adapters.");
@@ -45,14 +50,14 @@ pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-NetAdapter",
     aliases: &[],
     synopsis: "Lists the network adapters of hosts, with their state and speed.",
-    signature: &[NAMES, INDEXES, PHYSICAL, HIDDEN, CIM],
+    signature: &[NAMES, DESCRIPTIONS, INDEXES, PHYSICAL, HIDDEN, CIM],
     input: Input::Each,
     changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Get-NetAdapter Heartbeat).Status",
         output: "Up",
     }],
-    run: Run::Now(|run| on_each_adapter(run, "Name", |run, nic| show(run, nic, adapter_object))),
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_adapters)),
 };
 
 pub(super) const ENABLE: Cmdlet = Cmdlet {
@@ -150,38 +155,118 @@ pub(super) const CONFIGURATION: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\n(Get-NetIPConfiguration Public).IPv4Address.IPAddress",
         output: "10.0.1.11",
     }],
-    run: Run::Now(|run| {
-        on_each_adapter(run, "InterfaceAlias", |run, nic| show(run, nic, configuration_object))
-    }),
+    run: Run::Now(|run| on_each_host(run, "CimSession", list_configurations)),
 };
 
-fn selected(run: &mut Invocation<'_>, host: HostId, param: &str) -> Result<Vec<NicId>, ErrorRecord> {
-    check_reachable(run.world(), host)?;
-    let (world, given) = (run.world(), run.texts(param));
-    let mut adapters = host_adapters(world, host);
-    if run.takes(PHYSICAL.name) && run.flag(PHYSICAL.name) {
-        adapters.retain(|(_, nic)| world.host_adapter_name(*nic).is_none());
+/// An adapter as Windows lists it. On a plain switch one adapter of the lab is two there: the physical one, and the
+/// host's virtual one (facts: hyper-v §4).
+#[derive(Clone)]
+pub(super) struct Listed {
+    pub(super) nic: NicId,
+    pub(super) virtual_name: Option<Name>,
+}
+
+impl Listed {
+    fn index(&self, world: &World) -> u64 {
+        index(world, self.nic) + if self.virtual_name.is_some() { 100 } else { 0 }
     }
-    let is_virtual_pattern = |it: &str| it.contains('*') && it.to_ascii_lowercase().contains("veth");
-    let wants_virtual = given.iter().any(|it| is_virtual_pattern(it));
-    let listed = adapters.len();
-    // The physical adapter of a plain switch also answers to the name of the virtual adapter that it stands for.
-    for (name, nic) in world.hosts[host].switches.iter().flat_map(|switch| adapters_on(world, host, switch)) {
-        let name = Name::from(format!("vEthernet ({name})"));
-        if world.host_adapter_name(nic).is_none() && (wants_virtual || given.iter().any(|it| name.is(it))) {
-            adapters.push((name, nic));
+
+    fn object(&self, world: &World, physical: fn(&World, NicId) -> Object) -> Object {
+        let mut object = physical(world, self.nic);
+        let Some(name) = self.virtual_name.as_ref().map(Name::as_str) else { return object };
+        let guid = named_guid(world.seed, GuidKind::Adapter, self.nic.0, name);
+        let own: [(&'static str, Value); 8] = [
+            ("Name", name.into()),
+            ("InterfaceAlias", name.into()),
+            ("InterfaceIndex", self.index(world).into()),
+            ("InterfaceDescription", VIRTUAL_DEVICE.into()),
+            ("InterfaceGuid", format!("{{{guid}}}").into()),
+            ("Virtual", true.into()),
+            ("HardwareInterface", false.into()),
+            ("ConnectorPresent", false.into()),
+        ];
+        for (property, value) in own {
+            if object.get(property).is_some() {
+                object.set(property.into(), value);
+            }
+        }
+        object
+    }
+}
+
+pub(super) fn selected(
+    run: &mut Invocation<'_>,
+    host: HostId,
+    param: &str,
+) -> Result<Vec<Listed>, ErrorRecord> {
+    check_reachable(run.world(), host)?;
+    let world = run.world();
+    let mut adapters: Vec<_> = host_adapters(world, host)
+        .into_iter()
+        .map(|(name, nic)| (name, Listed { nic, virtual_name: None }))
+        .collect();
+    let names_virtual = run.texts(param).iter().any(|it| it.to_ascii_lowercase().contains("veth"));
+    let has_index = run.takes(INDEXES.name) && run.value(INDEXES.name).is_some();
+    // A change must not reach one adapter twice, and lessons count the adapters that a learner has plugged in.
+    let lists_all = !run.cmdlet.changes && !run.lab().hides_system_drives;
+    if run.takes(PHYSICAL.name) && run.flag(PHYSICAL.name) {
+        adapters.retain(|(_, it)| world.host_adapter_name(it.nic).is_none());
+    } else if lists_all || names_virtual || has_index {
+        for (name, nic) in
+            world.hosts[host].switches.iter().flat_map(|switch| adapters_on(world, host, switch))
+        {
+            if world.host_adapter_name(nic).is_none() {
+                let name = Name::from(format!("vEthernet ({name})"));
+                adapters.push((name.clone(), Listed { nic, virtual_name: Some(name) }));
+            }
         }
     }
-    if wants_virtual && adapters.len() > listed {
-        run.gap(
-            "On this host a physical adapter stands for the vEthernet adapter of its switch.",
-            "Add-VMNetworkAdapter -ManagementOS makes a separate one.",
-        );
-    }
     let by_name = select_by_name(run, param, "network adapter of this host", &adapters)?;
+    if !has_index {
+        return Ok(by_name);
+    }
     let all: Vec<(Name, _)> =
-        by_name.into_iter().map(|nic| (index(run.world(), nic).to_string().into(), nic)).collect();
+        by_name.into_iter().map(|it| (it.index(run.world()).to_string().into(), it)).collect();
     select_by_name(run, "InterfaceIndex", "interface index", &all)
+}
+
+/// Where a physical adapter and its virtual one are both selected, the address is on the virtual one.
+fn interfaces(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Listed>, ErrorRecord> {
+    let all = selected(run, host, "InterfaceAlias")?;
+    let has_virtual = |nic| all.iter().any(|it| it.nic == nic && it.virtual_name.is_some());
+    Ok(all.iter().filter(|it| it.virtual_name.is_some() || !has_virtual(it.nic)).cloned().collect())
+}
+
+fn list_adapters(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    let all = selected(run, host, "Name")?;
+    emit_matching(run, &all, adapter_object, DESCRIPTIONS.name, "adapter description")
+}
+
+/// Emits those objects whose property fits the parameter of the same name.
+fn emit_matching(
+    run: &mut Invocation<'_>,
+    all: &[Listed],
+    object: fn(&World, NicId) -> Object,
+    param: &str,
+    what: &str,
+) -> Result<(), ErrorRecord> {
+    let objects = all.iter().map(|it| Value::from(it.object(run.world(), object)));
+    let named: Vec<(Name, _)> = objects.map(|it| (it.member(param).to_string().into(), it)).collect();
+    let found = select_by_name(run, param, what, &named)?;
+    run.emit_all(found);
+    Ok(())
+}
+
+fn list_configurations(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    for it in interfaces(run, host)? {
+        let world = run.world();
+        let object = it
+            .object(world, configuration_object)
+            .with("IPv4Address", world.nics[it.nic].has_address().then(|| it.object(world, address_object)))
+            .with("NetAdapter", it.object(world, adapter_object));
+        run.emit(object);
+    }
+    Ok(())
 }
 
 fn on_each_adapter(
@@ -190,7 +275,17 @@ fn on_each_adapter(
     act: fn(&mut Invocation<'_>, NicId) -> Result<(), ErrorRecord>,
 ) -> Result<(), ErrorRecord> {
     on_each_host(run, "CimSession", |run, host| {
-        selected(run, host, param)?.into_iter().try_for_each(|nic| act(run, nic))
+        for it in selected(run, host, param)? {
+            // Only a new address means the same for both.
+            if it.virtual_name.is_some() && !run.takes(ADDRESS.name) {
+                run.gap(
+                    "On this host a physical adapter stands for the vEthernet adapter of its switch.",
+                    "Add-VMNetworkAdapter -ManagementOS makes a separate one.",
+                );
+            }
+            act(run, it.nic)?;
+        }
+        Ok(())
     })
 }
 
@@ -223,13 +318,9 @@ fn rename(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> {
 }
 
 fn list_addresses(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    let nics = selected(run, host, "InterfaceAlias")?
-        .into_iter()
-        .filter(|nic| run.text("AddressFamily") != Some("IPv6") && run.world().nics[*nic].has_address());
-    let all: Vec<_> = nics.map(|nic| (run.world().nics[nic].address.clone(), nic)).collect();
-    select_by_name(run, "IPAddress", "address", &all)?
-        .into_iter()
-        .try_for_each(|nic| show(run, nic, address_object))
+    let mut all = interfaces(run, host)?;
+    all.retain(|it| run.text("AddressFamily") != Some("IPv6") && run.world().nics[it.nic].has_address());
+    emit_matching(run, &all, address_object, "IPAddress", "address")
 }
 
 fn set_address(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> {
@@ -287,7 +378,7 @@ fn interface(world: &World, id: NicId, type_name: &'static str) -> Object {
 /// The description is the name, as in `Get-VMSwitch`: the lab knows no makes of adapters.
 fn description(world: &World, id: NicId) -> &str {
     let nic = &world.nics[id];
-    if nic.switch.is_some() { "Hyper-V Virtual Ethernet Adapter" } else { nic.name.as_str() }
+    if nic.switch.is_some() { VIRTUAL_DEVICE } else { nic.name.as_str() }
 }
 
 fn adapter_object(world: &World, id: NicId) -> Object {
@@ -362,6 +453,4 @@ fn configuration_object(world: &World, nic: NicId) -> Object {
         .with("ComputerName", world.host_name(world.nics[nic].host).as_str())
         .with("InterfaceDescription", description(world, nic))
         .with("IPAddress", world.nics[nic].address.as_str())
-        .with("IPv4Address", world.nics[nic].has_address().then(|| address_object(world, nic)))
-        .with("NetAdapter", adapter_object(world, nic))
 }

@@ -32,7 +32,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "Path",
             Kind::Text,
-            "The folder of its configuration; by default the host's folder for VMs.",
+            "Its configuration goes to a subfolder of this, with its name; by default to the host's folder for VMs.",
         ),
         Param::new(
             "NewVHDPath",
@@ -181,5 +181,12 @@ fn storage_path(
     for path in [&configuration, &disk] {
         run.admit(&Command::AddVm(VmSpec { path: Some(path.clone()), ..spec.clone() }))?;
     }
-    Ok(if run.world().disk_decides_home(spec.host, &configuration, &disk) { disk } else { configuration })
+    if !run.world().disk_decides_home(spec.host, &configuration, &disk) {
+        return Ok(configuration);
+    }
+    run.gap(
+        "The lab keeps this VM's configuration with its disk, outside the shared volume.",
+        "Put both on one volume.",
+    );
+    Ok(disk)
 }

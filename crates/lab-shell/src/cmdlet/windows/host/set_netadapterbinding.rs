@@ -5,9 +5,10 @@ use lab_units::HostId;
 use lab_world::Command;
 use lab_world::guest_os::GuestCommand;
 
-use super::get_netadapterbinding::{CLIENT, COMPONENT, FILTER, host_adapters};
+use super::get_netadapterbinding::{CLIENT, COMPONENT, FILTER};
+use super::netadapter::{Listed, selected};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{CIM, on_each_host, select_by_name};
+use crate::cmdlet::windows::common::{CIM, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
@@ -72,8 +73,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn set(run: &mut Invocation<'_>, host: HostId, enabled: bool) -> Result<(), ErrorRecord> {
     let is_client = run.text("ComponentID") == Some(CLIENT.0);
     let is_filter = run.text("ComponentID") == Some(FILTER.0);
-    for nic in select_by_name(run, "Name", "network adapter of this host", &host_adapters(run.world(), host))?
-    {
+    for Listed { nic, .. } in selected(run, host, "Name")? {
         let adapter = &run.world().nics[nic];
         let (mut client, mut sharing) = (adapter.client, adapter.sharing);
         *(if is_client { &mut client } else { &mut sharing }) = enabled;

@@ -35,7 +35,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Seed 1\nEnter-PSSession HV1\nGet-VM | Where-Object State -eq Running | Stop-VM -Save\nGet-VM | Select-Object Name, State",
-        output: "Name  State\n----  -----\nSQL1  Saved\nWEB1  Saved\nTEST1   Off",
+        output: "Name  State\n----  -----\nSQL1  Saved\nTEST1   Off\nWEB1  Saved",
     }],
     run: Run::Waits(|run| Box::pin(self::run(run))),
 };

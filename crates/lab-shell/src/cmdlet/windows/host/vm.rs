@@ -178,11 +178,12 @@ pub(super) fn vm_objects(session: &Session, vms: &[VmId]) -> Vec<Object> {
         }
     }
     let views = vms.iter().filter_map(|vm| lab_view::vm::vm(session.world(), *vm));
-    views.map(|view| object(session, &view, times[view.id.0 as usize])).collect()
+    let folders = super::VmFolders::of(session);
+    views.map(|view| object(session, &view, times[view.id.0 as usize], &folders.path(view.id))).collect()
 }
 
 /// Guests of the lab write memory and wait for disks; their processor has nothing to do.
-fn object(session: &Session, view: &VmView, times: Times) -> Object {
+fn object(session: &Session, view: &VmView, times: Times, path: &str) -> Object {
     let (world, vm) = (session.world(), view.id);
     let (machine, config) = (&world.vms[vm], &world.vms[vm].config);
     let (least, most) = super::vm_settings::limits(world, machine);
@@ -208,7 +209,7 @@ fn object(session: &Session, view: &VmView, times: Times) -> Object {
         .with("Uptime", time_span(session.now().since(if runs { times.started } else { session.now() })))
         .with("Status", status(world, view))
         .with("IsClustered", view.clustered)
-        .with("Path", view.path.as_str())
+        .with("Path", path)
         .with("ComputerName", world.host_name(view.host).as_str())
         .with("Generation", 1 + i64::from(config.is_generation_2))
         .with("ProcessorCount", world.vm_processors(vm))
@@ -221,8 +222,8 @@ fn object(session: &Session, view: &VmView, times: Times) -> Object {
         .with("ReplicationState", enums::REPLICATION_STATE.numbered(0))
         .with("ReplicationHealth", enums::REPLICATION_HEALTH.numbered(0))
         .with("ReplicationMode", enums::REPLICATION_MODE.numbered(0))
-        .with("ResourceMeteringEnabled", false);
-    with_parts(world, vm, with_integration(world, view, runs, object)).live(OfVm(vm))
+        .with(super::METERING, super::vm_metering::is_metered(world, vm));
+    with_parts(world, vm, path, with_integration(world, view, runs, object)).live(OfVm(vm))
 }
 
 /// A guest has the integration services of its host. From 2016 on Windows Update brings them, and Hyper-V no longer
@@ -239,10 +240,10 @@ fn with_integration(world: &World, vm: &VmView, runs: bool, object: Object) -> O
         .with("IntegrationServicesState", if version == "0.0" { "" } else { "Up to date" })
 }
 
-fn with_parts(world: &World, vm: VmId, mut object: Object) -> Object {
+fn with_parts(world: &World, vm: VmId, path: &str, mut object: Object) -> Object {
     object = super::set_vm::SETTINGS.show(world, Owner::Vm(vm), "", object);
     for folder in [table::CHECKPOINT_FOLDER.name, table::PAGING_FOLDER.name] {
-        let path = world.stored(Owner::Vm(vm), "", folder).unwrap_or(world.vms[vm].path.as_str());
+        let path = world.stored(Owner::Vm(vm), "", folder).unwrap_or(path);
         object = object.with(folder, path);
     }
     object
@@ -262,6 +263,11 @@ fn drives(world: &World, vm: VmId, dvds: bool) -> Vec<Object> {
 
 /// Properties of a VM that few scripts read. They are made on demand, so that a list of thousands of VMs stays quick.
 pub(crate) fn seldom_read(world: &World, vm: VmId, object: &Object, name: &str) -> Option<Value> {
+    if same_name(name, "ParentAdapter") {
+        let adapter = object.get("VMNetworkAdapterName")?.as_str();
+        let all = world.vms.get(vm).map(|_| super::vmnetworkadapter::adapter_objects(world, vm))?;
+        return all.into_iter().find(|it| it.get("Name").and_then(Value::as_str) == adapter).map(Value::from);
+    }
     let view = lab_view::vm::vm(world, vm).filter(|_| object.type_name() == "VirtualMachine")?;
     let is = |known| same_name(name, known);
     let is_well = view.state != VmState::Critical && world.hold_on(vm).is_none();
@@ -276,6 +282,12 @@ pub(crate) fn seldom_read(world: &World, vm: VmId, object: &Object, name: &str) 
         () if is("PrimaryStatusDescription") => status(world, &view).into(),
         () if is("StatusDescriptions") => vec![status(world, &view)].into(),
         () if is("PrimaryOperationalStatus") && is_well => "Ok".into(),
+        () if (is("SecondaryOperationalStatus") || is("SecondaryStatusDescription"))
+            && is_well
+            && matches!(view.state, VmState::Running | VmState::Off | VmState::Saved) =>
+        {
+            Value::Null
+        }
         () if is("OperationalStatus") && is_well => vec!["Ok"].into(),
         () => return None,
     })

@@ -55,10 +55,11 @@ impl FileList {
                     .for_each(|home| list.add(new(path.as_str(), home, None, None)));
             }
         }
+        let folders = super::VmFolders::of(session);
         for (id, vm) in world.vms.iter() {
             let name = guid(world.seed, GuidKind::Vm, id.0).to_ascii_uppercase();
             let ending = if vm.config.version > 5 { "vmcx" } else { "xml" };
-            let path = format!(r"{}\Virtual Machines\{name}.{ending}", vm.path);
+            let path = format!(r"{}\Virtual Machines\{name}.{ending}", folders.path(id));
             list.add(new(&path, vm.home, Some(DiskFile::CONFIGURATION.0), Some(id)));
         }
         for disk in world.disk_files() {

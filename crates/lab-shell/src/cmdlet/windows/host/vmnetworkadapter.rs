@@ -28,7 +28,7 @@ const SWITCH: Param =
     Param::new("SwitchName", Names::Switch.kind(), "The virtual switch.").alias(&["VMSwitch"]);
 const HOST_SWITCH: Param =
     Param { about: "Only the host's adapters on this switch.", ..SWITCH }.only_with("ManagementOS");
-const ALL: Param = Param::new("All", Kind::Switch, "The adapters of all VMs.");
+const ALL: Param = Param::new("All", Kind::Switch, "The adapters of the host and of all its VMs.");
 const NEW_NAME: Param = super::set_vm::NEW_NAME.at(2);
 
 pub(super) const ADD: Cmdlet = Cmdlet {
@@ -225,6 +225,9 @@ fn connect(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if run.flag("All") && ["Name", "VMName", "VM"].iter().all(|name| run.value(name).is_none()) {
+        hostadapter::list(run)?;
+    }
     any_adapters(run, "Name")?.iter().for_each(|(vm, name)| show(run, *vm, name));
     Ok(())
 }
@@ -268,6 +271,10 @@ fn object(world: &World, vm: VmId, place: usize, adapter: &VmAdapter) -> Object 
         .with("IsLegacy", false)
         .with("BandwidthSetting", None::<&str>)
         .with("SwitchName", adapter.switch.as_ref().map(Name::as_str))
+        .with(
+            "SwitchId",
+            adapter.switch.as_ref().map(|name| super::get_vmswitch::id(world, world.vm_place(vm), name)),
+        )
         .with("Connected", adapter.switch.is_some())
         .with("DynamicMacAddressEnabled", fixed.is_none())
         .with(

@@ -1,0 +1,55 @@
+//! The folder of a VM's configuration (facts: hyper-v §4).
+//!
+//! `New-VM -Path` makes a subfolder with the VM's name. Links and exported scripts hold only the folder that was given,
+//! so the subfolder is derived from the command that made the VM.
+
+use lab_session::Session;
+use lab_units::VmId;
+use lab_world::command::VmSpec;
+use lab_world::upkeep::Upkeep;
+use lab_world::{Command, Event, World};
+
+use super::vm_files::tidy;
+
+pub(crate) struct VmFolders<'a> {
+    world: &'a World,
+    /// By the number of the VM: how it was made, unless its files have moved since.
+    specs: Vec<Option<&'a VmSpec>>,
+}
+
+impl<'a> VmFolders<'a> {
+    pub(crate) fn of(session: &'a Session) -> Self {
+        let world = session.world();
+        let (mut specs, mut moved) = (vec![None; world.vms.next_id().0 as usize], Vec::new());
+        // Backwards, because the VMs of a preset come first and have no command.
+        let mut made =
+            session.journal().iter().rev().filter_map(|it| Some((it.time, new_vm(&it.command)?))).peekable();
+        for record in session.log().iter().rev() {
+            match record.event {
+                Event::StorageMoved(vm) => moved.push(vm),
+                Event::VmCreated(vm) => {
+                    let spec = made.next_if(|(time, _)| *time == record.time).map(|(_, spec)| spec);
+                    specs[vm.0 as usize] = spec.filter(|_| !moved.contains(&vm));
+                }
+                _ => (),
+            }
+        }
+        Self { world, specs }
+    }
+
+    pub(crate) fn path(&self, vm: VmId) -> String {
+        let given = &self.world.vms[vm].path;
+        match self.specs[vm.0 as usize].filter(|spec| spec.path.as_ref() == Some(given)) {
+            Some(spec) => tidy(&format!(r"{given}\{}", spec.name)),
+            None => given.to_string(),
+        }
+    }
+}
+
+fn new_vm(command: &Command) -> Option<&VmSpec> {
+    match command.inner() {
+        Command::AddVm(spec)
+        | Command::Upkeep(Upkeep::CreateVm(spec, ..) | Upkeep::CreateVmWithDisk(spec, ..)) => Some(spec),
+        _ => None,
+    }
+}

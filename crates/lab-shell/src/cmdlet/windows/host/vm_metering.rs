@@ -1,0 +1,52 @@
+//! The switch for resource metering. The lab keeps it, but measures nothing.
+
+use lab_units::VmId;
+use lab_world::World;
+use lab_world::upkeep::edit::{Owner, VmEdit};
+
+use super::edit::{edit_vm, setting};
+use super::vm::{OF_VM, VM_OBJECT, selected_vms};
+use crate::cmdlet::windows::common::VM_HOST;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::ErrorRecord;
+
+pub(crate) const METERING: &str = "ResourceMeteringEnabled";
+
+pub(super) const ENABLE: Cmdlet = Cmdlet {
+    name: "Enable-VMResourceMetering",
+    aliases: &[],
+    synopsis: "Switches resource metering on. Stored only: the lab measures nothing.",
+    signature: &[OF_VM, VM_OBJECT, VM_HOST],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset two-node-csv -Era 2022\nEnter-PSSession HV1\nEnable-VMResourceMetering SQL1\nReset-VMResourceMetering SQL1\nDisable-VMResourceMetering WEB1\n(Get-VM SQL1, WEB1).ResourceMeteringEnabled",
+        output: "True\nFalse",
+    }],
+    run: Run::Now(|run| set(run, true)),
+};
+
+pub(super) const DISABLE: Cmdlet = Cmdlet {
+    name: "Disable-VMResourceMetering",
+    synopsis: "Switches resource metering off.",
+    run: Run::Now(|run| set(run, false)),
+    ..ENABLE
+};
+
+pub(super) const RESET: Cmdlet = Cmdlet {
+    name: "Reset-VMResourceMetering",
+    synopsis: "Only finds the VMs: the lab has no measurements to discard.",
+    run: Run::Now(|run| selected_vms(run, "VMName").map(drop)),
+    ..ENABLE
+};
+
+pub(super) fn is_metered(world: &World, vm: VmId) -> bool {
+    world.stored(Owner::Vm(vm), "", METERING) == Some("True")
+}
+
+fn set(run: &mut Invocation<'_>, is_on: bool) -> Result<(), ErrorRecord> {
+    for vm in selected_vms(run, "VMName")? {
+        edit_vm(run, vm, VmEdit::Store(setting("", METERING, if is_on { "True" } else { "False" })))?;
+    }
+    Ok(())
+}

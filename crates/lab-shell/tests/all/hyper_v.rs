@@ -1,0 +1,51 @@
+//! What scripts for Hyper-V hosts expect of folders, lists and pipelines.
+
+use crate::hosts::check;
+
+#[test]
+fn a_vm_has_its_own_folder_until_its_files_move() {
+    check(
+        r#"Rename-VM OFF NEW; $vm = Get-VM NEW; $vm.Path; (New-VM PLAIN).Path
+        Test-Path "$csv\OFF\Virtual Machines\$($vm.Id).vmcx"; $vm.SnapshotFileLocation -eq $vm.Path
+        Move-VMStorage NEW "$csv\Other"; $vm.Path"#,
+        r"C:\ClusterStorage\Volume1\OFF|C:\ProgramData\Microsoft\Windows\Hyper-V|True|True|C:\ClusterStorage\Volume1\Other",
+    );
+}
+
+#[test]
+fn deleting_the_folder_of_a_vm_spares_the_others() {
+    check(
+        r#"$vm = New-VM X -Path "$csv\" -NewVHDPath "$csv\X\x.vhdx" -NewVHDSizeBytes 1GB
+        Remove-VM X -Force; Remove-Item $vm.Path -Recurse; Test-Path "$csv\X", "$csv\OFF""#,
+        "False|True",
+    );
+}
+
+#[test]
+fn a_host_has_its_address_on_the_virtual_adapter() {
+    check(
+        "$nic = Get-NetAdapter | ? Name -like 'vEthernet*'; $nic.Virtual; ($nic | Get-NetIPAddress).IPAddress
+        (Get-NetIPAddress 10.0.1.11).ifIndex -eq $nic.ifIndex; @(Get-NetAdapter -Physical | ? Virtual).Count
+        (Get-NetAdapter -InterfaceDescription (Get-VMSwitch).NetAdapterInterfaceDescription).Name
+        (Get-VMNetworkAdapter -All).IsManagementOs -join ','; @($nic | Get-NetAdapterBinding).Count",
+        "True|10.0.1.11|True|0|Public|True,False,False|2",
+    );
+}
+
+#[test]
+fn vms_are_sorted_and_objects_lead_to_each_other() {
+    check(
+        "$vm = New-VM b; (Get-VM).Name -join ','; ($vm.Id | Get-VM).Name; (Get-ClusterNode | Get-VMHost).Name
+        (Get-VMNetworkAdapterVlan APP).ParentAdapter.SwitchId -eq (Get-VMSwitch).Id
+        Split-Path (Checkpoint-VM APP -Passthru | Get-VMHardDiskDrive).Path -Leaf",
+        "APP,b,OFF|b|N1|N2|True|APP.vhd",
+    );
+}
+
+#[test]
+fn metering_is_kept() {
+    check(
+        "Get-VM | Enable-VMResourceMetering; Disable-VMResourceMetering OFF; (Get-VM).ResourceMeteringEnabled",
+        "True|False",
+    );
+}
