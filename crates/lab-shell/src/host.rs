@@ -34,7 +34,7 @@ pub(crate) fn waits(preference: &Value) -> bool {
 /// The state that a [`crate::Shell`] moves into its interpreter while a script runs.
 pub(crate) struct Lab {
     /// See [`crate::Shell::hide_system_drives`].
-    pub(crate) hides_system_drives: bool,
+    pub(crate) is_for_lesson: bool,
     pub(crate) session: Session,
     /// The host entered with Enter-PSSession.
     pub(crate) entered: Option<Name>,
@@ -48,7 +48,7 @@ pub(crate) struct Lab {
 impl Lab {
     pub(crate) fn new(session: Session) -> Lab {
         Lab {
-            hides_system_drives: false,
+            is_for_lesson: false,
             session,
             entered: None,
             warning: None,

@@ -323,7 +323,7 @@ fn bind_by_position(cmdlet: &Cmdlet, bound: &mut Bound, loose: Vec<RawArgument>)
         .filter(|(at, _)| bound.values[*at].is_none())
         .filter_map(|(at, param)| Some((param.position?, at)))
         .collect();
-    places.sort_unstable();
+    crate::ops::sort_by_key(&mut places, |place| *place);
     let mut places = places.into_iter();
     let mut loose = loose.into_iter();
     while let Some(raw) = loose.next() {
@@ -355,7 +355,8 @@ fn object_param(cmdlet: &Cmdlet, by_name: &Param, given: &Value) -> Option<&'sta
             || param.is_called(&kind)
             || param.is_called(&[param.name, &kind].concat());
         is_for_type && by_name.is_called(&[param.name, "Name"].concat())
-            || kind.ends_with(param.name) && param.excludes.contains(&by_name.name)
+            || (kind.ends_with(param.name) || takes_type(param, &first))
+                && param.excludes.contains(&by_name.name)
     })
 }
 

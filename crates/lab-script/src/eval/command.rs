@@ -63,9 +63,7 @@ impl Machine {
         let defaults = self.frame.scope.value("PSDefaultParameterValues");
         let bound = bind(cmdlet, arguments, &*self.state.host)
             .and_then(|bound| bound.with_defaults(cmdlet, &defaults, &mut self.meter));
-        let bound = bound.map_err(|error| self.escalate_if_vital(cmdlet, error))?;
-        self.check_newer_cmdlet(cmdlet, &bound);
-        Ok(Callee::Cmdlet(cmdlet, bound))
+        Ok(Callee::Cmdlet(cmdlet, bound.map_err(|error| self.escalate_if_vital(cmdlet, error))?))
     }
 
     /// A mistake in a cmdlet that the rest of the script depends on ends the script.

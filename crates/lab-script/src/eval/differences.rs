@@ -2,49 +2,20 @@
 
 use super::Machine;
 use super::stream::handle_of;
-use crate::bind::Bound;
-use crate::cmdlet::{Cmdlet, built_in_module};
+use crate::cmdlet::built_in_module;
 use crate::dotnet::is_among;
 use crate::error::ErrorRecord;
 use crate::lex::Span;
 use crate::ops::{BinaryOp, Comparison};
 use crate::value::{Distance, Value};
 
-/// Cmdlets, and their parameters that came after 5.1.
-const NEWER_PARAMETERS: &[(&str, &str)] = &[
-    ("ConvertFrom-Json", "AsHashtable Depth NoEnumerate"),
-    ("ConvertTo-Csv", "NoHeader QuoteFields UseQuotes"),
-    ("ConvertTo-Json", "AsArray EnumsAsStrings"),
-    ("Export-Csv", "NoHeader QuoteFields UseQuotes"),
-    ("Get-Date", "AsUTC UnixTimeSeconds"),
-    ("Join-Path", "AdditionalChildPath"),
-    ("Measure-Object", "AllStats StandardDeviation"),
-    ("Out-String", "NoNewline"),
-    ("Select-Object", "SkipIndex"),
-    ("Select-String", "NoEmphasis Raw"),
-    ("Sort-Object", "Bottom Stable Top"),
-    ("Split-Path", "Extension LeafBase"),
-];
-
 impl Machine {
-    /// It is no gap, because the result is true of PowerShell 7. The lab's own scripts may use anything.
+    /// For what 5.1 answers differently without an error. It is no gap, because the result is true of PowerShell 7.
     pub(crate) fn warn_of_newer(&mut self, what: &str) {
         if !self.frame.source.is_made.get() {
             self.tree().warn_once(format!(
                 "{what} works here and in PowerShell 7, but not in Windows PowerShell 5.1."
             ));
-        }
-    }
-
-    pub(super) fn check_newer_cmdlet(&mut self, cmdlet: &Cmdlet, bound: &Bound) {
-        if cmdlet.name == "Join-String" {
-            self.warn_of_newer(cmdlet.name);
-        }
-        let Some((_, newer)) = NEWER_PARAMETERS.iter().find(|(name, _)| *name == cmdlet.name) else { return };
-        for param in cmdlet.signature {
-            if is_among(newer, param.name) && bound.get(cmdlet, param.name).is_some() {
-                self.warn_of_newer(&[cmdlet.name, param.name].join(" -"));
-            }
         }
     }
 

@@ -67,7 +67,6 @@ impl Machine {
             }
             ExprKind::Chain(first, rest) => Box::pin(self.chain(first, rest)),
             ExprKind::Choice(parts) => Box::pin(async {
-                self.warn_of_newer("The operator ? :");
                 let [condition, yes, no] = &**parts;
                 let chosen = if self.value(condition).await?.is_true() { yes } else { no };
                 self.evaluate(chosen).await
@@ -223,9 +222,6 @@ impl Machine {
     async fn chain(&mut self, first: &Expr, rest: &[(BinaryOp, Expr)]) -> Result<Option<Value>, Stop> {
         let mut left = self.value(first).await?;
         for (op, right) in rest {
-            if *op == BinaryOp::Coalesce {
-                self.warn_of_newer("The operator ??");
-            }
             left = match op {
                 BinaryOp::And => (left.is_true() && self.value(right).await?.is_true()).into(),
                 BinaryOp::Or => (left.is_true() || self.value(right).await?.is_true()).into(),
@@ -267,7 +263,6 @@ impl Machine {
             (BinaryOp::Replace(case), Value::List(_))
                 if let [pattern, Value::Block(code)] = &right.clone().into_items()[..] =>
             {
-                self.warn_of_newer("A block after -replace");
                 Box::pin(self.replace_by(left, pattern, case, code)).await
             }
             (BinaryOp::Split(_), Value::Block(code)) => {

@@ -47,7 +47,6 @@ impl Machine {
             let whole = current.unwrap_or_default();
             current = match step {
                 Accessor::UnlessNull => {
-                    self.warn_of_newer("The operator ?.");
                     if whole.is_null() {
                         steps.next();
                     }

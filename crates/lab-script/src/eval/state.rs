@@ -204,7 +204,8 @@ impl State {
             "USERDOMAIN",
         ]);
         let set = self.session.environment.entries().iter().filter_map(|(name, _)| name.as_str());
-        let names: BTreeMap<_, _> = usual.chain(set).map(|name| (name.to_lowercase(), name)).collect();
+        let names: BTreeMap<_, _> =
+            crate::ops::tree_of(usual.chain(set).map(|name| (name.to_lowercase(), name)));
         names
             .into_values()
             .map(|name| (name.to_owned(), self.environment(name)))

@@ -129,7 +129,6 @@ impl Machine {
         rest: &[(bool, Statement)],
         sink: &Sink,
     ) -> Result<(), Stop> {
-        self.warn_of_newer("A chain with && or ||");
         self.statement(first, &[], sink).await?;
         for (on_success, next) in rest {
             if self.state.succeeded == *on_success {

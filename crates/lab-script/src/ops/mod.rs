@@ -13,8 +13,8 @@ mod wildcard;
 pub use compare::equal;
 pub(crate) use compare::{comparison_cost, identical, same_reference};
 pub use operator::{BinaryOp, Case, Comparison, UnaryOp};
-pub(crate) use order::text_order;
 pub use order::{sort_by, sort_by_key, sort_order};
+pub(crate) use order::{text_order, tree_of};
 pub use wildcard::like;
 
 use crate::dotnet::Type;

@@ -95,6 +95,13 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
     }
 }
 
+/// Like `collect`, which for a tree would put another copy of the standard library's sort into the page.
+pub(crate) fn tree_of<T, Tree: Default + Extend<T>>(items: impl Iterator<Item = T>) -> Tree {
+    let mut tree = Tree::default();
+    tree.extend(items);
+    tree
+}
+
 /// For each place in turn, where the item that belongs there is by then.
 fn sorting_swaps(count: usize, order: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut places: Vec<usize> = (0..count).collect();

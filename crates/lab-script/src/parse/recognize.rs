@@ -27,7 +27,7 @@ impl<'c> Commands<'c> {
         let defines =
             |word: &str| word.eq_ignore_ascii_case("function") || word.eq_ignore_ascii_case("filter");
         let names = words().zip(words().skip(1)).filter(|(before, _)| defines(before));
-        Commands { cmdlets, is_own, defined: names.map(|(_, name)| name.to_lowercase()).collect() }
+        Commands { cmdlets, is_own, defined: crate::ops::tree_of(names.map(|(_, name)| name.to_lowercase())) }
     }
 
     /// Whether a command begins in this line, which has no blanks around it.

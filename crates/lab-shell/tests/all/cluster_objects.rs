@@ -16,12 +16,7 @@ fn a_property_that_windows_lacks_keeps_its_value_and_is_a_gap() {
 }
 
 #[test]
-fn a_shared_volume_lists_the_properties_of_windows() {
-    check(
-        "((Get-ClusterSharedVolume | select *).PSObject.Properties.Name | sort) -join ' '",
-        "Id Name OwnerNode SharedVolumeInfo State",
-        0,
-    );
+fn a_shared_volume_reads_as_on_windows() {
     check("$null -eq (Get-ClusterSharedVolume).Path", "True", 0);
     check("[string](Get-ClusterSharedVolume).SharedVolumeInfo", r"C:\ClusterStorage\Volume1", 0);
     check(
@@ -143,4 +138,17 @@ fn a_resource_name_that_differs_on_windows_is_a_gap() {
 fn a_new_cluster_has_the_defaults_of_windows() {
     check("$c = Get-Cluster; $c.CsvBalancer, $c.WitnessDatabaseWriteTimeout -join ' '", "1 300", 0);
     check("(Get-ClusterResource *TEST1).PersistentState -join ' '", "1 0", 0);
+}
+
+#[test]
+fn a_role_stands_for_its_vm_on_any_node() {
+    check("$role = Move-ClusterGroup WEB1 HV2; (Get-VM $role).ComputerName", "HV2", 0);
+}
+
+#[test]
+fn the_cluster_knows_the_folder_of_a_vm_also_after_a_rewind() {
+    let script = r"New-VM A -Path C:\ClusterStorage\Volume1; Add-ClusterVirtualMachineRole A; Wait-Lab 2h
+        New-VM B -Path C:\ClusterStorage\Volume1; Set-LabTime 1h
+        (Get-ClusterResource '*Configuration A' | Get-ClusterParameter VmStoreRootPath).Value";
+    check(script, r"C:\ClusterStorage\Volume1\A", 0);
 }

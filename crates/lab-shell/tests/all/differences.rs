@@ -104,8 +104,6 @@ fn a_difference_is_told_and_the_portable_form_runs_in_silence() {
         ),
         (r"(1, 2 | Out-String) -split '\r\n'", "CR LF", r"(1, 2 | Out-String) -split '\r?\n'"),
         ("(Get-Cluster | select Name).Count", "5.1", "@(Get-Cluster | select Name).Count"),
-        ("1, 2 | sort -Top 1", "5.1", "1, 2 | sort | select -First 1"),
-        ("$a ?? 1", "5.1", "$a -or 1"),
         ("gwmi Win32_Service", "most services", "gwmi Win32_Service -Filter \"Name = 'WinRM'\""),
         ("Get-HotFix", "updates", "Get-HotFix KB0000001 -ea Ignore"),
         ("Get-PSDrive", "only the drives", "Get-PSDrive -PSProvider FileSystem"),

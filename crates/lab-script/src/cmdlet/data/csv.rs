@@ -134,7 +134,8 @@ fn lines(
         lines.push(format!("#TYPE {}", first.type_name()).into());
     }
     let header: Vec<Value> = table.columns.iter().map(|name| name.as_str().into()).collect();
-    let chosen: BTreeSet<String> = run.texts("QuoteFields").iter().map(|name| name.to_lowercase()).collect();
+    let chosen: BTreeSet<String> =
+        crate::ops::tree_of(run.texts("QuoteFields").iter().map(|name| name.to_lowercase()));
     let when = run.word("UseQuotes").to_lowercase();
     for row in has_header.then_some(&header).into_iter().chain(&table.rows) {
         let mut line = String::new();

@@ -9,7 +9,7 @@ use crate::eval::scope::Scope;
 use crate::eval::stream::{Action, Sink};
 use crate::eval::{Code, Machine, Stop};
 use crate::lex::Span;
-use crate::value::{DateTime, Distance, Object, Value};
+use crate::value::{DateTime, Distance, Object, Value, Word};
 
 /// Running a block apart takes the stack of this many expressions.
 const DEPTH: u32 = 10;
@@ -223,9 +223,12 @@ impl Machine {
     /// Whether a remote block has returned this value of an enumeration. Such a value has its word in `Value`.
     pub(crate) fn is_remote_word(&self, value: &Value) -> bool {
         let Value::Word(word) = value else { return false };
-        self.state.session.remote_values.iter().any(|(known, _)| {
-        matches!(known, Value::Word(known) if known.number() == word.number() && known.of.name() == word.of.name())
-    })
+        let is_same = |known: &Word| known.number() == word.number() && known.of.name() == word.of.name();
+        self.state
+            .session
+            .remote_values
+            .iter()
+            .any(|it| matches!(&it.0, Value::Word(known) if is_same(known)))
     }
 
     /// `PSComputerName` of a value that is no object. Texts and hashtables are recognised by their address.

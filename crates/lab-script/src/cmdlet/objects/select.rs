@@ -72,7 +72,7 @@ struct Window {
 
 impl Window {
     fn new(run: &Invocation<'_>) -> Window {
-        let places = |name| run.items(name).iter().map(to_count).collect();
+        let places = |name| crate::ops::tree_of(run.items(name).iter().map(to_count));
         let (first, last, skip) = (count(run, "First"), count(run, "Last"), count(run, "Skip").unwrap_or(0));
         let from_end = first.is_none() && last.is_some();
         let (skip, skip_last) =

@@ -27,7 +27,7 @@ pub(super) const JOIN_STRING: Cmdlet<Run> = Cmdlet {
     changes: false,
     examples: &[Example {
         script: "'N1', 'N2' | Join-String -Separator ', ' -SingleQuote",
-        output: "WARNING: Join-String works here and in PowerShell 7, but not in Windows PowerShell 5.1.\n'N1', 'N2'",
+        output: "'N1', 'N2'",
     }],
     run: Run::Waits(|run| Box::pin(join(run))),
 };

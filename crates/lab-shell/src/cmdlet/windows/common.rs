@@ -119,7 +119,7 @@ pub(super) fn host_name(run: &Invocation<'_>, host: HostId) -> String {
 
 /// Submits a command. As in Windows, it is not an error if there is nothing to change.
 pub(super) fn submit_if_changed(run: &mut Invocation<'_>, command: Command) -> Result<(), ErrorRecord> {
-    if run.refusal_of(&command)? == Some(Refusal::AlreadySo) { Ok(()) } else { run.submit(command) }
+    if matches!(run.refusal_of(&command)?, Some(Refusal::AlreadySo)) { Ok(()) } else { run.submit(command) }
 }
 
 /// Waits for the value of `-Wait`, or else for `at_most`, and reports a timeout.

@@ -20,6 +20,7 @@ use super::resource::{find_resource, resource_object, with_volumes};
 use super::resource_parameters::{Parameter, resource_parameters};
 use super::test_clusterresourcefailure::resource_vm;
 use crate::cmdlet::windows::common::{submit_if_changed, submit_upkeep, wait};
+use crate::cmdlet::windows::host::VmFolders;
 use crate::cmdlet::windows::system::arguments::{ARGUMENTS, missing_argument, not_modelled};
 use crate::cmdlet::windows::system::{start_cluster_service, start_mode, stop_cluster_service};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -213,9 +214,10 @@ fn status(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), ErrorRecor
     Ok(())
 }
 
-fn private_properties(world: &World, resource: &str) -> Result<Vec<Parameter>, ErrorRecord> {
+fn private_properties(run: &Invocation<'_>, resource: &str) -> Result<Vec<Parameter>, ErrorRecord> {
+    let (world, folders) = (run.world(), VmFolders::of(&run.lab().session));
     let database = answering_database(world)?;
-    Ok(resource_parameters(world, database, &find_resource(world, database, resource)?))
+    Ok(resource_parameters(world, database, &folders, &find_resource(world, database, resource)?))
 }
 
 fn properties(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), ErrorRecord> {
@@ -232,7 +234,7 @@ fn properties(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), ErrorR
             ]
         };
         if call.option.starts_with("priv") {
-            rows.extend(private_properties(run.world(), &owner)?.iter().map(|it| row(it.name, &it.value)));
+            rows.extend(private_properties(run, &owner)?.iter().map(|it| row(it.name, &it.value)));
         } else {
             rows.extend(thing.properties().iter().map(|it| row(&it.name, &it.value)));
         }
@@ -247,7 +249,7 @@ async fn assign(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), Erro
             word.split_once('=').ok_or_else(|| missing_argument("Write a setting as Name=Value."))?;
         let value = value.trim_end_matches(":DWORD");
         let value = value.parse::<u32>().map_or_else(|_| Value::from(value), Value::from);
-        if let Some(command) = assignment(run.world(), call, property, &value)?
+        if let Some(command) = assignment(run, call, property, &value)?
             && run.should_process(property)
         {
             submit_if_changed(run, command)?;
@@ -258,14 +260,15 @@ async fn assign(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), Erro
 }
 
 fn assignment(
-    world: &World,
+    run: &Invocation<'_>,
     call: &CommandLine,
     property: &str,
     value: &Value,
 ) -> Result<Option<Command>, ErrorRecord> {
+    let world = run.world();
     let handle = match (call.noun, call.name.clone(), call.option.starts_with("priv")) {
         (Noun::Resource, Some(name), true) => {
-            let all = private_properties(world, &name)?;
+            let all = private_properties(run, &name)?;
             return find::pick("parameter", property, all.iter().map(|it| (it, it.name.into())), "")?
                 .set(world, value);
         }

@@ -57,7 +57,7 @@ pub(super) fn network_object(world: &World, database: &Database, network: &Clust
         .with("State", enums::NETWORK_STATE.value(network_state(world, database, network)))
         .with("Role", role.map(|role| enums::NETWORK_ROLE.value(role.word())))
         .with("Address", address.as_str())
-        .with_hidden("Subnet", subnet.to_string())
+        .with("Subnet", subnet.to_string())
         .with("AddressMask", subnet.mask().to_string())
         .with("Ipv4Addresses", vec![address])
         .with("Ipv4PrefixLengths", vec![subnet.bits])

@@ -9,6 +9,7 @@ use super::resource::find_resource;
 use super::resource_parameters::{Parameter, resource_parameters, type_parameters};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{emit_named, submit_if_changed};
+use crate::cmdlet::windows::host::VmFolders;
 use crate::cmdlet::windows::system::arguments::{hashtable_entries, missing_argument, not_modelled};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::ErrorRecord;
@@ -138,7 +139,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     // Check all values first, so that one bad value changes nothing.
     for (name, value) in &changes {
         if let Some(command) = command(run, name, value)?
-            && run.refusal_of(&command)? != Some(Refusal::AlreadySo)
+            && !matches!(run.refusal_of(&command)?, Some(Refusal::AlreadySo))
         {
             run.admit(&command)?;
         }
@@ -198,7 +199,12 @@ fn parameters(run: &Invocation<'_>) -> Result<(Object, Vec<Parameter>), ErrorRec
         }
         _ => Ok((
             object_ref::resource_or_volume(world, &name),
-            resource_parameters(world, database, &find_resource(world, database, &name)?),
+            resource_parameters(
+                world,
+                database,
+                &VmFolders::of(&run.lab().session),
+                &find_resource(world, database, &name)?,
+            ),
         )),
     }
 }

@@ -19,6 +19,7 @@ use super::stored_settings;
 use super::stored_settings::write_text;
 use super::test_clusterresourcefailure::resource_vm;
 use crate::cmdlet::windows::guid::{GuidKind, guid};
+use crate::cmdlet::windows::host::VmFolders;
 use crate::cmdlet::windows::system::arguments::not_modelled;
 use crate::error::ErrorRecord;
 use crate::find;
@@ -121,12 +122,19 @@ pub(super) fn type_parameters(world: &World, database: &Database, kind: &str) ->
     all
 }
 
-pub(super) fn resource_parameters(world: &World, database: &Database, resource: &Resource) -> Vec<Parameter> {
+pub(super) fn resource_parameters(
+    world: &World,
+    database: &Database,
+    folders: &VmFolders<'_>,
+    resource: &Resource,
+) -> Vec<Parameter> {
     let key = resource.key(world);
     let share = || world.witness_share().map(|share| share.name.as_str());
     let mut all = match (resource.kind, &key) {
         (_, Key::Disk(lun)) => disk_parameters(world, *lun, resource),
-        ("Virtual Machine" | "Virtual Machine Configuration", _) => vm_parameters(world, database, resource),
+        ("Virtual Machine" | "Virtual Machine Configuration", _) => {
+            vm_parameters(world, database, folders, resource)
+        }
         ("IP Address", _) => address_parameters(world, resource),
         ("Network Name", _) => name_parameters(world, resource.group),
         ("File Share Witness", _) => vec![parameter("SharePath", share(), Destination::Fixed(WITNESS))],
@@ -189,7 +197,12 @@ fn disk_parameters(world: &World, lun: LunId, resource: &Resource) -> Vec<Parame
     ]
 }
 
-fn vm_parameters(world: &World, database: &Database, resource: &Resource) -> Vec<Parameter> {
+fn vm_parameters(
+    world: &World,
+    database: &Database,
+    folders: &VmFolders<'_>,
+    resource: &Resource,
+) -> Vec<Parameter> {
     let Some(vm) = resource_vm(world, resource) else { return Vec::new() };
     let id = parameter("VmID", guid(world.seed, GuidKind::Vm, vm.0), Destination::Fixed(FOLLOWS));
     if resource.kind != "Virtual Machine" {
@@ -197,7 +210,7 @@ fn vm_parameters(world: &World, database: &Database, resource: &Resource) -> Vec
             id,
             parameter(
                 "VmStoreRootPath",
-                world.vms[vm].path.as_str(),
+                folders.path(vm),
                 Destination::Fixed("Move-VMStorage moves the files."),
             ),
         ];

@@ -211,7 +211,7 @@ fn status(last: &UpdatingRun) -> &'static str {
 /// `-WhatIf` tests whether the level could be raised.
 fn raise_level(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let command = Command::Cluster(Order::RaiseLevel(run.world().next_level().unwrap_or(database(run)?.era)));
-    if run.refusal_of(&command)? == Some(Refusal::AlreadySo) {
+    if matches!(run.refusal_of(&command)?, Some(Refusal::AlreadySo)) {
         run.warn("The functional level already matches the nodes.");
         return Ok(());
     }

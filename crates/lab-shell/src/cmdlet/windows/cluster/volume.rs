@@ -63,8 +63,8 @@ pub(super) fn volume_object(world: &World, database: &Database, csv: CsvId) -> O
         .with("MaintenanceMode", volume.maintenance)
         .with("RedirectedAccess", world.is_redirected(csv))
         // Windows has these two only on the partition object.
-        .with_hidden("Size", disk.volume_size().0)
-        .with_hidden("FreeSpace", free);
+        .with("Size", disk.volume_size().0)
+        .with("FreeSpace", free);
     let name = find::disk_name(world, volume.lun);
     let owner = group.map(|group| object_ref::node(world, group.owner));
     without("ClusterSharedVolume", "Cluster OwnerGroup ResourceType FriendlyVolumeName Path Size FreeSpace")
@@ -72,10 +72,10 @@ pub(super) fn volume_object(world: &World, database: &Database, csv: CsvId) -> O
         .with("State", enums::RESOURCE_STATE.value(group.map_or("Offline", |group| state_word(group.state))))
         .with("OwnerNode", owner.clone())
         .with("SharedVolumeInfo", info)
-        .with_hidden("MaintenanceMode", volume.maintenance)
+        .with("MaintenanceMode", volume.maintenance)
         .with("Id", guid(world.seed, GuidKind::Disk, volume.lun.0))
         // The heading of a column in Windows.
-        .with_hidden("Node", owner)
+        .with("Node", owner)
         .live(Handle::ClusterSharedVolume(name.to_string()))
 }
 

@@ -20,6 +20,7 @@ use super::parameter::resource_types;
 use super::resource::{Resource, resource_object, resources, with_volumes, witness_name};
 use super::resource_parameters::resource_parameters;
 use super::volume::{volume_object, volumes};
+use crate::cmdlet::windows::host::VmFolders;
 use crate::cmdlet::windows::host::wmi_storage::disk_and_volume;
 use crate::cmdlet::windows::system::cim::schema::{Class, Namespace, Sources};
 use crate::value::{Object, Value};
@@ -89,7 +90,7 @@ const CLASSES: &[Class] = &[
     Class {
         name: "MSCluster_Resource",
         keys: "Name",
-        sources: |session, host| ask(session, host, all_resources),
+        sources: all_resources,
         properties: "Name, Id, Description, State, StatusInformation, Type=ResourceType.Name, OwnerGroup=OwnerGroup.Name,
             OwnerNode=OwnerNode.Name, CoreResource=IsCoreResource, IsClusterSharedVolume,
             PersistentState=PersistentState as flag, RestartAction, RestartThreshold, RestartPeriod, RestartDelay,
@@ -205,10 +206,12 @@ fn groups(world: &World, database: &Database) -> Sources {
 }
 
 /// Unlike `Get-ClusterResource`, WMI lists the disks of shared volumes too.
-fn all_resources(world: &World, database: &Database) -> Sources {
+fn all_resources(session: &Session, host: HostId) -> Sources {
+    let world = &session.world().as_seen_from(host);
+    let (database, folders) = (answering_database(world)?, &VmFolders::of(session));
     let (listed, witness) = (resources(world, database).len(), witness_name(world, database));
     let described = |(at, resource): (usize, &Resource)| {
-        let parameters = resource_parameters(world, database, resource).into_iter();
+        let parameters = resource_parameters(world, database, folders, resource).into_iter();
         let private =
             parameters.fold(Object::new("MSCluster_Property"), |all, it| all.with(it.name, it.value));
         resource_object(world, resource)

@@ -1,7 +1,6 @@
 //! `Get-VM`: the virtual machines of a host.
 
-use std::collections::BTreeMap;
-
+use lab_script::ops::sort_by_key;
 use lab_units::VmId;
 
 use super::edit::not_found;
@@ -24,6 +23,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Id", Kind::Text, "The VM with this identifier.").not_with(&["Name"]).alias(&["VMId"]),
         VM_HOST,
         Param::new("ClusterObject", Kind::Any, "A role, or a resource of one: its VMs on any node.")
+            .not_with(&["Name"])
             .from_pipe(Pipe::Type(&["ClusterGroup", "ClusterResource"])),
     ],
     input: Input::Each,
@@ -53,15 +53,11 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// Sorted by name, unless several names give an order. A lesson's scripts keep the order that they were written for.
 fn by_name(run: &mut Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
-    let vms = selected_vms(run, "Name")?;
-    if run.texts("Name").len() > 1 || run.lab().hides_system_drives {
-        return Ok(vms);
+    let mut vms = selected_vms(run, "Name")?;
+    if run.texts("Name").len() <= 1 && !run.lab().is_for_lesson {
+        sort_by_key(&mut vms, |vm| run.world().vms[*vm].name.as_str().to_ascii_lowercase());
     }
-    let mut sorted = BTreeMap::new();
-    for vm in vms {
-        sorted.insert(run.world().vms[vm].name.as_str().to_ascii_lowercase(), vm);
-    }
-    Ok(sorted.into_values().collect())
+    Ok(vms)
 }
 
 /// Scripts ask one host after another to find a VM.

@@ -56,7 +56,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn candidates(run: &mut Invocation<'_>) -> Result<Vec<Object>, ErrorRecord> {
-    let hides_system_drive = run.lab().hides_system_drives && run.value("DriveLetter").is_none();
+    let hides_system_drive = run.lab().is_for_lesson && run.value("DriveLetter").is_none();
     if run.value("InputObject").is_some() {
         return Ok(given_disks(run)?
             .into_iter()

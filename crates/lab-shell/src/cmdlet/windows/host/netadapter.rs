@@ -208,7 +208,7 @@ pub(super) fn selected(
     let names_virtual = run.texts(param).iter().any(|it| it.to_ascii_lowercase().contains("veth"));
     let has_index = run.takes(INDEXES.name) && run.value(INDEXES.name).is_some();
     // A change must not reach one adapter twice, and lessons count the adapters that a learner has plugged in.
-    let lists_all = !run.cmdlet.changes && !run.lab().hides_system_drives;
+    let lists_all = !run.cmdlet.changes && !run.lab().is_for_lesson;
     if run.takes(PHYSICAL.name) && run.flag(PHYSICAL.name) {
         adapters.retain(|(_, it)| world.host_adapter_name(it.nic).is_none());
     } else if lists_all || names_virtual || has_index {

@@ -22,8 +22,12 @@ impl<'a> VmFolders<'a> {
         let world = session.world();
         let (mut specs, mut moved) = (vec![None; world.vms.next_id().0 as usize], Vec::new());
         // Backwards, because the VMs of a preset come first and have no command.
-        let mut made =
-            session.journal().iter().rev().filter_map(|it| Some((it.time, new_vm(&it.command)?))).peekable();
+        let mut made = (0..session.played())
+            .rev()
+            .filter(|at| session.refused().iter().all(|(refused, _)| refused != at))
+            .map(|at| &session.journal()[at])
+            .filter_map(|entry| Some((entry.time, new_vm(&entry.command)?)))
+            .peekable();
         for record in session.log().iter().rev() {
             match record.event {
                 Event::StorageMoved(vm) => moved.push(vm),
