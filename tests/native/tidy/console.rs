@@ -97,7 +97,8 @@ fn what_is_shown_has_the_titles_of_windows() {
     assert!(lines(">").count() >= TITLES);
     for line in lines(">") {
         let (script, titles) = line.rsplit_once(" | ").expect("a script and its titles");
-        let (_, said) = run(script);
+        let (_, mut said) = run(script);
+        said.retain(|line| !line.starts_with("WARNING: Gap in the lab"));
         let ruled = |words: &str| words.split(", ").map(|word| "-".repeat(word.len())).collect::<Vec<_>>();
         let (head, rule) =
             (said.first().cloned().unwrap_or_default(), said.get(1).cloned().unwrap_or_default());

@@ -57,7 +57,9 @@ pub(super) const CONVERTTO_CSV: Cmdlet<Run> = Cmdlet {
 
 async fn convert(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let items = settled_input(run).await?;
-    if !run.flag("NoTypeInformation") && !run.flag("IncludeTypeInformation") {
+    // With any but the first, the script was written for 7.
+    let deciding = ["NoTypeInformation", "IncludeTypeInformation", "NoHeader", "QuoteFields", "UseQuotes"];
+    if deciding.iter().all(|name| run.value(name).is_none()) {
         run.machine.warn_of_newer("Leaving out the #TYPE line without -NoTypeInformation");
     }
     lines(run, &items, None)?.into_iter().for_each(|line| run.emit(line));

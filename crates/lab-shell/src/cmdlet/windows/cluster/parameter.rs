@@ -31,7 +31,6 @@ pub(super) const TYPES: [&str; 9] = [
 ];
 const CLOUD_WITNESS: &str = "Cloud Witness";
 const OWNER: Param = Param::new("InputObject", Kind::Any, "A resource, a shared volume or a resource type.")
-    .required()
     .from_pipe(Pipe::Value);
 
 pub(super) const GET_TYPE: Cmdlet = Cmdlet {
@@ -60,7 +59,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     signature: &[
         Param::new("Name", Kind::List(&Kind::Text), "Only these; wildcards are allowed.").at(0),
         OWNER,
-        CLUSTER.from_pipe(Pipe::No),
+        CLUSTER,
     ],
     input: Input::Each,
     changes: false,
@@ -80,7 +79,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         Param::new("Value", Kind::Any, "Its value from now on.").at(1),
         Param::new("Multiple", Kind::Any, "A hashtable of names and values."),
         OWNER,
-        CLUSTER.from_pipe(Pipe::No),
+        CLUSTER,
     ],
     input: Input::Each,
     changes: true,
@@ -187,12 +186,16 @@ fn parameters(run: &Invocation<'_>) -> Result<(Object, Vec<Parameter>), ErrorRec
     let given = run.value("InputObject").cloned().unwrap_or_default();
     let name = given.to_string();
     match &*given.type_name() {
-        "Cluster" | "ClusterGroup" | "ClusterNode" | "ClusterNetwork" | "ClusterNetworkInterface" => {
-            Err(not_modelled(
-                "In the lab only resources and their types have parameters.",
-                "Get-ClusterResource and Get-ClusterResourceType list them.",
-            ))
-        }
+        // A piped cluster goes to -Cluster.
+        "Null"
+        | "Cluster"
+        | "ClusterGroup"
+        | "ClusterNode"
+        | "ClusterNetwork"
+        | "ClusterNetworkInterface" => Err(not_modelled(
+            "In the lab only resources and their types have parameters.",
+            "Get-ClusterResource and Get-ClusterResourceType list them.",
+        )),
         // A witness has the name of its type.
         kind if kind != "ClusterResource" && TYPES.iter().any(|it| same_name(it, &name)) => {
             Ok((object_ref::resource_type(&name), type_parameters(world, database, &name)))
