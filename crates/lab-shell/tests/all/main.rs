@@ -3,6 +3,7 @@
 mod accepted;
 mod administration;
 mod classroom;
+mod cluster_lists;
 mod cluster_objects;
 mod completion;
 mod console;

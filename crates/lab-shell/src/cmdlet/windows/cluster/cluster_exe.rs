@@ -83,6 +83,10 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Ok(())
         }
         ("list", None) => {
+            run.gap(
+                "The lab's list of clusters has other headings than cluster.exe prints.",
+                "Use Get-Cluster.",
+            );
             let rows = run.world().clusters.values().map(|it| vec![it.name.to_string()]).collect();
             emit_columns(run, &["Cluster Name"], rows);
             Ok(())
@@ -210,8 +214,25 @@ fn status(run: &mut Invocation<'_>, call: &CommandLine) -> Result<(), ErrorRecor
         }
         Noun::Network => &[("Network", "Name"), ("Status", "State")],
     };
-    show(run, columns, selected_objects(run.world(), call)?);
+    let objects = selected_objects(run.world(), call)?;
+    if call.noun == Noun::Group && call.name.is_none() {
+        list_groups(run, &objects);
+    } else {
+        show(run, columns, objects);
+    }
     Ok(())
+}
+
+/// Scripts count these lines and columns (facts: powershell §3).
+fn list_groups(run: &mut Invocation<'_>, groups: &[Object]) {
+    let line = |name: &str, node: &str, state: &str| format!("{name:20} {node:15} {state}");
+    run.emit("Listing status for all available resource groups:");
+    run.emit("");
+    run.emit(line("Group", "Node", "Status"));
+    run.emit(line(&"-".repeat(20), &"-".repeat(15), "------"));
+    for group in groups {
+        run.emit(line(&cell(group, "Name"), &cell(group, "OwnerNode"), &cell(group, "State")));
+    }
 }
 
 fn private_properties(run: &Invocation<'_>, resource: &str) -> Result<Vec<Parameter>, ErrorRecord> {

@@ -1,10 +1,11 @@
 //! `Set-ClusterOwnerNode`: preferred and possible owners.
 
-use lab_cluster::Order;
+use lab_cluster::{GroupKind, Order};
+use lab_units::NodeId;
 use lab_world::Command;
 
-use super::common::{CLUSTER, nodes};
-use super::owners::{GROUP, OBJECT, RESOURCE, owner_target};
+use super::common::{CLUSTER, database, nodes};
+use super::owners::{GROUP, OBJECT, OwnerTarget, RESOURCE, owner_target, owners};
 use super::suspend_clusternode::PROPAGATION_LIMIT;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::wait;
@@ -34,12 +35,29 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(self::run(run)))),
 };
 
+/// Whether other resources get new owners too. Those of a VM count as one, and a script that controls time, as an
+/// exported one does, is written for the lab.
+fn changes_others(run: &Invocation<'_>, owned: &OwnerTarget, nodes: &[NodeId]) -> Result<bool, ErrorRecord> {
+    let database = database(run)?;
+    let Some(group) = owned.groups.first().and_then(|id| database.groups.get(id)) else { return Ok(false) };
+    let old = owners(database, group, false);
+    let is_same = old.len() == nodes.len() && old.iter().all(|node| nodes.contains(node));
+    let has_others = !matches!(group.kind, GroupKind::Vm(..) | GroupKind::Disk(_) | GroupKind::Csv(..));
+    Ok(has_others && !is_same && run.waits())
+}
+
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let owned = owner_target(run)?;
     let clears = owned.is_preference && run.texts("Owners").concat().is_empty();
     let nodes = if clears { Vec::new() } else { nodes(run, "Owners")? };
     if !run.should_process(&owned.name) {
         return Ok(());
+    }
+    if !owned.is_preference && !run.lab().is_for_lesson && changes_others(run, &owned, &nodes)? {
+        run.gap(
+            "In the lab all resources of a role share their possible owners.",
+            "On Windows the other resources keep theirs.",
+        );
     }
     for &group in &owned.groups {
         let order = match owned.is_preference {
