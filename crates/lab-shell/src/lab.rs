@@ -1,7 +1,7 @@
 //! The console's access to the lab outside cmdlets: property assignment and name completion.
 
 use lab_cluster::policy::{Scope, UNSET};
-use lab_cluster::{DomainChange, Order, Property, Setting};
+use lab_cluster::{DomainChange, Group, GroupKind, Order, Property, Setting};
 use lab_session::Session;
 use lab_units::{GroupId, Name, NodeId};
 use lab_world::Focus;
@@ -148,7 +148,21 @@ pub(crate) fn set_property(
     {
         before.wait_until_stored(session, asked);
     }
-    Ok(crate::settings::stored_only_warning(session))
+    // A script that controls time, as an exported one does, is written for the lab.
+    let is_shared = waits && changes_other_resources(&focused_world(session, asked), thing, &command);
+    let shared = is_shared.then(|| format!("In the lab all resources of a role share their {property}."));
+    Ok(crate::settings::stored_only_warning(session).or(shared))
+}
+
+fn changes_other_resources(world: &World, thing: &Handle, command: &Command) -> bool {
+    let (Command::Cluster(order) | Command::ClusterAt { order, .. }) = command.inner() else { return false };
+    let (Handle::ClusterResource(_), Order::SetGroup(group, ..)) = (thing, order) else { return false };
+    world.group(*group).is_some_and(has_several_resources)
+}
+
+/// The two resources of a VM count as one.
+pub(crate) fn has_several_resources(group: &Group) -> bool {
+    !matches!(group.kind, GroupKind::Vm(..) | GroupKind::Disk(_) | GroupKind::Csv(..))
 }
 
 pub(crate) fn command_for(

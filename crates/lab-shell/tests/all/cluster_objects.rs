@@ -44,7 +44,7 @@ fn a_missing_parameter_is_never_silent() {
     for ask in ["| ? Name -eq StatusDNS", "Status*", "Aliases -ErrorAction Ignore"] {
         check(&format!("@(Get-ClusterResource 'Cluster Name' | Get-ClusterParameter {ask}).Count"), "0", 1);
     }
-    check("try { Get-Cluster | Get-ClusterParameter -ErrorAction Stop } catch { 'none' }", "none", 1);
+    check("@(Get-Cluster | Get-ClusterParameter -ErrorAction Stop).Count", "0", 1);
 }
 
 #[test]

@@ -105,8 +105,12 @@ pub(super) fn resource_types(database: &Database) -> Vec<Object> {
 }
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let (owner, all) = parameters(run)?;
     let names = run.texts("Name");
+    let (owner, all) = match parameters(run) {
+        // The gap below says that the list is short, and a report can go on.
+        Err(error) if names.is_empty() && error.id.ends_with("NotModelled") => Default::default(),
+        found => found?,
+    };
     for name in &names {
         check_modelled(name, &all)?;
     }

@@ -1,6 +1,6 @@
 //! `Set-ClusterOwnerNode`: preferred and possible owners.
 
-use lab_cluster::{GroupKind, Order};
+use lab_cluster::Order;
 use lab_units::NodeId;
 use lab_world::Command;
 
@@ -11,7 +11,7 @@ use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::wait;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::ErrorRecord;
-use crate::lab::Names;
+use crate::lab::{Names, has_several_resources};
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-ClusterOwnerNode",
@@ -35,15 +35,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(self::run(run)))),
 };
 
-/// Whether other resources get new owners too. Those of a VM count as one, and a script that controls time, as an
+/// Whether other resources get new owners too. A script that controls time, as an
 /// exported one does, is written for the lab.
 fn changes_others(run: &Invocation<'_>, owned: &OwnerTarget, nodes: &[NodeId]) -> Result<bool, ErrorRecord> {
     let database = database(run)?;
     let Some(group) = owned.groups.first().and_then(|id| database.groups.get(id)) else { return Ok(false) };
     let old = owners(database, group, false);
     let is_same = old.len() == nodes.len() && old.iter().all(|node| nodes.contains(node));
-    let has_others = !matches!(group.kind, GroupKind::Vm(..) | GroupKind::Disk(_) | GroupKind::Csv(..));
-    Ok(has_others && !is_same && run.waits())
+    Ok(has_several_resources(group) && !is_same && run.waits())
 }
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -187,7 +187,12 @@ impl<'a> Connection<'a> {
         for first in self.instances(first, meter)? {
             meter.charge(seconds.len() as u64 / 64)?;
             let links = links(&first, own);
-            for (second, _) in seconds.iter().filter(|(_, others)| overlap(&links, others)) {
+            let mut linked: Vec<_> = seconds.iter().filter(|(_, others)| overlap(&links, others)).collect();
+            // Assumed: preferred owners come in the order of preference.
+            lab_script::ops::sort_by_key(&mut linked, |(_, others)| {
+                links.iter().position(|it| others.contains(it))
+            });
+            for (second, _) in linked {
                 meter.charge(16)?;
                 let object = Object::new(association.name)
                     .with(first_role, first.reference())
