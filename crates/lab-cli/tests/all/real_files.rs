@@ -44,7 +44,7 @@ fn a_script_works_with_real_files_and_what_it_wrote_outlasts_its_failure() {
     assert_eq!(fs::read(folder.0.join("in/nodes.txt")).unwrap(), utf_16("\u{feff}Köln\r\nN3\n"));
 
     let commands = r"$null = mkdir logs\a; Copy-Item old.txt logs\a; Move-Item logs Kept; Rename-Item old.txt OLD.txt
-        1, 2 | % { [pscustomobject]@{ N = $_ } | Export-Csv kept\n.csv -Append }; Remove-Item tools -Recurse
+        1, 2 | % { [pscustomobject]@{ N = $_ } | Export-Csv kept\n.csv -Append -NTI }; Remove-Item tools -Recurse
         (Get-ChildItem -Recurse -Name) -join ' '; (Select-String ller *.txt).Line";
     let listed = "Kept nodes.txt OLD.txt Kept\\a Kept\\n.csv Kept\\a\\old.txt\nMüller\n";
     assert_eq!(run(&folder, commands), (listed.into(), String::new()));

@@ -14,7 +14,7 @@ fn output(script: &str) -> String {
 fn a_whole_object_of_windows_brings_one_warning() {
     for (script, count) in [
         ("Get-VM | fl *; Get-ClusterNode | select *", 1),
-        ("Get-VM | Export-Csv a.csv", 1),
+        ("Get-VM | Export-Csv a.csv -NoTypeInformation", 1),
         ("Get-ClusterNode | ConvertTo-Json", 1),
         ("Get-VM | ConvertTo-Html", 1),
         ("Get-VM | ConvertTo-Html -Property Name", 0),
@@ -29,7 +29,7 @@ fn a_whole_object_of_windows_brings_one_warning() {
 #[test]
 fn a_blank_answer_is_a_gap() {
     for script in [
-        "Get-VM | ft Name | Export-Csv a.csv",
+        "Get-VM | ft Name | Export-Csv a.csv -NoTypeInformation",
         r"Test-Path HKLM:\SOFTWARE\Micro*",
         "Resolve-DnsName $env:USERDNSDOMAIN -ErrorAction Ignore",
     ] {

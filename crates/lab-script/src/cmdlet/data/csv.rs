@@ -57,13 +57,17 @@ pub(super) const CONVERTTO_CSV: Cmdlet<Run> = Cmdlet {
 
 async fn convert(run: &mut Invocation<'_>) -> Result<(), Stop> {
     let items = settled_input(run).await?;
+    warn_of_type_line(run);
+    lines(run, &items, None)?.into_iter().for_each(|line| run.emit(line));
+    Ok(())
+}
+
+fn warn_of_type_line(run: &mut Invocation<'_>) {
     // With any but the first, the script was written for 7.
     let deciding = ["NoTypeInformation", "IncludeTypeInformation", "NoHeader", "QuoteFields", "UseQuotes"];
     if deciding.iter().all(|name| run.value(name).is_none()) {
         run.machine.warn_of_newer("Leaving out the #TYPE line without -NoTypeInformation");
     }
-    lines(run, &items, None)?.into_iter().for_each(|line| run.emit(line));
-    Ok(())
 }
 
 pub(super) const EXPORT_CSV: Cmdlet<Run> = Cmdlet {
@@ -88,7 +92,7 @@ pub(super) const EXPORT_CSV: Cmdlet<Run> = Cmdlet {
     input: Input::All,
     changes: true,
     examples: &[Example {
-        script: "[pscustomobject]@{ Name = 'N1'; Id = 1 } | Export-Csv n.csv; Get-Content n.csv",
+        script: "[pscustomobject]@{ Name = 'N1'; Id = 1 } | Export-Csv n.csv -NoTypeInformation; Get-Content n.csv",
         output: "\"Name\",\"Id\"\n\"N1\",\"1\"",
     }],
     run: Run::Waits(|run| Box::pin(export(run))),
@@ -113,6 +117,9 @@ async fn export(run: &mut Invocation<'_>) -> Result<(), Stop> {
         );
         let error = io_error("CannotAppendCsvWithMismatchedPropertyNames", message);
         return Err(error.hint("-Force leaves that column empty.").into());
+    }
+    if columns.is_none() && !items.is_empty() {
+        warn_of_type_line(run);
     }
     let text = super::lines_text(&lines(run, &items, columns)?, "\n", run.meter())?;
     if run.should_process(&path) {

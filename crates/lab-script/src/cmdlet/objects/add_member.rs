@@ -108,6 +108,10 @@ fn additions(run: &Invocation<'_>) -> Result<Vec<Addition>, ErrorRecord> {
                 .map(|block| member(None, format!("set_{name}").into(), block));
             std::iter::once(member(*kind, name, value.into())).chain(setter).collect()
         }
+        None if ["memberset", "propertyset", "codeproperty", "codemethod"].contains(&word.as_str()) => {
+            let message = format!("The lab does not model members of type {first}.");
+            Err(binding_error("CannotAddMemberType", message).into_gap())
+        }
         None if value.is_none() => Ok(vec![note(&first, given(&["NotePropertyValue", "Name"]))]),
         None => {
             Err(binding_error("CannotAddMemberType", format!("Cannot add a member with type \"{first}\"."))
