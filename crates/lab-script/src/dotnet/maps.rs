@@ -16,6 +16,7 @@ use crate::value::{List, Map, Object, Shared, Value};
 pub(super) static ALL: &[&Class] = &[
     &HASHTABLE,
     &ORDERED,
+    &BOUND_PARAMETERS,
     &class("System.Collections.Generic.Dictionary`2"),
     &class("System.Collections.Generic.SortedDictionary`2"),
     &class("System.Collections.Generic.SortedList`2"),
@@ -28,6 +29,7 @@ pub(super) static ALL: &[&Class] = &[
 pub(super) static HASHTABLE: Class = Class { short: &["hashtable"], ..class("System.Collections.Hashtable") };
 static ORDERED: Class =
     Class { short: &["ordered"], ..class("System.Collections.Specialized.OrderedDictionary") };
+static BOUND_PARAMETERS: Class = class("System.Management.Automation.PSBoundParametersDictionary");
 static KEYS: Class = Class::new("System.Collections.Hashtable+KeyCollection");
 static VALUES: Class = Class::new("System.Collections.Hashtable+ValueCollection");
 
@@ -106,6 +108,15 @@ fn pair(key: Value, value: Value, meter: &mut Meter) -> Outcome {
 
 pub(super) fn is_class(class: &Class) -> bool {
     class.methods.iter().any(|method| method.name == "ContainsValue")
+}
+
+impl Map {
+    /// An empty `$PSBoundParameters`.
+    pub(crate) fn bound_parameters() -> Map {
+        let mut map = Map::new();
+        map.of = Some(Type::from(&BOUND_PARAMETERS));
+        map
+    }
 }
 
 pub(crate) fn is_ordered(map: &Map) -> bool {
@@ -247,7 +258,8 @@ fn remove(call: &mut Call<'_>, key: &Value) -> Outcome {
     let mut map = this(call)?.borrow_mut();
     charge_shift(&map, call.meter)?;
     let was_there = map.remove(key).is_some();
-    Ok(map.is_generic().then_some(was_there).into())
+    let is_dictionary = map.is_generic() || map.of.as_ref().is_some_and(|of| of.is(&BOUND_PARAMETERS));
+    Ok(is_dictionary.then_some(was_there).into())
 }
 
 fn contains_value(call: &mut Call<'_>) -> Outcome {

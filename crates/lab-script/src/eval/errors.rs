@@ -32,7 +32,8 @@ pub(crate) fn record(error: &ErrorRecord) -> Value {
         .with("Reason", reason)
         .with("TargetName", target.to_string());
     let Span { start, line, column, .. } = error.span.unwrap_or_default();
-    let (source, file) = (origin.source.clone().unwrap_or_default(), error.file());
+    let source = origin.source.clone().unwrap_or_default();
+    let file = error.file().or(source.main_file.get().map(String::as_str));
     let place = Object::new("System.Management.Automation.InvocationInfo")
         .with("MyCommand", command)
         .with("InvocationName", origin.command.unwrap_or_default())

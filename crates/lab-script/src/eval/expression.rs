@@ -90,7 +90,7 @@ impl Machine {
         match name.to_ascii_lowercase().as_str() {
             "?" => Ok(self.state.succeeded.into()),
             "args" | "input" => Ok(Value::list(Vec::new())),
-            "psboundparameters" => Ok(Map::new().into()),
+            "psboundparameters" => Ok(Map::bound_parameters().into()),
             "pshome" => Ok(r"C:\Windows\System32\WindowsPowerShell\v1.0".into()),
             "psuiculture" => Ok("en-US".into()),
             "shellid" => Ok("Microsoft.PowerShell".into()),

@@ -58,7 +58,7 @@ impl Machine {
                 &mut self.meter,
             )?;
         }
-        let (set, mut bound) = (matched.set(block, has_input)?, Map::new());
+        let (set, mut bound) = (matched.set(block, has_input)?, Map::bound_parameters());
         for (at, raw) in &matched.given {
             let param = &block.params[*at];
             bound.set(Value::Str(param.variable.name.clone()), self.bind_value(param, raw, &set).await?);

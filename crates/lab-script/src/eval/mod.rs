@@ -256,6 +256,7 @@ impl Machine {
                 .map(|(name, value)| self.frame.scope.shadow(name, value.into()))
         });
         if let Some(file) = &file {
+            script.source.main_file.get_or_init(|| file.path.clone());
             self.bind_file(file, script).await?;
         } else if !script.params.is_empty() {
             self.bind_function("The script", script, Vec::new(), false).await?;

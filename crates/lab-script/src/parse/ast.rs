@@ -31,6 +31,8 @@ pub(crate) struct Source {
     pub(crate) text: Box<str>,
     /// Its path, if another script has called or dot-sourced it.
     pub(crate) file: std::cell::OnceCell<String>,
+    /// Its path, if it was run from outside. Scripts can read it, but messages need not repeat it.
+    pub(crate) main_file: std::cell::OnceCell<String>,
     /// A script has built this code from a string, so its line numbers mean nothing to the user.
     pub(crate) is_made: std::cell::Cell<bool>,
 }
