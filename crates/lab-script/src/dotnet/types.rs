@@ -196,6 +196,9 @@ impl Type {
     pub fn base(&self) -> Option<Type> {
         let class = match &self.0 {
             Kind::Array(_) | Kind::Enum(_) => self.class(),
+            Kind::Objects(name) if **name == scripted::PROPERTY_SET => {
+                return Some(Type::of_objects(scripted::MEMBER_INFO));
+            }
             Kind::Objects(name) => {
                 return Some(exceptions::base(name).map_or(Type::from(&basics::OBJECT), Type::of_objects));
             }
@@ -256,6 +259,7 @@ const BY_NAME: &[&str] = &[
     "System.Management.Automation.InformationRecord",
     "System.Management.Automation.PSVariable",
     "System.Management.Automation.PSCmdlet",
+    scripted::MEMBER_INFO,
     crate::cmdlet::jobs::JOB,
 ];
 

@@ -9,8 +9,10 @@ const ADDRESS: &str = "System.Net.Mail.MailAddress";
 const ATTACHMENT: &str = "System.Net.Mail.Attachment";
 const CLIENT: &str = "System.Net.Mail.SmtpClient";
 const KEY: &str = "Microsoft.Win32.RegistryKey";
+pub(crate) const MEMBER_INFO: &str = "System.Management.Automation.PSMemberInfo";
 const MESSAGE: &str = "System.Net.Mail.MailMessage";
 const PING: &str = "System.Net.NetworkInformation.Ping";
+pub(crate) const PROPERTY_SET: &str = "System.Management.Automation.PSPropertySet";
 const READER: &str = "System.IO.StreamReader";
 pub(crate) const SEARCHER: &str = "System.Management.ManagementObjectSearcher";
 const WRITER: &str = "System.IO.StreamWriter";
@@ -49,6 +51,12 @@ pub(crate) const CLASSES: &[(&str, &str, usize, &str)] = &[
         $it.UserName = "$a"; $it.Password = "$b"; $it.Domain = "$c""#,
     ),
     (PING, "", 0, ""),
+    (
+        PROPERTY_SET,
+        "Name ReferencedPropertyNames",
+        2,
+        "$it.Name = $a; $it.ReferencedPropertyNames = [string[]]$b",
+    ),
     (
         READER,
         "EndOfStream Path Lines Position",

@@ -4,7 +4,7 @@ use super::cell::{Align, is_number};
 use super::table::Heading;
 use super::view::{Column, Shape, View, plain};
 use crate::dotnet;
-use crate::value::{Object, Value};
+use crate::value::{Object, Value, same_name};
 
 /// An object without a view is shown as a table if it has at most this many properties, and otherwise as a
 /// list.
@@ -14,6 +14,8 @@ pub(crate) const GROUP: &str = "Microsoft.PowerShell.Commands.GroupInfo";
 pub(crate) const GROUP_COUNT: &str = "Microsoft.PowerShell.Commands.GroupInfoNoElement";
 pub(crate) const MEMBER: &str = "Microsoft.PowerShell.Commands.MemberDefinition";
 pub(crate) const TEXT_MEASURE: &str = "Microsoft.PowerShell.Commands.TextMeasureInfo";
+pub(crate) const STANDARD_MEMBERS: &str = "PSStandardMembers";
+pub(crate) const DISPLAY_SET: &str = "DefaultDisplayPropertySet";
 const ENTRY: &str = "System.Collections.DictionaryEntry";
 
 /// Marks what Select-Object picked from an object of the host: it too gets a table in each statement.
@@ -131,7 +133,23 @@ pub(crate) fn fields(value: &Value) -> Vec<Field> {
         }
         return viewed;
     }
-    dotnet::properties(value).iter().map(|(name, value)| Field::new(name, Align::of(value), None)).collect()
+    shown_properties(value).iter().map(|(name, value)| Field::new(name, Align::of(value), None)).collect()
+}
+
+/// The properties of its default display set, or else all.
+fn shown_properties(value: &Value) -> Vec<(String, Value)> {
+    let all = dotnet::properties(value);
+    let members =
+        if let Value::Object(object) = value { object.borrow().get(STANDARD_MEMBERS).cloned() } else { None };
+    let Some(members) = members else { return all };
+    let mut shown = Vec::new();
+    for name in members.member(DISPLAY_SET).member("ReferencedPropertyNames").into_items() {
+        let name = name.to_string();
+        shown.push(
+            all.iter().find(|(known, _)| same_name(known, &name)).cloned().unwrap_or((name, Value::Null)),
+        );
+    }
+    if shown.is_empty() { all } else { shown }
 }
 
 /// In a view only numbers are right-aligned.
@@ -148,7 +166,7 @@ pub(crate) fn list_properties(value: &Value) -> Vec<(String, Value)> {
         "System.TimeSpan" => {
             "Days Hours Minutes Seconds Milliseconds Ticks TotalDays TotalHours TotalMinutes TotalSeconds TotalMilliseconds"
         }
-        _ => return dotnet::properties(value),
+        _ => return shown_properties(value),
     };
     names.split(' ').map(|name| (name.to_string(), value.member(name))).collect()
 }

@@ -4,6 +4,7 @@ use std::fmt;
 
 use super::number::rounded_text;
 use super::{Member, Object, Value};
+use crate::format::default_view::STANDARD_MEMBERS;
 use crate::meter::MAX_TEXT_BYTES;
 use crate::ops::format::formatted;
 
@@ -58,7 +59,8 @@ fn object_text(object: &Object) -> String {
     if object.text.is_some() || !object.is_custom() {
         return label(object);
     }
-    let stored = object.properties().iter().filter(|p| p.kind != Member::Script);
+    let stored =
+        object.properties().iter().filter(|p| p.kind != Member::Script && p.name != STANDARD_MEMBERS);
     let mut pairs = stored.map(|p| {
         let value = if p.kind == Member::Alias { object.get(&p.name) } else { Some(&p.value) };
         format!("{}={}", p.name, value.map(flat_text).unwrap_or_default())

@@ -3,7 +3,9 @@ use crate::bind::binding_error;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
-use crate::value::{Member, Property, Value, same_name, shown_bytes};
+use crate::eval::scripted::PROPERTY_SET;
+use crate::format::default_view::{DISPLAY_SET, STANDARD_MEMBERS};
+use crate::value::{Member, Object, Property, Value, same_name, shown_bytes};
 
 pub(super) const ADD_MEMBER: Cmdlet<Run> = Cmdlet {
     name: "Add-Member",
@@ -108,6 +110,11 @@ fn additions(run: &Invocation<'_>) -> Result<Vec<Addition>, ErrorRecord> {
                 .map(|block| member(None, format!("set_{name}").into(), block));
             std::iter::once(member(*kind, name, value.into())).chain(setter).collect()
         }
+        None if word == "memberset"
+            && let Some(members) = standard_members(run) =>
+        {
+            Ok(vec![note(&STANDARD_MEMBERS.into(), Some(members))])
+        }
         None if ["memberset", "propertyset", "codeproperty", "codemethod"].contains(&word.as_str()) => {
             let message = format!("The lab does not model members of type {first}.");
             Err(binding_error("CannotAddMemberType", message).into_gap())
@@ -118,6 +125,17 @@ fn additions(run: &Invocation<'_>) -> Result<Vec<Addition>, ErrorRecord> {
                 .hint("Choose one of NoteProperty, AliasProperty, ScriptProperty, ScriptMethod."))
         }
     }
+}
+
+/// The only member set that the lab has: the one that chooses the properties to show.
+fn standard_members(run: &Invocation<'_>) -> Option<Value> {
+    let [set] = &run.items("Value")[..] else { return None };
+    let is_display_set =
+        set.type_name() == PROPERTY_SET && same_name(set.member("Name").as_str()?, DISPLAY_SET);
+    let is_for_object = matches!(run.value("InputObject")?, Value::Object(_));
+    (is_display_set && is_for_object && same_name(run.value("Name")?.as_str()?, STANDARD_MEMBERS)).then(
+        || Object::new("System.Management.Automation.PSMemberSet").with(DISPLAY_SET, set.clone()).into(),
+    )
 }
 
 fn member(kind: Option<Member>, name: Value, value: Value) -> Result<Addition, ErrorRecord> {
@@ -155,6 +173,9 @@ fn add(target: &Value, Addition { name, value, kind }: Addition, replaces: bool)
     }
     object.properties.retain(|property| !same_name(&property.name, &name));
     object.methods.retain(|(known, _)| !same_name(known, &name));
+    if name == STANDARD_MEMBERS {
+        object.hidden.push(STANDARD_MEMBERS.into());
+    }
     match kind {
         Some(kind) => object.properties.push(Property { name: name.into(), value, kind }),
         None => object.methods.push((name.into(), value)),

@@ -102,7 +102,7 @@ fn members(run: &mut Invocation<'_>, item: &Value) -> Result<Vec<Described>, Err
                 .iter()
                 .map(|(name, _)| (kind, name.to_string(), format!("System.Object {name}();"))),
         );
-        for property in object.properties() {
+        for property in object.properties().iter().filter(|it| it.name != default_view::STANDARD_MEMBERS) {
             let described = described(property, object.is_custom());
             run.meter().text(described.2.len())?;
             all.push(described);
