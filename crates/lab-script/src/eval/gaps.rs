@@ -151,7 +151,11 @@ impl Machine {
 
     /// Whether a remote block gets a value from its caller that it would not get on Windows.
     fn is_from_caller(&self, variable: &Variable) -> bool {
-        let (Some(border), None) = (&self.remote_scope, variable.scope) else { return false };
+        let (Some(border), None | Some(Prefix::Global | Prefix::Script)) =
+            (&self.remote_scope, variable.scope)
+        else {
+            return false;
+        };
         let (scope, name) = (&self.frame.scope, &*variable.name);
         let is_own = is_read_only(name)
             || is_among(OF_ANY_SESSION, name)

@@ -333,7 +333,7 @@ impl Machine {
         match self.run_body(body, &stage.out).await {
             Err(Stop::Fail(error)) => Err(Stop::Error(error)),
             Err(Stop::Exit(code)) if function.is_file => {
-                self.state.global.define("LASTEXITCODE", code.into());
+                self.frame.scope.set_exit_code(code.into());
                 Ok(())
             }
             other => other,

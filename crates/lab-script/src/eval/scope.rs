@@ -35,6 +35,7 @@ pub(crate) struct Locals {
     functions: Table,
     parent: Option<Scope>,
     is_script: bool,
+    is_global: bool,
     /// The version of Set-StrictMode; 0 is off.
     strict: u8,
 }
@@ -44,7 +45,7 @@ pub(crate) struct Scope(Shared<Locals>);
 
 impl Scope {
     pub(crate) fn global() -> Scope {
-        Scope(Shared::new(Locals { is_script: true, ..Locals::default() }))
+        Scope(Shared::new(Locals { is_script: true, is_global: true, ..Locals::default() }))
     }
 
     pub(crate) fn child(&self, is_script: bool) -> Scope {
@@ -56,11 +57,19 @@ impl Scope {
         }))
     }
 
+    /// The scope of a remote block, where `$global:` and `$script:` end.
+    pub(crate) fn remote_child(&self) -> Scope {
+        let child = self.child(true);
+        child.0.borrow_mut().is_global = true;
+        child
+    }
+
     /// A copy of the local variables, which the closure reaches as `$script:`.
     pub(super) fn closure(&self) -> Scope {
         Scope(Shared::new(Locals {
             parent: Some(self.named(Some(Prefix::Global))),
             is_script: true,
+            is_global: false,
             ..self.locals()
         }))
     }
@@ -108,7 +117,7 @@ impl Scope {
     /// The scope that a prefix names.
     pub(crate) fn named(&self, prefix: Option<Prefix>) -> Scope {
         let found = match prefix {
-            Some(Prefix::Global) => self.outwards().last(),
+            Some(Prefix::Global) => self.outwards().find(|scope| scope.0.borrow().is_global),
             Some(Prefix::Script) => self.outwards().find(|scope| scope.0.borrow().is_script),
             _ => None,
         };
@@ -168,6 +177,10 @@ impl Scope {
 
     pub(crate) fn define(&self, name: &str, value: Value) {
         self.put(Slot::new(name, value));
+    }
+
+    pub(crate) fn set_exit_code(&self, code: Value) {
+        self.named(Some(Prefix::Global)).define("LASTEXITCODE", code);
     }
 
     pub(crate) fn remove(&self, name: &str) {

@@ -112,7 +112,9 @@ pub(crate) struct SessionState {
     pub(crate) random: u64,
     /// From the alias to the command.
     pub(crate) aliases: Map,
-    pub(super) environment: Map,
+    pub(crate) environment: Map,
+    /// The variables that were set for a machine or its user, which outlast a remote block.
+    pub(super) machine_environment: Map,
     pub(super) namespaces: Vec<Rc<str>>,
     /// Types that scripts have declared or used.
     pub(crate) types: BTreeMap<Key, Type>,
@@ -184,8 +186,14 @@ impl State {
         let usual = || {
             ENVIRONMENT.iter().find(|(known, _)| same_name(known, name)).map(|(_, value)| value.to_string())
         };
-        let set = self.session.environment.get(&name.into()).cloned();
+        let set = self.session.environment.get(&name.into());
+        let set = set.or_else(|| self.session.machine_environment.get(&self.machine_key(name))).cloned();
         set.unwrap_or_else(|| self.host.environment(name).or_else(usual).into())
+    }
+
+    /// The key of a variable of the current machine in `machine_environment`.
+    pub(super) fn machine_key(&self, name: &str) -> Value {
+        (self.host.environment("COMPUTERNAME").unwrap_or_default() + "=" + name).into()
     }
 
     /// An empty value removes the variable.

@@ -263,7 +263,14 @@ impl Machine {
                 return Ok(found.map(|(_, path)| self.expanded(path).into()));
             }
             ("System.Net.Dns", "gethostname", []) => return Ok(Some(self.state.environment("COMPUTERNAME"))),
-            ("System.Environment", "setenvironmentvariable", [name, value, ..]) => {
+            ("System.Environment", "setenvironmentvariable", [name, value, target @ ..]) => {
+                if target.first().is_some_and(|it| !it.to_string().eq_ignore_ascii_case("Process")) {
+                    let key = self.state.machine_key(&name.to_string());
+                    self.state
+                        .session
+                        .machine_environment
+                        .set(key, Some(value.to_string()).filter(|text| !text.is_empty()).into());
+                }
                 self.state.set_environment(&name.to_string(), value)
             }
             ("System.Console", "write" | "writeline", _) => {

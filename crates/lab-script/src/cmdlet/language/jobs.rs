@@ -84,12 +84,13 @@ pub(super) const START: Cmdlet<Run> = Cmdlet {
 async fn start(run: &mut Invocation<'_>) -> Result<(), Stop> {
     run.charge(64)?;
     let (code, input, scope) = (run.block_or_file()?, run.take_input(), run.machine.state.new_global());
-    let mut results = None;
+    let (mut results, caller) = (None, run.machine.process_state());
     for block in run.block("InitializationScript").iter().chain([&code]) {
         if results.as_ref().is_none_or(|results: &Results| results.failure.is_none()) {
             results = Some(run.run_apart(block, &input, &scope, true).await?);
         }
     }
+    run.machine.set_process_state(caller);
     // A job hands back copies, which no longer follow the lab.
     for value in results.iter_mut().flat_map(|results| &mut results.output) {
         if matches!(value, Value::Object(it) if it.borrow().revision().is_some() && it.borrow().get("PSComputerName").is_none())

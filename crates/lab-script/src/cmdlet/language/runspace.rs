@@ -1,5 +1,6 @@
 //! Blocks that PowerShell runs apart from the script: in a job, or on another machine.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use crate::cmdlet::Invocation;
@@ -9,7 +10,7 @@ use crate::eval::scope::Scope;
 use crate::eval::stream::{Action, Sink};
 use crate::eval::{Code, Machine, Stop};
 use crate::lex::Span;
-use crate::value::{DateTime, Distance, Object, Value, Word};
+use crate::value::{DateTime, Distance, Map, Object, Value, Word};
 
 /// Running a block apart takes the stack of this many expressions.
 const DEPTH: u32 = 10;
@@ -20,13 +21,20 @@ const MAX_JOB_TICKS: i64 = 86_400 * 10_000_000;
 /// A script that keeps sleeping shows its output after this many sleeps, even in the middle of a statement.
 const SLEEPS_PER_PAUSE: u64 = 100;
 
-/// The variables and functions that a session keeps from one block to the next.
+/// What a session keeps from one block to the next.
 #[derive(Clone)]
-pub struct Runspace(Scope);
+pub struct Runspace(Scope, Rc<Cell<Option<ProcessState>>>);
+
+/// What each process has for itself on Windows, so that a job or a remote block cannot change its caller's.
+pub(super) struct ProcessState {
+    location: String,
+    locations: Vec<String>,
+    environment: Map,
+}
 
 impl Default for Runspace {
     fn default() -> Runspace {
-        Runspace(Scope::global())
+        Runspace(Scope::global(), Rc::default())
     }
 }
 
@@ -82,9 +90,13 @@ impl Invocation<'_> {
         session: Option<&Runspace>,
         is_job: bool,
     ) -> Result<Results, ErrorRecord> {
-        let scope = self.machine.frame.scope.child(false);
-        if let Some(Runspace(kept)) = session {
+        let scope = self.machine.frame.scope.remote_child();
+        let caller = self.machine.process_state();
+        if let Some(Runspace(kept, process)) = session {
             self.charge(scope.adopt(kept))?;
+            if let Some(process) = process.take() {
+                self.machine.set_process_state(process);
+            }
         }
         // Where errors are silenced, a `throw` in the block must still end it.
         let action = self.bound.common.get("ErrorAction").cloned();
@@ -100,9 +112,11 @@ impl Invocation<'_> {
         let results = self.run_apart(code, input, &scope, is_job).await;
         (self.machine.frame, self.machine.remote_scope) = (outer, outer_scope);
         drop(shadow);
-        if let Some(Runspace(kept)) = session {
+        if let Some(Runspace(kept, process)) = session {
             kept.adopt(&scope);
+            process.set(Some(self.machine.process_state()));
         }
+        self.machine.set_process_state(caller);
         results
     }
 
@@ -214,6 +228,21 @@ fn inside_result(value: &Value) -> Value {
 }
 
 impl Machine {
+    pub(super) fn process_state(&self) -> ProcessState {
+        let session = &self.state.session;
+        ProcessState {
+            location: session.files.location(),
+            locations: session.locations.clone(),
+            environment: session.environment.clone(),
+        }
+    }
+
+    pub(super) fn set_process_state(&mut self, process: ProcessState) {
+        let session = &mut self.state.session;
+        session.files.set_location(&process.location);
+        (session.locations, session.environment) = (process.locations, process.environment);
+    }
+
     fn note_remote(&mut self, value: &Value, name: &str) {
         let known = &mut self.state.session.remote_values;
         known.push_front((value.clone(), name.into()));
