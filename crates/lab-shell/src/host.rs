@@ -43,6 +43,8 @@ pub(crate) struct Lab {
     /// The files of Hyper-V, with the count of changes at which they were listed.
     pub(crate) files: RefCell<Option<(u64, Rc<FileList>)>>,
     pub(crate) sessions: cmdlet::windows::sessions::Sessions,
+    /// What `chcp` has set.
+    pub(crate) code_page: u16,
 }
 
 impl Lab {
@@ -54,6 +56,7 @@ impl Lab {
             warning: None,
             files: RefCell::default(),
             sessions: Default::default(),
+            code_page: 437,
         }
     }
 
@@ -148,7 +151,9 @@ impl Host for Lab {
         value: &Value,
         variable: &dyn Fn(&str) -> Value,
     ) -> Result<(), ErrorRecord> {
-        wmi::check_settable(object)?;
+        if wmi::is_local_property(object, name) {
+            return Ok(());
+        }
         let read_only = || {
             ErrorRecord::mistake(
                 Category::InvalidOperation,

@@ -101,8 +101,8 @@ fn names_are_unique_sorted_and_verb_noun() {
     assert_eq!(names, sorted);
     let mut words = BTreeSet::new();
     for cmdlet in all() {
-        let is_program =
-            cmdlet.name.ends_with(".exe") || matches!(cmdlet.name, "mkdir" | "Pause" | "ImportSystemModules");
+        let is_program = cmdlet.name.ends_with(".exe")
+            || matches!(cmdlet.name, "chcp.com" | "mkdir" | "Pause" | "ImportSystemModules");
         assert!(is_program || !cmdlet.verb().is_empty() && !cmdlet.noun().is_empty(), "{}", cmdlet.name);
         for word in cmdlet.aliases.iter().chain([&cmdlet.name]) {
             assert!(words.insert(word.to_ascii_lowercase()), "{word} is taken twice");

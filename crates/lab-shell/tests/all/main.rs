@@ -18,6 +18,7 @@ mod mirror;
 mod neighbours;
 mod node_reports;
 mod objects;
+mod processes;
 mod prompts;
 mod shipped;
 mod start_up;

@@ -11,7 +11,7 @@ const LAB: &str = r"Use-LabPreset two-node-csv -Era 2022 -Seed 1
 
 /// Runs the scripts one after another in one lab. An error shows only its message.
 #[track_caller]
-fn check(cases: &[(&str, &str)]) {
+pub(super) fn check(cases: &[(&str, &str)]) {
     let (mut shell, mut session) = (Shell::new(), Session::new(Start { preset: Preset::Empty, seed: 1 }));
     shell.run(LAB, &mut session);
     for (script, expected) in cases {
@@ -116,10 +116,8 @@ fn what_the_machine_lacks_is_an_error_and_what_the_lab_lacks_is_a_gap() {
             &silenced("Win32_Fan"),
             r"WARNING: Gap in the lab, line 1: The lab does not model the class Win32_Fan. Get-CimClass -Namespace root\cimv2 lists its classes.",
         ),
-        (
-            "(gwmi MSCluster_Cluster @cluster).Description = 'a'",
-            "ERROR: The lab does not model changes through WMI.",
-        ),
+        ("$c = gwmi MSCluster_Cluster @cluster; $c.Name = 'a'; $c.Name; (Get-Cluster).Name", "a|CLUSTER1"),
+        ("$c.Put()", "ERROR: The lab does not model changes through WMI."),
     ]);
 }
 

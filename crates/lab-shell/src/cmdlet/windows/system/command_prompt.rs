@@ -13,6 +13,32 @@ use crate::cmdlet::invocation::block_output;
 use crate::cmdlet::windows::common::host_name;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::ErrorRecord;
+use crate::host::Lab;
+
+pub(super) const CHCP: Cmdlet = Cmdlet {
+    name: "chcp.com",
+    aliases: &["chcp"],
+    synopsis: "Shows or sets the code page. The console's text stays Unicode.",
+    signature: &[ARGUMENTS],
+    input: Input::None,
+    changes: false,
+    examples: &[Example { script: "chcp 65001", output: "Active code page: 65001" }],
+    run: Run::Now(|run| {
+        let result = chcp(run);
+        exit_code(run, result)
+    }),
+};
+
+fn chcp(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let given = run.texts("Arguments").join(" ");
+    match given.parse() {
+        Ok(page @ (437 | 850 | 852 | 866 | 1250..=1258 | 65001)) => run.outside_mut::<Lab>().code_page = page,
+        _ if given.is_empty() => (),
+        _ => return Err(not_modelled(format!("The lab has no code page {given}."), "Try chcp 65001.")),
+    }
+    run.emit(format!("Active code page: {}", run.lab().code_page));
+    Ok(())
+}
 
 pub(super) const WHOAMI: Cmdlet = Cmdlet {
     name: "whoami.exe",
@@ -52,6 +78,16 @@ pub(super) const CMD: Cmdlet = Cmdlet {
     run: Run::Needs(&[Need::DashedWords], &Run::Waits(|run| Box::pin(cmd(run)))),
 };
 
+/// The full name of one of the console's programs.
+pub(super) fn find_program(path: &str) -> Option<&'static str> {
+    let path = path.to_lowercase();
+    let name =
+        path.trim_start_matches(r"c:\windows\system32\").trim_end_matches(".exe").trim_end_matches(".com");
+    [".exe", ".com"]
+        .iter()
+        .find_map(|end| Some(lab_script::cmdlet::find(crate::cmdlet::all(), &[name, end].concat())?.name))
+}
+
 async fn cmd(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let line = run.texts("Arguments").join(" ");
     let line =
@@ -59,9 +95,7 @@ async fn cmd(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (first, rest) = line.split_once([' ', '>']).unwrap_or((line, ""));
     // The console reads the line as PowerShell, which has other rules for these.
     let is_simple = !line.contains(['|', '&', '>', '<', '%', '$', ';', '(']);
-    let is_program =
-        lab_script::cmdlet::find(crate::cmdlet::all(), &(first.trim_end_matches(".exe").to_owned() + ".exe"));
-    match (first.to_lowercase().as_str(), is_program) {
+    match (first.to_lowercase().as_str(), find_program(first)) {
         ("pause", _) => {
             block_output(run.wait_for_enter("Press Enter to continue . . . ").await.map(|()| Vec::new()))
                 .map(drop)?
@@ -69,7 +103,7 @@ async fn cmd(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         ("cls", _) => (),
         ("echo", _) if is_simple => run.emit(rest),
         (_, Some(program)) if is_simple && run.should_process(line) => {
-            let code = Code::new(Rc::new(run.parse(&[program.name, " ", rest].concat())?));
+            let code = Code::new(Rc::new(run.parse(&[program, " ", rest].concat())?));
             block_output(run.invoke(&code, &[]).await)?.into_iter().for_each(|line| run.emit(line));
         }
         (_, Some(_)) if is_simple => (),

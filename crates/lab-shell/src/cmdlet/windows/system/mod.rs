@@ -12,6 +12,7 @@ mod dns;
 pub(crate) mod event_log;
 mod machine;
 mod ping;
+mod process;
 mod program;
 pub(super) mod registry;
 mod service;
@@ -39,6 +40,7 @@ pub(in crate::cmdlet) const MANAGEMENT: &[&Cmdlet] = &[
     &machine::DRIVES,
     &machine::TIME_ZONE,
     &ping::TEST,
+    &process::START,
     &service::GET,
     &service::RESTART,
     &service::SET,
@@ -49,6 +51,7 @@ pub(in crate::cmdlet) const MANAGEMENT: &[&Cmdlet] = &[
 pub(in crate::cmdlet) const NET_TCPIP: &[&Cmdlet] = &[&ping::TEST_PORT];
 
 pub(in crate::cmdlet) const PROGRAMS: &[&Cmdlet] = &[
+    &command_prompt::CHCP,
     &command_prompt::CMD,
     &command_prompt::SHUTDOWN,
     &command_prompt::WHOAMI,

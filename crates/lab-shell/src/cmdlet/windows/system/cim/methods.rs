@@ -50,13 +50,9 @@ fn follow(lab: &Lab, path: &str, meter: &mut Meter) -> Result<Instance, ErrorRec
     Ok(connection.follow(&Path { server: None, ..path }, meter)?.1)
 }
 
-/// Refuses to change an object of WMI. Windows would allow that, so it is a gap.
-pub(crate) fn check_settable(object: &Object) -> Result<(), ErrorRecord> {
-    if object.handle::<Instance>().is_none() {
-        return Ok(());
-    }
-    Err(not_modelled("The lab does not model changes through WMI.", "Use the cmdlet for that setting.")
-        .ending(Ends::Statement))
+/// Whether it is a property of an object of WMI. Assigning to one changes only the script's copy.
+pub(crate) fn is_local_property(object: &Object, name: &str) -> bool {
+    object.handle::<Instance>().is_some() && object.get(name).is_some() && !name.starts_with("__")
 }
 
 /// `None` unless it is an object of `Get-WmiObject`, and the lab has the method.
@@ -74,6 +70,13 @@ pub(crate) fn call_method(lab: &Lab, call: &mut Call<'_>) -> Option<Result<Value
         "converttodatetime" => return Some(dates::to_date(call)),
         "convertfromdatetime" => return Some(dates::to_text(call)),
         "dispose" => return Some(Ok(Value::Null)),
+        "put" => {
+            let error = not_modelled(
+                "The lab does not model changes through WMI.",
+                "Use the cmdlet for that setting.",
+            );
+            return Some(Err(error.ending(Ends::Statement)));
+        }
         "getrelated" => related,
         "getsummaryinformation" if object.type_name() == "Msvm_VirtualSystemManagementService" => summaries,
         _ => return None,

@@ -1,0 +1,66 @@
+//! Start-Process, for the console's own programs and for documents.
+
+use super::arguments::not_modelled;
+use super::command_prompt::find_program;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::invocation::block_output;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::{Ends, ErrorRecord};
+use crate::value::{Object, Value};
+
+const DOCUMENTS: [&str; 8] = [".csv", ".htm", ".html", ".json", ".log", ".mht", ".txt", ".xml"];
+
+/// Runs the line `$a` and yields its exit code. Its output goes to the file `$b`, or to the console if `$c` is true.
+/// A process that fails is no error of its caller, and leaves `$LASTEXITCODE` alone.
+const RUN: &str = r#"$before = PS\Get-Variable LASTEXITCODE -ValueOnly -ErrorAction Ignore
+$global:LASTEXITCODE = 0; $lines = @()
+try { $lines = @(PS\cmd.exe /c $a); $global:LASTEXITCODE } catch { 1; if ($c) { PS\Write-Host "$_" } }
+$global:LASTEXITCODE = $before
+if ($b) { PS\Set-Content $b $lines } elseif ($c) { $lines | PS\Write-Host }"#;
+
+pub(super) const START: Cmdlet = Cmdlet {
+    name: "Start-Process",
+    aliases: &["saps", "start"],
+    synopsis: "Runs one of the console's programs to its end, or offers a document to look at or save.",
+    signature: &[
+        Param::new("FilePath", Kind::Text, "The program or document.").at(0).required(),
+        Param::new("ArgumentList", Kind::List(&Kind::Text), "The words after the program's name.")
+            .at(1)
+            .alias(&["Args"]),
+        Param::new("NoNewWindow", Kind::Switch, "Shows the program's output."),
+        Param::new("RedirectStandardOutput", Kind::Text, "A file for the program's output."),
+        Param::new("PassThru", Kind::Switch, "Yields an object with the program's ExitCode."),
+        Param::new("Wait", Kind::Switch, "Accepted; the lab always waits."),
+        Param::new("WindowStyle", Kind::Text, "Accepted."),
+    ],
+    input: Input::None,
+    changes: true,
+    examples: &[Example { script: "(Start-Process hostname -Wait -PassThru).ExitCode", output: "0" }],
+    run: Run::Waits(|run| Box::pin(start(run))),
+};
+
+async fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let path = run.word("FilePath");
+    let is_document = !path.contains("://") && DOCUMENTS.iter().any(|end| path.to_lowercase().ends_with(end));
+    let (script, target) = match find_program(&path) {
+        Some(program) => (RUN, [program, " ", &run.texts("ArgumentList").join(" ")].concat()),
+        None if is_document && !run.flag("PassThru") => (r"PS\Invoke-Item $a", path),
+        None => {
+            let hint = "It starts only programs such as net and ping, and offers documents.";
+            return Err(not_modelled(format!("The lab cannot start '{path}'."), hint).ending(Ends::Statement));
+        }
+    };
+    if !run.should_process(&target) {
+        return Ok(());
+    }
+    let (file, began) = (run.value("RedirectStandardOutput").cloned(), run.now());
+    let args = [target.into(), file.into(), run.flag("NoNewWindow").into()];
+    let code = block_output(run.run_as_method(script, &args).await.map(Value::into_items))?.pop();
+    if !run.flag("Wait") && run.now() != began {
+        run.gap("The lab has waited for a process, where Windows would have gone on.", "Give -Wait.");
+    }
+    if run.flag("PassThru") {
+        run.emit(Object::new("Process").with("ExitCode", code).with("HasExited", true));
+    }
+    Ok(())
+}
