@@ -213,6 +213,7 @@ const PARAMETERS: &[AbsentParameters] = &[
         ],
         "A share of the lab has only a name and a path; leave it out.",
     ),
+    ("Export-VM", &["CaptureLiveState"], "The lab exports only VMs that are off or saved; leave it out."),
     (
         "Restart-VM",
         &["For", "Type", "Timeout", "Delay"],

@@ -91,7 +91,7 @@ fn empty_available_storage_does_not_stop_a_script_that_moves_every_group() {
 
 #[test]
 fn a_refusal_that_windows_may_not_share_is_a_gap() {
-    let script = r"New-VM APP1 1GB -Path C:\ClusterStorage\Volume1; Set-VMDvdDrive APP1 -Path C:\setup.iso
+    let script = r"New-VM APP1 1GB -Path C:\ClusterStorage\Volume1; Set-VMDvdDrive APP1 -Path D:\install.iso
         try { Add-ClusterVirtualMachineRole APP1 -ErrorAction Stop } catch { 'refused' }";
     check(script, "refused", 1);
     check(

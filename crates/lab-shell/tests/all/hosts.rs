@@ -245,14 +245,14 @@ fn a_host_is_removed_after_a_vm_that_had_migrated_to_it() {
 fn drives_keep_their_places_and_their_boot_order() {
     check(
         r#"$vm = New-VM G -Generation 2 -Path $csv -NewVHDPath $csv\os.vhdx -NewVHDSizeBytes 9GB
-        $dvd = Add-VMDvdDrive $vm -Path C:\setup.iso -Passthru; Set-VMFirmware G -FirstBootDevice $dvd -EnableSecureBoot Off
+        $dvd = Add-VMDvdDrive $vm -Path D:\install.iso -Passthru; Set-VMFirmware G -FirstBootDevice $dvd -EnableSecureBoot Off
         Add-VMScsiController G; $null = 'a', 'b' | ForEach-Object { New-VHD "$csv\$_.vhdx" 1GB -BlockSizeBytes 1MB }
         Add-VMHardDiskDrive G SCSI 1 7 $csv\a.vhdx -MaximumIOPS 500; Add-VMHardDiskDrive G -Path $csv\b.vhdx
         Remove-VMHardDiskDrive G SCSI 0 0; $vm.HardDrives | ForEach-Object { "$($_.ControllerNumber):$($_.ControllerLocation) $($_.MaximumIOPS)" }
         (Get-VMFirmware G).BootOrder[0].Device.Path; (Get-VMFirmware G).SecureBoot; (Get-VHD $csv\a.vhdx).BlockSize
         Remove-VMDvdDrive $dvd; $vm.DVDDrives.Count
         (New-VM B -BootDevice NetworkAdapter | Set-VMBios -DisableNumLock -Passthru).StartupOrder[0]"#,
-        r"0:2 0|1:7 500|C:\setup.iso|Off|1048576|0|LegacyNetworkAdapter",
+        r"0:2 0|1:7 500|D:\install.iso|Off|1048576|0|LegacyNetworkAdapter",
     );
 }
 
@@ -260,6 +260,7 @@ fn drives_keep_their_places_and_their_boot_order() {
 fn only_an_iso_on_shared_storage_lets_a_role_move() {
     check(
         r"foreach ($iso in 'C:\a.iso', 'C:\ClusterStorage\Volume1\a.iso') {
+            Set-Content $iso x
             Set-VMDvdDrive APP -Path $iso; (Get-VMDvdDrive APP).Path
             $null = Move-ClusterVirtualMachineRole APP -Node N2 -ErrorAction Ignore; (Get-ClusterGroup APP).OwnerNode.Name
         }",

@@ -49,3 +49,27 @@ fn metering_is_kept() {
         "True|False",
     );
 }
+
+#[test]
+fn piped_adapters_give_each_address_once() {
+    check(
+        "$all = @(Get-NetAdapter | Get-NetIPAddress | ? IPAddress -eq 10.0.1.11)
+        $all.Count; $all[0].InterfaceAlias -like 'vEthernet*'",
+        "1|True",
+    );
+}
+
+#[test]
+fn only_a_missing_iso_gets_a_warning() {
+    check(
+        r#"Set-Content "$csv\a.iso" x
+        foreach ($iso in "$csv\a.iso", 'D:', 'D:\install.iso', $null, 'C:\b.iso') { Set-VMDvdDrive OFF -Path $iso }
+        $LabWaitPreference = 'None'; Set-VMDvdDrive OFF -Path C:\c.iso"#,
+        r"WARNING: The lab has no file 'C:\b.iso', but attaches it. On Windows it must exist.",
+    );
+}
+
+#[test]
+fn a_vm_has_files_for_its_state() {
+    check(r#"(Get-ChildItem "$csv\OFF" -Recurse -File).Extension"#, ".vmcx|.vmgs|.VMRS");
+}

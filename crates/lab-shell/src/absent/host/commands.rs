@@ -26,10 +26,7 @@ pub(super) const COMMANDS: &[Absent] = &[
         &["Rename-VMSnapshot", "Rename-VMCheckpoint"],
         "The lab knows a checkpoint by its name; choose it with Checkpoint-VM -SnapshotName.",
     ),
-    (
-        &["Export-VM", "Import-VM"],
-        "Configuration files of the lab have no contents; Move-VM takes a VM to another host.",
-    ),
+    (&["Import-VM"], "Configuration files of the lab have no contents; Move-VM takes a VM to another host."),
     (
         &["Suspend-VM"],
         "A VM of the lab pauses only when it loses its storage or cluster; Save-VM stops it and keeps its state.",
@@ -38,7 +35,6 @@ pub(super) const COMMANDS: &[Absent] = &[
         &["Remove-VMSavedState"],
         "The lab drops a saved state only when the VM starts; use Start-VM, then Stop-VM -TurnOff.",
     ),
-    (&["Wait-VM"], "Start-VM waits by itself here, and Wait-Lab -Until waits for any condition."),
     (
         &["Debug-VM", "Repair-VM", "*-VMTrace", "*-VMEventing"],
         "The lab runs no real hypervisor; Show-LabWhy explains what happened to a VM.",

@@ -3,6 +3,7 @@
 mod checkpoint;
 mod drive;
 mod edit;
+mod export_vm;
 mod firewall;
 mod hostadapter;
 mod integration;
@@ -30,6 +31,7 @@ mod vmmigration;
 mod vmnetworkadapter;
 mod vmswitch;
 mod volume;
+mod wait_vm;
 pub(super) mod wmi_storage;
 pub(super) mod wmi_vms;
 
@@ -109,6 +111,8 @@ pub(in crate::cmdlet) const HYPER_V: &[&Cmdlet] = &[
     &new_vmswitch::CMDLET,
     &remove_vmharddiskdrive::CMDLET,
     &restart_vm::CMDLET,
+    &wait_vm::CMDLET,
+    &export_vm::CMDLET,
     &set_vm::CMDLET,
     &set_vm::RENAME,
     &set_vmdvddrive::ADD,

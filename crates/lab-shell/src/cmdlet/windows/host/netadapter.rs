@@ -212,14 +212,7 @@ pub(super) fn selected(
     if run.takes(PHYSICAL.name) && run.flag(PHYSICAL.name) {
         adapters.retain(|(_, it)| world.host_adapter_name(it.nic).is_none());
     } else if lists_all || names_virtual || has_index {
-        for (name, nic) in
-            world.hosts[host].switches.iter().flat_map(|switch| adapters_on(world, host, switch))
-        {
-            if world.host_adapter_name(nic).is_none() {
-                let name = Name::from(format!("vEthernet ({name})"));
-                adapters.push((name.clone(), Listed { nic, virtual_name: Some(name) }));
-            }
-        }
+        adapters.extend(virtual_twins(world, host));
     }
     let by_name = select_by_name(run, param, "network adapter of this host", &adapters)?;
     if !has_index {
@@ -230,11 +223,42 @@ pub(super) fn selected(
     select_by_name(run, "InterfaceIndex", "interface index", &all)
 }
 
+/// The vEthernet adapters that the lab simulates as one with a physical adapter.
+fn virtual_twins(world: &World, host: HostId) -> Vec<(Name, Listed)> {
+    let mut adapters = Vec::new();
+    for (name, nic) in world.hosts[host].switches.iter().flat_map(|switch| adapters_on(world, host, switch)) {
+        if world.host_adapter_name(nic).is_none() {
+            let name = Name::from(format!("vEthernet ({name})"));
+            adapters.push((name.clone(), Listed { nic, virtual_name: Some(name) }));
+        }
+    }
+    adapters
+}
+
+/// A pipeline brings the two one at a time. The first of them stands for the virtual one, and the second is dropped.
+fn merge_piped_twins(run: &mut Invocation<'_>, host: HostId, all: &mut Vec<Listed>) {
+    for (_, twin) in virtual_twins(run.world(), host) {
+        let Some(at) = all.iter().position(|it| it.nic == twin.nic) else { continue };
+        let seen = run.memory::<Vec<NicId>>();
+        if seen.contains(&twin.nic) {
+            all.remove(at);
+        } else {
+            seen.push(twin.nic);
+            all[at] = twin;
+        }
+    }
+}
+
 /// Where a physical adapter and its virtual one are both selected, the address is on the virtual one.
 fn interfaces(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Listed>, ErrorRecord> {
     let all = selected(run, host, "InterfaceAlias")?;
     let has_virtual = |nic| all.iter().any(|it| it.nic == nic && it.virtual_name.is_some());
-    Ok(all.iter().filter(|it| it.virtual_name.is_some() || !has_virtual(it.nic)).cloned().collect())
+    let mut kept =
+        all.iter().filter(|it| it.virtual_name.is_some() || !has_virtual(it.nic)).cloned().collect();
+    if run.is_piped() && !run.lab().is_for_lesson {
+        merge_piped_twins(run, host, &mut kept);
+    }
+    Ok(kept)
 }
 
 fn list_adapters(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {

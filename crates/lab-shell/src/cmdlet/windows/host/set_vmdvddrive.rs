@@ -1,5 +1,6 @@
 //! The DVD drives of a VM, and their media (S3-50).
 
+use lab_script::files::admin_share;
 use lab_units::VmId;
 use lab_world::Command;
 use lab_world::upkeep::edit::{DVD_DRIVE, VmEdit, is_shared_medium};
@@ -8,7 +9,7 @@ use super::add_vmharddiskdrive::VM;
 use super::drive::{self, LOCATION, NUMBER, UNVERIFIED};
 use super::edit::{PASSTHRU, edit_vm, setting};
 use super::vm::{VM_OBJECT, check_off, selected_vms};
-use super::vm_drives::{EMPTY, Medium, Place, REMOVED, slots};
+use super::vm_drives::{ANY_ISO, EMPTY, Medium, Place, REMOVED, slots};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -22,7 +23,7 @@ const WITH_MEDIUM: &[Param] = &[
     Param::new(
         "Path",
         Kind::Any,
-        "The ISO or drive on the host; $null for none. The lab does not look for it.",
+        "The ISO or drive on the host; $null for none. A missing ISO is attached with a warning.",
     )
     .at(3),
     DRIVE,
@@ -67,7 +68,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nEnter-PSSession N1\n(New-VM APP -Generation 2 | Add-VMDvdDrive -Path C:\\setup.iso -Passthru).DvdMediaType",
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nEnter-PSSession N1\n(New-VM APP -Generation 2 | Add-VMDvdDrive -Path D:\\install.iso -Passthru).DvdMediaType",
         output: "ISO",
     }],
     run: Run::Now(|run| {
@@ -155,6 +156,19 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
+/// The lab goes on where Windows stops, because no preset has an ISO. Lessons, exported scripts (which do not wait) and
+/// the page's button take theirs for granted.
+fn warn_if_missing(run: &mut Invocation<'_>, medium: &str) {
+    let is_file = medium.len() > 3 && ![EMPTY, REMOVED].contains(&medium);
+    if !is_file || medium.eq_ignore_ascii_case(ANY_ISO) || run.lab().is_for_lesson || !run.waits() {
+        return;
+    }
+    let path = admin_share(medium).map_or_else(|| medium.to_owned(), |(_, local)| local);
+    if run.files().read(&path).is_err_and(|error| error.category == Category::ObjectNotFound) {
+        run.warn(format!("The lab has no file '{medium}', but attaches it. On Windows it must exist."));
+    }
+}
+
 fn check_pluggable(run: &Invocation<'_>, vm: VmId, place: Place) -> Result<(), ErrorRecord> {
     if place.ide { check_off(run.world(), vm) } else { Ok(()) }
 }
@@ -171,6 +185,7 @@ fn load(
     if !run.should_process(run.world().vms[vm].name.clone().as_str()) {
         return Ok(());
     }
+    warn_if_missing(run, medium);
     let is_local = ![EMPTY, REMOVED].contains(&medium) && !is_shared_medium(medium);
     let attached =
         is_local || slots(run.world(), vm).iter().any(|slot| slot.place != place && slot.has_local_dvd());

@@ -15,7 +15,7 @@ pub(crate) const CONTROLLERS: &str = "ScsiControllers";
 pub(crate) const EMPTY: &str = "Empty";
 pub(crate) const REMOVED: &str = "Removed";
 /// The medium of a command that names none.
-const ANY_ISO: &str = r"D:\install.iso";
+pub(super) const ANY_ISO: &str = r"D:\install.iso";
 /// Where generation 1 has its DVD drive.
 const FIRST_DVD: &str = "1 0";
 

@@ -1,0 +1,67 @@
+//! `Export-VM`: copies of a VM's virtual disks (facts: hyper-v §4).
+
+use lab_units::VmId;
+use lab_world::Command;
+use lab_world::upkeep::Upkeep;
+use lab_world::upkeep::edit::{Edit, FileEdit};
+
+use super::edit::PASSTHRU;
+use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, selected_vms};
+use super::vm_files::tidy;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::common::VM_HOST;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::ErrorRecord;
+
+pub(super) const CMDLET: Cmdlet = Cmdlet {
+    name: "Export-VM",
+    aliases: &[],
+    synopsis: "Copies the virtual disks of VMs that are off or saved. The rest of an export is reported as a gap.",
+    signature: &[
+        VM_NAME,
+        Param::new("Path", Kind::Text, "The folder that gets a subfolder for each VM.").at(1).required(),
+        VM_OBJECT,
+        PASSTHRU,
+        VM_HOST,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nEnter-PSSession N1\nNew-VM APP | Export-VM -Path C:\\Backup -WhatIf",
+        output: "What if: Performing the operation \"Export-VM\" on target \"APP\".",
+    }],
+    run: Run::Now(|run| {
+        for vm in selected_vms(run, "Name")? {
+            if let Err(error) = export(run, vm) {
+                run.write_error(error);
+            }
+        }
+        Ok(())
+    }),
+};
+
+fn export(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
+    let (name, host) = (run.world().vms[vm].name.clone(), run.world().vm_place(vm));
+    if !run.should_process(name.as_str()) {
+        return Ok(());
+    }
+    let folder = tidy(&format!(r"{}\{name}\Virtual Hard Disks", run.full_path(&run.word("Path"))));
+    let gap = |why: &str| ErrorRecord::gap("NotModelled", format!("The lab cannot export {name} {why}."));
+    if run.world().vm_instance(vm).is_some() {
+        return Err(gap("while it runs").hint("Use Stop-VM or Save-VM first."));
+    }
+    if run.world().home_of(host, &folder.as_str().into()).is_err() {
+        return Err(gap("to this path").hint("Choose a volume or share that its host reaches."));
+    }
+    for drive in run.world().vm_drives(vm) {
+        let to = format!(r"{folder}\{}", drive.file.file_name());
+        let copy = FileEdit::Copy(drive.file.path, to.into());
+        run.submit(Command::Upkeep(Upkeep::Edit(Edit::File(host, copy))))?;
+    }
+    run.gap(
+        "The lab exports only a VM's own disks, without their parents, its configuration, checkpoints or saved state.",
+        "New-VM -VHDPath makes a VM from such a disk.",
+    );
+    pass_thru_vm(run, vm);
+    Ok(())
+}
