@@ -63,7 +63,8 @@ fn piped_adapters_give_each_address_once() {
 fn only_a_missing_iso_gets_a_warning() {
     check(
         r#"Set-Content "$csv\a.iso" x
-        foreach ($iso in "$csv\a.iso", 'D:', 'D:\install.iso', $null, 'C:\b.iso') { Set-VMDvdDrive OFF -Path $iso }
+        foreach ($iso in "$csv\a.iso", 'D:', 'D:\install.iso', $null, 'C:\b.iso') {
+            $n += 1; New-VM "V$n" | Set-VMDvdDrive -Path $iso }
         $LabWaitPreference = 'None'; Set-VMDvdDrive OFF -Path C:\c.iso"#,
         r"WARNING: The lab has no file 'C:\b.iso', but attaches it. On Windows it must exist.",
     );
