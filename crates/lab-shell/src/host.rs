@@ -261,14 +261,6 @@ fn guest_difference(object: &Object, name: &str) -> Option<(&'static str, &'stat
 
 /// Values that only stand in for those of Windows.
 fn stand_in(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    if name.eq_ignore_ascii_case("Length")
-        && matches!(object.get("Extension").and_then(Value::as_str), Some(".VMRS" | ".vmgs"))
-    {
-        return Some((
-            "The lab only estimates the lengths of .vmrs and .vmgs files, and counts no space for them.",
-            "Rely only on the lengths of virtual disks.",
-        ));
-    }
     if name == "ToString" && object.type_name() == "VirtualMachine" {
         return Some((
             "In a text the lab writes a VM as its name, where Windows writes its type.",

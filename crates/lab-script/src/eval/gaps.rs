@@ -91,10 +91,10 @@ impl Machine {
         );
     }
 
-    /// Reports a property whose value is another on Windows. That may be the length of a file of the host.
+    /// Reports a property whose value is another on Windows.
     pub(super) fn check_difference(&mut self, whole: &Value, name: &str, span: Option<Span>) {
         if let Value::Object(object) = whole
-            && (object.borrow().is_model || name.eq_ignore_ascii_case("Length"))
+            && object.borrow().is_model
             && let Some((what, hint)) = self.state.host.difference(&object.borrow(), name)
         {
             self.gap(what.to_owned(), hint, span.unwrap_or_default());

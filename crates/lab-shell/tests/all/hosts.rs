@@ -277,7 +277,7 @@ fn the_file_cmdlets_agree_with_hyper_v_about_what_no_vm_uses() {
         New-VM B -Path $csv -NewVHDPath $csv\left.vhdx -NewVHDSizeBytes 1GB | Remove-VM -Force
         $used = Get-VM | Get-VHD | ForEach-Object { $_.Path; $_.ParentPath }
         (Get-ChildItem C:\ClusterStorage -Recurse -Include *.vhd*, *.avhd* | Where-Object FullName -notin $used).Name
-        $sum = (Get-ChildItem '\\N2\C$\ClusterStorage\Volume1' -Recurse -Exclude *.vmrs, *.vmgs | Measure-Object Length -Sum).Sum
+        $sum = (Get-ChildItem '\\N2\C$\ClusterStorage\Volume1' -Recurse | Measure-Object Length -Sum).Sum
         $sum -eq (Get-ClusterSharedVolume).SharedVolumeInfo.Partition.UsedSpace; [int]($sum / 1GB)
         Rename-Item $csv\left.vhdx old.vhdx; Remove-Item $csv\base.vhdx; 'text' > $csv\Hyper-V\note.txt
         Invoke-Command N2 { $csv = $using:csv; (Get-ChildItem $csv -File).Name; Get-Content $csv\Hyper-V\note.txt; Test-Path $csv\None }"#,

@@ -58,10 +58,9 @@ impl FileList {
         let folders = super::VmFolders::of(session);
         for (id, vm) in world.vms.iter() {
             let name = guid(world.seed, GuidKind::Vm, id.0).to_ascii_uppercase();
-            for (ending, length) in own_files(world, id) {
-                let path = format!(r"{}\Virtual Machines\{name}.{ending}", folders.path(id));
-                list.add(new(&path, vm.home, Some(length), Some(id)));
-            }
+            let ending = if vm.config.version > 5 { "vmcx" } else { "xml" };
+            let path = format!(r"{}\Virtual Machines\{name}.{ending}", folders.path(id));
+            list.add(new(&path, vm.home, Some(DiskFile::CONFIGURATION.0), Some(id)));
         }
         for disk in world.disk_files() {
             let mut parent = disk.format.parent.clone();
@@ -95,18 +94,6 @@ impl FileList {
         let seen =
             below.filter_map(move |(_, all)| all.iter().find(|it| world.sees(host, &it.path, it.home)));
         self.at(world, host, path).into_iter().chain(seen)
-    }
-}
-
-/// The endings and lengths of a VM's files other than disks. The lab counts no space for those that hold its state.
-fn own_files(world: &World, vm: VmId) -> Vec<(&'static str, u64)> {
-    let (machine, small) = (&world.vms[vm], DiskFile::CONFIGURATION.0);
-    let is_off = lab_view::vm::vm_state(world, vm) == lab_view::vm::VmState::Off;
-    let state = ("VMRS", if is_off { small } else { machine.memory.0 });
-    match machine.config.version {
-        ..=5 => vec![("xml", small)],
-        6..=8 => vec![("vmcx", small), state],
-        _ => vec![("vmcx", small), state, ("vmgs", DiskFile::HEADER.0)],
     }
 }
 

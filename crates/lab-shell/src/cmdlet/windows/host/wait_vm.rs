@@ -31,7 +31,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         VM_HOST,
     ],
     input: Input::Each,
-    changes: false,
+    changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabRole APP -Node N1 | Out-Null\n(Wait-VM APP -Passthru).State",
         output: "Running",
@@ -47,6 +47,9 @@ async fn wait(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let limit = seconds.map_or(LIMIT, SimDuration::from_secs);
     for vm in selected_vms(run, "Name")? {
         let name = run.world().vms[vm].name.clone();
+        if !run.should_process(name.as_str()) {
+            continue;
+        }
         if run.wait_until(limit, |session| has_heartbeat(session, vm)).await? {
             pass_thru_vm(run, vm);
         } else if run.waits() {
