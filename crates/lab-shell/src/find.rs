@@ -134,6 +134,12 @@ pub(crate) fn fault_target(
             let all = witnesses(world);
             pick("target of this failure", given, all, "Its target is the Witness.")
         }
+        FaultTargetKind::Drive => pick(
+            "drive",
+            given,
+            world.drives().map(|it| (FaultTarget::Drive(it.id), it.id.serial_number().into())),
+            "Get-LabDrive lists the serial numbers.",
+        ),
         FaultTargetKind::Cluster => pick(
             "cluster",
             given,

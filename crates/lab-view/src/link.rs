@@ -46,6 +46,9 @@ pub fn link(world: &World, id: MigrationId) -> Option<LinkView> {
             Sender::Migration(other) if *other == id => (migration.vm, What::This),
             Sender::Migration(other) => (world.migrations[*other].vm, What::OtherMemory),
             Sender::Transfer(vm) | Sender::Load(vm) => (*vm, What::Files),
+            Sender::Repair(_) => {
+                return SenderRow { vm: "Storage repair".into(), what: What::Files, rate: *rate };
+            }
         };
         SenderRow { vm: world.vms[vm].name.clone(), what, rate: *rate }
     };

@@ -46,6 +46,7 @@ pub(crate) fn described<T>(world: &World, event: &Event, read: impl FnOnce(Descr
 /// The name of a failure's target.
 pub fn struck(world: &World, struck: FaultTarget) -> String {
     match struck {
+        FaultTarget::Drive(id) => id.serial_number(),
         FaultTarget::Witness(ClusterId::FIRST) => "Witness".to_owned(),
         FaultTarget::Witness(id) => {
             format!("{}/Witness", world.clusters.get(id).map_or("?", |cluster| cluster.name.as_str()))

@@ -449,6 +449,12 @@ commands! { |world, now, cx|
             run command.run(world, cx),
             cluster command.cluster(world), for_cluster command.is_for_cluster(),
             skip command.skip_ids(world);
+        /// Local drives and Storage Spaces Direct, which checks this and every other command in `admit_beside_spaces`.
+        Spaces(order: Box<lab_spaces::Order>) =>
+            admit Ok(()),
+            run (crate::spaces::hooks().obey)(world, &order, cx),
+            cluster world.spaces_cluster(), for_cluster order.is_for_cluster(),
+            skip world.skip_ids_of(order);
         /// Upkeep of VMs, hosts and clusters.
         Upkeep(command: Upkeep) =>
             admit command.admit(world, now),

@@ -114,6 +114,8 @@ pub enum Due {
     Cloud(lab_cloud::Timer),
     /// Periodic work and timeouts of upkeep.
     Upkeep(crate::upkeep::UpkeepDue),
+    /// A storage job or a timer of Storage Spaces Direct may have ended.
+    Spaces,
 }
 
 impl Due {
@@ -146,6 +148,7 @@ impl Due {
             | Self::Shares
             | Self::Upkeep(_)
             | Self::Converge
+            | Self::Spaces
             | Self::Cloud(_)
             | Self::Transfer { .. } => None,
         }

@@ -185,6 +185,7 @@ pub enum Event {
     Service(ServiceId, ServiceEvent),
     Cloud(CloudEvent),
     Upkeep(UpkeepEvent),
+    Spaces(Box<lab_spaces::Event>),
 }
 
 /// Why a VM stopped.
@@ -284,13 +285,22 @@ filings! { pub Event {
     Self::Service(_, event) => event;
     Self::Cloud(event) => event;
     Self::Upkeep(event) => event;
+    Self::Spaces(event) => event;
 } }
 
 /// Whether the lab ever logs an event with this id.
 pub fn is_logged(id: u32) -> bool {
-    [Event::IDS, ClusterEvent::IDS, GuestEvent::IDS, ServiceEvent::IDS, CloudEvent::IDS, UpkeepEvent::IDS]
-        .iter()
-        .any(|ids| ids.contains(&id))
+    [
+        Event::IDS,
+        ClusterEvent::IDS,
+        GuestEvent::IDS,
+        ServiceEvent::IDS,
+        CloudEvent::IDS,
+        UpkeepEvent::IDS,
+        lab_spaces::Event::IDS,
+    ]
+    .iter()
+    .any(|ids| ids.contains(&id))
 }
 
 impl Touched {

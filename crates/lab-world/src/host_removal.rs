@@ -30,6 +30,7 @@ impl World {
         let vms: Vec<_> = self.vms.iter().filter(|(_, vm)| here(vm)).map(|(id, _)| id).collect();
         self.end_moves_of(host, cx);
         self.forget_faults(cx, &|struck| match struck {
+            FaultTarget::Drive(_) => false,
             FaultTarget::Host(other) => other == host,
             FaultTarget::Nic(nic) => nics.contains(&nic),
             FaultTarget::Vm(vm) => vms.contains(&vm),

@@ -15,6 +15,7 @@ pub mod refusal;
 pub mod route;
 pub mod service;
 pub mod share;
+pub mod spaces;
 pub mod state;
 pub mod timing;
 pub mod upkeep;

@@ -37,12 +37,13 @@ impl Model for World {
     fn admit(&self, now: SimTime, command: &Command) -> Result<(), Refusal> {
         let world = self.about(self.cluster_named_by(command));
         let is_for_cluster = command.inner().is_for_cluster() || matches!(command, Command::ClusterAt { .. });
-        let checked = command.admit(&world, now);
+        let checked = command.admit(&world, now).and_then(|()| world.admit_beside_spaces(command.inner()));
         checked.map_err(|refusal| if is_for_cluster { world.attribute_to_level(refusal) } else { refusal })
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Cx<'_>) {
         self.execute(self.as_in_console(command), cx);
+        self.watch_spaces(cx);
         self.watch_services(cx);
         self.watch_cloud(cx);
     }
@@ -82,6 +83,9 @@ impl World {
         let Some(due) = self.hold_while_paused(due) else { return };
         let (cluster, events) = (due.machine().and_then(|host| self.cluster_of(host)), cx.events());
         self.with_focus(cluster, |world| world.dispatch_due(due, cx));
+        if cx.events() > events {
+            self.watch_spaces(cx);
+        }
         self.watch_services(cx);
         if cx.events() > events {
             self.watch_cloud(cx);
@@ -124,6 +128,7 @@ impl World {
             Due::Converge => (),
             Due::Cloud(timer) => self.feed_server(lab_cloud::Input::Timer(timer), cx),
             Due::Upkeep(due) => self.on_upkeep_due(due, cx),
+            Due::Spaces => self.watch_spaces(cx),
             Due::Shares => self.update_rates(cx),
             Due::Transfer { vm } => self.on_transfer_due(vm, cx),
         }

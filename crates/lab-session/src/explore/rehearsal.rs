@@ -75,5 +75,6 @@ fn targets(world: &World, kind: FaultTargetKind) -> Vec<FaultTarget> {
         FaultTargetKind::Vm => world.vms.ids().map(FaultTarget::Vm).collect(),
         FaultTargetKind::Network => world.networks.ids().map(FaultTarget::Network).collect(),
         FaultTargetKind::Nic => world.nics.ids().map(FaultTarget::Nic).collect(),
+        FaultTargetKind::Drive => world.drives().map(|drive| FaultTarget::Drive(drive.id)).collect(),
     }
 }

@@ -134,6 +134,7 @@ rows! { Command {
     86 => Cloud(command = CloudCommand::Run(false));
     87 => Upkeep(command = Upkeep::Trust(HOST, TrustChange::Clock(-400)));
     89 => Admin(command = Admin::RenameCluster("Sales".into()));
+    90 => Spaces(order = Box::new(super::spaces::sample()));
 } }
 
 coded! { Admin {
@@ -356,6 +357,7 @@ coded! { Preset {
     4 => GuestCluster { hosts, nodes, storage, witness, era };
     5 => ThreeDesigns(era);
     6 => Cloud(version);
+    7 => Spaces { nodes, witness, era, is_bare };
 } }
 
 record! { HostSpec { name, era, edition, processor, stepping, cores, memory } }
@@ -550,6 +552,7 @@ impl Cell for FaultTarget {
             Self::Network(network) => (4, network.0),
             Self::Nic(nic) => (5, nic.0),
             Self::Cluster(cluster) => (7, cluster.0),
+            Self::Drive(drive) => (8, drive.0),
             Self::Witness(cluster) => (6, cluster.0),
         };
         cells.put(out);
@@ -565,6 +568,7 @@ impl Cell for FaultTarget {
             5 => Cell::take(input).map(Self::Nic),
             6 => Cell::take(input).map(Self::Witness),
             7 => Cell::take(input).map(Self::Cluster),
+            8 => Cell::take(input).map(Self::Drive),
             _ => Err(Unreadable),
         }
     }

@@ -19,6 +19,7 @@ mod pack;
 mod playing;
 #[doc(hidden)]
 pub mod samples;
+mod spaces;
 mod table;
 #[cfg(test)]
 mod tests;

@@ -176,7 +176,7 @@ fn target(world: &World, fault: Fault) -> Name {
         FaultTarget::Host(host) => world.host_name(host),
         FaultTarget::Vm(id) => vm(world, id),
         FaultTarget::Network(id) => network(world, id),
-        FaultTarget::Witness(_) | FaultTarget::Cluster(_) | FaultTarget::Nic(_) => {
+        FaultTarget::Witness(_) | FaultTarget::Cluster(_) | FaultTarget::Nic(_) | FaultTarget::Drive(_) => {
             lab_view::record::struck(world, fault.struck).into()
         }
     }

@@ -46,6 +46,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
     match command {
         Command::In { command, .. } => line_in_focus(world, command),
         Command::Upkeep(command) => upkeep::upkeep(world, command),
+        Command::Spaces(_) => Line::new("Enable-ClusterS2D"),
         Command::Cloud(command) => cloud::cloud(world, command),
         Command::Guest(command) => guest::guest(world, command),
         Command::AddService(spec) => guest::service(world, spec),
@@ -215,6 +216,12 @@ pub fn start(start: &Start) -> String {
         Preset::Cloud(version) => {
             line.arg("cloud").name("CloudStack", version.map_or("None", lab_cloud::Version::name))
         }
+        Preset::Spaces { nodes, witness, era, is_bare } => line
+            .arg(Preset::SPACES)
+            .raw("Nodes", nodes)
+            .raw("Witness", witness.name())
+            .raw("Era", era.short())
+            .switch("Bare", is_bare),
         Preset::ThreeDesigns(era) => line.arg("three-designs").raw("Era", era.short()),
         Preset::GuestCluster { hosts, nodes, storage, witness, era } => line
             .arg("guest-cluster")

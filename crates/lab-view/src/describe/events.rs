@@ -37,6 +37,7 @@ pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::Guest(machine, event) => guest::of_guest(world, event).by(machine),
         Event::Service(service, event) => guest::of_service(world, *service, *event),
         Event::Upkeep(event) => upkeep::describe(world, event),
+        Event::Spaces(event) => super::spaces::describe(world, event),
         Event::Cloud(event) => cloud::describe(world, event),
 
         // Hosts

@@ -25,6 +25,7 @@ impl<'a> Lookback<'a> {
             None => true,
         };
         let at = |struck| match struck {
+            FaultTarget::Drive(_) => array.is_some_and(|array| self.world.is_pool(array)),
             FaultTarget::Host(id) => id == host || id == self.world.host_under(host),
             FaultTarget::Array(id) => Some(id) == array,
             FaultTarget::Network(network) => portal(network),

@@ -77,6 +77,7 @@ impl<'a> Lookback<'a> {
                 FaultTarget::Host(id) => ends(id),
                 FaultTarget::Witness(_)
                 | FaultTarget::Array(_)
+                | FaultTarget::Drive(_)
                 | FaultTarget::Cluster(_)
                 | FaultTarget::Vm(_) => false,
             },

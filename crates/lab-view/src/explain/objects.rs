@@ -192,6 +192,9 @@ fn witness(world: &World) -> ObjectRef {
 
 fn of_fault(world: &World, fault: Fault) -> Vec<ObjectRef> {
     vec![match fault.struck {
+        FaultTarget::Drive(id) => {
+            return world.drives().filter(|it| it.id == id).map(|it| Host(it.host)).collect();
+        }
         FaultTarget::Host(host) if fault.name == "StoragePathLost" => {
             let leads_to_array =
                 |network| world.arrays.values().any(|it| it.portals().any(|its| its == network));

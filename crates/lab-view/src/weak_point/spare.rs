@@ -52,6 +52,7 @@ fn network_of(world: &World, struck: FaultTarget) -> Option<NetworkId> {
         FaultTarget::Nic(nic) => Some(world.nics[nic].network),
         FaultTarget::Witness(_)
         | FaultTarget::Array(_)
+        | FaultTarget::Drive(_)
         | FaultTarget::Host(_)
         | FaultTarget::Vm(_)
         | FaultTarget::Cluster(_) => None,

@@ -3,7 +3,7 @@
 use lab_units::map::Set;
 
 use lab_cluster::{Order, Wanted};
-use lab_units::{LunId, Name, VmId};
+use lab_units::{GroupId, LunId, Name, VmId};
 
 use crate::event::Event;
 use crate::world::{Cx, World};
@@ -62,6 +62,13 @@ impl World {
             info.labels.insert(group, name);
         }
         cx.emit(Event::DiskRenamed(lun));
+    }
+
+    pub(crate) fn add_named_disk(&mut self, lun: LunId, name: Name, cx: &mut Cx<'_>) -> GroupId {
+        let group = self.next_group;
+        self.cluster_mut().disks.insert(lun, name);
+        self.add_cluster_disk(lun, cx);
+        group
     }
 
     /// Names a disk in the cluster, and takes it offline in every host's Disk Management.

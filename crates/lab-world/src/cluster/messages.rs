@@ -82,6 +82,7 @@ impl World {
             // A regroup sends thousands of messages. Only those that log an event can affect a service or a network.
             if cx.events() > events {
                 self.watch_services(cx);
+                self.watch_spaces(cx);
                 self.watch_cloud(cx);
                 outlet = self.outlet(sender);
             }

@@ -76,8 +76,12 @@ impl World {
     }
 
     pub(crate) fn remove_disk(&mut self, lun: LunId, cx: &mut Cx<'_>) {
+        self.drop_disk(lun, admitted(self.admit_remove_disk(lun)), cx);
+    }
+
+    pub(crate) fn drop_disk(&mut self, lun: LunId, group: GroupId, cx: &mut Cx<'_>) {
         log(UpkeepEvent::DiskRemoved(lun), cx);
-        self.remove_group(admitted(self.admit_remove_disk(lun)), cx);
+        self.remove_group(group, cx);
         self.cluster_mut().disks.remove(&lun);
         self.cluster_mut().volumes.remove(&lun);
     }

@@ -263,8 +263,11 @@ impl World {
         if self.is_needed_for_quorum(host) {
             return self.fail_node(Obstacle::NeededForQuorum, cx);
         }
+        let drain = Order::Pause { node: self.node_of(host)?, drain: true };
+        // It waits for the repair of the storage (facts: s2d M1).
+        self.admit_beside_spaces(&Command::Cluster(drain.clone())).ok()?;
         self.enter_stage(Stage::Suspending, cx);
-        self.send_order(Order::Pause { node: self.node_of(host)?, drain: true }, cx);
+        self.send_order(drain, cx);
         Some(())
     }
 
@@ -325,7 +328,7 @@ impl World {
     }
 
     /// A refusal means that there is nothing to do, such as for a node that has its updates already.
-    fn try_command(&mut self, command: Command, cx: &mut Cx<'_>) {
+    pub(crate) fn try_command(&mut self, command: Command, cx: &mut Cx<'_>) {
         if self.admit(cx.now(), &command).is_ok() {
             self.execute(command, cx);
         }

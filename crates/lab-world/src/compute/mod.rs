@@ -2,6 +2,7 @@
 
 mod automatic;
 pub(crate) mod config;
+mod copies;
 mod disk_load;
 mod guest_san;
 mod memory;

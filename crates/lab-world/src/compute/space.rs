@@ -112,6 +112,7 @@ impl World {
                 self.grow(vm, host, cx);
             }
         }
+        self.watch_spaces(cx);
     }
 
     fn grow(&mut self, id: VmId, host: HostId, cx: &mut Cx<'_>) {

@@ -8,6 +8,7 @@ use lab_units::{ArrayId, BitsPerSec, Bytes, HostId, LunId, MigrationId, NetworkI
 use crate::due::Due;
 use crate::event::VmStop;
 use crate::share::{Flow, max_min};
+use crate::spaces::hooks;
 use crate::state::{CsvMode, MigrationState, Purpose, Transfer, VmHome};
 use crate::timing;
 use crate::world::{Cx, World};
@@ -23,6 +24,8 @@ pub enum Sender {
     Transfer(VmId),
     /// What a guest reads and writes.
     Load(VmId),
+    /// The copies that a storage job writes to a node.
+    Repair(HostId),
 }
 
 /// All current traffic: each sender with its number of paths, one flow per path in the same order, and the
@@ -44,7 +47,7 @@ pub struct PortUse {
 
 /// The direction of traffic, seen from the host.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Direction {
+pub(crate) enum Direction {
     Out,
     In,
 }
@@ -63,12 +66,12 @@ impl World {
         *self.compute_part().shares_due = false;
         let copies =
             self.migrations.values().rev().any(|migration| migration.state == MigrationState::Running);
-        if !copies && self.transfers.is_empty() && self.vms.busy().next().is_none() {
+        if !copies && self.transfers.is_empty() && self.vms.busy().next().is_none() && self.wiring.is_none() {
             return;
         }
         let Flows { senders, flows, capacities } = self.flows();
         let rates = max_min(&flows, &capacities);
-        let mut rates = rates.into_iter();
+        let (mut rates, mut repairs) = (rates.into_iter(), Vec::new());
         for (sender, paths) in senders {
             let cut = paths == 0;
             let rate = BitsPerSec(rates.by_ref().take(paths).map(|rate| rate.0).sum());
@@ -79,7 +82,11 @@ impl World {
                     self.compute_part().vms[vm].disk_rate = rate;
                     self.watch_growth(vm, cx);
                 }
+                Sender::Repair(host) => repairs.push((host, rate)),
             }
+        }
+        if self.wiring.is_some() {
+            (hooks().set_rates)(self, &repairs, cx);
         }
     }
 
@@ -112,7 +119,7 @@ impl World {
         let mut add = |sender, paths: Vec<Vec<u32>>, wants: BitsPerSec| {
             senders.push((sender, paths.len()));
             let adapts = match sender {
-                Sender::Migration(_) => false,
+                Sender::Migration(_) | Sender::Repair(_) => false,
                 Sender::Transfer(vm) => self.transfers.get(&vm).is_some_and(|transfer| adapts(transfer.host)),
                 Sender::Load(vm) => self.vm_instance(vm).is_some_and(|(host, _)| adapts(host)),
             };
@@ -153,6 +160,9 @@ impl World {
             let paths = if self.is_out_of_blocks(vm) { Vec::new() } else { paths };
             add(Sender::Load(vm), paths, guest.disk_load.min(limit));
         }
+        for (host, paths, wants) in self.wiring.iter().flat_map(|_| (hooks().repairs)(self)) {
+            add(Sender::Repair(host), paths, wants);
+        }
         let capacities = self.capacities();
         split_adaptive_demand(&mut flows, &adapting, &capacities);
         Flows { senders, flows, capacities }
@@ -190,6 +200,8 @@ impl World {
     /// The rate limit that file system redirection imposes.
     fn redirection_limit(&self, host: HostId, home: VmHome) -> BitsPerSec {
         match home {
+            // There it is the normal way, and only the network limits it.
+            _ if self.lun_at(home).is_some_and(|lun| self.is_virtual_disk(lun)) => BitsPerSec(u64::MAX),
             VmHome::Csv(csv) if matches!(self.csv_mode(host, csv), Some(CsvMode::FileSystem(_))) => {
                 timing::FILE_REDIRECTION
             }
@@ -202,7 +214,7 @@ impl World {
     }
 
     /// The ports between two hosts on a network; `None` if it is cut, one way or the other.
-    fn ports_between(&self, from: HostId, to: HostId, network: NetworkId) -> Option<Vec<u32>> {
+    pub(super) fn ports_between(&self, from: HostId, to: HostId, network: NetworkId) -> Option<Vec<u32>> {
         let whole = self.path(from, to, network) && self.path(to, from, network);
         let (from, to) = (self.nic_on(from, network)?, self.nic_on(to, network)?);
         let (from, to) = (self.physical_adapter(from), self.physical_adapter(to));
@@ -220,6 +232,9 @@ impl World {
             VmHome::Lun(lun) => (lun, None),
             VmHome::Csv(csv) => (self.csvs[csv].lun, Some(&self.csvs[csv])),
         };
+        if self.is_virtual_disk(lun) {
+            return (hooks().paths)(self, host, lun, direction);
+        }
         let redirected = matches!(home, VmHome::Csv(id) if self.is_redirected(id) && self.csvs[id].coordinator != Some(host));
         if self.may_write(host, lun) && !redirected {
             return self.paths_to_array(host, lun, direction);

@@ -5,7 +5,11 @@ mod array_down;
 mod backup;
 mod deadlock;
 mod directory_down;
+mod dirty_log_full;
 mod dns_denied;
+mod drive_failed;
+mod drive_lost;
+mod drive_slow;
 mod guest_crash;
 mod guest_hung;
 mod moment;
@@ -19,6 +23,7 @@ mod node_slow;
 mod path_lost;
 mod pool_full;
 mod power_lost;
+mod rack_power_lost;
 mod service_crash;
 mod service_killed;
 mod vm_paused;
@@ -27,6 +32,7 @@ mod witness_lost;
 
 pub use moment::{Armed, Moment};
 
+use lab_spaces::{DriveFault, DriveId};
 use lab_units::{ArrayId, ClusterId, HostId, NetworkId, NicId, VmId};
 
 #[allow(deprecated)]
@@ -46,6 +52,7 @@ pub enum FaultTarget {
     Network(NetworkId),
     Nic(NicId),
     Cluster(ClusterId),
+    Drive(DriveId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,6 +65,8 @@ pub enum FaultTargetKind {
     /// A network adapter, named by its host and its own name: `N1/Heartbeat`.
     Nic,
     Cluster,
+    /// A local drive, named by its serial number.
+    Drive,
 }
 
 /// One failure and what it strikes.
@@ -110,10 +119,17 @@ pub static ALL: &[Kind] = &[
     dns_denied::KIND,
     directory_down::KIND,
     vm_paused::KIND,
+    drive_lost::KIND,
+    drive_failed::KIND,
+    drive_slow::KIND,
+    rack_power_lost::KIND,
+    dirty_log_full::KIND,
 ];
 
 /// A cluster service that hangs.
 pub(crate) const NODE_HUNG: &str = node_hung::KIND.name;
+/// It ends with a scan of the volume.
+pub const DIRTY_LOG_FULL: &str = dirty_log_full::KIND.name;
 /// One that reacts late.
 pub(crate) const NODE_SLOW: &str = node_slow::KIND.name;
 /// No domain controller answers the nodes (facts: directory §1).
@@ -170,9 +186,24 @@ pub(crate) fn admit(world: &World, fault: Fault) -> Result<(), Refusal> {
         FaultTarget::Host(host) => (FaultTargetKind::Host, world.hosts.contains(host)),
         FaultTarget::Vm(vm) => (FaultTargetKind::Vm, world.vms.contains(vm)),
         FaultTarget::Network(network) => (FaultTargetKind::Network, world.networks.contains(network)),
+        FaultTarget::Drive(drive) => {
+            (FaultTargetKind::Drive, world.spaces().is_some_and(|it| it.drives.len() > drive.0 as usize))
+        }
         FaultTarget::Nic(nic) => (FaultTargetKind::Nic, world.nics.contains(nic)),
     };
     if strikes == kind.strikes && is_there { (kind.admit)(world, fault.struck) } else { Err(Refusal::Gone) }
+}
+
+fn set_drive_fault(
+    world: &mut World,
+    struck: FaultTarget,
+    fault: DriveFault,
+    is_active: bool,
+    cx: &mut Cx<'_>,
+) {
+    if let FaultTarget::Drive(drive) = struck {
+        (crate::spaces::hooks().set_fault)(world, drive, fault, is_active, cx);
+    }
 }
 
 /// Recomputes the paths, because a NIC's state is derived from the active faults.

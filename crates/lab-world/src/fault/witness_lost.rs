@@ -38,7 +38,8 @@ fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
         | FaultTarget::Host(_)
         | FaultTarget::Vm(_)
         | FaultTarget::Network(_)
-        | FaultTarget::Nic(_) => Err(Refusal::Gone),
+        | FaultTarget::Nic(_)
+        | FaultTarget::Drive(_) => Err(Refusal::Gone),
     }
 }
 

@@ -222,6 +222,11 @@ state! {
         pub cloud: Option<Shared<crate::cloud::Cloud>>,
     }
 
+    /// Local drives and Storage Spaces Direct.
+    spaces: SpacesPart {
+        pub(crate) wiring: Option<Shared<crate::spaces::Wiring>>,
+    }
+
     /// Edited devices, stored settings and periodic work.
     upkeep: UpkeepPart {
         /// Further adapters and disks of VMs, and the initiators of targets.
@@ -257,6 +262,7 @@ impl World {
             settings: Vec::new(),
             controllers: Vec::new(),
             scheduled: Vec::new(),
+            wiring: None,
             cloud: None,
             cloud_bug: None,
             services: Arena::default(),

@@ -20,7 +20,7 @@ pub(super) const SETTLE: SimDuration = SimDuration::from_secs(60);
 pub(super) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Vec<Step> {
     let hosts: Vec<HostId> = (0..nodes).map(HostId).collect();
     let mut commands: Vec<Command> = networks(&NETWORKS, BitsPerSec::giga(1)).collect();
-    commands.extend(hosts.iter().flat_map(|host| machine(*host, era)));
+    commands.extend(hosts.iter().flat_map(|host| machine(*host, era, &NETWORKS)));
     commands.extend(storage(witness, &hosts));
     commands.extend(hosts.iter().flat_map(|host| software(*host)));
     let mut steps: Vec<Step> = commands.into_iter().map(Step::Do).collect();
@@ -48,7 +48,7 @@ pub(super) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Ve
     steps
 }
 
-fn machine(host: HostId, era: WindowsVersion) -> Vec<Command> {
+pub(super) fn machine(host: HostId, era: WindowsVersion, networks: &[(&str, &str)]) -> Vec<Command> {
     let spec = HostSpec {
         name: Name::from(format!("N{}", host.0 + 1)),
         era,
@@ -58,7 +58,7 @@ fn machine(host: HostId, era: WindowsVersion) -> Vec<Command> {
         cores: 16,
         memory: Bytes::gib(256),
     };
-    std::iter::once(Command::AddHost(spec)).chain(nics(host, &NETWORKS)).collect()
+    std::iter::once(Command::AddHost(spec)).chain(nics(host, networks)).collect()
 }
 
 fn storage(witness: WitnessKind, hosts: &[HostId]) -> Vec<Command> {
@@ -103,7 +103,7 @@ pub(super) fn software(host: HostId) -> [Command; 3] {
     ]
 }
 
-fn quorum(witness: WitnessKind) -> Option<Step> {
+pub(super) fn quorum(witness: WitnessKind) -> Option<Step> {
     let (witness, disk_only) = match witness {
         WitnessKind::None => return None,
         WitnessKind::Disk => (Witness::Disk(WITNESS), false),

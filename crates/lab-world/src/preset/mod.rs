@@ -8,6 +8,7 @@ mod cloud;
 mod cluster;
 mod datacenter;
 mod guests;
+mod spaces;
 mod tier;
 mod two_node_csv;
 
@@ -60,6 +61,13 @@ pub enum Preset {
     ThreeDesigns(WindowsVersion),
     /// A two-node cluster with this CloudStack above it, or ready for one.
     Cloud(Option<lab_cloud::Version>),
+    /// Storage Spaces Direct with a volume and VMs, or only a cluster that is ready for it.
+    Spaces {
+        nodes: u32,
+        witness: WitnessKind,
+        era: WindowsVersion,
+        is_bare: bool,
+    },
 }
 
 /// The maximum number of CSVs in the `datacenter` preset. This is a limit of the lab, not of Windows.
@@ -129,6 +137,8 @@ pub enum PresetError {
     NoWitnessDisk,
     /// A guest cluster of one VM was asked for.
     OneGuest,
+    /// Storage Spaces Direct needs something else.
+    Spaces(&'static str),
 }
 
 impl std::fmt::Display for PresetError {
@@ -151,6 +161,7 @@ impl std::fmt::Display for PresetError {
             Self::NoWitnessDisk => f.write_str(
                 "An SMB share gives the guests no witness disk; choose a file share or cloud witness.",
             ),
+            Self::Spaces(needs) => write!(f, "Storage Spaces Direct needs {needs}."),
             Self::OneGuest => f.write_str("A guest cluster needs at least two VMs; choose a larger number."),
             Self::NoCsv { era } => {
                 write!(
@@ -174,6 +185,9 @@ impl Preset {
     pub const NAMES: [&'static str; 7] =
         ["empty", "two-node-csv", "cluster", "datacenter", "guest-cluster", "three-designs", "cloud"];
 
+    /// The name of [`Preset::Spaces`].
+    pub const SPACES: &'static str = "s2d";
+
     /// Whether it can be built.
     ///
     /// # Errors
@@ -181,6 +195,9 @@ impl Preset {
     pub fn check(&self) -> Result<(), PresetError> {
         match *self {
             Self::Empty | Self::Cloud(_) => Ok(()),
+            Self::Spaces { nodes, witness, era, .. } => {
+                spaces::check(nodes, witness, era).map_err(PresetError::Spaces)
+            }
             Self::TwoNodeCsv(era) | Self::ThreeDesigns(era) => check_csv(era),
             Self::GuestCluster { hosts, nodes, storage, witness, era } => {
                 check_csv(era)?;
@@ -218,6 +235,7 @@ impl Preset {
             Self::ThreeDesigns(era) => guests::three_designs(era),
             Self::Cloud(_)
             | Self::Empty
+            | Self::Spaces { .. }
             | Self::TwoNodeCsv(_)
             | Self::Cluster { .. }
             | Self::Datacenter { .. } => Vec::new(),
@@ -227,6 +245,7 @@ impl Preset {
     pub fn steps(&self) -> Vec<Step> {
         match *self {
             Self::Empty => Vec::new(),
+            Self::Spaces { nodes, witness, era, is_bare } => spaces::steps(nodes, witness, era, is_bare),
             Self::Cloud(version) => cloud::steps(version),
             Self::GuestCluster { hosts, era, .. } => cluster::steps(hosts, WitnessKind::Disk, era),
             Self::ThreeDesigns(era) => cluster::steps(guests::HOSTS_OF_DESIGNS, WitnessKind::Disk, era),
@@ -255,7 +274,7 @@ impl Preset {
 
 /// All names that `Use-LabPreset` takes.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    Preset::NAMES.into_iter().chain([Classroom::NAME])
+    Preset::NAMES.into_iter().chain([Classroom::NAME, Preset::SPACES])
 }
 
 /// Builds [`Preset::TwoNodeCsv`] without linking the code of the other presets.

@@ -288,6 +288,10 @@ refusals! {
         // Failures
         FaultActive => "This failure is already active.",
             remedy "Clear it first with Clear-LabFault.", rule "the lab";
+        InNoRack(host: Name) => "{host} is no running node in a rack.",
+            remedy "Define racks with New-ClusterFaultDomain and Set-ClusterFaultDomain.", rule "facts: s2d V4";
+        NoVirtualDisk => "The cluster has no volume on Storage Spaces Direct.",
+            remedy "Run Enable-ClusterS2D and New-Volume.", rule "facts: s2d V2";
         FaultNotActive => "This failure is not active.",
             remedy "List what is active with Get-LabFault.", rule "the lab";
 
@@ -299,6 +303,7 @@ refusals! {
         Upkeep(it: UpkeepRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Cloud(it: lab_cloud::Denial) as it.words().0 => "{it}",
             remedy it.words().1, rule "facts: cloudstack §8";
+        Spaces(it: lab_spaces::Refusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Guest(it: GuestRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Affinity(it: AffinityRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
     }

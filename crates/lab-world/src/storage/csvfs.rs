@@ -143,10 +143,15 @@ impl World {
     }
 
     pub(crate) fn add_csv(&mut self, lun: LunId, cx: &mut Cx<'_>) {
-        let group = self.disk_group(lun).expect("the disk was admitted");
+        self.share_disk(lun, self.disk_group(lun).expect("the disk was admitted"), None, cx);
+    }
+
+    pub(crate) fn share_disk(&mut self, lun: LunId, group: GroupId, folder: Option<&Name>, cx: &mut Cx<'_>) {
         let coordinator = self.luns[lun].mounted.first().copied();
-        let folder = (1..)
-            .map(|number| Name::from(format!("Volume{number}")))
+        let folder = folder
+            .cloned()
+            .into_iter()
+            .chain((1..).map(|number| Name::from(format!("Volume{number}"))))
             .find(|folder| self.volumes().all(|(_, csv)| csv.folder != *folder))
             .expect("numbers do not run out");
         let csv = Csv {

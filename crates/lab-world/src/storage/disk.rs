@@ -15,7 +15,7 @@ use crate::world::{Cx, World};
 /// An MBR partition table ends here (facts: storage §4).
 pub(crate) const MBR_LIMIT: Bytes = Bytes::gib(2 * 1_024);
 /// The space that NTFS uses on an empty volume. Assumed.
-const NTFS_OVERHEAD: Bytes = Bytes::mib(100);
+pub(super) const NTFS_OVERHEAD: Bytes = Bytes::mib(100);
 
 impl World {
     pub(crate) fn disk(&self, host: HostId, number: u32) -> Result<Disk, Refusal> {

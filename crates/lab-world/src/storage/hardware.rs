@@ -14,6 +14,21 @@ use crate::state::{Array, Lun, Target};
 use crate::upkeep::{UpkeepEvent, log};
 use crate::world::{Cx, World};
 
+impl Array {
+    pub(super) fn new(ArraySpec { name, kind, pool, network }: ArraySpec) -> Self {
+        Self {
+            name,
+            kind,
+            pool,
+            others: Bytes::ZERO,
+            software: None,
+            network,
+            more_portals: Vec::new(),
+            up: true,
+        }
+    }
+}
+
 impl Lun {
     /// Blank, and masked for everyone.
     pub(crate) fn new(spec: LunSpec) -> Self {
@@ -53,17 +68,7 @@ impl World {
     }
 
     pub(crate) fn add_array(&mut self, spec: ArraySpec, cx: &mut Cx<'_>) {
-        let ArraySpec { name, kind, pool, network } = spec;
-        let array = self.storage_part().arrays.insert(Array {
-            name,
-            kind,
-            pool,
-            others: Bytes::ZERO,
-            software: None,
-            network,
-            more_portals: Vec::new(),
-            up: true,
-        });
+        let array = self.storage_part().arrays.insert(Array::new(spec));
         cx.emit(Event::ArrayAdded(array));
     }
 

@@ -184,14 +184,19 @@ impl World {
         let new: Vec<_> = self.visible_disks(host).into_iter().filter(|seen| !sees(seen)).collect();
         let seen: Vec<LunId> = new.iter().map(|(lun, _)| *lun).collect();
         for (lun, portal) in new {
-            let disks = self.initiator_mut(host).disks;
-            // Disk 0 is the host's own.
-            let disk = (1..).find(|number| !disks.contains_key(number)).expect("numbers do not run out");
-            disks.insert(disk, Disk { lun, portal, online: false, guest_partitions: 0 });
+            let disk = self.number_disk(host, lun, portal);
             cx.emit(Event::DiskAppeared { host, disk, lun });
         }
         self.read_partitions(host);
         self.with_focus(self.cluster_of(host), |world| world.add_possible_owner(host, &seen, cx));
+    }
+
+    /// Disk 0 is the host's own.
+    pub(super) fn number_disk(&mut self, host: HostId, lun: LunId, portal: Option<NetworkId>) -> u32 {
+        let disks = self.initiator_mut(host).disks;
+        let disk = (1..).find(|number| !disks.contains_key(number)).expect("numbers do not run out");
+        disks.insert(disk, Disk { lun, portal, online: false, guest_partitions: 0 });
+        disk
     }
 
     /// The disks that a rescan finds: one per LUN with MPIO, and one per path without it.

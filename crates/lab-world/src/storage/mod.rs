@@ -14,6 +14,7 @@ mod replies;
 pub(crate) mod server;
 pub mod target_software;
 pub(crate) mod vhd;
+mod virtual_disk;
 
 use lab_units::HostId;
 

@@ -94,6 +94,7 @@ pub(super) fn find_faults(world: &World, name: &str, targets: &[String]) -> Resu
             | FaultTargetKind::Vm
             | FaultTargetKind::Cluster
             | FaultTargetKind::Network
+            | FaultTargetKind::Drive
             | FaultTargetKind::Nic => {
                 let message = format!("{} needs a target: {}.", kind.name, target_word(kind.strikes));
                 Err(ErrorRecord::refusal(Category::InvalidArgument, "TargetMissing", message)
@@ -113,6 +114,7 @@ pub(super) const fn target_word(kind: FaultTargetKind) -> &'static str {
         FaultTargetKind::Cluster => "a cluster",
         FaultTargetKind::Array => "an array",
         FaultTargetKind::Host => "a host",
+        FaultTargetKind::Drive => "a drive",
         FaultTargetKind::Vm => "a VM",
         FaultTargetKind::Network => "a network",
         FaultTargetKind::Nic => "a network adapter",

@@ -19,24 +19,24 @@ const GUEST_VERSION: WindowsVersion = WindowsVersion::Ws2012R2;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Use-LabPreset",
     aliases: &[],
-    synopsis: "Starts from a named world: empty, two-node-csv, a formed cluster of any size, a datacenter full of VMs, a guest cluster, three designs for one service, a cloud, or the bare servers of a classroom.",
+    synopsis: "Starts from a named world: empty, two-node-csv, a formed cluster of any size, a datacenter full of VMs, a guest cluster, three designs for one service, a cloud, Storage Spaces Direct, or the bare servers of a classroom.",
     signature: &[
         Param::new(
             "Name",
             Names::Preset.kind(),
-            "empty, two-node-csv, cluster, datacenter, guest-cluster, three-designs, cloud or classroom.",
+            "empty, two-node-csv, cluster, datacenter, guest-cluster, three-designs, cloud, s2d or classroom.",
         )
         .at(0)
         .required(),
         Param::new(
             "Nodes",
             Kind::IntIn(1, 64),
-            "cluster, datacenter and guest-cluster: how many nodes; 2 by default.",
+            "cluster, datacenter and guest-cluster: how many nodes; 2 by default. s2d: 3 by default.",
         ),
         Param::new(
             "Witness",
             Kind::Choice(&["None", "Disk", "FileShare", "Cloud", "DiskOnly"]),
-            "cluster and guest-cluster: its witness; a disk by default.",
+            "cluster and guest-cluster: its witness; a disk by default. s2d: a file share by default.",
         ),
         Param::new("Luns", Kind::IntIn(1, 64), "datacenter: how many volumes; 2 by default."),
         Param::new("VMs", Kind::IntIn(1, 8_000), "datacenter: how many running VMs; 20 by default."),
@@ -72,6 +72,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::List(&Kind::IntIn(0, 16)),
             "classroom: the blank drives of a server, as one number for all or one for each; 1 by default.",
         ),
+        Param::new("Bare", Kind::Switch, "s2d: only the cluster, without drives or VMs."),
         Param::new("Era", Kind::Text, "The version of Windows, 2008R2 to 2025."),
         Param::new("Seed", Kind::Int, "The seed of all random streams; the present lab's by default."),
     ],
@@ -148,6 +149,7 @@ fn requested_preset(
         "datacenter" => &["Nodes", "Luns", "VMs", "Era"],
         "guest-cluster" => &["Hosts", "Nodes", "Storage", "Witness", "Era"],
         "two-node-csv" | "three-designs" => &["Era"],
+        Preset::SPACES => &["Nodes", "Witness", "Era", "Bare"],
         "cloud" => &["CloudStack"],
         Classroom::NAME => &["Servers", "Domain", "Subnet", "Addresses", "Drives", "Era"],
         _ => &[],
@@ -163,6 +165,12 @@ fn requested_preset(
             nodes,
             witness: witness.unwrap_or(WitnessKind::Disk),
             era: era.unwrap_or(WindowsVersion::Ws2019),
+        }),
+        Preset::SPACES => Ok(Preset::Spaces {
+            nodes: run.count("Nodes").unwrap_or(3),
+            witness: witness.unwrap_or(WitnessKind::FileShare),
+            era: era.unwrap_or(WindowsVersion::Ws2022),
+            is_bare: run.flag("Bare"),
         }),
         "guest-cluster" => {
             let storage =

@@ -1,0 +1,128 @@
+//! The events of Storage Spaces Direct.
+
+use lab_units::Name;
+use lab_world::World;
+use lab_world::spaces::{Detached, DriveId, DriveState, Event, JobKind, PoolState, VolumeState};
+
+use super::Description;
+
+pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
+    let new = |name| Description::new(world, name);
+    let of_drive = |name, drive: &DriveId| {
+        new(name).field("drive", &drive.serial_number()).detail("it", &drive_name(world, *drive))
+    };
+    let of_volume = |name, volume: &Name| new(name).field("volume", volume);
+    let of_job = |name, volume, kind| {
+        of_volume(name, volume).field("job", &if kind == JobKind::Repair { "repair" } else { "rebalance" })
+    };
+    match event {
+        Event::DrivesAdded(host, count) => new("DrivesAdded").field("host", host).field("count", count)
+            .text_either(*count == 1, "{host} got a drive.", "{host} got {count} drives."),
+        Event::Enabled(on) => new("SpacesEnabled").field("on", on)
+            .text_either(*on, "Storage Spaces Direct was enabled.", "Storage Spaces Direct was disabled."),
+        Event::PoolAdded(pool) => new("PoolAdded").field("pool", pool).text("The pool {pool} was made."),
+        Event::PoolRemoved(pool) => new("PoolRemoved").field("pool", pool).text("The pool {pool} was removed."),
+        Event::DrivesPooled(count) => new("DrivesPooled").field("count", count)
+            .text_either(*count == 1, "A drive joined the pool.", "{count} drives joined the pool."),
+        Event::DriveRemoved(drive) => of_drive("DriveRemoved", drive).text("The drive {it} left the pool."),
+        Event::Drives(host, drives, state) => {
+            let which = match drives[..] {
+                [drive] => format!("The drive {}", drive.serial_number()),
+                _ => format!("{} drives", drives.len()),
+            };
+            drive_state(world, *state).field("host", host).field("count", &drives.len()).detail("drives", &which)
+        }
+        Event::Retired(drive, true) => of_drive("DriveRetired", drive).text("The drive {it} was retired.")
+            .rule("facts: s2d J1", "The pool retires a drive that has failed or has been missing for 15 minutes, unless its whole node is down."),
+        Event::Retired(drive, false) => of_drive("DriveUsed", drive).text("The pool uses the drive {it} again."),
+        Event::Stalled(drive) => of_drive("DriveStalled", drive).text("The drive {it} answered too late, and missed writes."),
+        Event::Rebound(drive) => of_drive("CacheRebound", drive).text("The drives behind the cache drive {it} went on without it.")
+            .rule("facts: s2d D7", "The writes in a lost cache drive are fetched from the copies on other nodes."),
+        Event::CacheFlushed => new("CacheFlushed").text("The cache no longer holds writes, because the other node has been down for 30 minutes."),
+        Event::Maintenance(host, on) => new("StorageMaintenance").field("host", host).field("on", on)
+            .text_either(*on, "The drives of {host} went into maintenance mode, and miss all writes.", "The drives of {host} left maintenance mode.")
+            .rule("facts: s2d M2", "From 2022 on, a drain and a resume switch the node's drives too."),
+        Event::NodeEmptied(host) => new("NodeEmptied").field("host", host).text("All data has left the drives of {host}."),
+        Event::VoteMoved { from, to } => of_drive("PoolVoteMoved", to).detail("from", &drive_name(world, *from))
+            .text("A vote of the pool moved from {from} to {it}."),
+        Event::Pool(state, votes) => pool_state(world, *state).field("votes", &votes.present).field("of", &votes.total)
+            .detail("needed", &votes.needed)
+            .rule("facts: s2d P3", "The pool has a quorum of its own. Drives vote, the witness does not, and the total never shrinks."),
+        Event::OverThreshold(is_over) => new("PoolThreshold").field("over", is_over)
+            .text_either(*is_over, "The pool is more than 70 % full.", "The pool is less than 70 % full again."),
+        Event::VolumeAdded(volume) => of_volume("VirtualDiskAdded", volume).text("The volume {volume} was made in the pool."),
+        Event::VolumeResized(volume, size) => of_volume("VirtualDiskResized", volume).detail("size", size).text("{volume} grew to {size}."),
+        Event::VolumeRemoved(volume) => of_volume("VirtualDiskRemoved", volume).text("The volume {volume} was deleted."),
+        Event::Volume(volume, state) => volume_state(world, *state).field("volume", volume),
+        Event::NeedsScan(volume, needs) => of_volume("ScanNeeded", volume).field("needed", needs)
+            .text_either(*needs, "{volume} needs a data integrity scan.", "{volume} no longer needs a scan."),
+        Event::JobStarted(volume, kind, left) => of_job("StorageJobStarted", volume, *kind).detail("left", left)
+            .text("The {job} of {volume} began, with {left} to copy."),
+        Event::JobSuspended(volume) => of_volume("StorageJobSuspended", volume).text("The repair of {volume} is suspended.")
+            .rule("facts: s2d J3", "A repair needs a current copy to read, and free space on a drive that holds nothing of the same stripe."),
+        Event::JobEnded(volume, kind, copied) => of_job("StorageJobEnded", volume, *kind).detail("copied", copied)
+            .text("The {job} of {volume} ended after {copied}."),
+    }
+}
+
+fn drive_name(world: &World, id: DriveId) -> String {
+    let host =
+        world.spaces().and_then(|spaces| spaces.drives.get(id.0 as usize)).map(|it| world.host_name(it.host));
+    format!("{} of {}", id.serial_number(), host.unwrap_or("?".into()))
+}
+
+fn drive_state(world: &World, state: DriveState) -> Description<'_> {
+    let (name, text) = match state {
+        DriveState::Ok => ("DrivesBack", "{drives} of {host} answered again."),
+        DriveState::Slow => ("DrivesSlow", "{drives} of {host} began to answer late."),
+        DriveState::WithoutCache => {
+            ("DrivesWithoutCache", "{drives} of {host} stopped, because a cache drive is gone.")
+        }
+        DriveState::InMaintenance | DriveState::Lost => {
+            ("DrivesLost", "{drives} of {host} stopped answering.")
+        }
+        DriveState::Failed => ("DrivesFailed", "{drives} of {host} reported failed media."),
+    };
+    Description::new(world, name).text(text)
+}
+
+fn pool_state(world: &World, state: PoolState) -> Description<'_> {
+    let (name, text) = match state {
+        PoolState::Ok => ("PoolHealthy", "The pool has all {of} drive votes."),
+        PoolState::Degraded => {
+            ("PoolDegraded", "The pool has {votes} of {of} drive votes, and needs {needed}.")
+        }
+        PoolState::ReadOnly => ("PoolReadOnly", "The pool was made read-only."),
+        PoolState::NoQuorum => (
+            "PoolQuorumLost",
+            "The pool lost its quorum: it has {votes} of {of} drive votes, and needs {needed}.",
+        ),
+    };
+    Description::new(world, name).text(text)
+}
+
+fn volume_state(world: &World, state: VolumeState) -> Description<'_> {
+    let new = |name, text| Description::new(world, name).text(text);
+    let counted = |name, text| {
+        new(name, text).rule("facts: s2d R11", "What counts is how many nodes or racks are hit. A stale copy counts as lost until it is repaired.")
+    };
+    match state {
+        VolumeState::Ok => new("VirtualDiskHealthy", "{volume} is healthy: all its copies are current."),
+        VolumeState::Reduced { .. } => {
+            counted("VirtualDiskDegraded", "{volume} is online, but lacks some copies.")
+        }
+        VolumeState::NoRedundancy => counted(
+            "VirtualDiskNoRedundancy",
+            "{volume} went offline: some of its data has only stale copies left.",
+        ),
+        VolumeState::Detached(Detached::Incomplete) => {
+            counted("VirtualDiskDetached", "{volume} went offline: too many of its copies are missing.")
+        }
+        VolumeState::Detached(Detached::MajorityDisksUnhealthy) => {
+            new("VirtualDiskDetached", "{volume} went offline with its pool.")
+        }
+        VolumeState::Detached(Detached::ByPolicy) => {
+            new("VirtualDiskDetached", "{volume} was taken offline.")
+        }
+    }
+}

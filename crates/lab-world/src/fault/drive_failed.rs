@@ -1,0 +1,17 @@
+//! The media of a drive fail (facts: s2d J1).
+
+use lab_spaces::DriveFault;
+
+use super::{FaultTargetKind, Kind, nothing_to_ask, set_drive_fault};
+
+pub(super) const KIND: Kind = Kind {
+    name: "DriveFailed",
+    title: "Fail the drive",
+    happened: "The drive {it} failed.",
+    about: "Its data is gone. Clearing the failure puts an empty drive into its slot.",
+    strikes: FaultTargetKind::Drive,
+    momentary: false,
+    admit: nothing_to_ask,
+    inject: |world, struck, cx| set_drive_fault(world, struck, DriveFault::Failed, true, cx),
+    clear: |world, struck, cx| set_drive_fault(world, struck, DriveFault::Failed, false, cx),
+};

@@ -1,0 +1,17 @@
+//! A drive is pulled, and keeps its data (facts: s2d J1).
+
+use lab_spaces::DriveFault;
+
+use super::{FaultTargetKind, Kind, nothing_to_ask, set_drive_fault};
+
+pub(super) const KIND: Kind = Kind {
+    name: "DriveLost",
+    title: "Pull the drive",
+    happened: "The drive {it} was pulled.",
+    about: "After 15 minutes the pool retires it, and makes its copies again elsewhere.",
+    strikes: FaultTargetKind::Drive,
+    momentary: false,
+    admit: nothing_to_ask,
+    inject: |world, struck, cx| set_drive_fault(world, struck, DriveFault::Pulled, true, cx),
+    clear: |world, struck, cx| set_drive_fault(world, struck, DriveFault::Pulled, false, cx),
+};

@@ -1,0 +1,17 @@
+//! A drive answers late, but not late enough to be retired (facts: s2d T7).
+
+use lab_spaces::DriveFault;
+
+use super::{FaultTargetKind, Kind, nothing_to_ask, set_drive_fault};
+
+pub(super) const KIND: Kind = Kind {
+    name: "DriveSlow",
+    title: "Slow the drive down",
+    happened: "The drive {it} became slow.",
+    about: "It still shows Healthy, but misses writes, so repairs start again and again.",
+    strikes: FaultTargetKind::Drive,
+    momentary: false,
+    admit: nothing_to_ask,
+    inject: |world, struck, cx| set_drive_fault(world, struck, DriveFault::Slow, true, cx),
+    clear: |world, struck, cx| set_drive_fault(world, struck, DriveFault::Slow, false, cx),
+};

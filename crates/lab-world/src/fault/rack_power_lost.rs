@@ -1,0 +1,29 @@
+//! All nodes in the rack of a host lose their power at once (facts: s2d V4).
+
+use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
+use crate::refusal::Refusal;
+use crate::world::{Cx, World};
+
+pub(super) const KIND: Kind = Kind {
+    name: "RackPowerLost",
+    title: "Cut the power of its rack",
+    happened: "The power of the rack of {it} was cut.",
+    about: "Copies survive this only if the racks were defined before the pool was made.",
+    strikes: FaultTargetKind::Host,
+    momentary: true,
+    admit,
+    inject,
+    clear: nothing_to_do,
+};
+
+fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Host(host) = struck else { return Err(Refusal::Gone) };
+    world.admit_cut_power(&[host])?;
+    world.rack_of(host).map(drop).ok_or_else(|| Refusal::InNoRack(world.host_name(host)))
+}
+
+fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Host(host) = struck else { return };
+    let beside = |other: &_| world.rack_of(*other) == world.rack_of(host);
+    world.cut_power(&world.hosts.ids().filter(beside).collect::<Vec<_>>(), cx);
+}

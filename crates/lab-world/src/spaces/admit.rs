@@ -1,0 +1,114 @@
+//! The orders that Storage Spaces Direct takes, and the other commands that it forbids.
+
+use lab_cluster::{Order as ClusterOrder, Witness};
+use lab_spaces::{Order, Refusal as SpacesRefusal, Rules, Spaces};
+use lab_units::{HostId, Name};
+
+use crate::command::{Edition, LunSpec};
+use crate::fault::{Fault, FaultTarget};
+use crate::limits::{MAX_LUNS, admit_count, admit_name};
+use crate::refusal::{Refusal, StorageRefusal};
+use crate::upkeep::Upkeep;
+use crate::{Command, World};
+
+impl World {
+    pub(super) fn admit_with_spaces(&self, command: &Command) -> Result<(), Refusal> {
+        if let Command::Spaces(order) = command {
+            self.admit_spaces_order(order)?;
+            return self.spaces_for(order).obey(order).map_err(Refusal::Spaces);
+        }
+        if self.takes_pool_for_array(command) {
+            return Err(Refusal::Spaces(SpacesRefusal::no_array()));
+        }
+        let own = self.spaces().filter(|_| self.spaces_cluster() == Some(self.cluster_id()));
+        own.map_or(Ok(()), |spaces| self.admit_in_own_cluster(spaces, command).map_err(Refusal::Spaces))
+    }
+
+    /// The model that an order meets. Until it is enabled, it knows no nodes.
+    pub(super) fn spaces_for(&self, order: &Order) -> Spaces {
+        let mut spaces = self.spaces().cloned().unwrap_or_default();
+        if let (Order::Enable(..), Some(database)) = (order, self.database()) {
+            (spaces.nodes, spaces.rules) = (self.spaces_nodes(), Rules::of(database.era));
+        }
+        spaces
+    }
+
+    fn admit_in_own_cluster(&self, spaces: &Spaces, command: &Command) -> Result<(), SpacesRefusal> {
+        match command {
+            Command::Cluster(order) | Command::ClusterAt { order, .. } => match order {
+                ClusterOrder::Pause { drain: true, .. } | ClusterOrder::Drain { .. } => spaces.check_drain(),
+                ClusterOrder::SetQuorum { witness: Some(Witness::Disk(_)), .. } => {
+                    Err(SpacesRefusal::disk_witness())
+                }
+                _ => Ok(()),
+            },
+            Command::AddNode(host) => {
+                spaces.check_node_count(spaces.nodes.len() + 1).and(self.admit_datacenter(*host))
+            }
+            Command::Upkeep(Upkeep::RemoveCluster(_)) => Err(SpacesRefusal::still_enabled()),
+            _ => Ok(()),
+        }
+    }
+
+    fn takes_pool_for_array(&self, command: &Command) -> bool {
+        let strikes =
+            |fault: &Fault| matches!(fault.struck, FaultTarget::Array(array) if self.is_pool(array));
+        match command {
+            Command::AddLun(LunSpec { array, .. }) | Command::SetArray { array, .. } => self.is_pool(*array),
+            Command::GrantLun { lun, .. }
+            | Command::RevokeLun { lun, .. }
+            | Command::RemoveLun(lun)
+            | Command::Upkeep(Upkeep::ExtendLun(lun, _)) => self.is_virtual_disk(*lun),
+            Command::Inject(fault) => strikes(fault),
+            Command::InjectAt { faults, .. } => faults.iter().any(strikes),
+            _ => false,
+        }
+    }
+
+    fn admit_spaces_order(&self, order: &Order) -> Result<(), Refusal> {
+        if !order.hosts().is_empty() || matches!(order, Order::AddDrives { .. }) {
+            self.admit_hosts(order.hosts())?;
+        }
+        if !order.is_for_cluster() {
+            return Ok(());
+        }
+        self.cluster().ok_or(Refusal::NoCluster)?;
+        self.database().ok_or(Refusal::ClusterNotAnswering)?;
+        if self.spaces_cluster().is_some_and(|cluster| cluster != self.cluster_id()) {
+            return Err(Refusal::Spaces(SpacesRefusal::other_cluster()));
+        }
+        match order {
+            Order::Enable(..) if matches!(self.configured_witness(), Some(Witness::Disk(_))) => {
+                Err(Refusal::Spaces(SpacesRefusal::disk_witness()))
+            }
+            Order::Enable(..) => {
+                self.node_hosts().try_for_each(|it| self.admit_datacenter(it)).map_err(Refusal::Spaces)
+            }
+            Order::AddVolume(spec) => {
+                admit_count(self.luns.len(), MAX_LUNS)?;
+                let luns = self.luns.values().filter(|lun| !self.is_pool(lun.array)).map(|lun| &lun.name);
+                admit_name(&spec.name, luns)
+            }
+            Order::RemoveVolume(name) => self.admit_remove_volume(name),
+            Order::EmptyNode(host) => {
+                let node = self.node_of(*host).ok_or(Refusal::Gone)?;
+                self.admit_order(lab_kernel::SimTime::default(), &ClusterOrder::Evict(node))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn admit_remove_volume(&self, name: &Name) -> Result<(), Refusal> {
+        let Some(lun) = self.lun_of_virtual_disk(name) else { return Ok(()) };
+        if let Some(vm) = self.vms.values().find(|vm| self.lun_of(vm) == Some(lun) || vm.needs(lun)) {
+            return Err(StorageRefusal::DiskInUse { lun: name.clone(), vm: vm.name.clone() }.into());
+        }
+        let is_used = self.has_service(lun) || self.vhds.iter().any(|vhd| self.lun_at(vhd.home) == Some(lun));
+        if is_used { Err(crate::refusal::UpkeepRefusal::DiskNeeded(name.clone()).into()) } else { Ok(()) }
+    }
+
+    fn admit_datacenter(&self, host: HostId) -> Result<(), SpacesRefusal> {
+        let host = &self.hosts[host];
+        if host.edition == Edition::Datacenter { Ok(()) } else { Err(SpacesRefusal::edition(&host.name)) }
+    }
+}

@@ -1,0 +1,148 @@
+//! Storage Spaces Direct in the World (facts: s2d).
+//!
+//! The pool is an array and each volume a LUN of it, which answers while the volume is online. So the cluster service and
+//! the VMs see one more shared volume.
+
+mod admit;
+mod watch;
+
+use std::sync::OnceLock;
+
+use lab_kernel::SimTime;
+pub use lab_spaces::*;
+use lab_units::{ArrayId, BitsPerSec, ClusterId, HostId, LunId, Name};
+
+use crate::Command;
+use crate::traffic::Direction;
+use crate::world::{Cx, World};
+
+crate::parts::part!(spaces_part -> SpacesPart);
+
+/// The model, and what stands for it in the rest of the World.
+#[derive(Clone, Debug, Default, Hash)]
+pub(crate) struct Wiring {
+    model: Spaces,
+    cluster: Option<ClusterId>,
+    array: Option<ArrayId>,
+    luns: Vec<(Name, LunId)>,
+    /// Volumes that were offline, and that the cluster may have given up on.
+    to_revive: Vec<LunId>,
+    /// Removed volumes that the cluster still holds.
+    to_remove: Vec<LunId>,
+    wake: Option<SimTime>,
+}
+
+/// The links of each path of a stream.
+pub(crate) type Paths = Vec<Vec<u32>>;
+type Rates = [(HostId, BitsPerSec)];
+type Change<'a> = &'a dyn Fn(&mut Spaces);
+
+/// All ways from the rest of the World into this code. A page leaves it out of its first load, and calls [`install`].
+pub(crate) struct Hooks {
+    pub(crate) admit: fn(&World, &Command) -> Result<(), crate::Refusal>,
+    pub(crate) obey: fn(&mut World, &Order, &mut Cx<'_>),
+    pub(crate) watch: fn(&mut World, &mut Cx<'_>),
+    pub(crate) set_fault: fn(&mut World, DriveId, DriveFault, bool, &mut Cx<'_>),
+    pub(crate) set_log_full: fn(&mut World, bool, &mut Cx<'_>),
+    pub(crate) paths: fn(&World, HostId, LunId, Direction) -> Paths,
+    pub(crate) repairs: fn(&World) -> Vec<(HostId, Paths, BitsPerSec)>,
+    pub(crate) set_rates: fn(&mut World, &Rates, &mut Cx<'_>),
+}
+
+static HOOKS: OnceLock<Hooks> = OnceLock::new();
+
+/// With the feature `late-spaces`, this must be called before the first command about drives.
+pub fn install() {
+    HOOKS.get_or_init(|| Hooks {
+        admit: World::admit_with_spaces,
+        obey: World::obey_spaces,
+        watch: World::follow_cluster,
+        set_fault: |world, drive, fault, on, cx| {
+            world.change_spaces(&|it| it.set_fault(drive, fault, on), cx)
+        },
+        set_log_full: World::set_log_full,
+        paths: World::paths_to_copies,
+        repairs: World::repair_streams,
+        set_rates: World::set_spaces_rates,
+    });
+}
+
+pub(crate) fn hooks() -> &'static Hooks {
+    #[cfg(not(feature = "late-spaces"))]
+    install();
+    HOOKS.get().expect("whatever can make a command about drives calls `install`")
+}
+
+impl World {
+    /// The drives and the pool as of their last change; [`Spaces::at`] adds the progress since. `None` without drives.
+    pub fn spaces(&self) -> Option<&Spaces> {
+        Some(&self.wiring.as_ref()?.model)
+    }
+
+    /// The local drives of all hosts.
+    pub fn drives(&self) -> impl Iterator<Item = &Drive> {
+        self.spaces()
+            .into_iter()
+            .flat_map(|spaces| &spaces.drives)
+            .filter(|drive| self.hosts.contains(drive.host))
+    }
+
+    /// The cluster in which Storage Spaces Direct is enabled.
+    pub fn spaces_cluster(&self) -> Option<ClusterId> {
+        self.wiring.as_ref()?.cluster
+    }
+
+    /// True for the array that only stands for the pool.
+    pub fn is_pool(&self, array: ArrayId) -> bool {
+        self.wiring.as_ref().is_some_and(|wiring| wiring.array == Some(array))
+    }
+
+    pub fn is_virtual_disk(&self, lun: LunId) -> bool {
+        self.wiring.is_some() && self.luns.get(lun).is_some_and(|lun| self.is_pool(lun.array))
+    }
+
+    pub fn lun_of_virtual_disk(&self, name: &Name) -> Option<LunId> {
+        self.wiring.as_ref()?.luns.iter().find(|it| it.0.is(name.as_str())).map(|it| it.1)
+    }
+
+    pub fn virtual_disk(&self, lun: LunId) -> Option<&Volume> {
+        self.spaces()?.volume(self.wiring.as_ref()?.luns.iter().find(|it| it.1 == lun)?.0.as_str())
+    }
+
+    /// The rack that the cluster has a node in.
+    pub fn rack_of(&self, host: HostId) -> Option<&Name> {
+        let domains = &self.hosts.get(host)?.service()?.database()?.domains;
+        let node = self.hosts[host].membership.as_ref()?.node;
+        let own = domains.all.iter().find(|domain| domain.nodes.contains(node));
+        let mut outwards = std::iter::successors(own, |domain| domains.parent(domain));
+        outwards.find(|domain| domain.kind == lab_cluster::DomainKind::Rack).map(|rack| &rack.name)
+    }
+
+    /// What Storage Spaces Direct has against a command that is admitted otherwise.
+    pub(crate) fn admit_beside_spaces(&self, command: &Command) -> Result<(), crate::Refusal> {
+        if self.wiring.is_some() || matches!(command, Command::Spaces(_)) {
+            (hooks().admit)(self, command)
+        } else {
+            Ok(())
+        }
+    }
+
+    #[inline]
+    pub(crate) fn watch_spaces(&mut self, cx: &mut Cx<'_>) {
+        if self.wiring.is_some() {
+            (hooks().watch)(self, cx);
+        }
+    }
+
+    pub(crate) fn skip_ids_of(&mut self, order: &Order) {
+        if matches!(order, Order::AddVolume(_)) {
+            self.skip_lun_id();
+            self.skip_csv_id();
+            self.skip_group_id();
+        }
+    }
+
+    fn wiring_mut(&mut self) -> &mut Wiring {
+        self.spaces_part().wiring.get_or_insert_default()
+    }
+}
