@@ -24,6 +24,7 @@ const EXTRAS = [
   "docs/command-line.html",
   "docs/console.html",
   "docs/import.html",
+  "docs/storage-spaces-direct.html",
   "docs/scripts/Get-ClusterInventory.ps1",
   "docs/lessons.html",
   "docs/rules.html",
