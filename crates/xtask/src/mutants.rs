@@ -26,7 +26,7 @@ struct Suite {
     tests: &'static [&'static str],
 }
 
-const SUITES: [Suite; 7] = [
+const SUITES: [Suite; 8] = [
     Suite {
         area: "quorum",
         package: "lab-cluster",
@@ -46,6 +46,13 @@ const SUITES: [Suite; 7] = [
         package: "lab-scsi",
         files: &["unit.rs", "reserve.rs", "preempt.rs", "access.rs", "command.rs"],
         program: "--lib",
+        tests: &[],
+    },
+    Suite {
+        area: "spaces",
+        package: "lab-spaces",
+        files: &["layout.rs", "placement.rs", "votes.rs"],
+        program: "--test=all",
         tests: &[],
     },
     Suite {
@@ -222,7 +229,7 @@ mod tests {
         assert_eq!(count(&[]), Ok(SUITES.len()));
         assert_eq!(count(&["quorum".into(), "reservations".into()]), Ok(3));
         let refusal =
-            "mutants: there is no area `qorum`. Choose from quorum, reservations, arbitration, precopy";
+            "mutants: there is no area `qorum`. Choose from quorum, reservations, spaces, arbitration, precopy";
         assert_eq!(count(&["qorum".into()]), Err(refusal.into()));
     }
 

@@ -12,8 +12,12 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
     ("lab-cluster", &["lab-kernel", "lab-units"]),
     ("lab-cloud", &["lab-kernel", "lab-units"]),
     ("lab-scsi", &["lab-kernel", "lab-units"]),
+    ("lab-spaces", &["lab-kernel", "lab-units"]),
     ("lab-memory", &["lab-kernel", "lab-units"]),
-    ("lab-world", &["lab-kernel", "lab-units", "lab-cluster", "lab-cloud", "lab-scsi", "lab-memory"]),
+    (
+        "lab-world",
+        &["lab-kernel", "lab-units", "lab-cluster", "lab-cloud", "lab-scsi", "lab-spaces", "lab-memory"],
+    ),
     ("lab-session", &["lab-kernel", "lab-units", "lab-cluster", "lab-cloud", "lab-world"]),
     ("lab-view", &["lab-kernel", "lab-units", "lab-cluster", "lab-cloud", "lab-world", "lab-session"]),
     ("lab-charts", &[]),
@@ -170,9 +174,17 @@ fn no_dependency_points_up() {
 #[test]
 fn only_the_session_can_write_state_out() {
     for (name, manifest) in manifests() {
-        let below =
-            ["lab-kernel", "lab-units", "lab-cluster", "lab-cloud", "lab-scsi", "lab-memory", "lab-world"]
-                .contains(&name.as_str());
+        let below = [
+            "lab-kernel",
+            "lab-units",
+            "lab-cluster",
+            "lab-cloud",
+            "lab-scsi",
+            "lab-spaces",
+            "lab-memory",
+            "lab-world",
+        ]
+        .contains(&name.as_str());
         assert!(!below || !manifest.contains("\nserde"), "{name} must not know serde");
     }
 }

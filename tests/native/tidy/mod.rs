@@ -17,13 +17,14 @@ mod walls;
 use source::{Source, root, rust_files, text_files};
 
 /// Crates whose answers must be the same on every machine.
-const CORE: [&str; 10] = [
+const CORE: [&str; 11] = [
     "lab-text",
     "lab-kernel",
     "lab-units",
     "lab-cluster",
     "lab-cloud",
     "lab-scsi",
+    "lab-spaces",
     "lab-memory",
     "lab-world",
     "lab-session",

@@ -201,7 +201,8 @@ impl Draw<'_> {
     fn fault(&mut self) -> Command {
         // Everyday trouble has its own swarm, and the last of the others needs a service. Without them, the seeds in
         // `MENDED` still draw the campaigns that failed.
-        let kinds = fault::ALL.len() - fault::TROUBLE.len() - usize::from(self.world.services.is_empty());
+        let kinds =
+            common_faults().len() - fault::TROUBLE.len() - usize::from(self.world.services.is_empty());
         let kind = &fault::ALL[self.rng.below(kinds as u32) as usize];
         let struck = match kind.strikes {
             FaultTargetKind::Cluster => FaultTarget::Cluster(self.world.cluster_id()),
@@ -210,6 +211,7 @@ impl Draw<'_> {
                 self.world.arrays.ids().nth(self.world.cluster_id().0 as usize).unwrap_or(ArrayId(0)),
             ),
             FaultTargetKind::Host => FaultTarget::Host(self.host()),
+            FaultTargetKind::Drive => unreachable!("no common fault strikes a drive"),
             FaultTargetKind::Vm => FaultTarget::Vm(self.vm()),
             FaultTargetKind::Network => FaultTarget::Network(self.network()),
             FaultTargetKind::Nic => FaultTarget::Nic(NicId(self.rng.below(self.world.nics.len() as u32))),
@@ -308,4 +310,9 @@ pub(super) fn repairs(world: &World) -> Vec<Command> {
     let nics = world.nics.ids().map(|nic| Command::SetNicEnabled { nic, enabled: true });
     let faults = world.faults.iter().copied().map(Command::Clear);
     networks.chain(nics).chain(faults).collect()
+}
+
+/// The faults before those of Storage Spaces Direct, which has its own runs.
+pub(super) fn common_faults() -> &'static [fault::Kind] {
+    &fault::ALL[..fault::ALL.iter().take_while(|kind| kind.strikes != FaultTargetKind::Drive).count()]
 }

@@ -113,6 +113,7 @@ fn a_failure_strikes_only_what_is_there_and_of_its_kind() {
         FaultTarget::Vm(VmId(99)),
         FaultTarget::Network(NetworkId(99)),
         FaultTarget::Nic(NicId(99)),
+        FaultTarget::Drive(lab_world::spaces::DriveId(99)),
     ];
     let there = [
         FaultTarget::Array(ArrayId(0)),
@@ -125,6 +126,7 @@ fn a_failure_strikes_only_what_is_there_and_of_its_kind() {
             FaultTarget::Cluster(_) => kind.strikes == FaultTargetKind::Cluster,
             FaultTarget::Array(_) => kind.strikes == FaultTargetKind::Array,
             FaultTarget::Host(_) => kind.strikes == FaultTargetKind::Host,
+            FaultTarget::Drive(_) => kind.strikes == FaultTargetKind::Drive,
             FaultTarget::Vm(_) => kind.strikes == FaultTargetKind::Vm,
             FaultTarget::Network(_) => kind.strikes == FaultTargetKind::Network,
             FaultTarget::Nic(_) => kind.strikes == FaultTargetKind::Nic,

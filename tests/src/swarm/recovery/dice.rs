@@ -10,6 +10,7 @@ use lab_units::{
 use lab_world::World;
 use lab_world::command::{HostSpec, LunSpec, ScsiAction, ScsiSpec, VmSpec};
 use lab_world::fault::{self, Fault, FaultTarget, FaultTargetKind};
+use lab_world::spaces::DriveId;
 use lab_world::upkeep::edit::Stored;
 
 /// A random stream, and the lab with one cluster in focus. A draw returns `None` if the lab has no such object.
@@ -185,12 +186,21 @@ impl Dice<'_> {
     }
 
     pub(super) fn fault(&mut self) -> Option<Fault> {
-        let kind = self.pick(fault::ALL)?;
+        self.fault_among(crate::swarm::draw::common_faults())
+    }
+
+    pub(super) fn drive(&mut self) -> Option<DriveId> {
+        Some(self.pick(self.world.drives())?.id)
+    }
+
+    pub(super) fn fault_among(&mut self, kinds: &[fault::Kind]) -> Option<Fault> {
+        let kind = self.pick(kinds)?;
         let struck = match kind.strikes {
             FaultTargetKind::Cluster => FaultTarget::Cluster(self.world.cluster_id()),
             FaultTargetKind::Witness => FaultTarget::Witness(self.world.cluster_id()),
             FaultTargetKind::Array => FaultTarget::Array(self.array()?),
             FaultTargetKind::Host => FaultTarget::Host(self.host()?),
+            FaultTargetKind::Drive => FaultTarget::Drive(self.drive()?),
             FaultTargetKind::Vm => FaultTarget::Vm(self.vm()?),
             FaultTargetKind::Network => FaultTarget::Network(self.network()?),
             FaultTargetKind::Nic => FaultTarget::Nic(self.nic()?),

@@ -63,7 +63,9 @@ macro_rules! kinds {
         }),*];
 
         const _EVERY_COMMAND_HAS_A_ROW: fn(&Command) = |command| match command {
-            $($pattern => ()),*
+            $($pattern => (),)*
+            // Storage Spaces Direct has its own runs.
+            Spaces(_) => (),
         };
     };
 }

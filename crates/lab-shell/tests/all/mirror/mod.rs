@@ -542,6 +542,9 @@ fn faults(lab: &mut RoundTrip) {
         fault::ALL.iter().filter(|kind| kind.name != "ServiceCrash" && !fault::TROUBLE.contains(&kind.name))
     {
         let struck = match kind.strikes {
+            // This lab has no local drives and no racks.
+            FaultTargetKind::Drive => continue,
+            _ if ["RackPowerLost", fault::DIRTY_LOG_FULL].contains(&kind.name) => continue,
             FaultTargetKind::Cluster => FaultTarget::Cluster(ClusterId::FIRST),
             FaultTargetKind::Witness => FaultTarget::Witness(ClusterId::FIRST),
             FaultTargetKind::Array => FaultTarget::Array(ArrayId(0)),
