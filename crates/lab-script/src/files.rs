@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub use real::{Change, REAL_FOLDER, RealEntry, RealFolder};
-pub use tree::admin_share;
+pub use tree::{admin_share, through_share};
 
 use crate::error::{Category, ErrorRecord};
 use crate::meter::MAX_TEXT_BYTES;

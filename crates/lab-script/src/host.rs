@@ -99,6 +99,11 @@ pub trait Host: Any {
         None
     }
 
+    /// The folder on drive C: that a share such as `\\server\share` stands for, if the host knows one.
+    fn shared_folder(&self, _share: &str) -> Option<String> {
+        None
+    }
+
     /// Copies, moves or deletes one of those files.
     fn change_file(&mut self, path: &str, _change: FileChange<'_>) -> Result<(), ErrorRecord> {
         Err(ErrorRecord::gap("FileChangeNotModelled", format!("'{path}' can only be listed.")))

@@ -219,6 +219,10 @@ impl Host for Lab {
         shared_folder::files_within(self, path, most)
     }
 
+    fn shared_folder(&self, share: &str) -> Option<String> {
+        shared_folder::folder_of(self.session.world(), share)
+    }
+
     fn change_file(&mut self, path: &str, change: FileChange<'_>) -> Result<(), ErrorRecord> {
         shared_folder::change_file(self, path, change)
     }

@@ -26,7 +26,9 @@ pub fn design(world: &World, service: &Service) -> &'static str {
 
 /// The names of the machines on which a service answers.
 pub fn runs_on(world: &World, service: &Service) -> Vec<String> {
-    world.serving(service).into_iter().map(|machine| world.host_name(machine).to_string()).collect()
+    let nodes = world.scale_out_nodes(service);
+    let machines = if nodes.is_empty() { world.serving(service) } else { nodes };
+    machines.into_iter().map(|machine| world.host_name(machine).to_string()).collect()
 }
 
 /// A cause as a label.

@@ -8,7 +8,7 @@ use lab_units::{HostId, LunId, VmId};
 
 use crate::command::ArrayKind;
 use crate::event::VmStop;
-use crate::refusal::Refusal;
+use crate::refusal::{Refusal, StorageRefusal};
 use crate::state::{Vm, VmHome};
 use crate::version_checks::admit_on_host;
 use crate::world::{Cx, World};
@@ -42,6 +42,9 @@ impl World {
         admit_on_host(self.hosts[host].era, |rules| rules.smb_and_storage_migration)?;
         let mut parts = path.split('\\');
         let (server, share) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
+        if self.scale_out_server(server).is_some() {
+            return Err(StorageRefusal::ScaleOutShare(format!(r"\\{server}\{share}").into()).into());
+        }
         let named = |lun: &LunId| {
             let unit = &self.luns[*lun];
             unit.name.is(share) && self.arrays[unit.array].name.is(server) && self.is_share(*lun)

@@ -228,8 +228,7 @@ mod tests {
             |areas: &[String]| chosen(areas).map(|suites| suites.len()).map_err(|why| why.to_string());
         assert_eq!(count(&[]), Ok(SUITES.len()));
         assert_eq!(count(&["quorum".into(), "reservations".into()]), Ok(3));
-        let refusal =
-            "mutants: there is no area `qorum`. Choose from quorum, reservations, spaces, arbitration, precopy";
+        let refusal = "mutants: there is no area `qorum`. Choose from quorum, reservations, spaces, arbitration, precopy";
         assert_eq!(count(&["qorum".into()]), Err(refusal.into()));
     }
 

@@ -78,6 +78,12 @@ pub(crate) fn on_drive(full: &str) -> String {
     admin_share(full).map_or_else(|| full.to_owned(), |(_, local)| local)
 }
 
+/// A path within a shared folder, as the clients of the share spell it.
+pub fn through_share(share: &str, folder: &str, full: &str) -> String {
+    let below = full.split('\\').skip(folder.split('\\').count());
+    std::iter::once(share).chain(below).collect::<Vec<_>>().join("\\")
+}
+
 fn key(full: &str) -> String {
     full.trim_end_matches('\\').to_lowercase()
 }
@@ -98,12 +104,24 @@ impl Entry {
 }
 
 impl Tree<'_> {
+    /// The folder behind the share of a full path.
+    fn folder_of_share(&self, full: &str) -> Option<String> {
+        admin_share(full).map(|_| "C:".to_owned()).or_else(|| self.host.shared_folder(path::root(full)))
+    }
+
+    /// Like [`on_drive`], but also through the shares of the host.
+    pub(crate) fn on_drive(&self, full: &str) -> String {
+        let root = path::root(full);
+        self.host.shared_folder(root).map_or_else(|| on_drive(full), |folder| folder + &full[root.len()..])
+    }
+
     pub(crate) fn find(&self, path: &str) -> Result<Option<Entry>, ErrorRecord> {
         let full = self.full(path);
         let Some(hosted) = self.host.files_within(&full, 1).transpose()? else {
             return Ok(self.files.find(&full));
         };
-        let mut all = merged(&full, self.files.find(&on_drive(&full)), hosted);
+        let mut all =
+            merged(&full, self.folder_of_share(&full), self.files.find(&self.on_drive(&full)), hosted);
         let root = || Entry {
             path: full.as_str().into(),
             content: Content::Folder,
@@ -124,8 +142,15 @@ impl Tree<'_> {
         let Some(hosted) = self.host.files_within(&full, usize::MAX).transpose()? else {
             return self.files.below(&full, depth, shows_hidden);
         };
-        let (top, all) =
-            (key(&full), merged(&full, self.files.below(&on_drive(&full), depth, shows_hidden)?, hosted));
+        let (top, all) = (
+            key(&full),
+            merged(
+                &full,
+                self.folder_of_share(&full),
+                self.files.below(&self.on_drive(&full), depth, shows_hidden)?,
+                hosted,
+            ),
+        );
         let is_wanted = |key: &str| {
             key.strip_prefix(&top)
                 .is_some_and(|rest| (1..=depth.saturating_add(1)).contains(&rest.matches('\\').count()))
@@ -141,7 +166,7 @@ impl Tree<'_> {
     /// The path on the console's drive for something new. The host may refuse it.
     pub(crate) fn place(&self, path: &str) -> Result<String, ErrorRecord> {
         let full = self.full(path);
-        Ok(if self.host.files_within(&full, 0).transpose()?.is_some() { on_drive(&full) } else { full })
+        Ok(if self.host.files_within(&full, 0).transpose()?.is_some() { self.on_drive(&full) } else { full })
     }
 
     /// The same for a file. If only the host has its folder, the drive gets that folder too.
@@ -183,7 +208,7 @@ impl Tree<'_> {
                 format!("In the lab '{}' has no contents.", entry.path),
             ));
         }
-        self.files.read(&on_drive(&entry.path))
+        self.files.read(&self.on_drive(&entry.path))
     }
 
     /// Changes a file of the host. Its folder stays, even if nothing else is in it.
@@ -200,21 +225,21 @@ impl Tree<'_> {
         let hosted = below.iter().chain([entry]).filter(|each| each.is_hosted());
         let results: Vec<_> = hosted.map(|file| self.change(file, FileChange::Delete)).collect();
         results.into_iter().collect::<Result<(), _>>()?;
-        self.files.find(&on_drive(&entry.path)).map_or(Ok(()), |own| self.files.remove(&own))
+        self.files.find(&self.on_drive(&entry.path)).map_or(Ok(()), |own| self.files.remove(&own))
     }
 }
 
 /// The entries of both sides by their keys, spelled from the same root as `full`, with the folders between.
 fn merged(
     full: &str,
+    shared: Option<String>,
     own: impl IntoIterator<Item = Entry>,
     hosted: Vec<HostFile>,
 ) -> BTreeMap<String, Entry> {
     let mut all = BTreeMap::new();
-    let share = admin_share(full).map(|(server, _)| format!(r"\\{server}\C$"));
     for mut entry in own {
-        if let Some(share) = &share {
-            entry.path = [share, &entry.path[2..]].concat().into();
+        if let Some(folder) = &shared {
+            entry.path = through_share(path::root(full), folder, &entry.path).into();
         }
         all.insert(key(&entry.path), entry);
     }

@@ -242,6 +242,7 @@ coded! { Upkeep {
     41 => CreateVmWithDisk(spec, generation, version, path);
     15 => UpdateWith(options);
     16 => SelfUpdating(command);
+    17 => UpdateWithRepairTimeout(options, minutes);
     60 => DisableService(host, disables);
     61 => StartBackup(host, volumes);
     62 => StopBackup(host);
@@ -448,7 +449,7 @@ coded! { RuleType {
     3 => DifferentFaultDomain;
 } }
 coded! { RuleChange { 0 => Create(kind); 1 => Delete; 2 => Enable(on); 3 => Add(group); 4 => Remove(group); } }
-coded! { ServiceKind { 0 => Generic; 1 => FileServer; 2 => Database; } }
+coded! { ServiceKind { 0 => Generic; 1 => FileServer; 2 => Database; 3 => ScaleOut; } }
 coded! { GuestStorage { 0 => Iscsi; 1 => FibreChannel; 2 => Smb; 3 => SharedVhdx; 4 => VhdSet; } }
 coded! { Failback { 0 => Immediate; 1 => Policy; } }
 coded! { NetworkRole { 0 => None; 1 => ClusterOnly; 2 => ClusterAndClient; } }

@@ -58,8 +58,8 @@ const COMMANDS: &[Absent] = &[
         "The lab runs no applications; Add-ClusterGenericServiceRole makes a role that fails over in the same way.",
     ),
     (
-        &["Add-ClusterScaleOutFileServerRole", "Add-ClusteriSCSITargetServerRole"],
-        "Storage for other machines is not clustered in the lab; New-LabArray makes a file server or an iSCSI array.",
+        &["Add-ClusteriSCSITargetServerRole"],
+        "An iSCSI target is not clustered in the lab; New-LabArray makes an iSCSI array.",
     ),
     (
         &["Get-ClusterDiagnosticInfo"],
@@ -220,7 +220,6 @@ const PARAMETERS: &[AbsentParameters] = &[
             "ResumeNode",
             "SiteAwareUpdatingOrder",
             "Suspend*",
-            "WaitForStorageRepairTimeoutMinutes",
             "WarnAfter",
         ],
         "A run of the lab always drains, restarts and resumes in the same way. For another plan use Suspend-ClusterNode, Restart-Computer and Resume-ClusterNode.",

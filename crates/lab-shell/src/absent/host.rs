@@ -201,16 +201,7 @@ const PARAMETERS: &[AbsentParameters] = &[
     ),
     (
         "*-SmbShare",
-        &[
-            "*Access",
-            "Caching*",
-            "Continuously*",
-            "Description",
-            "Encrypt*",
-            "Special",
-            "ScopeName",
-            "Temporary",
-        ],
+        &["*Access", "Caching*", "Continuously*", "Description", "Encrypt*", "Special", "Temporary"],
         "A share of the lab has only a name and a path; leave it out.",
     ),
     ("Export-VM", &["CaptureLiveState"], "The lab exports only VMs that are off or saved; leave it out."),

@@ -2,6 +2,7 @@
 
 use lab_world::World;
 use lab_world::admin::{Admin, Key};
+use lab_world::upkeep::REPAIR_TIMEOUT;
 
 use super::words::{Line, quoted, word};
 use crate::cmdlet::windows::cluster::network_name;
@@ -31,6 +32,9 @@ fn write(world: &World, key: &Key, name: &str, value: &str) -> Line {
         Key::Node(node) => {
             let name = world.host_of(*node).map_or_else(|| "?".into(), |host| world.host_name(host));
             return assign(Line::new("Get-ClusterNode").arg(name));
+        }
+        Key::Group(_) if name == REPAIR_TIMEOUT => {
+            return Line::new("Set-CauClusterRole").name(name, value).switch("Force", true);
         }
         Key::Group(group) => return assign(Line::new("Get-ClusterGroup").arg(world.group_name(*group))),
         Key::Network(id) => return assign(Line::new("Get-ClusterNetwork").arg(network_name(world, *id))),

@@ -60,6 +60,9 @@ pub(super) fn guest(world: &World, command: &GuestCommand) -> Line {
 
 /// Uses the Windows cmdlet if it can express the whole specification.
 pub(super) fn service(world: &World, spec: &ServiceSpec) -> Line {
+    if spec.kind == ServiceKind::ScaleOut {
+        return Line::new("Add-ClusterScaleOutFileServerRole").arg(&spec.name);
+    }
     let share = spec.storage.filter(|id| world.is_share(*id));
     let is_plain = share.is_none()
         && *spec == ServiceSpec::clustered(spec.name.clone(), ServiceKind::Generic, spec.storage);

@@ -9,6 +9,7 @@ mod fabric;
 mod guest;
 mod hardware;
 mod host;
+mod share;
 mod updating;
 mod upkeep;
 mod words;
@@ -30,6 +31,9 @@ use crate::find;
 /// A few orders are only sent by the lab itself and have no line; they yield a comment.
 pub fn line(world: &World, command: &Command) -> String {
     let world = &world.about(world.cluster_named_by(command));
+    if let Some(line) = share::line(world, command.inner()) {
+        return line.done();
+    }
     let line = line_in_focus(world, command);
     // Set-VMHost finds the cluster by its host.
     let takes_cluster = command.inner().is_for_cluster()

@@ -32,6 +32,9 @@ pub(super) fn upkeep(world: &World, command: &Upkeep) -> Line {
         Upkeep::Upgrade(host, era) => of_host("Update-LabHost", host).raw("Era", era.short()),
         Upkeep::Update(true) => Line::new("Invoke-CauRun").switch("Force", true).switch("AsJob", true),
         Upkeep::Update(false) => Line::new("Stop-CauRun").switch("Force", true),
+        Upkeep::UpdateWithRepairTimeout(options, minutes) => {
+            super::updating::run(world, options).raw(lab_world::upkeep::REPAIR_TIMEOUT, minutes)
+        }
         Upkeep::UpdateWith(options) => super::updating::run(world, options),
         Upkeep::SelfUpdating(command) => super::updating::role(world, command),
         Upkeep::FormatRefs(host, disk, label, full) => {

@@ -151,6 +151,22 @@ pub(super) const ALL: &[View] = &[
         ],
     ),
     list("NetFirewallServiceFilter", "the service of a firewall rule", &[same("Service")]),
+    table(
+        "StorageFileServer",
+        "a file server",
+        &[same("FriendlyName"), same("HealthStatus"), same("OperationalStatus")],
+    ),
+    table(
+        "SmbShareAccess",
+        "a permission of a share",
+        &[
+            same("Name"),
+            same("ScopeName"),
+            same("AccountName"),
+            same("AccessControlType"),
+            same("AccessRight"),
+        ],
+    ),
     table("SmbShare", "a share", &[same("Name"), same("ScopeName"), same("Path")]),
     table(
         "VMInternalNetworkAdapter",

@@ -175,7 +175,7 @@ pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::LunGranted { lun, host } => new("LunGranted")
             .field("lun", lun)
             .field("host", host)
-            .text("{host} was granted access to the LUN {lun}."),
+            .text_either(world.luns.contains(*lun), "{host} was granted access to the LUN {lun}.", "{host} was granted access to a disk."),
         Event::LunRevoked { lun, host } => new("LunRevoked")
             .field("lun", lun)
             .field("host", host)
@@ -264,7 +264,7 @@ pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .by(host)
             .field("disk", disk)
             .field("lun", lun)
-            .text("{who} sees the LUN {lun} as disk {disk}."),
+            .text_either(world.luns.contains(*lun), "{who} sees the LUN {lun} as disk {disk}.", "{who} sees disk {disk}."),
         Event::DiskOnline { host, disk, online } => {
             new("DiskOnline").by(host).field("disk", disk).field("online", online).text_either(
                 *online,

@@ -246,6 +246,9 @@ fn update_obstacle(world: &World, obstacle: Obstacle) -> Description<'_> {
         ),
         Obstacle::NeededForQuorum => new("UpdateNeedsQuorum")
             .text("The updating run does not restart {host}, because the cluster would lose quorum."),
+        Obstacle::NotRepaired(minutes) => new("UpdateNotRepaired")
+            .field("minutes", &minutes)
+            .text("The updating run stops before {host}: a volume is still not healthy after {minutes} min."),
         Obstacle::NoProgress => {
             new("UpdateNoProgress").text("The updating run has made no progress with {host} for a day.")
         }

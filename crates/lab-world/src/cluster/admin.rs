@@ -4,7 +4,7 @@ use lab_cluster::{CORE_GROUP, DomainChange, Order, ServiceOrder, ServiceReport, 
 use lab_units::{GroupId, HostId, LunId, Name, NetworkId, NodeId, ServiceId};
 
 use crate::command::commands;
-use crate::service::ProcessState;
+use crate::service::{ProcessState, SHARE_PATH};
 use crate::upkeep::Upkeep;
 use crate::upkeep::store::{Place, admit_value};
 use crate::world::{Cx, World};
@@ -117,6 +117,9 @@ impl World {
         let cluster = self.cluster_id();
         let removes = |key: &Key| match (command, key) {
             (Command::Upkeep(Upkeep::RemoveCluster(_)), _) => true,
+            (Command::Admin(Admin::Write(share, name, path)), _) => {
+                share == key && name.is(SHARE_PATH) && path.is("")
+            }
             (Command::Upkeep(Upkeep::RemoveDisk(gone)), Key::Disk(lun)) => gone == lun,
             (Command::Cluster(Order::Evict(gone)), Key::Node(node)) => gone == node,
             (Command::Cluster(Order::ChangeDomain(DomainChange::Delete(gone))), Key::Domain(name)) => {

@@ -4,13 +4,16 @@
 //! self-updating role.
 
 mod options;
+mod repair;
 mod role;
 mod schedule;
 
 pub use options::RunOptions;
+pub use repair::REPAIR_TIMEOUT;
 pub use role::{RoleSettings, SelfUpdating, UpdatingRole};
 pub use schedule::{Schedule, Weeks};
 
+use crate::admin::Key;
 use crate::command::{Command, Feature};
 use crate::due::Due;
 use crate::refusal::{Refusal, UpkeepRefusal};
@@ -56,6 +59,8 @@ pub enum Obstacle {
     NeededForQuorum,
     /// Nothing has happened for a day.
     NoProgress,
+    /// A volume of Storage Spaces Direct is still not healthy after this many minutes.
+    NotRepaired(u32),
 }
 
 /// An event of a run as a whole.
@@ -141,6 +146,7 @@ impl World {
     }
 
     pub(crate) fn begin_updating(&mut self, options: RunOptions, is_by_role: bool, cx: &mut Cx<'_>) {
+        self.set_repair_timeout(Key::Cluster, None);
         let began = cx.now();
         let nodes = self.node_order(&options).into_iter().map(|host| (host, Stage::Waiting, began)).collect();
         self.cluster_mut().updating =
@@ -190,7 +196,7 @@ impl World {
         options: &RunOptions,
     ) -> Option<Obstacle> {
         if self.is_active_node(host) {
-            None
+            self.overdue_repair(host, spent).filter(|_| stage == Stage::Waiting)
         } else if stage == Stage::Restarting {
             (spent >= options.reboot_timeout()).then_some(Obstacle::NotBack(options.reboot_minutes))
         } else {
@@ -294,7 +300,9 @@ impl World {
         self.resume_node_in(Stage::Failed, cx);
         let run = self.cluster_mut().updating.as_mut()?;
         let allowed = run.options.allowed_failures(run.nodes.len());
-        if run.failed().count() <= allowed as usize {
+        if matches!(obstacle, Obstacle::NotRepaired(_)) {
+            // The run ends here, because no other node could be drained either.
+        } else if run.failed().count() <= allowed as usize {
             run.begin_next_turn(cx.now());
         } else if run.turn + 1 < run.nodes.len() {
             log(UpkeepEvent::Run(RunEvent::TooManyFailed(allowed)), cx);

@@ -72,6 +72,10 @@ refusals! {
         CsvForScaleOut(disk: Name) as "CsvForHyperV"
             => "{disk} is a Cluster Shared Volume, which a file server for general use cannot use.",
             remedy "Give the role a disk of Available Storage.", rule "S1-17, S1-47; facts: storage §6";
+        ScaleOutShare(path: Name) => "The lab keeps no VM or virtual disk on the scale-out share '{path}'.",
+            remedy "Use the share's folder on the shared volume.", rule "this is a simplification";
+        ScaleOutOptions(role: Name) => "{role} takes no storage, machines or start-up time.",
+            remedy "Leave them out.", rule "facts: storage §6";
         WrongLogin(array: Name) => "The console of {array} does not accept that login.",
             remedy "The default login is root, with the password starwind.", rule "S2-23";
         TargetInUse(target: Name) => "A host is logged in at {target}.",

@@ -2,9 +2,11 @@
 
 mod outage;
 mod process;
+mod scale_out;
 
 pub use outage::{Outage, OutageCause};
 pub use process::ProcessState;
+pub use scale_out::SHARE_PATH;
 
 use lab_cluster::{Group, GroupKind, Order, VmFailure};
 use lab_kernel::{SimDuration, SimTime};
@@ -14,7 +16,7 @@ use lab_units::{GroupId, HostId, LunId, Name, NodeId, ServiceId, filings};
 
 use crate::event::Event;
 use crate::limits::admit_name;
-use crate::refusal::{GuestRefusal, Refusal};
+use crate::refusal::{GuestRefusal, Refusal, StorageRefusal};
 use crate::version_checks::admit_on_host;
 use crate::world::{Cx, World};
 
@@ -32,9 +34,12 @@ pub enum ServiceKind {
     FileServer,
     /// A database like SQL Server, which recovers its log before it answers.
     Database,
+    /// A Scale-Out File Server. It is always clustered, and has no storage of its own.
+    ScaleOut,
 }
 
 impl ServiceKind {
+    /// The kinds that run on one machine at a time.
     pub const ALL: [Self; 3] = [Self::Generic, Self::FileServer, Self::Database];
 
     /// The name that the console takes.
@@ -43,6 +48,7 @@ impl ServiceKind {
             Self::Generic => "Generic",
             Self::FileServer => "FileServer",
             Self::Database => "Database",
+            Self::ScaleOut => "ScaleOut",
         }
     }
 
@@ -50,7 +56,7 @@ impl ServiceKind {
     pub const fn startup(self) -> SimDuration {
         SimDuration::from_secs(match self {
             Self::Generic => 2,
-            Self::FileServer => 3,
+            Self::FileServer | Self::ScaleOut => 3,
             Self::Database => 20,
         })
     }
@@ -133,6 +139,11 @@ impl World {
     }
 
     pub(crate) fn admit_new_service(&self, spec: &ServiceSpec) -> Result<(), Refusal> {
+        if spec.kind == ServiceKind::ScaleOut
+            && *spec != ServiceSpec::clustered(spec.name.clone(), spec.kind, None)
+        {
+            return Err(StorageRefusal::ScaleOutOptions(spec.name.clone()).into());
+        }
         match (spec.machines.len(), spec.storage) {
             (0, _) => self.admit_service_role(spec)?,
             (_, Some(_)) => return Err(GuestRefusal::StorageNeedsCluster.into()),
@@ -161,6 +172,9 @@ impl World {
                 }
             }
             Some(disk) => self.admit_disk_for_service(disk)?,
+            None if spec.kind == ServiceKind::ScaleOut => {
+                admit_on_host(era, |rules| rules.smb_and_storage_migration)?
+            }
             None => (),
         }
         self.admit_role_name(&spec.name)

@@ -3,7 +3,7 @@
 use lab_cluster::{GroupState, Wanted};
 use lab_units::{GroupId, HostId, ServiceId};
 
-use super::{ProcessState, Service, ServiceEvent};
+use super::{ProcessState, Service, ServiceEvent, ServiceKind};
 use crate::due::Due;
 use crate::event::Event;
 use crate::state::Power;
@@ -14,7 +14,7 @@ use crate::world::{Cx, World};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Outage {
     pub cause: OutageCause,
-    /// How many of them, in percent; less than all only with load balancing.
+    /// How many of them, in percent; less than all only with load balancing or a Scale-Out File Server.
     pub percent: u32,
 }
 
@@ -72,13 +72,16 @@ impl World {
         }
     }
 
-    /// The machines on which a service answers its clients.
+    /// The machines on which a service answers its clients; of a Scale-Out File Server, only the leader.
     pub fn serving(&self, service: &Service) -> Vec<HostId> {
         service.processes.keys().copied().filter(|host| self.outage_on(service, *host).is_none()).collect()
     }
 
     fn outage(&self, service: &Service) -> Option<Outage> {
         match (service.group, service.rotation.len()) {
+            (Some(group), _) if service.spec.kind == ServiceKind::ScaleOut => {
+                self.scale_out_outage(service, group)
+            }
             (Some(group), _) => self.outage_of_role(service, group).map(Outage::whole),
             (None, 0) => self.outage_on(service, *service.spec.machines.first()?).map(Outage::whole),
             (None, members) => {
@@ -108,7 +111,7 @@ impl World {
         })
     }
 
-    fn outage_of_role(&self, service: &Service, group: GroupId) -> Option<OutageCause> {
+    pub(super) fn outage_of_role(&self, service: &Service, group: GroupId) -> Option<OutageCause> {
         if service.processes.keys().any(|host| self.outage_on(service, *host).is_none()) {
             return None;
         }

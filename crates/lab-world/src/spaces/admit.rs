@@ -28,6 +28,7 @@ impl World {
     pub(super) fn spaces_for(&self, order: &Order) -> Spaces {
         let mut spaces = self.spaces().cloned().unwrap_or_default();
         if let (Order::Enable(..), Some(database)) = (order, self.database()) {
+            self.add_plain_drives(&mut spaces, &self.node_hosts().collect::<Vec<_>>());
             (spaces.nodes, spaces.rules) = (self.spaces_nodes(), Rules::of(database.era));
         }
         spaces
@@ -58,7 +59,9 @@ impl World {
             Command::GrantLun { lun, .. }
             | Command::RevokeLun { lun, .. }
             | Command::RemoveLun(lun)
-            | Command::Upkeep(Upkeep::ExtendLun(lun, _)) => self.is_virtual_disk(*lun),
+            | Command::Upkeep(Upkeep::ExtendLun(lun, _) | Upkeep::TestDisk(lun)) => {
+                self.is_virtual_disk(*lun)
+            }
             Command::Inject(fault) => strikes(fault),
             Command::InjectAt { faults, .. } => faults.iter().any(strikes),
             _ => false,

@@ -4,6 +4,7 @@
 //! the VMs see one more shared volume.
 
 mod admit;
+pub(crate) mod local;
 mod watch;
 
 use std::sync::OnceLock;

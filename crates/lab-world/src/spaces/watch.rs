@@ -22,6 +22,9 @@ impl World {
     }
 
     pub(super) fn obey_spaces(&mut self, order: &Order, cx: &mut Cx<'_>) {
+        if matches!(order, Order::Enable(..)) {
+            self.claim_plain_drives();
+        }
         let mut model = self.spaces_for(order);
         model.advance(cx.now());
         admitted(model.obey(order).map_err(Refusal::Spaces));
@@ -69,7 +72,8 @@ impl World {
             let (known, id) = (self.spaces().and_then(|spaces| spaces.node(host)), self.node_of(host));
             let is_up = service(host).is_some()
                 && newest.zip(id).is_some_and(|(view, id)| view.members().contains(id));
-            let entry = self.leading().or(newest).zip(id).and_then(|(view, id)| view.database()?.nodes.get(&id));
+            let entry =
+                self.leading().or(newest).zip(id).and_then(|(view, id)| view.database()?.nodes.get(&id));
             let was_drained = known.is_some_and(|it| it.is_drained);
             Node {
                 host,
@@ -88,6 +92,7 @@ impl World {
         let Some(cluster) = self.spaces_cluster() else { return };
         self.with_focus(Some(cluster), |world| {
             world.report_inputs(cx);
+            world.watch_plain_drives(cx);
             world.revive_volumes(cx);
             world.remove_released_luns(cx);
         });

@@ -143,11 +143,14 @@ impl World {
 
     /// Its blocks go back to the pool, and it leaves the list of every host that has kept it.
     pub(crate) fn remove_lun(&mut self, lun: LunId, cx: &mut Cx<'_>) {
+        cx.emit(Event::LunRemoved(self.forget_lun(lun).name));
+    }
+
+    pub(crate) fn forget_lun(&mut self, lun: LunId) -> Lun {
         for host in self.machines_with_disk(lun) {
             self.initiator_mut(host).disks.retain(|_, disk| disk.lun != lun);
         }
-        let gone = self.storage_part().luns.remove(lun).expect("the LUN was admitted");
-        cx.emit(Event::LunRemoved(gone.name));
+        self.storage_part().luns.remove(lun).expect("the LUN was admitted")
     }
 
     pub(crate) fn extend_lun(&mut self, id: LunId, size: Bytes, cx: &mut Cx<'_>) {

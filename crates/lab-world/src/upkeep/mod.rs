@@ -10,8 +10,8 @@ pub(crate) mod store;
 mod upgrade;
 
 pub use crate::cluster::updating::{
-    Obstacle, RoleSettings, RunEvent, RunOptions, Schedule, SelfUpdating, Stage, UpdatingRole, UpdatingRun,
-    Weeks,
+    Obstacle, REPAIR_TIMEOUT, RoleSettings, RunEvent, RunOptions, Schedule, SelfUpdating, Stage,
+    UpdatingRole, UpdatingRun, Weeks,
 };
 pub use crate::compute::config::{VmChange, VmConfig};
 pub use crate::compute::space::Files;
@@ -156,6 +156,14 @@ commands! { |world, now, cx|
         SelfUpdating(command: Box<SelfUpdating>) =>
             admit world.admit_self_updating(command),
             run _ = world.on_self_updating(*command, cx),
+            for_cluster true;
+        /// Begins a run that waits at most this long for Storage Spaces Direct before each drain.
+        UpdateWithRepairTimeout(options: Box<RunOptions>, minutes: u32) =>
+            admit world.admit_run_with_timeout(options, *minutes),
+            run {
+                world.begin_updating(*options, false, cx);
+                world.set_repair_timeout(crate::admin::Key::Cluster, Some(minutes));
+            },
             for_cluster true;
     }
 }

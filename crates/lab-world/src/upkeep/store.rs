@@ -37,6 +37,11 @@ impl World {
         self.stored_text(Place::Cluster(self.cluster_id(), key.clone()), "", name)
     }
 
+    /// All that was stored for a part of the cluster in focus.
+    pub fn all_written(&self, key: Key) -> impl Iterator<Item = &Stored> {
+        self.stored_at(Place::Cluster(self.cluster_id(), key))
+    }
+
     /// The value of a setting of a VM, host or volume, or of the part of it with this name.
     pub fn setting(&self, owner: Owner, part: &str, row: &Definition) -> SettingValue<'_> {
         let (host, managed) = match owner {

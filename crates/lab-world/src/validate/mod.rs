@@ -2,6 +2,7 @@
 //! [`TESTS`]; the outcomes are those of Windows (facts: validation §5).
 
 mod network;
+pub mod spaces;
 mod storage;
 mod system;
 

@@ -13,7 +13,8 @@ fn disks(world: &World, hosts: &[HostId]) -> Vec<(LunId, bool)> {
     world
         .luns
         .ids()
-        .filter(|lun| !world.is_local_drive(*lun) && hosts.iter().any(|host| sees(host, *lun)))
+        .filter(|lun| !world.is_local_drive(*lun) && !world.is_virtual_disk(*lun))
+        .filter(|lun| hosts.iter().any(|host| sees(host, *lun)))
         .map(|lun| (lun, hosts.iter().all(|host| sees(host, lun))))
         .collect()
 }

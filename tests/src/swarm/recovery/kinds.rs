@@ -150,6 +150,7 @@ kinds! { |d|
     2, Admin(Adm::ManualStart(..)) => Admin(Adm::ManualStart(d.host()?, d.flag()));
     5, Upkeep(Upk::Update(_)) => Upkeep(Upk::Update(d.below(4) > 0));
     3, Upkeep(Upk::UpdateWith(_)) => Upkeep(Upk::UpdateWith(Box::new(run_options(d))));
+    1, Upkeep(Upk::UpdateWithRepairTimeout(..)) => Upkeep(Upk::UpdateWithRepairTimeout(Box::new(run_options(d)), 1 + d.below(30)));
     4, Upkeep(Upk::SelfUpdating(_)) => {
         // One run a year, so that none begins while the lab comes to rest.
         let schedule = Schedule { start: 30 * 86_400, days: 1, weeks: Weeks::Every(52) };

@@ -250,8 +250,8 @@ fn transfer(run: &mut Invocation<'_>, entry: &Entry, to: &str, moves: bool) -> D
     }
     let is_deep = entry.is_folder() && (moves || run.flag("Recurse"));
     let below = if is_deep { run.machine.tree().below(&entry.path, usize::MAX, true)? } else { Vec::new() };
-    let own = run.files().find(&on_drive(&entry.path));
     let mut tree = run.machine.tree();
+    let own = tree.files.find(&tree.on_drive(&entry.path));
     let own_target = if entry.is_hosted() { tree.place_file(to) } else { tree.place_new(to) }?;
     match own.filter(|_| !entry.is_hosted()) {
         Some(own) => transfer_on_drive(run, &own, &own_target, moves)?,
@@ -285,7 +285,7 @@ fn transfer_hosted(
     }
     if let Some(old) = tree
         .find(to)?
-        .filter(|old| !old.is_folder() && !same_name(&on_drive(&old.path), &on_drive(&file.path)))
+        .filter(|old| !old.is_folder() && !same_name(&tree.on_drive(&old.path), &tree.on_drive(&file.path)))
     {
         tree.remove(&old)?;
     }

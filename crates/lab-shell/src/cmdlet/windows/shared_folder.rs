@@ -1,9 +1,10 @@
-//! The files of Hyper-V for the file cmdlets: on shared volumes (S1-18, S1-51), on a host's own disks, and through its
-//! share `C$`.
+//! The files of Hyper-V for the file cmdlets: on shared volumes (S1-18, S1-51), on a host's own disks, through its
+//! share `C$`, and through the shares of a Scale-Out File Server.
 
-use lab_script::files::admin_share;
+use lab_script::files::{admin_share, through_share};
 use lab_script::{FileChange, HostFile};
 use lab_units::{HostId, Name};
+use lab_world::service::Service;
 use lab_world::state::VmHome;
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, FileEdit};
@@ -22,8 +23,8 @@ const ROOT: &str = r"c:\clusterstorage\";
 struct Local {
     host: HostId,
     path: String,
-    /// What stood in place of `C:`.
-    share: Option<String>,
+    /// The share that led here, and its folder.
+    share: Option<(String, String)>,
 }
 
 fn is_shared(path: &str) -> bool {
@@ -35,8 +36,11 @@ fn locate(lab: &Lab, path: &str) -> Option<Result<Local, ErrorRecord>> {
     let world = lab.session.world();
     if let Some((server, path)) = admin_share(path) {
         let host = computer(world, lab.entered_host(), server).ok()?;
-        let share = Some(format!(r"\\{server}\C$"));
+        let share = Some((format!(r"\\{server}\C$"), "C:".to_owned()));
         return Some(check_reachable(world, host).map(|()| Local { host, path, share }));
+    }
+    if let Some(server) = scale_out_server(world, path) {
+        return Some(locate_on_server(world, server, path));
     }
     match lab.entered_host() {
         Some(host) if is_shared(path) => {
@@ -51,6 +55,33 @@ fn locate(lab: &Lab, path: &str) -> Option<Result<Local, ErrorRecord>> {
             Err(no_host_entered(r"Enter a host with Enter-PSSession, or write \\HOST\C$\ClusterStorage."))
         }),
     }
+}
+
+fn scale_out_server<'w>(world: &'w World, path: &str) -> Option<&'w Service> {
+    world.scale_out_server(path.strip_prefix(r"\\")?.split('\\').next()?)
+}
+
+/// The folder behind `\\server\share` of a Scale-Out File Server.
+pub(crate) fn folder_of(world: &World, share: &str) -> Option<String> {
+    let (role, name) = (scale_out_server(world, share)?.group?, share.split('\\').nth(3)?);
+    world.shares_of(role).find(|it| it.0.is(name)).map(|it| it.1.to_string())
+}
+
+/// Any node that reaches the volume serves the client.
+fn locate_on_server(world: &World, server: &Service, path: &str) -> Result<Local, ErrorRecord> {
+    let (name, nodes) = (&server.spec.name, world.scale_out_nodes(server));
+    let missing = |hint: String| not_found(path).hint(hint);
+    if nodes.is_empty() {
+        return Err(missing(format!("The role {name} is not online; Get-ClusterGroup shows its state.")));
+    }
+    let (share, below) = path.split_at(path.match_indices('\\').nth(3).map_or(path.len(), |it| it.0));
+    let folder = folder_of(world, share)
+        .ok_or_else(|| missing(format!("Get-SmbShare on a node lists the shares of {name}.")))?;
+    let host = nodes.into_iter().find(|host| world.home_of(*host, &folder.as_str().into()).is_ok());
+    let host = host.ok_or_else(|| {
+        missing(format!("The volume of {folder} is not online; Get-ClusterSharedVolume shows its state."))
+    })?;
+    Ok(Local { host, path: [&folder, below].concat(), share: Some((share.to_owned(), folder)) })
 }
 
 /// The error for a drive or share of the lab that a host does not reach now. No stand-in may take its place.
@@ -87,7 +118,9 @@ pub(crate) fn files_within(lab: &Lab, path: &str, most: usize) -> Option<Result<
             let written = date_time(if is_written { lab.session.now() } else { file.written });
             let path = file.path.as_str();
             HostFile::new(
-                share.as_ref().map_or_else(|| path.to_owned(), |share| [share, &path[2..]].concat()),
+                share
+                    .as_ref()
+                    .map_or_else(|| path.to_owned(), |(share, folder)| through_share(share, folder, path)),
                 file.length,
                 written,
             )

@@ -196,7 +196,7 @@ fn service(world: &World, words: &str) -> Step {
     let kind = |kind: ServiceKind| {
         let words = match kind {
             ServiceKind::Generic => "Generic service",
-            ServiceKind::FileServer => "File server",
+            ServiceKind::FileServer | ServiceKind::ScaleOut => "File server",
             ServiceKind::Database => "Database server",
         };
         Some(format!("{words}, starts in {}", lab_text::duration(kind.startup().as_nanos())))

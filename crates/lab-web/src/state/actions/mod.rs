@@ -185,9 +185,11 @@ pub(crate) fn takes_time(world: &World, command: &Command) -> Option<ObjectRef> 
 fn of_upkeep(world: &World, command: &Upkeep) -> Option<ObjectRef> {
     match command {
         Upkeep::Upgrade(host, _) => Some(ObjectRef::Host(*host)),
-        Upkeep::Update(_) | Upkeep::UpdateWith(_) | Upkeep::SelfUpdating(_) | Upkeep::RemoveRole(_) => {
-            world.cluster().map(|_| ObjectRef::Cluster(world.cluster_id()))
-        }
+        Upkeep::Update(_)
+        | Upkeep::UpdateWith(_)
+        | Upkeep::UpdateWithRepairTimeout(..)
+        | Upkeep::SelfUpdating(_)
+        | Upkeep::RemoveRole(_) => world.cluster().map(|_| ObjectRef::Cluster(world.cluster_id())),
         Upkeep::TestDisk(lun) | Upkeep::RemoveDisk(lun) => Some(ObjectRef::Lun(*lun)),
         Upkeep::Vm(vm, VmChange::Resume) => Some(ObjectRef::Vm(*vm)),
         _ => None,

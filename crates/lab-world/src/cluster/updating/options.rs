@@ -11,7 +11,7 @@ use crate::world::World;
 
 const MAX_RETRIES: u32 = 64;
 /// Less than a day, after which a run fails a node in any stage.
-const MAX_REBOOT_MINUTES: u32 = 1_439;
+pub(super) const MAX_TIMEOUT_MINUTES: u32 = 1_439;
 
 /// The parameters of `Invoke-CauRun`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -58,7 +58,7 @@ impl World {
         let others = (self.admit_aware_updating()?.nodes.len() as u32).saturating_sub(1);
         admit_option("MaxFailedNodes", options.max_failed.unwrap_or(0), 0, others)?;
         admit_option("MaxRetriesPerNode", options.max_retries, 0, MAX_RETRIES)?;
-        admit_option("RebootTimeoutMinutes", options.reboot_minutes, 1, MAX_REBOOT_MINUTES)?;
+        admit_option("RebootTimeoutMinutes", options.reboot_minutes, 1, MAX_TIMEOUT_MINUTES)?;
         for host in &options.order {
             let name = &self.hosts.get(*host).ok_or(Refusal::Gone)?.name;
             self.node_of(*host).ok_or_else(|| Refusal::NotANode(name.clone()))?;

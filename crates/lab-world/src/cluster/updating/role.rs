@@ -8,6 +8,7 @@ use lab_kernel::SimTime;
 use lab_units::{GroupId, HostId, Name, NodeId};
 
 use super::{RunEvent, RunOptions, Schedule};
+use crate::admin::Key;
 use crate::due::Due;
 use crate::refusal::{Refusal, UpkeepRefusal};
 use crate::timing;
@@ -95,9 +96,12 @@ impl World {
                 self.set_updating_role(self.updating_role().ok()?.group, settings, cx)
             }
             SelfUpdating::UpdateNow => {
-                let options = self.updating_role().ok()?.settings.options.clone();
+                let role = self.updating_role().ok()?;
+                let (options, minutes) =
+                    (role.settings.options.clone(), self.repair_timeout(&Key::Group(role.group)));
                 log(UpkeepEvent::Run(RunEvent::RoleBegins), cx);
                 self.begin_updating(options, true, cx);
+                self.set_repair_timeout(Key::Cluster, minutes);
             }
         }
         Some(())
@@ -105,6 +109,7 @@ impl World {
 
     fn set_updating_role(&mut self, group: GroupId, settings: RoleSettings, cx: &mut Cx<'_>) {
         log(UpkeepEvent::Run(RunEvent::RoleSet), cx);
+        self.set_repair_timeout(Key::Group(group), None);
         self.cluster_mut().updating_role = Some(UpdatingRole { group, settings, next_run: None });
         self.schedule_next_run(cx);
     }

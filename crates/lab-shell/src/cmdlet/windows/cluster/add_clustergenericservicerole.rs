@@ -70,13 +70,22 @@ pub(crate) async fn add_service_role(
     name: &str,
     command: Command,
 ) -> Result<(), ErrorRecord> {
+    if create_service_role(run, name, command).await? { emit_role(run, name) } else { Ok(()) }
+}
+
+/// True if there is a role to show afterwards.
+pub(super) async fn create_service_role(
+    run: &mut Invocation<'_>,
+    name: &str,
+    command: Command,
+) -> Result<bool, ErrorRecord> {
     let id = run.world().services.next_id();
     let addresses = static_addresses(run)?;
     if !addresses.is_empty() {
         check_free(run.world(), None, &addresses)?;
     }
     if !run.carry_out(name, command)? {
-        return Ok(());
+        return Ok(false);
     }
     let is_there = |world: &World| {
         let role = world.services[id].group.and_then(|group| world.group(group));
@@ -89,9 +98,5 @@ pub(crate) async fn add_service_role(
             run.submit(command)?;
         }
     }
-    if is_there(run.world()) || !wait_limit(run, PROPAGATION_LIMIT).is_zero() {
-        emit_role(run, name)
-    } else {
-        Ok(())
-    }
+    Ok(is_there(run.world()) || !wait_limit(run, PROPAGATION_LIMIT).is_zero())
 }

@@ -230,6 +230,7 @@ fn group_row(world: &World, id: GroupId, group: &Group) -> Option<GroupRow> {
 pub(super) fn service_types(world: &World, group: GroupId) -> (&'static str, &'static str) {
     match world.service_of(group).map(|(_, service)| service.spec.kind) {
         Some(ServiceKind::FileServer) => ("FileServer", "File Server"),
+        Some(ServiceKind::ScaleOut) => ("ScaleoutFileServer", "Scale Out File Server"),
         None if world.is_updating_role(group) => ("ClusterUpdateAgent", "ClusterAwareUpdatingResource"),
         Some(ServiceKind::Generic | ServiceKind::Database) | None => ("GenericService", "Generic Service"),
     }

@@ -47,7 +47,7 @@ pub(super) fn needs(world: &World, resource: &Resource) -> Vec<String> {
             .map(|vm| format!("Virtual Machine Configuration {}", world.vms[vm].name))
             .into_iter()
             .collect(),
-        "Generic Service" | "File Server" | "Virtual Machine Configuration" => {
+        "Generic Service" | "File Server" | "Scale Out File Server" | "Virtual Machine Configuration" => {
             let role = world.database().and_then(|database| database.groups.get(&resource.group));
             let disks = role.into_iter().flat_map(|role| role.kind.luns());
             let name = world.service_of(resource.group).map(|_| name_resource(world, resource.group));

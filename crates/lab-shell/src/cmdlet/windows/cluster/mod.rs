@@ -50,6 +50,7 @@ mod resource;
 mod resource_parameters;
 mod resume_clusternode;
 mod resume_clusterresource;
+pub(in crate::cmdlet) mod scale_out_server;
 mod service_resources;
 mod set_clusterlog;
 mod set_clusterownernode;
@@ -109,6 +110,7 @@ pub(in crate::cmdlet) const CLUSTER_AWARE_UPDATING: &[&Cmdlet] = &[
 pub(in crate::cmdlet) const FAILOVER_CLUSTERS: &[&Cmdlet] = &[
     &add_clusterdisk::CMDLET,
     &add_clusterfileserverrole::CMDLET,
+    &scale_out_server::ADD,
     &add_clustergenericservicerole::CMDLET,
     &add_clusternode::CMDLET,
     &add_clustersharedvolume::CMDLET,

@@ -10,7 +10,7 @@ use lab_world::upkeep::NameState;
 
 use super::address::{address_name, addresses_of, usable_addresses};
 use super::common::{AVAILABLE_STORAGE, database, without};
-use super::service_resources::{ServicePart, name_resource, part_state};
+use super::service_resources::{ServicePart, name_resource, name_type, part_state};
 use super::test_clusterresourcefailure::resource_vm;
 use super::{object_ref, stored_settings};
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -50,7 +50,9 @@ impl Resource {
     pub(super) fn key(&self, world: &World) -> Key {
         match self.kind {
             "Physical Disk" if let Ok(lun) = find::cluster_disk(world, self.name.as_str()) => Key::Disk(lun),
-            "Generic Service" | "File Server" => Key::Resource(self.group, "".into()),
+            "Generic Service" | "File Server" | "Scale Out File Server" => {
+                Key::Resource(self.group, "".into())
+            }
             _ => Key::Resource(self.group, self.name.clone()),
         }
     }
@@ -126,7 +128,7 @@ pub(super) fn resources(world: &World, database: &Database) -> Vec<Resource> {
                     let part =
                         |part, name, kind| Resource { state: state(part), ..made(name, kind, own.clone()) };
                     let mut all = addresses(state(ServicePart::Address));
-                    all.push(part(ServicePart::Name, name_resource(world, *id), "Network Name"));
+                    all.push(part(ServicePart::Name, name_resource(world, *id), name_type(world, *id)));
                     all.push(part(
                         ServicePart::Service,
                         own.to_string(),

@@ -136,7 +136,7 @@ pub(super) fn resource_parameters(
             vm_parameters(world, database, folders, resource)
         }
         ("IP Address", _) => address_parameters(world, resource),
-        ("Network Name", _) => name_parameters(world, resource.group),
+        ("Network Name" | "Distributed Network Name", _) => name_parameters(world, resource.group),
         ("File Share Witness", _) => vec![parameter("SharePath", share(), Destination::Fixed(WITNESS))],
         ("Cloud Witness", _) => vec![parameter("AccountName", share(), Destination::Fixed(WITNESS))],
         ("Generic Service", _) => {

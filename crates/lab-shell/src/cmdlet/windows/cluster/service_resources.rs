@@ -4,6 +4,7 @@
 use lab_cluster::{Group, GroupState, VmFailure};
 use lab_units::GroupId;
 use lab_world::World;
+use lab_world::service::ServiceKind;
 
 use super::resource::state_word;
 
@@ -22,6 +23,12 @@ pub(super) const NAME_PREFIX: &str = "Network Name ";
 /// the service.
 pub(super) fn name_resource(world: &World, group: GroupId) -> String {
     format!("{NAME_PREFIX}{}", world.group_name(group))
+}
+
+/// The name of a Scale-Out File Server has the addresses of all nodes, and none of its own.
+pub(super) fn name_type(world: &World, group: GroupId) -> &'static str {
+    let is_scale_out = world.service_of(group).is_some_and(|(_, it)| it.spec.kind == ServiceKind::ScaleOut);
+    if is_scale_out { "Distributed Network Name" } else { "Network Name" }
 }
 
 /// The state of one resource. In a failed role, whatever depends on the failed resource is offline.

@@ -8,7 +8,7 @@ use lab_world::{Command, validate};
 
 use super::common::{CLUSTER_INPUT, cluster_info};
 use super::report_file::{REPORTS, file_object};
-use super::validation_tests::check_names;
+use super::validation_tests::{check_names, modelled};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::{Category, ErrorRecord};
@@ -76,8 +76,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let report =
         if run.value("Disk").is_some() { test_disks(run, hosts).await? } else { validate(run, hosts)? };
-    let findings: Vec<Finding> =
-        report.findings.iter().filter(|finding| is_wanted(run, finding)).cloned().collect();
+    let findings = wanted_findings(run, &report);
     for finding in &findings {
         if let Some(what) = warning_text(finding.outcome) {
             run.warn(format!("{} - {}: The test {what}..", finding.category, finding.test));
@@ -89,9 +88,30 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn list(run: &mut Invocation<'_>) {
-    for (category, name) in validate::tests() {
+    for (category, name) in modelled() {
         run.emit(Object::new("ClusterTest").with("Category", category).with("DisplayName", name));
     }
+}
+
+/// Without `-Include`, the tests of Storage Spaces Direct run only where it is enabled. Those of shared disks are then
+/// left out if there are none.
+fn wanted_findings(run: &Invocation<'_>, report: &ValidationReport) -> Vec<Finding> {
+    let (world, is_chosen) = (run.world(), !run.texts("Include").is_empty());
+    let is_enabled = report
+        .hosts
+        .iter()
+        .filter_map(|host| world.cluster_of(*host))
+        .any(|it| Some(it) == world.spaces_cluster());
+    let mut all = report.findings.clone();
+    let lacks_disks = all.iter().any(|it| it.category == "Storage" && it.outcome == Outcome::Canceled);
+    if is_enabled && lacks_disks && !is_chosen {
+        all.retain(|finding| finding.category != "Storage");
+    }
+    if is_enabled || is_chosen {
+        all.extend(validate::spaces::findings(world, &report.hosts));
+    }
+    all.retain(|finding| is_wanted(run, finding));
+    all
 }
 
 /// Whether `-Include` and `-Ignore` want a test, by its name or category.
@@ -172,7 +192,7 @@ fn report_text(written: &str, hosts: &[String], findings: &[Finding]) -> String 
 fn validate(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<ValidationReport, ErrorRecord> {
     run.submit(Command::Validate(hosts))?;
     if run.texts("Include").iter().any(|name| name.eq_ignore_ascii_case("Storage"))
-        && run.world().volumes().next().is_some()
+        && run.world().volumes().any(|(_, csv)| !run.world().is_virtual_disk(csv.lun))
     {
         run.warn("Disks in use stay online during these tests. -Disk with -Force takes them offline.");
     }

@@ -3,11 +3,13 @@
 use lab_cluster::Order;
 use lab_kernel::SimDuration;
 use lab_world::command::Feature;
-use lab_world::upkeep::{RunOptions, Stage, UpdatingRun, Upkeep};
-use lab_world::{Command, Refusal, World};
+use lab_world::upkeep::{Obstacle, RunOptions, Stage, UpdatingRun, Upkeep, UpkeepEvent};
+use lab_world::{Command, Event, Refusal, World};
 
 use super::common::{CLUSTER, cluster_info, database};
-use super::updating_options::{CREDENTIAL, OF, PLUGIN, PLUGIN_ARGUMENTS, options, with_run_options};
+use super::updating_options::{
+    CREDENTIAL, OF, PLUGIN, PLUGIN_ARGUMENTS, REPAIR, number, options, with_run_options,
+};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{FORCE, check_reachable, submit_upkeep, wait};
 use crate::cmdlet::windows::system::cim::UPDATE;
@@ -119,7 +121,10 @@ fn is_running(world: &World) -> bool {
 
 async fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let options = options(run, RunOptions::default())?;
-    let begin = if options == RunOptions::default() {
+    let first_event = run.session().log().len();
+    let begin = if let Some(minutes) = number(run, REPAIR.name)? {
+        Upkeep::UpdateWithRepairTimeout(Box::new(options), minutes)
+    } else if options == RunOptions::default() {
         Upkeep::Update(true)
     } else {
         Upkeep::UpdateWith(Box::new(options))
@@ -129,8 +134,31 @@ async fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     wait(run, LIMIT, "The updating run", |world| !is_running(world)).await?;
     report(run)?;
+    check_repairs(run, first_event)?;
     let last = cluster_info(run.world())?.updating.as_ref();
     last.and_then(|last| failure(run.world(), last)).map_or(Ok(()), Err)
+}
+
+/// Fails if the run has given up waiting for Storage Spaces Direct.
+fn check_repairs(run: &mut Invocation<'_>, first_event: usize) -> Result<(), ErrorRecord> {
+    let nodes: Vec<_> = cluster_info(run.world())?.nodes.values().copied().collect();
+    let blocked = run.session().log().iter_from(first_event).find_map(|record| match record.event {
+        Event::Upkeep(UpkeepEvent::UpdateBlocked(host, Obstacle::NotRepaired(minutes))) => {
+            nodes.contains(&host).then_some((host, minutes))
+        }
+        _ => None,
+    });
+    let Some((host, minutes)) = blocked else { return Ok(()) };
+    let node = run.world().host_name(host);
+    let message = format!(
+        "The updating run stopped before {node}: a volume was still not healthy after {minutes} min."
+    );
+    Err(ErrorRecord::refusal(Category::InvalidOperation, "StorageRepairTimeout", message)
+        .hint(format!(
+            "If Get-StorageJob shows a repair, raise -{}; otherwise bring the missing drives back.",
+            REPAIR.name
+        ))
+        .rule("facts: s2d M1"))
 }
 
 /// The error for a run that has left nodes without their updates.

@@ -2,7 +2,7 @@
 
 use lab_cluster::Failback;
 use lab_kernel::SimDuration;
-use lab_world::upkeep::{RunOptions, Schedule, Weeks};
+use lab_world::upkeep::{REPAIR_TIMEOUT, RunOptions, Schedule, Weeks};
 
 use super::common::{CLUSTER, host_of};
 use crate::bind::signature::{Kind, Param};
@@ -29,6 +29,11 @@ pub(super) const REBOOT: Param = Param::new(
     "RebootTimeoutMinutes",
     Kind::Int,
     "A node that takes longer to restart counts as failed; 15 by default.",
+);
+pub(super) const REPAIR: Param = Param::new(
+    REPAIR_TIMEOUT,
+    Kind::IntIn(1, 1_439),
+    "The run fails if it waits this long before a drain for the volumes of Storage Spaces Direct; 720 by default.",
 );
 pub(super) const ORDER: Param = Param::new(
     "NodeOrder",
@@ -71,7 +76,7 @@ pub(super) const INTERVAL: Param =
 macro_rules! with_run_options {
     ($($own:expr),* $(,)?) => {{
         use super::updating_options::*;
-        &[OF, FORCE.alias(&["f"]), $($own,)* MAX_FAILED, MAX_RETRIES, ALL_ONLINE, REBOOT, ORDER, FAILBACK, STOP_AFTER, FIREWALL, PLUGIN,
+        &[OF, FORCE.alias(&["f"]), $($own,)* MAX_FAILED, MAX_RETRIES, ALL_ONLINE, REBOOT, REPAIR, ORDER, FAILBACK, STOP_AFTER, FIREWALL, PLUGIN,
           PLUGIN_ARGUMENTS, SERIALLY, SEPARATE_REBOOTS, STOP_ON_PLUGIN_FAILURE, CREDENTIAL]
     }};
 }
@@ -133,7 +138,7 @@ pub(super) fn ambiguous_parameters(message: &str) -> ErrorRecord {
         .hint("Leave one of them out.")
 }
 
-fn number(run: &Invocation<'_>, name: &str) -> Result<Option<u32>, ErrorRecord> {
+pub(super) fn number(run: &Invocation<'_>, name: &str) -> Result<Option<u32>, ErrorRecord> {
     run.value(name).map(|value| to_u32(name, value)).transpose()
 }
 

@@ -2,19 +2,21 @@
 
 use lab_cluster::{GroupState, Order, Wanted};
 use lab_units::GroupId;
+use lab_world::admin::Key;
 use lab_world::upkeep::{RoleSettings, RunOptions, Schedule, SelfUpdating, UpdatingRole, Upkeep, Weeks};
 use lab_world::{Command, World};
 
 use super::common::cluster_info;
 use super::resource::state_word;
+use super::stored_settings::write_text;
 use super::suspend_clusternode::PROPAGATION_LIMIT;
 use super::updating_options::{
-    ALL_ONLINE, DAYS, FAILBACK, MAX_FAILED, MAX_RETRIES, OF, ORDER, REBOOT, START, STOP_AFTER, WEEKS,
-    ambiguous_parameters, day_names, failback_word, options, schedule, with_run_options,
+    ALL_ONLINE, DAYS, FAILBACK, MAX_FAILED, MAX_RETRIES, OF, ORDER, REBOOT, REPAIR, START, STOP_AFTER, WEEKS,
+    ambiguous_parameters, day_names, failback_word, number, options, schedule, with_run_options,
 };
 use crate::bind::signature::{Kind, Param};
 use crate::calendar;
-use crate::cmdlet::windows::common::{FORCE, time_span, wait};
+use crate::cmdlet::windows::common::{FORCE, submit_if_changed, time_span, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{ErrorRecord, error_of};
 use crate::value::{Object, Value};
@@ -149,25 +151,44 @@ async fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let group = role(run)?.group;
     wait_for(run, group, Some(GroupState::Online)).await?;
+    set_repair_timeout(run, number(run, REPAIR.name)?)?;
     show(run)
 }
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let mut base = role(run)?.settings;
+    let UpdatingRole { group, settings: mut base, .. } = role(run)?;
+    let timeout = number(run, REPAIR.name)?;
     // A node may have been evicted since.
     base.options.order.retain(|host| run.world().node_of(*host).is_some());
     if run.flag("UpdateNow") {
-        if run.flag(USE_DEFAULT.name) || settings(run, base.clone())? != base {
+        if run.flag(USE_DEFAULT.name) || timeout.is_some() || settings(run, base.clone())? != base {
             return Err(ambiguous_parameters(
                 "-UpdateNow begins a run with the role's settings, and cannot change them.",
             ));
         }
         return run.carry_out(TARGET, command(SelfUpdating::UpdateNow)).map(drop);
     }
+    let mut kept = run.world().repair_timeout(&Key::Group(group));
     if run.flag(USE_DEFAULT.name) {
-        base = defaults(run);
+        (base, kept) = (defaults(run), None);
     }
-    if run.carry_out(TARGET, command(SelfUpdating::Set(settings(run, base)?)))? { show(run) } else { Ok(()) }
+    let new = settings(run, base)?;
+    let goes_on = if timeout.is_some() && new == role(run)?.settings {
+        run.should_process(TARGET)
+    } else {
+        run.carry_out(TARGET, command(SelfUpdating::Set(new)))?
+    };
+    if !goes_on {
+        return Ok(());
+    }
+    set_repair_timeout(run, timeout.or(kept))?;
+    show(run)
+}
+
+/// It is stored apart from the other settings, and a change of those clears it.
+fn set_repair_timeout(run: &mut Invocation<'_>, minutes: Option<u32>) -> Result<(), ErrorRecord> {
+    let Some(minutes) = minutes else { return Ok(()) };
+    submit_if_changed(run, write_text(Key::Group(role(run)?.group), REPAIR.name, &minutes.to_string())?)
 }
 
 async fn switch(run: &mut Invocation<'_>, wanted: Wanted) -> Result<(), ErrorRecord> {
@@ -211,7 +232,7 @@ fn show(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// The settings under their names in Windows; those that are not set have no value. Only the lab has NextRun.
-fn rows(world: &World, role: &UpdatingRole) -> [(&'static str, Option<Value>); 13] {
+fn rows(world: &World, role: &UpdatingRole) -> [(&'static str, Option<Value>); 14] {
     let RoleSettings { schedule, options } = &role.settings;
     let state = world.group(role.group).map_or(GroupState::Offline, |group| group.state);
     let order: Vec<Value> =
@@ -224,6 +245,7 @@ fn rows(world: &World, role: &UpdatingRole) -> [(&'static str, Option<Value>); 1
         (MAX_RETRIES.name, Some(options.max_retries.into())),
         (ALL_ONLINE.name, options.requires_all_online.then(|| "On".into())),
         (REBOOT.name, Some(options.reboot_minutes.into())),
+        (REPAIR.name, world.repair_timeout(&Key::Group(role.group)).map(Value::from)),
         (ORDER.name, (!order.is_empty()).then(|| order.into())),
         (FAILBACK.name, Some(failback_word(options.failback).into())),
         (STOP_AFTER.name, options.stop_after.map(|span| time_span(span).into())),

@@ -58,7 +58,8 @@ const WITHOUT_MODEL: &[&str] = &[
     "Validate SCSI device Vital Product Data (VPD)",
     "Validate Simultaneous Failover",
     "Validate Storage Spaces Persistent Reservation",
-    "Storage Spaces Direct",
+    "Verify Unique Device Identifiers",
+    "Verify Unique Enclosure Identifiers",
     "Validate All Drivers Signed",
     "Validate Cluster Service and Driver Settings",
     "Validate Memory Dump Settings",
@@ -76,7 +77,7 @@ pub(super) fn check_names(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     {
         let message = format!("There is no validation test or category named '{unknown}'.");
         let error = ErrorRecord::refusal(Category::InvalidArgument, "TestNotFound", message);
-        let known = validate::tests().flat_map(|(category, test)| [category, test]);
+        let known = modelled().flat_map(|(category, test)| [category, test]);
         return Err(match nearest(unknown, known) {
             Some(near) => error.hint(format!("Did you mean '{near}'?")),
             None => error.hint("Test-Cluster -List shows the tests."),
@@ -97,8 +98,13 @@ pub(super) fn check_names(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
+/// The tests of the lab, by category and name.
+pub(super) fn modelled() -> impl Iterator<Item = (&'static str, &'static str)> {
+    validate::tests().chain(validate::spaces::tests())
+}
+
 fn is_modelled(name: &str) -> bool {
-    validate::tests().any(|(category, test)| same_name(category, name) || same_name(test, name))
+    modelled().any(|(category, test)| same_name(category, name) || same_name(test, name))
 }
 
 fn is_in_windows(name: &str) -> bool {

@@ -17,6 +17,7 @@ mod restart_vm;
 mod set_partition;
 mod set_vm;
 mod smbshare;
+pub(crate) mod smbshare_access;
 mod vhd;
 mod vm;
 pub(crate) mod vm_drives;
@@ -219,7 +220,15 @@ pub(in crate::cmdlet) const NET_SECURITY: &[&Cmdlet] = &[
     &firewall::SERVICE_FILTER,
 ];
 
-pub(in crate::cmdlet) const SMB_SHARE: &[&Cmdlet] = &[&smbshare::GET, &smbshare::NEW, &smbshare::REMOVE];
+pub(in crate::cmdlet) const SMB_SHARE: &[&Cmdlet] = &[
+    &smbshare::GET,
+    &smbshare::NEW,
+    &smbshare::REMOVE,
+    &smbshare_access::GET,
+    &smbshare_access::GRANT,
+    &smbshare_access::REVOKE,
+    &smbshare_access::SET_ACL,
+];
 
 pub(in crate::cmdlet) const NET_ADAPTER: &[&Cmdlet] = &[
     &get_netadapterbinding::CMDLET,
@@ -240,6 +249,8 @@ pub(in crate::cmdlet) const SERVER_MANAGER: &[&Cmdlet] =
     &[&get_windowsfeature::CMDLET, &install_windowsfeature::CMDLET];
 
 pub(in crate::cmdlet) const STORAGE: &[&Cmdlet] = &[
+    &super::cluster::scale_out_server::GET,
+    &super::cluster::scale_out_server::NEW,
     &format_volume::CMDLET,
     &get_disk::CMDLET,
     &get_initiatorport::CMDLET,

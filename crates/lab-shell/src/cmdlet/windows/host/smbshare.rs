@@ -1,14 +1,24 @@
-//! The shares of a host. The lab keeps a share's name and path; no files are read through it.
+//! The shares of a host. Files are read only through those of a Scale-Out File Server; of the others the lab keeps name
+//! and path.
 
-use lab_units::{HostId, LunId, Name};
+use lab_units::{GroupId, HostId, LunId, Name};
+use lab_world::Command;
 use lab_world::World;
+use lab_world::admin::{Admin, Key};
+use lab_world::service::SHARE_PATH;
+use lab_world::state::VmHome;
 use lab_world::upkeep::edit::{HostEdit, Owner};
 
 use super::edit::{edit_host, invalid_argument, not_found, setting};
+use super::smbshare_access::first_permissions;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{CIM, FORCE, check_reachable, on_each_host, select_by_name};
+use crate::cmdlet::windows::cluster::scale_out_server::servers;
+use crate::cmdlet::windows::common::{
+    CIM, FORCE, check_reachable, is_like, on_each_host, select_by_name, submit_if_changed,
+};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
+use crate::find;
 use crate::value::Object;
 
 /// Under its name, a share is stored as its path.
@@ -16,29 +26,44 @@ pub(crate) const SHARE: &str = "SmbShare";
 /// The shares of every Windows server.
 const ADMINISTRATIVE: [(&str, &str); 3] = [("ADMIN$", r"C:\Windows"), ("C$", r"C:\"), ("IPC$", "")];
 
-const NAMES: Param = Param::new("Name", Kind::List(&Kind::Text), "The shares; wildcards are allowed.")
-    .at(0)
+pub(super) const NAMES: Param =
+    Param::new("Name", Kind::List(&Kind::Text), "The shares; wildcards are allowed.")
+        .at(0)
+        .from_pipe(Pipe::Property);
+
+pub(super) const SCOPE: Param = Param::new("ScopeName", Kind::Text, "Only the shares of this file server.")
+    .at(1)
     .from_pipe(Pipe::Property);
 
 const fn access(name: &'static str) -> Param {
     Param::new(
         name,
         Kind::List(&Kind::Text),
-        "Accepted; the lab has one administrator, who may do everything.",
+        "Kept for a scale-out share, but not enforced: the lab has one administrator.",
     )
 }
 
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-SmbShare",
     aliases: &[],
-    synopsis: "Shares a folder. A share on a disk of a cluster follows that disk.",
+    synopsis: "Shares a folder. A share on a disk of a cluster follows that disk; one on a Cluster Shared Volume belongs to the Scale-Out File Server.",
     signature: &[
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
         Param::new("Path", Kind::Text, "The folder.").at(1).required(),
-        Param::new("ScopeName", Kind::Text, "Accepted; it follows from the disk.").at(2),
+        Param::new(
+            "ScopeName",
+            Kind::Text,
+            "The Scale-Out File Server, if there are several. Otherwise it follows from the disk.",
+        )
+        .at(2),
         access("FullAccess"),
         access("ChangeAccess"),
         access("ReadAccess"),
+        Param::new(
+            "ContinuouslyAvailable",
+            Kind::Bool,
+            "In the lab a share is so exactly if it is clustered.",
+        ),
         Param::new("FolderEnumerationMode", Kind::Choice(&["AccessBased", "Unrestricted"]), "Accepted."),
         CIM,
     ],
@@ -55,7 +80,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     name: "Get-SmbShare",
     aliases: &[],
     synopsis: "Lists the shares of a host.",
-    signature: &[NAMES, CIM],
+    signature: &[NAMES, SCOPE, CIM],
     input: Input::Each,
     changes: false,
     examples: &[Example {
@@ -69,7 +94,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-SmbShare",
     aliases: &[],
     synopsis: "Stops sharing folders.",
-    signature: &[NAMES.required(), FORCE, CIM],
+    signature: &[NAMES.required(), SCOPE, FORCE, CIM],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -80,11 +105,43 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 };
 
 #[derive(Clone)]
-struct Share {
-    name: Name,
+pub(super) struct Share {
+    pub(super) name: Name,
     path: Name,
-    /// The host that stores it.
-    keeper: HostId,
+    pub(super) keeper: Keeper,
+}
+
+/// Who stores a share.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Keeper {
+    Host(HostId),
+    ScaleOut(GroupId),
+}
+
+impl Share {
+    /// The name of its clustered file server, or `*`.
+    pub(super) fn scope<'w>(&self, world: &'w World, host: HostId) -> &'w str {
+        let lun = lun_under(world, host, self.path.as_str());
+        let server = world.services.values().find(|it| match self.keeper {
+            Keeper::Host(_) => lun.is_some() && it.spec.storage == lun,
+            Keeper::ScaleOut(role) => it.group == Some(role),
+        });
+        server.map_or("*", |it| it.spec.name.as_str())
+    }
+
+    /// An empty path ends the share.
+    fn store(&self, run: &mut Invocation<'_>, path: &str) -> Result<(), ErrorRecord> {
+        match self.keeper {
+            Keeper::Host(host) => {
+                edit_host(run, host, HostEdit::Store(setting(self.name.as_str(), SHARE, path)))
+            }
+            Keeper::ScaleOut(role) => {
+                let write =
+                    Admin::Write(Key::Resource(role, self.name.clone()), SHARE_PATH.into(), path.into());
+                run.carry_out(self.name.as_str(), Command::Admin(write)).map(drop)
+            }
+        }
+    }
 }
 
 /// The LUN whose drive letter a path begins with.
@@ -99,20 +156,59 @@ fn lun_under(world: &World, host: HostId, path: &str) -> Option<LunId> {
 
 fn shares(world: &World, host: HostId) -> Vec<(Name, Share)> {
     let mut all = ADMINISTRATIVE
-        .map(|(name, path)| Share { name: name.into(), path: path.into(), keeper: host })
+        .map(|(name, path)| Share { name: name.into(), path: path.into(), keeper: Keeper::Host(host) })
         .to_vec();
     for keeper in world.hosts.with_guests().ids() {
         for stored in world.all_stored(Owner::Host(keeper)).filter(|it| it.key.is(SHARE)) {
             let disk = lun_under(world, keeper, stored.value.as_str()).filter(|lun| world.clustered(*lun));
             if disk.map_or(keeper == host, |lun| world.luns[lun].mounted.contains(&host)) {
-                all.push(Share { name: stored.part.clone(), path: stored.value.clone(), keeper });
+                all.push(Share {
+                    name: stored.part.clone(),
+                    path: stored.value.clone(),
+                    keeper: Keeper::Host(keeper),
+                });
             }
         }
+    }
+    for (role, _) in servers(world).filter(|(_, it)| world.scale_out_nodes(it).contains(&host)) {
+        let keeper = Keeper::ScaleOut(role);
+        all.extend(world.shares_of(role).map(|(name, path)| Share {
+            name: name.clone(),
+            path: path.clone(),
+            keeper,
+        }));
     }
     all.into_iter().map(|share| (share.name.clone(), share)).collect()
 }
 
 fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    let share = new_share(run, host)?;
+    let permissions = first_permissions(run, &share)?;
+    share.store(run, share.path.as_str())?;
+    if !is_taken(run.world(), host, &share) {
+        return Ok(());
+    }
+    permissions.into_iter().try_for_each(|command| submit_if_changed(run, command))?;
+    let is_clustered = share.scope(run.world(), host) != "*";
+    if run.value("ContinuouslyAvailable").is_some_and(|it| it.is_true() != is_clustered) {
+        run.gap(
+            "In the lab all clustered shares are continuously available, and no others.",
+            "Leave -ContinuouslyAvailable out.",
+        );
+    }
+    run.emit(object(run.world(), host, &share));
+    Ok(())
+}
+
+/// Each Scale-Out File Server has names of its own.
+fn is_taken(world: &World, host: HostId, new: &Share) -> bool {
+    let is_beside = |old: &Share| {
+        old.keeper == new.keeper || matches!((old.keeper, new.keeper), (Keeper::Host(_), Keeper::Host(_)))
+    };
+    shares(world, host).iter().any(|(name, old)| name.is(new.name.as_str()) && is_beside(old))
+}
+
+fn new_share(run: &Invocation<'_>, host: HostId) -> Result<Share, ErrorRecord> {
     let (world, name, path) = (run.world(), run.word("Name"), run.word("Path"));
     let is_online = |lun: LunId| {
         world.luns[lun].mounted.contains(&host)
@@ -126,41 +222,113 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
             "Get-Volume lists them.",
         ));
     }
-    if name.is_empty() || shares(world, host).iter().any(|(taken, _)| taken.is(&name)) {
+    let mut share = Share { name: name.into(), path: path.as_str().into(), keeper: Keeper::Host(host) };
+    let full = run.full_path(&path);
+    if let Some(role) = scale_out_role(run, host, &full)? {
+        (share.path, share.keeper) = (full.into(), Keeper::ScaleOut(role));
+        check_scale_out_share(world, host, &share)?;
+    }
+    if share.name.is("") || is_taken(world, host, &share) {
         return Err(invalid_argument(
             "NameTaken",
             "A share needs a name that no other has.",
             "Get-SmbShare lists them.",
         ));
     }
-    edit_host(run, host, HostEdit::Store(setting(&name, SHARE, &path)))?;
-    let made = shares(run.world(), host).into_iter().find(|(it, _)| it.is(&name));
-    run.emit_all(made.map(|(_, share)| object(run.world(), host, &share)));
+    Ok(share)
+}
+
+/// The Scale-Out File Server that `-ScopeName` names, or else the one that a folder on a shared volume falls to.
+fn scale_out_role(run: &Invocation<'_>, host: HostId, path: &str) -> Result<Option<GroupId>, ErrorRecord> {
+    let (world, scope) = (run.world(), run.text("ScopeName"));
+    let all: Vec<_> = servers(world).filter(|_| world.cluster_of(host).is_some()).collect();
+    let named = all.iter().find(|(_, it)| scope.is_some_and(|scope| it.spec.name.is(scope)));
+    let (role, server) = match (named, scope, &all[..]) {
+        (Some(named), ..) => named,
+        _ if all.is_empty() || !path.to_lowercase().starts_with(r"c:\clusterstorage\") => return Ok(None),
+        (None, None, [only]) => only,
+        (None, None, _) => {
+            return Err(invalid_argument(
+                "ScopeNeeded",
+                "The cluster has several Scale-Out File Servers.",
+                "Choose one with -ScopeName.",
+            ));
+        }
+        (None, Some(scope), _) => {
+            let names: Vec<_> = all.iter().map(|(_, it)| &it.spec.name).collect();
+            return Err(find::unknown("Scale-Out File Server", scope, &names, ""));
+        }
+    };
+    check_reachable(world, host)?;
+    if !world.scale_out_nodes(server).contains(&host) {
+        let fact = format!("{} is not online on {}.", server.spec.name, world.host_name(host));
+        return Err(invalid_argument("ServerOffline", &fact, "Start it with Start-ClusterGroup."));
+    }
+    Ok(Some(*role))
+}
+
+fn check_scale_out_share(
+    world: &World,
+    host: HostId,
+    Share { name, path, .. }: &Share,
+) -> Result<(), ErrorRecord> {
+    if !name.is_usable() || name.is("C$") || name.as_str().contains(|it| r#"\/[]:|<>+=;,?*""#.contains(it)) {
+        return Err(invalid_argument(
+            "NameUnusable",
+            "A share cannot have this name.",
+            "Use up to 64 letters, digits, spaces and hyphens.",
+        ));
+    }
+    if !matches!(world.home_of(host, path), Ok(VmHome::Csv(_))) {
+        let fact = format!("'{path}' is on no Cluster Shared Volume that is online.");
+        return Err(not_found(
+            fact,
+            "A Scale-Out File Server needs one; Get-ClusterSharedVolume lists them.",
+        ));
+    }
     Ok(())
 }
 
-fn selected(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Share>, ErrorRecord> {
+pub(super) fn selected(
+    run: &mut Invocation<'_>,
+    host: HostId,
+    param: &str,
+) -> Result<Vec<Share>, ErrorRecord> {
     check_reachable(run.world(), host)?;
-    select_by_name(run, "Name", "share", &shares(run.world(), host))
+    let (pattern, mut in_scope) = (run.text("ScopeName").unwrap_or("*").to_owned(), Vec::new());
+    // The `*` of a piped share is its scope, not a pattern.
+    let is_exact = run.value("ScopeName").is_some() && !run.input().is_empty();
+    for (name, share) in shares(run.world(), host) {
+        let scope = share.scope(run.world(), host).to_owned();
+        if scope.eq_ignore_ascii_case(&pattern) || !is_exact && is_like(run, &scope, &pattern)? {
+            in_scope.push((name, share));
+        }
+    }
+    select_by_name(run, param, "share", &in_scope)
 }
 
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    selected(run, host)?.iter().for_each(|share| run.emit(object(run.world(), host, share)));
+    selected(run, host, "Name")?.iter().for_each(|share| run.emit(object(run.world(), host, share)));
     Ok(())
 }
 
 fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    let forget = |share: &Share| HostEdit::Store(setting(share.name.as_str(), SHARE, ""));
-    selected(run, host)?.iter().try_for_each(|share| edit_host(run, share.keeper, forget(share)))
+    selected(run, host, "Name")?.iter().try_for_each(|share| share.store(run, ""))
 }
 
 fn object(world: &World, host: HostId, share: &Share) -> Object {
-    let lun = lun_under(world, host, share.path.as_str());
-    let server = world.services.values().find(|it| lun.is_some() && it.spec.storage == lun);
+    let scope = share.scope(world, host);
+    let availability = match share.keeper {
+        Keeper::ScaleOut(_) => "ScaleOut",
+        Keeper::Host(_) if scope == "*" => "NonClustered",
+        Keeper::Host(_) => "Clustered",
+    };
     Object::new("SmbShare")
         .with("Name", share.name.as_str())
-        .with("ScopeName", server.map_or("*", |it| it.spec.name.as_str()))
+        .with("ScopeName", scope)
         .with("Path", share.path.as_str())
         .with("Special", ADMINISTRATIVE.iter().any(|(name, _)| share.name.is(name)))
+        .with("AvailabilityType", availability)
+        .with("ContinuouslyAvailable", scope != "*")
         .with("PSComputerName", world.host_name(host).as_str())
 }
