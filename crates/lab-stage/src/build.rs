@@ -11,6 +11,7 @@ mod moves;
 mod partitions;
 mod paths;
 mod remarks;
+pub(crate) mod spaces;
 mod storage;
 mod summary;
 mod users;
@@ -55,11 +56,13 @@ pub fn scene(session: &Session, ledger: &mut Ledger, focus: &Focus<'_>) -> Scene
         groups: hosts::groups(&lab, vms::by_host(&lab, &guests, &flows)),
         guest_groups: guests.groups,
         arrays: storage::arrays(&lab, &flows),
+        spaces: None,
         flows,
         copy: moves::memory_copy(&lab),
         summary: summary::summary(&lab),
         is_odd_beat: heartbeats::is_odd_beat(&lab),
     };
+    spaces::add(&lab, &mut scene);
     cables::connect(&lab, &mut scene);
     scene
 }

@@ -13,6 +13,7 @@ mod key;
 mod memory;
 mod plan;
 mod remarks;
+pub(crate) mod spaces;
 mod storage;
 mod tag;
 mod tile;
@@ -47,10 +48,12 @@ pub fn draw(scene: &Scene, (width, height): (i32, i32)) -> Drawing {
     boundary::draw(&mut canvas, &plan);
     for place in &plan.hosts {
         host::draw(&mut canvas, &plan, place);
+        spaces::draw_bay(&mut canvas, &plan, place);
         cables::draw_cables(&mut canvas, &plan, place);
     }
     host::draw_empty_row(&mut canvas, &plan);
     storage::draw(&mut canvas, &plan);
+    spaces::draw(&mut canvas, &plan);
     // These take the room that is left.
     cables::draw_notes(&mut canvas, &plan);
     flows::draw(&mut canvas, &plan);

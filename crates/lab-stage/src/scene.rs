@@ -1,5 +1,7 @@
 //! What the stage shows, as plain data. It holds all the words, and no coordinates.
 
+pub mod spaces;
+
 use lab_view::hosts::Purpose;
 use lab_view::mark::Mark;
 use lab_view::object::ObjectRef;
@@ -20,6 +22,8 @@ pub struct Scene {
     pub groups: Vec<HostGroup>,
     pub guest_groups: Vec<GuestGroup>,
     pub arrays: Vec<Array>,
+    /// `None` in a lab without local drives.
+    pub spaces: Option<spaces::Storage>,
     /// The most important first.
     pub flows: Vec<Flow>,
     /// The memory of one live migration: the selected VM's, or else the oldest under way.

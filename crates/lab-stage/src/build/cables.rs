@@ -26,8 +26,13 @@ pub(super) fn connect(lab: &Lab<'_>, scene: &mut Scene) {
         Purpose::Storage => lab.shows(Layer::Storage),
         Purpose::Client | Purpose::Management | Purpose::Migration => true,
     };
-    let wired =
-        world.networks.iter().filter(|(_, network)| !network.is_virtual).map(|(id, _)| network(world, id));
+    let wired = world.networks.iter().filter(|(_, network)| !network.is_virtual).map(|(id, _)| {
+        let mut network = network(world, id);
+        if scene.spaces.as_ref().is_some_and(|spaces| spaces.networks.contains(&network.label.object)) {
+            network.purpose = Purpose::Storage;
+        }
+        network
+    });
     scene.networks = wired.chain(direct_network(world)).filter(is_shown).collect();
     scene.networks.sort_by_key(|network| place(network.purpose));
 
@@ -46,7 +51,7 @@ pub(super) fn client_network(world: &World) -> Option<NetworkId> {
 
 /// A host has one cable to all arrays that are on no network. The first of them stands for these cables.
 pub(super) fn direct_array(world: &World) -> Option<ArrayId> {
-    world.arrays.iter().find(|(_, array)| array.is_direct()).map(|(id, _)| id)
+    world.arrays.iter().find(|(id, array)| array.is_direct() && !world.is_pool(*id)).map(|(id, _)| id)
 }
 
 pub(super) fn has_cable(world: &World, host: HostId, network: NetworkId) -> bool {

@@ -64,6 +64,7 @@ pub(super) fn flow(world: &World, kind: FlowKind, stops: Vec<Stop>, mark: Mark, 
         Stop::Vm { vm, host } => format!("{} on {}", name(vm), name(host)),
         Stop::Network(ObjectRef::Array(_)) => "the storage cable".to_owned(),
         Stop::Host(object) | Stop::Network(object) => name(object),
+        Stop::Disk { disk, array: ObjectRef::Array(array) } if world.is_pool(array) => name(disk),
         Stop::Disk { disk, array } => format!("{} on {}", name(disk), name(array)),
     };
     let way = match &stops.iter().map(stop_words).collect::<Vec<_>>()[..] {

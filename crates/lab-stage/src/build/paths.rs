@@ -7,8 +7,8 @@ use lab_world::command::SwitchKind;
 use lab_world::multipath::PathState;
 use lab_world::state::VmHome;
 
-use super::cables;
 use super::vm_status::is_detour;
+use super::{cables, spaces};
 use crate::scene::Stop;
 
 /// One way to a disk. With Multipath I/O there is one for each path that carries I/O.
@@ -99,8 +99,9 @@ pub(super) fn to_home(world: &World, host: HostId, home: VmHome) -> Vec<DiskPath
 }
 
 fn detour(world: &World, host: HostId, csv: CsvId) -> Option<(NetworkId, HostId)> {
-    let coordinator =
-        world.csvs[csv].coordinator.filter(|_| world.csv_mode(host, csv).is_some_and(is_detour))?;
+    let coordinator = world.csvs[csv]
+        .coordinator
+        .filter(|_| world.csv_mode(host, csv).is_some_and(|mode| is_detour(world, csv, mode)))?;
     let cluster = world.about(Some(world.csvs[csv].cluster));
     let network = cluster.cluster_networks().find(|network| world.path(host, coordinator, *network))?;
     Some((network, coordinator))
@@ -110,6 +111,9 @@ fn detour(world: &World, host: HostId, csv: CsvId) -> Option<(NetworkId, HostId)
 fn to_lun(world: &World, machine: HostId, lun: LunId, is_open: bool) -> Vec<DiskPath> {
     let Some(array) = world.luns.get(lun).map(|lun| &world.arrays[lun.array]) else { return Vec::new() };
     let path = |network| DiskPath { detour: None, network, lun, is_open };
+    if world.is_virtual_disk(lun) {
+        return spaces::network_of(world, machine).map(ObjectRef::Network).map(path).into_iter().collect();
+    }
     if array.is_direct() {
         return cables::direct_array(world).map(ObjectRef::Array).map(path).into_iter().collect();
     }

@@ -12,7 +12,7 @@ use lab_world::service::{OutageCause, Service, ServiceEvent};
 use lab_world::state::VmHome;
 
 use super::history::first_ping;
-use super::vm_status::{DiskAccess, VmStatus, is_detour};
+use super::vm_status::{DiskAccess, VmStatus, is_detour, is_in_pool};
 use super::words::{SECOND, elapsed, label, whole_seconds};
 use super::{Lab, cables, guests};
 use crate::scene::{Layer, MAX_USERS, Ping, Users};
@@ -266,13 +266,17 @@ fn downtime(lab: &Lab<'_>, id: ServiceId) -> Downtime {
 
 fn was_disk_slow(lab: &Lab<'_>, vm: &VmStatus, time: SimTime) -> bool {
     let changes = match lab.world.vms[vm.id].home {
-        VmHome::Csv(csv) => lab.history.modes.get(&(vm.host, csv)),
+        VmHome::Csv(csv) => lab.history.modes.get(&(vm.host, csv)).zip(Some(csv)),
         VmHome::Local(_) | VmHome::Lun(_) => None,
     };
     // The log does not say which mode a change has ended. It is taken to be the other one.
-    let was_redirected = changes.and_then(|changes| {
-        let last = changes.iter().find(|(at, _)| *at <= time).map(|(_, mode)| is_detour(*mode));
-        last.or(changes.last().map(|(_, mode)| *mode == lab_world::state::CsvMode::Direct))
+    let was_redirected = changes.and_then(|(changes, csv)| {
+        let last =
+            changes.iter().find(|(at, _)| *at <= time).map(|(_, mode)| is_detour(lab.world, csv, *mode));
+        last.or(changes
+            .last()
+            .filter(|_| !is_in_pool(lab.world, csv))
+            .map(|(_, mode)| *mode == lab_world::state::CsvMode::Direct))
     });
     was_redirected.unwrap_or(vm.disk == DiskAccess::Redirected)
         || match vm.disk {

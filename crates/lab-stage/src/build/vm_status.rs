@@ -8,7 +8,7 @@ use lab_view::mark::{Mark, vm_mark_of};
 use lab_view::placement::Placement;
 use lab_view::vm::VmState;
 use lab_world::World;
-use lab_world::state::{CsvMode, VmHome};
+use lab_world::state::{CsvMode, RedirectCause, VmHome};
 
 #[derive(Clone, Copy)]
 pub(super) struct VmStatus {
@@ -80,14 +80,20 @@ impl VmStatus {
     }
 }
 
-pub(super) fn is_detour(mode: CsvMode) -> bool {
-    matches!(mode, CsvMode::FileSystem(_) | CsvMode::Block)
+/// On Storage Spaces Direct every write crosses the network, so the redirection that ReFS always needs is no news.
+pub(super) fn is_detour(world: &World, csv: CsvId, mode: CsvMode) -> bool {
+    let is_usual = mode == CsvMode::FileSystem(RedirectCause::Refs) && is_in_pool(world, csv);
+    !is_usual && matches!(mode, CsvMode::FileSystem(_) | CsvMode::Block)
+}
+
+pub(super) fn is_in_pool(world: &World, csv: CsvId) -> bool {
+    world.csvs.get(csv).is_some_and(|volume| world.is_virtual_disk(volume.lun))
 }
 
 fn detours(world: &World) -> Set<(HostId, CsvId)> {
     let of_volume = |(csv, volume): (CsvId, &lab_world::state::Csv)| {
         let modes = lab_view::storage::redirected(world, volume.lun).into_iter();
-        modes.filter(|(_, mode)| is_detour(*mode)).map(move |(host, _)| (host, csv))
+        modes.filter(move |(_, mode)| is_detour(world, csv, *mode)).map(move |(host, _)| (host, csv))
     };
     world.csvs.iter().flat_map(of_volume).collect()
 }

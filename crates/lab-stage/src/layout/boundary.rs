@@ -31,14 +31,20 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
     if plan.has_bands { draw_bands(canvas, plan) } else { draw_guest_pills(canvas, plan) }
 }
 
-fn is_beside_in_site(plan: &Plan<'_>, a: &HostPlace<'_>, b: &HostPlace<'_>) -> bool {
+pub(super) fn is_beside_in_site(plan: &Plan<'_>, a: &HostPlace<'_>, b: &HostPlace<'_>) -> bool {
     a.host.site == b.host.site
         && plan.groups.iter().any(|group| group.contains(a.rect) && group.contains(b.rect))
 }
 
 fn draw_site(canvas: &mut Canvas, hosts: &[HostPlace<'_>]) {
+    if let Some(site) = hosts.first().and_then(|first| first.host.site.as_ref()) {
+        draw_domain(canvas, hosts, format!("Site {site}"), site);
+    }
+}
+
+/// An outline around the hosts of a site or rack. Its name stands in for a title that is too long.
+pub(super) fn draw_domain(canvas: &mut Canvas, hosts: &[HostPlace<'_>], title: String, name: &str) {
     let ([first, ..], [.., last]) = (hosts, hosts) else { return };
-    let Some(site) = &first.host.site else { return };
     let (left, top) = (first.rect.x, first.rect.y);
     let mut item = Item::decoration("d-site");
     item.area(
@@ -47,9 +53,8 @@ fn draw_site(canvas: &mut Canvas, hosts: &[HostPlace<'_>]) {
         "d-body",
     );
     let cable = first.ports.first().map_or(first.rect.right(), |port| port.x);
-    let title = format!("Site {site}");
     let room = cable - left - 16;
-    let title = if Font::Strong.width(&title) <= room { title } else { Font::Strong.fit_name(site, room) };
+    let title = if Font::Strong.width(&title) <= room { title } else { Font::Strong.fit_name(name, room) };
     item.text((left + 4, top - 6), title, Font::Strong, "");
     canvas.add(Depth::Boundary, item);
 }

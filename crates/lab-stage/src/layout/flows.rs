@@ -9,7 +9,7 @@ use super::canvas::{Canvas, Depth};
 use super::plan::{HostPlace, Plan, Port, Rail, Side};
 use super::{cards, tag};
 use crate::drawing::{Item, Point, Rect};
-use crate::scene::{Flow, FlowKind, Stop};
+use crate::scene::{Array, Flow, FlowKind, Stop};
 
 /// From the edge of a box to the lane that runs inside it.
 const LANE: i32 = 4;
@@ -84,7 +84,11 @@ fn way_out(
             out_of_host(canvas, plan, plan.host(host)?, pages.or(slot(host, vm)), rail)
         }
         Stop::Disk { disk, array } => {
-            let networks = &plan.scene.arrays.iter().find(|it| it.label.object == array)?.networks;
+            let Some(Array { networks, .. }) = plan.scene.arrays.iter().find(|it| it.label.object == array)
+            else {
+                // A volume of a pool has a card of its own.
+                return slot(array, disk).map(|card| vec![(plan.tap(card, 0, 1), card.y)]);
+            };
             let (rect, port) =
                 (slot(array, array)?, networks.iter().position(|it| *it == rail.network.label.object)?);
             let (x, lane) = (plan.tap(rect, port, networks.len()), rect.y);

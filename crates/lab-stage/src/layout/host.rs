@@ -26,7 +26,7 @@ pub(super) fn needs_tall_heading(place: &HostPlace<'_>) -> bool {
 /// The room under the heading.
 pub(super) fn body(plan: &Plan<'_>, host: Rect) -> Rect {
     let heading = if plan.has_tall_headings { 44 } else { 28 };
-    Rect::new(host.x + PAD, host.y + heading, host.width - 2 * PAD, host.height - heading - 6)
+    Rect::new(host.x + PAD, host.y + heading, host.width - 2 * PAD, host.height - heading - 6 - plan.bay)
 }
 
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>) {
@@ -56,7 +56,7 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>) 
 }
 
 /// A tile has room for a remark where a small host with its VMs has none.
-fn is_tile(plan: &Plan<'_>, place: &HostPlace<'_>) -> bool {
+pub(super) fn is_tile(plan: &Plan<'_>, place: &HostPlace<'_>) -> bool {
     let room = body(plan, place.rect);
     let has_remarks = remarks::height(place.host, room.width) > 0
         && (!plan.has_bands || plan.scene.guest_groups.is_empty());

@@ -7,7 +7,7 @@ use lab_view::object::ObjectRef;
 
 use self::columns::Columns;
 pub(super) use self::columns::{GROUP_PAD, HostPlace, Port};
-use super::{cards, host, storage, tile, vms};
+use super::{cards, host, spaces, storage, tile, vms};
 use crate::drawing::{Font, Rect};
 use crate::scene::{Network, Scene};
 
@@ -58,6 +58,8 @@ pub(super) struct Rows<'a> {
     pub boundaries: Rect,
     pub hosts: Rect,
     pub arrays: Rect,
+    /// The volumes and the pool of Storage Spaces Direct, and their key.
+    pub pool: Rect,
     pub rails: Vec<Rail<'a>>,
     height: i32,
 }
@@ -77,6 +79,8 @@ pub(super) struct Plan<'a> {
     pub has_tall_headings: bool,
     /// Cables keep to the right of this, because the names of the networks end here.
     pub names_end: i32,
+    /// The height that drives take at the bottom of every host.
+    pub bay: i32,
 }
 
 impl<'a> Plan<'a> {
@@ -94,15 +98,18 @@ impl<'a> Plan<'a> {
     fn with(scene: &'a Scene, (width, height): (i32, i32), has_bands: bool) -> Plan<'a> {
         let width = width.max(storage::least_width(scene));
         let names_end = names_end(scene, width);
-        let rows = |wants| Rows::new(scene, width, has_bands, wants);
+        let pool = spaces::pool_height(scene, (width, height));
+        let rows = |wants| Rows::new(scene, width, has_bands, pool, wants);
         let least = Wants { hosts: 0, gap: 0, disk_rows: 1, top: 0 };
         let columns = Columns::new(scene, width, height - rows(least).height, names_end);
-        let rows =
-            rows(share_height(&columns, height, storage::wanted_rows(scene, width), &|it| rows(it).height));
+        let rows = rows(share_height(scene, &columns, height, storage::wanted_rows(scene, width), &|it| {
+            rows(it).height
+        }));
         let (hosts, groups) = columns.place(scene, rows.hosts, names_end);
         let size = (width.max(columns.width), height.max(rows.height));
         let has_tall_headings = hosts.iter().any(host::needs_tall_heading);
         Plan {
+            bay: hosts.first().map_or(0, |first| spaces::bay_height(scene, first.rect)),
             scene,
             size,
             rows,
@@ -145,8 +152,14 @@ struct Wants {
 }
 
 /// Hands out the height in the order of its use.
-fn share_height(columns: &Columns, height: i32, disk_rows: i32, used: &dyn Fn(Wants) -> i32) -> Wants {
-    let mut wants = Wants { hosts: columns.height(tile::LOWEST), gap: 0, disk_rows: 1, top: 0 };
+fn share_height(
+    scene: &Scene,
+    columns: &Columns,
+    height: i32,
+    disk_rows: i32,
+    used: &dyn Fn(Wants) -> i32,
+) -> Wants {
+    let mut wants = Wants { hosts: columns.height(tile::lowest(scene)), gap: 0, disk_rows: 1, top: 0 };
     if columns.is_wired {
         wants.hosts = host::LOWEST;
     }
@@ -167,7 +180,7 @@ fn share_height(columns: &Columns, height: i32, disk_rows: i32, used: &dyn Fn(Wa
 }
 
 impl<'a> Rows<'a> {
-    fn new(scene: &'a Scene, width: i32, has_bands: bool, wants: Wants) -> Rows<'a> {
+    fn new(scene: &'a Scene, width: i32, has_bands: bool, pool: i32, wants: Wants) -> Rows<'a> {
         let mut rows = Rows { height: wants.top + 4 + wants.gap, ..Rows::default() };
         let has_cards = !scene.user_groups.is_empty() || !scene.remotes.is_empty();
         let has_guest_row = !has_bands && !scene.guest_groups.is_empty();
@@ -185,6 +198,11 @@ impl<'a> Rows<'a> {
         rows.height += 2 + wants.gap;
         rows.arrays =
             rows.take(width, !scene.arrays.is_empty(), storage::height(wants.disk_rows), 4 + wants.gap);
+        rows.pool = rows.take(width, pool > 0, pool, 4 + wants.gap);
+        // Unlike an array, a pool is part of its cluster.
+        if pool > 0 && scene.groups.len() == 1 && scene.arrays.is_empty() {
+            rows.boundaries.height = rows.pool.bottom() - top;
+        }
         rows
     }
 

@@ -8,12 +8,18 @@ use super::host::PAD;
 use super::plan::{HostPlace, Plan};
 use super::{cables, remarks};
 use crate::drawing::{Font, Item, Rect};
-use crate::scene::{Host, VmCounts};
+use crate::scene::{Host, Scene, VmCounts};
 
-pub(super) const LOWEST: i32 = 34;
+const LOWEST: i32 = 34;
+/// With two rows of the smallest drives.
+const LOWEST_WITH_DRIVES: i32 = 56;
+
+pub(super) fn lowest(scene: &Scene) -> i32 {
+    if scene.spaces.is_some() { LOWEST_WITH_DRIVES } else { LOWEST }
+}
 
 pub(super) fn draw(item: &mut Item, plan: &Plan<'_>, place: &HostPlace<'_>) {
-    let (host, rect) = (place.host, place.rect);
+    let (host, rect) = (place.host, Rect { height: place.rect.height - plan.bay, ..place.rect });
     item.classes.push("is-tile");
     let (left, top) = (if rect.width < 80 { 4 } else { PAD }, (rect.height - LOWEST).min(8) / 2);
     let room = rect.width - 2 * left;

@@ -12,17 +12,17 @@ use crate::random;
 use crate::situations::{SITUATIONS, play, situation};
 
 /// What the page leaves to the stage at 1366×768, at 1920×1080, on a phone and in a learning platform's frame.
-const FRAMES: [(i32, i32); 4] = [(820, 500), (1_374, 810), (372, 550), (696, 410)];
+pub(crate) const FRAMES: [(i32, i32); 4] = [(820, 500), (1_374, 810), (372, 550), (696, 410)];
 const RANDOM_LABS: u64 = 80;
 
 /// The lab as it opens, and with its first VM selected.
-fn scenes(session: &Session) -> [Scene; 2] {
+pub(crate) fn scenes(session: &Session) -> [Scene; 2] {
     let first = session.world().vms.ids().next().map(ObjectRef::Vm);
     [None, first].map(|selected| scene(session, &mut Default::default(), &Focus { selected, hidden: &[] }))
 }
 
 /// Two labels that touch, a label or box that crosses the edge of a box, or one that leaves the drawing.
-fn collision(drawing: &Drawing) -> Option<String> {
+pub(crate) fn collision(drawing: &Drawing) -> Option<String> {
     fn claims(item: &Item) -> impl Iterator<Item = (&str, Rect, bool)> {
         let shapes = item.shapes.iter().filter(|shape| shape.claim().is_some());
         shapes.zip(item.claims()).map(|(shape, rect)| match shape {
@@ -79,7 +79,7 @@ fn silence(scene: &Scene, drawing: &Drawing) -> Option<String> {
     hidden.map(|label| format!("the trouble of {} is not shown", label.name))
 }
 
-fn faults(name: &str, session: &Session) -> Vec<String> {
+pub(crate) fn faults(name: &str, session: &Session) -> Vec<String> {
     let mut faults = Vec::new();
     for scene in scenes(session) {
         for frame in FRAMES {

@@ -6,3 +6,4 @@ mod front_page;
 mod layout;
 mod random;
 mod situations;
+mod spaces;

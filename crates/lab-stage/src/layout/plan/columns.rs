@@ -70,7 +70,7 @@ impl Columns {
         let grids = || (1..=largest).map(|rows| Columns::with(scene, width, rows, 0));
         let wide = || grids().filter(|it| it.host_width >= NARROWEST_TILE);
         let best = wide()
-            .filter(|it| it.height(tile::LOWEST) <= height)
+            .filter(|it| it.height(tile::lowest(scene)) <= height)
             .max_by_key(|it| (it.host_width * 2 / 3).min((height + ROW_GAP) / it.rows - ROW_GAP));
         best.or_else(|| wide().next()).unwrap_or_else(|| {
             let mut wider = (width..).step_by(8).map(|width| Columns::with(scene, width, largest, 0));

@@ -1,0 +1,139 @@
+//! The drives of a host, and the copies on each.
+
+use lab_text::{bytes, counted};
+use lab_units::HostId;
+use lab_view::mark::Mark;
+use lab_view::object::ObjectRef;
+use lab_world::spaces::{self as model, DriveFault, DriveState, Media, SLAB, Spaces, Usage};
+
+use crate::build::Lab;
+use crate::build::words::label;
+use crate::scene::spaces::{Badge, Bay, Drive, Space};
+use crate::scene::{Layer, Vote};
+
+pub(super) fn bay(lab: &Lab<'_>, spaces: &Spaces, host: HostId) -> Option<Bay> {
+    spaces.drives_of(host).next()?;
+    let drives: Vec<Drive> = spaces.drives_of(host).map(|it| drive(lab, spaces, it)).collect();
+    let (news, stock) = (news(&drives), stock(spaces, host));
+    let mark = news.first().map_or(Mark::Ok, |first| first.0);
+    let news = news.into_iter().map(|it| it.1).collect::<Vec<_>>().join(", ");
+    let name = format!("Drives of {}", lab.world.host_name(host));
+    let rack = spaces.node(host).and_then(|node| node.rack.as_ref()).or_else(|| lab.world.rack_of(host));
+    Some(Bay {
+        label: label(
+            ObjectRef::Host(host),
+            &name,
+            mark,
+            if news.is_empty() { &stock } else { &news },
+            &[&stock, &news],
+        ),
+        rack: rack.map(ToString::to_string),
+        drives,
+    })
+}
+
+/// `2 × NVMe + 4 × HDD`.
+fn stock(spaces: &Spaces, host: HostId) -> String {
+    let of_media = |media: Media| {
+        let count = spaces.drives_of(host).filter(|drive| drive.spec.media == media).count();
+        (count > 0).then(|| format!("{count} × {}", media.name()))
+    };
+    Media::ALL.into_iter().filter_map(of_media).collect::<Vec<_>>().join(" + ")
+}
+
+/// The most important first.
+fn news(drives: &[Drive]) -> Vec<(Mark, String)> {
+    let with = |badge: Badge| {
+        let all: Vec<&Drive> = drives.iter().filter(|drive| drive.badge == Some(badge)).collect();
+        let first = &all.first()?.label;
+        Some((
+            first.mark,
+            match all.len() {
+                1 => format!("{} {}", first.name, badge.words()),
+                count if count == drives.len() => badge.words().to_owned(),
+                count => format!("{} {}", counted(count, "drive"), badge.words()),
+            },
+        ))
+    };
+    let amount = |space: Space, mark| {
+        let sum: u64 = drives.iter().map(|drive| drive.bytes_of(space)).sum();
+        (sum > 0).then(|| (mark, format!("{} {}", bytes(sum), space.words())))
+    };
+    let all = [
+        with(Badge::Failed),
+        with(Badge::Pulled),
+        with(Badge::Maintenance).or_else(|| amount(Space::Missing, Mark::Bad)),
+        amount(Space::Stale, Mark::Warn),
+        with(Badge::Retired),
+        amount(Space::Awaited, Mark::Moving),
+        with(Badge::Slow),
+        with(Badge::Unpooled),
+    ];
+    all.into_iter().flatten().collect()
+}
+
+fn drive(lab: &Lab<'_>, spaces: &Spaces, drive: &model::Drive) -> Drive {
+    let (state, held) = (spaces.drive_state(drive), contents(spaces, drive));
+    let badges = || Badge::ALL.into_iter().filter(|badge| has_badge(drive, *badge));
+    let (mark, trouble) = match state {
+        _ if drive.is_broken() => (Mark::Bad, ""),
+        DriveState::Lost | DriveState::Failed => (Mark::Bad, "does not answer"),
+        DriveState::WithoutCache => (Mark::Bad, "has lost its cache drive"),
+        DriveState::InMaintenance | DriveState::Slow => (Mark::Warn, ""),
+        DriveState::Ok if drive.retired.is_some() || !drive.is_pooled() => (Mark::Off, ""),
+        DriveState::Ok => (Mark::Ok, ""),
+    };
+    let is_voter = lab.shows(Layer::Votes) && spaces.voters().any(|voter| voter.id == drive.id);
+    let (vote, voting) = match (is_voter, state.works()) {
+        (false, _) => (None, ""),
+        (true, true) => (Some(Vote::Present), "has a vote in the pool"),
+        (true, false) => (Some(Vote::Missing), "its vote in the pool is missing"),
+    };
+    let kind = format!(
+        "{} {} in {}",
+        bytes(drive.spec.size.0),
+        drive.spec.media.name(),
+        lab.world.host_name(drive.host)
+    );
+    let amounts = Space::ALL.into_iter().zip(held).filter(|(_, amount)| *amount > 0);
+    let amounts: Vec<String> =
+        amounts.map(|(space, amount)| format!("{} {}", bytes(amount), space.words())).collect();
+    let note = badges().map(Badge::words).collect::<Vec<_>>().join(", ");
+    let spoken = [&kind, &note, trouble, &amounts.join(", "), voting];
+    Drive {
+        label: label(ObjectRef::Host(drive.host), &drive.id.serial_number(), mark, &note, &spoken),
+        badge: badges().next(),
+        bytes: held,
+        vote,
+    }
+}
+
+fn has_badge(drive: &model::Drive, badge: Badge) -> bool {
+    match badge {
+        Badge::Failed => drive.has(DriveFault::Failed),
+        Badge::Pulled => drive.has(DriveFault::Pulled),
+        Badge::Retired => drive.retired.is_some(),
+        Badge::Maintenance => drive.is_in_maintenance,
+        Badge::Slow => drive.has(DriveFault::Slow),
+        Badge::Unpooled => !drive.is_pooled(),
+        Badge::Cache => drive.usage == Usage::Cache,
+    }
+}
+
+/// In the order of [`Space::ALL`].
+fn contents(spaces: &Spaces, drive: &model::Drive) -> [u64; 5] {
+    let (mut used, mut stale, mut awaited) = (0, 0, 0);
+    for run in spaces.volumes.iter().flat_map(|volume| &volume.tiers).map(|tier| tier.run(drive.id)) {
+        used += (run.slabs + run.arriving) * SLAB.0;
+        stale += run.stale;
+        awaited += run.unwritten;
+    }
+    let free = drive.spec.size.0.saturating_sub(used);
+    if drive.usage != Usage::Capacity || drive.retired.is_some() && used == 0 {
+        [0; 5]
+    } else if spaces.works(drive) {
+        [used.saturating_sub(stale + awaited), stale, 0, awaited, free]
+    } else {
+        [0, 0, used, 0, free]
+    }
+}

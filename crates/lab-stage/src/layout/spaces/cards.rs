@@ -1,0 +1,102 @@
+//! A card for each volume that fits, one for the rest, and one for the pool.
+
+use lab_text::counted;
+use lab_view::mark::Mark;
+
+use super::clauses;
+use crate::drawing::{Font, Item, Rect};
+use crate::layout::canvas::{Canvas, Depth, ink, note_font};
+use crate::layout::plan::spread;
+use crate::scene::Label;
+use crate::scene::spaces::{Card, Storage};
+
+const HEIGHT: i32 = 46;
+/// In a narrow frame, the resiliency has a line of its own.
+const LINE: i32 = 14;
+const GAP: i32 = 6;
+const PAD: i32 = 8;
+const NARROWEST: i32 = 220;
+/// A lower frame needs its height for the hosts.
+const FRAME_FOR_TWO_ROWS: i32 = 540;
+
+fn columns(width: i32) -> i32 {
+    (width / NARROWEST).max(2)
+}
+
+fn pitch(width: i32) -> i32 {
+    HEIGHT + GAP + if width < 2 * NARROWEST { LINE } else { 0 }
+}
+
+pub(super) fn height(storage: &Storage, (width, frame): (i32, i32)) -> i32 {
+    let has_room = frame >= FRAME_FOR_TWO_ROWS && (width >= 2 * NARROWEST || storage.bays.len() <= 8);
+    let rows = if has_room && storage.volumes.len() as i32 >= columns(width) { 2 } else { 1 };
+    if storage.pool.is_some() { rows * pitch(width) } else { 0 }
+}
+
+pub(super) fn draw(canvas: &mut Canvas, storage: &Storage, room: Rect) {
+    let Some(pool) = &storage.pool else { return };
+    let (pitch, count) = (pitch(room.width), storage.volumes.len());
+    let rows = (room.height / pitch).max(1) as usize;
+    let columns = (count + 1).div_ceil(rows).min(columns(room.width) as usize);
+    let row = |at: usize| Rect { y: room.y + at as i32 * pitch, height: pitch - GAP, ..room };
+    let mut places = (0..rows).flat_map(|at| spread(row(at), columns, i32::MAX));
+    let (shown, rest) =
+        storage.volumes.split_at(if count < rows * columns { count } else { rows * columns - 2 });
+    // In a fixed order, so that selecting a volume does not move it.
+    let mut shown: Vec<&Card> = shown.iter().collect();
+    shown.sort_by_key(|volume| volume.label.object);
+    for (volume, place) in shown.iter().zip(&mut places) {
+        canvas.slots.insert((pool.label.object, volume.label.object), place);
+        canvas.add(Depth::Front, card(volume, place));
+    }
+    if !rest.is_empty()
+        && let Some(place) = places.next()
+    {
+        let noun = if shown.is_empty() { "volume" } else { "more volume" };
+        canvas.add(Depth::Front, card(&summary(rest, noun, pool), place).prefixed("volumes"));
+    }
+    places.take(1).for_each(|place| canvas.add(Depth::Front, card(pool, place)));
+}
+
+/// Stands for the volumes without a card, and selects their pool.
+fn summary(volumes: &[Card], noun: &str, pool: &Card) -> Card {
+    let states = [
+        (Mark::Bad, "offline"),
+        (Mark::Warn, "degraded"),
+        (Mark::Moving, "copying"),
+        (Mark::Off, "taken offline"),
+        (Mark::Ok, "healthy"),
+    ];
+    let count = |mark: Mark| volumes.iter().filter(|volume| volume.label.mark == mark).count();
+    let present = || states.into_iter().filter(|(mark, _)| count(*mark) > 0);
+    let note =
+        present().map(|(mark, words)| format!("{} {words}", count(mark))).collect::<Vec<_>>().join(", ");
+    let (name, mark) = (counted(volumes.len(), noun), present().next().map_or(Mark::Ok, |worst| worst.0));
+    Card {
+        label: Label { object: pool.label.object, spoken: format!("{name}, {note}"), name, mark, note },
+        about: String::new(),
+        done_percent: volumes.iter().filter_map(|volume| volume.done_percent).min(),
+    }
+}
+
+fn card(Card { label, about, done_percent }: &Card, place: Rect) -> Item {
+    let mut item = Item::boxed(label, "d-card", place, 10);
+    let (room, font) = (place.width - 2 * PAD, note_font(label.mark));
+    let top = if done_percent.is_some() { 17 } else { 19 };
+    item.mark((PAD, top - 10), label.mark);
+    let end = 24 + item.name((PAD + 16, top), &label.name, room - 16);
+    let below = if place.height > HEIGHT && !about.is_empty() { LINE } else { 0 };
+    let indent = if below > 0 { 0 } else { end };
+    item.text((PAD + indent, top + below), clauses(Font::Note, about, room - indent), Font::Note, "");
+    // The bar shows that a job runs, so its name gives way to its figures.
+    let brief =
+        label.note.split_once(' ').filter(|_| label.note.contains('%') && font.width(&label.note) > room);
+    let note = clauses(font, brief.map_or(&label.note, |(_, figures)| figures), room);
+    item.text((PAD, top + below + 15), note, font, ink(label.mark));
+    if let Some(percent) = done_percent {
+        let bar = Rect::new(PAD, place.height - 9, room, 4);
+        item.area(bar, 2, "gauge-free");
+        item.area(Rect { width: room * *percent as i32 / 100, ..bar }, 2, "page-again");
+    }
+    item
+}

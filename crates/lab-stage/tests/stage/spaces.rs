@@ -1,0 +1,159 @@
+//! Storage Spaces Direct: what the picture says, and that it fits.
+
+use lab_session::Session;
+use lab_stage::build::{Focus, scene};
+use lab_stage::layout::draw;
+use lab_stage::scene::spaces::{Badge, Space};
+use lab_stage::scene::{Layer, Scene};
+use lab_units::{Bytes, HostId};
+use lab_view::mark::Mark;
+use lab_view::object::ObjectRef;
+use lab_world::Command;
+use lab_world::spaces::{Config, Contents, DriveId, DriveSpec, Media, Order, VolumeSpec};
+
+use crate::layout::{FRAMES, collision, faults, scenes};
+use crate::situations::{play, run};
+
+const PAUSE: &str = "Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 10m";
+const RESUME: &str = "Resume-ClusterNode N2; Wait-Lab 40s";
+
+fn order(session: &mut Session, order: Order) {
+    session.submit(Command::Spaces(Box::new(order))).expect("the order is accepted");
+}
+
+fn add_drives(session: &mut Session, hosts: u32, media: Media, count: u32) {
+    let spec =
+        DriveSpec { media, size: Bytes::gib(1_024), model: media.name().into(), contents: Contents::Empty };
+    order(session, Order::AddDrives { hosts: (0..hosts).map(HostId).collect(), spec, count });
+}
+
+/// Two of each host's drives are its cache, and the volumes fill up to half of the others.
+fn cluster(hosts: u32, drives: u32, volumes: u32, script: &str) -> Session {
+    let mut session = play(&format!("Use-LabPreset s2d -Nodes {hosts} -Bare"));
+    add_drives(&mut session, hosts, Media::Nvme, 2);
+    add_drives(&mut session, hosts, Media::Hdd, drives - 2);
+    order(&mut session, Order::Enable(Config::default(), Some("Pool1".into())));
+    let size = Bytes::gib((hosts * (drives - 2) * 170 / volumes).into());
+    for number in 1..=volumes {
+        order(&mut session, Order::AddVolume(VolumeSpec::new(format!("Volume{number}").into(), size)));
+        run(&mut session, "Wait-Lab 5s");
+    }
+    run(&mut session, &format!("New-LabRole SQL1 -Node N1; Wait-Lab 1m; {script}"));
+    session
+}
+
+fn preset(hosts: u32, script: &str) -> Session {
+    play(&format!("Use-LabPreset s2d -Nodes {hosts}; {script}"))
+}
+
+fn racks(hosts: u32) -> String {
+    format!(
+        "0, 1 | % {{ New-ClusterFaultDomain \"R$_\" -Type Rack }}; 1..{hosts} | % {{ Set-ClusterFaultDomain \"N$_\" -Parent \"R$(($_ + 1) % 2)\" }}; Wait-Lab 5s"
+    )
+}
+
+fn odd_drives() -> Session {
+    let mut session = cluster(4, 8, 3, &racks(4));
+    order(&mut session, Order::Retire(DriveId(10), true));
+    run(
+        &mut session,
+        "Invoke-LabFault DriveFailed -Target WP0016; Invoke-LabFault DriveLost -Target WP0017
+        Invoke-LabFault DriveSlow -Target WP0022; Wait-Lab 5m",
+    );
+    add_drives(&mut session, 1, Media::Hdd, 1);
+    session
+}
+
+fn situations() -> Vec<(&'static str, Session)> {
+    let mut unpooled = play("Use-LabPreset s2d -Bare");
+    add_drives(&mut unpooled, 2, Media::Ssd, 64);
+    let losses = "Stop-LabHost N9 -TurnOff; Invoke-LabFault DriveFailed -Target WP0100; Wait-Lab 6m";
+    let split =
+        "Get-ClusterNetwork | % { Disable-LabNetwork $_.Name -Between N1, N2 -And N3, N4 }; Wait-Lab 1m";
+    vec![
+        ("healthy", preset(2, "")),
+        ("maintenance", preset(3, PAUSE)),
+        ("repair", preset(3, &format!("{PAUSE}; {RESUME}"))),
+        ("no-quorum", preset(3, "'N2', 'N3' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 5m }")),
+        ("migration", preset(3, "Move-ClusterVirtualMachineRole SQL1 -Node N2 -Wait 0; Wait-Lab 1500ms")),
+        ("split", preset(4, split)),
+        ("eight", preset(8, &format!("{}; {PAUSE}; {RESUME}", racks(8)))),
+        ("odd-drives", odd_drives()),
+        ("unpooled", unpooled),
+        ("largest", cluster(16, 24, 32, &format!("{}; {losses}", racks(16)))),
+    ]
+}
+
+fn look(session: &Session) -> Scene {
+    scene(session, &mut Default::default(), &Focus::default())
+}
+
+#[test]
+fn every_situation_fits_shows_all_drives_and_has_no_array() {
+    let mut all = Vec::new();
+    for (name, session) in situations() {
+        all.extend(faults(name, &session));
+        let [_, scene] = scenes(&session);
+        assert!(scene.arrays.is_empty(), "{name}");
+        for frame in FRAMES.into_iter().chain([(0, 0), (300, 200), (3_000, 150)]) {
+            let drawing = draw(&scene, frame);
+            all.extend(collision(&drawing).map(|fault| format!("{name} in {frame:?}: {fault}")));
+            for drive in session.world().drives() {
+                let host = ObjectRef::Host(drive.host);
+                let own = drawing.item(&format!("drive-{}", drive.id.serial_number()));
+                let item = own.or_else(|| drawing.item(&format!("drives-{}", host.key())));
+                assert_eq!(item.and_then(|item| item.object), Some(host), "{name} in {frame:?}");
+            }
+            let spoken: String = drawing.items.iter().map(|item| item.spoken.to_lowercase()).collect();
+            assert!(
+                ["array", "lun", "fibre", "storage cable"].iter().all(|word| !spoken.contains(word)),
+                "{spoken}"
+            );
+        }
+    }
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}
+
+#[test]
+fn a_healthy_cluster_has_no_detour_and_no_slow_users() {
+    let scene = look(&preset(3, "Wait-Lab 1m"));
+    assert!(scene.flows.is_empty(), "{:?}", scene.flows);
+    assert!(scene.users.iter().all(|users| users.label.mark == Mark::Ok));
+    assert_eq!(scene.spaces.unwrap().pool.unwrap().label.note, "6 of 6 drive votes, 3 needed");
+}
+
+#[test]
+fn a_host_catches_up_between_events() {
+    let mut session = preset(3, &format!("{PAUSE}; {RESUME}"));
+    assert_eq!(look(&session).groups[0].hosts[1].label.note, "catching up");
+    let [early, later, done] = ["1s", "20s", "1h"].map(|span| {
+        run(&mut session, &format!("Wait-Lab {span}"));
+        look(&session).spaces.unwrap()
+    });
+    let stale = [&early, &later, &done].map(|it| it.bays[1].drives[0].bytes_of(Space::Stale));
+    assert!(stale[0] > stale[1] && stale[1] > 0 && stale[2] == 0, "{stale:?}");
+    assert!(early.volumes[0].done_percent < later.volumes[0].done_percent);
+    assert_eq!(early.repairs[0].to, [ObjectRef::Host(HostId(1))]);
+    assert!(done.repairs.is_empty());
+    assert_eq!(done.volumes[0].label.note, "healthy");
+}
+
+#[test]
+fn odd_drives_have_badges_and_the_hosts_of_a_rack_stand_together() {
+    let scene = look(&odd_drives());
+    let names: Vec<&str> = scene.groups[0].hosts.iter().map(|host| host.label.name.as_str()).collect();
+    assert_eq!(names, ["N1", "N3", "N2", "N4"]);
+    let drives: Vec<_> = scene.spaces.unwrap().bays.into_iter().flat_map(|bay| bay.drives).collect();
+    for badge in Badge::ALL.into_iter().filter(|badge| *badge != Badge::Maintenance) {
+        assert!(
+            drives.iter().any(|it| it.badge == Some(badge) && it.label.spoken.contains(badge.words())),
+            "{badge:?}"
+        );
+    }
+}
+
+#[test]
+fn the_storage_layer_hides_drives_and_volumes() {
+    let focus = Focus { selected: None, hidden: &[Layer::Storage] };
+    assert_eq!(scene(&preset(2, ""), &mut Default::default(), &focus).spaces, None);
+}
