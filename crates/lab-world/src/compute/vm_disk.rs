@@ -157,6 +157,10 @@ impl World {
     pub(crate) fn pause_critically(&mut self, vm: VmId, host: HostId, cx: &mut Cx<'_>) {
         if let Some(migration) = self.migration_of(vm) {
             self.fail_migration(migration, lab_cluster::VmFailure::NoStorage, cx);
+            // A drain then saves the VM instead, and a save that is paused would never end.
+            if self.hosts[host].instances.get(&vm).is_some_and(|it| it.state == InstanceState::Saving) {
+                return;
+            }
         }
         self.advance_writes(vm, cx);
         self.set_instance(vm, host, InstanceState::Critical);
