@@ -163,6 +163,17 @@ impl Spaces {
         Bytes(self.room_in_stripes(tier, &self.free_slabs()) * tier.layout.stripe().0)
     }
 
+    /// The least room of a thin volume that can still grow. That volume is the first to fail a write.
+    pub fn thin_room(&self) -> Option<Bytes> {
+        let thin = self.volumes.iter().filter(|it| it.is_thin);
+        let mut growing = thin.filter_map(|it| it.tiers.iter().find(|tier| tier.allocated() < tier.size));
+        let (first, free) = (self.room_for(growing.next()?), self.free_slabs());
+        Some(growing.fold(first, |least, tier| {
+            let has_as_much = self.place_new(tier, least.0.div_ceil(tier.layout.stripe().0), &free).is_some();
+            if has_as_much { least } else { least.min(self.room_for(tier)) }
+        }))
+    }
+
     /// Gives a tier space for so many bytes in all.
     fn allocate(&mut self, volume: usize, index: usize, size: Bytes) -> Result<(), Refusal> {
         let tier = &self.volumes[volume].tiers[index];
@@ -175,10 +186,18 @@ impl Spaces {
                 Bytes(tier.allocated().0 + self.room_for(tier).0)
             ));
         };
+        // A thin volume grows by being written to, and a drive that is away misses that.
+        let is_written = self.volumes[volume].is_thin && self.volume_state(&self.volumes[volume]).is_online();
+        let misses: Vec<_> = self.drives.iter().map(|drive| is_written && !self.works(drive)).collect();
         let tier = &mut self.volumes[volume].tiers[index];
         tier.stripes += more;
         tier.runs.resize(slabs.len(), Run::default());
-        tier.runs.iter_mut().zip(slabs).for_each(|(run, slabs)| run.slabs += slabs);
+        for ((run, slabs), misses) in tier.runs.iter_mut().zip(slabs).zip(misses) {
+            run.slabs += slabs;
+            if misses {
+                run.stale = run.stale.max(slabs * SLAB.0);
+            }
+        }
         Ok(())
     }
 

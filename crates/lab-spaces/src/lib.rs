@@ -6,6 +6,7 @@
 //! There is no record for a slab. A [`Run`] counts the slabs that one tier has on one drive, and the slabs are taken to
 //! be well mixed: any drives in different fault domains share some. So capacity costs nothing.
 
+mod audit;
 mod cache;
 mod capacity;
 mod creation;
@@ -23,6 +24,7 @@ mod timers;
 mod volume;
 mod votes;
 
+pub use audit::Bug;
 pub use capacity::Capacity;
 pub use creation::{TierSpec, VolumeSpec};
 pub use drive::{Contents, Drive, DriveFault, DriveId, DriveSpec, DriveState, Media, Retirement, Usage};
@@ -72,11 +74,14 @@ pub struct Spaces {
     timers: Vec<(timers::Timer, SimTime)>,
     /// Not yet handed to the owner.
     events: Vec<Event>,
+    bug: Option<Bug>,
 }
 
 impl Spaces {
     pub fn node(&self, host: HostId) -> Option<&Node> {
-        self.nodes.iter().find(|node| node.host == host)
+        // This is asked for every drive of every volume, and nodes usually stand in the order of their hosts.
+        let is_it = |node: &&Node| node.host == host;
+        self.nodes.get(host.0 as usize).filter(is_it).or_else(|| self.nodes.iter().find(is_it))
     }
 
     pub fn is_up(&self, host: HostId) -> bool {
@@ -93,7 +98,6 @@ impl Spaces {
 
     /// Draws the consequences of all changes, and gives the events since the last call.
     pub fn settle(&mut self) -> Vec<Event> {
-        self.finish_moves();
         self.fire_timers();
         self.watch_drives();
         self.bind_caches(false);
@@ -104,7 +108,7 @@ impl Spaces {
     }
 
     pub fn next_wake(&self) -> Option<SimTime> {
-        self.timers.iter().map(|timer| timer.1).chain(self.next_copy_ends()).min()
+        self.timers.iter().map(|timer| timer.1).chain(self.next_copy_ends()).chain(self.next_pardon()).min()
     }
 }
 
@@ -117,7 +121,9 @@ fn scaled(value: u64, part: u64, whole: u64) -> u64 {
 fn distinct<T: Ord>(items: impl Iterator<Item = T>) -> Vec<T> {
     let mut all = Vec::new();
     for item in items {
-        if let Err(place) = all.binary_search(&item) {
+        if all.last().is_none_or(|last| *last < item) {
+            all.push(item);
+        } else if let Err(place) = all.binary_search(&item) {
             all.insert(place, item);
         }
     }

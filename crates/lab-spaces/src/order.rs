@@ -4,7 +4,9 @@ use lab_kernel::SimDuration;
 use lab_units::{Bytes, HostId, Name};
 
 use crate::refusal::{self, Refusal};
-use crate::{Config, Contents, DriveId, DriveSpec, Event, Retirement, Spaces, Template, Usage, VolumeSpec};
+use crate::{
+    Bug, Config, Contents, DriveId, DriveSpec, Event, Retirement, Spaces, Template, Usage, VolumeSpec,
+};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Order {
@@ -95,6 +97,9 @@ impl Spaces {
     /// It is tried on a copy, so a refused order changes nothing.
     pub fn obey(&mut self, order: &Order) -> Result<(), Refusal> {
         self.check_order(order)?;
+        if self.bug == Some(Bug::KeepsRefusedChange) {
+            return self.carry_out(order);
+        }
         let mut next = self.clone();
         next.carry_out(order)?;
         *self = next;
@@ -110,9 +115,7 @@ impl Spaces {
             return refusal::NO_DRIVE.with("There is no such drive.".into());
         }
         match order {
-            Order::Wipe(id) if self.drive(*id).is_pooled() => {
-                refusal::HOLDS_DATA.with(format!("The drive {} is in the pool.", id.serial_number()))
-            }
+            Order::Wipe(id) if self.drive(*id).is_pooled() => Err(Refusal::pooled_drive(*id)),
             Order::AddDrives { .. } | Order::Wipe(_) | Order::Enable(..) => Ok(()),
             _ if self.config.is_none() => {
                 refusal::NO_POOL.with("Storage Spaces Direct is not enabled.".into())

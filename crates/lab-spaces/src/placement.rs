@@ -4,7 +4,7 @@
 //! the domains in turn with the first pieces of all stripes, then the second, and so on. The same holds for the parts of
 //! a domain, and for drives and columns. So placement only has to keep three limits.
 
-use crate::{Drive, Spaces, Tier, distinct, scaled};
+use crate::{Bug, Drive, Spaces, Tier, distinct, scaled};
 
 /// What a drive can give to a tier.
 #[derive(Clone, Copy, Default)]
@@ -86,12 +86,21 @@ impl Spaces {
             offer.room = offer.room.min(stripes.div_ceil(tier.columns).saturating_sub(offer.held));
             Branch { offer, drive: Some(index), children: Vec::new() }
         };
-        let drives = distinct(self.candidates(tier).map(|drive| (self.place_of(drive), drive.id.index())));
+        // A retired drive still counts for as long as it keeps its slabs.
+        let takes_part = |it: &&Drive| tier.may_use(it) || offer(it).held > 0;
+        let drives = distinct(
+            self.drives.iter().filter(takes_part).map(|drive| (self.place_of(drive), drive.id.index())),
+        );
         let domains = drives.chunk_by(|a, b| a.0.0 == b.0.0).map(|domain| {
             let parts = domain
                 .chunk_by(|a, b| a.0 == b.0)
                 .map(|part| Branch::of(part.iter().map(leaf).collect(), stripes));
-            Branch::of(parts.collect(), stripes * tier.layout.inner.pieces)
+            let pieces = if self.bug == Some(Bug::IgnoresDomains) {
+                tier.layout.pieces()
+            } else {
+                tier.layout.inner.pieces
+            };
+            Branch::of(parts.collect(), stripes * pieces)
         });
         let needed = stripes * tier.layout.pieces();
         let pool = Branch::of(domains.collect(), needed);
@@ -122,10 +131,14 @@ impl Spaces {
     }
 
     pub(crate) fn candidates<'a>(&'a self, tier: &'a Tier) -> impl Iterator<Item = &'a Drive> {
-        self.drives.iter().filter(|drive| {
-            drive.takes_data()
-                && drive.spec.media.media_type() == tier.media
-                && (tier.hosts.is_empty() || tier.hosts.contains(&drive.host))
-        })
+        self.drives.iter().filter(|drive| tier.may_use(drive))
+    }
+}
+
+impl Tier {
+    fn may_use(&self, drive: &Drive) -> bool {
+        drive.takes_data()
+            && drive.spec.media.media_type() == self.media
+            && (self.hosts.is_empty() || self.hosts.contains(&drive.host))
     }
 }

@@ -155,6 +155,7 @@ impl Spaces {
             return refusal::ONE_POOL.with("The cluster has a pool already.".into());
         }
         refusal::check_name(name, false)?;
+        self.settings.retain(|it| it.0 != crate::Setting::ReadOnly);
         let racks = distinct(self.nodes.iter().map(|node| node.rack.as_ref()));
         self.pool = Some(Pool {
             name: name.clone(),

@@ -90,6 +90,10 @@ impl Refusal {
         Refusal { fact: "Storage Spaces Direct is still enabled.".into(), kind: &IN_USE }
     }
 
+    pub fn pooled_drive(drive: crate::DriveId) -> Refusal {
+        Refusal { fact: format!("The drive {} is in the pool.", drive.serial_number()), kind: &HOLDS_DATA }
+    }
+
     pub fn no_array() -> Refusal {
         Refusal { fact: "This storage is Storage Spaces Direct, not an array.".into(), kind: &OF_POOL }
     }

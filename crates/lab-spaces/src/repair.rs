@@ -4,9 +4,13 @@ use lab_kernel::{SimDuration, SimTime};
 use lab_units::{BitsPerSec, Bytes, HostId};
 
 use crate::placement::Offer;
-use crate::{Drive, DriveFault, Media, Run, SLAB, Setting, Spaces, Tier, Volume, VolumeState, scaled};
+use crate::{
+    Bug, Drive, DriveFault, Media, Run, SLAB, Setting, Spaces, Tier, Volume, VolumeState, distinct, scaled,
+};
 
 const SECOND: u64 = 1_000_000_000;
+/// A starved job must not overflow the clock.
+const LONGEST_COPY: u64 = SECOND << 32;
 /// Assumed: a slow drive takes this many times as long.
 const SLOWNESS: u64 = 10;
 
@@ -55,8 +59,8 @@ impl Spaces {
         let runs = volume.tiers.iter().flat_map(|tier| self.drives.iter().zip(&tier.runs));
         let open: u64 =
             runs.filter(|(drive, run)| run.to_copy() > 0 && self.works(drive)).map(|it| it.1.to_copy()).sum();
-        let homeless: u64 =
-            volume.tiers.iter().filter(|it| it.moving.is_none()).map(|it| self.retired_slabs(it)).sum();
+        let retired = volume.tiers.iter().flat_map(|it| self.holders(it)).filter(|it| it.0.retired.is_some());
+        let homeless: u64 = retired.map(|(_, run)| run.slabs - run.leaving).sum();
         let is_rebalance = volume.tiers.iter().any(|tier| tier.moving == Some(JobKind::Rebalance));
         (open + homeless > 0).then(|| Job {
             kind: if is_rebalance { JobKind::Rebalance } else { JobKind::Repair },
@@ -69,7 +73,11 @@ impl Spaces {
     /// Only an online volume has a current copy of everything to read.
     fn is_copying(&self, volume: &Volume) -> bool {
         let has_work = volume.tiers.iter().flat_map(|tier| &tier.runs).any(|run| run.to_copy() > 0);
-        has_work && self.volume_state(volume).is_online()
+        match self.bug {
+            Some(Bug::RepairsWithoutSource) => has_work,
+            Some(Bug::NeverResyncs) => false,
+            _ => has_work && self.volume_state(volume).is_online(),
+        }
     }
 
     pub(crate) fn retired_slabs(&self, tier: &Tier) -> u64 {
@@ -128,22 +136,31 @@ impl Spaces {
         self.repair_shares = self.repair_demand().into_iter().filter_map(share).collect();
     }
 
-    /// The whole seconds that each busy drive still needs.
-    fn seconds_left(&self) -> impl Iterator<Item = u64> {
+    /// The nanoseconds that each busy drive still needs.
+    fn nanos_left(&self) -> impl Iterator<Item = u64> {
         let busy = self.backlog().into_iter().zip(&self.drives).filter(|it| it.0 > 0 && self.rate(it.1) > 0);
-        busy.map(|(bytes, drive)| bytes.div_ceil(self.rate(drive)).min(u32::MAX.into()))
+        busy.map(|(bytes, drive)| {
+            let nanos = (u128::from(bytes) * u128::from(SECOND)).div_ceil(self.rate(drive).into());
+            nanos.min(LONGEST_COPY.into()) as u64
+        })
     }
 
     /// Until all running jobs end, at the present rates.
     pub fn time_left(&self) -> Option<SimDuration> {
-        self.seconds_left().max().map(SimDuration::from_secs)
+        self.nanos_left().max().map(|nanos| SimDuration::from_secs(nanos.div_ceil(SECOND)))
     }
 
     /// Drives that finish within a sixteenth of the time share one wake, so that larger drives cost no more wakes.
+    /// It is exact: whoever sees the last job end may drain a node at once.
     pub(crate) fn next_copy_ends(&self) -> Option<SimTime> {
-        let all: Vec<_> = self.seconds_left().collect();
+        let all: Vec<_> = self.nanos_left().collect();
         let first = all.iter().min()?;
-        Some(self.now + SimDuration::from_secs(*all.iter().filter(|it| **it <= first + first / 16).max()?))
+        Some(
+            self.now
+                + SimDuration::from_nanos(
+                    *all.iter().filter(|it| **it <= first + SECOND.max(first / 16)).max()?,
+                ),
+        )
     }
 
     /// Lets writes and copies go on until a time that is not after the next wake.
@@ -153,6 +170,7 @@ impl Spaces {
             self.now = now;
             self.miss_writes(nanos);
             self.copy(nanos);
+            self.finish_moves();
         }
     }
 
@@ -180,6 +198,9 @@ impl Spaces {
     /// A drive works on all its volumes at once, so they finish together.
     fn copy(&mut self, nanos: u64) {
         let backlog = self.backlog();
+        if backlog.iter().all(|bytes| *bytes == 0) {
+            return;
+        }
         let rest =
             |(bytes, drive): (&u64, &Drive)| bytes.saturating_sub(scaled(self.rate(drive), nanos, SECOND));
         let after: Vec<_> = backlog.iter().zip(&self.drives).map(rest).collect();
@@ -195,7 +216,7 @@ impl Spaces {
         }
     }
 
-    pub(crate) fn finish_moves(&mut self) {
+    fn finish_moves(&mut self) {
         for tier in self.volumes.iter_mut().flat_map(|volume| &mut volume.tiers) {
             if tier.moving.is_some() && tier.runs.iter().all(|run| run.unwritten == 0) {
                 for run in &mut tier.runs {
@@ -226,7 +247,16 @@ impl Spaces {
                 self.volumes[volume].copied = 0;
             }
         }
-        self.tier_indices().into_iter().for_each(|(volume, tier)| _ = self.plan_repair(volume, tier));
+        for (volume, tier) in self.tier_indices() {
+            if !self.plan_repair(volume, tier) {
+                // A fault domain without a target does not hold up the others.
+                let retired =
+                    self.holders(&self.volumes[volume].tiers[tier]).filter(|it| it.0.retired.is_some());
+                _ = distinct(retired.map(|it| it.0.domain))
+                    .into_iter()
+                    .any(|it| self.move_retired(volume, tier, Some(it)));
+            }
+        }
     }
 
     fn is_move_spoiled(&self, volume: &Volume, tier: &Tier) -> bool {
@@ -243,18 +273,40 @@ impl Spaces {
     /// Moves the slabs of retired drives into free space. False if they have to wait (facts: s2d J3).
     pub(crate) fn plan_repair(&mut self, volume: usize, index: usize) -> bool {
         let tier = &self.volumes[volume].tiers[index];
-        if tier.moving.is_some() || self.retired_slabs(tier) == 0 {
-            return true;
-        }
-        let free = self.free_slabs();
-        let offer = |drive: &Drive| {
-            let room = if self.works(drive) { free[drive.id.index()] } else { 0 };
-            Offer { held: tier.run(drive.id).slabs, room, weight: room }
+        tier.moving.is_some() || self.retired_slabs(tier) == 0 || self.move_retired(volume, index, None)
+    }
+
+    /// In one fault domain, or in all. False if the slabs do not fit.
+    fn move_retired(&mut self, volume: usize, index: usize, domain: Option<u32>) -> bool {
+        let (tier, free) = (&self.volumes[volume].tiers[index], self.free_slabs());
+        let held = |drive: &Drive| {
+            let leaves = drive.retired.is_some() && domain.is_none_or(|it| it == drive.domain);
+            if leaves { 0 } else { tier.run(drive.id).slabs }
         };
+        let offer = |drive: &Drive| {
+            let room = if drive.takes_data() && self.works(drive) { free[drive.id.index()] } else { 0 };
+            Offer { held: held(drive), room, weight: room }
+        };
+        // Counting is not enough: for some slab, the first places that it could go to hold its other pieces.
+        let open = self.open_domains(tier);
+        let is_stuck = |(drive, _): (&Drive, _)| held(drive) == 0 && !open.contains(&drive.domain);
+        if (open.len() as u64) < tier.layout.outer.pieces && self.holders(tier).any(is_stuck) {
+            return false;
+        }
         let Some(mut goal) = self.place(tier, tier.stripes, &offer) else { return false };
-        self.candidates(tier).for_each(|drive| goal[drive.id.index()] += tier.run(drive.id).slabs);
+        self.drives.iter().for_each(|drive| goal[drive.id.index()] += held(drive));
         self.volumes[volume].tiers[index].begin_move(JobKind::Repair, &goal);
         true
+    }
+
+    /// The fault domains with enough working drives for their part of a stripe.
+    fn open_domains(&self, tier: &Tier) -> Vec<u32> {
+        let parts = distinct(self.candidates(tier).filter(|it| self.works(it)).map(|it| self.place_of(it)));
+        let domains = parts.chunk_by(|a, b| a.0 == b.0);
+        domains
+            .filter(|parts| parts.len() as u64 >= tier.layout.inner.pieces)
+            .map(|parts| parts[0].0)
+            .collect()
     }
 
     /// Spreads every tier in proportion to the size of the drives (facts: s2d J5).

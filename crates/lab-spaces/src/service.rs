@@ -1,11 +1,11 @@
 //! Drives and nodes that fail, return, are serviced or leave (facts: s2d §6, §7).
 
-use lab_kernel::SimDuration;
+use lab_kernel::{SimDuration, SimTime};
 use lab_units::HostId;
 
 use crate::refusal::{self, Refusal};
 use crate::{
-    Contents, Drive, DriveFault, DriveId, Event, Node, Order, Retirement, Spaces, Usage, VolumeState,
+    Contents, Drive, DriveFault, DriveId, Event, Node, Order, Retirement, Spaces, Usage, Volume, VolumeState,
     distinct, timers,
 };
 
@@ -20,10 +20,24 @@ impl Spaces {
             |new: &&Node| self.node(new.host).is_some_and(|old| old.is_drained != new.is_drained);
         let orders: Vec<_> =
             nodes.iter().filter(is_switched).map(|it| Order::Maintain(it.host, it.is_drained)).collect();
-        self.nodes = nodes;
+        let before = std::mem::replace(&mut self.nodes, nodes);
+        self.follow_membership(&before);
         if self.rules.drain_stops_drives {
             // If a copy was lost during the drain, the drives keep working.
             orders.iter().for_each(|order| _ = self.obey(order));
+        }
+    }
+
+    /// The drives of an evicted node are simply lost, and those of a new node are pooled (facts: s2d M5, M6).
+    fn follow_membership(&mut self, before: &[Node]) {
+        let lacks = |nodes: &[Node], host| nodes.iter().all(|node| node.host != host);
+        for drive in &mut self.drives {
+            if drive.is_in_maintenance && lacks(&self.nodes, drive.host) {
+                drive.is_in_maintenance = false;
+            }
+            if drive.usage == Usage::Removed && lacks(before, drive.host) && !lacks(&self.nodes, drive.host) {
+                drive.usage = Usage::New;
+            }
         }
     }
 
@@ -77,6 +91,15 @@ impl Spaces {
             }
         }
         self.release_emptied_nodes();
+    }
+
+    /// When a drive that came back too often is used again (facts: s2d J1).
+    pub(crate) fn next_pardon(&self) -> Option<SimTime> {
+        let barred = self
+            .drives
+            .iter()
+            .filter(|it| it.retired == Some(Retirement::Automatic) && it.returns.0 >= RETURNS_MAX);
+        barred.map(|drive| drive.returns.1 + RETURNS_FORGOTTEN).filter(|time| *time > self.now).min()
     }
 
     pub(crate) fn set_retired(&mut self, id: DriveId, retired: Option<Retirement>) {
@@ -143,6 +166,10 @@ impl Spaces {
         if self.voters().any(|voter| voter.id == id) {
             self.choose_voters();
         }
+        if self.writable_pool().is_err() {
+            return refusal::NEEDED
+                .with(format!("The pool needs the vote of the drive {}.", id.serial_number()));
+        }
         self.events.push(Event::DriveRemoved(id));
         Ok(())
     }
@@ -150,10 +177,12 @@ impl Spaces {
     /// Facts: s2d M7.
     pub(crate) fn empty_node(&mut self, host: HostId) -> Result<(), Refusal> {
         self.check_node_count(self.nodes.len().saturating_sub(1))?;
-        if let Some(busy) =
-            self.volumes.iter().find(|volume| self.job(volume).is_some_and(|it| !it.is_suspended))
-        {
-            return refusal::UNSAFE.with(format!("A storage job of {} is still running.", busy.name));
+        let is_busy = |volume: &&Volume| {
+            volume.tiers.iter().any(|tier| tier.moving.is_some())
+                || self.job(volume).is_some_and(|it| !it.is_suspended)
+        };
+        if let Some(busy) = self.volumes.iter().find(is_busy) {
+            return refusal::UNSAFE.with(format!("A storage job of {} has not finished.", busy.name));
         }
         let drives = distinct(self.drives_of(host).filter(|it| it.is_pooled()).map(|it| it.id));
         self.events.extend(drives.is_empty().then_some(Event::NodeEmptied(host)));

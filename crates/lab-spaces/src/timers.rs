@@ -50,7 +50,8 @@ impl Spaces {
             self.volumes.iter().all(|it| self.volume_state(it) == VolumeState::Ok && self.job(it).is_none())
         };
         let waits = |drive: &Drive| self.waits_for_cache(drive) && self.is_up(drive.host);
-        let stalls = |it: &&Drive| it.has(DriveFault::Slow) && it.takes_data() && is_quiet();
+        let stalls =
+            |it: &&Drive| it.has(DriveFault::Slow) && it.takes_data() && self.holds_data(it.id) && is_quiet();
         let of_pool = [
             (self.setting(Setting::AutoPool) == 1 && !self.new_drives().is_empty()).then_some(Timer::Claim),
             pool.rebalance.filter(|_| is_quiet()).map(Timer::Rebalance),

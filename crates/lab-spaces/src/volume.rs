@@ -2,7 +2,7 @@
 
 use lab_units::{Bytes, HostId, Name};
 
-use crate::{Drive, DriveId, JobKind, Layout, Media, PoolState, Resiliency, SLAB, Spaces, distinct};
+use crate::{Bug, Drive, DriveId, JobKind, Layout, Media, PoolState, Resiliency, SLAB, Spaces, distinct};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[non_exhaustive]
@@ -191,7 +191,8 @@ impl Spaces {
 
     /// How many more fault domains it can lose; `None` if it has lost too many. A stale copy is lost (facts: s2d R11).
     pub fn spare_copies(&self, volume: &Volume) -> Option<u64> {
-        self.margin(volume, &|drive, run| run.stale > 0 || !self.works(drive))
+        let minds_stale = self.bug != Some(Bug::TrustsStaleCopies);
+        self.margin(volume, &|drive, run| minds_stale && run.stale > 0 || !self.works(drive))
     }
 
     /// Whether it stays offline even if every drive that has not failed comes back.

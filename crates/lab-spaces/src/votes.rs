@@ -1,6 +1,6 @@
 //! Pool quorum (facts: s2d §4).
 
-use crate::{Drive, DriveId, Health, Setting, Spaces, distinct};
+use crate::{Drive, DriveId, Health, Setting, Spaces, Usage, distinct};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Votes {
@@ -53,25 +53,23 @@ impl Spaces {
     }
 
     /// Facts: s2d P2. Of more than five fault domains, the first and the last four vote, as in E12.
+    /// Drives that are away or retired come last, so that a new choice does not cost the pool its quorum.
     pub(crate) fn choose_voters(&mut self) {
-        let able = || self.drives.iter().filter(|drive| drive.takes_data());
-        let mut domains = distinct(able().map(|drive| drive.domain));
+        // By slot, so that the votes of a rack lie in different nodes.
+        let rank = |it: &Drive| (it.domain, !self.works(it), it.retired.is_some(), it.slot, it.id);
+        let drives = distinct(self.drives.iter().filter(|it| it.usage == Usage::Capacity).map(rank));
+        let mut domains: Vec<_> = drives.chunk_by(|a, b| a.0 == b.0).collect();
         let each = match domains.len() {
             ..=2 => 3,
             3 | 4 => 2,
-            count => {
-                domains.drain(1..count - 4);
-                1
-            }
+            5.. => 1,
         };
-        // By slot, so that the votes of a rack lie in different nodes.
-        let of_domain =
-            |domain| distinct(able().filter(|it| it.domain == domain).map(|it| (it.slot, it.id.0)));
-        self.pool_mut().voters = domains
-            .into_iter()
-            .flat_map(|it| of_domain(it).into_iter().take(each))
-            .map(|it| DriveId(it.1))
-            .collect();
+        while domains.len() > 5 {
+            let away = domains.iter().position(|drives| !self.works(self.drive(drives[0].4)));
+            domains.remove(away.unwrap_or(1));
+        }
+        self.pool_mut().voters =
+            domains.into_iter().flat_map(|it| it.iter().take(each)).map(|it| it.4).collect();
     }
 
     /// A lost vote, by its place, and the drive that can take it (facts: s2d P4).

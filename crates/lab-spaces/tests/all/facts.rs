@@ -1,0 +1,277 @@
+//! Each test is named after its row of the facts about Storage Spaces Direct.
+
+use lab_kernel::SimDuration;
+use lab_spaces::DriveFault::{Failed, Pulled, Slow};
+use lab_spaces::Media::{Hdd, Nvme, Ssd};
+use lab_spaces::Resiliency::*;
+use lab_spaces::*;
+use lab_units::{Bytes, HostId};
+
+use crate::lab::{Lab, drives, node, tier, volume};
+
+const MINUTE: u64 = 60;
+const HOUR: u64 = 3_600;
+
+fn mirrored(nodes: u32) -> Lab {
+    Lab::new(nodes).with(ThreeWayMirror, 100)
+}
+
+/// The drives 0 and 1 are the cache of node 0.
+fn cached(nodes: u32) -> Lab {
+    Lab::of(nodes, &[drives(0..nodes, 2, Nvme, 100), drives(0..nodes, 6, Hdd, 1024)])
+}
+
+fn permille(lab: &Lab) -> u64 {
+    let volume = &lab.0.volumes[0];
+    (volume.size().0 * 2_000 / volume.footprint().0).div_ceil(2)
+}
+
+#[test]
+fn d7_the_drives_of_a_lost_cache_drive_bind_to_the_other() {
+    let mut lab = cached(3).with(ThreeWayMirror, 100);
+    lab.fault(0, Failed, true);
+    assert_eq!(lab.0.drives.iter().filter(|it| lab.0.drive_state(it) == DriveState::WithoutCache).count(), 3);
+    lab.wait(HOUR);
+    assert_eq!(lab.0.drives.iter().filter(|it| it.cache == Some(DriveId(1))).count(), 6);
+    assert_eq!(lab.state(), VolumeState::Ok);
+}
+
+#[test]
+fn v3_ten_times_the_capacity_takes_no_more_wakes() {
+    let [small, large] = [1, 10].map(|times| {
+        let mut lab =
+            Lab::of(16, &[drives(0..16, 24, Ssd, 1024 * times)]).with(ThreeWayMirror, 65_536 * times);
+        lab.fault(0, Failed, true);
+        let wakes = lab.wait(4 * MINUTE);
+        assert_eq!(lab.state(), VolumeState::Ok);
+        wakes
+    });
+    assert!(large <= small, "{large} against {small}");
+}
+
+#[test]
+fn v7_capacity_without_room_for_its_copies_is_stranded() {
+    for (nodes, usable, stranded) in [(3, 10_240, 5_120), (4, 15_360, 0)] {
+        let lab = Lab::of(nodes, &[drives(0..nodes, 10, Ssd, 1024), drives(0..1, 5, Ssd, 1024)]);
+        assert_eq!(lab.0.largest(&tier(ThreeWayMirror, 1), &[]), Ok(Bytes::gib(usable)));
+        assert_eq!(lab.0.stranded(&tier(ThreeWayMirror, 1)), Some(Bytes::gib(stranded)));
+    }
+}
+
+#[test]
+fn v8_the_reserve_is_a_drive_for_each_node_up_to_four() {
+    assert_eq!(
+        [2, 4, 5].map(|nodes| Lab::new(nodes).0.capacity().reserve),
+        [2_048, 4_096, 4_096].map(Bytes::gib)
+    );
+}
+
+#[test]
+fn v9_a_thin_volume_fills_the_pool_and_an_absent_node_misses_that() {
+    let mut lab = Lab::new(2);
+    lab.obey(Order::AddVolume(VolumeSpec { is_thin: true, ..volume(&[tier(TwoWayMirror, 9_000)]) }));
+    lab.power(1, false);
+    lab.0.fill(0, Bytes::gib(5_000));
+    lab.power(1, true);
+    assert_eq!((lab.0.thin_room(), lab.0.pool_state()), (Some(Bytes::ZERO), PoolState::Ok));
+    assert_eq!(lab.state().operational_status(), ["Degraded", "InService"]);
+}
+
+#[test]
+fn r9_dual_parity_gains_efficiency_with_the_fault_domains() {
+    let table = [
+        (Hdd, 4..=6, 500),
+        (Hdd, 7..=11, 667),
+        (Hdd, 12..=16, 727),
+        (Ssd, 4..=6, 500),
+        (Ssd, 7..=8, 667),
+        (Ssd, 9..=15, 750),
+        (Ssd, 16..=16, 800),
+    ];
+    for (media, range, expected) in table {
+        for nodes in range {
+            let lab = Lab::of(nodes, &[drives(0..nodes, 4, media, 1024)]).with(DualParity, 600);
+            assert_eq!(permille(&lab), expected, "{nodes} nodes with {media:?}");
+        }
+    }
+}
+
+#[test]
+fn r10_nested_parity_gains_efficiency_with_up_to_seven_drives() {
+    let table = [
+        (4, [357, 341, 326]),
+        (5, [377, 357, 339]),
+        (6, [391, 368, 347]),
+        (7, [400, 375, 353]),
+        (8, [400, 375, 353]),
+    ];
+    for (count, expected) in table {
+        let found = [150, 300, 450].map(|mirror| {
+            let mut lab = Lab::of(2, &[drives(0..2, count, Ssd, 1024)]);
+            lab.obey(Order::AddVolume(volume(&[
+                tier(NestedMirror, mirror),
+                tier(NestedParity, 1_500 - mirror),
+            ])));
+            permille(&lab)
+        });
+        assert_eq!(found, expected, "{count} drives");
+    }
+}
+
+#[test]
+fn r11_a_stale_copy_counts_as_lost() {
+    let mut lab = Lab::new(2).with(TwoWayMirror, 100);
+    lab.power(0, false);
+    lab.write();
+    lab.power(0, true);
+    lab.power(1, false);
+    lab.wait(HOUR);
+    assert_eq!(lab.state(), VolumeState::NoRedundancy);
+}
+
+#[test]
+fn r12_the_last_node_survives_a_lost_cache_drive_only_once_it_is_flushed() {
+    for (setting, minutes, survives) in [(0, 60, false), (1, 29, false), (1, 30, true)] {
+        let mut lab = cached(2).with(NestedMirror, 100);
+        lab.obey(Order::Set(Setting::FlushCacheOnNodeDown, setting));
+        lab.power(1, false);
+        lab.wait(minutes * MINUTE);
+        lab.fault(0, Failed, true);
+        assert_eq!(lab.state().is_online(), survives, "setting {setting}, {minutes} min");
+    }
+}
+
+#[test]
+fn p2_the_voters_follow_from_the_number_of_fault_domains() {
+    let voters = |nodes| Lab::new(nodes).0.voters().map(|it| it.host.0.to_string()).collect::<String>();
+    assert_eq!([2, 3, 4, 5, 6].map(voters), ["000111", "001122", "00112233", "01234", "02345"]);
+}
+
+#[test]
+fn p3_half_of_the_votes_are_enough() {
+    for (nodes, state) in [(3, PoolState::NoQuorum), (4, PoolState::Degraded), (5, PoolState::Degraded)] {
+        let mut lab = Lab::new(nodes);
+        (0..2).for_each(|node| lab.power(node, false));
+        assert_eq!(lab.0.pool_state(), state);
+    }
+}
+
+#[test]
+fn p4_lost_votes_move_and_a_new_node_does_not_bring_them_back() {
+    let mut lab = Lab::new(8);
+    for node in 5..8 {
+        lab.power(node, false);
+        assert_eq!(lab.0.votes().present, 4);
+        lab.wait(5 * MINUTE);
+    }
+    lab.obey(drives(8..9, 4, Ssd, 1024));
+    lab.change_nodes(|nodes| nodes.push(node(8)));
+    lab.wait(MINUTE);
+    assert_eq!((lab.0.domain_count(), lab.0.votes().present), (9, 5));
+}
+
+#[test]
+fn s6_a_new_pool_is_not_read_only_because_the_last_one_was() {
+    let mut lab = Lab::new(2);
+    lab.obey(Order::Set(Setting::ReadOnly, 1));
+    lab.obey(Order::RemovePool);
+    lab.obey(Order::AddPool("New".into(), (0..8).map(DriveId).collect()));
+    assert_eq!(lab.0.pool_state(), PoolState::Ok);
+}
+
+#[test]
+fn j1_a_drive_is_retired_after_15_minutes_and_may_return_three_times_in_six_hours() {
+    let mut lab = mirrored(3);
+    for stays_retired in [0, 0, 0, 1] {
+        lab.fault(0, Pulled, true);
+        lab.wait(15 * MINUTE - 1);
+        assert_eq!(lab.retired(), 0);
+        lab.wait(1);
+        assert_eq!(lab.retired(), 1);
+        lab.fault(0, Pulled, false);
+        assert_eq!(lab.retired(), stays_retired);
+    }
+    lab.wait(6 * HOUR);
+    assert_eq!(lab.retired(), 0);
+}
+
+#[test]
+fn j2_no_drive_is_retired_with_its_node_or_with_two_others() {
+    for (pulled, retired) in [(0, 0), (2, 2), (3, 0)] {
+        let mut lab = mirrored(4);
+        lab.power(3, false);
+        (0..pulled).for_each(|drive| lab.fault(drive, Pulled, true));
+        lab.wait(24 * HOUR);
+        assert_eq!(lab.retired(), retired);
+    }
+}
+
+#[test]
+fn j3_a_repair_without_a_target_waits_for_a_new_drive() {
+    let mut lab = Lab::new(2).with(TwoWayMirror, 4_000);
+    lab.fault(0, Failed, true);
+    assert!(lab.0.job(&lab.0.volumes[0]).unwrap().is_suspended);
+    lab.obey(drives(0..1, 1, Ssd, 1024));
+    lab.wait(2 * HOUR);
+    assert_eq!(lab.state(), VolumeState::Ok);
+}
+
+#[test]
+fn j3_a_node_without_a_target_does_not_hold_up_the_repair_in_another() {
+    let mut lab = mirrored(3);
+    lab.fault(0, Failed, true);
+    lab.power(0, false);
+    lab.fault(4, Failed, true);
+    lab.wait(HOUR);
+    assert_eq!([0, 4].map(|drive| lab.0.holds_data(DriveId(drive))), [true, false]);
+}
+
+#[test]
+fn m3_a_drain_is_possible_at_the_instant_when_the_resync_ends() {
+    let mut lab = mirrored(3);
+    lab.power(0, false);
+    lab.write();
+    lab.power(0, true);
+    assert_eq!(lab.0.check_drain().unwrap_err().code(), "SpaceDegraded");
+    // Each drive fetches 256 MB, at 200 MB a second.
+    let end = lab.0.now + SimDuration::from_millis(1_280);
+    assert_eq!((lab.0.next_wake(), lab.0.at(end).check_drain()), (Some(end), Ok(())));
+}
+
+#[test]
+fn m5_an_emptied_node_that_is_added_again_is_pooled_again() {
+    let mut lab = mirrored(4);
+    lab.obey(Order::EmptyNode(HostId(3)));
+    lab.wait(HOUR);
+    assert_eq!(lab.0.domain_count(), 3);
+    lab.change_nodes(|nodes| nodes.truncate(3));
+    lab.change_nodes(|nodes| nodes.push(node(3)));
+    lab.wait(HOUR);
+    assert!(lab.0.holds_data(DriveId(15)));
+}
+
+#[test]
+fn m6_the_drives_of_a_drained_and_evicted_node_are_lost_until_it_rejoins() {
+    let mut lab = mirrored(4);
+    lab.change_nodes(|nodes| nodes[3].is_drained = true);
+    lab.change_nodes(|nodes| nodes.truncate(3));
+    assert_eq!(lab.0.drive_state(&lab.0.drives[15]), DriveState::Lost);
+    lab.change_nodes(|nodes| nodes.push(node(3)));
+    assert_eq!(lab.state(), VolumeState::Ok);
+}
+
+#[test]
+fn m8_the_pool_keeps_its_quorum_while_drives_are_removed() {
+    let mut lab = Lab::new(2);
+    (0..8).for_each(|drive| lab.obey(Order::Retire(DriveId(drive), true)));
+    (0..7).for_each(|drive| lab.obey(Order::RemoveDrive(DriveId(drive))));
+    assert!(lab.0.obey(&Order::RemoveDrive(DriveId(7))).is_err());
+}
+
+#[test]
+fn t7_a_slow_drive_stalls_only_if_it_holds_data() {
+    let mut lab = Lab::new(3);
+    lab.fault(0, Slow, true);
+    assert_eq!(lab.wait(HOUR), 0);
+    assert!(lab.with(ThreeWayMirror, 100).wait(HOUR) > 5);
+}
