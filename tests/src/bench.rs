@@ -10,6 +10,7 @@ mod moves;
 mod precopy;
 mod script;
 mod session;
+mod spaces;
 
 pub struct Bench {
     /// The key in the ledger. It is the same natively and in Wasm, and must not change.
@@ -91,6 +92,9 @@ pub const ALL: &[Bench] = &[
     row("make and boot 8,000 VMs on 64 hosts", "ms", moves::boot_full).natively(246.0),
     row("a host of 64 lost, 125 of 8,000 VMs restarted", "ms", moves::host_failure).natively(5.0),
     row("a host lost among 64 volumes and 8,000 VMs, five minutes", "ms", cluster::host_loss),
+    row("16 hosts with 24 drives each: build, lose a host, repair", "ms", spaces::host_loss)
+        .natively(FIRST_QUEUE_MS),
+    row("the same drives with ten times the capacity", "times", spaces::tenfold).at_most(1.2),
     row("3 nodes idle", "simulated s/s", session::idle_three),
     row("64 nodes idle", "simulated s/s", session::idle_sixty_four),
     row("64 nodes idle for an hour", "ms", cluster::idle_ms),
