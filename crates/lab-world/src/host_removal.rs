@@ -28,9 +28,10 @@ impl World {
         let nics: Vec<_> = self.nics.iter().filter(|(_, nic)| nic.host == host).map(|(id, _)| id).collect();
         let here = |vm: &Vm| vm.registered == host && vm.group.is_none();
         let vms: Vec<_> = self.vms.iter().filter(|(_, vm)| here(vm)).map(|(id, _)| id).collect();
+        let drives: Vec<_> = self.drives().filter(|it| it.host == host).map(|it| it.id).collect();
         self.end_moves_of(host, cx);
         self.forget_faults(cx, &|struck| match struck {
-            FaultTarget::Drive(_) => false,
+            FaultTarget::Drive(drive) => drives.contains(&drive),
             FaultTarget::Host(other) => other == host,
             FaultTarget::Nic(nic) => nics.contains(&nic),
             FaultTarget::Vm(vm) => vms.contains(&vm),

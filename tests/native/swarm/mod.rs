@@ -5,6 +5,7 @@
 //! clusters lived per hour of one core.
 
 mod recovery;
+mod spaces;
 
 use std::io::Write as _;
 

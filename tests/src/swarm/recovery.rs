@@ -7,6 +7,7 @@ mod dice;
 mod jobs;
 mod kinds;
 mod repair;
+pub mod spaces;
 mod verdict;
 
 use std::collections::VecDeque;

@@ -19,7 +19,7 @@ pub(super) const KIND: Kind = Kind {
 
 fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
     let is_own = world.spaces_cluster().map(FaultTarget::Cluster) == Some(struck);
-    if is_own && world.luns.ids().any(|lun| world.is_virtual_disk(lun)) {
+    if is_own && world.luns.ids().any(|lun| world.virtual_disk(lun).is_some()) {
         Ok(())
     } else {
         Err(Refusal::NoVirtualDisk)

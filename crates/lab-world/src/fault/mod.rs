@@ -186,9 +186,7 @@ pub(crate) fn admit(world: &World, fault: Fault) -> Result<(), Refusal> {
         FaultTarget::Host(host) => (FaultTargetKind::Host, world.hosts.contains(host)),
         FaultTarget::Vm(vm) => (FaultTargetKind::Vm, world.vms.contains(vm)),
         FaultTarget::Network(network) => (FaultTargetKind::Network, world.networks.contains(network)),
-        FaultTarget::Drive(drive) => {
-            (FaultTargetKind::Drive, world.spaces().is_some_and(|it| it.drives.len() > drive.0 as usize))
-        }
+        FaultTarget::Drive(drive) => (FaultTargetKind::Drive, world.drives().any(|it| it.id == drive)),
         FaultTarget::Nic(nic) => (FaultTargetKind::Nic, world.nics.contains(nic)),
     };
     if strikes == kind.strikes && is_there { (kind.admit)(world, fault.struck) } else { Err(Refusal::Gone) }

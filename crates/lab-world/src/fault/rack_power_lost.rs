@@ -2,6 +2,7 @@
 
 use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
 use crate::refusal::Refusal;
+use crate::state::Power;
 use crate::world::{Cx, World};
 
 pub(super) const KIND: Kind = Kind {
@@ -24,6 +25,8 @@ fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
 
 fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
     let FaultTarget::Host(host) = struck else { return };
-    let beside = |other: &_| world.rack_of(*other) == world.rack_of(host);
-    world.cut_power(&world.hosts.ids().filter(beside).collect::<Vec<_>>(), cx);
+    let is_beside =
+        |other: &_| world.rack_of(*other) == world.rack_of(host) && world.hosts[*other].power != Power::Off;
+    let hosts: Vec<_> = world.about(world.cluster_of(host)).node_hosts().filter(is_beside).collect();
+    world.cut_power(&hosts, cx);
 }

@@ -2,6 +2,7 @@
 
 mod cloud_knows_only_reports;
 mod cloud_starts_one_copy;
+mod copies_apart;
 mod copy_adds_up;
 mod guard;
 mod memory_fits;
@@ -12,6 +13,7 @@ mod one_owner_per_disk;
 mod one_quorate_partition;
 mod one_view_per_regroup;
 mod one_witness_holder;
+mod online_volume_is_current;
 mod pool_not_exceeded;
 mod roles_need_a_service;
 mod same_version_same_database;
@@ -45,6 +47,7 @@ pub struct Invariant {
 pub static ALL: &[Invariant] = &[
     cloud_knows_only_reports::INVARIANT,
     cloud_starts_one_copy::INVARIANT,
+    copies_apart::INVARIANT,
     copy_adds_up::INVARIANT,
     memory_fits::INVARIANT,
     one_host_per_vm::INVARIANT,
@@ -54,6 +57,7 @@ pub static ALL: &[Invariant] = &[
     one_quorate_partition::INVARIANT,
     one_view_per_regroup::INVARIANT,
     one_witness_holder::INVARIANT,
+    online_volume_is_current::INVARIANT,
     pool_not_exceeded::INVARIANT,
     roles_need_a_service::INVARIANT,
     same_version_same_database::INVARIANT,

@@ -21,6 +21,8 @@ pub enum Defect {
     TinyHosts,
     /// Every host holds every VM that any host holds.
     VmsEverywhere,
+    /// Storage Spaces Direct has this bug.
+    Spaces(lab_spaces::Bug),
 }
 
 impl World {
@@ -34,6 +36,7 @@ impl World {
             Defect::MountedEverywhere => {
                 state.luns.iter_mut().for_each(|(_, lun)| lun.mounted = hosts.clone())
             }
+            Defect::Spaces(bug) => state.wiring.get_or_insert_default().plant(bug),
             Defect::TinyPools => state.arrays.iter_mut().for_each(|(_, array)| array.pool = Bytes(1)),
             Defect::TinyHosts => hosts.iter().for_each(|host| state.hosts[*host].memory = Bytes(1)),
             Defect::VmsEverywhere => {

@@ -20,6 +20,15 @@ impl World {
         if self.takes_pool_for_array(command) {
             return Err(Refusal::Spaces(SpacesRefusal::no_array()));
         }
+        if self.takes_removed_volume(command) {
+            return Err(Refusal::Gone);
+        }
+        // Nobody could retire the drives of a host that is gone.
+        if let Command::RemoveHost(host) = command
+            && let Some(drive) = self.drives().find(|it| it.host == *host && it.is_pooled())
+        {
+            return Err(Refusal::Spaces(SpacesRefusal::pooled_drive(drive.id)));
+        }
         let own = self.spaces().filter(|_| self.spaces_cluster() == Some(self.cluster_id()));
         own.map_or(Ok(()), |spaces| self.admit_in_own_cluster(spaces, command).map_err(Refusal::Spaces))
     }
@@ -108,6 +117,21 @@ impl World {
         }
         let is_used = self.has_service(lun) || self.vhds.iter().any(|vhd| self.lun_at(vhd.home) == Some(lun));
         if is_used { Err(crate::refusal::UpkeepRefusal::DiskNeeded(name.clone()).into()) } else { Ok(()) }
+    }
+
+    /// Its LUN stays until every node has let go of it.
+    fn takes_removed_volume(&self, command: &Command) -> bool {
+        let lun = match command {
+            Command::AddClusterDisk(lun)
+            | Command::AddCsv(lun)
+            | Command::Cluster(ClusterOrder::SetQuorum { witness: Some(Witness::Disk(lun)), .. })
+            | Command::ClusterAt {
+                order: ClusterOrder::SetQuorum { witness: Some(Witness::Disk(lun)), .. },
+                ..
+            } => *lun,
+            _ => return false,
+        };
+        self.is_virtual_disk(lun) && self.virtual_disk(lun).is_none()
     }
 
     fn admit_datacenter(&self, host: HostId) -> Result<(), SpacesRefusal> {

@@ -29,8 +29,14 @@ pub(crate) struct Wiring {
     /// Volumes that were offline, and that the cluster may have given up on.
     to_revive: Vec<LunId>,
     /// Removed volumes that the cluster still holds.
-    to_remove: Vec<LunId>,
+    to_remove: Vec<(ClusterId, LunId)>,
     wake: Option<SimTime>,
+}
+
+impl Wiring {
+    pub(crate) fn plant(&mut self, bug: Bug) {
+        self.model.plant(bug);
+    }
 }
 
 /// The links of each path of a stream.
@@ -47,6 +53,8 @@ pub(crate) struct Hooks {
     pub(crate) set_log_full: fn(&mut World, bool, &mut Cx<'_>),
     pub(crate) paths: fn(&World, HostId, LunId, Direction) -> Paths,
     pub(crate) repairs: fn(&World) -> Vec<(HostId, Paths, BitsPerSec)>,
+    pub(crate) check_copies_apart: fn(&Spaces, &Volume) -> Result<(), String>,
+    pub(crate) check_current_copy: fn(&Spaces, &Volume) -> Result<(), String>,
     pub(crate) set_rates: fn(&mut World, &Rates, &mut Cx<'_>),
 }
 
@@ -64,6 +72,8 @@ pub fn install() {
         set_log_full: World::set_log_full,
         paths: World::paths_to_copies,
         repairs: World::repair_streams,
+        check_copies_apart: Spaces::check_copies_apart,
+        check_current_copy: Spaces::check_current_copy,
         set_rates: World::set_spaces_rates,
     });
 }
@@ -112,8 +122,10 @@ impl World {
 
     /// The rack that the cluster has a node in.
     pub fn rack_of(&self, host: HostId) -> Option<&Name> {
-        let domains = &self.hosts.get(host)?.service()?.database()?.domains;
-        let node = self.hosts[host].membership.as_ref()?.node;
+        let machine = self.hosts.get(host)?;
+        let domains =
+            &machine.service().and_then(|it| it.database()).or_else(|| machine.stored_database())?.domains;
+        let node = machine.membership.as_ref()?.node;
         let own = domains.all.iter().find(|domain| domain.nodes.contains(node));
         let mut outwards = std::iter::successors(own, |domain| domains.parent(domain));
         outwards.find(|domain| domain.kind == lab_cluster::DomainKind::Rack).map(|rack| &rack.name)

@@ -34,7 +34,10 @@ impl World {
                 let array = self.wired().array.unwrap_or_else(|| self.add_pool_array());
                 (self.wiring_mut().cluster, self.wiring_mut().array) = (Some(self.cluster_id()), Some(array));
             }
-            Order::Disable => self.wiring_mut().cluster = None,
+            Order::Disable => {
+                self.wiring_mut().cluster = None;
+                self.wiring_mut().model.nodes.clear();
+            }
             Order::AddVolume(spec) if !spec.name.is(Volume::HISTORY) => self.wire_volume(spec, cx),
             Order::RemoveVolume(name) => self.unwire_volume(name, cx),
             _ => (),
@@ -55,8 +58,13 @@ impl World {
         let Some(lun) = self.lun_of_virtual_disk(name) else { return };
         let shared = self.csvs.ids().find(|csv| self.csvs[*csv].lun == lun);
         shared.into_iter().for_each(|csv| self.remove_csv(csv, cx));
+        let cluster = self.cluster_id();
+        if self.wired().luns[0].1 == lun {
+            self.drop_fault(Fault { name: DIRTY_LOG_FULL, struck: FaultTarget::Cluster(cluster) });
+        }
         self.wiring_mut().luns.retain(|it| it.1 != lun);
-        self.wiring_mut().to_remove.push(lun);
+        self.wiring_mut().to_revive.retain(|it| *it != lun);
+        self.wiring_mut().to_remove.push((cluster, lun));
         if let Some(group) = self.group_of_disk(lun) {
             self.drop_disk(lun, group, cx);
         }
@@ -68,12 +76,13 @@ impl World {
             self.hosts[host].service().filter(|it| !matches!(it.phase(), Phase::Stopped | Phase::Joining))
         };
         let newest = self.node_hosts().filter_map(service).max_by_key(|service| service.view_epoch());
+        let database = self.leading().or(newest).and_then(|view| view.database());
+        let members = newest.map(|view| view.members());
         let node = |host: HostId| {
             let (known, id) = (self.spaces().and_then(|spaces| spaces.node(host)), self.node_of(host));
-            let is_up = service(host).is_some()
-                && newest.zip(id).is_some_and(|(view, id)| view.members().contains(id));
-            let entry =
-                self.leading().or(newest).zip(id).and_then(|(view, id)| view.database()?.nodes.get(&id));
+            let is_up =
+                service(host).is_some() && members.zip(id).is_some_and(|(members, id)| members.contains(id));
+            let entry = database.zip(id).and_then(|(database, id)| database.nodes.get(&id));
             let was_drained = known.is_some_and(|it| it.is_drained);
             Node {
                 host,
@@ -89,12 +98,12 @@ impl World {
     }
 
     pub(super) fn follow_cluster(&mut self, cx: &mut Cx<'_>) {
+        self.remove_released_luns();
         let Some(cluster) = self.spaces_cluster() else { return };
         self.with_focus(Some(cluster), |world| {
             world.report_inputs(cx);
             world.watch_plain_drives(cx);
             world.revive_volumes(cx);
-            world.remove_released_luns(cx);
         });
     }
 
@@ -137,10 +146,11 @@ impl World {
         let model = &mut self.wiring_mut().model;
         model.advance(cx.now());
         change(model);
-        for event in model.settle() {
-            self.log_spaces(event, cx);
-        }
-        self.update_luns(cx);
+        let events = model.settle();
+        self.with_focus(self.spaces_cluster(), |world| {
+            events.into_iter().for_each(|event| world.log_spaces(event, cx));
+            world.update_luns(cx);
+        });
         self.schedule_spaces_wake(cx);
         self.schedule_rate_update(cx);
         cx.set_cause(cause);
@@ -197,10 +207,7 @@ impl World {
             self.set_lun_up(lun, is_up);
             is_changed |= self.update_virtual_disk(lun, volume.size(), allocated(volume), &hosts, cx);
         }
-        // The thin volume with the least room is the first to fail a write.
-        let thin = model.volumes.iter().filter(|it| it.is_thin);
-        let growing = thin.filter_map(|it| it.tiers.iter().find(|tier| tier.allocated() < tier.size));
-        let room = growing.map(|tier| model.room_for(tier)).min().unwrap_or_default();
+        let room = model.thin_room().unwrap_or_default();
         self.set_pool_room(array, room);
         if is_changed || was_full != (room == Bytes::ZERO) {
             self.on_storage_changed(cx);
@@ -218,16 +225,27 @@ impl World {
         }
     }
 
-    fn remove_released_luns(&mut self, cx: &mut Cx<'_>) {
-        for lun in self.wired().to_remove.clone() {
-            if self.group_of_disk(lun).is_none()
-                && self.is_stored_everywhere()
-                && self.luns[lun].mounted.is_empty()
-            {
-                self.wiring_mut().to_remove.retain(|it| *it != lun);
-                self.remove_lun(lun, cx);
+    fn remove_released_luns(&mut self) {
+        for (cluster, lun) in self.wired().to_remove.clone() {
+            if !self.luns[lun].mounted.is_empty() || self.vms.values().any(|vm| vm.needs(lun)) {
+                continue;
+            }
+            if !self.luns[lun].granted.is_empty() {
+                self.hide_virtual_disk(lun);
+            }
+            if !self.clusters.contains(cluster) || self.about(Some(cluster)).is_in_no_database(lun) {
+                self.wiring_mut().to_remove.retain(|it| it.1 != lun);
+                self.forget_lun(lun);
             }
         }
+    }
+
+    /// A node that is away may still know the disk, and a forced start would bring its database back.
+    fn is_in_no_database(&self, lun: LunId) -> bool {
+        let mut stored = self.node_hosts().filter_map(|host| self.hosts[host].stored_database());
+        stored.all(|it| it.groups.values().all(|group| !group.kind.holds(lun)))
+            && self.group_of_disk(lun).is_none()
+            && self.is_stored_everywhere()
     }
 
     /// The fault strikes the oldest shared volume.

@@ -64,6 +64,13 @@ impl World {
         is_changed
     }
 
+    pub(crate) fn hide_virtual_disk(&mut self, lun: LunId) {
+        self.storage_part().luns[lun].granted = Set::new();
+        for host in self.machines_with_disk(lun) {
+            self.initiator_mut(host).disks.retain(|_, disk| disk.lun != lun);
+        }
+    }
+
     pub(crate) fn set_pool_room(&mut self, array: ArrayId, room: Bytes) {
         self.storage_part().arrays[array].pool = Bytes(self.allocated(array).0 + room.0);
     }

@@ -16,6 +16,10 @@ pub(super) fn commands(world: &World) -> Vec<Command> {
         all.extend(hung.map(|agent| Command::Cloud(CloudCommand::HangAgent(agent.host, false))));
         all.push(Command::Cloud(CloudCommand::Run(true)));
     }
+    let in_maintenance = world.drives().filter(|drive| drive.is_in_maintenance);
+    all.extend(
+        in_maintenance.map(|drive| super::spaces::of(lab_world::spaces::Order::Maintain(drive.host, false))),
+    );
     for (host, machine) in world.hosts.with_guests().iter() {
         if machine.power == Power::Off {
             all.push(Command::PowerOn(vec![host]));

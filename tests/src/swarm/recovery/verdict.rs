@@ -4,6 +4,7 @@ use lab_cluster::{ClusterService, Database, Drain, Group, GroupKind, GroupState,
 use lab_units::{GroupId, HostId};
 use lab_world::World;
 use lab_world::service::ProcessState;
+use lab_world::spaces::VolumeState;
 use lab_world::state::{ClusterInfo, InstanceState, MigrationState, Power};
 
 use super::Failure;
@@ -27,8 +28,31 @@ pub(super) fn at_rest(world: &World, history: &History) -> Verdict {
         cluster_at_rest(&world.about(Some(id)), cluster, history)?;
     }
     machines_at_rest(world)?;
+    pool_at_rest(&world.about(world.spaces_cluster()))?;
     let mut instances = world.cloud.iter().flat_map(|cloud| &cloud.server.instances);
     instances.try_for_each(|it| demand(!it.is_busy(), "every job of the cloud ends", || it.name.to_string()))
+}
+
+/// A pool is not judged if the run has taken a host with its drives out of the cluster.
+fn pool_at_rest(world: &World) -> Verdict {
+    let is_member = |host| {
+        world.node_of(host).is_some() && world.hosts[host].service().is_some_and(ClusterService::is_quorate)
+    };
+    let is_whole = world.drives().all(|drive| !drive.is_pooled() || is_member(drive.host));
+    let Some(spaces) = world.spaces().filter(|_| is_whole) else { return Ok(()) };
+    spaces.volumes.iter().filter(|it| !it.is_stopped && !spaces.has_lost_data(it)).try_for_each(|volume| {
+        let state = spaces.volume_state(volume);
+        let shared = world.csvs.values().find(|csv| Some(csv.lun) == world.lun_of_virtual_disk(&volume.name));
+        let has_failed =
+            shared.and_then(|csv| world.group(csv.group)).is_some_and(|it| it.state == GroupState::Failed);
+        demand(state != VolumeState::Ok || !has_failed, "every healthy volume comes online", || {
+            volume.name.to_string()
+        })?;
+        let answers = world.lun_of_virtual_disk(&volume.name).is_none_or(|lun| world.luns[lun].up);
+        demand(state == VolumeState::Ok && answers, "every volume becomes healthy", || {
+            format!("{} is {state:?}", volume.name)
+        })
+    })
 }
 
 fn machines_at_rest(world: &World) -> Verdict {
