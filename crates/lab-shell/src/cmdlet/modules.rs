@@ -2,7 +2,7 @@
 
 use super::invocation::block_output;
 use super::windows::common::{FORCE, is_like};
-use super::windows::{cluster, host, remoting, sessions, system};
+use super::windows::{cluster, host, remoting, sessions, spaces, system};
 use super::{lab, start_sleep};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -16,7 +16,7 @@ const MODULES: &[(&str, &[&[&Cmdlet]])] = &[
     ("ClusterAwareUpdating", &[cluster::CLUSTER_AWARE_UPDATING]),
     ("Dism", &[host::DISM]),
     ("DnsClient", &[system::DNS_CLIENT]),
-    ("FailoverClusters", &[cluster::FAILOVER_CLUSTERS]),
+    ("FailoverClusters", &[cluster::FAILOVER_CLUSTERS, spaces::FAILOVER_CLUSTERS]),
     ("Hyper-V", &[host::HYPER_V]),
     ("IscsiTarget", &[host::ISCSI_TARGET]),
     ("iSCSI", &[host::ISCSI]),
@@ -27,10 +27,11 @@ const MODULES: &[(&str, &[&[&Cmdlet]])] = &[
     ("NetSecurity", &[host::NET_SECURITY]),
     ("NetTCPIP", &[host::NET_TCPIP, system::NET_TCPIP]),
     ("PSReadLine", &[]),
+    ("ScheduledTasks", &[spaces::SCHEDULED_TASKS]),
     ("ServerManager", &[host::SERVER_MANAGER]),
     ("SmbShare", &[host::SMB_SHARE]),
     ("SmbWitness", &[host::SMB_WITNESS]),
-    ("Storage", &[host::STORAGE]),
+    ("Storage", &[host::STORAGE, spaces::STORAGE]),
     ("WindowsServerBackup", &[system::WINDOWS_SERVER_BACKUP]),
     ("Wolfpack", &[lab::ALL]),
     (

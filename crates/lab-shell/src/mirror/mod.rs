@@ -10,6 +10,7 @@ mod guest;
 mod hardware;
 mod host;
 mod share;
+pub(crate) mod spaces;
 mod updating;
 mod upkeep;
 mod words;
@@ -37,7 +38,8 @@ pub fn line(world: &World, command: &Command) -> String {
     let line = line_in_focus(world, command);
     // Set-VMHost finds the cluster by its host.
     let takes_cluster = command.inner().is_for_cluster()
-        && !matches!(command.inner(), Command::Cluster(Order::SetMigrationLimit(..)));
+        && !matches!(command.inner(), Command::Cluster(Order::SetMigrationLimit(..)))
+        && !matches!(command.inner(), Command::Spaces(order) if !spaces::takes_cluster(order));
     match world.cluster().filter(|_| takes_cluster && world.cluster_id() != ClusterId::FIRST) {
         Some(cluster) => line.on_cluster(cluster.name.as_str()).done(),
         None => line.done(),
@@ -50,7 +52,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
     match command {
         Command::In { command, .. } => line_in_focus(world, command),
         Command::Upkeep(command) => upkeep::upkeep(world, command),
-        Command::Spaces(_) => Line::new("Enable-ClusterS2D"),
+        Command::Spaces(order) => spaces::line(world, order),
         Command::Cloud(command) => cloud::cloud(world, command),
         Command::Guest(command) => guest::guest(world, command),
         Command::AddService(spec) => guest::service(world, spec),

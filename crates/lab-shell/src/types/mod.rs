@@ -4,6 +4,7 @@
 pub(crate) mod enums;
 mod host;
 mod lab;
+pub(crate) mod spaces;
 mod system;
 mod windows;
 
@@ -33,7 +34,10 @@ fn state(item: &Value, state: Value) -> Value {
 }
 
 pub(crate) fn of(name: &str) -> Option<&'static View> {
-    [windows::ALL, system::ALL, host::ALL, lab::ALL].into_iter().flatten().find(|known| known.name == name)
+    [windows::ALL, system::ALL, host::ALL, lab::ALL, spaces::ALL]
+        .into_iter()
+        .flatten()
+        .find(|known| known.name == name)
 }
 
 /// Attaches views to a cmdlet's objects, and adds the target cluster to their handles.
@@ -42,7 +46,7 @@ pub(crate) fn describe(value: &Value, focus: Option<Focus>) {
         Value::List(list) => list.borrow().items.iter().for_each(|item| describe(item, focus)),
         Value::Object(object) if !object.borrow().is_model && !object.borrow().is_custom() => {
             let object = &mut *object.borrow_mut();
-            (object.view, object.is_model) = (of(object.type_name()), true);
+            (object.view, object.is_model) = (object.view.or_else(|| of(object.type_name())), true);
             enums::type_settings(object);
             if let (Some(focus), Some(handle)) = (focus, object.handle::<Handle>().cloned()) {
                 *object = std::mem::take(object).live(Handle::At(focus, Box::new(handle)));

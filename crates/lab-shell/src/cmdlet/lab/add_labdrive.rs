@@ -1,26 +1,32 @@
 //! `Add-LabDrive`: builds drives into a host.
 
 use lab_units::Bytes;
-use lab_world::HOST_DVD_DRIVE;
+use lab_world::spaces::{Contents, DriveSpec, Media, Order};
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Stored};
+use lab_world::{Command, HOST_DVD_DRIVE};
 
 use super::common::HOSTS;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{on_each_host, submit_upkeep};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
+use crate::mirror::spaces::CONTENTS;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Add-LabDrive",
     aliases: &[],
-    synopsis: "Builds blank drives into hosts. No other host sees them, and no cluster takes them.",
+    synopsis: "Builds drives into hosts: plain disks for one host, or with -Media drives for Storage Spaces Direct.",
     signature: &[
         HOSTS.from_pipe(Pipe::Either),
         Param::new("Size", Kind::Size, "The size of each; 127GB by default."),
         Param::new("Count", Kind::IntIn(1, 64), "How many; one by default."),
         Param::new("Dvd", Kind::Switch, "A DVD drive instead, which takes the letter D.")
-            .not_with(&["Size", "Count"]),
+            .not_with(&["Size", "Count", "Media"]),
+        Param::new("Media", Kind::Choice(&["NVMe", "SSD", "HDD"]), "Their type."),
+        Param::new("Model", Kind::Text, "Their model, which Windows shows as their name.").only_with("Media"),
+        Param::new("Contents", Kind::Choice(&CONTENTS), "What is on them; a pool takes only empty ones.")
+            .only_with("Media"),
     ],
     input: Input::Each,
     changes: true,
@@ -32,13 +38,30 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let size = run.bytes("Size").unwrap_or(Bytes::gib(127));
+    if let Some(media) = Media::ALL.into_iter().find(|it| run.text("Media") == Some(it.name())) {
+        return add_for_pool(run, media, size);
+    }
     let edit = match run.flag("Dvd") {
         true => HostEdit::Store(Stored { part: "".into(), key: HOST_DVD_DRIVE.into(), value: "True".into() }),
-        false => HostEdit::AddDrive(run.bytes("Size").unwrap_or(Bytes::gib(127))),
+        false => HostEdit::AddDrive(size),
     };
     on_each_host(run, "Host", |run, host| {
         let name = run.world().host_name(host);
         let add = || Upkeep::Edit(Edit::Host(host, edit.clone()));
         (0..run.count("Count").unwrap_or(1)).try_for_each(|_| submit_upkeep(run, name.as_str(), add()))
     })
+}
+
+fn add_for_pool(run: &mut Invocation<'_>, media: Media, size: Bytes) -> Result<(), ErrorRecord> {
+    let is_named = |it: &Contents| run.text("Contents") == Some(CONTENTS[*it as usize]);
+    let contents =
+        [Contents::Partitions, Contents::OtherPool].into_iter().find(is_named).unwrap_or(Contents::Empty);
+    let model = run.text("Model").map_or_else(|| format!("WOLFPACK {}", media.name()).into(), Into::into);
+    let order = Order::AddDrives {
+        hosts: run.hosts_or_entered("Host")?,
+        spec: DriveSpec { media, size, model, contents },
+        count: run.count("Count").unwrap_or(1),
+    };
+    run.carry_out(&run.texts("Host").join(", "), Command::Spaces(Box::new(order))).map(drop)
 }

@@ -22,6 +22,7 @@ mod get_labavailability;
 mod get_labbranch;
 mod get_labclient;
 mod get_labclustertruth;
+mod get_labdrive;
 mod get_labevent;
 mod get_labfault;
 mod get_labguestdisk;
@@ -137,6 +138,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &get_labbranch::CMDLET,
     &get_labclient::CMDLET,
     &get_labclustertruth::CMDLET,
+    &get_labdrive::CMDLET,
     &get_labevent::CMDLET,
     &get_labfault::CMDLET,
     &get_labguestdisk::CMDLET,

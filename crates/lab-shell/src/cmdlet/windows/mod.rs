@@ -8,6 +8,7 @@ pub(crate) mod host;
 pub(super) mod remoting;
 pub(crate) mod sessions;
 pub(crate) mod shared_folder;
+pub(super) mod spaces;
 pub(super) mod system;
 
 pub(crate) use cluster::witness_name;

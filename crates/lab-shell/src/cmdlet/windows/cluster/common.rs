@@ -31,7 +31,7 @@ pub(crate) const CLUSTER: Param =
 pub(super) const CLUSTER_INPUT: Param = CLUSTER.alias(&["InputObject"]);
 
 /// The same, where Windows names the cluster with `-CimSession`.
-pub(super) const CLUSTER_SESSION: Param = CLUSTER.alias(&["CimSession"]);
+pub(in crate::cmdlet::windows) const CLUSTER_SESSION: Param = CLUSTER.alias(&["CimSession"]);
 
 /// `-Name` of the cmdlets that are about the whole cluster.
 pub(super) const CLUSTER_NAME: Param =
@@ -59,11 +59,11 @@ const DEFAULT_PRIORITY: u32 = 2_000;
 pub(super) const AVAILABLE_STORAGE: &str = "Available Storage";
 
 /// What is known of the cluster even while no service runs.
-pub(super) fn cluster_info(world: &World) -> Result<&ClusterInfo, ErrorRecord> {
+pub(in crate::cmdlet::windows) fn cluster_info(world: &World) -> Result<&ClusterInfo, ErrorRecord> {
     world.cluster().ok_or_else(|| error_of(&Refusal::NoCluster))
 }
 
-pub(super) fn database<'r>(run: &'r Invocation<'_>) -> Result<&'r Database, ErrorRecord> {
+pub(in crate::cmdlet::windows) fn database<'r>(run: &'r Invocation<'_>) -> Result<&'r Database, ErrorRecord> {
     answering_database(run.world())
 }
 

@@ -103,7 +103,6 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
         .with_if(rules.dynamic_quorum, "DynamicQuorum", i64::from(database.dynamic_quorum))
         .with_if(rules.dynamic_witness, "WitnessDynamicWeight", database.votes.witness.0)
         .with_if(rules.dynamic_witness, "LowerQuorumPriorityNodeID", lower)
-        // Storage Spaces Direct came with 2016; the lab's disks lie on arrays.
         .with_if(
             lab_cluster::host_rules(database.era).takes_next_version,
             "ClusterFunctionalLevel",
@@ -114,7 +113,11 @@ pub(super) fn cluster_object(world: &World, database: &Database) -> Result<Objec
             "PreferredSite",
             database.domains.preferred(lab_cluster::CORE_GROUP).map(|site| site.name.as_str()),
         )
-        .with_if(lab_cluster::tool_rules(database.era).shows_s2d, "S2DEnabled", 0_i64);
+        .with_if(
+            lab_cluster::tool_rules(database.era).shows_s2d,
+            "S2DEnabled",
+            i64::from(world.spaces_cluster() == Some(world.cluster_id())),
+        );
     let object = Property::of_cluster().fold(object, |object, property| {
         let number = i64::from(database.properties.get(property));
         let value = match RESILIENCY_LEVEL.words.iter().find(|(_, level)| *level == number) {

@@ -11,7 +11,7 @@ mod affinity_rule;
 pub(crate) mod assignment;
 mod clear_clusterdiskreservation;
 mod cluster_exe;
-mod common;
+pub(super) mod common;
 mod difference;
 mod directory;
 mod fault_domain;
@@ -29,7 +29,6 @@ mod get_clusterresource;
 mod get_clusterresourcedependency;
 mod get_clustersharedvolume;
 mod get_clustersharedvolumestate;
-mod get_clusterstoragespacesdirect;
 mod group_set;
 mod monitored_item;
 mod move_clustergroup;
@@ -141,7 +140,6 @@ pub(in crate::cmdlet) const FAILOVER_CLUSTERS: &[&Cmdlet] = &[
     &get_clusterquorum::CMDLET,
     &get_clusterresource::CMDLET,
     &get_clusterresourcedependency::CMDLET,
-    &get_clusterstoragespacesdirect::CMDLET,
     &get_clustersharedvolume::CMDLET,
     &get_clustersharedvolumestate::CMDLET,
     &group_set::ADD_DEPENDENCY,

@@ -1,12 +1,14 @@
 //! `Remove-ClusterNode`: evicts nodes.
 
 use lab_cluster::Order;
-use lab_world::Command;
+use lab_world::{Command, spaces};
 
 use super::common::{CLUSTER, database, node_name, nodes_or_entered, optional_node};
 use super::suspend_clusternode::{PROPAGATION_LIMIT, node_entry};
+use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::FORCE;
 use crate::cmdlet::windows::common::{WAIT, wait, wait_limit};
+use crate::cmdlet::windows::spaces::scope::COPY_LIMIT;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::ErrorRecord;
 
@@ -17,6 +19,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     signature: &[
         optional_node("The nodes; without it the host entered with Enter-PSSession."),
         FORCE,
+        Param::new(
+            "CleanupDisks",
+            Kind::Switch,
+            "First moves the data of Storage Spaces Direct off its drives, and waits for that.",
+        ),
         CLUSTER,
         WAIT,
     ],
@@ -34,8 +41,20 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         database(run)?;
         let name = node_name(run.world(), node).to_string();
         if run.should_process(&name) {
-            run.submit(Command::Cluster(Order::Evict(node)))?;
-            wait(run, wait_limit(run, PROPAGATION_LIMIT), &format!("Evicting {name}"), |world| {
+            let host = run.world().host_of(node);
+            let (command, limit) = match host.filter(|_| run.flag("CleanupDisks")) {
+                Some(host) => (Command::Spaces(Box::new(spaces::Order::EmptyNode(host))), COPY_LIMIT),
+                None => (Command::Cluster(Order::Evict(node)), PROPAGATION_LIMIT),
+            };
+            run.submit(command)?;
+            if !run.flag("CleanupDisks")
+                && run.world().drives().any(|it| Some(it.host) == host && it.is_pooled())
+            {
+                run.warn(format!(
+                    "The drives of {name} stay in the pool as lost, because -CleanupDisks was not given."
+                ));
+            }
+            wait(run, wait_limit(run, limit), &format!("Evicting {name}"), |world| {
                 node_entry(world, node).is_none()
             })
             .await?;

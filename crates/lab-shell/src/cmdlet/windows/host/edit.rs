@@ -89,10 +89,14 @@ pub(super) fn piped_parts(run: &mut Invocation<'_>, type_name: &str) -> Vec<Valu
     run.take_input().into_iter().chain(run.items("VM")).filter(|it| it.type_name() == type_name).collect()
 }
 
-pub(super) fn invalid_argument(id: &'static str, fact: &str, remedy: &str) -> ErrorRecord {
+pub(in crate::cmdlet::windows) fn invalid_argument(
+    id: &'static str,
+    fact: &str,
+    remedy: &str,
+) -> ErrorRecord {
     ErrorRecord::refusal(Category::InvalidArgument, id, fact.to_owned()).hint(remedy.to_owned())
 }
 
-pub(super) fn not_found(fact: String, remedy: &str) -> ErrorRecord {
+pub(in crate::cmdlet::windows) fn not_found(fact: String, remedy: &str) -> ErrorRecord {
     ErrorRecord::refusal(Category::ObjectNotFound, "NameNotFound", fact).hint(remedy.to_owned())
 }

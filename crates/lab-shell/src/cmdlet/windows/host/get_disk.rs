@@ -1,6 +1,6 @@
 //! `Get-Disk`: shared disks as one host numbers them.
 
-use lab_units::{HostId, Name};
+use lab_units::{HostId, LunId, Name};
 use lab_world::World;
 use lab_world::command::ArrayKind;
 use lab_world::state::{Disk, Target};
@@ -82,8 +82,10 @@ pub(super) fn check_disks_exist(world: &World, host: HostId, wanted: &[i64]) -> 
     }
 }
 
-fn bus_type(kind: ArrayKind) -> &'static str {
-    match kind {
+fn bus_type(world: &World, lun: LunId) -> &'static str {
+    match world.arrays[world.luns[lun].array].kind {
+        _ if world.is_local_drive(lun) => "SAS",
+        _ if world.is_virtual_disk(lun) => "Spaces",
         ArrayKind::Iscsi => "iSCSI",
         ArrayKind::FibreChannel => "Fibre Channel",
         ArrayKind::Smb => "File Backed Virtual",
@@ -109,6 +111,7 @@ pub(super) fn disk_object(world: &World, host: HostId, number: u32, disk: &Disk)
     let id = guid(world.seed, GuidKind::Disk, disk.lun.0);
     let (maker, model, name) = match world.server_of(lun.array) {
         Some(_) => ("MSFT", "Virtual HD", "MSFT Virtual HD".to_owned()),
+        None if world.is_virtual_disk(disk.lun) => ("Msft", "Storage Space", lun.name.to_string()),
         None if world.is_local_drive(disk.lun) => ("WOLFPACK", "Local drive", "Local drive".to_owned()),
         None => ("WOLFPACK", array.name.as_str(), format!("{} disk", array.name)),
     };
@@ -125,7 +128,7 @@ pub(super) fn disk_object(world: &World, host: HostId, number: u32, disk: &Disk)
         .with("Path", lab_view::san::device_path(array.name.as_str(), lun.name.as_str()))
         .with("NumberOfPartitions", disk.guest_partitions + u32::from(lun.has_partition()))
         .with("IsClustered", world.clustered(disk.lun))
-        .with("BusType", if world.is_local_drive(disk.lun) { "SAS" } else { bus_type(array.kind) })
+        .with("BusType", bus_type(world, disk.lun))
         .with("IsReadOnly", false)
         .with("AllocatedSize", allocated)
         .with("LargestFreeExtent", if style == "RAW" { 0 } else { lun.size.0.saturating_sub(allocated) })

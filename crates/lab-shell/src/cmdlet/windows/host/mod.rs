@@ -2,7 +2,7 @@
 
 mod checkpoint;
 mod drive;
-mod edit;
+pub(super) mod edit;
 mod export_vm;
 mod firewall;
 mod hostadapter;
@@ -31,7 +31,7 @@ mod vmadapter_settings;
 mod vmmigration;
 mod vmnetworkadapter;
 mod vmswitch;
-mod volume;
+pub(super) mod volume;
 mod wait_vm;
 pub(super) mod wmi_storage;
 pub(super) mod wmi_vms;
@@ -258,12 +258,6 @@ pub(in crate::cmdlet) const STORAGE: &[&Cmdlet] = &[
     &new_partition::CMDLET,
     &set_disk::CMDLET,
     &set_partition::CMDLET,
-    &unused::JOBS,
-    &unused::PHYSICAL_DISKS,
-    &unused::POOLS,
-    &unused::SUBSYSTEMS,
-    &unused::TIERS,
-    &unused::VIRTUAL_DISKS,
     &update_hoststoragecache::CMDLET,
     &volume::CLEAR_DISK,
     &get_volume::CMDLET,

@@ -11,6 +11,7 @@ use super::new_partition::drive_letter;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{CIM, check_reachable, host_name, select_by_name, submit_if_changed};
 use crate::cmdlet::windows::guid::{GuidKind, guid};
+use crate::cmdlet::windows::spaces::new_volume;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -41,15 +42,19 @@ const RESIZING: &[Param] = &[
     DISK_OBJECT,
     CIM,
 ];
-const CREATING: &[Param] = &[
+const CREATING: &[Param] = &new_volume::signature([
     NUMBERS.at(0),
     DISK_OBJECT,
     Param::new("FriendlyName", Kind::Text, "The label.").required(),
-    Param::new("FileSystem", Kind::Choice(&["NTFS", "ReFS"]), "NTFS by default."),
+    Param::new(
+        "FileSystem",
+        Kind::Choice(&["NTFS", "ReFS", "CSVFS_NTFS", "CSVFS_ReFS"]),
+        "NTFS by default; in a pool, CSVFS_ReFS.",
+    ),
     Param::new("DriveLetter", Kind::Text, "Its drive letter.").alias(&["AccessPath"]),
     UNIT,
     CIM,
-];
+]);
 const CLEARING: &[Param] = &[
     NUMBERS.at(0),
     DISK_OBJECT,
@@ -65,15 +70,29 @@ const BY_PARTITION: &[&str] = &["DiskNumber", "DriveLetter", "PartitionNumber"];
 pub(super) const NEW: Cmdlet = Cmdlet {
     name: "New-Volume",
     aliases: &[],
-    synopsis: "Initializes, partitions and formats a whole disk in one step.",
+    synopsis: "Makes a shared volume in the pool of Storage Spaces Direct, or initializes, partitions and formats a whole disk.",
     signature: CREATING,
     input: Input::Each,
     changes: true,
-    examples: &[Example {
-        script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\n(Get-Disk 3 | New-Volume -FriendlyName Data -FileSystem ReFS).FileSystem",
-        output: "ReFS",
-    }],
-    run: Run::Now(|run| change(run, &["DiskNumber"], create)),
+    examples: &[
+        Example {
+            script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\n(Get-Disk 3 | New-Volume -FriendlyName Data -FileSystem ReFS).FileSystem",
+            output: "ReFS",
+        },
+        Example {
+            script: "Use-LabPreset s2d\n(New-Volume -FriendlyName Data -StoragePoolFriendlyName S2D* -Size 500GB).FileSystemType",
+            output: "CSVFS_ReFS",
+        },
+    ],
+    run: Run::Waits(|run| {
+        Box::pin(async {
+            if new_volume::is_asked(run) {
+                new_volume::create(run).await
+            } else {
+                change(run, &["DiskNumber"], create)
+            }
+        })
+    }),
 };
 
 pub(super) const SET: Cmdlet = Cmdlet {
@@ -335,7 +354,7 @@ pub(super) fn partition_object(world: &World, host: HostId, disk: u32) -> Option
 }
 
 /// The volume on a disk, if the host has it online.
-pub(super) fn volume_object(world: &World, host: HostId, number: u32) -> Option<Object> {
+pub(in crate::cmdlet::windows) fn volume_object(world: &World, host: HostId, number: u32) -> Option<Object> {
     let (disk, lun) = (world.hosts[host].disks[&number], lun_of(world, host, number));
     let (device, folder) = paths(world, disk.lun);
     let is_shared = world.csvs.iter().any(|(id, csv)| csv.lun == disk.lun && world.reaches_csv(host, id));

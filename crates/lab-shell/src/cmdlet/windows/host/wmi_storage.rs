@@ -8,6 +8,7 @@ use super::get_disk::disk_object;
 use super::get_volume::{mount_point, system_volume, volumes};
 use super::volume::{partition_object, volume_object};
 use crate::cmdlet::windows::cluster::nt_version;
+use crate::cmdlet::windows::spaces::wmi as spaces;
 use crate::cmdlet::windows::system::cim::schema::{Class, Namespace, Sources};
 use crate::value::{Object, Value};
 
@@ -23,19 +24,38 @@ pub(crate) const STORAGE: Namespace = Namespace {
                 AllocatedSize, NumberOfPartitions, IsOffline, IsReadOnly, IsClustered, IsBoot, IsSystem,
                 HealthStatus=HealthStatus as Healthy:0/Warning:1, PartitionStyle=PartitionStyle as RAW:0/MBR:1/GPT:2,
                 ProvisioningType=ProvisioningType as Thin:1/Fixed:2,
-                BusType=BusType as Fibre Channel:6/iSCSI:9/SAS:10/File Backed Virtual:15",
+                BusType=BusType as Fibre Channel:6/iSCSI:9/SAS:10/File Backed Virtual:15/Spaces:16",
         },
         Class {
             name: "MSFT_PhysicalDisk",
             keys: "DeviceId",
-            sources: super::unused::physical_disks,
-            properties: "*, MediaType=0, Usage=1, HealthStatus=HealthStatus as Healthy:0/Warning:1,
+            sources: spaces::DRIVES,
+            properties: "*, MediaType=MediaType as Unspecified:0/HDD:3/SSD:4, Usage=Usage as Auto-Select:1/Retired:4/Journal:5,
+                HealthStatus=HealthStatus as Healthy:0/Warning:1/Unhealthy:2/Unknown:5,
                 OperationalStatus=OperationalStatus as OK:2/Lost Communication:13,
-                BusType=BusType as Fibre Channel:6/iSCSI:9/SAS:10/File Backed Virtual:15?",
+                BusType=BusType as Fibre Channel:6/iSCSI:9/SAS:10/File Backed Virtual:15/NVMe:17?",
         },
-        Class { name: "MSFT_StorageJob", keys: "Name", sources: |_, _| Ok(Vec::new()), properties: "*" },
-        Class { name: "MSFT_StoragePool", keys: "FriendlyName", sources: super::unused::pools, properties: "*, HealthStatus=0, OperationalStatus=2" },
-        Class { name: "MSFT_VirtualDisk", keys: "Name", sources: |_, _| Ok(Vec::new()), properties: "*" },
+        Class {
+            name: "MSFT_StorageJob",
+            keys: "UniqueId",
+            sources: spaces::JOBS,
+            properties: "*, JobState=JobState as Running:4/Suspended:5",
+        },
+        Class {
+            name: "MSFT_StoragePool",
+            keys: "FriendlyName",
+            sources: spaces::POOLS,
+            properties: "*, HealthStatus=HealthStatus as Healthy:0/Warning:1/Unhealthy:2/Unknown:5,
+                OperationalStatus=OperationalStatus as OK:2/Degraded:3",
+        },
+        Class {
+            name: "MSFT_VirtualDisk",
+            keys: "UniqueId",
+            sources: spaces::VOLUMES,
+            properties: "*, HealthStatus=HealthStatus as Healthy:0/Warning:1/Unhealthy:2/Unknown:5,
+                OperationalStatus=OperationalStatus as OK:2/Degraded:3/InService:11,
+                ProvisioningType=ProvisioningType as Thin:1/Fixed:2",
+        },
         Class {
             name: "MSFT_Volume",
             keys: "ObjectId",
@@ -96,4 +116,33 @@ fn mounted(world: &World, host: HostId, volume: Object) -> Object {
     let drive = at.strip_suffix('\\').filter(|drive| drive.len() == 2);
     let is_system = drive.is_some_and(|drive| drive.starts_with(world.hosts[host].system_drive));
     volume.with("Drive", drive).with("IsSystem", is_system).with("MountPoint", at.as_str())
+}
+
+/// The system drive and the LUNs, as physical disks.
+pub(crate) fn physical_disks(session: &Session, host: HostId) -> Sources {
+    let physical = |disk: &Object| {
+        let text = |name: &str| disk.get(name).map(Value::to_string).unwrap_or_default();
+        let status = if text("HealthStatus") == "Healthy" { "OK" } else { "Lost Communication" };
+        let object = Object::new("PhysicalDisk")
+            .with("DeviceId", text("Number"))
+            .with("MediaType", "Unspecified")
+            .with("Usage", "Auto-Select")
+            .with("OperationalStatus", status);
+        let same = [
+            "FriendlyName",
+            "HealthStatus",
+            "Size",
+            "SerialNumber",
+            "UniqueId",
+            "BusType",
+            "Manufacturer",
+            "Model",
+        ];
+        same.into_iter().fold(object, |object, name| match disk.get(name) {
+            Some(value) => object.with(name, value.clone()),
+            None => object,
+        })
+    };
+    let is_physical = |disk: &&Object| disk.get("BusType").and_then(Value::as_str) != Some("Spaces");
+    Ok(all_disks(session, host)?.iter().filter(is_physical).map(physical).collect())
 }

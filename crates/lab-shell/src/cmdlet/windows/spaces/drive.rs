@@ -1,0 +1,264 @@
+//! Physical disks (facts: s2d C3).
+
+use lab_world::spaces::{Contents, Drive, DriveId, DriveState, Health, Media, Order, Rules, SLAB, Usage};
+
+use super::pool::{POOL, POOL_NAME, named_pool};
+use super::scope::{Scope, order};
+use super::select::{
+    HEALTH, ID, INPUT, NAME, Noun, OWNER, SESSION, TEXTS, check_fixed, given_of, list, targets,
+};
+use super::thing::Thing;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::host::edit::invalid_argument;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::ErrorRecord;
+use crate::types::spaces as views;
+use crate::value::{Object, Value};
+
+pub(super) const DRIVES: Noun = Noun {
+    what: "physical disk",
+    all: |scope| {
+        (0..scope.other_disks.len())
+            .map(Thing::OtherDisk)
+            .chain(scope.drives().map(|it| Thing::Drive(it.id)))
+            .collect()
+    },
+};
+
+const USAGES: Kind = Kind::Choice(&["AutoSelect", "ManualSelect", "HotSpare", "Retired", "Journal"]);
+pub(super) const DISKS: Param =
+    Param::new("PhysicalDisks", Kind::Any, "The drives, from Get-PhysicalDisk.").required();
+pub(super) const CONNECTED: Param = Param::new(
+    "PhysicallyConnected",
+    Kind::Switch,
+    "Pairs a node only with the drives that are built into it.",
+);
+
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-PhysicalDisk",
+    aliases: &[],
+    synopsis: "Lists the drives and LUNs that a host sees, with their health. With Storage Spaces Direct it sees the drives of all nodes.",
+    signature: &[
+        NAME,
+        Param::new("SerialNumber", TEXTS, "Only these; wildcards are allowed.").at(1),
+        ID,
+        Param::new("Model", TEXTS, "Only these models."),
+        Param::new("CanPool", Kind::Bool, "Only those that a pool can take, or only the others."),
+        Param::new("Usage", USAGES, "Only those in this use; cache drives are Journal."),
+        HEALTH,
+        OWNER,
+        CONNECTED,
+        SESSION,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nInvoke-LabFault DriveLost -Target WP0001\n(Get-PhysicalDisk -SerialNumber WP0001).OperationalStatus",
+        output: "Lost Communication",
+    }],
+    run: Run::Now(|run| list(run, &DRIVES)),
+};
+
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-PhysicalDisk",
+    aliases: &[],
+    synopsis: "Retires a drive, so that its copies are rebuilt on other drives, or uses it again.",
+    signature: &[
+        NAME,
+        ID,
+        INPUT,
+        Param::new("Usage", USAGES, "Retired, or the usage that it had before."),
+        Param::new("MediaType", Kind::Text, "Accepted if the drive is of this type."),
+        SESSION,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nGet-PhysicalDisk -SerialNumber WP0001 | Set-PhysicalDisk -Usage Retired\n(Get-PhysicalDisk -Usage Retired).SerialNumber",
+        output: "WP0001",
+    }],
+    run: Run::Now(set),
+};
+
+pub(super) const ADD: Cmdlet = Cmdlet {
+    name: "Add-PhysicalDisk",
+    aliases: &[],
+    synopsis: "Adds drives to the pool. By default the pool takes new drives by itself after a minute.",
+    signature: &[POOL_NAME.at(0), POOL, DISKS, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nAdd-LabDrive N1 -Media SSD -Size 2TB\nAdd-PhysicalDisk S2D* -PhysicalDisks (Get-PhysicalDisk -CanPool $true)\n@(Get-PhysicalDisk -CanPool $true).Count",
+        output: "0",
+    }],
+    run: Run::Now(add),
+};
+
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-PhysicalDisk",
+    aliases: &[],
+    synopsis: "Takes drives out of the pool once they hold no data.",
+    signature: &[POOL_NAME.at(0), POOL, DISKS, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\n$drive = Get-PhysicalDisk -SerialNumber WP0001\n$drive | Set-PhysicalDisk -Usage Retired\nAdd-LabDrive N1 -Media SSD -Size 2TB\nWait-Lab 4h\nRemove-PhysicalDisk S2D* -PhysicalDisks $drive\n(Get-PhysicalDisk -CanPool $true).SerialNumber",
+        output: "WP0001",
+    }],
+    run: Run::Now(remove),
+};
+
+pub(super) const RESET: Cmdlet = Cmdlet {
+    name: "Reset-PhysicalDisk",
+    aliases: &[],
+    synopsis: "Empties a drive that is not in the pool, so that the pool can take it.",
+    signature: &[NAME, ID, INPUT, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive N1 -Media SSD -Contents OtherPool\nGet-PhysicalDisk | Reset-PhysicalDisk\n(Get-PhysicalDisk).CanPool",
+        output: "True",
+    }],
+    run: Run::Now(reset),
+};
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (scope, things) = targets(run, &DRIVES)?;
+    for id in ids(&things)? {
+        let (drive, retires) = (scope.spaces.drive(id), run.text("Usage") == Some("Retired"));
+        check_fixed(
+            run,
+            "MediaType",
+            drive.spec.media.media_type().name(),
+            "Add-LabDrive -Media chooses the type.",
+        )?;
+        if !retires {
+            let usual = if drive.usage == Usage::Cache { "Journal" } else { "AutoSelect" };
+            check_fixed(
+                run,
+                "Usage",
+                usual,
+                "Enable-ClusterS2D chooses the cache, and there are no hot spares.",
+            )?;
+        }
+        if retires || run.value("Usage").is_some() && drive.is_pooled() {
+            order(run, &id.serial_number(), Order::Retire(id, retires))?;
+        }
+    }
+    Ok(())
+}
+
+fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let scope = named_pool(run)?;
+    order(run, scope.pool()?.name.as_str(), Order::Claim(given_drives(run, &scope)?)).map(drop)
+}
+
+fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let scope = named_pool(run)?;
+    for id in given_drives(run, &scope)? {
+        order(run, &id.serial_number(), Order::RemoveDrive(id))?;
+    }
+    Ok(())
+}
+
+fn reset(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for thing in targets(run, &DRIVES)?.1 {
+        // The other disks have never been in a pool, so they have nothing to reset.
+        if let Thing::Drive(id) = thing {
+            order(run, &id.serial_number(), Order::Wipe(id))?;
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn given_drives(run: &Invocation<'_>, scope: &Scope) -> Result<Vec<DriveId>, ErrorRecord> {
+    ids(&given_of(run, scope, DISKS.name, &DRIVES)?)
+}
+
+fn ids(things: &[Thing]) -> Result<Vec<DriveId>, ErrorRecord> {
+    let id = |thing: &Thing| if let Thing::Drive(id) = thing { Some(*id) } else { None };
+    things.iter().map(id).collect::<Option<_>>().ok_or_else(|| {
+        let remedy = "Get-StorageSubSystem Cluster* | Get-PhysicalDisk lists those that it can.";
+        invalid_argument("CannotPool", "Storage Spaces Direct cannot use one of these disks.", remedy)
+    })
+}
+
+/// The system drive has no serial number.
+pub(super) fn find(scope: &Scope, serial: &str) -> Option<Thing> {
+    let is_it =
+        |disk: &Object| disk.get("SerialNumber").and_then(Value::as_str).unwrap_or_default() == serial;
+    let drive = scope.drives().find(|it| it.id.serial_number() == serial).map(|it| Thing::Drive(it.id));
+    drive.or_else(|| scope.other_disks.iter().position(is_it).map(Thing::OtherDisk))
+}
+
+/// 1001, 1002 … in the first host, 2001 … in the second.
+pub(super) fn number(drive: &Drive) -> u32 {
+    (drive.host.0 + 1) * 1_000 + drive.slot
+}
+
+pub(super) fn object(scope: &Scope, drive: &Drive) -> Object {
+    let (health, status) = match (scope.spaces.drive_state(drive), drive.spec.contents) {
+        (DriveState::Ok, Contents::OtherPool) => (Health::Unhealthy, &["Unrecognized Metadata"][..]),
+        (state, _) => state.in_windows(),
+    };
+    let usage = match drive.usage {
+        _ if drive.retired.is_some() => "Retired",
+        Usage::Cache => "Journal",
+        Usage::New | Usage::Removed | Usage::Capacity => "Auto-Select",
+    };
+    let slabs: u64 =
+        scope.spaces.volumes.iter().flat_map(|it| &it.tiers).map(|it| it.run(drive.id).slabs).sum();
+    let object = scope
+        .object("PhysicalDisk", drive.spec.model.as_str(), health, status)
+        .with("UniqueId", scope.unique_id("PhysicalDisk", &drive.id.serial_number()))
+        .with("DeviceId", number(drive).to_string())
+        .with("SerialNumber", drive.id.serial_number())
+        .with("MediaType", drive.spec.media.media_type().name())
+        .with("BusType", if drive.spec.media == Media::Nvme { "NVMe" } else { "SAS" })
+        .with("CanPool", drive.can_pool())
+        .with("CannotPoolReason", cannot_pool_reason(drive))
+        .with("Usage", usage)
+        .with("Size", drive.spec.size.0)
+        .with("AllocatedSize", if drive.usage == Usage::Cache { drive.spec.size.0 } else { slabs * SLAB.0 })
+        .with("VirtualDiskFootprint", slabs * SLAB.0)
+        .with("Manufacturer", "WOLFPACK")
+        .with("Model", drive.spec.model.as_str())
+        .with("SlotNumber", drive.slot)
+        .with("PhysicalLocation", location(scope, drive))
+        .with_hidden("Type", "PhysicalDisk");
+    viewed(scope, object)
+}
+
+pub(super) fn location(scope: &Scope, drive: &Drive) -> String {
+    format!("{} : Slot {}", scope.world.host_name(drive.host), drive.slot)
+}
+
+/// Facts: s2d S3.
+fn cannot_pool_reason(drive: &Drive) -> Option<&'static str> {
+    match drive.spec.contents {
+        _ if drive.is_pooled() => Some("In a Pool"),
+        _ if drive.is_broken() => Some("Not Healthy"),
+        Contents::OtherPool => Some("Not Healthy"),
+        Contents::Partitions => Some("Insufficient Capacity"),
+        Contents::Empty => None,
+    }
+}
+
+pub(super) fn other(scope: &Scope, at: usize) -> Object {
+    let disk = scope.other_disks[at].clone();
+    if scope.spaces.drives.is_empty() {
+        return disk;
+    }
+    let serial = disk.get("SerialNumber").cloned();
+    let reason = serial.is_none().then_some("Insufficient Capacity");
+    viewed(scope, disk.with("SerialNumber", serial).with("CanPool", false).with("CannotPoolReason", reason))
+}
+
+fn viewed(scope: &Scope, disk: Object) -> Object {
+    // The first column got its present title together with the repair speeds.
+    disk.viewed(match (Rules::of(scope.era()).repair_speed, scope.has_newer_tools()) {
+        (true, _) => &views::DRIVE,
+        (false, true) => &views::DRIVE_2019,
+        (false, false) => &views::DRIVE_2016,
+    })
+}

@@ -1,0 +1,184 @@
+//! Turns Storage Spaces Direct on and off (facts: s2d C1).
+
+use lab_units::Name;
+use lab_world::World;
+use lab_world::spaces::{Config, Media, Node, Order, Spaces, Usage};
+
+use super::scope::order;
+use super::select::check_fixed;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::Need;
+use crate::cmdlet::windows::cluster::common::{CLUSTER_SESSION, cluster_info, database};
+use crate::cmdlet::windows::host::edit::not_found;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::ErrorRecord;
+use crate::value::Object;
+
+const CACHE: Param = Param::new(
+    "CacheState",
+    Kind::Choice(&["Enabled", "Disabled"]),
+    "Whether the fastest drives are a cache.",
+);
+/// Facts: s2d D6.
+const CACHE_MODES: [(&str, &str); 2] = [("CacheModeHDD", "ReadWrite"), ("CacheModeSSD", "WriteOnly")];
+
+pub(super) const ENABLE: Cmdlet = Cmdlet {
+    name: "Enable-ClusterStorageSpacesDirect",
+    aliases: &["Enable-ClusterS2D"],
+    synopsis: "Makes one pool of the empty drives of all nodes, with a cache and tier templates.",
+    signature: &[
+        Param::new("PoolFriendlyName", Kind::Text, "By default 'S2D on' and the cluster's name."),
+        CACHE,
+        Param::new("CacheDeviceModel", Kind::Text, "The model of drive to use as the cache."),
+        Param::new("Autoconfig", Kind::Bool, "With $false it makes no pool; New-StoragePool does."),
+        Param::new(
+            "SkipEligibilityChecks",
+            Kind::Switch,
+            "Accepts nodes with fewer drives than are supported.",
+        ),
+        CLUSTER_SESSION,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive N1, N2, N3 -Media NVMe -Size 800GB -Count 2\nAdd-LabDrive N1, N2, N3 -Media HDD -Size 4TB -Count 4\nEnable-ClusterS2D | Out-Null\n(Get-StoragePool S2D*).Size / 1TB",
+        output: "48",
+    }],
+    run: Run::Needs(&[Need::StableCluster], &Run::Now(enable)),
+};
+
+pub(super) const DISABLE: Cmdlet = Cmdlet {
+    name: "Disable-ClusterStorageSpacesDirect",
+    aliases: &["Disable-ClusterS2D"],
+    synopsis: "Turns Storage Spaces Direct off, once its pool has been removed.",
+    signature: &[CLUSTER_SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive N1, N2, N3 -Media SSD -Count 4\nEnable-ClusterS2D -Autoconfig $false -CacheState Disabled | Out-Null\nDisable-ClusterS2D\n(Get-Cluster).S2DEnabled",
+        output: "0",
+    }],
+    run: Run::Needs(
+        &[Need::StableCluster],
+        &Run::Now(|run| order(run, &cluster_name(run)?, Order::Disable).map(drop)),
+    ),
+};
+
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-ClusterStorageSpacesDirect",
+    aliases: &["Get-ClusterS2D"],
+    synopsis: "Shows whether a cluster uses Storage Spaces Direct, and how its cache works.",
+    signature: &[CLUSTER_SESSION],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example { script: "Use-LabPreset s2d\n(Get-ClusterS2D).State", output: "Enabled" }],
+    run: Run::Now(show),
+};
+
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-ClusterStorageSpacesDirect",
+    aliases: &["Set-ClusterS2D"],
+    synopsis: "Accepts the cache settings that the cluster already has. The lab cannot change them after enabling.",
+    signature: &[
+        CACHE,
+        Param::new("CacheModeHDD", Kind::Text, "Only ReadWrite."),
+        Param::new("CacheModeSSD", Kind::Text, "Only WriteOnly."),
+        CLUSTER_SESSION,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nSet-ClusterS2D -CacheModeHDD ReadWrite\n(Get-ClusterS2D).CacheModeHDD",
+        output: "ReadWrite",
+    }],
+    run: Run::Needs(&[Need::StableCluster], &Run::Now(set)),
+};
+
+fn cluster_name(run: &Invocation<'_>) -> Result<String, ErrorRecord> {
+    database(run)?;
+    Ok(cluster_info(run.world())?.name.to_string())
+}
+
+fn config(world: &World) -> Option<&Config> {
+    world.spaces().filter(|_| world.spaces_cluster() == Some(world.cluster_id()))?.config.as_ref()
+}
+
+fn cache_state(config: &Config) -> &'static str {
+    if config.is_cache_off { "Disabled" } else { "Enabled" }
+}
+
+fn enable(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let cluster = cluster_name(run)?;
+    let config = Config {
+        is_cache_off: run.text(CACHE.name) == Some("Disabled"),
+        cache_model: run.text("CacheDeviceModel").map(Name::from),
+        skips_checks: run.flag("SkipEligibilityChecks"),
+    };
+    let pool = run.text("PoolFriendlyName").map_or_else(|| format!("S2D on {cluster}").into(), Name::from);
+    if !order(run, &cluster, Order::Enable(config, (run.truth("Autoconfig") != Some(false)).then_some(pool)))?
+    {
+        return Ok(());
+    }
+    for warning in run.world().spaces().map(|it| warnings(run.world(), it)).unwrap_or_default() {
+        run.warn(warning);
+    }
+    show(run)
+}
+
+/// Facts: s2d D1, D2, D4, D5, V4.
+fn warnings(world: &World, spaces: &Spaces) -> Vec<&'static str> {
+    let counts = |node: &Node| {
+        Media::ALL.map(|media| {
+            spaces.drives_of(node.host).filter(|it| it.is_pooled() && it.spec.media == media).count()
+        })
+    };
+    let lacks_cache = config(world).is_some_and(|it| !it.is_cache_off)
+        && spaces.drives.iter().all(|it| it.usage != Usage::Cache);
+    let (nodes, by_racks) = (&spaces.nodes, spaces.pool.as_ref().map(|it| it.by_racks));
+    let is_left_out =
+        nodes.iter().flat_map(|it| spaces.drives_of(it.host)).any(|it| !it.is_pooled() && !it.can_pool());
+    let all = [
+        (lacks_cache && spaces.pool.is_some(), "No disks found to be used for cache."),
+        (
+            lacks_cache
+                && spaces.capacity_media().contains(&Media::Hdd)
+                && nodes.iter().any(|it| !it.is_virtual),
+            "HDDs without a cache are not supported in physical servers.",
+        ),
+        (is_left_out, "Some drives cannot be pooled. Get-PhysicalDisk shows why, as CannotPoolReason."),
+        (
+            nodes.iter().any(|it| counts(it) != counts(&nodes[0])),
+            "The nodes differ in the number or type of their drives, so some capacity may be unusable.",
+        ),
+        (by_racks == Some(true), "The nodes are in racks, so the pool keeps copies in different racks."),
+        (
+            by_racks == Some(false) && nodes.iter().any(|it| it.rack.is_some()),
+            "The pool ignores racks, because there is only one or a node is in none.",
+        ),
+        (
+            nodes.len() == 2 && world.configured_witness().is_none(),
+            "Two nodes need a witness to survive the loss of either. Add one with Set-ClusterQuorum.",
+        ),
+    ];
+    all.into_iter().filter_map(|(holds, text)| holds.then_some(text)).collect()
+}
+
+fn show(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let object = Object::new("ClusterStorageSpacesDirect").with("Name", cluster_name(run)?);
+    run.emit(match config(run.world()) {
+        None => object.with("State", "Disabled"),
+        Some(config) => CACHE_MODES
+            .into_iter()
+            .fold(object.with("State", "Enabled"), |object, (name, mode)| object.with(name, mode))
+            .with(CACHE.name, cache_state(config))
+            .with("CacheDeviceModel", config.cache_model.as_ref().map(Name::as_str)),
+    });
+    Ok(())
+}
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let fact = format!("Storage Spaces Direct is not enabled on {}.", cluster_name(run)?);
+    let config = config(run.world()).ok_or_else(|| not_found(fact, "Run Enable-ClusterS2D."))?;
+    check_fixed(run, CACHE.name, cache_state(config), "Give -CacheState to Enable-ClusterS2D.")?;
+    CACHE_MODES.iter().try_for_each(|(name, mode)| check_fixed(run, name, mode, "Leave it out."))
+}

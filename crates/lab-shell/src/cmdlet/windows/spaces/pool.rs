@@ -1,0 +1,217 @@
+//! Storage pools (facts: s2d C4).
+
+use lab_world::spaces::{Health, Order, PoolState, Setting, Usage};
+
+use super::drive::{DISKS, given_drives};
+use super::scope::{Scope, order, wait_for_jobs};
+use super::select::{
+    HEALTH, ID, INPUT, NAME, Noun, OWNER, SESSION, check_fixed, emit_new, given_of, list, targets,
+};
+use super::subsystem::{SUBSYSTEM_NAME, named_subsystem};
+use super::thing::Thing;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::common::is_like;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::ErrorRecord;
+use crate::find;
+use crate::types::spaces as views;
+use crate::value::Object;
+
+pub(super) const POOLS: Noun =
+    Noun { what: "storage pool", all: |scope| [vec![Thing::Primordial], (REAL_POOLS.all)(scope)].concat() };
+const REAL_POOLS: Noun = Noun {
+    what: "pool of Storage Spaces Direct",
+    all: |scope| scope.spaces.pool.iter().map(|_| Thing::Pool).collect(),
+};
+
+pub(super) const POOL: Param = Param::new("StoragePool", Kind::Any, "The pool, from Get-StoragePool.")
+    .from_pipe(Pipe::Type(&["StoragePool"]));
+pub(super) const POOL_NAME: Param =
+    Param::new("StoragePoolFriendlyName", Kind::Text, "The pool; wildcards are allowed.")
+        .alias(&["StoragePoolName"]);
+const PROVISIONING: Param = Param::new("ProvisioningTypeDefault", Kind::Text, "Only Fixed.");
+const RESILIENCY: Param = Param::new("ResiliencySettingNameDefault", Kind::Text, "Only Mirror.");
+
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-StoragePool",
+    aliases: &[],
+    synopsis: "Lists the storage pools. The primordial one stands for the disks that pools are made from.",
+    signature: &[
+        NAME,
+        ID,
+        Param::new("IsPrimordial", Kind::Bool, "Only the primordial pool, or only the others."),
+        HEALTH,
+        OWNER,
+        SESSION,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\n(Get-StoragePool -IsPrimordial $false).FriendlyName",
+        output: "S2D on CLUSTER1",
+    }],
+    run: Run::Now(|run| list(run, &POOLS)),
+};
+
+pub(super) const NEW: Cmdlet = Cmdlet {
+    name: "New-StoragePool",
+    aliases: &[],
+    synopsis: "Makes the pool of a cluster in which Storage Spaces Direct was enabled with -Autoconfig $false.",
+    signature: &[
+        SUBSYSTEM_NAME.at(0),
+        INPUT,
+        Param::new("FriendlyName", Kind::Text, "Its name.").required(),
+        DISKS,
+        PROVISIONING,
+        RESILIENCY,
+        SESSION,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive N1, N2, N3 -Media SSD -Size 1TB -Count 4\nEnable-ClusterS2D -Autoconfig $false -CacheState Disabled | Out-Null\n(New-StoragePool Cluster* -FriendlyName Pool1 -PhysicalDisks (Get-PhysicalDisk -CanPool $true)).Size / 1TB",
+        output: "12",
+    }],
+    run: Run::Now(create),
+};
+
+pub(super) const SET: Cmdlet = Cmdlet {
+    name: "Set-StoragePool",
+    aliases: &[],
+    synopsis: "Makes the pool read-only, or writable again. Its volumes stay online.",
+    signature: &[
+        NAME,
+        ID,
+        INPUT,
+        Param::new("IsReadOnly", Kind::Bool, "Whether changes to the pool are refused."),
+        PROVISIONING,
+        RESILIENCY,
+        SESSION,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nSet-StoragePool S2D* -IsReadOnly $true\n(Get-StoragePool S2D*).ReadOnlyReason",
+        output: "Policy",
+    }],
+    run: Run::Now(set),
+};
+
+pub(super) const OPTIMIZE: Cmdlet = Cmdlet {
+    name: "Optimize-StoragePool",
+    aliases: &[],
+    synopsis: "Spreads the data evenly over the drives. It waits for that, unless -AsJob is given.",
+    signature: &[NAME, ID, INPUT, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nAdd-LabDrive N1, N2, N3 -Media SSD -Size 2TB\nWait-Lab 2m\nOptimize-StoragePool S2D*\n(Get-PhysicalDisk)[-1].AllocatedSize -gt 0",
+        output: "True",
+    }],
+    run: Run::Waits(|run| Box::pin(optimize(run))),
+};
+
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-StoragePool",
+    aliases: &[],
+    synopsis: "Deletes a pool that has no volumes.",
+    signature: &[NAME, ID, INPUT, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive N1, N2, N3 -Media SSD -Count 4\nEnable-ClusterS2D -CacheState Disabled | Out-Null\nGet-VirtualDisk | Remove-VirtualDisk\nRemove-StoragePool S2D*\n(Get-StoragePool).FriendlyName",
+        output: "Primordial",
+    }],
+    run: Run::Now(|run| change(run, Order::RemovePool).map(drop)),
+};
+
+fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    check_defaults(run)?;
+    let (scope, name) = (named_subsystem(run)?, run.word("FriendlyName"));
+    if order(run, &name, Order::AddPool(name.as_str().into(), given_drives(run, &scope)?))? {
+        emit_new(run, &scope, Thing::Pool)?;
+    }
+    Ok(())
+}
+
+fn check_defaults(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
+    check_fixed(run, PROVISIONING.name, "Fixed", "Give -ProvisioningType to New-Volume.")?;
+    check_fixed(run, RESILIENCY.name, "Mirror", "Give -ResiliencySettingName to New-Volume.")
+}
+
+fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    check_defaults(run)?;
+    match run.truth("IsReadOnly") {
+        Some(is_on) => change(run, Order::Set(Setting::ReadOnly, is_on.into())).map(drop),
+        None => targets(run, &REAL_POOLS).map(drop),
+    }
+}
+
+async fn optimize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if change(run, Order::Optimize)? && run.waits() {
+        // The job begins with a timer, not with the order.
+        let soon = run.session().now() + lab_kernel::SimDuration::from_secs(1);
+        run.advance_to(soon).await?;
+        wait_for_jobs(run, None).await?;
+    }
+    Ok(())
+}
+
+fn change(run: &mut Invocation<'_>, change: Order) -> Result<bool, ErrorRecord> {
+    let (scope, found) = targets(run, &REAL_POOLS)?;
+    Ok(!found.is_empty() && order(run, scope.pool()?.name.as_str(), change)?)
+}
+
+/// The scope of a cmdlet that works in the pool. There is only one, so it need not be named.
+pub(super) fn named_pool(run: &mut Invocation<'_>) -> Result<Scope, ErrorRecord> {
+    let scope = Scope::one(run)?;
+    let name = &scope.pool()?.name;
+    if run.value(POOL.name).is_some() {
+        given_of(run, &scope, POOL.name, &REAL_POOLS)?;
+    }
+    for pattern in run.texts(POOL_NAME.name) {
+        if !name.is(&pattern) && !is_like(run, name.as_str(), &pattern)? {
+            return Err(find::unknown("storage pool", &pattern, &[name], ""));
+        }
+    }
+    Ok(scope)
+}
+
+pub(super) fn primordial(scope: &Scope) -> Object {
+    let pool = scope
+        .object("StoragePool", "Primordial", Health::Healthy, &["OK"])
+        .with("IsPrimordial", true)
+        .with("IsReadOnly", false);
+    if scope.spaces.drives.is_empty() {
+        return pool;
+    }
+    let pooled = scope.drives().filter(|it| it.is_pooled()).map(|it| it.spec.size.0).sum();
+    sized(scope, pool, scope.drives().map(|it| it.spec.size.0).sum(), pooled)
+}
+
+pub(super) fn object(scope: &Scope) -> Object {
+    let (state, name) = (scope.spaces.pool_state(), scope.pool().map_or("", |it| it.name.as_str()));
+    let (health, status) = state.in_windows();
+    let reason = match state {
+        PoolState::Ok | PoolState::Degraded => None,
+        PoolState::ReadOnly => Some("Policy"),
+        PoolState::NoQuorum => Some("Incomplete"),
+    };
+    let pool = scope
+        .object("StoragePool", name, health, &[status])
+        .with("IsPrimordial", false)
+        .with("IsReadOnly", reason.is_some())
+        .with("ReadOnlyReason", reason.unwrap_or("None"))
+        .with("IsClustered", true)
+        .with("FaultDomainAwarenessDefault", scope.fault_domain_type())
+        .with(PROVISIONING.name, "Fixed")
+        .with(RESILIENCY.name, "Mirror");
+    // A retired drive counts until it is removed.
+    let size = scope.drives().filter(|it| it.usage == Usage::Capacity).map(|it| it.spec.size.0).sum();
+    sized(scope, pool, size, scope.spaces.capacity().allocated.0)
+}
+
+fn sized(scope: &Scope, pool: Object, size: u64, allocated: u64) -> Object {
+    let pool = pool.with("Size", size).with("AllocatedSize", allocated);
+    if scope.has_newer_tools() { pool.viewed(&views::POOL) } else { pool }
+}

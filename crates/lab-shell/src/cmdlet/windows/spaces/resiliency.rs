@@ -1,0 +1,117 @@
+//! The parameters and properties with which Windows describes a layout (facts: s2d §3).
+
+use lab_units::Bytes;
+use lab_world::spaces::{Media, Resiliency, Tier, TierSpec};
+
+use super::scope::Scope;
+use super::select::check_fixed;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::Invocation;
+use crate::cmdlet::windows::host::edit::invalid_argument;
+use crate::error::ErrorRecord;
+use crate::mirror::spaces::resiliency_words;
+use crate::value::Object;
+
+pub(super) const SETTING: Param =
+    Param::new("ResiliencySettingName", Kind::Choice(&["Simple", "Mirror", "Parity"]), "Mirror by default.");
+pub(super) const REDUNDANCY: Param = Param::new(
+    "PhysicalDiskRedundancy",
+    Kind::IntIn(0, 3),
+    "The failures that it survives; 3 is a nested mirror.",
+)
+.alias(&["FaultDomainRedundancy"]);
+pub(super) const COPIES: Param = Param::new(
+    "NumberOfDataCopies",
+    Kind::IntIn(1, 4),
+    "4 is a nested mirror; 2 with Parity is nested parity.",
+);
+pub(super) const COLUMNS: Param =
+    Param::new("NumberOfColumns", Kind::IntIn(1, 64), "The drives that each copy is striped over.");
+pub(super) const MEDIA: Param =
+    Param::new("MediaType", Kind::Choice(&["HDD", "SSD"]), "The type of capacity drive.");
+pub(super) const AWARENESS: Param = Param::new("FaultDomainAwareness", Kind::Text, "Only that of the pool.");
+pub(super) const GROUPS: Param = Param::new("NumberOfGroups", Kind::Int, "Only 1.");
+
+/// Of two that fit the parameters, the first is the default.
+const ALL: [Resiliency; 7] = [
+    Resiliency::TwoWayMirror,
+    Resiliency::ThreeWayMirror,
+    Resiliency::NestedMirror,
+    Resiliency::Simple,
+    Resiliency::DualParity,
+    Resiliency::SingleParity,
+    Resiliency::NestedParity,
+];
+
+/// What the parameters ask for, still without a size.
+pub(super) fn requested(run: &Invocation<'_>, scope: &Scope) -> Result<TierSpec, ErrorRecord> {
+    check_fixed(
+        run,
+        AWARENESS.name,
+        scope.fault_domain_type(),
+        "Racks count if they are defined before Enable-ClusterS2D.",
+    )?;
+    check_fixed(run, GROUPS.name, "1", "Leave it out; the pool chooses the parity layout.")?;
+    Ok(TierSpec {
+        resiliency: resiliency(run)?,
+        media: Media::ALL.into_iter().find(|it| run.text(MEDIA.name) == Some(it.name())),
+        columns: run.count(COLUMNS.name),
+        ..TierSpec::default()
+    })
+}
+
+fn resiliency(run: &Invocation<'_>) -> Result<Option<Resiliency>, ErrorRecord> {
+    let (name, redundancy, copies) =
+        (run.text(SETTING.name), run.count(REDUNDANCY.name), run.count(COPIES.name));
+    let name = name.unwrap_or(if redundancy == Some(0) { "Simple" } else { "Mirror" });
+    if name == "Mirror" && redundancy.or(copies).is_none() {
+        return Ok(None);
+    }
+    let fits = |it: &Resiliency| {
+        let words = resiliency_words(*it);
+        words == (name, redundancy.unwrap_or(words.1), copies.unwrap_or(words.2))
+    };
+    ALL.into_iter().find(fits).map(Some).ok_or_else(|| {
+        let fact = format!("No {name} layout has this -PhysicalDiskRedundancy and -NumberOfDataCopies.");
+        invalid_argument(
+            "NoSuchResiliency",
+            &fact,
+            "A mirror has 2 to 4 copies and survives one failure fewer; parity survives 1 or 2.",
+        )
+    })
+}
+
+/// A virtual disk with tiers leaves these properties empty.
+pub(super) fn with_layout(
+    object: Object,
+    scope: &Scope,
+    kind: Option<(Resiliency, Media)>,
+    columns: Option<u64>,
+) -> Object {
+    let words = kind.map(|it| resiliency_words(it.0));
+    object
+        .with(SETTING.name, words.map(|it| it.0))
+        .with(REDUNDANCY.name, words.map(|it| it.1))
+        .with(COPIES.name, words.map(|it| it.2))
+        .with(COLUMNS.name, columns)
+        .with(MEDIA.name, kind.map(|it| it.1.name()))
+        .with(AWARENESS.name, kind.map(|_| scope.fault_domain_type()))
+        .with("Interleave", kind.map(|_| Bytes::kib(256).0))
+}
+
+/// Windows counts each piece of a parity stripe as a column.
+pub(super) fn columns(tier: &Tier) -> u64 {
+    if tier.resiliency.is_parity() {
+        tier.layout.outer.pieces.max(tier.layout.inner.pieces)
+    } else {
+        tier.columns
+    }
+}
+
+pub(super) fn with_sizes(object: Object, tiers: &[Tier]) -> Object {
+    let sum = |of: fn(&Tier) -> Bytes| tiers.iter().map(of).sum::<Bytes>().0;
+    object
+        .with("Size", sum(|it| it.size))
+        .with("AllocatedSize", sum(Tier::allocated))
+        .with("FootprintOnPool", sum(Tier::footprint))
+}

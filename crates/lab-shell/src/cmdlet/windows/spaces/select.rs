@@ -1,0 +1,197 @@
+//! Chooses storage objects by name, by property, and by the objects that they belong to.
+
+use lab_units::Name;
+
+use super::scope::Scope;
+use super::thing::Thing;
+use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::Invocation;
+use crate::cmdlet::windows::common::{CIM, select_by_name};
+use crate::cmdlet::windows::host::edit::{invalid_argument, not_found};
+use crate::error::ErrorRecord;
+use crate::value::{Value, same_name};
+
+pub(super) const TEXTS: Kind = Kind::List(&Kind::Text);
+pub(super) const NAME: Param =
+    Param::new("FriendlyName", TEXTS, "Only these; wildcards are allowed.").at(0).alias(&["Name"]);
+pub(super) const ID: Param = Param::new("UniqueId", TEXTS, "Only those with these identifiers.");
+pub(super) const HEALTH: Param = Param::new(
+    "HealthStatus",
+    Kind::List(&Kind::Choice(&["Healthy", "Warning", "Unhealthy", "Unknown"])),
+    "Only those in this health.",
+);
+pub(super) const OWNER: Param =
+    Param::new("InputObject", Kind::Any, "Only those that belong to these storage objects.")
+        .alias(&[
+            "StoragePool",
+            "StorageSubSystem",
+            "StorageNode",
+            "StorageFaultDomain",
+            "StorageTier",
+            "PhysicalDisk",
+            "VirtualDisk",
+            "Disk",
+        ])
+        .from_pipe(Pipe::Value);
+pub(super) const INPUT: Param =
+    Param::new("InputObject", Kind::Any, "The objects, instead of their names.").from_pipe(Pipe::Value);
+pub(super) const SESSION: Param = Param {
+    about: "A host or a cluster; by default the entered host, or else the cluster that has drives.",
+    pipe: Pipe::No,
+    ..CIM
+};
+
+/// A kind of storage object.
+pub(super) struct Noun {
+    pub(super) what: &'static str,
+    pub(super) all: fn(&Scope) -> Vec<Thing>,
+}
+
+/// Each selects by the property of its name.
+const KEYS: [&str; 4] = ["FriendlyName", "SerialNumber", "UniqueId", "Model"];
+const FILTERS: [&str; 7] =
+    ["CanPool", "HealthStatus", "IsPrimordial", "JobState", "MediaType", "Type", "Usage"];
+
+pub(super) fn is_given(run: &Invocation<'_>, param: &str) -> bool {
+    run.takes(param) && run.value(param).is_some()
+}
+
+/// The body of a `Get-` cmdlet.
+pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRecord> {
+    for scope in Scope::all(run)? {
+        let mut things = (noun.all)(&scope);
+        if is_given(run, "InputObject") && !things.is_empty() {
+            let owners = given(run, &scope, "InputObject")?;
+            let is_direct = run.takes("PhysicallyConnected") && run.flag("PhysicallyConnected");
+            let narrowed = |thing| match thing {
+                Thing::Node(host) if is_direct => Thing::ScaleUnit(host),
+                other => other,
+            };
+            things.retain(|it| owners.iter().any(|owner| narrowed(*it).is_related(&scope, narrowed(*owner))));
+        } else {
+            things.retain(|it| is_listed_unasked(&scope, *it));
+        }
+        for (_, object) in named(run, &scope, noun, &things)? {
+            if FILTERS.iter().all(|param| fits(run, param, &object)) {
+                run.emit(object);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// A host sees the drives of the other nodes only once Storage Spaces Direct is enabled.
+pub(super) fn is_listed_unasked(scope: &Scope, thing: Thing) -> bool {
+    match thing {
+        Thing::Drive(id) => {
+            scope.is_whole_cluster || Thing::Node(scope.host).has(scope, scope.spaces.drive(id))
+        }
+        Thing::OtherDisk(_) => !scope.is_whole_cluster,
+        _ => true,
+    }
+}
+
+/// `-Usage AutoSelect` finds `Auto-Select`.
+fn fits(run: &Invocation<'_>, param: &str, object: &Value) -> bool {
+    let actual = || object.member(param).to_string().replace('-', "");
+    !is_given(run, param) || run.texts(param).iter().any(|wanted| same_name(wanted, &actual()))
+}
+
+/// What a cmdlet is to change. It must be named, so that a forgotten name never means all.
+pub(super) fn targets(run: &mut Invocation<'_>, noun: &Noun) -> Result<(Scope, Vec<Thing>), ErrorRecord> {
+    let scope = Scope::one(run)?;
+    let things = if is_given(run, "InputObject") {
+        given_of(run, &scope, "InputObject", noun)?
+    } else if KEYS.iter().any(|key| is_given(run, key)) {
+        (noun.all)(&scope)
+    } else {
+        let fact = format!("No {} was named.", noun.what);
+        return Err(invalid_argument("NothingNamed", &fact, "Give its name, or pipe it in."));
+    };
+    let found = named(run, &scope, noun, &things)?;
+    Ok((scope, found.into_iter().map(|it| it.0).collect()))
+}
+
+fn given(run: &Invocation<'_>, scope: &Scope, param: &str) -> Result<Vec<Thing>, ErrorRecord> {
+    let thing = |value: &Value| {
+        Thing::of(scope, value).ok_or_else(|| {
+            let fact = format!(
+                "The {} given as -{param} is not a storage object that exists now.",
+                value.type_name()
+            );
+            not_found(fact, "Give what a cmdlet such as Get-PhysicalDisk or Get-VirtualDisk returns.")
+        })
+    };
+    run.items(param).iter().map(thing).collect()
+}
+
+/// The objects of a parameter, which must all be of one kind.
+pub(super) fn given_of(
+    run: &Invocation<'_>,
+    scope: &Scope,
+    param: &str,
+    noun: &Noun,
+) -> Result<Vec<Thing>, ErrorRecord> {
+    let (things, all) = (given(run, scope, param)?, (noun.all)(scope));
+    if things.is_empty() || things.iter().any(|it| !all.contains(it)) {
+        let fact = format!("What was given as -{param} is not a {}.", noun.what);
+        return Err(invalid_argument("WrongObject", &fact, "Check what the command before it returns."));
+    }
+    Ok(things)
+}
+
+fn named(
+    run: &mut Invocation<'_>,
+    scope: &Scope,
+    noun: &Noun,
+    things: &[Thing],
+) -> Result<Vec<(Thing, Value)>, ErrorRecord> {
+    run.charge(things.len())?;
+    let mut found: Vec<_> = things.iter().map(|it| (*it, shown(run, scope, *it))).collect();
+    for key in KEYS {
+        if is_given(run, key) {
+            let properties: &[&str] = if key == NAME.name { &[key, "Name"] } else { &[key] };
+            let names_of = |(thing, object): &(Thing, Value)| -> Vec<(Name, Thing)> {
+                properties
+                    .iter()
+                    .filter_map(|it| Some((object.member(it).as_str()?.into(), *thing)))
+                    .collect()
+            };
+            let kept =
+                select_by_name(run, key, noun.what, &found.iter().flat_map(names_of).collect::<Vec<_>>())?;
+            found.retain(|it| kept.contains(&it.0));
+        }
+    }
+    Ok(found)
+}
+
+fn shown(run: &Invocation<'_>, scope: &Scope, thing: Thing) -> Value {
+    thing
+        .object(scope, &run.lab().session)
+        .with("PSComputerName", scope.world.host_name(scope.host).as_str())
+        .into()
+}
+
+/// Emits what an order has made.
+pub(super) fn emit_new(run: &mut Invocation<'_>, before: &Scope, thing: Thing) -> Result<(), ErrorRecord> {
+    let scope = Scope::new(run.session(), before.host)?;
+    run.emit(shown(run, &scope, thing));
+    Ok(())
+}
+
+/// Refuses any value of a parameter but the one that the lab has.
+pub(super) fn check_fixed(
+    run: &Invocation<'_>,
+    param: &str,
+    value: &str,
+    remedy: &str,
+) -> Result<(), ErrorRecord> {
+    match run.value(param).map(Value::to_string).filter(|given| !same_name(given, value)) {
+        Some(given) => Err(invalid_argument(
+            "NotModelled",
+            &format!("{param} is {value} here, and the lab cannot make it {given}."),
+            remedy,
+        )),
+        None => Ok(()),
+    }
+}

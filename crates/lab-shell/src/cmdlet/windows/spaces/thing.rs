@@ -1,0 +1,131 @@
+//! What a storage object stands for, and which belong together. That is all that a pipeline between two cmdlets needs.
+
+use lab_session::Session;
+use lab_units::HostId;
+use lab_world::spaces::{Drive, DriveId, Tier};
+
+use super::scope::Scope;
+use super::{domain, drive, pool, subsystem, tier, virtual_disk};
+use crate::find;
+use crate::value::{Object, Value};
+
+/// The numbers are places in the lists of a [`Scope`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Thing {
+    HostSubsystem,
+    ClusterSubsystem,
+    Primordial,
+    Pool,
+    Drive(DriveId),
+    OtherDisk(usize),
+    /// A node as one that sees the whole pool.
+    Node(HostId),
+    /// A node as the holder of its own drives.
+    ScaleUnit(HostId),
+    /// By its first node.
+    Rack(HostId),
+    Volume(usize),
+    Job(usize),
+    Tier(usize, usize),
+    Template(usize),
+}
+
+impl Thing {
+    /// `None` if it is no storage object, or is gone.
+    pub(super) fn of(scope: &Scope, value: &Value) -> Option<Thing> {
+        let text = |property| value.member(property).to_string();
+        let name = text("FriendlyName");
+        let volume =
+            |name: &str| scope.spaces.volumes.iter().position(|it| it.name.is(name)).map(Thing::Volume);
+        let host = || find::host(&scope.world, &name).ok();
+        match &*value.type_name() {
+            "StorageSubSystem" if name.starts_with("Clustered") => Some(Thing::ClusterSubsystem),
+            "StorageSubSystem" => Some(Thing::HostSubsystem),
+            "StoragePool" if value.member("IsPrimordial").is_true() => Some(Thing::Primordial),
+            "StoragePool" => scope.spaces.pool.as_ref().filter(|it| it.name.is(&name)).map(|_| Thing::Pool),
+            "PhysicalDisk" => drive::find(scope, &text("SerialNumber")),
+            "StorageNode" => host().map(Thing::Node),
+            "StorageScaleUnit" => host().map(Thing::ScaleUnit),
+            "StorageRack" => domain::find_rack(scope, &name),
+            "VirtualDisk" => volume(&name),
+            "StorageTier" => tier::find(scope, &name),
+            "Disk" | "Partition" | "Volume" => {
+                let disk = scope.world.hosts[scope.host].disks.get(&text("DiskNumber").parse().ok()?);
+                match disk.and_then(|disk| scope.world.virtual_disk(disk.lun)) {
+                    Some(found) => volume(found.name.as_str()),
+                    None => drive::find(
+                        scope,
+                        &disk.map_or(text("SerialNumber"), |it| scope.world.luns[it.lun].name.to_string()),
+                    ),
+                }
+            }
+            _ => None,
+        }
+    }
+
+    pub(super) fn object(self, scope: &Scope, session: &Session) -> Object {
+        let volumes = &scope.spaces.volumes;
+        match self {
+            Thing::HostSubsystem => subsystem::of_host(scope),
+            Thing::ClusterSubsystem => subsystem::of_cluster(scope),
+            Thing::Primordial => pool::primordial(scope),
+            Thing::Pool => pool::object(scope),
+            Thing::Drive(id) => drive::object(scope, scope.spaces.drive(id)),
+            Thing::OtherDisk(at) => drive::other(scope, at),
+            Thing::Node(host) => domain::node(scope, host),
+            Thing::ScaleUnit(host) => {
+                domain::object(scope, self, "StorageScaleUnit", scope.world.host_name(host).as_str())
+            }
+            Thing::Rack(host) => {
+                domain::object(scope, self, "StorageRack", domain::rack(scope, host).unwrap_or_default())
+            }
+            Thing::Volume(at) => virtual_disk::object(scope, &volumes[at]),
+            Thing::Job(at) => virtual_disk::job(scope, session, &volumes[at]),
+            Thing::Tier(volume, at) => tier::object(scope, &volumes[volume], at),
+            Thing::Template(at) => tier::template(scope, at),
+        }
+    }
+
+    pub(super) fn is_related(self, scope: &Scope, other: Thing) -> bool {
+        if std::mem::discriminant(&self) == std::mem::discriminant(&other) {
+            return self == other;
+        }
+        let shares_drive = || scope.drives().any(|it| self.has(scope, it) && other.has(scope, it));
+        self.relation(scope, other).or_else(|| other.relation(scope, self)).unwrap_or_else(shares_drive)
+    }
+
+    /// The pairs that are decided without a search for a drive in common.
+    fn relation(self, scope: &Scope, other: Thing) -> Option<bool> {
+        use Thing::*;
+        Some(match (self, other) {
+            (Drive(id), _) => other.has(scope, scope.spaces.drive(id)),
+            (OtherDisk(_) | HostSubsystem, Node(host)) => host == scope.host,
+            (OtherDisk(_), _) => matches!(other, HostSubsystem | Primordial),
+            (Template(_), _) => matches!(other, Pool | ClusterSubsystem),
+            (Volume(one) | Job(one), Job(another) | Tier(another, _)) => one == another,
+            (HostSubsystem | ClusterSubsystem, Primordial) | (ClusterSubsystem, Node(_) | ScaleUnit(_)) => {
+                true
+            }
+            (Primordial, Pool | Volume(_) | Job(_) | Tier(..)) | (HostSubsystem, ClusterSubsystem) => false,
+            (Node(one), ScaleUnit(another)) => one == another,
+            _ => return None,
+        })
+    }
+
+    pub(super) fn has(self, scope: &Scope, drive: &Drive) -> bool {
+        let (volumes, is_shared) = (&scope.spaces.volumes, scope.spaces.config.is_some());
+        let uses = |tier: &Tier| tier.run(drive.id).slabs > 0;
+        match self {
+            Thing::ClusterSubsystem | Thing::Primordial => true,
+            Thing::HostSubsystem => drive.host == scope.host && !is_shared,
+            Thing::Pool => drive.is_pooled(),
+            Thing::Drive(id) => drive.id == id,
+            Thing::Node(host) => drive.host == host || is_shared,
+            Thing::ScaleUnit(host) => drive.host == host,
+            Thing::Rack(host) => domain::rack(scope, host) == domain::rack(scope, drive.host),
+            Thing::Volume(at) | Thing::Job(at) => volumes[at].tiers.iter().any(uses),
+            Thing::Tier(volume, at) => uses(&volumes[volume].tiers[at]),
+            Thing::OtherDisk(_) | Thing::Template(_) => false,
+        }
+    }
+}

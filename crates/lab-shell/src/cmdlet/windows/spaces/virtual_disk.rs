@@ -1,0 +1,229 @@
+//! Virtual disks and their jobs (facts: s2d C5, C6).
+
+use lab_session::Session;
+use lab_world::Event;
+use lab_world::spaces::{Detached, Event as SpacesEvent, JobKind, Order, Volume, VolumeState};
+
+use super::resiliency::{columns, with_layout, with_sizes};
+use super::scope::{CLUSTER_LIMIT, Scope, order, wait_for_jobs};
+use super::select::{HEALTH, ID, INPUT, NAME, Noun, OWNER, SESSION, list, targets};
+use super::thing::Thing;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::common::{time_span, wait};
+use crate::cmdlet::windows::host::edit::invalid_argument;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::Category;
+use crate::error::ErrorRecord;
+use crate::mirror::spaces::is_tiered;
+use crate::types::spaces as views;
+use crate::value::Object;
+
+pub(super) const VOLUMES: Noun = Noun {
+    what: "virtual disk of Storage Spaces",
+    all: |scope| (0..scope.spaces.volumes.len()).map(Thing::Volume).collect(),
+};
+pub(super) const JOBS: Noun = Noun {
+    what: "storage job",
+    all: |Scope { spaces, .. }| {
+        (0..spaces.volumes.len())
+            .filter(|at| spaces.job(&spaces.volumes[*at]).is_some())
+            .map(Thing::Job)
+            .collect()
+    },
+};
+pub(super) const NEW_SIZE: Param =
+    Param::new("Size", Kind::Size, "Its new size; it cannot shrink.").required();
+
+pub(super) const GET: Cmdlet = Cmdlet {
+    name: "Get-VirtualDisk",
+    aliases: &[],
+    synopsis: "Lists the virtual disks of Storage Spaces Direct, with their resiliency, health and footprint.",
+    signature: &[NAME, ID, HEALTH, OWNER, SESSION],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nStop-LabHost N3 -TurnOff\nWait-Lab 1m\n(Get-VirtualDisk Volume1).HealthStatus",
+        output: "Warning",
+    }],
+    run: Run::Now(|run| list(run, &VOLUMES)),
+};
+
+pub(super) const GET_JOB: Cmdlet = Cmdlet {
+    name: "Get-StorageJob",
+    aliases: &[],
+    synopsis: "Lists the repairs and rebalances that are running or suspended.",
+    signature: &[
+        NAME,
+        Param::new(
+            "JobState",
+            Kind::List(&Kind::Choice(&["Running", "Suspended", "Completed"])),
+            "Only those in this state.",
+        ),
+        OWNER,
+        SESSION,
+    ],
+    input: Input::Each,
+    changes: false,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nInvoke-LabFault DriveFailed -Target WP0001\n(Get-VirtualDisk Volume1 | Get-StorageJob).Name",
+        output: "Volume1-Repair",
+    }],
+    run: Run::Now(|run| list(run, &JOBS)),
+};
+
+pub(super) const REPAIR: Cmdlet = Cmdlet {
+    name: "Repair-VirtualDisk",
+    aliases: &[],
+    synopsis: "Waits for the repair of a virtual disk, which starts by itself. It is an error if the disk is not healthy then.",
+    signature: &[NAME, ID, INPUT, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nStop-LabHost N3\nWait-Lab 10m\nStart-LabHost N3\nWait-Lab 5m\nRepair-VirtualDisk Volume1\n(Get-VirtualDisk Volume1).HealthStatus",
+        output: "Healthy",
+    }],
+    run: Run::Waits(|run| Box::pin(repair(run))),
+};
+
+pub(super) const RESIZE: Cmdlet = Cmdlet {
+    name: "Resize-VirtualDisk",
+    aliases: &[],
+    synopsis: "Enlarges a virtual disk without tiers. Resize-Partition then makes the space usable.",
+    signature: &[NAME, ID, INPUT, NEW_SIZE, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nNew-Volume -FriendlyName Data -Size 100GB | Out-Null\nResize-VirtualDisk Data -Size 200GB\n(Get-VirtualDisk Data).FootprintOnPool / 1GB",
+        output: "600",
+    }],
+    run: Run::Now(resize),
+};
+
+pub(super) const REMOVE: Cmdlet = Cmdlet {
+    name: "Remove-VirtualDisk",
+    aliases: &[],
+    synopsis: "Deletes a virtual disk with its shared volume, unless a VM or a role uses it.",
+    signature: &[NAME, ID, INPUT, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nNew-Volume -FriendlyName Data -Size 100GB | Out-Null\nRemove-VirtualDisk Data\n@(Get-ClusterSharedVolume *Data*).Count",
+        output: "0",
+    }],
+    run: Run::Waits(|run| Box::pin(remove(run))),
+};
+
+fn chosen(run: &mut Invocation<'_>) -> Result<Vec<Volume>, ErrorRecord> {
+    let (scope, things) = targets(run, &VOLUMES)?;
+    Ok(scope
+        .spaces
+        .volumes
+        .into_iter()
+        .zip(0..)
+        .filter(|it| things.contains(&Thing::Volume(it.1)))
+        .map(|it| it.0)
+        .collect())
+}
+
+async fn repair(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for Volume { name, .. } in chosen(run)? {
+        if !run.should_process(name.as_str()) {
+            continue;
+        }
+        wait_for_jobs(run, Some(name.as_str())).await?;
+        let Some((spaces, volume)) =
+            run.world().spaces().and_then(|it| Some((it, it.volume(name.as_str())?)))
+        else {
+            continue;
+        };
+        let (state, job) = (spaces.volume_state(volume), spaces.job(volume));
+        let (why, remedy) = match job {
+            Some(job) if !job.is_suspended => continue,
+            None if state == VolumeState::Ok => continue,
+            _ if !state.is_online() => ("it is offline", "Debug-StorageSubSystem Cluster* shows why."),
+            Some(_) => ("no drive can take its copies", "Add or replace a drive."),
+            None => {
+                ("some of its drives do not answer", "Bring them back, or retire them with Set-PhysicalDisk.")
+            }
+        };
+        let fact = format!("{name} cannot be repaired, because {why}.");
+        run.write_error(ErrorRecord::refusal(Category::InvalidOperation, "CannotRepair", fact).hint(remedy));
+    }
+    Ok(())
+}
+
+fn resize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for volume in chosen(run)? {
+        if is_tiered(&volume) {
+            let fact = format!("{} is made of tiers.", volume.name);
+            return Err(invalid_argument("HasTiers", &fact, "Enlarge one of them with Resize-StorageTier."));
+        }
+        grow(run, &volume, 0)?;
+    }
+    Ok(())
+}
+
+pub(super) fn grow(run: &mut Invocation<'_>, volume: &Volume, tier: usize) -> Result<(), ErrorRecord> {
+    let size = run.bytes(NEW_SIZE.name).unwrap_or_default();
+    order(run, volume.name.as_str(), Order::Resize { volume: volume.name.clone(), tier: tier as u32, size })
+        .map(drop)
+}
+
+async fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    for Volume { name, .. } in chosen(run)? {
+        let lun = run.world().lun_of_virtual_disk(&name);
+        if order(run, name.as_str(), Order::RemoveVolume(name.clone()))? {
+            wait(run, CLUSTER_LIMIT, &format!("Removing {name}"), |world| {
+                lun.is_none_or(|it| !world.is_virtual_disk(it))
+            })
+            .await?;
+        }
+    }
+    Ok(())
+}
+
+pub(super) fn object(scope: &Scope, volume: &Volume) -> Object {
+    let state = scope.spaces.volume_state(volume);
+    let reason = match state {
+        VolumeState::Ok | VolumeState::Reduced { .. } | VolumeState::NoRedundancy => "None",
+        VolumeState::Detached(Detached::ByPolicy) => "By Policy",
+        VolumeState::Detached(Detached::MajorityDisksUnhealthy) => "Majority Disks Unhealthy",
+        VolumeState::Detached(Detached::Incomplete) => "Incomplete",
+    };
+    let object = scope
+        .object("VirtualDisk", volume.name.as_str(), state.health(), &state.operational_status())
+        .with("DetachedReason", reason)
+        .with("ProvisioningType", if volume.is_thin { "Thin" } else { "Fixed" })
+        .with("IsManualAttach", true)
+        .with("IsTiered", is_tiered(volume));
+    let only = volume.tiers.first().filter(|_| !is_tiered(volume));
+    let object = with_layout(object, scope, only.map(|it| (it.resiliency, it.media)), only.map(columns));
+    let object = with_sizes(object, &volume.tiers);
+    if scope.has_newer_tools() { object } else { object.viewed(&views::VIRTUAL_DISK_2016) }
+}
+
+pub(super) fn job(scope: &Scope, session: &Session, volume: &Volume) -> Object {
+    let job = scope.spaces.job(volume).expect("only volumes with a job are listed");
+    let name = match job.kind {
+        JobKind::Repair if scope.has_newer_tools() => format!("{}-Repair", volume.name),
+        JobKind::Repair => "Repair".to_owned(),
+        JobKind::Rebalance => "Rebalance".to_owned(),
+    };
+    let is_start = |event: &SpacesEvent| matches!(event, SpacesEvent::JobStarted(of, ..) | SpacesEvent::JobSuspended(of) if *of == volume.name);
+    let starts =
+        session.log().iter().filter(|it| matches!(&it.event, Event::Spaces(event) if is_start(event)));
+    let began = starts.map(|it| it.time).max().unwrap_or(session.now());
+    let total = job.done.0 + job.left.0;
+    Object::new("StorageJob")
+        .with("Name", name)
+        .with("UniqueId", scope.unique_id("StorageJob", volume.name.as_str()))
+        .with("IsBackgroundTask", true)
+        .with(
+            "ElapsedTime",
+            time_span(lab_kernel::SimDuration::from_secs(session.now().since(began).as_millis() / 1_000)),
+        )
+        .with("JobState", if job.is_suspended { "Suspended" } else { "Running" })
+        .with("PercentComplete", job.done.0.saturating_mul(100) / total.max(1))
+        .with("BytesProcessed", job.done.0)
+        .with("BytesTotal", total)
+}
