@@ -13,6 +13,7 @@ use lab_kernel::Engine;
 use lab_units::{ClusterId, NodeId, NodeSet};
 use lab_world::{Refusal, World};
 
+use super::layer::Layer;
 use super::matrix::{Lost, Matrix, Run, Step};
 use super::rehearsal::COPY;
 use super::trial::{Trial, count_votes, running, standing};
@@ -61,6 +62,9 @@ pub struct Explorer {
     jobs: Vec<Job>,
     done: usize,
     trial: Option<Trial>,
+    layer: Layer,
+    /// Those for the pool and the volumes, which run after this one.
+    storage: Vec<Explorer>,
 }
 
 impl Explorer {
@@ -77,6 +81,13 @@ impl Explorer {
     /// # Errors
     /// As [`Self::new`].
     pub fn of(session: &Session, cluster: ClusterId) -> Result<Self, Refusal> {
+        let layers = Layer::of_storage(&session.world().about(Some(cluster))).iter();
+        let storage =
+            layers.map(|layer| Self::of_layer(session, cluster, *layer)).collect::<Result<_, _>>()?;
+        Ok(Self { storage, ..Self::of_layer(session, cluster, Layer::Cluster)? })
+    }
+
+    fn of_layer(session: &Session, cluster: ClusterId, layer: Layer) -> Result<Self, Refusal> {
         let world = &session.world().about(Some(cluster));
         if world.cluster().is_none() {
             return Err(Refusal::NoCluster);
@@ -104,8 +115,11 @@ impl Explorer {
             done: 0,
             trial: None,
             root,
+            layer,
+            storage: Vec::new(),
         };
-        explorer.matrix.cells[0].at_once.count(true, 1, &Run::new());
+        let is_alive = layer.judge(world, count_votes(world, Lost::default(), true)).alive;
+        explorer.matrix.cells[0].at_once.count(is_alive, 1, &Run::new());
         explorer.end_round();
         Ok(explorer)
     }
@@ -114,8 +128,18 @@ impl Explorer {
         &self.matrix
     }
 
+    /// The matrices of the pool and the volumes, if the cluster has them. Their cells match those of the cluster's.
+    pub fn storage(&self) -> impl Iterator<Item = (Layer, &Matrix)> {
+        self.storage.iter().map(|it| (it.layer, &it.matrix))
+    }
+
     /// How much is done, in thousandths.
     pub fn progress_permille(&self) -> u32 {
+        self.storage.iter().chain([self]).map(Self::own_permille).sum::<u32>()
+            / (self.storage.len() as u32 + 1)
+    }
+
+    fn own_permille(&self) -> u32 {
         let rounds = self.matrix.nodes.len() + u32::from(self.matrix.witness);
         // The middle rounds have the most trials, so the progress is uneven. That is better than a wrong estimate.
         let done = u64::from(self.round.saturating_sub(1)) * 1_000
@@ -135,7 +159,7 @@ impl Explorer {
             }
             self.done += 1;
         }
-        true
+        self.storage.iter_mut().all(|it| it.advance(budget))
     }
 
     /// True once the job is done.
@@ -162,6 +186,7 @@ impl Explorer {
             Trial::begin(from.clone(), self.matrix.cluster, lost, settle)
         });
         let Some(step) = trial.advance(budget) else { return false };
+        let step = self.layer.judge(&trial.world().about(Some(self.matrix.cluster)), step);
         let engine = self.trial.take().filter(|_| step.alive).map(Trial::into_engine);
         self.record_outcome(job, Some(step), engine);
         true

@@ -62,7 +62,7 @@ pub struct Step {
     pub after: u32,
     /// The cluster answers.
     pub alive: bool,
-    /// The rule that decided: a row of facts: quorum §3.
+    /// The rule that decided: a row of facts: quorum §3, unless [`Self::layer`] is another.
     pub rule: &'static str,
 }
 

@@ -5,6 +5,7 @@
 //! count beside a verdict is the one that the nodes used, and only explains it.
 
 mod explorer;
+mod layer;
 mod matrix;
 mod rehearsal;
 mod trial;
@@ -15,6 +16,7 @@ mod tests;
 #[allow(deprecated)]
 pub use crate::deprecated::Fate;
 pub use explorer::{EXHAUSTIVE, Explorer};
+pub use layer::Layer;
 pub use matrix::{Cell, Lost, Matrix, Outcome, Run, Step, Tried};
 pub use rehearsal::{COPY, Rehearsal, possible_failures};
 pub use trial::{SETTLE_AFTER_DETECTION, commands, settle_time, standing};

@@ -1,7 +1,9 @@
 //! A copy of the lab that gets some commands and then runs for a while.
 
 use lab_kernel::{Advance, Engine, Model, SimDuration, SimTime};
+use lab_units::map::Set;
 use lab_world::fault::{self, Fault, FaultTarget, FaultTargetKind};
+use lab_world::spaces::{Spaces, Usage};
 use lab_world::{Command, Refusal, World};
 
 /// The estimated cost of copying a lab, in due entries.
@@ -56,14 +58,46 @@ impl Rehearsal {
     }
 }
 
-/// Every failure of a part that is possible now, with each of its targets, in catalogue order.
+/// Every failure of a part that is possible now, with each of its targets, in catalogue order. One drive stands for
+/// those of its kind in its host, and one host for its rack.
 pub fn possible_failures(engine: &Engine<World>) -> Vec<Fault> {
     let world = engine.model();
     let all = fault::ALL.iter().filter(|kind| !fault::TROUBLE.contains(&kind.name)).flat_map(|kind| {
         let targets = targets(world, kind.strikes).into_iter();
         targets.map(|struck| Fault { name: kind.name, struck })
     });
-    all.filter(|fault| world.admit(engine.now(), &Command::Inject(*fault)).is_ok()).collect()
+    all.filter(|fault| {
+        is_worth_trying(world, *fault) && world.admit(engine.now(), &Command::Inject(*fault)).is_ok()
+    })
+    .collect()
+}
+
+fn is_worth_trying(world: &World, fault: Fault) -> bool {
+    let has_spaces = world.spaces_cluster().is_some();
+    match (fault.name, fault.struck) {
+        // Nothing is lost.
+        ("DriveSlow" | fault::DIRTY_LOG_FULL, _) => false,
+        ("StoragePathLost", _) => {
+            !has_spaces || world.arrays.ids().any(|array| !world.is_hidden_array(array))
+        }
+        ("RackPowerLost", FaultTarget::Host(host)) => {
+            has_spaces
+                && world.hosts.ids().find(|other| world.rack_of(*other) == world.rack_of(host)) == Some(host)
+        }
+        _ => true,
+    }
+}
+
+/// One working drive of each kind in each host, with data if there is such a one.
+fn typical_drives(spaces: &Spaces) -> Vec<FaultTarget> {
+    let working = spaces.drives.iter().filter(|it| it.is_pooled() && spaces.works(it));
+    let (with_data, empty): (Vec<_>, Vec<_>) = working.partition(|it| spaces.holds_data(it.id));
+    let mut kinds = Set::new();
+    let firsts = with_data
+        .into_iter()
+        .chain(empty)
+        .filter(|it| kinds.insert((it.host, it.spec.media, it.usage == Usage::Cache)));
+    firsts.map(|it| FaultTarget::Drive(it.id)).collect()
 }
 
 fn targets(world: &World, kind: FaultTargetKind) -> Vec<FaultTarget> {
@@ -75,6 +109,6 @@ fn targets(world: &World, kind: FaultTargetKind) -> Vec<FaultTarget> {
         FaultTargetKind::Vm => world.vms.ids().map(FaultTarget::Vm).collect(),
         FaultTargetKind::Network => world.networks.ids().map(FaultTarget::Network).collect(),
         FaultTargetKind::Nic => world.nics.ids().map(FaultTarget::Nic).collect(),
-        FaultTargetKind::Drive => world.drives().map(|drive| FaultTarget::Drive(drive.id)).collect(),
+        FaultTargetKind::Drive => world.spaces().map(typical_drives).unwrap_or_default(),
     }
 }

@@ -367,3 +367,28 @@ fn without_a_cluster_or_a_quorum_there_is_nothing_to_explore() {
     dead.advance_by(SimDuration::from_secs(50));
     assert_eq!(refusal(&dead), Some(lab_world::Refusal::ClusterNotAnswering.to_string()));
 }
+
+/// Microsoft's table for the pool (facts: s2d §4). The lab differs from it in the two marked rows.
+#[test]
+fn s2d_p3_the_pool_survives_what_the_table_of_microsoft_says() {
+    let (yes, half, no) = (Some(Alive), Some(Depends), Some(Dead));
+    let rows = [
+        // The table says yes first, but no pool outlives its cluster (P1).
+        (2, NoWitness, [half, no, no], [half, no, no]),
+        (2, FileShare, [yes, no, no], [yes, no, no]),
+        (3, NoWitness, [yes, half, no], [yes, no, no]),
+        (3, FileShare, [yes, yes, no], [yes, no, no]),
+        // The table says no twice, but a cluster with quorum breaks the tie (P3).
+        (4, NoWitness, [yes, yes, half], [yes, yes, half]),
+        (4, FileShare, [yes, yes, yes], [yes, yes, yes]),
+        (5, NoWitness, [yes, yes, yes], [yes, yes, yes]),
+    ];
+    for (nodes, witness, cluster, pool) in rows {
+        let preset = Preset::Spaces { nodes, witness, era: WindowsVersion::Ws2022, is_bare: false };
+        let mut explorer = Explorer::new(&Session::new(Start { preset, seed: 1 })).expect("it runs");
+        while !explorer.advance(1_000) {}
+        assert_eq!(explorer.matrix().survivability(), cluster, "{preset:?}");
+        let storage: Vec<_> = explorer.storage().map(|(layer, it)| (layer, it.survivability())).collect();
+        assert_eq!(storage, [(Layer::Pool, pool), (Layer::Volumes, pool)], "{preset:?}");
+    }
+}

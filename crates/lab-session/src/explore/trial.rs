@@ -54,6 +54,7 @@ pub fn standing(world: &World) -> u64 {
         add_votes(database, &mut digest);
     }
     digest.u64(world.detection_time().as_nanos());
+    super::layer::add_storage(world, &mut digest);
     digest.finish()
 }
 
@@ -94,6 +95,10 @@ impl Trial {
             let [alive, dead] = self.outcomes;
             if is_alive(world) { Step { after: world.database().map_or(0, total), ..alive } } else { dead }
         })
+    }
+
+    pub(super) fn world(&self) -> &World {
+        self.copy.engine().model()
     }
 
     pub(super) fn into_engine(self) -> Engine<World> {
