@@ -9,7 +9,7 @@ pub(crate) mod decision;
 mod edit;
 mod events;
 mod guest;
-mod spaces;
+pub(crate) mod spaces;
 mod upkeep;
 mod value;
 

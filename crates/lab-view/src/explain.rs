@@ -4,6 +4,7 @@ mod about;
 mod cloud;
 mod context;
 mod contributing_causes;
+pub(crate) mod copies;
 mod decision;
 mod delay;
 mod disk;
@@ -33,7 +34,8 @@ pub use objects::objects_of;
 pub(crate) use subject::{group_in, vm_in};
 
 use contributing_causes::contributing_causes;
-use main_cause::{Lookback, main_cause};
+pub(crate) use main_cause::Lookback;
+use main_cause::main_cause;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventView {

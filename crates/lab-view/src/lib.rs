@@ -22,6 +22,7 @@ pub mod roles;
 pub mod rules;
 pub mod san;
 pub mod service;
+pub mod spaces;
 pub mod storage;
 pub mod story;
 pub mod text;

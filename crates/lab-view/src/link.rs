@@ -17,7 +17,7 @@ pub struct LinkView {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SenderRow {
-    /// The VM that the bytes belong to.
+    /// The VM that the bytes belong to; for a repair, the host that receives them.
     pub vm: Name,
     pub what: What,
     pub rate: BitsPerSec,
@@ -32,6 +32,8 @@ pub enum What {
     OtherMemory,
     /// Files that go to or come from storage.
     Files,
+    /// Copies that Storage Spaces Direct repairs or rebalances.
+    Repair,
 }
 
 /// The link of a running migration; `None` if the migration has ended or its path is cut.
@@ -46,8 +48,8 @@ pub fn link(world: &World, id: MigrationId) -> Option<LinkView> {
             Sender::Migration(other) if *other == id => (migration.vm, What::This),
             Sender::Migration(other) => (world.migrations[*other].vm, What::OtherMemory),
             Sender::Transfer(vm) | Sender::Load(vm) => (*vm, What::Files),
-            Sender::Repair(_) => {
-                return SenderRow { vm: "Storage repair".into(), what: What::Files, rate: *rate };
+            Sender::Repair(host) => {
+                return SenderRow { vm: world.host_name(*host), what: What::Repair, rate: *rate };
             }
         };
         SenderRow { vm: world.vms[vm].name.clone(), what, rate: *rate }

@@ -1,6 +1,6 @@
 //! The quorum matrix in words: the losses, the outcome for the cluster, and the reason.
 
-use lab_session::explore::{Cell, Lost, Matrix, Outcome, Run, Step, Tried};
+use lab_session::explore::{Cell, Layer, Lost, Matrix, Outcome, Run, Step, Tried};
 use lab_units::Votes;
 use lab_world::World;
 
@@ -76,7 +76,16 @@ fn votes_left(matrix: &Matrix, step: &Step) -> String {
         return "no node is left".to_owned();
     }
     let Step { held, total, .. } = *step;
-    format!("{held} of {total} {} left, {} needed", votes(total), Votes(total).majority())
+    match step.layer() {
+        Layer::Cluster => {
+            format!("{held} of {total} {} left, {} needed", votes(total), Votes(total).majority())
+        }
+        Layer::Pool => format!(
+            "{held} of {total} drive votes left, {} for the pool",
+            if step.alive { "enough" } else { "too few" }
+        ),
+        Layer::Volumes => format!("{held} of {} online", lab_text::counted(total as usize, "volume")),
+    }
 }
 
 const fn votes(count: u32) -> &'static str {

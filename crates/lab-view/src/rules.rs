@@ -33,6 +33,13 @@ const TROUBLESHOOTING: &str = "“Troubleshoot live migration issues”, Support
 const PRECOPY: &str = "Clark et al., Live Migration of Virtual Machines, NSDI 2005; the calculation is checked in the model card";
 const POLICY: &str =
     "Win32 Failover Cluster API property pages; Get-ClusterResource samples, windows-powershell-docs 2012 R2";
+const S2D_VOLUMES: &str = "“Plan volumes” and “Create volumes”, windowsserverdocs";
+const S2D_TOLERANCE: &str = "“Fault tolerance and storage efficiency”, windowsserverdocs";
+const S2D_HARDWARE: &str = "“Storage Spaces Direct hardware requirements”, windowsserverdocs";
+const S2D_LABS: &str = "Real output in microsoft/MSLab";
+const S2D_STATES: &str = "“Storage Spaces health and operational states”, windowsserverdocs";
+const S2D_HEALTH: &str = "“Health Service”, windowsserverdocs";
+const S2D_UPKEEP: &str = "“Failover cluster maintenance procedures”, azure-stack-docs";
 // Each course is named after the prefix of its rows in `docs/facts/seeds.md`.
 const S1: &str = "Course “Hyper-V R2 cluster with Cluster Shared Volumes”";
 const S2: &str = "Course “A home-made cluster”";
@@ -413,6 +420,93 @@ pub const ALL: &[Rule] = &[
         "After 150 seconds of silence, another host reads the heartbeat file, which a scheduled task on the silent host writes. If it is more than 3 minutes old, the host is Down. If no other host is up, it is Alert after 30 minutes. With vm.ha.enabled false, it is Alert at once.",
         CLOUDSTACK,
     ),
+    rule(
+        "s2d §2",
+        "Storage Spaces Direct came with 2016, nested volumes with 2019, and thin volumes with 2025.",
+        S2D_VOLUMES,
+    ),
+    rule(
+        "s2d §3",
+        "A two-way mirror needs two fault domains, a three-way mirror three, dual parity four, and a nested volume exactly two.",
+        S2D_TOLERANCE,
+    ),
+    rule(
+        "s2d D1",
+        "It needs 2 to 16 nodes with the Datacenter edition. The witness cannot be a disk.",
+        S2D_HARDWARE,
+    ),
+    rule(
+        "s2d D2",
+        "Each node needs four empty local capacity drives, a VM two. A cache takes two more.",
+        S2D_HARDWARE,
+    ),
+    rule("s2d D3", "A node holds up to 400 TB and a pool 4 PB; in 2016, 100 TB and 1 PB.", S2D_HARDWARE),
+    rule(
+        "s2d D7",
+        "A lost cache drive takes the drives behind it along, until they are bound to another and repaired.",
+        "“Understanding the storage pool cache”, windowsserverdocs",
+    ),
+    rule(
+        "s2d V1",
+        "Enabling makes one pool, its cache and its tier templates.",
+        "“Deploy Storage Spaces Direct”, windowsserverdocs",
+    ),
+    rule("s2d V2", "New-Volume makes the virtual disk, its file system and the shared volume.", S2D_VOLUMES),
+    rule(
+        "s2d V3",
+        "A volume spreads evenly over the capacity drives, with its copies in different fault domains.",
+        S2D_LABS,
+    ),
+    rule(
+        "s2d V4",
+        "The fault domain is the node, or the rack if racks were defined before enabling.",
+        S2D_LABS,
+    ),
+    rule("s2d V5", "A stripe needs a different drive for each column of each copy.", S2D_LABS),
+    rule("s2d V6", "A fixed volume must fit into the pool with all its copies.", S2D_VOLUMES),
+    rule("s2d V12", "The pool has tier templates for its kinds of drive and its number of nodes.", S2D_LABS),
+    rule(
+        "s2d R11",
+        "What counts is how many fault domains are hit. A stale copy counts as lost.",
+        S2D_TOLERANCE,
+    ),
+    rule(
+        "s2d P3",
+        "The pool needs more than half of its drive votes. A cluster with quorum breaks a tie, and the total never shrinks.",
+        "“Understanding cluster and pool quorum”, windowsserverdocs",
+    ),
+    rule("s2d P5", "Without pool quorum, all volumes are detached.", S2D_STATES),
+    rule("s2d S3", "CannotPoolReason says why a drive cannot join the pool.", S2D_STATES),
+    rule(
+        "s2d S6",
+        "A pool is read-only if it has no quorum, or if an administrator has set it so.",
+        S2D_STATES,
+    ),
+    rule(
+        "s2d J1",
+        "A drive is retired when its media fail, or after 15 minutes without contact.",
+        S2D_HEALTH,
+    ),
+    rule(
+        "s2d J3",
+        "The copies of a retired drive are rebuilt in free space. Without a suitable drive, the repair is suspended.",
+        S2D_HEALTH,
+    ),
+    rule("s2d M1", "Service one node at a time, and wait for the repair before the next.", S2D_UPKEEP),
+    rule("s2d M2", "From 2022 on, a drain also puts the node’s drives into maintenance mode.", S2D_UPKEEP),
+    rule("s2d M3", "A drain is refused while any volume is not healthy.", S2D_UPKEEP),
+    rule("s2d M4", "Storage maintenance mode does not take away a last copy.", POWERSHELL),
+    rule(
+        "s2d M7",
+        "A node’s data is moved off only if the other nodes have enough space and fault domains.",
+        "“Removing servers in Storage Spaces Direct”, windowsserverdocs",
+    ),
+    rule(
+        "s2d M8",
+        "Retire a drive and wait for the repair before removing it. Remove the volumes before the pool.",
+        S2D_LABS,
+    ),
+    rule("s2d C5", "A virtual disk can grow, but not shrink.", POWERSHELL),
     rule("S0-02", "When a host fails without warning, its VMs stop with it.", S0),
     rule("S0-23", "A virtual Fibre Channel port needs a host bus adapter that supports NPIV.", S0),
     rule("S0-24", "A VM has at most four virtual host bus adapters.", S0),

@@ -151,7 +151,7 @@ pub struct LoadRow {
 }
 
 pub fn arrays(world: &World) -> Vec<ArrayRow> {
-    world.arrays.ids().map(|id| array(world, id)).collect()
+    world.arrays.ids().filter(|id| !world.is_hidden_array(*id)).map(|id| array(world, id)).collect()
 }
 
 fn array(world: &World, id: ArrayId) -> ArrayRow {
@@ -233,7 +233,12 @@ fn host(world: &World, id: HostId) -> HostRow {
         policy: has_mpio.then_some(policy_words(host.path_policy)),
         sessions: sessions.collect(),
         paths: paths.collect(),
-        disks: host.disks.iter().map(|(number, disk)| disk_row(world, id, *number, disk)).collect(),
+        disks: host
+            .disks
+            .iter()
+            .filter(|(_, disk)| !world.is_virtual_disk(disk.lun))
+            .map(|(number, disk)| disk_row(world, id, *number, disk))
+            .collect(),
     }
 }
 
@@ -386,6 +391,9 @@ pub fn facts_of_lun(world: &World, id: LunId) -> Vec<(String, String)> {
     let mut facts = vec![("Granted to".to_owned(), list(&row.granted))];
     if let Some((kind, holders)) = &row.held {
         facts.push(("Reservation".to_owned(), format!("{}, held by {}", spaced(kind), list(holders))));
+    }
+    if world.is_virtual_disk(id) {
+        facts.clear();
     }
     let name = world.clusters.values().find_map(|cluster| cluster.disks.get(&id));
     let Some(name) = name else { return facts };

@@ -60,6 +60,7 @@ pub fn arrays(world: &World) -> Vec<ArrayView> {
     world
         .arrays
         .iter()
+        .filter(|(id, _)| !world.is_hidden_array(*id))
         .map(|(id, array)| ArrayView {
             id,
             name: array.name.clone(),
@@ -160,6 +161,8 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
 pub fn redirected(world: &World, id: LunId) -> Vec<(HostId, CsvMode)> {
     let is_detour = |mode: CsvMode| match mode {
         CsvMode::Direct | CsvMode::Paused => false,
+        // Storage Spaces Direct is meant to run this way (facts: s2d V2).
+        CsvMode::FileSystem(RedirectCause::Refs) => !world.is_virtual_disk(id),
         CsvMode::FileSystem(_) | CsvMode::Block | CsvMode::NoAccess => true,
     };
     let volumes = world.csvs.iter().filter(|(_, csv)| csv.lun == id);

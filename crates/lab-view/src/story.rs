@@ -4,6 +4,7 @@
 //! the cause that it names is one without which the effect does not happen.
 
 mod cause;
+pub(crate) mod copies;
 mod disk_io;
 mod impact;
 mod live_migration;

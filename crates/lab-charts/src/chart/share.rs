@@ -49,16 +49,19 @@ pub enum Kind {
     Migration,
     /// Files: redirected, saved, restored or copied.
     Storage,
+    /// Copies that Storage Spaces Direct repairs or rebalances.
+    Repair,
 }
 
 impl Kind {
-    const ALL: [Kind; 3] = [Kind::This, Kind::Migration, Kind::Storage];
+    const ALL: [Kind; 4] = [Kind::This, Kind::Migration, Kind::Storage, Kind::Repair];
 
     fn label(self) -> &'static str {
         match self {
             Kind::This => "this migration",
             Kind::Migration => "other migrations",
             Kind::Storage => "storage",
+            Kind::Repair => "storage repair",
         }
     }
 
@@ -67,6 +70,7 @@ impl Kind {
             Kind::This => Style::Mine,
             Kind::Migration => Style::Restart,
             Kind::Storage => Style::Storage,
+            Kind::Repair => Style::Planned,
         }
     }
 }
@@ -91,10 +95,10 @@ impl Share {
         let mine = lab_text::rate(self.rate_of(Kind::This));
         let mut out =
             format!("This migration uses {mine} of the {} {}", lab_text::rate(self.capacity), self.port);
-        for kind in [Kind::Migration, Kind::Storage] {
+        for kind in [Kind::Migration, Kind::Storage, Kind::Repair] {
             let rate = self.rate_of(kind);
             if rate > 0 {
-                let verb = if kind == Kind::Storage { "has" } else { "have" };
+                let verb = if kind == Kind::Migration { "have" } else { "has" };
                 out += &format!(", {} {verb} {}", kind.label(), lab_text::rate(rate));
             }
         }

@@ -93,7 +93,7 @@ pub fn trouble(world: &World) -> Option<&'static str> {
     } else if !database.networks.is_empty() || !database.interfaces.is_empty() {
         "A network or an adapter is down."
     } else {
-        return None;
+        return (crate::spaces::hooks_for(world)?.trouble)(world);
     })
 }
 

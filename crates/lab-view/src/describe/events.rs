@@ -37,7 +37,7 @@ pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::Guest(machine, event) => guest::of_guest(world, event).by(machine),
         Event::Service(service, event) => guest::of_service(world, *service, *event),
         Event::Upkeep(event) => upkeep::describe(world, event),
-        Event::Spaces(event) => super::spaces::describe(world, event),
+        Event::Spaces(event) => (crate::spaces::hooks().describe)(world, event),
         Event::Cloud(event) => cloud::describe(world, event),
 
         // Hosts
@@ -180,6 +180,7 @@ pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .field("lun", lun)
             .field("host", host)
             .text("{host} no longer has access to the LUN {lun}."),
+        Event::PoolExhausted { array, lun } if world.is_pool(*array) => new("PoolExhausted").field("volume", lun).text("The pool is full, so {volume} cannot grow."),
         Event::PoolExhausted { array, lun } => new("PoolExhausted")
             .field("array", array)
             .field("lun", lun)

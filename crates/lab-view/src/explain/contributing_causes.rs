@@ -41,6 +41,9 @@ pub(super) fn contributing_causes(past: &Lookback<'_>, reason: Option<EventId>) 
         | Kind::Service(..)
         | Kind::Other => Vec::new(),
     };
+    if let Some(hooks) = crate::spaces::hooks_for(past.world) {
+        all.extend((hooks.contributing_causes)(past));
+    }
     all.retain(|id| Some(*id) != reason);
     all
 }
@@ -168,7 +171,7 @@ impl Lookback<'_> {
         now.map(|record| record.id).into_iter().collect()
     }
 
-    fn volume_under(&self, vm: VmId) -> Option<&lab_world::state::Csv> {
+    pub(super) fn volume_under(&self, vm: VmId) -> Option<&lab_world::state::Csv> {
         match self.world.vms.get(vm)?.home {
             VmHome::Csv(csv) => self.world.csvs.get(csv),
             VmHome::Lun(_) | VmHome::Local(_) => None,

@@ -25,13 +25,12 @@ impl<'a> Lookback<'a> {
             None => true,
         };
         let at = |struck| match struck {
-            FaultTarget::Drive(_) => array.is_some_and(|array| self.world.is_pool(array)),
             FaultTarget::Host(id) => id == host || id == self.world.host_under(host),
             FaultTarget::Array(id) => Some(id) == array,
             FaultTarget::Network(network) => portal(network),
             FaultTarget::Nic(nic) => self.world.nics.get(nic).is_some_and(|nic| nic.host == host),
             FaultTarget::Witness(cluster) => cluster == self.world.cluster_id(),
-            FaultTarget::Cluster(_) | FaultTarget::Vm(_) => false,
+            FaultTarget::Cluster(_) | FaultTarget::Vm(_) | FaultTarget::Drive(_) => false,
         };
         let last = self.newest(&|event| match event {
             Event::FaultInjected(fault) | Event::FaultCleared(fault) => at(fault.struck),

@@ -18,7 +18,7 @@ use crate::explain::cluster_of;
 use crate::record::host_of_or_former;
 
 /// An event and the log before it.
-pub(super) struct Lookback<'a> {
+pub(crate) struct Lookback<'a> {
     pub(super) world: &'a World,
     pub(super) log: &'a Log<Record<Event>>,
     pub(super) record: &'a Record<Event>,
@@ -30,6 +30,9 @@ pub(super) type MaybeRecord<'a> = Option<&'a Record<Event>>;
 pub(super) fn main_cause(world: &World, log: &Log<Record<Event>>, record: &Record<Event>) -> Option<EventId> {
     let world = &world.about(cluster_of(world, &record.event));
     let past = Lookback { world, log, record };
+    if let Some(cause) = crate::spaces::hooks_for(world).and_then(|it| (it.main_cause)(&past)) {
+        return Some(cause);
+    }
     let found = match Kind::of(&record.event) {
         Kind::Cluster(host, event) => past.of_cluster_event(host, event),
         Kind::RouteUp(host, peer, network) => past.of_route_up(host, peer, network),

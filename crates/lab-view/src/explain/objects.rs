@@ -4,6 +4,7 @@ use lab_cluster::{ClusterEvent, Witness};
 use lab_units::{CsvId, GroupId, HostId, NetworkId, NodeId};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::service::ServiceEvent;
+use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
@@ -59,6 +60,8 @@ pub fn objects_of(world: &World, event: &Event) -> Vec<ObjectRef> {
         | Event::LunRevoked { lun, host }
         | Event::ScsiAnswered { lun, host, .. }
         | Event::VolumeDamaged { lun, by: host } => vec![Lun(lun), Host(host)],
+        Event::Spaces(ref event) => of_spaces(world, event).into_iter().collect(),
+        Event::PoolExhausted { lun, .. } if world.is_virtual_disk(lun) => vec![Lun(lun)],
         Event::PoolExhausted { array, lun } => vec![Array(array), Lun(lun)],
         Event::Service(id, ServiceEvent::Starting(host) | ServiceEvent::Started(host)) => {
             vec![Service(id), Host(host)]
@@ -129,6 +132,20 @@ fn only_object(world: &World, event: &Event) -> Option<ObjectRef> {
             _ => Vm(vm_in(world, event)?),
         },
     })
+}
+
+fn of_spaces(world: &World, event: &Spaces) -> Option<ObjectRef> {
+    match event {
+        Spaces::Drives(host, ..) | Spaces::Maintenance(host, _) => Some(Host(*host)),
+        Spaces::Retired(id, _) | Spaces::Stalled(id) | Spaces::Rebound(id) => {
+            world.drives().find(|it| it.id == *id).map(|it| Host(it.host))
+        }
+        Spaces::Volume(name, _)
+        | Spaces::JobStarted(name, ..)
+        | Spaces::JobSuspended(name)
+        | Spaces::JobEnded(name, ..) => world.lun_of_virtual_disk(name).map(Lun),
+        _ => world.spaces_cluster().map(Cluster),
+    }
 }
 
 /// `world` has the reporter's cluster in focus.

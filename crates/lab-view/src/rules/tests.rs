@@ -21,7 +21,7 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 /// The citations in the sources: string literals that begin with one.
 fn citations() -> Vec<String> {
     let mut files = Vec::new();
-    for room in ["lab-world/src", "lab-view/src", "lab-shell/src", "lab-cluster/src"] {
+    for room in ["lab-world/src", "lab-view/src", "lab-shell/src", "lab-cluster/src", "lab-spaces/src"] {
         sources(&root().join("crates").join(room), &mut files);
     }
     let is_row = |text: &str| {
@@ -49,9 +49,11 @@ fn marks(citation: &str) -> usize {
         |word: &str, sign: char| word.strip_prefix(sign).is_some_and(|rest| rest.parse::<u32>().is_ok());
     let number = |word: &str| word.strip_prefix('R')?.parse::<usize>().ok();
     let row = |word: &str| word.len() == 5 && word.starts_with('S') && word.as_bytes()[2] == b'-';
+    let is_of_s2d =
+        |word: &str| citation.contains("s2d") && "CDJMPSTV".chars().any(|sign| numbered(word, sign));
     let marks = words(citation).map(|word| match word.split_once('–') {
         Some((first, last)) => number(last).zip(number(first)).map_or(0, |(last, first)| last - first + 1),
-        None => usize::from(numbered(word, '§') || numbered(word, 'R') || row(word)),
+        None => usize::from(numbered(word, '§') || numbered(word, 'R') || is_of_s2d(word) || row(word)),
     });
     marks.sum()
 }
@@ -90,11 +92,12 @@ fn a_citation_names_its_rules_in_order() {
 }
 
 /// The headings of the page of rules, each with the beginnings of the citations below it.
-const SECTIONS: [(&str, &[&str]); 9] = [
+const SECTIONS: [(&str, &[&str]); 10] = [
     ("Quorum", &["quorum"]),
     ("Membership and events", &["membership", "events"]),
     ("Migration", &["migration"]),
     ("Storage", &["storage", "space", "letters"]),
+    ("Storage Spaces Direct", &["s2d"]),
     ("Roles", &["roles", "sites"]),
     ("Virtual machines", &["memory", "hyper-v", "guest-clusters"]),
     ("Operation", &["validation", "directory", "updating", "upgrade", "powershell"]),

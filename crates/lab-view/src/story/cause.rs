@@ -6,6 +6,7 @@ use lab_session::Session;
 use lab_units::{HostId, NodeId};
 use lab_world::command::VmAction;
 use lab_world::guest_os::GuestCommand;
+use lab_world::spaces::Order as SpacesOrder;
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, VmEdit};
 use lab_world::{Command, Event, World};
@@ -56,6 +57,10 @@ pub(super) fn suspect(command: &Command) -> Option<Suspect> {
         | Command::StopCluster
         | Command::Upkeep(Upkeep::Edit(Edit::Vm(_, VmEdit::Connect(_, None) | VmEdit::RemoveAdapter(_)))) => {
             Some(Suspect::Failure)
+        }
+        Command::Spaces(order) => {
+            matches!(**order, SpacesOrder::Maintain(_, true) | SpacesOrder::Retire(_, true))
+                .then_some(Suspect::Failure)
         }
         Command::Cluster(order) | Command::ClusterAt { order, .. } => match order {
             Order::Pause { .. } | Order::Drain { .. } | Order::Evict(_) | Order::Fail { .. } => {

@@ -13,7 +13,7 @@ use lab_world::timing::{GUEST_BOOT, VM_START};
 use lab_world::{Event, World};
 
 use super::segment::{End, Segment};
-use super::sentences::exact_reason;
+use super::sentences::{exact_reason, why_offline};
 use super::{Impact, Phase, Service, State, live_migration};
 use crate::availability::Reason;
 use crate::mark::Mark;
@@ -194,9 +194,10 @@ impl Outage<'_> {
         })
     }
 
-    /// False if a failure of the VM itself may hold up its start.
+    /// False if a failure of the VM itself, or of its virtual disk, may hold up its start.
     fn can_start(&self, vm: VmId) -> bool {
-        self.world.faults.iter().all(|fault| fault.struck != FaultTarget::Vm(vm))
+        why_offline(self.world, vm).is_none()
+            && self.world.faults.iter().all(|fault| fault.struck != FaultTarget::Vm(vm))
     }
 
     /// When Hyper-V began to start or to restore the VM during a phase.

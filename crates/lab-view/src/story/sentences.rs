@@ -6,6 +6,7 @@ use lab_kernel::SimDuration;
 use lab_units::{Name, VmId};
 use lab_world::World;
 use lab_world::service::{Outage, OutageCause};
+use lab_world::state::VmHome;
 
 use super::{Impact, Service, State};
 use crate::availability::Reason;
@@ -223,7 +224,10 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::QuorumLost, _) => {
             down("The cluster has lost quorum: too few votes are left, so no node may run a VM.")
         }
-        (Reason::NoDisk, _) => format!("{names} {is} down because {its} storage does not answer."),
+        (Reason::NoDisk, _) => {
+            let why = why_offline(&world, vm).map(|why| format!(" {why}")).unwrap_or_default();
+            format!("{names} {is} down because {its} storage does not answer.{why}")
+        }
         (Reason::VolumeFull, _) => format!("{names} {is} paused because {its} volume is full."),
         (Reason::Ordered, _) => format!("You stopped {names}."),
         (Reason::NoService, _) => {
@@ -236,6 +240,11 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             format!("{names} {is} running, but {its} users{} cannot reach {it}.", network.unwrap_or_default())
         }
     }
+}
+
+pub(super) fn why_offline(world: &World, vm: VmId) -> Option<String> {
+    let VmHome::Csv(csv) = world.vms[vm].home else { return None };
+    (crate::spaces::hooks_for(world)?.why_offline)(world, world.csvs.get(csv)?.lun)
 }
 
 /// As [`phase_times`], for a sentence that has just given the total.

@@ -88,7 +88,9 @@ fn carries_only_cluster_traffic(world: &World, network: NetworkId) -> bool {
     let has_only_cables = world.nics.values().all(|nic| nic.switch.is_none());
     let is_plain =
         has_only_hosts && has_only_cables && world.clusters.len() == 1 && world.services.is_empty();
-    let has_storage = world.arrays.values().any(|array| array.portals().any(|portal| portal == network));
+    // The copies of Storage Spaces Direct may take any network between the nodes.
+    let has_storage = world.spaces_cluster().is_some()
+        || world.arrays.values().any(|array| array.portals().any(|portal| portal == network));
     let has_users = world.vms.ids().any(|vm| world.network_of_users(vm) == Some(network));
     is_plain && world.cloud.is_none() && !has_storage && !has_users && are_wired_alike(world)
 }

@@ -88,6 +88,7 @@ pub(crate) fn share(lab: &Lab, view: &MigrationView) -> Option<Spec> {
             What::This => Kind::This,
             What::OtherMemory => Kind::Migration,
             What::Files => Kind::Storage,
+            What::Repair => Kind::Repair,
         },
         rate: row.rate.0,
     };

@@ -136,9 +136,10 @@ fn pending_move(world: &World, command: &Command) -> Option<Summary> {
     (world.group(*group)?.state == GroupState::Moving).then(|| Summary::new(Mark::Moving, headline, ""))
 }
 
-/// Paused or redirected I/O. The cluster is mentioned only if there is more to say than that all its nodes run.
+/// Missing copies, or paused or redirected I/O. The cluster is mentioned only if there is more to say than that all its
+/// nodes run.
 fn disk_io(session: &Session, command: &Command, since: SimTime) -> Option<Summary> {
-    let summary = Summary::of_disk_io(session, since)?;
+    let summary = Summary::of_copies(session, since).or_else(|| Summary::of_disk_io(session, since))?;
     let cluster = cluster_state(session, command);
     let (up, nodes) = count_nodes(&session.world().about(session.world().cluster_named_by(command)));
     Some(if up < nodes || cluster.len() > 1 { summary.followed_by(cluster) } else { summary })

@@ -1,0 +1,113 @@
+//! Why a volume of Storage Spaces Direct lacks copies, is repaired or is offline.
+
+use lab_cluster::ClusterEvent;
+use lab_kernel::EventId;
+use lab_units::map::Set;
+use lab_units::{LunId, Name};
+use lab_world::Event;
+use lab_world::spaces::{Detached, Event as Spaces, JobKind, PoolState, VolumeState};
+
+use super::main_cause::Lookback;
+
+/// The log chains the volumes that fail together, and gives a timer's event the cause that last set any timer.
+pub(crate) fn main_cause(past: &Lookback<'_>) -> Option<EventId> {
+    let newest = |fits: &dyn Fn(&Spaces) -> bool| Some(earlier(past).find(|(_, it)| fits(it))?.0);
+    match &past.record.event {
+        Event::VmCritical { vm, critical: true, .. } => {
+            let stored = past.log.get(past.record.cause?.0 as usize)?;
+            // An isolated node pauses its VMs whatever the volume does.
+            went_offline(past, past.volume_under(*vm)?.lun)
+                .filter(|_| !matches!(stored.event, Event::ServiceStopped { .. }))
+        }
+        Event::Cluster { note: ClusterEvent::GroupFailed { group, failure: Some(_) }, .. } => {
+            went_offline(past, past.lun_of(*group)?)
+        }
+        Event::Spaces(event) => match &**event {
+            Spaces::Retired(id, true) | Spaces::Rebound(id) | Spaces::Stalled(id)
+                if past.record.cause.is_some() =>
+            {
+                newest(&|it| matches!(it, Spaces::Drives(_, ids, _) if ids.contains(id)))
+            }
+            Spaces::JobEnded(name, ..) => {
+                newest(&|it| matches!(it, Spaces::JobStarted(its, ..) if its == name))
+            }
+            Spaces::Volume(name, state) => {
+                let (before, event) = earlier(past).next()?;
+                if state.is_online()
+                    && matches!(event, Spaces::JobEnded(its, ..) if its == name)
+                    && before.0 + 1 == past.record.id.0
+                {
+                    return Some(before);
+                }
+                let mut causes =
+                    std::iter::successors(Some(past.record), |it| past.log.get(it.cause?.0 as usize));
+                Some(causes.find(|it| !matches!(spaces_event(&it.event), Some(Spaces::Volume(..))))?.id)
+            }
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+pub(crate) fn contributing_causes(past: &Lookback<'_>) -> Vec<EventId> {
+    match &past.record.event {
+        Event::VmStartFailed { vm, .. } => {
+            let offline = past.volume_under(*vm).and_then(|csv| went_offline(past, csv.lun));
+            let Some(record) = offline.and_then(|id| past.log.get(id.0 as usize)) else { return Vec::new() };
+            [vec![record.id], contributing_causes(&Lookback { record, ..*past })].concat()
+        }
+        Event::Spaces(event) => match &**event {
+            Spaces::Volume(name, VolumeState::NoRedundancy) => since_healthy(past, name),
+            Spaces::Volume(
+                _,
+                VolumeState::Detached(Detached::Incomplete | Detached::MajorityDisksUnhealthy),
+            )
+            | Spaces::Pool(PoolState::NoQuorum, _) => still_absent(past),
+            _ => Vec::new(),
+        },
+        _ => Vec::new(),
+    }
+}
+
+pub(crate) fn spaces_event(event: &Event) -> Option<&Spaces> {
+    if let Event::Spaces(event) = event { Some(event) } else { None }
+}
+
+/// The newest first.
+fn earlier<'a>(past: &Lookback<'a>) -> impl Iterator<Item = (EventId, &'a Spaces)> {
+    past.all_before().filter_map(|record| Some((record.id, spaces_event(&record.event)?)))
+}
+
+/// `None` if the volume was online at the time.
+fn went_offline(past: &Lookback<'_>, lun: LunId) -> Option<EventId> {
+    let name = &past.world.virtual_disk(lun)?.name;
+    earlier(past).find_map(|(id, event)| match event {
+        Spaces::Volume(its, state) if its == name => Some((!state.is_online()).then_some(id)),
+        _ => None,
+    })?
+}
+
+/// The losses of the drives that had not come back.
+fn still_absent(past: &Lookback<'_>) -> Vec<EventId> {
+    let (mut drives, mut hosts) = (Set::new(), Set::new());
+    let absent = earlier(past).filter(|(_, event)| match event {
+        Spaces::Drives(_, ids, state) => {
+            ids.iter().filter(|id| drives.insert(**id)).count() > 0 && !state.works()
+        }
+        Spaces::Maintenance(host, is_on) => hosts.insert(*host) && *is_on,
+        _ => false,
+    });
+    absent.map(|(id, _)| id).collect()
+}
+
+/// A drive that is back counts until it is repaired (facts: s2d R11).
+fn since_healthy(past: &Lookback<'_>, name: &Name) -> Vec<EventId> {
+    let episode = earlier(past)
+        .take_while(|(_, it)| !matches!(it, Spaces::Volume(its, VolumeState::Ok) if its == name));
+    let steps = episode.filter(|(_, event)| match event {
+        Spaces::Drives(.., state) => !state.works(),
+        Spaces::JobStarted(its, JobKind::Repair, _) => its == name,
+        other => matches!(other, Spaces::Maintenance(_, true) | Spaces::Stalled(_)),
+    });
+    steps.map(|(id, _)| id).collect()
+}

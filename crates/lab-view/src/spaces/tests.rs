@@ -1,0 +1,122 @@
+use expect_test::expect;
+use lab_kernel::SimDuration;
+use lab_session::explore::{Explorer, Layer, Outcome, possible_failures};
+use lab_session::{Session, Start};
+use lab_units::{HostId, WindowsVersion};
+use lab_world::Command;
+use lab_world::fault::{Fault, FaultTarget};
+use lab_world::preset::{Preset, WitnessKind};
+use lab_world::spaces::{DriveId, Order};
+
+use crate::availability::Ledger;
+use crate::story::{Story, Summary, why};
+use crate::weak_point::{Plan, Search, failures_text};
+
+fn lab(nodes: u32) -> Session {
+    let preset = Preset::Spaces {
+        nodes,
+        witness: WitnessKind::FileShare,
+        era: WindowsVersion::Ws2022,
+        is_bare: false,
+    };
+    Session::new(Start { preset, seed: 1 })
+}
+
+fn give(lab: &mut Session, command: Command, seconds: u64) {
+    lab.submit(command).expect("it is admitted");
+    lab.advance_by(SimDuration::from_secs(seconds));
+}
+
+/// Two nodes, of which N2 has just begun to catch up.
+fn resyncing() -> Session {
+    let mut lab = lab(2);
+    give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(1), true))), 900);
+    give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(1), false))), 5);
+    lab
+}
+
+fn summary(lab: &Session) -> Summary {
+    let outage = Story::since(lab, &mut Ledger::default(), lab.origin()).summary(lab);
+    outage.or_else(|| Summary::of_copies(lab, lab.origin())).expect("something has happened")
+}
+
+fn told(lab: &Session) -> String {
+    let Summary { headline, detail, segments, .. } = summary(lab);
+    format!("{headline}\n{detail}\n{:?}\n", segments.iter().map(|it| &it.label).collect::<Vec<_>>())
+}
+
+/// The story, its cause, and the steps that the pool reports.
+fn explained(lab: &Session) -> String {
+    let answer = summary(lab).event.and_then(|event| why(lab, event)).expect("it is in the log");
+    let steps = answer.steps.into_iter().filter(|it| it.event.source == lab_world::spaces::Event::SOURCE);
+    told(lab) + &answer.cause + "\n" + &steps.map(|it| it.event.sentence + "\n").collect::<String>()
+}
+
+#[test]
+fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
+    let mut lab = lab(4);
+    assert_eq!(Summary::of_copies(&lab, lab.origin()), None);
+    give(&mut lab, Command::Inject(Fault { name: "DriveLost", struck: FaultTarget::Drive(DriveId(0)) }), 60);
+    expect![""].assert_eq(&explained(&lab));
+    lab.advance_by(SimDuration::from_secs(860));
+    expect![""].assert_eq(&told(&lab));
+}
+
+#[test]
+fn j4_a_resync_ends_when_its_story_says() {
+    let mut lab = resyncing();
+    expect![""].assert_eq(&told(&lab));
+    lab.advance_to(summary(&lab).deadline.expect("it copies"), u64::MAX);
+    expect![""].assert_eq(&told(&lab));
+}
+
+#[test]
+fn e11_a_vm_is_down_because_the_pool_lost_its_quorum() {
+    let mut lab = lab(3);
+    give(&mut lab, Command::CutPower(vec![HostId(1)]), 300);
+    give(&mut lab, Command::CutPower(vec![HostId(2)]), 600);
+    expect![""].assert_eq(&explained(&lab));
+}
+
+#[test]
+fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
+    let mut lab = resyncing();
+    give(&mut lab, Command::CutPower(vec![HostId(0)]), 600);
+    expect![""].assert_eq(&explained(&lab));
+}
+
+#[test]
+fn r11_during_a_repair_the_other_host_and_its_drives_are_weak_points() {
+    let lasting = |lab: &Session| {
+        let mut losses = possible_failures(&lab.fork());
+        losses.retain(|it| matches!(it.name, "HostPowerLost" | "DriveLost"));
+        let mut search = Search::new(lab, Plan::USUAL, None).among(losses);
+        while !search.advance(u64::MAX) {}
+        let mut found: Vec<_> = search
+            .found()
+            .iter()
+            .filter(|it| !it.is_back)
+            .map(|it| failures_text(lab.world(), &it.failures))
+            .collect();
+        found.dedup();
+        found
+    };
+    assert_eq!(lasting(&lab(2)), [""; 0]);
+    assert_eq!(lasting(&resyncing()), ["HostPowerLost N1", "DriveLost WP0001"]);
+    let mut explorer = Explorer::new(&resyncing()).expect("it runs");
+    explorer.advance(u64::MAX);
+    let one_node: Vec<_> = explorer.storage().map(|(layer, it)| (layer, it.survivability()[0])).collect();
+    assert_eq!(one_node, [(Layer::Pool, Some(Outcome::Alive)), (Layer::Volumes, Some(Outcome::Depends))]);
+}
+
+#[test]
+fn there_is_no_array_to_see_or_to_lose() {
+    let lab = lab(3);
+    assert!(crate::storage::arrays(lab.world()).is_empty() && crate::san::arrays(lab.world()).is_empty());
+    let failures = possible_failures(&lab.fork());
+    let count = |name| failures.iter().filter(|it| it.name == name).count();
+    assert_eq!(
+        ["DriveFailed", "DriveSlow", "DirtyRegionLogFull", "StoragePathLost", "ArrayDown"].map(count),
+        [3, 0, 0, 0, 0]
+    );
+}
