@@ -18,7 +18,7 @@ pub(crate) const BROKEN_CLUSTERS: Chapter = Chapter {
 };
 
 /// In the order of the course. The address of an exam counts them from 1.
-pub const ALL: [Chapter; 7] = [
+pub const ALL: [Chapter; 8] = [
     Chapter {
         title: "First steps",
         outcome: "move a running VM, and say what happens when a host, a cable or the witness fails",
@@ -40,6 +40,10 @@ pub const ALL: [Chapter; 7] = [
     Chapter {
         title: "Clusters of 2008 R2",
         outcome: "build and repair a cluster within the limits of Windows Server 2008 R2",
+    },
+    Chapter {
+        title: "Storage Spaces Direct",
+        outcome: "build a cluster without an array, say what its copies survive, and patch it safely",
     },
 ];
 
