@@ -74,8 +74,11 @@ impl Spaces {
         self.add_pool(name, &drives)?;
         self.default_templates().iter().try_for_each(|template| self.add_template(template))?;
         if self.rules.history {
+            let mut history = VolumeSpec::new(Volume::HISTORY.into(), HISTORY_SIZE);
+            // Assumed. With a column on every drive, its repair would find no target and block every drain.
+            history.tiers[0].columns = Some(1);
             // A tiny pool has no room for it.
-            _ = self.obey(&crate::Order::AddVolume(VolumeSpec::new(Volume::HISTORY.into(), HISTORY_SIZE)));
+            _ = self.obey(&crate::Order::AddVolume(history));
         }
         Ok(())
     }

@@ -37,6 +37,18 @@ fn d7_the_drives_of_a_lost_cache_drive_bind_to_the_other() {
 }
 
 #[test]
+fn v1_the_performance_history_is_repaired_without_a_new_drive() {
+    let mut lab = Lab::enabled(
+        lab_units::WindowsVersion::Ws2025,
+        (0..3).map(node).collect(),
+        &[drives(0..3, 4, Ssd, 1024)],
+    );
+    lab.fault(0, Failed, true);
+    lab.wait(HOUR);
+    assert_eq!(lab.state(), VolumeState::Ok);
+}
+
+#[test]
 fn v3_ten_times_the_capacity_takes_no_more_wakes() {
     let [small, large] = [1, 10].map(|times| {
         let mut lab =
