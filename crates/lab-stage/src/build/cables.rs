@@ -51,7 +51,7 @@ pub(super) fn client_network(world: &World) -> Option<NetworkId> {
 
 /// A host has one cable to all arrays that are on no network. The first of them stands for these cables.
 pub(super) fn direct_array(world: &World) -> Option<ArrayId> {
-    world.arrays.iter().find(|(id, array)| array.is_direct() && !world.is_pool(*id)).map(|(id, _)| id)
+    world.arrays.iter().find(|(id, array)| array.is_direct() && !world.is_hidden_array(*id)).map(|(id, _)| id)
 }
 
 pub(super) fn has_cable(world: &World, host: HostId, network: NetworkId) -> bool {

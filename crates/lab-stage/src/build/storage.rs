@@ -21,7 +21,8 @@ pub(super) fn arrays(lab: &Lab<'_>, flows: &[Flow]) -> Vec<Array> {
         _ => None,
     });
     let in_flows: Set<ObjectRef> = in_flows.collect();
-    let shown = lab.world.arrays.ids().filter(|id| lab.shows(Layer::Storage) && !lab.world.is_pool(*id));
+    let shown =
+        lab.world.arrays.ids().filter(|id| lab.shows(Layer::Storage) && !lab.world.is_hidden_array(*id));
     shown.map(|id| array(lab, id, &in_flows)).collect()
 }
 

@@ -12,8 +12,10 @@ use crate::scene::{Gauge, Host, MemoryCopy};
 pub(super) const LOWEST: i32 = 66;
 pub(super) const PAD: i32 = 9;
 /// A host this wide has room for any state beside a short name.
-const WIDE: i32 = 190;
+pub(super) const WIDE: i32 = 190;
 const GAUGE: i32 = 20;
+/// A gauge this wide says what it measures.
+const NAMED_GAUGE: i32 = 220;
 
 /// A narrow host has its state under its name, unless it is low too and the words of the moment fit beside it.
 pub(super) fn needs_tall_heading(place: &HostPlace<'_>) -> bool {
@@ -46,8 +48,9 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>) 
     let for_pages = pages.map_or(0, |(_, height)| height);
     let above_pages = Rect { height: room.height - for_pages, ..room };
     let spare = above_pages.height - vms::least_height(plan, host);
-    let for_footer =
-        draw_footer(&mut item, host, above_pages.moved((-rect.x, -rect.y)), spare, pages.is_none());
+    // Above drives, a gauge that does not say "Memory" would be read as theirs.
+    let wants_gauge = pages.is_none() && (plan.bay == 0 || room.width >= NAMED_GAUGE);
+    let for_footer = draw_footer(&mut item, host, above_pages.moved((-rect.x, -rect.y)), spare, wants_gauge);
     canvas.add(Depth::Machine, item);
     vms::draw(canvas, plan, place, Rect { height: above_pages.height - for_footer, ..room });
     if let Some((copy, height)) = pages {
@@ -121,7 +124,7 @@ fn draw_heading(item: &mut Item, plan: &Plan<'_>, host: &Host, width: i32) {
 /// Along the bottom of the room.
 fn draw_gauge(item: &mut Item, gauge: &Gauge, room: Rect) {
     // The words keep to the left, out of the way of traffic.
-    let words = if room.width >= 220 {
+    let words = if room.width >= NAMED_GAUGE {
         format!("Memory: {}", gauge.words)
     } else {
         Font::Note.fit(&gauge.words, room.width)

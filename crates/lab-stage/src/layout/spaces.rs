@@ -9,21 +9,33 @@ mod racks;
 mod repair;
 mod symbols;
 
+use lab_view::mark::Mark;
+
 use super::canvas::Canvas;
 use super::plan::{EDGE, GROUP_PAD, HostPlace, Plan};
 use crate::drawing::{Font, Rect};
 use crate::scene::Scene;
 use crate::scene::spaces::{Bay, Storage};
 
+/// In a longer and a shorter form.
+type News = (Mark, [String; 2]);
+
 pub(crate) struct Hooks {
     pool_height: fn(&Storage, (i32, i32)) -> i32,
     bay_height: fn(&Storage, Rect) -> i32,
+    tile_line: fn(&Plan<'_>, &Storage, &HostPlace<'_>) -> Option<News>,
     draw_bay: fn(&mut Canvas, &Plan<'_>, &Storage, &HostPlace<'_>),
     draw: fn(&mut Canvas, &Plan<'_>, &Storage),
 }
 
 pub(crate) fn hooks() -> Hooks {
-    Hooks { pool_height: row_height, bay_height: bay::height, draw_bay: bay::draw, draw: draw_shared }
+    Hooks {
+        pool_height: row_height,
+        bay_height: bay::height,
+        tile_line: bay::tile_line,
+        draw_bay: bay::draw,
+        draw: draw_shared,
+    }
 }
 
 fn hooked(scene: &Scene) -> Option<(&Storage, &'static Hooks)> {
@@ -38,6 +50,11 @@ pub(super) fn pool_height(scene: &Scene, frame: (i32, i32)) -> i32 {
 /// How much of a host's height its drives take.
 pub(super) fn bay_height(scene: &Scene, host: Rect) -> i32 {
     hooked(scene).map_or(0, |(storage, hooks)| (hooks.bay_height)(storage, host))
+}
+
+/// What is wrong with a tile's drives, if they have no caption to say it.
+pub(super) fn tile_line(plan: &Plan<'_>, place: &HostPlace<'_>) -> Option<News> {
+    hooked(plan.scene).and_then(|(storage, hooks)| (hooks.tile_line)(plan, storage, place))
 }
 
 pub(super) fn draw_bay(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>) {

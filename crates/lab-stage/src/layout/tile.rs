@@ -6,9 +6,9 @@ use lab_view::mark::Mark;
 use super::canvas::{ink, note_font};
 use super::host::PAD;
 use super::plan::{HostPlace, Plan};
-use super::{cables, remarks};
+use super::{cables, remarks, spaces};
 use crate::drawing::{Font, Item, Rect};
-use crate::scene::{Host, Scene, VmCounts};
+use crate::scene::{Scene, VmCounts};
 
 const LOWEST: i32 = 34;
 /// With two rows of the smallest drives.
@@ -30,7 +30,7 @@ pub(super) fn draw(item: &mut Item, plan: &Plan<'_>, place: &HostPlace<'_>) {
     if rect.height >= LOWEST + 22 {
         draw_vm_squares(item, host.counts, Rect::new(left, top + 35, room, 6));
     }
-    let (mark, texts) = line(plan, host);
+    let (mark, texts) = line(plan, place);
     let font = if room < 64 { Font::Note } else { note_font(mark) };
     let whole = texts.iter().find(|text| font.width(text) <= room).cloned();
     if whole.is_some() || mark == Mark::Ok {
@@ -57,7 +57,8 @@ fn draw_vm_squares(item: &mut Item, counts: VmCounts, row: Rect) {
 }
 
 /// What a tile says, in a longer and a shorter form.
-fn line(plan: &Plan<'_>, host: &Host) -> (Mark, [String; 2]) {
+fn line(plan: &Plan<'_>, place: &HostPlace<'_>) -> (Mark, [String; 2]) {
+    let host = place.host;
     let (label, all) = (&host.label, counted(host.counts.all as usize, "VM"));
     let of_all = |count: u32, what: &str| [format!("{count} of {all} {what}"), format!("{count} {what}")];
     let remark = host.remarks.first().map(|remark| (remark.mark, remarks::briefly(remark)));
@@ -73,6 +74,6 @@ fn line(plan: &Plan<'_>, host: &Host) -> (Mark, [String; 2]) {
         (Some((mark, remark)), _) => (mark, [remark, host.remarks[0].what.clone()]),
         (None, Some(trouble)) => (Mark::Bad, trouble),
         _ if host.counts.moving > 0 => (Mark::Moving, of_all(host.counts.moving, "moving")),
-        _ => (Mark::Ok, [all.clone(), all]),
+        _ => spaces::tile_line(plan, place).unwrap_or((Mark::Ok, [all.clone(), all])),
     }
 }

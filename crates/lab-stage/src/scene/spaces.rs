@@ -23,6 +23,8 @@ pub struct Storage {
 pub struct Bay {
     /// Its object is the host. The note is `4 × SSD`, or the news: `41 GB out of date`, `WP0003 failed`.
     pub label: Label,
+    /// For narrow places: `4 drives`, `out of date`, `1 failed`.
+    pub short_note: String,
     pub rack: Option<String>,
     pub drives: Vec<Drive>,
 }

@@ -2,6 +2,7 @@
 
 use lab_session::Session;
 use lab_stage::build::{Focus, scene};
+use lab_stage::drawing::Shape;
 use lab_stage::layout::draw;
 use lab_stage::scene::spaces::{Badge, Space};
 use lab_stage::scene::{Layer, Scene};
@@ -149,6 +150,32 @@ fn odd_drives_have_badges_and_the_hosts_of_a_rack_stand_together() {
             drives.iter().any(|it| it.badge == Some(badge) && it.label.spoken.contains(badge.words())),
             "{badge:?}"
         );
+    }
+}
+
+#[test]
+fn one_failed_drive_among_hundreds_is_told_in_words() {
+    let scene = look(&cluster(16, 24, 1, "Invoke-LabFault DriveFailed -Target WP0100"));
+    for frame in FRAMES {
+        let mut shapes = draw(&scene, frame).items.into_iter().flat_map(|item| item.shapes);
+        assert!(
+            shapes.any(
+                |it| matches!(it, Shape::Text { text, class: "ink-bad", .. } if text.contains("failed"))
+            ),
+            "{frame:?}"
+        );
+    }
+}
+
+#[test]
+fn a_removed_volume_is_drawn_no_more_even_if_it_was_selected() {
+    let mut session = cluster(3, 6, 2, "");
+    let selected = Some(look(&session).spaces.unwrap().volumes[1].label.object);
+    order(&mut session, Order::RemoveVolume("Volume2".into()));
+    for _ in 0..2 {
+        let scene = scene(&session, &mut Default::default(), &Focus { selected, hidden: &[] });
+        assert!(draw(&scene, FRAMES[0]).items.iter().all(|item| !item.spoken.contains("Volume2")));
+        run(&mut session, "Wait-Lab 1m");
     }
 }
 

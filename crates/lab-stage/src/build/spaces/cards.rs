@@ -49,7 +49,7 @@ fn volume(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> O
     let is_served = matches!(access, LunState::Online | LunState::Redirected);
     let job = spaces.job(volume).filter(|_| state.is_online() && is_served);
     let (mark, words) = match job {
-        Some(job) if job.is_suspended => (Mark::Warn, "repair suspended, no room for the copies"),
+        Some(job) if job.is_suspended => (Mark::Warn, "repair suspended, no drive to copy to"),
         Some(Job { kind: JobKind::Repair, .. }) => (Mark::Moving, "repairing"),
         Some(Job { kind: JobKind::Rebalance, .. }) => (Mark::Moving, "rebalancing"),
         None if state.is_online() && !is_served => lun_mark(access),

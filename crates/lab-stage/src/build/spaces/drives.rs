@@ -15,7 +15,9 @@ pub(super) fn bay(lab: &Lab<'_>, spaces: &Spaces, host: HostId) -> Option<Bay> {
     spaces.drives_of(host).next()?;
     let drives: Vec<Drive> = spaces.drives_of(host).map(|it| drive(lab, spaces, it)).collect();
     let (news, stock) = (news(&drives), stock(spaces, host));
-    let mark = news.first().map_or(Mark::Ok, |first| first.0);
+    let (mark, short_note) = news
+        .first()
+        .map_or((Mark::Ok, counted(drives.len(), "drive")), |(mark, _, short)| (*mark, short.clone()));
     let news = news.into_iter().map(|it| it.1).collect::<Vec<_>>().join(", ");
     let name = format!("Drives of {}", lab.world.host_name(host));
     let rack = spaces.node(host).and_then(|node| node.rack.as_ref()).or_else(|| lab.world.rack_of(host));
@@ -27,6 +29,7 @@ pub(super) fn bay(lab: &Lab<'_>, spaces: &Spaces, host: HostId) -> Option<Bay> {
             if news.is_empty() { &stock } else { &news },
             &[&stock, &news],
         ),
+        short_note,
         rack: rack.map(ToString::to_string),
         drives,
     })
@@ -41,8 +44,8 @@ fn stock(spaces: &Spaces, host: HostId) -> String {
     Media::ALL.into_iter().filter_map(of_media).collect::<Vec<_>>().join(" + ")
 }
 
-/// The most important first.
-fn news(drives: &[Drive]) -> Vec<(Mark, String)> {
+/// The most important first, each in a longer and a shorter form.
+fn news(drives: &[Drive]) -> Vec<(Mark, String, String)> {
     let with = |badge: Badge| {
         let all: Vec<&Drive> = drives.iter().filter(|drive| drive.badge == Some(badge)).collect();
         let first = &all.first()?.label;
@@ -50,14 +53,19 @@ fn news(drives: &[Drive]) -> Vec<(Mark, String)> {
             first.mark,
             match all.len() {
                 1 => format!("{} {}", first.name, badge.words()),
-                count if count == drives.len() => badge.words().to_owned(),
+                count if count == drives.len() => format!("drives {}", badge.words()),
                 count => format!("{} {}", counted(count, "drive"), badge.words()),
+            },
+            if badge == Badge::Maintenance {
+                "maintenance".to_owned()
+            } else {
+                format!("{} {}", all.len(), badge.words())
             },
         ))
     };
     let amount = |space: Space, mark| {
         let sum: u64 = drives.iter().map(|drive| drive.bytes_of(space)).sum();
-        (sum > 0).then(|| (mark, format!("{} {}", bytes(sum), space.words())))
+        (sum > 0).then(|| (mark, format!("{} {}", bytes(sum), space.words()), space.words().to_owned()))
     };
     let all = [
         with(Badge::Failed),

@@ -2,16 +2,16 @@
 
 use lab_view::mark::Mark;
 
-use super::symbols::{BADGE, HUE, draw_badge, draw_cells};
-use super::{bay_of, clauses};
+use super::symbols::{BADGE, HUE, draw_badge, draw_cells, draw_small_bolt};
+use super::{News, bay_of, clauses};
 use crate::drawing::{Font, Item, Rect};
 use crate::layout::canvas::{Canvas, Depth, fill, ink, note_font};
-use crate::layout::host::PAD;
+use crate::layout::host::{PAD, WIDE};
 use crate::layout::plan::{HostPlace, Plan};
 use crate::scene::spaces::{Badge, Bay, Drive, Space, Storage};
 
 /// What a host keeps for its heading, a row of VMs and a remark, and what a tile keeps for its two lines.
-const ABOVE_IN_HOST: i32 = 102;
+const ABOVE_IN_HOST: i32 = 86;
 const ABOVE_IN_TILE: i32 = 36;
 /// A host that would leave its drives less becomes a tile.
 const LOWEST_IN_HOST: i32 = 56;
@@ -21,12 +21,19 @@ const GAP: i32 = 4;
 /// The least width and height, with the gap, of a drive with its serial number and of one with cells.
 const LABELLED: (i32, i32) = (36, 44);
 const BOXED: (i32, i32) = (24, 24);
+/// The least size of a bay with a line of words above its drives.
+const CAPTIONED: (i32, i32) = (96, 66);
 const WIDEST: i32 = 96;
 
 pub(super) fn height(storage: &Storage, host: Rect) -> i32 {
-    match host.height - ABOVE_IN_HOST {
+    let second_line = if host.width < WIDE { LINE + 1 } else { 0 };
+    match host.height - ABOVE_IN_HOST - second_line {
         _ if storage.bays.is_empty() => 0,
-        spare if spare >= LOWEST_IN_HOST => spare.min(HIGHEST).min(host.height / 2),
+        // A few drives leave the room to the VMs and to the pages of a migration.
+        spare if spare >= LOWEST_IN_HOST && storage.bays.iter().all(|bay| bay.drives.len() <= 4) => {
+            spare.min(HIGHEST).min(host.height / 2)
+        }
+        spare if spare >= LOWEST_IN_HOST => spare.min(HIGHEST).min(host.height * 3 / 5),
         _ => host.height - ABOVE_IN_TILE,
     }
 }
@@ -35,14 +42,11 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, storage: &Storage, plac
     let Some(bay) = bay_of(storage, place) else { return };
     let (host, pad) = (place.rect, if place.rect.width < 80 { 4 } else { PAD });
     let mut room = Rect::new(host.x + pad, host.bottom() - plan.bay, host.width - 2 * pad, plan.bay - 7);
-    if room.height >= LABELLED.1 + LINE && room.width >= 80 {
+    if has_caption(plan, host) {
         let (mut caption, font) = (Item::decoration("d-bay"), note_font(bay.label.mark));
-        caption.text(
-            (room.x, room.y + 9),
-            clauses(font, &bay.label.note, room.width),
-            font,
-            ink(bay.label.mark),
-        );
+        let note = clauses(font, &bay.label.note, room.width);
+        let note = if note.ends_with('…') { font.fit(&bay.short_note, room.width) } else { note };
+        caption.text((room.x, room.y + 9), note, font, ink(bay.label.mark));
         canvas.add(Depth::Front, caption);
         room = Rect { y: room.y + LINE + 2, height: room.height - LINE - 2, ..room };
     }
@@ -57,6 +61,16 @@ pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>, storage: &Storage, plac
             .for_each(|(drive, slot)| canvas.add(Depth::Front, boxed(drive, slot, has_labels))),
         None => canvas.add(Depth::Front, overview(bay, room)),
     }
+}
+
+pub(super) fn tile_line(plan: &Plan<'_>, storage: &Storage, place: &HostPlace<'_>) -> Option<News> {
+    let Bay { label, short_note, .. } = bay_of(storage, place)?;
+    let is_news = !matches!(label.mark, Mark::Ok | Mark::Off) && !has_caption(plan, place.rect);
+    is_news.then(|| (label.mark, [label.note.clone(), short_note.clone()]))
+}
+
+fn has_caption(plan: &Plan<'_>, host: Rect) -> bool {
+    plan.bay >= CAPTIONED.1 && host.width >= CAPTIONED.0
 }
 
 /// The grid with the largest upright slots, if any has slots of the least size.
@@ -154,17 +168,18 @@ fn overview(bay: &Bay, room: Rect) -> Item {
             [Space::Missing, Space::Stale, Space::Awaited].into_iter().find(|it| drive.bytes_of(*it) > 0);
         match (drive.badge, worst) {
             (Some(badge), _) if slot.width.min(slot.height) >= BADGE - 3 => {
-                draw_badge(&mut item, slot.centre(), badge)
+                item.area(slot, 2, "page-absent");
+                draw_badge(&mut item, slot.centre(), badge);
             }
             _ if drive.label.mark == Mark::Bad => cells.push((slot, Space::Missing)),
             (_, Some(space)) => cells.push((slot, space)),
-            (Some(Badge::Cache), None) => item.area(slot, slot.width, "gauge-used"),
+            (Some(Badge::Cache), None) => draw_small_bolt(&mut item, slot.centre()),
             (Some(_), None) => {
                 item.area(Rect { y: slot.centre().1 - 1, height: 2, ..slot }, 0, fill(drive.label.mark))
             }
             (None, None) => {
                 let height = shares(drive.bytes, slot.height as u64)[Space::Current as usize] as i32;
-                cells.push((Rect { height: slot.height - height, ..slot }, Space::Free));
+                cells.push((slot, Space::Free));
                 cells.push((Rect { y: slot.bottom() - height, height, ..slot }, Space::Current));
             }
         }

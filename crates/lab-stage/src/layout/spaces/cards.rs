@@ -11,33 +11,37 @@ use crate::scene::Label;
 use crate::scene::spaces::{Card, Storage};
 
 const HEIGHT: i32 = 46;
-/// In a narrow frame, the resiliency has a line of its own.
+/// On a narrow card, the resiliency has a line of its own.
 const LINE: i32 = 14;
 const GAP: i32 = 6;
 const PAD: i32 = 8;
-const NARROWEST: i32 = 220;
+const NARROWEST: i32 = 148;
+const NARROWEST_LOW: i32 = 220;
 /// A lower frame needs its height for the hosts.
 const FRAME_FOR_TWO_ROWS: i32 = 540;
 
-fn columns(width: i32) -> i32 {
-    (width / NARROWEST).max(2)
+/// Cards get narrow only if that shows them all in one row.
+fn columns(storage: &Storage, width: i32) -> i32 {
+    let all = storage.volumes.len() as i32 + 1;
+    if all * NARROWEST <= width { all } else { (width / NARROWEST_LOW).max(2) }
 }
 
-fn pitch(width: i32) -> i32 {
-    HEIGHT + GAP + if width < 2 * NARROWEST { LINE } else { 0 }
+fn pitch(storage: &Storage, width: i32) -> i32 {
+    let in_a_row = columns(storage, width).min(storage.volumes.len() as i32 + 1);
+    HEIGHT + GAP + if width < in_a_row * NARROWEST_LOW { LINE } else { 0 }
 }
 
 pub(super) fn height(storage: &Storage, (width, frame): (i32, i32)) -> i32 {
-    let has_room = frame >= FRAME_FOR_TWO_ROWS && (width >= 2 * NARROWEST || storage.bays.len() <= 8);
-    let rows = if has_room && storage.volumes.len() as i32 >= columns(width) { 2 } else { 1 };
-    if storage.pool.is_some() { rows * pitch(width) } else { 0 }
+    let has_room = frame >= FRAME_FOR_TWO_ROWS && (width >= 2 * NARROWEST_LOW || storage.bays.len() <= 8);
+    let rows = if has_room && storage.volumes.len() as i32 >= columns(storage, width) { 2 } else { 1 };
+    if storage.pool.is_some() { rows * pitch(storage, width) } else { 0 }
 }
 
 pub(super) fn draw(canvas: &mut Canvas, storage: &Storage, room: Rect) {
     let Some(pool) = &storage.pool else { return };
-    let (pitch, count) = (pitch(room.width), storage.volumes.len());
+    let (pitch, count) = (pitch(storage, room.width), storage.volumes.len());
     let rows = (room.height / pitch).max(1) as usize;
-    let columns = (count + 1).div_ceil(rows).min(columns(room.width) as usize);
+    let columns = (count + 1).div_ceil(rows).min(columns(storage, room.width) as usize);
     let row = |at: usize| Rect { y: room.y + at as i32 * pitch, height: pitch - GAP, ..room };
     let mut places = (0..rows).flat_map(|at| spread(row(at), columns, i32::MAX));
     let (shown, rest) =

@@ -7,7 +7,7 @@ use crate::scene::Vote;
 use crate::scene::spaces::{Badge, Space, Storage};
 
 const LINE: i32 = 16;
-const GAP: i32 = 13;
+const GAP: i32 = 9;
 
 #[derive(Clone, Copy)]
 enum Symbol {
@@ -19,10 +19,10 @@ enum Symbol {
 impl Symbol {
     fn words(self) -> &'static str {
         match self {
-            Symbol::Cell(Space::Current) => "current copy",
             Symbol::Cell(space) => space.words(),
             Symbol::Badge(badge) => badge.words(),
-            Symbol::Vote => "drive vote",
+            // The same dot on a tile is the vote of its node.
+            Symbol::Vote => "vote",
         }
     }
 }

@@ -8,9 +8,9 @@ pub(super) const HUE: &str = "net-storage";
 /// The width and height of a badge.
 pub(super) const BADGE: i32 = 12;
 
-/// Cells of one kind share one shape.
+/// Cells of one kind share one shape. Free space lies at the back.
 pub(super) fn draw_cells(item: &mut Item, cells: &[(Rect, Space)]) {
-    for space in Space::ALL {
+    for space in Space::ALL.into_iter().rev() {
         let (outline, class): (fn(Rect) -> String, _) = match space {
             Space::Current => (block, "d-joint"),
             Space::Stale => (split_block, "page-again"),
@@ -37,6 +37,11 @@ pub(super) fn draw_badge(item: &mut Item, at: Point, badge: Badge) {
         Badge::Cache => ("M2-6-4 1h3.5L-2 6 4-1H.5Z", "gauge-used"),
     };
     item.path(at, data, class);
+}
+
+/// For a cache drive that is too small for its badge.
+pub(super) fn draw_small_bolt(item: &mut Item, at: Point) {
+    item.path(at, "M1.5-3.5-2.5.8h2l-1 2.7 4-4.3h-2Z", "gauge-used");
 }
 
 fn block(Rect { x, y, width, height }: Rect) -> String {
