@@ -130,6 +130,19 @@ pub(super) const ALL: &[View] = &[
         &[same("Up"), same("Down"), same("Witness"), same("Verdict"), same("Orders"), same("Because")],
     ),
     table(
+        "LabPoolQuorumCell",
+        "a combination of losses",
+        &[
+            same("Up"),
+            same("Down"),
+            same("Witness"),
+            same("Verdict"),
+            same("Pool"),
+            same("Volumes"),
+            same("Orders"),
+        ],
+    ),
+    table(
         "LabNodeTruth",
         "the truth about a node",
         &[

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use lab_kernel::SimDuration;
-use lab_session::explore::{self, Explorer, Matrix, Run};
+use lab_session::explore::{self, Explorer, Layer, Matrix, Run};
 use lab_session::{Entry, Start};
 use lab_units::ClusterId;
 use lab_world::Command;
@@ -20,6 +20,7 @@ const SLICE: u64 = 256;
 pub struct Exploration {
     explorer: Option<Explorer>,
     matrix: Option<Rc<Matrix>>,
+    storage: Vec<(Layer, Rc<Matrix>)>,
     /// The session's start when the computation began.
     start: Option<Start>,
     played: Option<Played>,
@@ -40,6 +41,8 @@ pub struct Played {
 pub struct MatrixNow {
     /// The matrix, as far as it is filled.
     pub matrix: Option<Rc<Matrix>>,
+    /// Those of the pool and the volumes.
+    pub storage: Vec<(Layer, Rc<Matrix>)>,
     /// How much of it is done in thousandths, while it is being computed.
     pub permille: Option<u32>,
     /// The cluster is no longer as it was when the matrix was begun.
@@ -49,6 +52,11 @@ pub struct MatrixNow {
 }
 
 impl MatrixNow {
+    /// The cluster's matrix comes first.
+    pub fn layers(&self) -> impl Iterator<Item = (Layer, Rc<Matrix>)> {
+        self.matrix.iter().map(|it| (Layer::Cluster, it.clone())).chain(self.storage.iter().cloned())
+    }
+
     /// Whether to compute automatically: there is no matrix, or it is stale and the simulation is paused.
     pub fn is_due(&self, is_running: bool) -> bool {
         let is_old = self.is_stale && self.played.is_none() && !is_running;
@@ -58,12 +66,19 @@ impl MatrixNow {
 
 impl Lab {
     pub fn matrix_now(&self, cluster: ClusterId) -> MatrixNow {
-        let Exploration { explorer, matrix, .. } = &self.exploration;
+        let Exploration { explorer, matrix, storage, .. } = &self.exploration;
         if matrix.as_ref().is_some_and(|matrix| matrix.cluster != cluster) {
-            return MatrixNow { matrix: None, permille: None, is_stale: false, played: None };
+            return MatrixNow {
+                matrix: None,
+                storage: Vec::new(),
+                permille: None,
+                is_stale: false,
+                played: None,
+            };
         }
         MatrixNow {
             matrix: matrix.clone(),
+            storage: storage.clone(),
             permille: explorer.as_ref().map(Explorer::progress_permille),
             is_stale: matrix.as_ref().is_some_and(|matrix| !self.is_current(matrix)),
             played: self.played().cloned(),
@@ -77,8 +92,14 @@ impl Lab {
     pub fn begin_matrix(&mut self, cluster: ClusterId) -> Result<(), Reason> {
         let explorer = Explorer::of(&self.session, cluster).map_err(|refusal| reason(&refusal))?;
         let matrix = Some(Rc::new(explorer.matrix().clone()));
-        self.exploration =
-            Exploration { explorer: Some(explorer), matrix, start: Some(self.session.start()), played: None };
+        let storage = explorer.storage().map(|(layer, it)| (layer, Rc::new(it.clone()))).collect();
+        self.exploration = Exploration {
+            explorer: Some(explorer),
+            matrix,
+            storage,
+            start: Some(self.session.start()),
+            played: None,
+        };
         Ok(())
     }
 
@@ -93,6 +114,11 @@ impl Lab {
         let known = self.exploration.matrix.as_ref().map(|matrix| matrix.finished);
         if known != Some(explorer.matrix().finished) {
             self.exploration.matrix = Some(Rc::new(explorer.matrix().clone()));
+        }
+        for ((_, known), (_, new)) in self.exploration.storage.iter_mut().zip(explorer.storage()) {
+            if known.finished != new.finished {
+                *known = Rc::new(new.clone());
+            }
         }
         if is_finished {
             self.exploration.explorer = None;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use lab_session::explore::Run;
+use lab_session::explore::{Layer, Run};
 use lab_units::ClusterId;
 use yew::prelude::*;
 
@@ -64,11 +64,14 @@ pub(crate) fn WhatIf() -> Html {
         let _ = lab.write(|lab| lab.begin_matrix(*cluster));
     });
     let bits = if width < ROOM_FOR_16 { 3 } else { 4 };
-    let view = use_memo((now.matrix.clone(), *timing, bits), |(matrix, timing, bits)| {
+    // The last layer is the one that users feel.
+    let wanted = use_state_eq(|| Layer::Volumes);
+    let (layer, shown) = now.layers().find(|it| it.0 == *wanted).or_else(|| now.layers().last()).unzip();
+    let view = use_memo((shown.clone(), *timing, bits), |(matrix, timing, bits)| {
         let matrix = matrix.as_ref()?;
         Some(Rc::new(context.lab.read(|lab| model::grid(&lab.about(cluster), matrix, *timing, *bits))))
     });
-    let (Some(matrix), Some(view)) = (&now.matrix, view.as_ref()) else {
+    let (Some(matrix), Some(view)) = (&shown, view.as_ref()) else {
         return html! { <section class="card what-if" ref={frame}>{ title() }<p class="sub">{ NOT_YET }</p></section> };
     };
     let place = (*selected).min(view.cells.len() - 1);
@@ -76,7 +79,7 @@ pub(crate) fn WhatIf() -> Html {
     let onselect = Callback::from(move |place| selected.set(place));
     html! {
         <section class="card what-if" ref={frame}>
-            <header>{ title() }{ switch(&timing) }</header>
+            <header>{ title() }{ layer_switch(&now, layer, &wanted) }{ switch(&timing) }</header>
             <p class="sub">{ if matrix.exhaustive { HOW_TO_READ } else { HOW_TO_READ_COUNTS } }</p>
             { notice(&context, &now, is_answering) }
             <div class={classes!("what-if-body", (now.is_stale && now.played.is_none()).then_some("is-stale"))}>
@@ -84,7 +87,7 @@ pub(crate) fn WhatIf() -> Html {
                     { VoteGrid { view: view.clone(), selected: place, onselect }.html() }
                     { legend(model::counts(view), matrix.exhaustive) }
                 </div>
-                { for detail.map(|detail| cell_details(&context, &detail)) }
+                { for detail.map(|detail| cell_details(&context, &detail, fates(&now, place, *timing))) }
             </div>
         </section>
     }
@@ -111,6 +114,35 @@ fn switch(timing: &UseStateHandle<Timing>) -> Html {
             }) }
         </fieldset>
     }
+}
+
+fn layer_switch(now: &MatrixNow, shown: Option<Layer>, wanted: &UseStateHandle<Layer>) -> Html {
+    html! {
+        if !now.storage.is_empty() {
+            <fieldset class="segments">
+                <legend class="unseen">{ "What must survive" }</legend>
+                { for now.layers().map(|(layer, _)| {
+                    let pick = wanted.clone();
+                    let onchange = Callback::from(move |_: Event| pick.set(layer));
+                    html! {
+                        <label><input type="radio" name="layer" checked={Some(layer) == shown} {onchange} /><span>{ layer.name() }</span></label>
+                    }
+                }) }
+            </fieldset>
+        }
+    }
+}
+
+/// It names its layer if there are several.
+fn verdict(now: &MatrixNow, layer: Layer, (mark, word): (Mark, &str)) -> Html {
+    let text = if now.storage.is_empty() { word.to_owned() } else { format!("{}: {word}", layer.name()) };
+    status(mark, &text)
+}
+
+fn fates(now: &MatrixNow, place: usize, timing: Timing) -> Html {
+    let fates =
+        now.layers().map(|(layer, it)| verdict(now, layer, model::fate(&it, &it.cells[place], timing)));
+    fates.map(|fate| html! { <p>{ fate }</p> }).collect()
 }
 
 /// The matrix's status: computing, played or stale.
@@ -149,7 +181,7 @@ fn notice(context: &Context, now: &MatrixNow, is_answering: bool) -> Html {
             </div>
         };
     }
-    let is_finished = now.matrix.as_ref().is_some_and(|matrix| matrix.is_finished());
+    let is_finished = now.layers().all(|(_, matrix)| matrix.is_finished());
     match (now.is_stale, is_finished) {
         (true, _) => html! {
             <div class="what-if-notice"><p>{ dot(Mark::Warn) }{ "The cluster has changed since this table was made." }</p>{ recompute_button(context).html() }</div>
@@ -168,9 +200,15 @@ fn recompute_button(context: &Context) -> Button {
 
 fn summary(now: &MatrixNow) -> Html {
     let rows = now.matrix.iter().flat_map(|matrix| model::survivability(matrix));
+    let answers = |row: usize| {
+        now.layers().filter_map(move |(layer, matrix)| {
+            let (_, mark, answer) = *model::survivability(&matrix).get(row)?;
+            Some(html! { <dd>{ verdict(now, layer, (mark, answer)) }</dd> })
+        })
+    };
     html! {
         <dl class="figures what-if-summary">
-            { for rows.map(|(question, mark, answer)| html! { <div><dt>{ question }</dt><dd>{ status(mark, answer) }</dd></div> }) }
+            { for rows.enumerate().map(|(row, (question, ..))| html! { <div><dt>{ question }</dt>{ for answers(row) }</div> }) }
         </dl>
     }
 }
@@ -189,12 +227,11 @@ fn legend([alive, depends, dead]: [usize; 3], has_edges: bool) -> Html {
 }
 
 /// Explains the selected cell and offers the runs that lead to it.
-fn cell_details(context: &Context, detail: &Detail) -> Html {
-    let (mark, word) = detail.fate;
+fn cell_details(context: &Context, detail: &Detail, fates: Html) -> Html {
     html! {
         <div class="what-if-told">
             <h3>{ &detail.title }</h3>
-            <p>{ status(mark, word) }</p>
+            { fates }
             <p id="cell-why">{ &detail.because }</p>
             <div class="actions-list">
                 { for detail.runs.iter().map(|(words, alive, run)| {

@@ -1,6 +1,6 @@
 //! The quorum matrix as a table: headers, cells, and the details of one cell.
 
-use lab_session::explore::{Cell, Lost, Matrix, Outcome, Run, Tried};
+use lab_session::explore::{Cell, Layer, Lost, Matrix, Outcome, Run, Tried};
 use lab_units::NodeId;
 use lab_view::matrix;
 use lab_world::World;
@@ -69,10 +69,14 @@ pub(crate) fn grid(world: &World, shown: &Matrix, timing: Timing, most_bits: usi
     VoteGridView { head, rows, cells }
 }
 
-fn cell_view(world: &World, shown: &Matrix, cell: &Cell, timing: Timing) -> GridCell {
+pub(crate) fn fate(shown: &Matrix, cell: &Cell, timing: Timing) -> (Mark, &'static str) {
     // An unfinished round has tried only some of the orders.
     let is_known = shown.finished.is_some_and(|finished| cell.lost.len() <= finished);
-    let (mark, word) = fate_mark(timing.fate(cell).filter(|_| is_known));
+    fate_mark(timing.fate(cell).filter(|_| is_known))
+}
+
+fn cell_view(world: &World, shown: &Matrix, cell: &Cell, timing: Timing) -> GridCell {
+    let (mark, word) = fate(shown, cell, timing);
     GridCell { mark, word, label: format!("{}: {word}", title(world, shown, cell)).into() }
 }
 
@@ -145,8 +149,6 @@ fn by_count(shown: &Matrix, most_columns: usize) -> (Vec<HeadRow>, Vec<GridRow>)
 pub(crate) struct Detail {
     /// What is lost.
     pub title: String,
-    /// What becomes of the cluster.
-    pub fate: (Mark, &'static str),
     pub because: String,
     /// Runs that can be played: what they do, how they end, and the run.
     pub runs: Vec<(String, bool, Run)>,
@@ -172,7 +174,6 @@ pub(crate) fn detail(world: &World, shown: &Matrix, place: usize, timing: Timing
     }
     Some(Detail {
         title: title(world, shown, cell),
-        fate: fate_mark(timing.fate(cell).filter(|_| is_known)),
         because: if is_known { matrix::because(world, shown, cell) } else { "Not tried yet.".to_owned() },
         runs: if is_known { runs } else { Vec::new() },
     })
@@ -205,6 +206,12 @@ pub(crate) fn ending_text(world: &World, run: &Run) -> String {
     let words = matrix::sequence(world, run);
     match fatal {
         None => format!("{words} lost: the cluster lives."),
+        Some(step) if step.layer() == Layer::Pool => {
+            format!("{words} lost: the cluster lives, but its pool has no quorum.")
+        }
+        Some(step) if step.layer() == Layer::Volumes => {
+            format!("{words} lost: the cluster lives, but a volume is offline.")
+        }
         Some(step) if run.len() > 1 && step.lost != Lost::default() => {
             format!("{words}: the loss of {} ended the cluster.", matrix::lost_names(world, step.lost))
         }
