@@ -57,17 +57,39 @@ fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
     let mut lab = lab(4);
     assert_eq!(Summary::of_copies(&lab, lab.origin()), None);
     give(&mut lab, Command::Inject(Fault { name: "DriveLost", struck: FaultTarget::Drive(DriveId(0)) }), 60);
-    expect![""].assert_eq(&explained(&lab));
+    expect![[r#"
+        Volume1 is online, but lacks its copies on the drive WP0001 of N1.
+        The pool waits 15 minutes for a missing drive, and then retires it. No node can be drained meanwhile.
+        ["copies missing"]
+        The cause: the drive WP0001 was pulled.
+        The drive WP0001 of N1 stopped answering.
+        Volume1 is online, but lacks some copies.
+    "#]]
+    .assert_eq(&explained(&lab));
     lab.advance_by(SimDuration::from_secs(860));
-    expect![""].assert_eq(&told(&lab));
+    expect![[r#"
+        Volume1 is online, and is being repaired.
+        The pool rebuilds the copies from the drive WP0001 of N1 on other drives: 384 GB in all. No node can be drained meanwhile.
+        ["copies missing", "repair"]
+    "#]].assert_eq(&told(&lab));
 }
 
 #[test]
 fn j4_a_resync_ends_when_its_story_says() {
     let mut lab = resyncing();
-    expect![""].assert_eq(&told(&lab));
+    expect![[r#"
+        Volume1 is online, and is being repaired.
+        The copies on N2 are out of date, and have 176 GB to catch up on. No node can be drained meanwhile.
+        ["copies missing", "repair"]
+    "#]]
+    .assert_eq(&told(&lab));
     lab.advance_to(summary(&lab).deadline.expect("it copies"), u64::MAX);
-    expect![""].assert_eq(&told(&lab));
+    expect![[r#"
+        Volume1 is healthy again.
+        All its copies are current. The repair copied 176 GB.
+        ["copies missing", "repair"]
+    "#]]
+    .assert_eq(&told(&lab));
 }
 
 #[test]
@@ -75,14 +97,30 @@ fn e11_a_vm_is_down_because_the_pool_lost_its_quorum() {
     let mut lab = lab(3);
     give(&mut lab, Command::CutPower(vec![HostId(1)]), 300);
     give(&mut lab, Command::CutPower(vec![HostId(2)]), 600);
-    expect![""].assert_eq(&explained(&lab));
+    expect![[r#"
+        SQL1 and WEB1 are down because their storage does not answer.
+        Volume1 is offline: the pool has lost its quorum, with 2 of 6 drive votes and 3 needed.
+        ["no storage"]
+        Two things together caused it: the power of N2 was cut and the power of N3 was cut.
+        4 drives of N2 stopped answering.
+        4 drives of N3 stopped answering.
+        The pool lost its quorum: it has 2 of 6 drive votes, and needs 3.
+        Volume1 went offline with its pool.
+    "#]]
+    .assert_eq(&explained(&lab));
 }
 
 #[test]
 fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
     let mut lab = resyncing();
     give(&mut lab, Command::CutPower(vec![HostId(0)]), 600);
-    expect![""].assert_eq(&explained(&lab));
+    expect![[r#"
+        SQL1 and WEB1 are down because their storage does not answer.
+        The power of N1 was cut. Volume1 is offline: the copies on N2 are out of date, and those on N1 are missing.
+        ["notice", "count votes", "wait for N1", "no storage"]
+        Two things together caused it: the drives of N2 went into maintenance mode, and miss all writes and the power of N1 was cut.
+        The drives of N2 went into maintenance mode, and miss all writes.
+    "#]].assert_eq(&explained(&lab));
 }
 
 #[test]
