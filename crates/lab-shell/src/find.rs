@@ -84,7 +84,11 @@ pub(crate) fn nic(world: &World, host: HostId, given: &str) -> Result<NicId, Err
 }
 
 pub(crate) fn array(world: &World, given: &str) -> Result<ArrayId, ErrorRecord> {
-    let all = world.arrays.iter().map(|(id, array)| (id, array.name.clone()));
+    let all = world
+        .arrays
+        .iter()
+        .filter(|it| !world.is_hidden_array(it.0))
+        .map(|(id, array)| (id, array.name.clone()));
     pick("array", world.short_name(given), all, "New-LabArray creates one.")
 }
 
@@ -158,7 +162,7 @@ pub(crate) fn fault_target(
 
 pub(crate) fn fault_target_names(world: &World) -> Vec<Name> {
     let hosts = world.hosts.with_guests().values().map(|host| &host.name);
-    let arrays = world.arrays.values().map(|array| &array.name);
+    let arrays = world.arrays.iter().filter(|it| !world.is_hidden_array(it.0)).map(|it| &it.1.name);
     let vms = world.vms.values().map(|vm| &vm.name);
     let networks = world.networks.values().map(|network| &network.name);
     let adapters = adapters(world).map(|(_, name)| name);
@@ -169,6 +173,7 @@ pub(crate) fn fault_target_names(world: &World) -> Vec<Name> {
         .chain(world.clusters.values().map(|cluster| &cluster.name))
         .cloned()
         .chain(adapters)
+        .chain(world.drives().map(|it| it.id.serial_number().into()))
         .chain(witnesses(world).map(|(_, name)| name))
         .collect()
 }

@@ -363,8 +363,15 @@ fn names(session: &Session, kind: Names) -> Vec<String> {
             .values()
             .flat_map(|host| host.switches.iter().map(|switch| switch.name.clone()))
             .collect(),
-        Names::Array => world.arrays.values().map(|array| array.name.clone()).collect(),
-        Names::Lun => world.luns.values().map(|lun| lun.name.clone()).collect(),
+        Names::Array => world
+            .arrays
+            .iter()
+            .filter(|it| !world.is_hidden_array(it.0))
+            .map(|it| it.1.name.clone())
+            .collect(),
+        Names::Lun => {
+            world.luns.values().filter(|lun| !world.is_pool(lun.array)).map(|lun| lun.name.clone()).collect()
+        }
         Names::Target => world.targets.values().map(|target| target.iqn.clone()).collect(),
         Names::ClusterDisk => {
             world.clusters.values().flat_map(|cluster| cluster.disks.values().cloned()).collect()

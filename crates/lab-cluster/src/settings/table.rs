@@ -178,6 +178,7 @@ stored! {
         number(IP_ADDRESS, "ProbePort", Ws2012, (0, 65_535), |_, _| 0).stored_only(),
         number(IP_ADDRESS, "OverrideAddressMatch", Ws2008, (0, 1), |_, _| 0).stored_only(),
         number(PHYSICAL_DISK, "DiskRunChkDsk", Ws2008, (0, 7), |_, _| 0).stored_only(),
+        number(PHYSICAL_DISK, "DiskRecoveryAction", Ws2016, (0, 1), |_, _| 0).stored_only(),
         number(PHYSICAL_DISK, "EnableBlockCache", Ws2012R2, (0, 1), |_, _| 1).stored_only(),
         text(ResourceOfType("Generic Service"), "StartupParameters").stored_only(),
         flag(VmIntegration, "Guest Service Interface", false).stored_only(),

@@ -7,7 +7,7 @@ const COMMANDS: &[Absent] = &[
     (&["*-ClusterSet*"], "The lab does not join clusters into cluster sets; -Cluster selects one cluster."),
     (
         &["*-ClusterStorageSpacesDirectDisk", "*-ClusterS2DDisk", "*-ClusterPerf*", "*-ClusterStorageNode"],
-        "The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
+        "The lab has no performance history, and the pool claims drives itself; use Get-PhysicalDisk.",
     ),
     (
         &["*-AccelNet*", "Get-VMAdaptersConnectedToEnabledIntentSwitch"],
@@ -146,8 +146,8 @@ const PARAMETERS: &[AbsentParameters] = &[
     ),
     (
         "*-ClusterNode",
-        &["CleanupDisks", "IgnoreStorageConnectivityLoss"],
-        "The lab has no Storage Spaces; leave it out.",
+        &["IgnoreStorageConnectivityLoss"],
+        "The lab evicts a node without that check; leave it out.",
     ),
     ("Clear-ClusterNode", &["Wait"], "The lab cleans a node at once; leave it out."),
     (
@@ -158,7 +158,7 @@ const PARAMETERS: &[AbsentParameters] = &[
     (
         "*-Cluster",
         &["S2D", "Pool"],
-        "The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
+        "Enable-ClusterS2D makes the pool, and Test-Cluster -Include checks its drives.",
     ),
     (
         "New-Cluster",

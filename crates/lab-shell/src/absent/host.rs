@@ -116,18 +116,8 @@ const PARAMETERS: &[AbsentParameters] = &[
     ),
     (
         "New-Volume",
-        &[
-            "Storage*",
-            "Size",
-            "UseMaximumSize",
-            "Resiliency*",
-            "Provisioning*",
-            "MediaType",
-            "NumberOf*",
-            "Physical*",
-            "*CacheSize",
-        ],
-        "The lab has no Storage Spaces; give a whole disk as -DiskNumber.",
+        &["StorageSubSystem*", "*CacheSize", "Interleave"],
+        "A volume of the lab has the defaults of its pool; leave it out.",
     ),
     (
         "*-Volume",

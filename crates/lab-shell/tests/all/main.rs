@@ -21,6 +21,7 @@ mod objects;
 mod processes;
 mod prompts;
 mod shipped;
+mod spaces;
 mod start_up;
 mod windows;
 mod wmi;

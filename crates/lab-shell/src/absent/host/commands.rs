@@ -96,6 +96,14 @@ pub(super) const COMMANDS: &[Absent] = &[
         "Virtual disks of the lab have a size but no contents; use Get-VHD and Resize-VHD.",
     ),
     (
+        &["New-VirtualDisk", "*-ResiliencySetting"],
+        "New-Volume makes a virtual disk with its volume; give the resiliency there.",
+    ),
+    (
+        &["*-StorageHealth*", "*-StorageEnclosure*", "*-StorageReliabilityCounter"],
+        "The lab has no enclosures or counters of drives; Get-HealthFault shows what is wrong.",
+    ),
+    (
         &[
             "*-ClusterS2D",
             "*-ClusterStorageSpacesDirect",
@@ -104,9 +112,8 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-PhysicalExtent*",
             "*-StoragePool",
             "*-*StorageTier*",
-            "*-ResiliencySetting",
         ],
-        "The lab has no Storage Spaces; its disks are on arrays, which New-LabArray makes.",
+        "The lab lacks this part of Storage Spaces; Get-Command -Module Storage lists what it has.",
     ),
     (
         &[

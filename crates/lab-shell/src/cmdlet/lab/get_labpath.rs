@@ -34,7 +34,11 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 .with("State", state_word(state))
                 .with("Optimized", world.is_optimised(lun, network))
         };
-        let paths = world.luns.ids().map(|lun| (lun, world.paths(host, lun)));
+        let paths = world
+            .luns
+            .ids()
+            .filter(|lun| !world.is_virtual_disk(*lun))
+            .map(|lun| (lun, world.paths(host, lun)));
         let objects: Vec<Object> =
             paths.flat_map(|(lun, paths)| paths.into_iter().map(move |path| object(lun, path))).collect();
         run.emit_all(objects);

@@ -41,6 +41,7 @@ mod object_ref;
 mod order;
 mod owners;
 mod parameter;
+pub(super) mod pool_resource;
 mod removal;
 mod remove_clusternode;
 mod remove_clustersharedvolume;

@@ -6,7 +6,7 @@ use lab_units::NodeId;
 use super::common::{database, find_group_row};
 use super::object_ref;
 use super::parameter::TYPES;
-use super::resource::find_resource;
+use super::pool_resource::find_with_group;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::error::{Category, ErrorRecord};
@@ -45,7 +45,7 @@ pub(super) fn owner_target(run: &Invocation<'_>) -> Result<OwnerTarget, ErrorRec
             Ok(OwnerTarget { name: row.name.to_string(), groups: row.groups, is_preference: true })
         }
         (None, Some(resource)) => {
-            let resource = find_resource(world, database, resource)?;
+            let resource = find_with_group(world, database, resource)?;
             Ok(OwnerTarget {
                 name: resource.name.to_string(),
                 groups: vec![resource.group],

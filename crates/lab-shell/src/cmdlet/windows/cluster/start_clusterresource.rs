@@ -5,6 +5,7 @@ use lab_world::upkeep::NameAction;
 
 use super::common::{CLUSTER, database, group_state};
 use super::order::order_and_wait;
+use super::pool_resource;
 use super::resource::{RESOURCE, Resource, emit_resource, find_resource};
 use super::start_clustergroup::{IGNORE_AFFINITY, start_order};
 use crate::cmdlet::windows::common::WAIT;
@@ -33,9 +34,12 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if given.eq_ignore_ascii_case(super::resource::CLUSTER_NAME) {
         return super::directory::act_on_name(run, NameAction::Start);
     }
-    let Resource { group, state, .. } = find_resource(run.world(), database(run)?, &given)?;
+    let Resource { group, state, kind, .. } = find_resource(run.world(), database(run)?, &given)?;
     if !run.should_process(&given) {
         return Ok(());
+    }
+    if kind == pool_resource::KIND {
+        pool_resource::check_quorum(run.world())?;
     }
     // Skip a resource that is already online, as Windows does.
     if state != "Online" {

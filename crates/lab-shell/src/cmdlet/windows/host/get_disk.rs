@@ -8,6 +8,7 @@ use lab_world::state::{Disk, Target};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{CIM, check_reachable, on_each_host, select_by_name};
 use crate::cmdlet::windows::guid::{GuidKind, guid};
+use crate::cmdlet::windows::spaces::disk as spaces;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::value::{Object, Value};
@@ -27,6 +28,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         CIM,
         Param::new("IscsiSession", Kind::Any, "Only the disks of this session.")
             .from_pipe(Pipe::Type(&["IscsiSession"])),
+        Param::new("VirtualDisk", Kind::Any, "Only the disk of this virtual or physical disk.")
+            .from_pipe(Pipe::Type(&["VirtualDisk", "PhysicalDisk"]))
+            .not_with(&["Number"]),
     ],
     input: Input::Each,
     changes: false,
@@ -38,13 +42,22 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "CimSession", list)
+    if run.value("VirtualDisk").is_none() {
+        let wanted: Vec<i64> = run.names("Number")?.iter().filter_map(|number| number.parse().ok()).collect();
+        return on_each_host(run, "CimSession", |run, host| list(run, host, &wanted));
+    }
+    for given in run.items("VirtualDisk") {
+        if let Some((host, number)) = spaces::of_object(run, &given)? {
+            list(run, host, &[number.into()])?;
+        }
+    }
+    Ok(())
 }
 
-fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    let wanted: Vec<i64> = run.names("Number")?.iter().filter_map(|number| number.parse().ok()).collect();
+fn list(run: &mut Invocation<'_>, host: HostId, wanted: &[i64]) -> Result<(), ErrorRecord> {
     let world = run.world();
-    check_disks_exist(world, host, &wanted)?;
+    let others = wanted.iter().copied().filter(|it| spaces::numbered(world, host, *it).is_none());
+    check_disks_exist(world, host, &others.collect::<Vec<_>>())?;
     let disks = &world.hosts[host].disks;
     let target = run.value("IscsiSession").map(|session| session.member("TargetNodeAddress").to_string());
     let is_of_session = |disk: &Disk| {
@@ -57,6 +70,8 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let shown = disks.iter().filter(|(number, disk)| is_wanted(**number) && is_of_session(disk));
     let mut objects: Vec<Value> =
         shown.map(|(number, disk)| disk_object(world, host, *number, disk).into()).collect();
+    let drives = spaces::drives(world, host).filter(|it| target.is_none() && is_wanted(spaces::number(it)));
+    objects.extend(drives.map(|it| spaces::object(world, it).into()));
     for param in ["FriendlyName", "SerialNumber", "UniqueId"] {
         let all: Vec<(Name, _)> =
             objects.into_iter().map(|it| (it.member(param).to_string().into(), it)).collect();
@@ -74,6 +89,9 @@ pub(super) fn check_disks_exist(world: &World, host: HostId, wanted: &[i64]) -> 
     match wanted.iter().find(|number| !is_there(number)) {
         None => Ok(()),
         Some(0) => Err(super::volume::own_disk()),
+        Some(number) if let Some(drive) = spaces::numbered(world, host, *number) => {
+            Err(spaces::only_for_pool(drive))
+        }
         Some(number) => {
             let message = format!("{} has no disk {number}.", world.host_name(host));
             Err(ErrorRecord::refusal(Category::ObjectNotFound, "NoSuchDisk", message)
@@ -115,6 +133,10 @@ pub(super) fn disk_object(world: &World, host: HostId, number: u32, disk: &Disk)
         None if world.is_local_drive(disk.lun) => ("WOLFPACK", "Local drive", "Local drive".to_owned()),
         None => ("WOLFPACK", array.name.as_str(), format!("{} disk", array.name)),
     };
+    let path = match world.is_virtual_disk(disk.lun) {
+        true => format!(r"\\?\Disk{{{id}}}"),
+        false => lab_view::san::device_path(array.name.as_str(), lun.name.as_str()),
+    };
     let allocated = if lun.partitions() > 0 { lun.volume_size().0 } else { 0 };
     Object::new("Disk")
         .with("Number", number)
@@ -125,7 +147,7 @@ pub(super) fn disk_object(world: &World, host: HostId, number: u32, disk: &Disk)
         .with("Size", lun.size.0)
         .with("PartitionStyle", style)
         .with("IsOffline", !online)
-        .with("Path", lab_view::san::device_path(array.name.as_str(), lun.name.as_str()))
+        .with("Path", path)
         .with("NumberOfPartitions", disk.guest_partitions + u32::from(lun.has_partition()))
         .with("IsClustered", world.clustered(disk.lun))
         .with("BusType", bus_type(world, disk.lun))

@@ -36,13 +36,23 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if run.flag("IsReadOnly") {
-        let message = "A disk of the lab cannot be made read-only.";
-        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NotModelled", message)
-            .hint("Set-Disk -IsOffline $true keeps everybody off it."));
-    }
     on_each_host(run, "CimSession", |run, host| {
         let disk = disk_number(run, "Number");
+        // The script that clears drives for a pool switches both settings off, and on again. The pool ignores them.
+        if crate::cmdlet::windows::spaces::disk::numbered(run.world(), host, disk.into()).is_some() {
+            if run.flag("IsOffline") || run.flag("IsReadOnly") {
+                run.gap(
+                    "In the lab a drive for the pool stays online and writable.",
+                    "The pool takes it either way.",
+                );
+            }
+            return check_disks_exist(run.world(), host, &[]);
+        }
+        if run.flag("IsReadOnly") {
+            let message = "A disk of the lab cannot be made read-only.";
+            return Err(ErrorRecord::mistake(Category::InvalidArgument, "NotModelled", message)
+                .hint("Set-Disk -IsOffline $true keeps everybody off it."));
+        }
         if run.value("IsOffline").is_none() {
             return check_disks_exist(run.world(), host, &[i64::from(disk)]);
         }

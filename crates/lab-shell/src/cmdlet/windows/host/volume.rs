@@ -11,7 +11,7 @@ use super::new_partition::drive_letter;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{CIM, check_reachable, host_name, select_by_name, submit_if_changed};
 use crate::cmdlet::windows::guid::{GuidKind, guid};
-use crate::cmdlet::windows::spaces::new_volume;
+use crate::cmdlet::windows::spaces::{disk, new_volume};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -182,7 +182,7 @@ pub(super) const CLEAR_DISK: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nUpdate-HostStorageCache\nNew-Volume -DiskNumber 3 -FriendlyName Data -DriveLetter R | Out-Null\nClear-Disk 3 -RemoveData\n(Get-Disk 3).PartitionStyle",
         output: "RAW",
     }],
-    run: Run::Now(|run| change(run, &["DiskNumber"], clear)),
+    run: Run::Now(|run| if disk::clear(run)? { Ok(()) } else { change(run, &["DiskNumber"], clear) }),
 };
 
 type DiskAction = fn(&mut Invocation<'_>, HostId, u32) -> Result<(), ErrorRecord>;

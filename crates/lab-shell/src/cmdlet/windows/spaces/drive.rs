@@ -48,6 +48,11 @@ pub(super) const GET: Cmdlet = Cmdlet {
         HEALTH,
         OWNER,
         CONNECTED,
+        Param::new(
+            "HasMetadata",
+            Kind::Switch,
+            "Only those that vote in the pool's quorum. In the lab a volume has no voters of its own.",
+        ),
         SESSION,
     ],
     input: Input::Each,
@@ -192,7 +197,7 @@ pub(super) fn find(scope: &Scope, serial: &str) -> Option<Thing> {
 }
 
 /// 1001, 1002 … in the first host, 2001 … in the second.
-pub(super) fn number(drive: &Drive) -> u32 {
+pub(crate) fn number(drive: &Drive) -> u32 {
     (drive.host.0 + 1) * 1_000 + drive.slot
 }
 

@@ -1,5 +1,6 @@
 //! The cmdlets of Storage Spaces Direct (facts: s2d §9). On a host without it, they list the little that Windows does.
 
+pub(super) mod disk;
 mod domain;
 mod drive;
 mod enable;

@@ -30,6 +30,7 @@ pub(super) const POOL_NAME: Param =
     Param::new("StoragePoolFriendlyName", Kind::Text, "The pool; wildcards are allowed.")
         .alias(&["StoragePoolName"]);
 const PROVISIONING: Param = Param::new("ProvisioningTypeDefault", Kind::Text, "Only Fixed.");
+const AWARENESS: Param = Param::new("FaultDomainAwarenessDefault", Kind::Text, "Only the one that it has.");
 const RESILIENCY: Param = Param::new("ResiliencySettingNameDefault", Kind::Text, "Only Mirror.");
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -86,6 +87,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         Param::new("IsReadOnly", Kind::Bool, "Whether changes to the pool are refused."),
         PROVISIONING,
         RESILIENCY,
+        AWARENESS,
         SESSION,
     ],
     input: Input::Each,
@@ -141,6 +143,8 @@ fn check_defaults(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     check_defaults(run)?;
+    let own = Scope::one(run)?.fault_domain_type();
+    check_fixed(run, AWARENESS.name, own, "Racks count if they are defined before Enable-ClusterS2D.")?;
     match run.truth("IsReadOnly") {
         Some(is_on) => change(run, Order::Set(Setting::ReadOnly, is_on.into())).map(drop),
         None => targets(run, &REAL_POOLS).map(drop),
@@ -203,7 +207,7 @@ pub(super) fn object(scope: &Scope) -> Object {
         .with("IsReadOnly", reason.is_some())
         .with("ReadOnlyReason", reason.unwrap_or("None"))
         .with("IsClustered", true)
-        .with("FaultDomainAwarenessDefault", scope.fault_domain_type())
+        .with(AWARENESS.name, scope.fault_domain_type())
         .with(PROVISIONING.name, "Fixed")
         .with(RESILIENCY.name, "Mirror");
     // A retired drive counts until it is removed.

@@ -71,6 +71,9 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
         } else {
             things.retain(|it| is_listed_unasked(&scope, *it));
         }
+        if run.takes("HasMetadata") && run.flag("HasMetadata") {
+            things.retain(|it| scope.spaces.voters().any(|voter| *it == Thing::Drive(voter.id)));
+        }
         for (_, object) in named(run, &scope, noun, &things)? {
             if FILTERS.iter().all(|param| fits(run, param, &object)) {
                 run.emit(object);
@@ -134,7 +137,8 @@ pub(super) fn given_of(
 ) -> Result<Vec<Thing>, ErrorRecord> {
     let (things, all) = (given(run, scope, param)?, (noun.all)(scope));
     if things.is_empty() || things.iter().any(|it| !all.contains(it)) {
-        let fact = format!("What was given as -{param} is not a {}.", noun.what);
+        let found = if things.is_empty() { "nothing" } else { "something else" };
+        let fact = format!("-{param} takes a {}, but was given {found}.", noun.what);
         return Err(invalid_argument("WrongObject", &fact, "Check what the command before it returns."));
     }
     Ok(things)

@@ -15,7 +15,8 @@ const SYSTEM: &str = "System";
 const OPERATIONAL: &str = "Microsoft-Windows-FailoverClustering/Operational";
 const VMMS_LOG: &str = "Microsoft-Windows-Hyper-V-VMMS-Admin";
 const HA_LOG: &str = "Microsoft-Windows-Hyper-V-High-Availability-Admin";
-pub(super) const LOGS: &[&str] = &[SYSTEM, OPERATIONAL, HA_LOG, VMMS_LOG];
+const SPACES_LOG: &str = "Microsoft-Windows-StorageSpaces-Driver/Operational";
+pub(super) const LOGS: &[&str] = &[SYSTEM, OPERATIONAL, HA_LOG, VMMS_LOG, SPACES_LOG];
 
 const CLUSTERING: &str = "Microsoft-Windows-FailoverClustering";
 pub(super) const VMMS: &str = "Microsoft-Windows-Hyper-V-VMMS";
@@ -23,10 +24,14 @@ const HA: &str = "Microsoft-Windows-Hyper-V-High-Availability";
 const EVENT_LOG: &str = "EventLog";
 pub(super) const SERVICES: &str = "Service Control Manager";
 const POWER: &str = "Microsoft-Windows-Kernel-Power";
-pub(super) const PROVIDERS: &[&str] = &[CLUSTERING, VMMS, HA, EVENT_LOG, POWER, "User32", SERVICES];
+const SPACES: &str = "Microsoft-Windows-StorageSpaces-Driver";
+pub(super) const PROVIDERS: &[&str] = &[CLUSTERING, VMMS, HA, EVENT_LOG, POWER, "User32", SERVICES, SPACES];
 
 /// Events that only these logs number, because the lab's own log has no need to.
 const ROUTINE: &[u32] = &[41, 1_074, 1_201, 1_204, 1_641, 6_005, 6_006, 6_008, 7_036];
+
+/// The pool's resource fails with it (facts: s2d P5).
+const POOL_FAILED: u32 = 102;
 
 pub(super) fn is_logged(id: u32) -> bool {
     ROUTINE.contains(&id) || lab_world::event::is_logged(id)
@@ -73,7 +78,9 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
     let cluster = world.cluster_of(host);
     let owners = Owners::of(session, cluster);
     let (mut all, mut counts, mut has_crashed) = (Vec::new(), [0; LOGS.len()], false);
+    let mut is_off = false;
     for record in log.iter().filter(|record| !is_hidden(log, record)) {
+        is_off = is_off_after(&record.event, host).unwrap_or(is_off);
         let mut add = |id, level, log, provider| {
             let count = &mut counts[LOGS.iter().position(|known| *known == log).unwrap_or_default()];
             *count += 1;
@@ -102,6 +109,14 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
             }
             Event::HostShuttingDown(it) if it == host => add(1_074, Level::Information, SYSTEM, "User32"),
             Event::HostOff(it) if it == host => add(6_006, Level::Information, SYSTEM, EVENT_LOG),
+            // Assumed: every node that runs logs them (facts: s2d L1, L2).
+            Event::Spaces(_) if !is_off && cluster.is_some() && cluster == world.spaces_cluster() => {
+                let filing = record.event.filing();
+                filing.id.into_iter().for_each(|id| add(id, filing.level, SPACES_LOG, SPACES));
+                if filing.id == Some(POOL_FAILED) {
+                    add(1_069, Level::Error, SYSTEM, CLUSTERING);
+                }
+            }
             _ if let Some((id, group)) = role_change(world, &record.event) => {
                 let is_owner =
                     |owner| cluster.is_some_and(|it| world.clusters[it].nodes.get(&owner) == Some(&host));
@@ -121,6 +136,14 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
     }
     all.reverse();
     all
+}
+
+fn is_off_after(event: &Event, host: HostId) -> Option<bool> {
+    match *event {
+        Event::PowerCut(it) | Event::StopError(it) | Event::HostOff(it) if it == host => Some(true),
+        Event::HostStarted(it) if it == host => Some(false),
+        _ => None,
+    }
 }
 
 /// The id, log and provider of an event that the lab numbers.

@@ -6,7 +6,7 @@ use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
 use super::entries::Entry;
-use crate::cmdlet::windows::cluster::network_name;
+use crate::cmdlet::windows::cluster::{network_name, pool_resource};
 use crate::cmdlet::windows::guid::{GuidKind, guid};
 use crate::find;
 
@@ -76,6 +76,9 @@ impl Facts<'_> {
             _ => None,
         };
         Some(match key {
+            "resource" if matches!(event, Event::Spaces(_)) => pool_resource::NAME.into(),
+            "group" if matches!(event, Event::Spaces(_)) => pool_resource::group_name(world),
+            "type" if matches!(event, Event::Spaces(_)) => pool_resource::KIND.into(),
             "writer" => self.record.who.to_string(),
             "service" => "Cluster Service".into(),
             "service_state" => self.entry.service_state().into(),

@@ -1,0 +1,64 @@
+//! The pool of Storage Spaces Direct as a resource (facts: s2d V1, P5). Its state follows from the pool's quorum; the
+//! cluster service of the lab has no group for it.
+
+use lab_cluster::Database;
+use lab_world::World;
+use lab_world::spaces::PoolState;
+
+use super::resource::{Resource, find_resource};
+use crate::cmdlet::windows::guid::{GuidKind, guid};
+use crate::cmdlet::windows::system::arguments::not_modelled;
+use crate::error::{Category, ErrorRecord};
+
+pub(crate) const NAME: &str = "Cluster Pool 1";
+pub(crate) const KIND: &str = "Storage Pool";
+
+/// In Windows it has a hidden group, named by a GUID.
+pub(crate) fn group_name(world: &World) -> String {
+    guid(world.seed, GuidKind::Group, u32::MAX)
+}
+
+pub(super) fn resource(world: &World, database: &Database) -> Option<Resource> {
+    let spaces = world
+        .spaces()
+        .filter(|it| it.pool.is_some() && world.spaces_cluster() == Some(world.cluster_id()))?;
+    let (group, core) = database.core()?;
+    Some(Resource {
+        name: NAME.into(),
+        state: if spaces.pool_state() == PoolState::NoQuorum { "Failed" } else { "Online" },
+        owner_group: group_name(world).into(),
+        owner: core.owner,
+        kind: KIND,
+        group,
+        in_maintenance: false,
+        index: 0,
+    })
+}
+
+/// A resource whose group is to be changed. For the pool, that would strike the core group.
+pub(super) fn find_with_group(
+    world: &World,
+    database: &Database,
+    given: &str,
+) -> Result<Resource, ErrorRecord> {
+    let resource = find_resource(world, database, given)?;
+    if resource.kind == KIND {
+        let fact = format!("In the lab {} only shows whether the pool has quorum.", resource.name);
+        return Err(not_modelled(fact, "Set-StoragePool and Remove-StoragePool change the pool."));
+    }
+    Ok(resource)
+}
+
+/// Why it does not start.
+pub(super) fn check_quorum(world: &World) -> Result<(), ErrorRecord> {
+    let Some(votes) = world.spaces().map(|it| it.votes()).filter(|it| it.present < it.needed) else {
+        return Ok(());
+    };
+    let fact = format!(
+        "The pool has no quorum: it has {} of {} votes, and needs {}.",
+        votes.present, votes.total, votes.needed
+    );
+    Err(ErrorRecord::refusal(Category::InvalidOperation, "NoPoolQuorum", fact)
+        .hint("Bring the missing nodes or drives back.")
+        .rule("facts: s2d P5, 0xc0380035"))
+}

@@ -1,0 +1,113 @@
+//! A drive outside the pool as a disk of its host, so that it can be found and cleared (facts: s2d T5).
+
+use lab_units::HostId;
+use lab_world::World;
+use lab_world::spaces::{Contents, Drive, Media, Order};
+
+pub(crate) use super::drive::number;
+use super::scope::{Scope, order};
+use super::thing::Thing;
+use crate::cmdlet::Invocation;
+use crate::cmdlet::windows::host::edit::invalid_argument;
+use crate::error::ErrorRecord;
+use crate::value::{Object, Value};
+
+/// Windows shows no disk for a drive that has the metadata of any pool.
+pub(crate) fn drives(world: &World, host: HostId) -> impl Iterator<Item = &Drive> {
+    world.drives().filter(move |it| {
+        it.host == host && !it.is_pooled() && !it.is_broken() && it.spec.contents != Contents::OtherPool
+    })
+}
+
+pub(crate) fn numbered(world: &World, host: HostId, disk: i64) -> Option<&Drive> {
+    drives(world, host).find(|it| i64::from(number(it)) == disk)
+}
+
+pub(crate) fn object(world: &World, drive: &Drive) -> Object {
+    let has_data = drive.spec.contents == Contents::Partitions;
+    let disk = Object::new("Disk")
+        .with("Number", number(drive))
+        .with("FriendlyName", drive.spec.model.as_str())
+        .with("SerialNumber", drive.id.serial_number())
+        .with("HealthStatus", "Healthy")
+        .with("OperationalStatus", "Online")
+        .with("Size", drive.spec.size.0)
+        .with("PartitionStyle", if has_data { "GPT" } else { "RAW" })
+        .with("NumberOfPartitions", u32::from(has_data))
+        .with("BusType", if drive.spec.media == Media::Nvme { "NVMe" } else { "SAS" })
+        .with("Model", drive.spec.model.as_str())
+        .with("PSComputerName", world.host_name(drive.host).as_str());
+    ["IsOffline", "IsReadOnly", "IsClustered", "IsBoot", "IsSystem"]
+        .into_iter()
+        .fold(disk, |it, name| it.with(name, false))
+}
+
+/// Why the other cmdlets for disks do not take such a drive.
+pub(crate) fn only_for_pool(drive: &Drive) -> ErrorRecord {
+    let fact = format!("In the lab disk {} can only be cleared or pooled.", number(drive));
+    invalid_argument("NotModelled", &fact, "Add-LabDrive without -Media adds a disk that can be partitioned.")
+}
+
+/// The host and number of the disk of a virtual or physical disk, if it has one.
+pub(crate) fn of_object(
+    run: &mut Invocation<'_>,
+    given: &Value,
+) -> Result<Option<(HostId, u32)>, ErrorRecord> {
+    let scope = Scope::one(run)?;
+    let world = &scope.world;
+    Ok(match Thing::of(&scope, given) {
+        Some(Thing::Volume(at)) => {
+            world.lun_of_virtual_disk(&scope.spaces.volumes[at].name).and_then(|lun| {
+                // Only its owner can change it.
+                let host = lab_view::storage::lun_view(world, lun).owner.unwrap_or(scope.host);
+                Some((host, world.disk_number(host, lun)?))
+            })
+        }
+        Some(Thing::Drive(id)) => {
+            drives(world, scope.spaces.drive(id).host).find(|it| it.id == id).map(|it| (it.host, number(it)))
+        }
+        Some(Thing::OtherDisk(_)) => {
+            given.member("DeviceId").to_string().parse().ok().filter(|it| *it > 0).map(|it| (scope.host, it))
+        }
+        Some(_) | None => {
+            return Err(invalid_argument(
+                "WrongObject",
+                "What was given is not a virtual or physical disk that exists now.",
+                "Get-VirtualDisk returns one.",
+            ));
+        }
+    })
+}
+
+/// `Clear-Disk`, if all the disks that it names are such drives. Returns whether they are.
+pub(crate) fn clear(run: &mut Invocation<'_>) -> Result<bool, ErrorRecord> {
+    let Some(drives) = named(run).filter(|all| !all.is_empty()) else { return Ok(false) };
+    for mut drive in drives {
+        crate::cmdlet::windows::common::check_reachable(run.world(), drive.host)?;
+        if drive.spec.contents == Contents::Partitions && !run.flag("RemoveData") {
+            return Err(invalid_argument(
+                "DiskHasData",
+                &format!("Disk {} has a partition.", number(&drive)),
+                "Add -RemoveData to delete it.",
+            ));
+        }
+        if order(run, &drive.id.serial_number(), Order::Wipe(drive.id))? && run.flag("Passthru") {
+            drive.spec.contents = Contents::Empty;
+            run.emit(object(run.world(), &drive));
+        }
+    }
+    Ok(true)
+}
+
+fn named(run: &Invocation<'_>) -> Option<Vec<Drive>> {
+    let world = run.world();
+    let find = |host, disk: &Value| numbered(world, host, crate::value::number::to_int(disk)?).cloned();
+    if run.value("InputObject").is_some() {
+        let of_disk = |it: &Value| {
+            find(crate::find::host(world, it.member("PSComputerName").as_str()?).ok()?, &it.member("Number"))
+        };
+        return run.items("InputObject").iter().map(of_disk).collect();
+    }
+    let hosts = run.hosts_or_entered("CimSession").ok()?;
+    run.items("DiskNumber").iter().map(|disk| hosts.iter().find_map(|host| find(*host, disk))).collect()
+}

@@ -1,0 +1,183 @@
+//! Storage Spaces Direct at the console. The tests are named after their rows in facts: s2d.
+
+use lab_session::{Session, Start};
+use lab_shell::Shell;
+use lab_world::preset::Preset;
+
+#[track_caller]
+fn lab(script: &str) -> (Shell, Session) {
+    let (mut shell, mut session) = (Shell::new(), Session::new(Start { preset: Preset::Empty, seed: 1 }));
+    let lines = shell.run(script, &mut session).lines();
+    assert!(!lines.iter().any(|line| line.starts_with("ERROR")), "{script}\n{lines:#?}");
+    (shell, session)
+}
+
+/// Runs of blanks and line ends count as one blank. A `…` at the end stands for the rest.
+#[track_caller]
+fn check((shell, session): &mut (Shell, Session), script: &str, expected: &str) {
+    let said = shell.run(script, session).lines().join(" ").split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        expected.strip_suffix('…').map_or(said == expected, |it| said.starts_with(it)),
+        "{script}\n{said}"
+    );
+}
+
+#[track_caller]
+fn check_export((_, session): &(Shell, Session)) {
+    let script = lab_shell::scenario::write(session);
+    let (_, again) = lab(&script);
+    assert_eq!(lab_shell::scenario::write(&again), script);
+    assert!(again.world().spaces() == session.world().spaces(), "{script}");
+}
+
+#[test]
+fn an_exported_script_repeats_every_order() {
+    check_export(&lab(include_str!("spaces/every-order.ps1")));
+}
+
+#[test]
+fn r6_r7_nested_volumes_are_made_and_exported() {
+    let lab = &mut lab("Use-LabPreset s2d -Nodes 2 -Era 2019
+New-StorageTier S2D* -FriendlyName M -NumberOfDataCopies 4
+New-StorageTier S2D* -FriendlyName P -ResiliencySettingName Parity -NumberOfDataCopies 2 -PhysicalDiskRedundancy 1
+New-Volume -FriendlyName A -Size 100GB -PhysicalDiskRedundancy 3
+New-Volume -FriendlyName B -StorageTierFriendlyNames M, P -StorageTierSizes 10GB, 90GB");
+    check(lab, "Get-VirtualDisk A, B | % { $_.FootprintOnPool / 1GB }", "400 280");
+    check_export(lab);
+}
+
+#[test]
+fn c3_c5_columns_follow_the_version() {
+    for (era, drive, volume) in [
+        (2016, "FriendlyName SerialNumber CanPool…", "OperationalStatus"),
+        (2019, "DeviceId FriendlyName SerialNumber MediaType…", "FaultDomainRedundancy"),
+        (2025, "Number FriendlyName SerialNumber MediaType…", "FaultDomainRedundancy"),
+    ] {
+        let lab = &mut lab(&format!("Use-LabPreset s2d -Era {era}"));
+        check(lab, "Get-PhysicalDisk -CimSession N1", drive);
+        check(
+            lab,
+            "Get-VirtualDisk | Out-String -Width 200",
+            &format!("FriendlyName ResiliencySettingName {volume}…"),
+        );
+    }
+}
+
+#[test]
+fn c5_a_volume_grows_only_with_its_partition() {
+    let lab =
+        &mut lab("Use-LabPreset s2d; New-Volume -FriendlyName A -Size 10GB; Resize-VirtualDisk A -Size 20GB
+$partition = Get-VirtualDisk A | Get-Disk | Get-Partition | Where-Object Type -eq Basic");
+    check(lab, "($partition | Get-Volume).Size / 1GB", "10");
+    check(lab, "$partition | Resize-Partition -Size ($partition | Get-PartitionSupportedSize).SizeMax", "");
+    check(lab, "($partition | Get-Volume).Size / 1GB", "20");
+    check_export(lab);
+}
+
+#[test]
+fn objects_lead_to_those_that_belong_to_them() {
+    let lab = &mut lab("Use-LabPreset s2d; $drive = Get-PhysicalDisk -SerialNumber (Get-LabDrive N2)[0]");
+    check(lab, "($drive | Get-StorageNode -PhysicallyConnected).FriendlyName", "N2");
+    check(lab, "(Get-StoragePool S2D* | Get-PhysicalDisk -HasMetadata).Count", "6");
+    check(lab, "($drive | Get-StorageNode).Count", "3");
+    check(lab, "(Get-VirtualDisk Volume1 | Get-StoragePool).FriendlyName", "S2D on CLUSTER1");
+    check(lab, "(Get-VirtualDisk Volume1 | Get-Disk | Get-VirtualDisk).FriendlyName", "Volume1");
+    check(
+        lab,
+        "(Get-StoragePool S2D* -CimSession CLUSTER1 | Get-PhysicalDisk).Count - (Get-LabDrive).Count",
+        "0",
+    );
+}
+
+#[test]
+fn the_pool_is_never_shown_as_an_array() {
+    let lab = &mut lab("Use-LabPreset s2d");
+    check(lab, "Get-LabArray; Get-LabLun; Get-LabPath N1; (Get-Disk -CimSession N1).BusType", "Spaces");
+}
+
+#[test]
+fn m3_m4_refusals_begin_with_the_words_of_windows() {
+    let lab = &mut lab("Use-LabPreset s2d; Get-StorageScaleUnit N2 | Enable-StorageMaintenanceMode");
+    check(lab, "Suspend-ClusterNode N3 -Drain", "ERROR: A clustered space is in a degraded condition…");
+    check(
+        lab,
+        "Get-StorageScaleUnit N3 | Enable-StorageMaintenanceMode",
+        "ERROR: Currently unsafe to perform…",
+    );
+}
+
+#[test]
+fn p5_l1_s7_a_pool_without_quorum_shows_in_resource_log_and_faults() {
+    let lab = &mut lab("Use-LabPreset s2d; 'N3', 'N2' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 10m }");
+    check(lab, "(Get-ClusterResource 'Cluster Pool 1').State", "Failed");
+    check(
+        lab,
+        "Start-ClusterResource 'Cluster Pool 1'",
+        "ERROR: The pool has no quorum: it has 2 of 6 votes…",
+    );
+    check(lab, "@(Get-HealthFault | ? FaultType -match 'Server.Down|PhysicalDisk').Count", "2");
+    check(lab, "(Get-WinEvent *StorageSpaces-Driver* -ComputerName N1).Id | sort -Unique", "102 205 302 304");
+    check(lab, "(Get-WinEvent System -ComputerName N1).Id -contains 1069", "True");
+    check(
+        lab,
+        "Start-LabHost N2, N3; Wait-Lab 10m; (Start-ClusterResource 'Cluster Pool 1').State",
+        "Online",
+    );
+    check(lab, "(Get-WinEvent *StorageSpaces-Driver* -ComputerName N3).Id -contains 102", "False");
+}
+
+#[test]
+fn t2_t3_the_documented_cures_run() {
+    let lab = &mut lab("Use-LabPreset s2d; Invoke-LabFault DirtyRegionLogFull; Wait-Lab 5m
+$disk = 'Cluster Virtual Disk (Volume1)'
+Remove-ClusterSharedVolume $disk
+Get-ClusterResource $disk | Set-ClusterParameter @{ DiskRunChkDsk = 7; DiskRecoveryAction = 1 }
+Start-ClusterResource $disk -ErrorAction Ignore
+Get-ScheduledTask 'Data Integrity Scan for Crash Recovery' | Start-ScheduledTask
+Wait-Lab 3h
+Stop-ClusterResource $disk; Start-ClusterResource $disk; Add-ClusterSharedVolume $disk");
+    check(lab, "(Get-ClusterSharedVolume).State; (Get-VirtualDisk Volume1).HealthStatus", "Online Healthy");
+    check_export(lab);
+}
+
+#[test]
+fn t5_used_drives_are_emptied_before_they_are_pooled() {
+    let lab = &mut lab("Use-LabPreset s2d -Bare -Nodes 2 -Witness None
+Add-LabDrive N1 -Media SSD -Count 4 -Contents Partitions; Add-LabDrive N2 -Media SSD -Count 4 -Contents OtherPool");
+    check(lab, "(Get-PhysicalDisk).CannotPoolReason | sort -Unique", "Insufficient Capacity Not Healthy");
+    check(lab, "Clear-Disk 1001 -CimSession N1", "ERROR: Disk 1001 has a partition.…");
+    check(lab, "Get-Disk -CimSession N1 | Clear-Disk -RemoveData; Enable-ClusterS2D", "ERROR: N2 needs 4…");
+    check(lab, "Get-PhysicalDisk -CimSession N2 | Reset-PhysicalDisk", "");
+    check(
+        lab,
+        "Enable-ClusterS2D",
+        "WARNING: No disks found to be used for cache. WARNING: Two nodes need a witness…",
+    );
+}
+
+#[test]
+fn bad_input_changes_nothing() {
+    let lab = &mut lab("Use-LabPreset s2d");
+    let before = lab.1.journal().len();
+    for script in [
+        "Remove-VirtualDisk",
+        "Remove-VirtualDisk @()",
+        "Get-StoragePool S2D* | Remove-VirtualDisk",
+        "5 | Set-PhysicalDisk -Usage Retired",
+        "Remove-StoragePool Primordial",
+        "New-Volume -FriendlyName A",
+        "New-Volume -FriendlyName A -Size 1PB",
+        "New-Volume -FriendlyName A -Size 1GB -DiskNumber 1",
+        "New-Volume -FriendlyName A -Size 1GB -StoragePoolFriendlyName Other*",
+        "New-Volume -FriendlyName A -Size 1GB -NumberOfDataCopies 2 -PhysicalDiskRedundancy 2",
+        "New-Volume -FriendlyName A -StorageTierFriendlyNames Capacity -StorageTierSizes 1GB, 2GB",
+        "Set-StorageHealthSetting System.Storage.PhysicalDisk.AutoPool.Enabled maybe",
+        "Stop-ClusterResource 'Cluster Pool 1'",
+        "Remove-ClusterResource 'Cluster Pool 1'",
+        "Remove-ClusterNode N3 -CleanupDisks",
+        "Start-ScheduledTask Other",
+    ] {
+        check(lab, script, "ERROR…");
+    }
+    assert_eq!(lab.1.journal().len(), before);
+}
