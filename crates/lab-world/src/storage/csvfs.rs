@@ -143,7 +143,10 @@ impl World {
     }
 
     pub(crate) fn add_csv(&mut self, lun: LunId, cx: &mut Cx<'_>) {
-        self.share_disk(lun, self.disk_group(lun).expect("the disk was admitted"), None, cx);
+        // A virtual disk gets its folder back (facts: s2d V2).
+        let is_named = self.is_virtual_disk(lun) && self.spaces().is_some_and(|it| it.rules.named_folders);
+        let folder = is_named.then(|| self.luns[lun].name.clone());
+        self.share_disk(lun, self.disk_group(lun).expect("the disk was admitted"), folder.as_ref(), cx);
     }
 
     pub(crate) fn share_disk(&mut self, lun: LunId, group: GroupId, folder: Option<&Name>, cx: &mut Cx<'_>) {
