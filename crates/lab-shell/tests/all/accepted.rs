@@ -184,7 +184,7 @@ fn a_new_disk_is_prepared_in_one_pipeline() {
 
 #[test]
 fn a_gap_of_the_lab_is_not_called_a_typing_error() {
-    check_part(ROLES, "Enable-ClusterS2D", "The lab has no Storage Spaces");
+    check_part(ROLES, "Repair-ClusterS2D", "The lab lacks this part of Storage Spaces");
     check(ROLES, "(New-VM X -Generation 1).Generation", "1");
 }
 

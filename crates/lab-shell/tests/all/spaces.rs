@@ -128,7 +128,7 @@ fn p5_l1_s7_a_pool_without_quorum_shows_in_resource_log_and_faults() {
 
 #[test]
 fn t2_t3_the_documented_cures_run() {
-    let lab = &mut lab("Use-LabPreset s2d; Invoke-LabFault DirtyRegionLogFull; Wait-Lab 5m
+    let lab = &mut lab("Use-LabPreset s2d; Invoke-LabFault DirtyRegionLogFull -Target CLUSTER1; Wait-Lab 5m
 $disk = 'Cluster Virtual Disk (Volume1)'
 Remove-ClusterSharedVolume $disk
 Get-ClusterResource $disk | Set-ClusterParameter @{ DiskRunChkDsk = 7; DiskRecoveryAction = 1 }

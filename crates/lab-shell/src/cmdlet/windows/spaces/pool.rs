@@ -70,7 +70,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive N1, N2, N3 -Media SSD -Size 1TB -Count 4\nEnable-ClusterS2D -Autoconfig $false -CacheState Disabled | Out-Null\n(New-StoragePool Cluster* -FriendlyName Pool1 -PhysicalDisks (Get-PhysicalDisk -CanPool $true)).Size / 1TB",
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Size 1TB -Count 4\nEnable-ClusterS2D -Autoconfig $false -CacheState Disabled | Out-Null\n(New-StoragePool Cluster* -FriendlyName Pool1 -PhysicalDisks (Get-PhysicalDisk -CanPool $true)).Size / 1TB",
         output: "12",
     }],
     run: Run::Now(create),
@@ -107,7 +107,7 @@ pub(super) const OPTIMIZE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d\nAdd-LabDrive N1, N2, N3 -Media SSD -Size 2TB\nWait-Lab 2m\nOptimize-StoragePool S2D*\n(Get-PhysicalDisk)[-1].AllocatedSize -gt 0",
+        script: "Use-LabPreset s2d\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Size 2TB\nWait-Lab 2m\nOptimize-StoragePool S2D*\n(Get-PhysicalDisk)[-1].AllocatedSize -gt 0",
         output: "True",
     }],
     run: Run::Waits(|run| Box::pin(optimize(run))),
@@ -121,7 +121,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive N1, N2, N3 -Media SSD -Count 4\nEnable-ClusterS2D -CacheState Disabled | Out-Null\nGet-VirtualDisk | Remove-VirtualDisk\nRemove-StoragePool S2D*\n(Get-StoragePool).FriendlyName",
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Count 4\nEnable-ClusterS2D -CacheState Disabled | Out-Null\nGet-VirtualDisk | Remove-VirtualDisk\nRemove-StoragePool S2D*\n(Get-StoragePool).FriendlyName",
         output: "Primordial",
     }],
     run: Run::Now(|run| change(run, Order::RemovePool).map(drop)),
