@@ -16,7 +16,7 @@ use crate::mirror::spaces::CONTENTS;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Add-LabDrive",
     aliases: &[],
-    synopsis: "Builds drives into hosts: plain disks for one host, or with -Media drives for Storage Spaces Direct.",
+    synopsis: "Builds drives into hosts. Storage Spaces Direct can pool blank ones; a host can partition those without -Media.",
     signature: &[
         HOSTS.from_pipe(Pipe::Either),
         Param::new("Size", Kind::Size, "The size of each; 127GB by default."),

@@ -94,3 +94,22 @@ fn a_hand_built_cluster_is_exported_while_it_still_forms() {
     session.advance_by(SimDuration::from_secs(30));
     check_scenario(&mut session);
 }
+
+#[test]
+fn scale_out_shares_and_repair_timeouts_are_exported() {
+    let script = r"Use-LabPreset s2d
+        Enter-PSSession N2
+        Add-LabDrive N2
+        New-StorageFileServer Cluster* -HostName ONE
+        Add-ClusterScaleOutFileServerRole TWO
+        New-SmbShare 'My data' C:\ClusterStorage\Volume1\A ONE -FullAccess Everyone, 'LAB\N1$'
+        New-SmbShare 'My data' C:\ClusterStorage\Volume1\B TWO | Remove-SmbShare -Force
+        Revoke-SmbShareAccess 'My data' -AccountName Everyone -Force
+        Add-CauClusterRole -WaitForStorageRepairTimeoutMinutes 5 -Force
+        Set-CauClusterRole -MaxRetriesPerNode 1 -Force
+        Invoke-CauRun -WaitForStorageRepairTimeoutMinutes 9 -AsJob -Force";
+    let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
+    let lines = Shell::new().run(script, &mut session).lines();
+    assert!(!lines.iter().any(|line| line.starts_with("ERROR")), "{lines:#?}");
+    check_scenario(&mut session);
+}

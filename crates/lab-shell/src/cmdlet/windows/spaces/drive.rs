@@ -1,5 +1,6 @@
 //! Physical disks (facts: s2d C3).
 
+use lab_units::Bytes;
 use lab_world::spaces::{Contents, Drive, DriveId, DriveState, Health, Media, Order, Rules, SLAB, Usage};
 
 use super::pool::{POOL, POOL_NAME, named_pool};
@@ -25,6 +26,8 @@ pub(super) const DRIVES: Noun = Noun {
     },
 };
 
+/// No pool takes a smaller drive.
+const SMALLEST: Bytes = Bytes::gib(4);
 const USAGES: Kind = Kind::Choice(&["AutoSelect", "ManualSelect", "HotSpare", "Retired", "Journal"]);
 pub(super) const DISKS: Param =
     Param::new("PhysicalDisks", Kind::Any, "The drives, from Get-PhysicalDisk.").required();
@@ -249,14 +252,21 @@ fn cannot_pool_reason(drive: &Drive) -> Option<&'static str> {
     }
 }
 
+/// A plain local drive is among the other disks until Storage Spaces Direct claims it.
 pub(super) fn other(scope: &Scope, at: usize) -> Object {
-    let disk = scope.other_disks[at].clone();
-    if scope.spaces.drives.is_empty() {
+    let (disk, mut plain) = (scope.other_disks[at].clone(), scope.world.plain_drives(scope.host).peekable());
+    if scope.spaces.drives.is_empty() && plain.peek().is_none() {
         return disk;
     }
     let serial = disk.get("SerialNumber").cloned();
-    let reason = serial.is_none().then_some("Insufficient Capacity");
-    viewed(scope, disk.with("SerialNumber", serial).with("CanPool", false).with("CannotPoolReason", reason))
+    let plain = plain.find(|(lun, _)| {
+        serial.as_ref().and_then(Value::as_str) == Some(scope.world.luns[*lun].name.as_str())
+    });
+    let can_pool =
+        plain.as_ref().is_some_and(|(_, it)| it.contents == Contents::Empty && it.size >= SMALLEST);
+    let reason = (serial.is_none() || plain.is_some() && !can_pool).then_some("Insufficient Capacity");
+    let disk = disk.with("SerialNumber", serial).with("CanPool", can_pool).with("CannotPoolReason", reason);
+    if scope.spaces.drives.is_empty() { disk } else { viewed(scope, disk) }
 }
 
 fn viewed(scope: &Scope, disk: Object) -> Object {
