@@ -66,7 +66,8 @@ pub(crate) fn remove_in_tab(name: &str) {
 pub fn clear() {
     [site(), tab()].iter().flatten().for_each(remove_all);
     // There is room again, and without storage no other tab has anything to write back.
-    let _ = save(CLEARED, &js_sys::Date::now().to_string());
+    // A whole number, because printing a float would add 20 kB of code to the first load.
+    let _ = save(CLEARED, &(js_sys::Date::now() as u64).to_string());
 }
 
 /// Call it before anything is loaded. Deletes this tab's work if another tab has since deleted all work, and returns

@@ -43,9 +43,10 @@ impl Refusal {
     }
 }
 
-/// Unwraps the result of a check that already passed when the command was admitted.
+/// Unwraps the result of a check that already passed when the command was admitted. The panic names only
+/// the code, because the sentences of all refusals would add 30 kB to the first load of the page.
 pub(crate) fn admitted<T>(checked: Result<T, Refusal>) -> T {
-    checked.unwrap_or_else(|refusal| panic!("it was admitted: {refusal}"))
+    checked.unwrap_or_else(|refusal| panic!("it was admitted: {}", refusal.code()))
 }
 
 refusals! {
