@@ -9,7 +9,7 @@ use crate::style::Style;
 use crate::table::Table;
 
 pub const TITLE: &str = "What is read and written now";
-pub const ABOUT: &str = "Pale bar: what VMs ask of a LUN. Full bar: what the LUN delivers.";
+pub const ABOUT: &str = "Pale bar: what VMs ask of a disk. Full bar: what the disk delivers.";
 
 /// Row height. When two branches are compared, a row holds two bars.
 const ROW: i32 = 26;

@@ -7,10 +7,12 @@ use crate::svg::{Size, Svg, document};
 use crate::table::Table;
 
 pub mod availability;
+pub mod capacity;
 pub mod client;
 pub mod io;
 pub mod loads;
 pub mod remaining;
+pub mod repair;
 pub mod share;
 
 macro_rules! charts {
@@ -66,6 +68,8 @@ charts! {
     loads: Loads,
     io: Io,
     share: Share,
+    repair: Repair,
+    capacity: Capacity,
 }
 
 /// One kind of chart, for pickers.

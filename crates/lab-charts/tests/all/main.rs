@@ -2,6 +2,7 @@
 
 mod availability;
 mod client;
+mod pool;
 mod rates;
 mod remaining;
 
