@@ -37,6 +37,7 @@ mod screens;
 mod scripts;
 mod servers;
 mod sets;
+mod spaces;
 mod stage;
 mod storage_and_crash;
 mod story;

@@ -6,6 +6,8 @@ use std::rc::Rc;
 
 use lab_session::Session;
 use lab_session::link::{MAX_TEXT, lesson as link};
+use lab_world::Command;
+use lab_world::preset::Preset;
 use serde::{Deserialize, Serialize};
 
 use crate::saved::Extra;
@@ -151,9 +153,25 @@ impl Opening {
         [&self.start[..]].into_iter().chain(buttons)
     }
 
+    /// Whether its start or a button needs the code of Storage Spaces Direct, which a page fetches later.
+    pub fn needs_spaces(&self) -> bool {
+        self.runs().filter_map(|run| link::read(run).ok()).any(|run| {
+            matches!(run.start.preset, Preset::Spaces { .. })
+                || run.commands.iter().any(|entry| is_for_spaces(&entry.command))
+        })
+    }
+
     /// As a link holds it.
     pub fn bytes(&self) -> Vec<u8> {
         postcard::to_allocvec(self).expect("numbers and texts can be written into memory")
+    }
+}
+
+/// The failure of a drive needs no test: it is refused in a lab without drives.
+fn is_for_spaces(command: &Command) -> bool {
+    match command {
+        Command::In { command, .. } => is_for_spaces(command),
+        other => matches!(other, Command::Spaces(_)),
     }
 }
 

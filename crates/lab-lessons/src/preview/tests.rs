@@ -88,3 +88,14 @@ fn released_links_show_their_opening() {
         assert_eq!(preview.card(&session).text.trim(), "It is on HV1.");
     }
 }
+
+#[test]
+fn an_opening_says_whether_its_start_or_a_button_needs_storage_spaces_direct() {
+    let needs = |from, to| {
+        let opening = Opening::prepare(&read(&LESSON.replace(from, to)), 1).expect("it starts");
+        opening.expect("it has one").needs_spaces()
+    };
+    assert!(!needs("", ""));
+    assert!(needs("two-node-csv", "two-node-csv\nAdd-LabDrive HV1 -Media SSD -Size 1TB"));
+    assert!(needs("-Node HV2", "-Node HV2; Add-LabDrive HV1 -Media SSD -Size 1TB"));
+}

@@ -73,6 +73,7 @@ fn on_navigation() {
         | Route::Free
         | Route::Guests
         | Route::Designs
+        | Route::Spaces
         | Route::Cloud => open_preset(route),
     }
 }

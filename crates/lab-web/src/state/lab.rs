@@ -112,6 +112,12 @@ impl Lab {
                 era: for_guests,
             },
             Route::Cloud => Preset::Cloud(Some(lab_cloud::Version::Clustering)),
+            Route::Spaces => Preset::Spaces {
+                nodes: 3,
+                witness: WitnessKind::FileShare,
+                era: chosen_version().max(WindowsVersion::Ws2016),
+                is_bare: false,
+            },
             Route::Designs => Preset::ThreeDesigns(for_guests),
             Route::Room(nodes) => {
                 let vms = if *nodes > 16 { 8_000 } else { 200 };
@@ -132,7 +138,7 @@ impl Lab {
         if *route == Route::Watch {
             lab.start_first_migration();
         }
-        lab.is_running = matches!(route, Route::Watch | Route::Break | Route::Guests);
+        lab.is_running = matches!(route, Route::Watch | Route::Break | Route::Guests | Route::Spaces);
         Some(lab)
     }
 
@@ -165,6 +171,7 @@ impl Lab {
             | Route::Free
             | Route::Guests
             | Route::Designs
+            | Route::Spaces
             | Route::Cloud
             | Route::Room(_) => (),
         }
@@ -329,6 +336,7 @@ impl Lab {
         match self.session.start().preset {
             Preset::Empty => describe_rack(self.session.world()),
             Preset::GuestCluster { era, .. } => format!("Guest cluster · {era}"),
+            Preset::Spaces { era, .. } => format!("Storage Spaces Direct · {era}"),
             Preset::Cloud(_) => "CloudStack on Hyper-V".to_owned(),
             Preset::ThreeDesigns(era) => format!("Three designs · {era}"),
             Preset::TwoNodeCsv(era) => format!("Two nodes, one CSV · {era}"),

@@ -26,6 +26,7 @@ pub mod route;
 pub mod seek;
 pub(crate) mod short_address;
 pub mod shortcuts;
+pub(crate) mod spaces;
 pub(crate) mod spotlight;
 pub mod store;
 pub mod ui;

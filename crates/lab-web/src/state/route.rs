@@ -19,6 +19,8 @@ pub enum Route {
     Designs,
     /// CloudStack above a failover cluster.
     Cloud,
+    /// Storage Spaces Direct on three nodes.
+    Spaces,
     /// The lab that was built from files, or the run of an incident.
     Imported,
     /// A lesson of the course: its name, and after a slash its variant.
@@ -73,6 +75,7 @@ impl Route {
             "free" => Route::Free,
             "guests" => Route::Guests,
             "cloud" => Route::Cloud,
+            "s2d" => Route::Spaces,
             "designs" => Route::Designs,
             "hosts-16" => Route::Room(16),
             "hosts-64" => Route::Room(64),
@@ -119,6 +122,7 @@ impl Route {
             Route::Lesson(name) => format!("lesson-{name}"),
             Route::Guests => "guests".into(),
             Route::Cloud => "cloud".into(),
+            Route::Spaces => "s2d".into(),
             Route::Designs => "designs".into(),
             Route::Room(nodes) => format!("hosts-{nodes}"),
             Route::Link(link) | Route::Set(link) | Route::ShortAddress(link) => link.clone(),

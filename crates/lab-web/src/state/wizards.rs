@@ -17,7 +17,7 @@ pub struct WizardRequest {
 }
 
 /// In the order in which a cluster is built.
-const TITLES: [(&str, &str); 35] = [
+const TITLES: [(&str, &str); 37] = [
     ("network", "New network"),
     ("host", "New host"),
     ("nic", "New network adapter"),
@@ -31,6 +31,8 @@ const TITLES: [(&str, &str); 35] = [
     ("validate", "Validate a configuration"),
     ("cluster", "Create a cluster"),
     ("csv", "Add a Cluster Shared Volume"),
+    ("s2d", "Enable Storage Spaces Direct"),
+    ("volume", "New volume"),
     ("quorum", "Configure the quorum"),
     ("rename", "Rename a clustered disk"),
     ("folders", "Set default folders"),
@@ -68,6 +70,7 @@ pub(crate) fn request(name: &str, about: Option<ObjectRef>) -> Option<WizardRequ
 pub(crate) fn version_without(name: &str, world: &World) -> Option<WindowsVersion> {
     let era = world.level_of(world.node_hosts().next()?);
     let has_it = match name {
+        "s2d" | "volume" => lab_world::spaces::Rules::of(era).exists,
         "csv" => rules(era).csv,
         "migration" => rules(era).live_migration,
         "balancer" => era >= Property::AutoBalancerMode.since(),

@@ -124,8 +124,13 @@ fn cut_power_marks_the_host_lost_and_offers_to_switch_it_on() {
 fn every_failure_of_the_catalogue_is_offered_somewhere() {
     let guests =
         crate::state::lab::Lab::open(&crate::state::route::Route::Guests).expect("it is a lab").session;
-    let mut all = Vec::new();
-    for session in [two_nodes(), guests] {
+    let mut spaces = Lab::open(&Route::Spaces).expect("it is a lab").session;
+    let racks =
+        "New-ClusterFaultDomain -Name R1 -Type Rack; Set-ClusterFaultDomain -Name N1 -Parent R1; Wait-Lab 5s";
+    lab_shell::Shell::default().run(racks, &mut spaces);
+    let drive = spaces.world().drives().next().expect("it has drives");
+    let mut all = crate::state::actions::drives::of_drive(spaces.world(), drive);
+    for session in [two_nodes(), guests, spaces] {
         let objects =
             rows(session.world(), &Set::new()).into_iter().filter_map(|row| ObjectRef::parse(&row.key));
         for object in objects.chain(session.world().nics.ids().map(ObjectRef::Cable)) {

@@ -15,7 +15,7 @@ fn words(layer: Layer) -> (&'static str, &'static str) {
         Layer::Users => ("Users", "Whether they are served, slowed or cut off"),
         Layer::Votes => ("Votes", "Who has one, and how many are needed"),
         Layer::Heartbeats => ("Heartbeats", "Their network, and how many were missed"),
-        Layer::Storage => ("Storage", "Arrays, their disks and their networks"),
+        Layer::Storage => ("Storage", "Disks, drives and their networks"),
         Layer::Paths => ("Paths", "How a VM reaches its users and its disks"),
         Layer::Memory => ("Memory", "Free memory, and the pages of a live migration"),
     }

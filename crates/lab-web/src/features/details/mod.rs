@@ -1,11 +1,13 @@
 //! The details panel: the selected object's properties and actions.
 
 mod buttons;
+mod drives;
 mod escape;
 pub(crate) mod fix;
 mod links;
 pub(crate) mod model;
 pub(crate) mod more_actions;
+mod pool;
 mod wiring;
 
 use yew::prelude::*;
@@ -73,6 +75,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
             </dl>
             { draw(|group| !matches!(group, Group::Repair | Group::Break | Group::Trouble)) }
             if let Some(failed) = failed { <p class="status-line failed-here">{ dot(Mark::Warn) }{ failed }</p> }
+            if let ObjectRef::Host(host) = object { <drives::Drives {host} /> }
             { draw(|group| matches!(group, Group::Break | Group::Trouble)) }
             <>{ for below }</>
             if !waiting.is_empty() { { paused_notice(&lab, waiting.contains(&object)) } }

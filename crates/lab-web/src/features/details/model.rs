@@ -67,6 +67,8 @@ fn of_object(session: &Session, object: ObjectRef) -> Option<Details> {
         ObjectRef::Host(id) => hosts::host(world, id).map(|view| of_host(world, view)),
         ObjectRef::Vm(id) => vm::vm(world, id).map(|view| of_vm(session, view)),
         ObjectRef::Network(id) => Some(wiring::of_network(world, id)),
+        ObjectRef::Array(id) if world.is_pool(id) => super::pool::of_pool(world),
+        ObjectRef::Lun(id) if world.is_virtual_disk(id) => super::pool::of_volume(world, id),
         ObjectRef::Array(id) => Some(of_array(world, id)),
         ObjectRef::Lun(id) => world.luns.get(id).map(|_| of_lun(session, storage::lun_view(world, id))),
     }

@@ -43,6 +43,7 @@ fn warnings(world: &World, members: &[HostId]) -> Vec<(String, String)> {
 fn facts(lab: &Lab, object: &ObjectRef) -> Vec<(String, String)> {
     let world: &World = lab.session.world();
     match object {
+        _ if crate::state::spaces::is_stand_in(world, *object) => Vec::new(),
         ObjectRef::Lun(lun) => san::facts_of_lun(world, *lun),
         ObjectRef::Array(array) => san::facts_of_array(world, *array),
         ObjectRef::Cluster(id) => facts_of_cluster(&lab.about(*id)),

@@ -59,13 +59,17 @@ pub(super) fn links_of_host(world: &World, host: HostId) -> [Links; 2] {
     let nics = || world.nics.ids_of(host);
     let cables =
         nics().map(|nic| Link::new(ObjectRef::Cable(nic), &world.nics[nic].name, cable_mark(world, nic)));
-    let is_cabled = world.vm_of(host).is_none() && world.arrays.values().any(|array| array.is_direct());
+    let is_cabled = world.vm_of(host).is_none() && cabled_arrays(world).next().is_some();
     let storage = (is_cabled || world.storage_cut.contains(&host))
         .then(|| Link::new(ObjectRef::StorageCable(host), "Storage cable", storage_cable_mark(world, host)));
     [
         Links::new("Cables", cables.chain(storage)),
         Links::new("Virtual switches", nics().filter_map(|nic| switch_link(world, nic))),
     ]
+}
+
+fn cabled_arrays(world: &World) -> impl Iterator<Item = lab_units::ArrayId> {
+    world.arrays.ids().filter(|id| world.arrays[*id].is_direct() && !world.is_hidden_array(*id))
 }
 
 pub(super) fn of_cable(world: &World, id: NicId) -> Details {
@@ -85,8 +89,7 @@ pub(super) fn of_cable(world: &World, id: NicId) -> Details {
 
 pub(super) fn of_storage_cable(world: &World, host: HostId) -> Details {
     let name = format!("Storage cable of {}", world.host_name(host));
-    let arrays =
-        world.arrays.iter().filter(|(_, array)| array.is_direct()).map(|(id, _)| array_link(world, id));
+    let arrays = cabled_arrays(world).map(|id| array_link(world, id));
     Details {
         properties: vec![("Carries", "every path of this host to shared storage".to_owned())],
         lists: vec![Links::new("Host", [host_link(world, host)]), Links::new("Arrays", arrays)],

@@ -187,7 +187,7 @@ fn objects(lab: &Lab, wanted: &[String]) -> Vec<MenuItem> {
     for (id, network) in world.networks.iter() {
         add(&network.name, "network", ObjectRef::Network(id));
     }
-    for (id, array) in world.arrays.iter() {
+    for (id, array) in world.arrays.iter().filter(|(id, _)| !world.is_hidden_array(*id)) {
         add(&array.name, "storage array", ObjectRef::Array(id));
     }
     for (id, lun) in world.luns.iter() {

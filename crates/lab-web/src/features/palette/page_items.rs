@@ -12,7 +12,7 @@ use crate::state::{panels, shortcuts};
 use crate::widget::button::Reason;
 
 /// The presets: label and URL fragment.
-const WORLDS: [(&str, &str); 13] = [
+const WORLDS: [(&str, &str); 14] = [
     ("Open: watch a VM move", "watch"),
     ("Open: an empty rack to build in", "build"),
     ("Open: a healthy cluster to break", "break"),
@@ -21,6 +21,7 @@ const WORLDS: [(&str, &str); 13] = [
     ("Open: an exam on the course", "exam"),
     ("Open: a guest cluster to break", "guests"),
     ("Open: host HA, guest cluster and load balancing compared", "designs"),
+    ("Open: Storage Spaces Direct (S2D) on three nodes", "s2d"),
     ("Open: 16 hosts, 64 LUNs, 200 VMs", "hosts-16"),
     ("Open: 64 hosts, 64 LUNs, 8,000 VMs", "hosts-64"),
     ("Your cluster: import its files and logs", "import"),

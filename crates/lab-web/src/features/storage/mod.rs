@@ -1,9 +1,12 @@
 //! Storage: disks and volumes of the cluster, what is in the arrays, and how every host reaches it.
 
 mod arrays;
+mod backlog;
 mod hosts;
 mod loads;
 mod over_time;
+mod pool;
+mod repair;
 
 use lab_units::ClusterId;
 use lab_view::san::{self, VolumeRow};
@@ -29,6 +32,7 @@ struct View {
     beside: Option<loads::Comparison>,
     /// Something was read or written at some time.
     had_loads: bool,
+    has_drives: bool,
 }
 
 fn view(lab: &Lab, cluster: ClusterId) -> View {
@@ -40,6 +44,7 @@ fn view(lab: &Lab, cluster: ClusterId) -> View {
             at: other_branch.end.now(),
             loads: san::loads(other_branch.end.model()),
         }),
+        has_drives: world.drives().next().is_some(),
         arrays: san::arrays(world),
         hosts: san::hosts(world),
         volumes: san::volumes(world),
@@ -82,29 +87,32 @@ pub(crate) fn Storage() -> Html {
     let selection = Selection { ui: ui.clone(), selected };
     let about = Some(ObjectRef::Cluster(cluster));
     let wizards = |names| wizard_buttons(&ui, names, about);
-    if view.arrays.is_empty() {
+    if view.arrays.is_empty() && !view.has_drives {
         return html! {
             <div class="card empty">
                 <h2>{ "There is no shared storage yet" }</h2>
-                <p>{ "A cluster needs disks that every node can reach. Add a storage array and a LUN, then connect the hosts." }</p>
-                <p class="row-tools">{ wizards(&["array"]) }</p>
+                <p>{ "A cluster needs disks that every node can reach. Add a storage array and a LUN, or pool the drives of the nodes." }</p>
+                <p class="row-tools">{ wizards(&["array", "s2d"]) }</p>
             </div>
         };
     }
     html! {
         <div class="stack">
             { for picker }
+            if view.has_drives { <pool::Pool /> }
             <section class="card" aria-labelledby="st-volumes">
                 <h2 id="st-volumes">{ "Disks and volumes of the cluster" }</h2>
                 <p class="sub">{ "One node owns each disk. All nodes can write to a shared volume, either directly or through its owner." }</p>
                 { volumes(&view.volumes, &selection) }
-                <p class="row-tools">{ wizards(&["csv", "quorum", "rename"]) }</p>
+                if !view.arrays.is_empty() { <p class="row-tools">{ wizards(&["csv", "quorum", "rename"]) }</p> }
             </section>
             { loads::section(&view.loads, view.beside.as_ref()) }
             if view.had_loads { <over_time::OverTime /> }
             { for view.arrays.iter().map(|array| arrays::section(array, &selection)) }
-            <p class="row-tools">{ wizards(&["lun", "grant", "connect", "disk"]) }</p>
-            { hosts::sections(&view.hosts, &selection) }
+            if !view.arrays.is_empty() {
+                <p class="row-tools">{ wizards(&["lun", "grant", "connect", "disk"]) }</p>
+                { hosts::sections(&view.hosts, &selection) }
+            }
         </div>
     }
 }

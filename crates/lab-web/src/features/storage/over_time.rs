@@ -205,7 +205,7 @@ pub(super) fn OverTime() -> Html {
     html! {
         <section class="card" aria-labelledby="st-over-time">
             <h2 id="st-over-time">{ "Read and written over time" }</h2>
-            <p class="sub">{ "Shows how much each LUN read and wrote during this run. The lab replays a copy of the run for it." }</p>
+            <p class="sub">{ "Shows how much each disk read and wrote during this run. The lab replays a copy of the run for it." }</p>
             { body }
         </section>
     }

@@ -63,6 +63,8 @@ fn power_on(world: &World, hosts: &[HostId]) -> (String, Command) {
 fn fault_label(world: &World, fault: Fault) -> Option<String> {
     Some(match (fault.name, fault.struck) {
         ("StoragePathLost", _) => "Plug the cable back in".to_owned(),
+        ("DriveLost", _) => "Put the drive back".to_owned(),
+        ("DriveFailed", _) => "Replace the drive".to_owned(),
         ("WitnessLost", _) => "Bring the witness back".to_owned(),
         ("ArrayDown", FaultTarget::Array(array)) => format!("Bring {} back", world.arrays.get(array)?.name),
         ("NetworkDown", FaultTarget::Network(network)) => {

@@ -14,6 +14,7 @@ use yew::AttrValue;
 use super::view::TreeRow;
 use crate::state::hardware::{array_mark, network_mark};
 use crate::state::object::ObjectRef;
+use crate::state::spaces::{disk_mark, pool_mark, pool_of};
 use crate::state::view_model::{host_mark, lun_mark, member_mark, size, vm_mark_of};
 use crate::widget::status::Mark;
 
@@ -26,6 +27,7 @@ pub(crate) enum Folder {
     Storage,
     /// Disks of the cluster, its shared volumes among them.
     Disks,
+    Pools,
     /// Failover Cluster Manager does not show them, so they are outside the cluster.
     Arrays,
     /// LUNs that are in no cluster.
@@ -44,6 +46,7 @@ impl Folder {
             Self::Nodes => "folder-nodes",
             Self::Storage => "folder-storage",
             Self::Disks => "folder-disks",
+            Self::Pools => "folder-pools",
             Self::Arrays => "folder-arrays",
             Self::Luns => "folder-luns",
             Self::Networks => "folder-networks",
@@ -172,6 +175,8 @@ impl Lines<'_> {
         };
         if at.is_some() {
             self.folder_unless_empty(Folder::Disks, at, self.luns(Some(id)));
+            let pool = pool_of(world).filter(|_| world.spaces_cluster() == Some(id));
+            self.folder_unless_empty(Folder::Pools, at, Vec::from_iter(pool));
         }
     }
 
@@ -181,7 +186,8 @@ impl Lines<'_> {
             world.hosts.ids().filter(|host| world.about(world.cluster_of(*host)).node_of(*host).is_none());
         let vms = world.vms.iter().filter(|(_, vm)| vm.group.is_none()).map(|(id, _)| ObjectRef::Vm(id));
         let objects: Vec<ObjectRef> = hosts.map(ObjectRef::Host).chain(vms).collect();
-        let arrays: Vec<ObjectRef> = world.arrays.ids().map(ObjectRef::Array).collect();
+        let arrays: Vec<ObjectRef> =
+            world.arrays.ids().filter(|id| !world.is_hidden_array(*id)).map(ObjectRef::Array).collect();
         let (luns, networks) = (self.luns(None), self.networks(None));
         if objects.len() + arrays.len() + luns.len() + networks.len() > 0
             && let Some(at) = self.folder(Folder::Outside, None, objects)
@@ -194,7 +200,8 @@ impl Lines<'_> {
 
     fn luns(&self, cluster: Option<ClusterId>) -> Vec<ObjectRef> {
         let world = self.world;
-        world.luns.ids().filter(|lun| world.cluster_of_disk(*lun) == cluster).map(ObjectRef::Lun).collect()
+        let luns = world.luns.ids().filter(|lun| cluster.is_some() || !world.is_virtual_disk(*lun));
+        luns.filter(|lun| world.cluster_of_disk(*lun) == cluster).map(ObjectRef::Lun).collect()
     }
 
     /// A network has one line: under the first cluster that sends heartbeats over it, or else under the first cluster.
@@ -269,6 +276,7 @@ fn folder_words(
         }
         Folder::Storage => ("Storage", String::new()),
         Folder::Disks => ("Disks", count.to_string()),
+        Folder::Pools => ("Pools", count.to_string()),
         Folder::Arrays => ("Arrays", count.to_string()),
         Folder::Luns => ("LUNs", count.to_string()),
         Folder::Networks => ("Networks", count.to_string()),
@@ -334,6 +342,14 @@ fn words(world: &World, cluster: Option<&ClusterView>, in_cluster: bool, object:
         ObjectRef::Network(id) => {
             let network = world.networks.get(id)?;
             (network.name.to_string(), network.bandwidth.to_string(), network_mark(network))
+        }
+        ObjectRef::Array(id) if world.is_pool(id) => {
+            let spaces = world.spaces()?;
+            (spaces.pool.as_ref()?.name.to_string(), String::new(), pool_mark(spaces))
+        }
+        ObjectRef::Lun(id) if world.is_virtual_disk(id) => {
+            let lun = &world.luns[id];
+            (lun.name.to_string(), size(lun.size), disk_mark(world, id))
         }
         ObjectRef::Array(id) => {
             let array = world.arrays.get(id)?;

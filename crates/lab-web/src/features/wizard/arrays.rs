@@ -70,7 +70,13 @@ pub(super) static LUN: Wizard = Wizard {
         let is_first = world.luns.is_empty();
         let (name, size) =
             if is_first { ("Quorum".into(), "1GB") } else { (free_name("Volume", taken()), "500GB") };
-        let arrays = choices(world.arrays.iter().map(|(id, array)| (id, &array.name)));
+        let arrays = choices(
+            world
+                .arrays
+                .iter()
+                .filter(|(id, _)| !world.is_hidden_array(*id))
+                .map(|(id, array)| (id, &array.name)),
+        );
         let about = about_array(world, entries);
         let mut steps = vec![
             Step::new(
@@ -143,7 +149,9 @@ pub(super) static GRANT: Wizard = Wizard {
     name: "grant",
     verb: "Change masking",
     steps: |world, entries| {
-        let luns = choices(world.luns.iter().map(|(id, lun)| (id, &lun.name)));
+        let luns = choices(
+            world.luns.iter().filter(|(id, _)| !world.is_virtual_disk(*id)).map(|(id, lun)| (id, &lun.name)),
+        );
         let about = entries.subject_id("lun");
         let granted = lun_of(world, entries)
             .map(|(_, lun)| lun.granted.iter().map(|host| host.0.to_string()).collect::<Vec<_>>().join("\n"));

@@ -13,8 +13,18 @@ use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard, address, 
 use crate::state::object::free_name;
 
 /// The wizards that change an existing cluster.
-pub(super) static CLUSTER_SCOPED: [&Wizard; 8] =
-    [&CSV, &QUORUM, &FILE_SERVER, &MIGRATION, &RENAME, &role::SETTINGS, &upkeep::BALANCER, &upkeep::UPGRADE];
+pub(super) static CLUSTER_SCOPED: [&Wizard; 10] = [
+    &CSV,
+    &QUORUM,
+    &FILE_SERVER,
+    &MIGRATION,
+    &RENAME,
+    &role::SETTINGS,
+    &upkeep::BALANCER,
+    &upkeep::UPGRADE,
+    &super::spaces::ENABLE,
+    &super::spaces::VOLUME,
+];
 
 /// Validates hosts before they form a cluster.
 pub(super) static VALIDATE: Wizard = Wizard {

@@ -13,6 +13,7 @@ mod arrays;
 mod asked;
 mod cloud;
 mod cluster;
+mod design;
 mod disks;
 mod dry_run;
 mod entries;
@@ -24,6 +25,7 @@ mod rack;
 mod report;
 mod role;
 mod run;
+mod spaces;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod toolbar;
@@ -65,6 +67,8 @@ pub(crate) struct Step {
     pub(crate) fields: Vec<Field>,
     /// A validation report to read below the fields.
     pub(crate) report: Vec<Finding>,
+    /// What the chosen storage would cost and survive.
+    pub(crate) designs: Option<design::Designs>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -111,7 +115,7 @@ pub(crate) enum Todo {
 pub(crate) type Next = Result<Todo, Todo>;
 
 /// Every wizard, in the order in which a cluster is built.
-pub(crate) static ALL: [&Wizard; 35] = [
+pub(crate) static ALL: [&Wizard; 37] = [
     &rack::NETWORK,
     &rack::HOST,
     &rack::NIC,
@@ -125,6 +129,8 @@ pub(crate) static ALL: [&Wizard; 35] = [
     &cluster::VALIDATE,
     &cluster::CREATE,
     &cluster::CSV,
+    &spaces::ENABLE,
+    &spaces::VOLUME,
     &quorum::QUORUM,
     &cluster::RENAME,
     &vms::FOLDERS,
@@ -213,7 +219,7 @@ impl Wizard {
 
 impl Step {
     fn new(title: &'static str, words: impl Into<String>, fields: Vec<Field>) -> Step {
-        Step { title, words: words.into(), fields, report: Vec::new() }
+        Step { title, words: words.into(), fields, report: Vec::new(), designs: None }
     }
 }
 

@@ -426,8 +426,11 @@ fn the_test_of_lessons_knows_the_label_of_every_field() {
     let mut labels = BTreeSet::new();
     let mut old = racked();
     play(&mut old, "cluster", None, &[]);
-    for session in &[old, Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2022), seed: 1 })]
-    {
+    for session in &[
+        old,
+        with_spaces(3, WitnessKind::Cloud, false),
+        Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2022), seed: 1 }),
+    ] {
         for wizard in ALL {
             for field in fields(wizard, session, &Entries::default()) {
                 labels.insert(field.label);
@@ -443,4 +446,33 @@ fn the_test_of_lessons_knows_the_label_of_every_field() {
     let listed = lab_lessons::selftest::WIZARD_FIELDS.lines().collect();
     let differences: Vec<_> = labels.symmetric_difference(&listed).collect();
     assert!(differences.is_empty(), "add to or remove from lab-lessons/wizard-fields.txt: {differences:#?}");
+}
+
+fn with_spaces(nodes: u32, witness: WitnessKind, is_bare: bool) -> Session {
+    Session::new(Start {
+        preset: Preset::Spaces { nodes, witness, era: WindowsVersion::Ws2025, is_bare },
+        seed: 1,
+    })
+}
+
+#[test]
+fn the_s2d_wizards_say_what_each_design_survives_and_build_it() {
+    let (ok, few, both) = ("online", "too few copies", "both quorums lost");
+    let table = [
+        (2, WitnessKind::Cloud, "Two-way mirror", [few, ok, few, both]),
+        (2, WitnessKind::Cloud, "Nested parity, 20 % mirror", [ok, ok, ok, both]),
+        (3, WitnessKind::Cloud, "Three-way mirror", [ok, ok, ok, both]),
+        (4, WitnessKind::None, "Dual parity", [ok, ok, ok, "cluster quorum lost"]),
+        (4, WitnessKind::Cloud, "Parity, 20 % mirror", [ok; 4]),
+    ];
+    for (nodes, witness, kind, outcomes) in table {
+        let mut session = with_spaces(nodes, witness, true);
+        let (steps, _) = apply_defaults(&super::spaces::ENABLE, session.world(), &Entries::default());
+        let row = steps[0].designs.iter().flat_map(|it| &it.rows).find(|row| row.name == kind);
+        assert_eq!(row.map(|it| it.outcomes), Some(outcomes), "{kind}");
+        assert_eq!(play(&mut session, "s2d", None, &[("media", "3")]).len(), 3);
+        play(&mut session, "volume", None, &[("kind", kind)]);
+        assert_eq!(session.world().csvs.len(), 1);
+        assert!(problem_text(&session, "volume", &[("size", "900TB")]).is_some());
+    }
 }

@@ -100,7 +100,9 @@ fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
 }
 
 fn enlarge_steps(world: &World, entries: &Entries) -> Vec<Step> {
-    let luns = choices(world.luns.iter().map(|(id, lun)| (id, &lun.name)));
+    let luns = choices(
+        world.luns.iter().filter(|(id, _)| !world.is_virtual_disk(*id)).map(|(id, lun)| (id, &lun.name)),
+    );
     let lun = entries.number("lun").and_then(|id| world.luns.get(LunId(id)));
     let double = lun.map(|lun| format!("{}GB", (lun.size.0 * 2).div_ceil(1 << 30)));
     let fields = vec![

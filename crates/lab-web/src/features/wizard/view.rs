@@ -262,6 +262,7 @@ fn form_html(
                     <p class="quiet">{ &step.words }</p>
                     <div class="wizard-fields">{ for step.fields.iter().enumerate().map(field) }</div>
                     if !step.report.is_empty() { { report_html(&step.report) } }
+                    { for step.designs.as_ref().map(super::design::Designs::html) }
                 } else {
                     { summary(page, place) }
                 }

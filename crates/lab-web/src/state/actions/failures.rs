@@ -19,7 +19,7 @@ pub(super) const STORAGE_CABLE_FAULT: &str = "StoragePathLost";
 /// The faults that are in sight. All others are folded.
 const COMMON: [&str; 3] = ["ArrayDown", "GuestCrash", "WitnessLost"];
 
-fn breaks(label: impl Into<String>, command: Command) -> Action {
+pub(super) fn breaks(label: impl Into<String>, command: Command) -> Action {
     Action { breaks: true, ..safe_action(label, command).under(Group::Break) }
 }
 
@@ -109,7 +109,10 @@ fn pull_disk(world: &World, lun: LunId) -> Option<Action> {
     let unit = &world.luns[lun];
     let hosts: Vec<HostId> =
         unit.granted.iter().copied().filter(|host| has_disk(world, *host, lun)).collect();
-    let can_be_masked = !hosts.is_empty() && !is_witness(world, lun) && world.vhd_of(lun).is_none();
+    let can_be_masked = !hosts.is_empty()
+        && !is_witness(world, lun)
+        && world.vhd_of(lun).is_none()
+        && !world.is_virtual_disk(lun);
     can_be_masked
         .then(|| breaks(format!("Pull {} from its hosts", unit.name), Command::RevokeLun { lun, hosts }))
 }
@@ -126,12 +129,26 @@ fn is_witness(world: &World, lun: LunId) -> bool {
 /// The faults of [`fault::ALL`] that strike this object.
 fn catalogue(world: &World, object: ObjectRef) -> impl Iterator<Item = Action> {
     let has_service = matches!(object, ObjectRef::Vm(vm) if world.vms[vm].guest.is_some() || !world.vms[vm].config.monitored.is_empty());
-    let kinds = fault::ALL.iter().filter(|kind| kind.name != POWER_LOSS_FAULT);
+    let kinds = fault::ALL
+        .iter()
+        .filter(move |kind| kind.name != POWER_LOSS_FAULT && applies(world, object, kind.name));
     kinds.filter(move |kind| has_service || kind.name != "ServiceCrash").filter_map(move |kind| {
         let fault = Fault { name: kind.name, struck: fault_target(world, object, kind.strikes)? };
         let group = if fault::TROUBLE.contains(&kind.name) { Group::Trouble } else { Group::Break };
         Some(breaks(kind.title, Command::Inject(fault)).under(group).folded_if(!COMMON.contains(&kind.name)))
     })
+}
+
+/// Some faults make sense only with Storage Spaces Direct, and others only without it.
+fn applies(world: &World, object: ObjectRef, fault: &str) -> bool {
+    let has_spaces = || world.spaces_cluster().is_some_and(|it| object.cluster(world) == Some(it));
+    match (fault, object) {
+        (_, ObjectRef::Array(array)) => !world.is_pool(array),
+        ("RackPowerLost", ObjectRef::Host(host)) => has_spaces() && world.rack_of(host).is_some(),
+        (fault::DIRTY_LOG_FULL, _) => has_spaces(),
+        (STORAGE_CABLE_FAULT, _) => !has_spaces() || world.arrays.ids().any(|it| !world.is_hidden_array(it)),
+        _ => true,
+    }
 }
 
 /// The object as a target of this kind, if it is one.
@@ -156,6 +173,7 @@ fn fault_target(world: &World, object: ObjectRef, kind: FaultTargetKind) -> Opti
             | FaultTargetKind::Witness
             | FaultTargetKind::Cluster
             | FaultTargetKind::Network
+            | FaultTargetKind::Drive
             | FaultTargetKind::Nic,
             _,
         ) => return None,

@@ -1,6 +1,7 @@
 //! The actions on an object: button labels and their commands. The session decides whether an action is
 //! allowed.
 
+pub(crate) mod drives;
 mod failures;
 pub(crate) mod group;
 mod operations;
@@ -219,6 +220,10 @@ fn of_fault_target(world: &World, struck: FaultTarget) -> ObjectRef {
         FaultTarget::Cluster(id) | FaultTarget::Witness(id) => ObjectRef::Cluster(id),
         FaultTarget::Array(id) => ObjectRef::Array(id),
         FaultTarget::Host(id) => ObjectRef::Host(id),
+        FaultTarget::Drive(id) => world
+            .drives()
+            .find(|it| it.id == id)
+            .map_or(ObjectRef::FIRST_CLUSTER, |it| ObjectRef::Host(it.host)),
         FaultTarget::Vm(id) => ObjectRef::Vm(id),
         FaultTarget::Network(id) => ObjectRef::Network(id),
         FaultTarget::Nic(id) => {

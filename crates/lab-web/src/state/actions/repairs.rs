@@ -18,7 +18,11 @@ const CLEARING: &[(&str, &str)] = &[
     ("ArrayDown", "Switch {it} on"),
     ("BackupRunning", "End the backup of {it}"),
     ("DirectoryDown", "Bring the domain controllers back"),
+    ("DirtyRegionLogFull", "Empty the dirty region log"),
     ("DnsDenied", "Let {it} register its name"),
+    ("DriveFailed", "Replace the drive {it}"),
+    ("DriveLost", "Put the drive {it} back"),
+    ("DriveSlow", "Bring the drive {it} back to speed"),
     ("GuestHung", "Let the guest of {it} answer again"),
     ("NameDeleted", "Restore the computer object of {it}"),
     ("NetworkDown", "Switch {it} on"),
@@ -134,13 +138,14 @@ fn struck_by(world: &World, fault: Fault) -> (ObjectRef, String) {
             return (ObjectRef::Cable(nic), cable_name(world, nic));
         }
         FaultTarget::Host(host) if fault.name == STORAGE_CABLE_FAULT => ObjectRef::StorageCable(host),
+        FaultTarget::Drive(drive) => return (of_fault_target(world, fault.struck), drive.serial_number()),
         FaultTarget::Witness(cluster) => ObjectRef::Witness(cluster),
         other => of_fault_target(world, other),
     };
     (object, object.name(world).map(ToString::to_string).unwrap_or_default())
 }
 
-fn clear(world: &World, fault: Fault) -> Repair {
+pub(super) fn clear(world: &World, fault: Fault) -> Repair {
     let (broken, name) = struck_by(world, fault);
     let label = match CLEARING.iter().find(|(kind, _)| *kind == fault.name) {
         _ if is_former_witness(world, broken) => "Bring the former witness back".to_owned(),
@@ -174,7 +179,7 @@ pub(crate) fn masked_from(world: &World, lun: LunId) -> Vec<HostId> {
     let hosts = world.hosts.with_guests().ids();
     let masked = hosts.filter(|host| !world.is_granted(*host, lun) && has_disk(world, *host, lun));
     // No array masks a shared virtual disk. This is asked last, because it searches the files of all VMs.
-    masked.filter(|_| world.vhd_of(lun).is_none()).collect()
+    masked.filter(|_| !world.is_virtual_disk(lun) && world.vhd_of(lun).is_none()).collect()
 }
 
 fn unmask(world: &World, lun: LunId) -> Option<Repair> {

@@ -11,6 +11,7 @@ use super::group::{Group, Section};
 use super::{Action, ActionState, safe_action};
 use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
+use crate::state::spaces::{has_only_pool, is_stand_in, pool_of};
 use crate::state::wizards::version_without;
 
 /// The policies that take no parameters.
@@ -26,12 +27,15 @@ const POLICIES: [PathPolicy; 5] = [
 pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
     let all: &[&'static str] = match object {
         ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Switch(_) => &[],
+        _ if is_stand_in(world, object) => &["volume"],
         ObjectRef::Witness(_) => &["quorum"],
         ObjectRef::Cluster(id) if world.is_guest_cluster(id) => &["quorum", "rename", "file-server"],
         ObjectRef::Host(id) if world.vm_of(id).is_some() => &[],
         ObjectRef::Service(_) => &["role-settings", "guest-cluster", "balanced"],
         ObjectRef::Cluster(_) => &[
             "csv",
+            "s2d",
+            "volume",
             "quorum",
             "role",
             "vm",
@@ -55,6 +59,9 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
     let is_role =
         matches!(object, ObjectRef::Vm(id) if world.vms.get(id).is_some_and(|vm| vm.group.is_some()));
     let fits = |name: &&&str| match **name {
+        "s2d" => world.arrays.is_empty(),
+        "volume" => pool_of(world).is_some(),
+        "csv" | "connect" | "disk" if has_only_pool(world) => false,
         "role" => !is_role,
         "role-settings" => object.role(world).is_some(),
         "upgrade" => object.cluster(world).is_some(),
@@ -82,6 +89,9 @@ pub(crate) fn more_actions(world: &World, object: ObjectRef) -> Vec<Action> {
         return Vec::new();
     }
     let world = &*object.in_focus(world);
+    if is_stand_in(world, object) {
+        return super::drives::of_pool_or_volume(world, object);
+    }
     let mut actions = match object {
         ObjectRef::Cable(nic) | ObjectRef::Switch(nic) => vec![bindings(world, nic)],
         ObjectRef::Cluster(_) => of_cluster(world),
@@ -134,13 +144,15 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
             rare(format!("Evict {name}"), Command::Cluster(Order::Evict(node))),
         ]),
     }
-    actions.extend(host.disks.iter().map(|(number, disk)| {
-        let lun = &world.luns[disk.lun].name;
-        let (verb, online) = if disk.online { ("Take", false) } else { ("Bring", true) };
-        let end = if disk.online { "offline" } else { "online" };
-        let command = Command::SetDiskOnline { host: id, disk: *number, online };
-        rare(format!("{verb} disk {number} ({lun}) {end}"), command)
-    }));
+    actions.extend(host.disks.iter().filter(|(_, disk)| !world.is_virtual_disk(disk.lun)).map(
+        |(number, disk)| {
+            let lun = &world.luns[disk.lun].name;
+            let (verb, online) = if disk.online { ("Take", false) } else { ("Bring", true) };
+            let end = if disk.online { "offline" } else { "online" };
+            let command = Command::SetDiskOnline { host: id, disk: *number, online };
+            rare(format!("{verb} disk {number} ({lun}) {end}"), command)
+        },
+    ));
     let allow = Command::SetAccess { host: id, change: HostAccess::Remote(true) };
     actions.extend((!host.remote).then(|| safe_action("Allow remote administration", allow)));
     let (label, change) = if host.domain {

@@ -155,7 +155,7 @@ fn the_repairs_of_a_pulled_volume_bring_its_vms_back() {
 
 #[test]
 fn a_healthy_lab_has_nothing_to_repair() {
-    for route in [Route::Free, Route::Guests, Route::Designs, Route::Cloud] {
+    for route in [Route::Free, Route::Guests, Route::Designs, Route::Cloud, Route::Spaces] {
         let lab = Lab::open(&route).expect("a lab opens");
         let world = lab.session.world();
         let objects = world.clusters.ids().map(ObjectRef::Cluster).chain(world.vms.ids().map(ObjectRef::Vm));

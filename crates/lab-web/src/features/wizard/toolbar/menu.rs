@@ -15,7 +15,7 @@ const GROUPS: [(&str, &[&str]); 6] = [
     ("Hosts", &["host", "features", "folders", "upgrade"]),
     ("Networks", &["network", "nic", "switch", "migration"]),
     ("Storage", &["array", "lun", "grant", "connect", "disk", "enlarge", "fabric", "zone"]),
-    ("Cluster", &["validate", "cluster", "csv", "quorum", "rename", "balancer"]),
+    ("Cluster", &["validate", "cluster", "csv", "quorum", "rename", "balancer", "s2d", "volume"]),
     ("Virtual machines", &["vm", "role", "attach", "role-settings"]),
     ("Services and cloud", &["file-server", "guest-cluster", "balanced", "cloud"]),
 ];

@@ -27,6 +27,7 @@ fn next_step(world: &World) -> Option<(&'static str, &'static str)> {
 
 /// All steps in order: whether it is pending, its wizard, and its reason.
 fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
+    let has_spaces = world.spaces().is_some();
     let hosts = || world.hosts.values();
     let lacks =
         |feature| move |host: &Host| !host.features.contains(&feature) && !host.pending.contains(&feature);
@@ -35,6 +36,11 @@ fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
     let unconnected = hosts().any(|host| iscsi().any(|(target, _)| !host.sessions.contains_key(&target)));
     let raw = world.luns.iter().any(|(id, lun)| lun.volume().is_none() && !world.clustered(id));
     let no_switch = world.hosts.ids().any(|host: HostId| world.hosts[host].switches.is_empty());
+    let shared_volume = match world.spaces_cluster() {
+        Some(_) => "volume",
+        None if has_spaces => "s2d",
+        None => "csv",
+    };
     let local = |path: &str| !path.to_ascii_lowercase().starts_with(r"c:\clusterstorage\");
     [
         (
@@ -44,12 +50,12 @@ fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
         ),
         (world.hosts.len() < 2, "host", "Add two hosts. A cluster needs at least two."),
         (
-            world.arrays.is_empty(),
+            world.arrays.is_empty() && !has_spaces,
             "array",
             "Add a storage array, so that all hosts can reach the same disks.",
         ),
         (
-            world.luns.len() < 2,
+            world.luns.len() < 2 && !has_spaces,
             "lun",
             "Create two disks: a small one as the witness, a large one for the VMs.",
         ),
@@ -71,7 +77,7 @@ fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
             "Test the hosts, the networks and the storage before you create the cluster.",
         ),
         (world.cluster().is_none(), "cluster", "Create the cluster. The hosts become its nodes."),
-        (world.csvs.is_empty(), "csv", "Add a shared volume, which every node can write to."),
+        (world.csvs.is_empty(), shared_volume, "Add a shared volume, which every node can write to."),
         (
             world.vms.is_empty() && hosts().any(|host| local(host.vm_path.as_str())),
             "folders",

@@ -1,0 +1,53 @@
+//! The details of a storage pool and of its volumes.
+
+use lab_units::LunId;
+use lab_view::storage::{LunPurpose, lun_view};
+use lab_world::World;
+
+use super::links::{Link, Links};
+use super::model::{Details, host_link};
+use crate::state::object::ObjectRef;
+use crate::state::spaces::{disk_mark, pool_mark, pool_of, resiliency, votes};
+use crate::state::view_model::size;
+
+pub(super) fn of_pool(world: &World) -> Option<Details> {
+    let spaces = world.spaces()?;
+    let capacity = spaces.capacity();
+    let luns = world.luns.iter().filter(|(id, _)| world.virtual_disk(*id).is_some());
+    let hosts = spaces.nodes.iter().filter(|node| world.hosts.contains(node.host));
+    Some(Details {
+        properties: vec![
+            ("Size", size(capacity.size)),
+            ("Unallocated", size(capacity.free())),
+            ("Drive votes", votes(spaces)),
+        ],
+        lists: vec![
+            Links::new(
+                "Volumes",
+                luns.map(|(id, lun)| Link::new(ObjectRef::Lun(id), &lun.name, disk_mark(world, id))),
+            ),
+            Links::new("Nodes", hosts.map(|node| host_link(world, node.host))),
+        ],
+        ..Details::new("Storage pool", &spaces.pool.as_ref()?.name, pool_mark(spaces))
+    })
+}
+
+pub(super) fn of_volume(world: &World, lun: LunId) -> Option<Details> {
+    let (spaces, volume, view) = (world.spaces()?, world.virtual_disk(lun)?, lun_view(world, lun));
+    let mut properties = vec![
+        ("Resiliency", resiliency(volume)),
+        ("Status", spaces.volume_state(volume).operational_status().join(", ")),
+        ("Size", size(volume.size()) + if volume.is_thin { ", thin" } else { "" }),
+        ("Footprint", size(volume.footprint())),
+        ("Owner", view.owner.map_or_else(|| "nobody".into(), |host| world.host_name(host).to_string())),
+    ];
+    if let LunPurpose::Csv(_, folder) = &view.purpose {
+        properties.push(("Folder", folder.to_string()));
+    }
+    let pool = Link::new(pool_of(world)?, &spaces.pool.as_ref()?.name, pool_mark(spaces));
+    Some(Details {
+        properties,
+        lists: vec![Links::new("Pool", [pool])],
+        ..Details::new("Volume", &volume.name, disk_mark(world, lun))
+    })
+}

@@ -1,0 +1,93 @@
+//! The pool of Storage Spaces Direct: its votes, volumes, capacity and drives.
+
+use lab_charts::chart::capacity;
+use lab_units::Bytes;
+use lab_world::World;
+use lab_world::spaces::{Drive, SLAB, Spaces, TierSpec, Volume};
+use yew::prelude::*;
+
+use super::Selection;
+use super::repair::Repairs;
+use crate::state::controls::wizard_buttons;
+use crate::state::downloads;
+use crate::state::lab::{Lab, use_lab_cached};
+use crate::state::object::ObjectRef;
+use crate::state::spaces::{capacity_chart, drive_mark, pool_mark, resiliency, usage, volume_mark, votes};
+use crate::state::store::{Store, use_store};
+use crate::state::ui::UiState;
+use crate::state::view_model::size;
+use crate::widget::chart::Chart;
+use crate::widget::status::status;
+use crate::widget::table::table;
+
+#[component]
+pub(super) fn Pool() -> Html {
+    let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
+    let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
+    let selection = Selection { ui, selected: use_store((), |ui: &UiState, ()| ui.selected.clone()) };
+    let spaces = use_lab_cached((), |lab, ()| lab.session.world().spaces().cloned());
+    spaces.map(|spaces| lab.read(|lab| cards(lab.session.world(), &spaces, &selection))).unwrap_or_default()
+}
+
+fn cards(world: &World, spaces: &Spaces, selection: &Selection) -> Html {
+    let wizard =
+        |name| wizard_buttons(&selection.ui, &[name], world.spaces_cluster().map(ObjectRef::Cluster));
+    let (mark, state) = pool_mark(spaces);
+    let volumes = spaces.volumes.iter().rev().map(|it| volume(world, spaces, it, selection)).collect();
+    let drives = world.drives().map(|it| drive(world, spaces, it, selection)).collect();
+    html! {
+        <>
+            if let Some(pool) = &spaces.pool {
+                <section class="card" aria-labelledby="st-pool">
+                    <h2 id="st-pool">{ format!("{} ", pool.name) }{ status(mark, state) }</h2>
+                    <p class="sub">{ format!("Drive votes: {}. The pool has its own quorum, in which the witness has no vote.", votes(spaces)) }</p>
+                    { table("Volumes of the pool", &["Volume", "Status", "Resiliency", "Size", "Footprint"], volumes) }
+                    <p class="row-tools">{ wizard("volume") }</p>
+                </section>
+                <Repairs />
+                <section class="card" aria-labelledby="st-capacity">
+                    <h2 id="st-capacity">{ capacity::TITLE }</h2>
+                    <p class="sub">{ capacity::ABOUT }</p>
+                    <Chart spec={capacity_chart(spaces, &TierSpec::default())} ondownload={downloads::reporter()} />
+                </section>
+            }
+            <section class="card" aria-labelledby="st-drives">
+                <h2 id="st-drives">{ "Drives in the nodes" }</h2>
+                <p class="sub">{ "Select a node to pull, fail or replace its drives." }</p>
+                { table("All drives", &["Drive", "Node", "Status", "Kind", "Use", "Holds", "Pool vote"], drives) }
+                if spaces.config.is_none() { <p class="row-tools">{ wizard("s2d") }</p> }
+            </section>
+        </>
+    }
+}
+
+fn volume(world: &World, spaces: &Spaces, volume: &Volume, selection: &Selection) -> Html {
+    let (name, state) = (volume.name.as_str(), spaces.volume_state(volume));
+    let link = world.lun_of_virtual_disk(&volume.name).map(|lun| selection.name(ObjectRef::Lun(lun), name));
+    html! {
+        <tr>
+            <th scope="row">{ link.unwrap_or_else(|| name.into()) }</th>
+            <td>{ status(volume_mark(state).0, &state.operational_status().join(", ")) }</td>
+            <td>{ resiliency(volume) }</td><td>{ size(volume.size()) }</td><td>{ size(volume.footprint()) }</td>
+        </tr>
+    }
+}
+
+fn drive(world: &World, spaces: &Spaces, drive: &Drive, selection: &Selection) -> Html {
+    let (mark, state) = drive_mark(spaces, drive);
+    let slabs: u64 =
+        spaces.volumes.iter().flat_map(|it| &it.tiers).map(|tier| tier.run(drive.id).slabs).sum();
+    let vote = spaces.voters().any(|it| it.id == drive.id).then_some(if spaces.works(drive) {
+        "present"
+    } else {
+        "missing"
+    });
+    html! {
+        <tr>
+            <th scope="row">{ drive.id.serial_number() }</th>
+            <td>{ selection.name(ObjectRef::Host(drive.host), world.host_name(drive.host).as_str()) }</td>
+            <td>{ status(mark, state) }</td><td>{ format!("{} {}", size(drive.spec.size), drive.spec.media.name()) }</td>
+            <td>{ usage(drive) }</td><td>{ size(Bytes(slabs * SLAB.0)) }</td><td>{ vote.unwrap_or_default() }</td>
+        </tr>
+    }
+}

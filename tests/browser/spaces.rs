@@ -1,0 +1,79 @@
+//! Storage Spaces Direct. Its code is fetched later, so each test comes in by another way.
+
+use lab_lessons::{Lesson, Opening};
+use lab_tests::browser::{Setup, Tab, in_browser, in_browser_with};
+
+use crate::helpers::{assert_accessible_everywhere, fill, type_line, wait_for_parts};
+
+fn assert_no_san(tab: &Tab) {
+    let text = tab.text();
+    for word in ["LUN", "rray", "Fibre", "torage cable"] {
+        assert!(!text.contains(word), "{word} in {text}");
+    }
+}
+
+#[test]
+fn a_drive_fails_by_mouse_and_its_repair_is_watched_after_a_reload() {
+    in_browser(|tab| {
+        tab.wait_for_lab();
+        tab.css("#s2d").click();
+        tab.find("button", "Pause").click();
+        wait_for_parts(tab);
+        tab.css("#tab-storage").click();
+        tab.wait_for_text("Drive votes: 6 of 6, 3 needed");
+        for row in ["#tree-array-0", "#tree-lun-0", "#tree-host-0"] {
+            tab.css(row).click();
+            assert_no_san(tab);
+        }
+        tab.css("#drive-WP0001").click();
+        tab.find("button", "Fail the drive").click();
+        tab.wait_for_text("The running jobs need");
+        tab.assert_accessible();
+        tab.wait_for_script("document.getElementById('crash-journal').textContent.includes('DriveFailed')");
+        tab.reload();
+        wait_for_parts(tab);
+        tab.css("#tab-storage").click();
+        tab.wait_for_text("Repair of Volume1");
+        type_line(tab, "Wait-Lab 1h");
+        tab.wait_for_text("Nothing is left to copy.");
+        assert_accessible_everywhere(tab);
+    });
+}
+
+#[test]
+fn the_wizards_show_what_a_design_costs_and_survives() {
+    in_browser(|tab| {
+        tab.goto("#build");
+        wait_for_parts(tab);
+        type_line(tab, "Use-LabPreset s2d -Nodes 3 -Bare");
+        tab.css("#tree-cluster").click();
+        tab.find("button", "Enable Storage Spaces Direct…").click();
+        tab.wait_for_text("24 TB of drives hold");
+        tab.wait_for_text("quorums lost");
+        fill(tab, "Capacity drives per node", "3");
+        tab.wait_for_text("N1 needs 4 empty capacity drives");
+        fill(tab, "Capacity drives per node", "6");
+        tab.wait_for_text("36 TB of drives hold");
+        assert_accessible_everywhere(tab);
+        tab.find("button", "Next").click();
+        tab.find("button", "Enable").click();
+        tab.wait_for_text("Done: Enable");
+        tab.css(".part-side").find("button", "New volume…").click();
+        fill(tab, "Size", "1TB");
+        tab.wait_for_text("It takes 3 TB of the pool");
+        tab.find("button", "Next").click();
+        tab.find("button", "Create volume").click();
+        tab.wait_for_text("Done: New volume");
+    });
+}
+
+#[test]
+fn a_lesson_with_drives_opens_without_its_preview() {
+    let text = "---\ntitle: Copies\n---\n```start\nUse-LabPreset s2d\n```\nMove the VM.\n```check Moved\nSQL1 online on N2\n```\n";
+    let link = Opening::link(&Lesson::read(text).expect("it is a lesson").into(), 1, "").expect("it starts");
+    in_browser_with(Setup { visits: false, openings: true, ..Setup::default() }, |tab| {
+        tab.goto(&format!("#{}", link.trim_start_matches('#')));
+        tab.wait_for_text("Move the VM.");
+        tab.css("#diagram-drive-WP0001");
+    });
+}
