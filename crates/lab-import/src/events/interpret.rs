@@ -108,8 +108,17 @@ fn by_position<'a>(
     let count = if has_data { record.data.len() } else { quoted.len() };
     let is_whole = has_data || !is_cut(&record.message);
     let pattern = patterns.min_by_key(|pattern| is_whole.then(|| holes(pattern).count().abs_diff(count)))?;
+    // A translation may put the code first.
+    let (codes, names): (Vec<&str>, Vec<&str>) =
+        quoted.iter().partition(|it| it.starts_with('(') || it.starts_with("0x"));
     let values = holes(pattern).enumerate().filter_map(|(place, hole)| {
-        let value = record.data.get(hole.number - 1).map(String::as_str).or(quoted.get(place).copied());
+        let value = record.data.get(hole.number - 1).map(String::as_str);
+        let value = value.or(if hole.field == "code" {
+            codes.first().or(names.get(place))
+        } else {
+            names.get(place)
+        }
+        .copied());
         Some((hole.field, value.or_else(|| code_in(&record.message).filter(|_| hole.field == "code"))?))
     });
     Some((pattern, values.collect()))
@@ -151,6 +160,8 @@ fn node(text: &str) -> &str {
 /// Without the port.
 fn address(text: &str) -> &str {
     let word = text.split([' ', ',']).next().unwrap_or_default().trim_end_matches('.');
+    // An ISATAP address holds the IPv4 address of its adapter.
+    let word = word.trim_start_matches("fe80::5efe:");
     word.split_once(":~").or(word.split_once(":3343")).map_or(word, |parts| parts.0)
 }
 

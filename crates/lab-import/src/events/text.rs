@@ -106,7 +106,7 @@ pub(super) fn pasted(text: &str) -> ParsedEvents {
     let form = match (tables.is_empty(), lists.is_empty()) {
         (false, _) => "table",
         (true, false) if xml.is_empty() && text.contains("TimeCreated") => "list",
-        (true, false) => "event text",
+        (true, false) => super::record::PASTED,
         (true, true) => "event xml",
     };
     let mut all: Vec<_> = tables.into_iter().chain(lists).map(|record| (false, record)).collect();
@@ -131,7 +131,7 @@ fn lists(text: &str) -> Vec<EventRecord> {
     let mut indent = None;
     let mut has_plain_id = false;
     for (number, line) in (1..).zip(text.lines()) {
-        let (title, value) = line.split_once(':').unwrap_or_default();
+        let (title, value) = line.split_once([':', '：']).unwrap_or_default();
         let part = EventField::titled(title);
         match indent {
             Some(0)
@@ -155,6 +155,17 @@ fn lists(text: &str) -> Vec<EventRecord> {
         // Other objects have an `Id` too.
         if line.is_empty() && record.time.is_empty() && has_plain_id {
             records.push(std::mem::take(&mut record));
+        }
+        // People leave out the title of the message. Other titles are short.
+        let is_prose = line.split(':').next().is_some_and(|start| start.trim().len() > 30)
+            && !line.starts_with([' ', '<']);
+        if is_prose
+            && !has_plain_id
+            && !record.id.is_empty()
+            && !record.provider.is_empty()
+            && record.message.is_empty()
+        {
+            (record.message, indent) = (format!("{line}\n"), Some(0));
         }
         let Some(part) = part.filter(|_| title != "   ProviderName") else { continue };
         // Format-List gives the level twice, as a number and as a word.

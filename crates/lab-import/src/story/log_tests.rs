@@ -51,7 +51,7 @@ fn weeks_of_log_are_several_incidents_and_the_worst_leads() {
 
 #[test]
 fn a_host_that_loses_its_address_is_the_cause_though_it_wins_the_witness() {
-    let elm = "0 DBG   [NETFTAPI] Signaled NetftLocalRemove event for 10.1.0.2
+    let elm = "0 DBG   [NETFTAPI] Signaled NetftLocalRemove event for fe80::5efe:10.1.0.2
         0 INFO  [IM] got event: Remote endpoint 10.1.0.1:~3343~ unreachable from 10.1.0.2:~3343~
         1 INFO  [CORE] Node 2: New View is <ViewChanged joiners=() downers=(1) newView=302(2) oldView=201(1 2)/>
         1 INFO  [RCM] move of group SHOP from ELM(2) to ELM(2) of type MoveType::NodeDown is about to succeed
@@ -141,4 +141,23 @@ fn a_paste_may_lack_its_times_levels_and_ids() {
     assert_tells(&pasted(migration), &["The live migration of SHOP failed", "The pool is empty"]);
     let masked = "71 00000a10.00000c24::<time> ERR   mscs::Open: (5)' because of 'the key is sealed'";
     assert_tells(&pasted(masked), &["the key is sealed"]);
+}
+
+#[test]
+fn events_may_be_quoted_with_little_more_than_their_ids() {
+    assert_tells(&pasted("* Error Event ID 1135\n\nDer Knoten „ELM“ wurde entfernt."), &["ELM fell silent"]);
+    assert_tells(
+        &pasted("IP Address <Till>: Bind failed with status 10048"),
+        &["the port is already in use"],
+    );
+    let unknown = pasted("today Microsoft-Windows-Fan  Warning  77  OAK\nThe rotor wobbles.");
+    assert_eq!((unknown.events.len(), &unknown.files[0].problem), (0, &None));
+    assert!(pasted("Event ID 1135 means that a node such as 'ELM' left.").files[0].problem.is_some());
+}
+
+#[test]
+fn a_message_may_lack_its_title_and_put_its_code_first() {
+    let event =
+        "Source: FailoverClustering\nEvent ID: 5142\nWegen des Fehlers '(1460)' fehlt 'Volume7' ('Platte').";
+    assert_tells(&pasted(event), &["lost all access to Volume7 (code 1460"]);
 }
