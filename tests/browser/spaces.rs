@@ -47,7 +47,7 @@ fn the_wizards_show_what_a_design_costs_and_survives() {
         wait_for_parts(tab);
         type_line(tab, "Use-LabPreset s2d -Nodes 3 -Bare");
         tab.css("#tree-cluster").click();
-        tab.find("button", "Enable Storage Spaces Direct…").click();
+        tab.css(".part-side").find("button", "Enable Storage Spaces Direct…").click();
         tab.wait_for_text("24 TB of drives hold");
         tab.wait_for_text("quorums lost");
         fill(tab, "Capacity drives per node", "3");

@@ -93,11 +93,12 @@ pub(crate) fn capacity(spaces: &Spaces, kind: &TierSpec) -> Capacity {
     let tier = spaces.empty_tier(kind, &[]).ok();
     let in_volumes: u64 = spaces.volumes.iter().flat_map(|it| &it.tiers).map(|it| it.allocated().0).sum();
     let stranded = spaces.stranded(kind).unwrap_or(pool.free()).min(pool.free()).0;
+    // Less than one stripe is only rounding.
+    let stripe = tier.as_ref().map_or(0, |it| it.layout.pieces() * lab_world::spaces::SLAB.0);
+    let stranded = if stranded < stripe { 0 } else { stranded };
     let reserve = pool.reserve.0.min(pool.free().0 - stranded);
     let rest = pool.free().0 - stranded - reserve;
-    let free = tier
-        .as_ref()
-        .map_or(0, |it| rest / (it.layout.pieces() * lab_world::spaces::SLAB.0) * it.layout.stripe().0);
+    let free = tier.as_ref().map_or(0, |it| rest / stripe * it.layout.stripe().0);
     Capacity {
         resiliency: tier.map_or("any resiliency", |it| it.resiliency.name()).to_owned(),
         cache: pool.cache.0,

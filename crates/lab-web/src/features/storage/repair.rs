@@ -66,7 +66,7 @@ pub(super) fn Repairs() -> Html {
         <section class="card" aria-labelledby="st-repair">
             <h2 id="st-repair">{ repair::TITLE }</h2>
             { body }
-            { for spaces.volumes.iter().filter_map(|volume| Some(job(volume, spaces.job(volume)?))) }
+            <div>{ for spaces.volumes.iter().rev().filter_map(|volume| Some(job(volume, spaces.job(volume)?))) }</div>
         </section>
     }
 }

@@ -81,6 +81,9 @@ pub(super) static VOLUME: Wizard = Wizard {
                 0,
             ),
         ];
+        // The columns of parity follow from the pool.
+        let has_parity = kind(entries).is_some_and(|it| it.1.iter().any(|tier| tier.0.is_parity()));
+        fields.retain(|field| field.name != "columns" || !has_parity);
         let has_thin = world.spaces().is_some_and(|it| it.rules.thin);
         fields.extend(
             has_thin.then(|| Field::numbered("thin", "Provisioning", &[(0, "Fixed"), (1, "Thin")], 0)),
@@ -201,11 +204,7 @@ fn volume(world: &World, entries: &Entries) -> Result<Order, Todo> {
         Todo::Wrong("kind", Problem::new("There is no storage pool that can take a volume.", remedy))
     })?;
     let mut tiers = design::tiers(spaces, kind, entries.size("size")?);
-    if let [tier] = &mut tiers[..]
-        && !kind.1[0].0.is_parity()
-    {
-        tier.columns = entries.number("columns").filter(|it| *it > 0);
-    }
+    tiers[0].columns = entries.number("columns").filter(|it| *it > 0);
     let is_thin = entries.number("thin") == Some(1);
     Ok(Order::AddVolume(VolumeSpec { tiers, is_thin, ..VolumeSpec::new(entries.name("name"), Bytes::ZERO) }))
 }

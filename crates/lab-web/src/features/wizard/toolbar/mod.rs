@@ -126,6 +126,9 @@ fn wizard_subject(world: &World, name: &str, selected: Option<ObjectRef>) -> Opt
 fn step(lab: &Lab, (): &()) -> Option<(&'static str, String)> {
     let world = lab.session.world();
     let (name, why) = next_step(world).filter(|_| lab.lesson.is_none())?;
+    if name == "array" && matches!(lab.session.start().preset, Preset::Spaces { .. }) {
+        return Some(("s2d", "Give the nodes drives, and make one pool of them.".to_owned()));
+    }
     let (done, all) = match name {
         "network" => (world.networks.len(), 4),
         "host" => (world.hosts.len(), 2),
