@@ -3,7 +3,7 @@
 use lab_cluster::ClusterEvent;
 use lab_kernel::EventId;
 use lab_units::map::Set;
-use lab_units::{LunId, Name};
+use lab_units::{LunId, Name, VmId};
 use lab_world::Event;
 use lab_world::spaces::{Detached, Event as Spaces, JobKind, PoolState, VolumeState};
 
@@ -51,11 +51,12 @@ pub(crate) fn main_cause(past: &Lookback<'_>) -> Option<EventId> {
 
 pub(crate) fn contributing_causes(past: &Lookback<'_>) -> Vec<EventId> {
     match &past.record.event {
-        Event::VmStartFailed { vm, .. } => {
-            let offline = past.volume_under(*vm).and_then(|csv| went_offline(past, csv.lun));
-            let Some(record) = offline.and_then(|id| past.log.get(id.0 as usize)) else { return Vec::new() };
-            [vec![record.id], contributing_causes(&Lookback { record, ..*past })].concat()
-        }
+        Event::VmStartFailed { vm, .. } => loss_of_volume(past, *vm).unwrap_or_default(),
+        // A start that fails at once is counted from the order to start.
+        Event::Cluster {
+            note: ClusterEvent::GroupOwner { group, .. } | ClusterEvent::GroupState { group, .. },
+            ..
+        } => past.world.vms_of(*group).find_map(|vm| loss_of_volume(past, vm)).unwrap_or_default(),
         Event::Spaces(event) => match &**event {
             Spaces::Volume(name, VolumeState::NoRedundancy) => since_healthy(past, name),
             Spaces::Volume(
@@ -67,6 +68,11 @@ pub(crate) fn contributing_causes(past: &Lookback<'_>) -> Vec<EventId> {
         },
         _ => Vec::new(),
     }
+}
+
+fn loss_of_volume(past: &Lookback<'_>, vm: VmId) -> Option<Vec<EventId>> {
+    let record = past.log.get(went_offline(past, past.volume_under(vm)?.lun)?.0 as usize)?;
+    Some([vec![record.id], contributing_causes(&Lookback { record, ..*past })].concat())
 }
 
 pub(crate) fn spaces_event(event: &Event) -> Option<&Spaces> {

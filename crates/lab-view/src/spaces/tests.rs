@@ -118,8 +118,13 @@ fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
         SQL1 and WEB1 are down because their storage does not answer.
         The power of N1 was cut. Volume1 is offline: the copies on N2 are out of date, and those on N1 are missing.
         ["notice", "count votes", "wait for N1", "no storage"]
-        Two things together caused it: the drives of N2 went into maintenance mode, and miss all writes and the power of N1 was cut.
+        Two things together caused it: an administrator put the drives of N2 into maintenance mode and the power of N1 was cut.
         The drives of N2 went into maintenance mode, and miss all writes.
+        4 drives of N2 answered again.
+        The drives of N2 left maintenance mode.
+        The repair of Volume1 began, with 176 GB to copy.
+        4 drives of N1 stopped answering.
+        Volume1 went offline: some of its data has only stale copies left.
     "#]].assert_eq(&explained(&lab));
 }
 

@@ -123,6 +123,9 @@ pub(super) fn command_sentence(world: &World, command: &Command) -> Option<Strin
         Command::ShutDown(all) => format!("shut {} down", hosts(all)),
         Command::Restart(host) => format!("restarted {}", hosts(&[*host])),
         Command::StopService(host) => format!("stopped the cluster service on {}", hosts(&[*host])),
+        Command::Spaces(order) if matches!(**order, SpacesOrder::Maintain(_, true)) => {
+            format!("put the drives of {} into maintenance mode", hosts(order.hosts()))
+        }
         Command::StopCluster => "stopped the cluster".to_owned(),
         Command::MoveCsv { csv, .. } => format!("moved {}", world.csvs.get(*csv)?.folder),
         Command::Vm { vm, action } => {
