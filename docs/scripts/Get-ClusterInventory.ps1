@@ -1,9 +1,10 @@
 # Describes a failover cluster in one JSON file, which Wolfpack turns into a lab.
 #
 # It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, resources and shared volumes;
+#            with Storage Spaces Direct, its pool, drives, virtual disks, tiers and racks;
 #            from each node that is up, its memory, storage paths, VMs and recent events.
 # It writes: the one file, and nothing else. It changes nothing in the cluster and sends nothing anywhere.
-#            The file holds names, addresses, paths and the texts of events, which may name user accounts.
+#            The file holds names, addresses, paths, serial numbers and the texts of events, which may name user accounts.
 #            It asks for no passwords or keys.
 #
 # Run it on any node, in an elevated Windows PowerShell 5.1. Use an account that is an administrator of
@@ -139,6 +140,7 @@ if ($found['Cluster']['ClusterFunctionalLevel'] -ge 9) {
         foreach ($level in 1..4) {
             $domain = $domains | Where-Object { $_.Name -eq $name } | Select-Object -First 1
             if ([string]$domain.Type -eq 'Site') { $node['FaultDomain'] = @("Site:$name") }
+            if ([string]$domain.Type -eq 'Rack') { $node['Rack'] = [string]$name }
             $name = $domain.ParentName
         }
     }
@@ -200,6 +202,43 @@ if ($found['Volumes'].Count -gt 0) {
     $found['VolumeStates'] = @(Read-Part 'the access to the shared volumes' {
         foreach ($access in (Get-ClusterSharedVolumeState -ErrorAction Stop)) {
             Copy-Property $access @('Name', 'Node', 'StateInfo', 'FileSystemRedirectedIOReason', 'BlockRedirectedIOReason')
+        }
+    })
+}
+
+function Copy-StorageObject($From, [string[]]$Words) {
+    $row = Copy-Property $From (@('FriendlyName', 'HealthStatus') + $Words) @('Size')
+    $row['OperationalStatus'] = @(foreach ($status in $From.OperationalStatus) { [string]$status })
+    $row
+}
+
+if ($found['Cluster']['S2DEnabled'] -eq 1) {
+    $pools = @(Read-Part 'the storage pool' { Get-StoragePool -ErrorAction Stop | Where-Object { -not $_.IsPrimordial } })
+    $found['Pools'] = @(foreach ($pool in $pools) { Copy-StorageObject $pool @('IsPrimordial', 'FaultDomainAwarenessDefault') })
+    # Every node sees every drive, so ask which ones are plugged into it.
+    $nodeOf = @{}
+    $servers = @(Read-Part 'the storage nodes' { Get-StorageNode -ErrorAction Stop })
+    foreach ($server in $servers) {
+        $own = @(Read-Part "the drives of $($server.Name)" { Get-PhysicalDisk -StorageNode $server -PhysicallyConnected -ErrorAction Stop })
+        foreach ($drive in $own) { $nodeOf[[string]$drive.UniqueId] = [string]$server.Name }
+    }
+    $found['Drives'] = @(Read-Part 'the drives of the pool' {
+        foreach ($drive in ($pools | Get-PhysicalDisk -ErrorAction Stop)) {
+            $row = Copy-StorageObject $drive @('SerialNumber', 'DeviceId', 'MediaType', 'BusType', 'Usage', 'CanPool')
+            $row['Node'] = $nodeOf[[string]$drive.UniqueId]
+            $row
+        }
+    })
+    $layout = 'ResiliencySettingName', 'PhysicalDiskRedundancy', 'NumberOfDataCopies', 'NumberOfColumns'
+    $virtualDisks = @(Read-Part 'the virtual disks' { $pools | Get-VirtualDisk -ErrorAction Stop })
+    $found['VirtualDisks'] = @(foreach ($disk in $virtualDisks) { Copy-StorageObject $disk ($layout + 'ProvisioningType') })
+    $found['Tiers'] = @(Read-Part 'the tiers' {
+        foreach ($disk in $virtualDisks) {
+            foreach ($tier in ($disk | Get-StorageTier -ErrorAction Stop)) {
+                $row = Copy-Property $tier (@('FriendlyName') + $layout) @('Size')
+                $row['VirtualDisk'] = [string]$disk.FriendlyName
+                $row
+            }
         }
     })
 }

@@ -11,7 +11,7 @@ use crate::{FileReport, Findings, Source};
 const ECHOES: [&str; 4] = ["connected", "all-routes-down", "vote-missing", "stop-asked"];
 
 impl Kind {
-    /// Every kind, with the name of its rows.
+    /// The kinds of every cluster, each with the name of its rows.
     pub const NAMED: [(Kind, &str); 10] = [
         (Kind::Cluster, "cluster"),
         (Kind::Quorum, "quorum"),
@@ -47,7 +47,7 @@ impl Findings {
             "unread": self.inventory.unread,
             "problems": self.files.iter().filter_map(problem).collect::<Value>(),
         });
-        for (kind, key) in Kind::NAMED {
+        for (kind, key) in Kind::all() {
             for (index, row) in self.inventory.of(kind).enumerate() {
                 put_row(&mut root, key, row);
                 self.put_conflicts(&mut root, key, index, row);

@@ -34,11 +34,7 @@ impl Inventory {
             Some(setting) => {
                 Some(setting).filter(|it| matches!(&*it.value.to_string(), "1" | "True" | "true"))
             }
-            // Enabling it creates this disk.
-            None => self
-                .of(Kind::Resource)
-                .find(|it| it.text("name").contains("ClusterPerformanceHistory"))?
-                .field("name"),
+            None => self.rows.iter().find_map(super::spaces::evidence),
         }
     }
 
@@ -72,6 +68,7 @@ fn is_part_of_cluster(row: &Row) -> bool {
         }
         Kind::Vm => row.truth("clustered") == Some(true),
         Kind::Host => false,
+        Kind::Drive | Kind::Pool | Kind::VirtualDisk | Kind::Tier => super::spaces::evidence(row).is_some(),
     }
 }
 

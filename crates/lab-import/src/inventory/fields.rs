@@ -2,7 +2,7 @@
 
 use super::enums::{self, Enumeration};
 use super::record::{Cell, Record, is_cut};
-use super::{Datum, Kind, dates, kinds, numbers};
+use super::{Datum, Kind, dates, kinds, numbers, spaces};
 
 /// The properties that decide how a cluster reacts to a failure.
 pub(super) const CLUSTER_PROPERTIES: &str = "AutoBalancerMode AutoBalancerLevel ClusterEnforcedAntiAffinity \
@@ -55,6 +55,9 @@ pub(super) fn rules(kind: Kind) -> impl Iterator<Item = Rule> {
         Kind::Network => NETWORK,
         Kind::Interface => INTERFACE,
         Kind::Vm => VM,
+        Kind::Drive => spaces::DRIVE,
+        Kind::Pool => spaces::POOL,
+        Kind::VirtualDisk | Kind::Tier => spaces::VIRTUAL_DISK,
     };
     let properties = if kind == Kind::Cluster { CLUSTER_PROPERTIES } else { "" };
     rules.iter().copied().chain(properties.split_whitespace().map(|name| (name, name, FieldType::Property)))
@@ -94,6 +97,7 @@ const NODE: &[Rule] = &[
     ("currentVote", "dynamicweight", FieldType::Number),
     ("build", "buildnumber build", FieldType::Number),
     ("site", "site faultdomain", FieldType::Site),
+    ("rack", "rack", FieldType::Text),
 ];
 const HOST: &[Rule] = &[
     ("name", "name computername host node", FieldType::Host),

@@ -12,7 +12,7 @@ pub(super) const NAMES: &str =
 const FOREIGN: &str = "timecreated providername eventid switchtype controllertype snapshottype macaddress frequencysec childrennames";
 
 pub(super) fn kind(record: &Record) -> Option<Kind> {
-    if let Some(kind) = of_part(record) {
+    if let Some(kind) = of_part(record).or_else(|| super::spaces::kind(record)) {
         return Some(kind);
     }
     if record.has(FOREIGN) && !record.has("processorcount memorystartup") {

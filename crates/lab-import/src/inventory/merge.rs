@@ -58,6 +58,8 @@ impl Rows {
                 (Some(name), Some(host)) if *hosts.entry(name.clone()).or_insert(host.clone()) != host => {
                     format!("{name}\n{host}")
                 }
+                // Some drives share a serial number.
+                (Some(name), _) if row.kind == Kind::Drive => format!("{name}\n{}", row.text("number")),
                 (Some(name), _) => name,
                 // Truncated names that look alike are different objects, unless another file repeats the rows.
                 (None, _) => {

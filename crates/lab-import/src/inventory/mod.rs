@@ -20,6 +20,7 @@ mod problems;
 mod reading;
 mod record;
 mod roles;
+mod spaces;
 
 use std::fmt;
 
@@ -35,7 +36,7 @@ pub enum Kind {
     Cluster,
     /// `type`, `resource`, `resourceType`, `sharePath`, `state`, `hasWitness`.
     Quorum,
-    /// `name`, `id`, `state`, `status`, `vote`, `currentVote`, `build`, `site`.
+    /// `name`, `id`, `state`, `status`, `vote`, `currentVote`, `build`, `site`, `rack`.
     Node,
     /// `name`, `memoryBytes`, `processors`, `migrations`, `maintenance`, `multipath`, `storagePaths`.
     Host,
@@ -53,6 +54,14 @@ pub enum Kind {
     /// `name`, `host`, `state`, `processors`, `startupBytes`, `assignedBytes`, `uptimeSeconds`, `clustered`, `created`, `path`,
     /// `vmId`, `disks`.
     Vm,
+    /// `name`, `number`, `model`, `node`, `media`, `bus`, `usage`, `canPool`, `sizeBytes`, `health`, `status`.
+    Drive,
+    /// `name`, `faultDomain`, `sizeBytes`, `health`, `status`.
+    Pool,
+    /// `name`, `resiliency`, `redundancy`, `copies`, `columns`, `provisioning`, `sizeBytes`, `health`, `status`.
+    VirtualDisk,
+    /// As a virtual disk, and `virtualDisk`.
+    Tier,
 }
 
 impl Kind {

@@ -121,7 +121,9 @@ impl RowBuilder<'_> {
             }
             return;
         };
-        if enums::canonical(enums::TRUTH, record.text("template")) == Some("True") {
+        if enums::canonical(enums::TRUTH, record.text("template")) == Some("True")
+            || super::spaces::is_placeholder(kind, record)
+        {
             return;
         }
         self.add_row(kind, fields::rules(kind), record);
@@ -141,7 +143,7 @@ impl RowBuilder<'_> {
         if row.fields.is_empty() {
             return;
         }
-        let may_be_nameless = matches!(kind, Kind::Cluster | Kind::Quorum | Kind::Interface)
+        let may_be_nameless = matches!(kind, Kind::Cluster | Kind::Quorum | Kind::Interface | Kind::Drive)
             || kind == Kind::Volume && row.field("path").is_some();
         if may_be_nameless || row.field("name").is_some() {
             self.reading.rows.push(row);

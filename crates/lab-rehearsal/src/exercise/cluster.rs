@@ -51,6 +51,7 @@ pub(super) fn random(rng: &mut Rng) -> Design {
                 name: format!("Cluster Disk {number}"),
                 size: Bytes::gib(2_048),
                 owner: rng.below(count),
+                ..Volume::default()
             })
             .collect(),
         vms: (0..count + rng.below(2)).zip(VMS).map(vm).collect(),

@@ -22,6 +22,8 @@ pub(crate) enum Step {
     Until(SimTime),
     /// Steps that are computed from the lab's state at that point.
     Then(ComputeSteps),
+    /// Something that is built otherwise than planned.
+    Note(String),
     /// Ends the build with this sentence.
     Refuse(&'static str),
 }
@@ -75,6 +77,7 @@ impl Building {
                     _ => (),
                 }
             }
+            Step::Note(sentence) => self.refused.push(sentence),
             Step::Refuse(why) => return Some(Err(why.into())),
             Step::Wait(span) => self.steps.push_front(Step::Until(self.session.now() + span)),
             Step::Until(time) => {

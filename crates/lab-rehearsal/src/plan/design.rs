@@ -3,8 +3,11 @@
 use lab_cluster::Property;
 use lab_units::{Bytes, Name, WindowsVersion};
 use lab_world::preset::WitnessKind;
+use lab_world::spaces::TierSpec;
 use lab_world::state::NetworkRole;
 
+use super::drives::{self, Batch};
+use super::resiliency::LAYOUTS;
 use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_size, split_list};
 use super::{CLUSTER, Entry, LOCAL_DISK, NETWORKS, NODES, Plan, SPACES_DIRECT, VMS, VOLUMES};
 
@@ -30,6 +33,7 @@ pub(crate) struct Settings {
     pub(crate) is_witness_failed: bool,
     pub(crate) is_witness_offline: bool,
     pub(crate) has_spaces_direct: bool,
+    pub(crate) is_pool_by_racks: bool,
     pub(crate) down_networks: Vec<u32>,
 }
 
@@ -40,6 +44,9 @@ pub(crate) struct Node {
     pub(crate) cores: Option<u32>,
     pub(crate) migrations: Option<u32>,
     pub(crate) site: Option<Name>,
+    pub(crate) rack: Option<Name>,
+    pub(crate) drives: Vec<Batch>,
+    pub(crate) cache: Vec<Batch>,
     pub(crate) has_no_vote: bool,
     pub(crate) has_no_vote_now: bool,
     pub(crate) is_paused: bool,
@@ -52,10 +59,14 @@ pub(crate) struct Network {
     pub(crate) role: NetworkRole,
 }
 
+#[derive(Clone, Default)]
 pub(crate) struct Volume {
     pub(crate) name: String,
     pub(crate) size: Bytes,
     pub(crate) owner: u32,
+    /// They count only in a pool.
+    pub(crate) tiers: Vec<TierSpec>,
+    pub(crate) is_thin: bool,
 }
 
 #[derive(Default)]
@@ -145,6 +156,7 @@ fn settings(cluster: Entries<'_>, down_networks: Vec<u32>) -> Settings {
         is_witness_failed: cluster.get("Witness state") == "Failed",
         is_witness_offline: cluster.get("Witness state") == "Offline",
         has_spaces_direct: cluster.get("Storage") == SPACES_DIRECT,
+        is_pool_by_racks: cluster.get("Fault domains") == "Racks",
         down_networks,
     }
 }
@@ -156,6 +168,9 @@ fn node(entries: Entries<'_>) -> Node {
         cores: entries.get("Processors").parse().ok(),
         migrations: entries.get("Live migrations").parse().ok(),
         site: entries.named("Site"),
+        rack: entries.named("Rack"),
+        drives: drives::parse(entries.get("Drives")).unwrap_or_default(),
+        cache: drives::parse(entries.get("Cache drives")).unwrap_or_default(),
         has_no_vote: entries.get("Vote") == "0",
         has_no_vote_now: entries.get("Current vote") == "0",
         is_paused: entries.get("State") == "Paused",
@@ -173,7 +188,27 @@ fn network(entries: Entries<'_>) -> Network {
 }
 
 fn volume(entries: Entries<'_>) -> Volume {
-    Volume { name: entries.name(), size: entries.size("Size"), owner: entries.chosen("Owner").unwrap_or(0) }
+    Volume {
+        name: entries.name(),
+        size: entries.size("Size"),
+        owner: entries.chosen("Owner").unwrap_or(0),
+        tiers: tiers(entries),
+        is_thin: entries.get("Provisioning") == "Thin",
+    }
+}
+
+/// Assumed: a mirror tier without a size has a fifth of the volume.
+fn tiers(entries: Entries<'_>) -> Vec<TierSpec> {
+    let (kinds, size) = (LAYOUTS[entries.chosen("Resiliency").unwrap_or(0) as usize].1, entries.size("Size"));
+    let mirror = Some(entries.size("Mirror size")).filter(|it| (Bytes(1)..size).contains(it));
+    let first = if kinds.len() > 1 { mirror.unwrap_or(Bytes(size.0 / 5)) } else { size };
+    let tiers = kinds.iter().zip([first, size.saturating_sub(first)]).map(|(kind, size)| TierSpec {
+        size,
+        resiliency: Some(*kind),
+        columns: entries.get("Columns").parse().ok().filter(|_| !kind.is_parity()),
+        ..TierSpec::default()
+    });
+    tiers.collect()
 }
 
 fn vm(entries: Entries<'_>, nodes: &[Node], volumes: &[Volume]) -> Vm {

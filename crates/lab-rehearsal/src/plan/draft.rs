@@ -225,6 +225,9 @@ impl<'a> Draft<'a> {
         let spaces =
             read_field(self.findings.inventory.storage_spaces_direct(), &|_| Some(SPACES_DIRECT.into()));
         self.add_if_known("Storage", spaces, &[SPACES_DIRECT, "Array"]);
+        if self.has_spaces() {
+            self.add_pool();
+        }
     }
 
     /// The oldest node sets the rules.
@@ -329,18 +332,32 @@ impl<'a> Draft<'a> {
 
     fn add_volumes(&mut self, nodes: &[&str]) -> Vec<String> {
         let mut names = self.usable_names(self.column(Kind::Volume, "name"), MOST_VOLUMES, "volumes");
+        let has_spaces = self.has_spaces();
+        if names.is_empty() && has_spaces {
+            names = self.usable_names(self.volumes_of_virtual_disks(), MOST_VOLUMES, "volumes");
+        }
         if names.is_empty() {
             names.push("Assumed volume".into());
         }
         for (name, node) in names.iter().zip(nodes.iter().cycle()) {
             let row = self.row(Kind::Volume, name);
             self.current = (VOLUMES, name.clone());
-            self.add("Size", read_size(row, "sizeBytes"), &[], "4096 GB", "it gets plenty of room");
+            let disk = self.virtual_disk(name).filter(|_| has_spaces);
+            self.add(
+                "Size",
+                first_of([disk, row].map(|it| read_size(it, "sizeBytes"))),
+                &[],
+                "4096 GB",
+                "it gets plenty of room",
+            );
             self.add("Owner", read_host(row, "owner"), nodes, node, "volumes are spread over the nodes");
+            if has_spaces {
+                self.add_resiliency(disk, nodes.len());
+            }
         }
         let is_impaired = |row: &&Row| {
             !matches!(row.text("state"), "Online" | "")
-                || row.field("redirectedOn").or(row.field("unavailableOn")).is_some()
+                || row.field("redirectedOn").filter(|_| !has_spaces).or(row.field("unavailableOn")).is_some()
         };
         if self.rows(Kind::Volume).iter().any(is_impaired) {
             self.leave_out(
@@ -348,13 +365,11 @@ impl<'a> Draft<'a> {
                     .into(),
             );
         }
-        self.leave_out(match self.findings.inventory.storage_spaces_direct() {
-            Some(_) => {
-                "Storage Spaces Direct is not simulated: in the lab, losing nodes does not cost any disks."
-                    .into()
-            }
-            None => "The lab puts all volumes on one Fibre Channel array, without their contents.".into(),
-        });
+        if !has_spaces {
+            self.leave_out(
+                "The lab puts all volumes on one Fibre Channel array, without their contents.".into(),
+            );
+        }
         names
     }
 }

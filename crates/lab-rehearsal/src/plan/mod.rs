@@ -4,7 +4,10 @@ mod assumptions;
 mod building;
 pub(crate) mod design;
 mod draft;
+mod drives;
 mod nodes;
+mod pool;
+mod resiliency;
 mod roles;
 mod steps;
 mod values;
@@ -22,14 +25,14 @@ pub(crate) use values::{BUILDS, abridged_list, is_same_host, size_text};
 pub(crate) const ASSUMED_NETWORK: &str = "Assumed network";
 /// The names of nodes that the lab needs and the files do not name.
 pub(crate) const ASSUMED_NODES: [&str; 2] = ["ASSUMED-1", "ASSUMED-2"];
-/// The array that stands in for Storage Spaces Direct. The report never lets it fail.
+/// The array that stands in for Storage Spaces Direct where the lab cannot build it. The report never lets it fail.
 pub(crate) const SPACES_STAND_IN: &str = "S2D-STAND-IN";
 pub(crate) const ASSUMED_CLUSTER: &str = "The files describe no failover cluster. The lab assumes one, to show how these hosts and VMs would fare in it.";
 pub(crate) const NO_CLUSTER: &str = "The files describe no cluster; add the output of Get-ClusterNode or the file of Get-ClusterInventory.ps1.";
 pub(crate) const CLUSTER: &str = "Cluster";
 pub(crate) const NODES: &str = "Nodes";
 pub(crate) const NETWORKS: &str = "Networks";
-const VOLUMES: &str = "Volumes";
+pub(crate) const VOLUMES: &str = "Volumes";
 pub(crate) const VMS: &str = "VMs";
 /// The value of a VM's Volume if its files are on its host.
 const LOCAL_DISK: &str = "Local disk";

@@ -52,6 +52,9 @@ impl Draft<'_> {
         if !has_hosts_with_vms && !self.findings.describes_cluster() {
             return Vec::new();
         }
+        if !is_listed {
+            self.add_nodes_of_drives(&mut names);
+        }
         for spare in ASSUMED_NODES {
             if names.len() < 2 - usize::from(is_listed) && !names.iter().any(|name| is_same_host(name, spare))
             {
@@ -84,6 +87,7 @@ impl Draft<'_> {
             Some((memory, _)) => (memory, "it gets as much as another node has"),
             None => (size_text(self.ample_memory()), "it gets plenty, so a shortage will not show"),
         };
+        let has_spaces = self.has_spaces();
         for name in nodes {
             let (node, host) = (self.row(Kind::Node, name), self.row(Kind::Host, name));
             self.current = (NODES, name.to_string());
@@ -109,6 +113,10 @@ impl Draft<'_> {
             self.add_if_known("Processors", read_text(host, "processors"), &[]);
             self.add_if_known("Live migrations", read_text(host, "migrations"), &[]);
             self.add_if_known("Site", read_text(node, "site"), &[]);
+            if has_spaces {
+                self.add_if_known("Rack", read_text(node, "rack"), &[]);
+                self.add_drives(name, nodes.len());
+            }
         }
     }
 

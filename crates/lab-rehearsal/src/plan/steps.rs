@@ -51,6 +51,13 @@ fn inject(name: &'static str, struck: FaultTarget) -> Step {
     May(Command::Inject(Fault { name, struck }))
 }
 
+pub(super) fn rename_disk(lun: LunId, name: lab_units::Name) -> Step {
+    Step::then(move |world| {
+        let differs = world.cluster().and_then(|cluster| cluster.disks.get(&lun)) != Some(&name);
+        differs.then_some(May(Command::RenameDisk { lun, name })).into_iter().collect()
+    })
+}
+
 /// Waits after each batch of items.
 fn paced<S: IntoIterator<Item = Step>>(items: impl IntoIterator<Item = S>) -> impl Iterator<Item = Step> {
     (1..).zip(items).flat_map(|(count, steps): (usize, S)| {
@@ -66,7 +73,7 @@ impl Design {
             Self::create_cluster,
             Self::set_quorum,
             Self::set_properties,
-            Self::assign_sites,
+            Self::add_sites_and_pool,
             Self::move_to_owners,
             Self::add_vms,
             Self::start_roles,
@@ -111,6 +118,9 @@ impl Design {
     }
 
     fn add_storage(&self, _: &World) -> Vec<Step> {
+        if self.builds_pool() {
+            return self.add_drives();
+        }
         let pool = Bytes::gib(16_384 * 1_024);
         let mut commands = vec![Command::AddArray(ArraySpec {
             name: if self.settings.has_spaces_direct { SPACES_STAND_IN } else { "ARRAY1" }.into(),
@@ -140,7 +150,8 @@ impl Design {
                 .zip(disks)
                 .flat_map(|(disk, (name, _))| format_commands(HostId(0), disk, None, name.into())),
         );
-        commands.into_iter().map(Must).collect()
+        let note = self.settings.has_spaces_direct.then(|| Step::Note(super::pool::CANNOT_BUILD.into()));
+        commands.into_iter().map(Must).chain(note).collect()
     }
 
     fn create_cluster(&self, _: &World) -> Vec<Step> {
@@ -169,17 +180,15 @@ impl Design {
                 .zip(&self.networks)
                 .map(|(network, it)| May(Command::SetNetworkRole { network, role: it.role })),
         );
+        if self.builds_pool() {
+            return steps;
+        }
         // Rename each disk before adding the next, whose default name might collide with the wanted one.
         for (lun, volume) in (0..).map(LunId).zip(&self.volumes) {
-            let name = lab_units::Name::from(volume.name.as_str());
-            let rename = Step::then(move |world| {
-                let differs = world.cluster().and_then(|cluster| cluster.disks.get(&lun)) != Some(&name);
-                differs.then_some(May(Command::RenameDisk { lun, name })).into_iter().collect()
-            });
             steps.extend([
                 Must(Command::AddClusterDisk(lun)),
                 Step::wait(15),
-                rename,
+                rename_disk(lun, volume.name.as_str().into()),
                 Must(Command::AddCsv(lun)),
             ]);
         }
@@ -223,7 +232,15 @@ impl Design {
         orders.into_iter().flat_map(|it| [order(it), Step::wait(2)]).collect()
     }
 
-    fn assign_sites(&self, _: &World) -> Vec<Step> {
+    fn add_sites_and_pool(&self, _: &World) -> Vec<Step> {
+        let mut steps = self.assign_sites();
+        if self.builds_pool() {
+            steps.extend(self.add_pool());
+        }
+        steps
+    }
+
+    fn assign_sites(&self) -> Vec<Step> {
         let mut changes = Vec::new();
         for (index, it) in self.nodes.iter().enumerate() {
             let Some(site) = &it.site else { continue };
@@ -258,13 +275,14 @@ impl Design {
         self.vms.len() > BATCH && host_rules(self.era).clusters_running_vms
     }
 
-    fn add_vms(&self, _: &World) -> Vec<Step> {
+    fn add_vms(&self, world: &World) -> Vec<Step> {
         let add = |(vm, it): (VmId, &Vm)| {
             let spec = VmSpec {
                 host: HostId(it.owner),
                 name: it.name.as_str().into(),
                 memory: it.memory,
-                path: (!it.is_local).then(|| format!(r"C:\ClusterStorage\Volume{}", it.volume + 1).into()),
+                path: (!it.is_local)
+                    .then(|| format!(r"C:\ClusterStorage\{}", world.csvs[CsvId(it.volume)].folder).into()),
                 vhd: None,
                 switch: Some(SWITCH.into()),
             };

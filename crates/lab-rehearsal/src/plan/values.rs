@@ -82,8 +82,13 @@ pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<S
         _ if !choices.is_empty() => (None, format!("one of {}", choices.join(", "))),
         "Memory" if entry.section == VMS => between(Bytes::mib(32), Bytes::gib(1_024)),
         "Memory" | "Size" => between(Bytes::gib(1), Bytes::gib(64 * 1_024)),
+        "Mirror size" => between(Bytes::mib(256), Bytes::gib(64 * 1_024)),
+        "Drives" | "Cache drives" => (
+            as_typed(super::drives::parse(value).is_some_and(|it| !it.is_empty() || entry.label != "Drives")),
+            "a list such as 4 x 2 TB SSD, 8 x 6 TB HDD, with up to 64 drives of 4 GB to 256 TB".into(),
+        ),
         "Subnet" => (as_typed(is_subnet(value)), "an IPv4 subnet such as 10.0.1.0/24".into()),
-        "Name" | "Role name" | "Site" | "Preferred site" | "Witness path" => {
+        "Name" | "Role name" | "Site" | "Rack" | "Preferred site" | "Witness path" => {
             (as_typed(name.is_usable()), "1 to 64 characters long".into())
         }
         "Anti-affinity" | "Preferred owners" | "Possible owners" => (

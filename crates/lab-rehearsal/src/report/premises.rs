@@ -8,7 +8,7 @@ use lab_view::weak_point::{Service, WeakPoint};
 use lab_world::World;
 use lab_world::fault::FaultTarget;
 
-use crate::plan::{CLUSTER, NETWORKS, NODES, Origin, Plan, VMS};
+use crate::plan::{CLUSTER, NETWORKS, NODES, Origin, Plan, VMS, VOLUMES};
 
 /// Words that complete "assumptions about".
 pub(super) type Premise = &'static str;
@@ -27,12 +27,15 @@ enum Scope {
 }
 
 /// The section and label of each value that matters.
-const VALUES: [(&str, &str, Scope, Premise); 12] = [
+const VALUES: [(&str, &str, Scope, Premise); 15] = [
     (CLUSTER, "Version", Scope::Quorum, "the version of Windows"),
     (CLUSTER, "Witness", Scope::Quorum, "the witness"),
     (CLUSTER, "Witness state", Scope::Quorum, "the witness"),
     (NODES, "State", Scope::Quorum, "the nodes"),
     (NODES, "Vote", Scope::Quorum, "the votes"),
+    (CLUSTER, "Fault domains", Scope::Quorum, "the pool"),
+    (NODES, "Drives", Scope::Quorum, "the pool"),
+    (VOLUMES, "Resiliency", Scope::Quorum, "the volumes' resiliency"),
     (NETWORKS, "Role", Scope::Network, "the networks"),
     (NODES, "Memory", Scope::Failover, "memory"),
     (VMS, "Memory", Scope::Failover, "memory"),

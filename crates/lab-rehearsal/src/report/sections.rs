@@ -7,6 +7,7 @@ use lab_view::text::{listed, span};
 use lab_view::weak_point::{Service, WeakPoint, service_name};
 use lab_world::World;
 use lab_world::fault::{Fault, FaultTarget};
+use lab_world::spaces::Usage;
 
 use super::change::Change;
 use super::imported::Imported;
@@ -75,6 +76,14 @@ fn failure_names(world: &World, faults: &[Fault], is_imported: bool) -> String {
         FaultTarget::Network(_) => format!("network {}", struck(world, fault.struck)),
         FaultTarget::Array(_) if is_imported => "the shared storage".into(),
         FaultTarget::Array(_) => format!("storage {}", struck(world, fault.struck)),
+        FaultTarget::Host(host) if fault.name == "RackPowerLost" => {
+            format!("rack {}", world.rack_of(host).map_or("?", |it| it.as_str()))
+        }
+        FaultTarget::Drive(id) => {
+            let drive = world.spaces().expect("it has drives").drive(id);
+            let kind = if drive.usage == Usage::Cache { "cache drive" } else { drive.spec.media.name() };
+            format!("one {kind} of {}", world.host_name(drive.host))
+        }
         _ => struck(world, fault.struck),
     };
     faults.iter().map(part).collect::<Vec<String>>().join(" + ")
@@ -125,7 +134,7 @@ fn summary(world: &World, baseline: &Survey, changes: &[Change], premises: Optio
     let mut sentences = single_points(world, baseline, premises);
     if world.arrays.values().any(|array| array.name.is(SPACES_STAND_IN)) {
         sentences.push(
-            "The cluster uses Storage Spaces Direct, which the lab does not model. In reality a lost node takes its disks \
+            "The cluster uses Storage Spaces Direct, in a form that the lab cannot build. In reality a lost node takes its disks \
              with it, so volumes may go offline in cases that this report shows as survived.".into(),
         );
     }
@@ -241,6 +250,9 @@ fn limits(world: &World, is_imported: bool) -> Vec<String> {
         "Only whole hosts, networks, arrays and witnesses fail here. The report does not say how likely that is, and knows nothing of teamed adapters, redundant controllers or shared power.",
         "A VM that runs counts as up, even if its clients cannot reach it or its applications are still recovering.",
     ].map(String::from).into();
+    if world.spaces_cluster().is_some() {
+        sentences[1] = sentences[1].replace("arrays", "racks, drives");
+    }
     if !is_imported {
         sentences.push("If this lab was imported, the report under Your cluster also says what is wrong now and what was assumed.".into());
     }

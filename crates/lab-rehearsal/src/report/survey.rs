@@ -10,7 +10,8 @@ use lab_world::fault::FaultTarget;
 
 use crate::plan::{ASSUMED_NETWORK, SPACES_STAND_IN};
 
-const LOSSES: [&str; 4] = ["HostPowerLost", "WitnessLost", "NetworkDown", "ArrayDown"];
+const LOSSES: [&str; 6] =
+    ["HostPowerLost", "WitnessLost", "NetworkDown", "ArrayDown", "DriveFailed", "RackPowerLost"];
 /// Pairs grow with the square, so only the hosts with the most VMs take part in them.
 pub(super) const PAIRED_HOSTS: usize = 6;
 /// The number of due events that one call of `advance` handles.
@@ -23,8 +24,10 @@ impl Survey {
     pub(super) fn new(lab: &Session, services: &[Service]) -> Self {
         let mut hosts: Vec<_> = lab.world().hosts.iter().collect();
         hosts.sort_by_key(|(_, host)| Reverse(host.instances.len()));
-        let quiet: Vec<FaultTarget> =
+        let mut quiet: Vec<FaultTarget> =
             hosts.iter().skip(PAIRED_HOSTS).map(|(id, _)| FaultTarget::Host(*id)).collect();
+        let drives = lab.world().drives().filter(|it| quiet.contains(&FaultTarget::Host(it.host)));
+        quiet.extend(drives.map(|it| FaultTarget::Drive(it.id)).collect::<Vec<_>>());
         let losses = possible_failures(&lab.fork()).into_iter().filter(|fault| LOSSES.contains(&fault.name));
         let is_stand_in = |target| match target {
             FaultTarget::Array(id) => lab.world().arrays[id].name.is(SPACES_STAND_IN),

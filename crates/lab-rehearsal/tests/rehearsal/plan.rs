@@ -112,3 +112,20 @@ fn names_stay_text_in_the_report() {
     assert!(report.html().contains("&lt;b&gt;|SQL") && !report.html().contains("<b>"));
     assert!(report.markdown().contains(r"\<b\>\|SQL"));
 }
+
+#[test]
+fn a_pool_that_cannot_be_built_as_read_says_what_it_became() {
+    let disks = "FriendlyName,ResiliencySettingName,PhysicalDiskRedundancy,Size\nClusterPerformanceHistory,Mirror,2,16GB\nGold,Mirror,2,1TB\n";
+    for (nodes, words) in [("OAK,Up,1\n", "An array stands in"), ("OAK,Up,1\nELM,Up,1\n", "needs 3 nodes")] {
+        let nodes = format!("Name,State,NodeWeight\n{nodes}");
+        let mut plan = Plan::of(&crate::read(&[("disks.csv", disks), ("nodes.csv", nodes.as_str())]));
+        let drives = plan.entries.iter().position(|it| it.label == "Drives").unwrap();
+        for wrong in ["", "many", "0 x 1 TB SSD", "4 x 1 TB tape"] {
+            assert!(plan.correct(drives, wrong).unwrap_err().contains("a list such as"));
+        }
+        plan.correct(drives, "6x2TB ssd").unwrap();
+        let mut building = plan.begin();
+        building.finish().unwrap();
+        assert!(building.refused().concat().contains(words), "{:?}", building.refused());
+    }
+}

@@ -91,7 +91,8 @@ fn a_network_that_is_down_is_down_in_the_lab() {
 #[test]
 fn storage_spaces_direct_has_no_array_to_lose() {
     let report = report_with(&[(r#""S2DEnabled": 0"#, r#""S2DEnabled": 1"#)]);
-    assert_summary(&report, "Storage Spaces Direct, which the lab does not model");
+    assert_summary(&report, "the pool and the volumes' resiliency");
+    assert!(report.markdown().contains("OAK + one SSD of ELM"), "{}", report.markdown());
     assert!(report.sections[2].rows.iter().all(|row| !row[0].contains("storage")));
 }
 

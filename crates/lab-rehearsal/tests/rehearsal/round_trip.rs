@@ -134,3 +134,50 @@ fn the_collector_survives_a_node_that_is_still_listed_as_up() {
     lab.submit(Command::CutPower(vec![HostId(1)])).unwrap();
     assert_eq!(imported(&mut lab).world().hosts.len(), 2);
 }
+
+#[test]
+fn a_pool_comes_back_with_its_drives_racks_and_volumes() {
+    for script in [
+        "Use-LabPreset s2d",
+        "Use-LabPreset s2d -Nodes 2 -Bare; Add-LabDrive N1,N2 -Media HDD -Size 2TB -Count 4
+        Add-LabDrive N1,N2 -Media NVMe -Size 800GB -Count 2; Enable-ClusterS2D -Confirm:$false
+        New-Volume -FriendlyName Gold -StorageTierFriendlyNames NestedMirrorOnHDD,NestedParityOnHDD -StorageTierSizes 100GB,900GB",
+        "Use-LabPreset s2d -Nodes 4 -Era 2025 -Bare; Add-LabDrive N1,N2,N3,N4 -Media SSD -Size 1TB -Count 4
+        'R0','R1' | % { New-ClusterFaultDomain -Name $_ -Type Rack }
+        1..4 | % { Set-ClusterFaultDomain -Name N$_ -Parent R$($_ % 2) }; Enable-ClusterS2D -Confirm:$false
+        New-Volume -FriendlyName Gold -Size 500GB -ProvisioningType Thin",
+    ] {
+        let mut lab = Session::new(Start { preset: Preset::Empty, seed: 1 });
+        let said: Vec<_> = Shell::new().run(script, &mut lab).items.iter().flat_map(Item::lines).collect();
+        assert_eq!(lab.world().csvs.len(), 1, "{said:#?}");
+        let findings = collected(&mut lab);
+        assert_eq!(findings.inventory.unread, [""; 0]);
+        let assumed = Plan::of(&findings).assumptions();
+        assert!(assumed.iter().all(|it| !["Drives", "Resiliency", "Fault domains"].contains(&it.label)), "{assumed:?}");
+        let mut copy = imported(&mut lab);
+        let look = "Get-PhysicalDisk | sort DeviceId | ft DeviceId, MediaType, BusType, Usage, Size; Get-VirtualDisk | ft
+            Get-StoragePool S2D* | ft Size, FaultDomainAwarenessDefault; Get-ClusterSharedVolume | ft; Get-ClusterGroup | ft
+            Get-ClusterFaultDomain | sort Name | ft Name, ParentName; Get-LabQuorumMatrix | ft";
+        let [one, other] = [&mut lab, &mut copy].map(|lab| Shell::new().run(look, lab).items.iter().flat_map(Item::lines).collect::<Vec<_>>());
+        assert_eq!(one, other);
+    }
+}
+
+#[test]
+fn pasted_storage_tables_show_what_is_wrong_and_give_a_pool() {
+    let mut lab = Session::new(Start { preset: Preset::Empty, seed: 1 });
+    Shell::new().run("Use-LabPreset s2d; Invoke-LabFault DriveLost -Target WP0001; Wait-Lab 10s", &mut lab);
+    let tables = ["Get-PhysicalDisk", "Get-VirtualDisk", "Get-StoragePool"].map(|name| {
+        let outcome = Shell::new().run(&format!("{name} | Out-String -Width 200"), &mut lab);
+        (name, outcome.items.iter().flat_map(Item::lines).collect::<Vec<_>>().join("\n"))
+    });
+    let findings = read(&tables);
+    let wrong: String = findings.wrong_now().into_iter().map(|it| it.sentence).collect();
+    for part in
+        ["pool S2D on CLUSTER1", "virtual disk Volume1", "WP0001 is not healthy: Warning, Lost Communication"]
+    {
+        assert!(wrong.contains(part), "{wrong}");
+    }
+    let copy = Plan::of(&findings).begin().finish().expect("it can be built");
+    assert_eq!((copy.world().hosts.len(), copy.world().drives().count()), (3, 12));
+}

@@ -5,6 +5,7 @@ mod memory;
 mod network;
 mod quorum;
 mod roles;
+mod spaces;
 mod storage;
 #[cfg(test)]
 mod tests;
@@ -24,6 +25,9 @@ const CHECKS: &[Check] = &[
     quorum::failed_witness,
     quorum::only_voter,
     quorum::absent_nodes,
+    spaces::pools,
+    spaces::virtual_disks,
+    spaces::drives,
     storage::unreachable_volumes,
     roles::failed_roles,
     roles::failed_resources,
@@ -98,7 +102,12 @@ impl Findings {
         let has = |kind, fields: &[&str]| {
             inventory.of(kind).any(|row| fields.iter().any(|it| row.field(it).is_some()))
         };
+        let has_health =
+            |kind| inventory.storage_spaces_direct().is_none() || has(kind, &["health", "status"]);
         let others = [
+            ("the pool", has_health(Kind::Pool)),
+            ("the virtual disks", has_health(Kind::VirtualDisk)),
+            ("the drives", has_health(Kind::Drive)),
             ("the witness", inventory.witness_state().or(inventory.missing_witness()).is_some()),
             ("spare memory", memory::is_known(&Cluster::of(inventory))),
             (

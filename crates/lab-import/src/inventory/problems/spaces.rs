@@ -1,0 +1,70 @@
+//! Pools, virtual disks and drives that are not healthy (facts: s2d §5).
+
+use super::{Cluster, Kind, Problem, Row};
+
+/// A part of a status, and what to do about it. The first that fits counts, and the last fits all.
+type Advice = [(&'static str, &'static str)];
+
+const POOL: &Advice = &[
+    (
+        "read-only",
+        "Check its ReadOnlyReason. If it has lost quorum, bring the missing nodes and drives back.",
+    ),
+    ("", "Find the missing drives with Get-PhysicalDisk."),
+];
+const VIRTUAL_DISK: &Advice = &[
+    (
+        "noredundancy",
+        "Some data has no current copy. Bring all nodes and drives back before you change anything.",
+    ),
+    ("detached", "Check its DetachedReason, and bring any missing nodes and drives back."),
+    ("inservice", "Wait for the repair (Get-StorageJob) before you drain or restart a node."),
+    ("", "Bring back or replace the missing drives. Until it is healthy, do not restart a node."),
+];
+const DRIVE: &Advice = &[
+    (
+        "maintenance",
+        "When the work on its node is done, resume the node or run Disable-StorageMaintenanceMode.",
+    ),
+    ("lostcomm", "Start its node if that is down. Otherwise reseat or replace the drive."),
+    ("retired", "Wait for the repair, then remove and replace the drive."),
+    ("metadata", "Once all virtual disks are healthy, Reset-PhysicalDisk erases it for reuse."),
+    ("", "If this lasts, retire the drive, wait for the repair and replace it."),
+];
+
+pub(super) fn pools(cluster: &Cluster<'_>) -> Vec<Problem> {
+    cluster.check_each(Kind::Pool, |row| unhealthy(row, "pool", POOL))
+}
+
+pub(super) fn virtual_disks(cluster: &Cluster<'_>) -> Vec<Problem> {
+    cluster.check_each(Kind::VirtualDisk, |row| unhealthy(row, "virtual disk", VIRTUAL_DISK))
+}
+
+pub(super) fn drives(cluster: &Cluster<'_>) -> Vec<Problem> {
+    cluster.check_each(Kind::Drive, |row| unhealthy(row, "drive", DRIVE))
+}
+
+fn unhealthy(row: &Row, what: &str, advice: &Advice) -> Option<Problem> {
+    let health = Some(row.text("health")).filter(|it| matches!(*it, "Warning" | "Unhealthy" | "Unknown"));
+    // A slow drive may still be called Healthy.
+    let counts = |status: &&str| {
+        *status != "OK"
+            && status.parse::<u32>().is_err()
+            && (row.text("health") != "Healthy" || status.starts_with("Abnormal"))
+    };
+    let status = row.list("status").iter().map(String::as_str).filter(counts);
+    let retired = Some(row.text("usage")).filter(|it| *it == "Retired");
+    let words = health.into_iter().chain(status).chain(retired).collect::<Vec<_>>().join(", ");
+    if words.is_empty() {
+        return None;
+    }
+    let plain = words.to_lowercase().replace(' ', "");
+    let name =
+        row.field("name").or(row.field("model")).map(|it| format!(" {}", it.value)).unwrap_or_default();
+    let node = row.field("node").map(|it| format!(" of {}", it.value)).unwrap_or_default();
+    Some(Problem::new(
+        format!("The {what}{name}{node} is not healthy: {words}."),
+        advice.iter().find(|it| plain.contains(it.0))?.1,
+        ["health", "status", "usage"].map(|field| row.field(field)),
+    ))
+}

@@ -1,0 +1,125 @@
+//! The entries for the pool, and for the drives of each node.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lab_import::inventory::{Kind, Row};
+use lab_units::Bytes;
+use lab_world::spaces::Media;
+
+use super::VOLUMES;
+use super::draft::{Draft, read_with, text};
+use super::values::{is_same_host, parse_size, size_text, split_list};
+
+/// So many drives of one kind.
+pub(super) type Batch = (u32, Bytes, Media);
+
+/// Reads `4 x 2 TB SSD, 8 x 6 TB HDD`.
+pub(super) fn parse(text: &str) -> Option<Vec<Batch>> {
+    let batch = |text: &str| {
+        let (count, rest) = text.split_once(['x', '×'])?;
+        let (size, media) = rest.trim().rsplit_once(' ')?;
+        Some((
+            count.trim().parse().ok().filter(|count| (1..=64).contains(count))?,
+            parse_size(size).filter(|size| (Bytes::gib(4)..=Bytes::gib(256 * 1_024)).contains(size))?,
+            Media::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(media))?,
+        ))
+    };
+    split_list(text).map(batch).collect()
+}
+
+/// The share of each of so many nodes. A kind of which there are fewer drives than nodes is taken for a boot disk.
+fn share(drives: &[&Row], nodes: usize) -> String {
+    let mut counts = BTreeMap::<_, usize>::new();
+    for drive in drives {
+        let media = match (drive.text("bus"), drive.text("media")) {
+            ("NVMe" | "17", _) | (_, "SCM") => Media::Nvme,
+            (_, "SSD") => Media::Ssd,
+            _ => Media::Hdd,
+        };
+        let Ok(bytes) = text(drive, "sizeBytes").parse::<u64>() else { continue };
+        *counts.entry((media, bytes.div_ceil(1 << 30))).or_default() += 1;
+    }
+    counts.retain(|_, count| *count >= nodes);
+    let batches = counts
+        .iter()
+        .map(|((media, size), count)| format!("{} x {size} GB {}", count.div_ceil(nodes), media.name()));
+    batches.collect::<Vec<_>>().join(", ")
+}
+
+impl<'a> Draft<'a> {
+    pub(super) fn has_spaces(&self) -> bool {
+        self.findings.inventory.storage_spaces_direct().is_some()
+    }
+
+    pub(super) fn add_pool(&mut self) {
+        let pool = self.rows(Kind::Pool).first().copied();
+        let word = |it: &str| {
+            Some(
+                match it {
+                    "StorageScaleUnit" | "3" => "Nodes",
+                    "StorageRack" | "5" => "Racks",
+                    other => other,
+                }
+                .to_owned(),
+            )
+        };
+        self.add(
+            "Fault domains",
+            read_with(pool, "faultDomain", &word),
+            &["Nodes", "Racks"],
+            "Nodes",
+            "most pools keep their copies apart by node",
+        );
+        if self.findings.inventory.rows.iter().any(|row| !matches!(row.text("health"), "" | "Healthy")) {
+            self.leave_out("In the lab the drives of running nodes work and their copies are current, so it may survive more than the real cluster does now.".into());
+        }
+        if self.pooled_drives().iter().any(|it| !matches!(it.text("media"), "HDD" | "SSD" | "SCM")) {
+            self.leave_out("The lab takes drives without a media type for HDDs.".into());
+        }
+    }
+
+    /// The drives show how many nodes there are at least.
+    pub(super) fn add_nodes_of_drives(&mut self, names: &mut Vec<String>) {
+        let numbers: BTreeSet<_> =
+            self.pooled_drives().iter().filter_map(|it| it.node_number_of_drive()).collect();
+        for number in 1..=numbers.len().min(16).saturating_sub(names.len()) {
+            self.leave_out("The files have no list of nodes, so the lab counts them by the drives' numbers; add the output of Get-ClusterNode.".into());
+            names.push(format!("ASSUMED-{number}"));
+        }
+    }
+
+    pub(super) fn add_drives(&mut self, node: &str, nodes: usize) {
+        let (cache, capacity): (Vec<_>, Vec<_>) =
+            self.pooled_drives().into_iter().partition(|it| it.text("usage") == "Journal");
+        for (label, all) in [("Drives", capacity), ("Cache drives", cache)] {
+            let own: Vec<_> = all.iter().copied().filter(|it| is_same_host(it.text("node"), node)).collect();
+            let read = read_with(own.first().copied(), "node", &|_| Some(share(&own, 1)));
+            let even = share(&all, nodes);
+            if parse(&even).is_some_and(|it| !it.is_empty()) {
+                self.add(label, read, &[], &even, "the listed drives are spread evenly over the nodes");
+            } else if label == "Drives" {
+                let ample = format!("4 x {} SSD", size_text(self.ample_drive(nodes)));
+                self.add(label, read, &[], &ample, "each node gets four SSDs with room for the volumes");
+            } else {
+                self.add_if_known(label, read, &[]);
+            }
+        }
+    }
+
+    /// Get-PhysicalDisk also lists the boot disk, which has a low number.
+    fn pooled_drives(&self) -> Vec<&'a Row> {
+        let mut all = self.rows(Kind::Drive);
+        let are_numbered = all.iter().any(|it| it.node_number_of_drive().is_some());
+        let is_local =
+            |it: &Row| are_numbered && it.field("number").is_some() && it.node_number_of_drive().is_none();
+        all.retain(|it| text(it, "canPool") != "1" && it.text("usage") != "Retired" && !is_local(it));
+        all
+    }
+
+    /// Four of them in each node hold four copies, within the limit of 2016 (facts: s2d D3).
+    fn ample_drive(&self, nodes: usize) -> Bytes {
+        let sizes = self.plan.entries.iter().filter(|it| (it.section, it.label) == (VOLUMES, "Size"));
+        let all: Bytes = sizes.filter_map(|it| parse_size(&it.value)).sum();
+        Bytes::gib(((all.0 >> 30) / nodes as u64 + 64).next_multiple_of(1_024).min(25 * 1_024))
+    }
+}

@@ -1,0 +1,118 @@
+//! The commands that build the racks, drives, pool and volumes of Storage Spaces Direct.
+
+use lab_cluster::{DomainChange, DomainKind, Order as ClusterOrder};
+use lab_units::{Bytes, HostId, Name, NodeId};
+use lab_world::preset::WitnessKind;
+use lab_world::spaces::{Config, Contents, DriveSpec, Order, Rules, TierSpec, VolumeSpec};
+use lab_world::{Command, World};
+
+use super::Step::{self, May, Must};
+use super::design::{Design, Volume};
+use super::resiliency::disk_name;
+use super::steps::rename_disk;
+
+const CACHE_MODEL: &str = "Cache drive";
+pub(super) const CANNOT_BUILD: &str = "An array stands in for Storage Spaces Direct, which the lab builds only with 2016 or later, 2 to 16 nodes, up to 64 volumes and no disk witness.";
+
+fn must(order: Order) -> Step {
+    Must(Command::Spaces(Box::new(order)))
+}
+
+impl Design {
+    pub(super) fn builds_pool(&self) -> bool {
+        self.settings.has_spaces_direct
+            && Rules::of(self.era).exists
+            && (2..=16).contains(&self.nodes.len())
+            && self.volumes.len() <= 64
+            && !matches!(self.witness, WitnessKind::Disk | WitnessKind::DiskOnly)
+    }
+
+    pub(super) fn add_drives(&self) -> Vec<Step> {
+        let mut steps = Vec::new();
+        for (host, node) in (0..).map(HostId).zip(&self.nodes) {
+            for (model, batches) in [("Capacity drive", &node.drives), (CACHE_MODEL, &node.cache)] {
+                steps.extend(batches.iter().map(|&(count, size, media)| {
+                    let spec = DriveSpec { media, size, model: model.into(), contents: Contents::Empty };
+                    must(Order::AddDrives { hosts: vec![host], spec, count })
+                }));
+            }
+        }
+        steps
+    }
+
+    pub(super) fn add_pool(&self) -> Vec<Step> {
+        let has_cache = self.nodes.iter().any(|node| !node.cache.is_empty());
+        let config = Config {
+            is_cache_off: !has_cache,
+            cache_model: has_cache.then(|| CACHE_MODEL.into()),
+            skips_checks: true,
+        };
+        let mut steps = self.assign_racks();
+        // Racks count only if they are there first (facts: s2d V4).
+        let place = if self.settings.is_pool_by_racks { steps.len() } else { 0 };
+        steps.insert(
+            place,
+            must(Order::Enable(config, Some(format!("S2D on {:.50}", self.name.as_str()).into()))),
+        );
+        if self.settings.is_pool_by_racks && self.nodes.iter().any(|node| node.rack.is_none()) {
+            steps
+                .push(Step::Note("Not every node has a rack, so the lab keeps copies apart by node.".into()));
+        }
+        for (index, volume) in self.volumes.iter().cloned().enumerate() {
+            let left = (self.volumes.len() - index) as u64;
+            steps.push(Step::then(move |world| add_volume(world, &volume, left)));
+        }
+        steps
+    }
+
+    fn assign_racks(&self) -> Vec<Step> {
+        let mut changes = Vec::new();
+        for (index, node) in self.nodes.iter().enumerate() {
+            let Some(rack) = &node.rack else { continue };
+            if self.nodes[..index].iter().all(|earlier| earlier.rack != node.rack) {
+                changes.push(DomainChange::Create(rack.clone(), DomainKind::Rack));
+                changes.extend(node.site.clone().map(|site| DomainChange::Nest(rack.clone(), Some(site))));
+            }
+            changes.push(DomainChange::Assign(NodeId(index as u32 + 1), Some(rack.clone())));
+        }
+        changes
+            .into_iter()
+            .flat_map(|it| [May(Command::Cluster(ClusterOrder::ChangeDomain(it))), Step::wait(1)])
+            .collect()
+    }
+}
+
+/// If the pool refuses it, it gets a plainer layout and a share of the room, and a note says so. `left` includes it.
+fn add_volume(world: &World, volume: &Volume, left: u64) -> Vec<Step> {
+    let spaces = world.spaces().expect("the pool was just made");
+    let refusal = |spec: &VolumeSpec| spaces.clone().obey(&Order::AddVolume(spec.clone())).err();
+    let name = Name::from(disk_name(&volume.name).replace(|it| r#"\/:*?"<>|"#.contains(it), "_"));
+    let mut spec = VolumeSpec {
+        tiers: volume.tiers.clone(),
+        is_thin: volume.is_thin,
+        ..VolumeSpec::new(name.clone(), volume.size)
+    };
+    let mut steps = Vec::new();
+    if let Some(why) = refusal(&spec) {
+        let mut tiers = [spec.tiers[0].resiliency, None]
+            .into_iter()
+            .map(|resiliency| TierSpec { resiliency, ..TierSpec::default() });
+        let fitting = tiers.find_map(|tier| {
+            Some(TierSpec { size: Bytes(spaces.largest(&tier, &[]).ok()?.0 / left).min(volume.size), ..tier })
+        });
+        if let Some(tier) = fitting {
+            let layout = tier.resiliency.map_or("the pool's default mirror", |it| it.name());
+            steps.push(Step::Note(format!(
+                "The lab builds {name} as {} of {layout}, with a fixed size. {why}",
+                tier.size
+            )));
+            (spec.tiers, spec.is_thin) = (vec![tier], false);
+        }
+    }
+    let resource = Name::from(volume.name.as_str());
+    let rename = Step::then(move |world| {
+        world.lun_of_virtual_disk(&name).map(|lun| rename_disk(lun, resource)).into_iter().collect()
+    });
+    steps.extend([must(Order::AddVolume(spec)), Step::wait(15), rename]);
+    steps
+}
