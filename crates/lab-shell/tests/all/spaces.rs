@@ -156,6 +156,16 @@ Add-LabDrive N1 -Media SSD -Count 4 -Contents Partitions; Add-LabDrive N2 -Media
 }
 
 #[test]
+fn m8_a_removed_volume_is_gone_on_the_next_line() {
+    let lab =
+        &mut lab("Use-LabPreset s2d -Bare; Add-LabDrive N1, N2, N3 -Media SSD -Count 4; Enable-ClusterS2D");
+    for _ in 0..2 {
+        check(lab, "(New-Volume -FriendlyName A -Size 1GB).FileSystemLabel", "A");
+        check(lab, "Remove-VirtualDisk A; Get-Disk -CimSession N1; Get-ClusterSharedVolume", "");
+    }
+}
+
+#[test]
 fn bad_input_changes_nothing() {
     let lab = &mut lab("Use-LabPreset s2d");
     let before = lab.1.journal().len();

@@ -1,8 +1,9 @@
 //! Virtual disks and their jobs (facts: s2d C5, C6).
 
 use lab_session::Session;
-use lab_world::Event;
+use lab_units::LunId;
 use lab_world::spaces::{Detached, Event as SpacesEvent, JobKind, Order, Volume, VolumeState};
+use lab_world::{Event, World};
 
 use super::resiliency::{columns, with_layout, with_sizes};
 use super::scope::{CLUSTER_LIMIT, Scope, order, wait_for_jobs};
@@ -174,12 +175,18 @@ async fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let lun = run.world().lun_of_virtual_disk(&name);
         if order(run, name.as_str(), Order::RemoveVolume(name.clone()))? {
             wait(run, CLUSTER_LIMIT, &format!("Removing {name}"), |world| {
-                lun.is_none_or(|it| !world.is_virtual_disk(it))
+                lun.is_none_or(|it| is_released(world, it))
             })
             .await?;
         }
     }
     Ok(())
+}
+
+/// The LUN itself may stay for longer, unseen, while a node that is away still knows it.
+fn is_released(world: &World, lun: LunId) -> bool {
+    world.is_stored_everywhere()
+        && world.database().is_some_and(|it| it.groups.values().all(|group| !group.kind.holds(lun)))
 }
 
 pub(super) fn object(scope: &Scope, volume: &Volume) -> Object {
