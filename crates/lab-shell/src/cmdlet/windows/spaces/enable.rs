@@ -41,7 +41,7 @@ pub(super) const ENABLE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media NVMe -Size 800GB -Count 2\nAdd-LabDrive 'N1', 'N2', 'N3' -Media HDD -Size 4TB -Count 4\nEnable-ClusterS2D | Out-Null\n(Get-StoragePool S2D*).Size / 1TB",
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media NVMe -Size 800GB -Count 2\nAdd-LabDrive 'N1', 'N2', 'N3' -Media HDD -Size 4TB -Count 4\nEnable-ClusterS2D | Out-Null\n(Get-StoragePool S2D*).Size / 1tb",
         output: "48",
     }],
     run: Run::Needs(&[Need::StableCluster], &Run::Now(enable)),

@@ -70,7 +70,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Size 1TB -Count 4\nEnable-ClusterS2D -Autoconfig $false -CacheState Disabled | Out-Null\n(New-StoragePool Cluster* -FriendlyName Pool1 -PhysicalDisks (Get-PhysicalDisk -CanPool $true)).Size / 1TB",
+        script: "Use-LabPreset s2d -Bare\nAdd-LabDrive 'N1', 'N2', 'N3' -Media SSD -Size 1TB -Count 4\nEnable-ClusterS2D -Autoconfig $false -CacheState Disabled | Out-Null\n(New-StoragePool Cluster* -FriendlyName Pool1 -PhysicalDisks (Get-PhysicalDisk -CanPool $true)).Size / 1tb",
         output: "12",
     }],
     run: Run::Now(create),

@@ -78,7 +78,7 @@ pub(super) const GET_SETTING: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: false,
     examples: &[Example {
-        script: "Use-LabPreset s2d\n(Get-StorageSubSystem Cluster* | Get-StorageHealthSetting -Name *AutoPool*).Value",
+        script: "Use-LabPreset s2d\n(Get-StorageSubSystem Cluster* | Get-StorageHealthSetting -Name '*AutoPool*').Value",
         output: "True",
     }],
     run: Run::Now(list_settings),
@@ -98,7 +98,7 @@ pub(super) const SET_SETTING: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d\nGet-StorageSubSystem Cluster* | Set-StorageHealthSetting -Name 'System.Storage.PhysicalDisk.AutoPool.Enabled' -Value False\n(Get-StorageHealthSetting *AutoPool*).Value",
+        script: "Use-LabPreset s2d\nGet-StorageSubSystem Cluster* | Set-StorageHealthSetting -Name 'System.Storage.PhysicalDisk.AutoPool.Enabled' -Value False\n(Get-StorageHealthSetting '*AutoPool*').Value",
         output: "False",
     }],
     run: Run::Now(change_setting),

@@ -88,7 +88,7 @@ pub(super) const RESIZE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d\nNew-Volume -FriendlyName Data -StorageTierFriendlyNames Capacity -StorageTierSizes 100GB | Out-Null\nGet-VirtualDisk Data | Get-StorageTier | Resize-StorageTier -Size 200GB\n(Get-VirtualDisk Data).Size / 1GB",
+        script: "Use-LabPreset s2d\nNew-Volume -FriendlyName Data -StorageTierFriendlyNames Capacity -StorageTierSizes 100GB | Out-Null\nGet-VirtualDisk Data | Get-StorageTier | Resize-StorageTier -Size 200GB\n(Get-VirtualDisk Data).Size / 1gb",
         output: "200",
     }],
     run: Run::Now(resize),
@@ -102,7 +102,7 @@ pub(super) const SIZES: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: false,
     examples: &[Example {
-        script: "Use-LabPreset s2d\n(Get-StorageTierSupportedSize Capacity).TierSizeMin / 1MB",
+        script: "Use-LabPreset s2d\n(Get-StorageTierSupportedSize Capacity).TierSizeMin / 1mb",
         output: "256",
     }],
     run: Run::Now(show_sizes),

@@ -94,7 +94,7 @@ pub(super) const RESIZE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d\nNew-Volume -FriendlyName Data -Size 100GB | Out-Null\nResize-VirtualDisk Data -Size 200GB\n(Get-VirtualDisk Data).FootprintOnPool / 1GB",
+        script: "Use-LabPreset s2d\nNew-Volume -FriendlyName Data -Size 100GB | Out-Null\nResize-VirtualDisk Data -Size 200GB\n(Get-VirtualDisk Data).FootprintOnPool / 1gb",
         output: "600",
     }],
     run: Run::Now(resize),
@@ -108,7 +108,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset s2d\nNew-Volume -FriendlyName Data -Size 100GB | Out-Null\nRemove-VirtualDisk Data\n@(Get-ClusterSharedVolume *Data*).Count",
+        script: "Use-LabPreset s2d\nNew-Volume -FriendlyName Data -Size 100GB | Out-Null\nRemove-VirtualDisk Data\n@(Get-ClusterSharedVolume '*Data*').Count",
         output: "0",
     }],
     run: Run::Waits(|run| Box::pin(remove(run))),
