@@ -66,6 +66,7 @@ pub(crate) struct Volume {
     pub(crate) owner: u32,
     /// They count only in a pool.
     pub(crate) tiers: Vec<TierSpec>,
+    pub(crate) has_mirror_size: bool,
     pub(crate) is_thin: bool,
 }
 
@@ -193,15 +194,19 @@ fn volume(entries: Entries<'_>) -> Volume {
         size: entries.size("Size"),
         owner: entries.chosen("Owner").unwrap_or(0),
         tiers: tiers(entries),
+        has_mirror_size: mirror_size(entries).is_some(),
         is_thin: entries.get("Provisioning") == "Thin",
     }
+}
+
+fn mirror_size(entries: Entries<'_>) -> Option<Bytes> {
+    Some(entries.size("Mirror size")).filter(|it| (Bytes(1)..entries.size("Size")).contains(it))
 }
 
 /// Assumed: a mirror tier without a size has a fifth of the volume.
 fn tiers(entries: Entries<'_>) -> Vec<TierSpec> {
     let (kinds, size) = (LAYOUTS[entries.chosen("Resiliency").unwrap_or(0) as usize].1, entries.size("Size"));
-    let mirror = Some(entries.size("Mirror size")).filter(|it| (Bytes(1)..size).contains(it));
-    let first = if kinds.len() > 1 { mirror.unwrap_or(Bytes(size.0 / 5)) } else { size };
+    let first = if kinds.len() > 1 { mirror_size(entries).unwrap_or(Bytes(size.0 / 5)) } else { size };
     let tiers = kinds.iter().zip([first, size.saturating_sub(first)]).map(|(kind, size)| TierSpec {
         size,
         resiliency: Some(*kind),

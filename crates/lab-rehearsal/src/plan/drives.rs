@@ -70,35 +70,62 @@ impl<'a> Draft<'a> {
             "Nodes",
             "most pools keep their copies apart by node",
         );
+        self.say_how_the_pool_differs();
+    }
+
+    fn say_how_the_pool_differs(&mut self) {
+        if self.rows(Kind::Pool).len() > 1 {
+            self.leave_out("The files list several pools. The lab builds one over all nodes, without Storage Replica, so its volumes may not survive the same failures.".into());
+        }
+        if self.rows(Kind::Drive).iter().any(|it| it.text("usage") == "Retired") {
+            self.leave_out("The lab leaves out retired drives.".into());
+        }
+        if self.pooled_drives().iter().any(|it| it.field("usage").is_none()) {
+            self.leave_out("The lab treats drives without a Usage as capacity, not as cache.".into());
+        }
         if self.findings.inventory.rows.iter().any(|row| !matches!(row.text("health"), "" | "Healthy")) {
             self.leave_out("In the lab the drives of running nodes work and their copies are current, so it may survive more than the real cluster does now.".into());
         }
         if self.pooled_drives().iter().any(|it| !matches!(it.text("media"), "HDD" | "SSD" | "SCM")) {
-            self.leave_out("The lab takes drives without a media type for HDDs.".into());
+            self.leave_out("The lab treats drives without a media type as HDDs.".into());
         }
     }
 
     /// The drives show how many nodes there are at least.
     pub(super) fn add_nodes_of_drives(&mut self, names: &mut Vec<String>) {
-        let numbers: BTreeSet<_> =
-            self.pooled_drives().iter().filter_map(|it| it.node_number_of_drive()).collect();
-        for number in 1..=numbers.len().min(16).saturating_sub(names.len()) {
+        for number in 1..=self.node_numbers().len().min(16).saturating_sub(names.len()) {
             self.leave_out("The files have no list of nodes, so the lab counts them by the drives' numbers; add the output of Get-ClusterNode.".into());
             names.push(format!("ASSUMED-{number}"));
         }
     }
 
-    pub(super) fn add_drives(&mut self, node: &str, nodes: usize) {
+    fn node_numbers(&self) -> BTreeSet<u32> {
+        self.pooled_drives().iter().filter_map(|it| it.node_number_of_drive()).collect()
+    }
+
+    /// Assumed: the drives are numbered in the order of the nodes. `None` unless each node has a number.
+    fn number_of(&self, node: &str, nodes: &[&str]) -> Option<u32> {
+        let numbers = Some(self.node_numbers()).filter(|it| it.len() == nodes.len())?;
+        numbers.into_iter().nth(nodes.iter().position(|it| *it == node)?)
+    }
+
+    pub(super) fn add_drives(&mut self, node: &str, nodes: &[&str]) {
+        let number = self.number_of(node, nodes);
         let (cache, capacity): (Vec<_>, Vec<_>) =
             self.pooled_drives().into_iter().partition(|it| it.text("usage") == "Journal");
-        for (label, all) in [("Drives", capacity), ("Cache drives", cache)] {
+        for (label, mut all) in [("Drives", capacity), ("Cache drives", cache)] {
             let own: Vec<_> = all.iter().copied().filter(|it| is_same_host(it.text("node"), node)).collect();
             let read = read_with(own.first().copied(), "node", &|_| Some(share(&own, 1)));
-            let even = share(&all, nodes);
-            if parse(&even).is_some_and(|it| !it.is_empty()) {
-                self.add(label, read, &[], &even, "the listed drives are spread evenly over the nodes");
+            let (guess, why) = if number.is_some() {
+                all.retain(|it| it.node_number_of_drive() == number);
+                (share(&all, 1), "the drives' numbers are matched to the nodes in order")
+            } else {
+                (share(&all, nodes.len()), "the listed drives are spread evenly over the nodes, rounded up")
+            };
+            if parse(&guess).is_some_and(|it| !it.is_empty()) {
+                self.add(label, read, &[], &guess, why);
             } else if label == "Drives" {
-                let ample = format!("4 x {} SSD", size_text(self.ample_drive(nodes)));
+                let ample = format!("4 x {} SSD", size_text(self.ample_drive(nodes.len())));
                 self.add(label, read, &[], &ample, "each node gets four SSDs with room for the volumes");
             } else {
                 self.add_if_known(label, read, &[]);

@@ -115,7 +115,7 @@ impl Draft<'_> {
             self.add_if_known("Site", read_text(node, "site"), &[]);
             if has_spaces {
                 self.add_if_known("Rack", read_text(node, "rack"), &[]);
-                self.add_drives(name, nodes.len());
+                self.add_drives(name, nodes);
             }
         }
     }

@@ -103,11 +103,15 @@ fn add_volume(world: &World, volume: &Volume, left: u64) -> Vec<Step> {
         if let Some(tier) = fitting {
             let layout = tier.resiliency.map_or("the pool's default mirror", |it| it.name());
             steps.push(Step::Note(format!(
-                "The lab builds {name} as {} of {layout}, with a fixed size. {why}",
+                "The lab builds {name} as a fixed volume of {} ({layout}). {why}",
                 tier.size
             )));
             (spec.tiers, spec.is_thin) = (vec![tier], false);
         }
+    }
+    if spec.tiers.len() > 1 && !volume.has_mirror_size {
+        steps
+            .push(Step::Note(format!("{name} has no usable mirror size, so the lab mirrors a fifth of it.")));
     }
     let resource = Name::from(volume.name.as_str());
     let rename = Step::then(move |world| {

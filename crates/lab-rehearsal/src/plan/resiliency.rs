@@ -69,6 +69,9 @@ impl<'a> Draft<'a> {
         self.add("Resiliency", read, &LAYOUTS.map(|it| it.0), usual, "this is the default for so many nodes");
         self.add_if_known("Mirror size", read_size(first.filter(|_| tiers.len() > 1), "sizeBytes"), &[]);
         self.add_if_known("Columns", read_text(first.filter(|_| !is_parity), "columns"), &[]);
+        if !is_parity && first.and_then(|it| it.field("columns")).is_none() {
+            self.leave_out("Mirrors whose NumberOfColumns is not in the files get the default, so a repair may wait for a new drive where the real one would not.".into());
+        }
         self.add_if_known("Provisioning", read_text(disk, "provisioning"), &["Fixed", "Thin"]);
     }
 

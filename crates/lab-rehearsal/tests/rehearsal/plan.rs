@@ -129,3 +129,12 @@ fn a_pool_that_cannot_be_built_as_read_says_what_it_became() {
         assert!(building.refused().concat().contains(words), "{:?}", building.refused());
     }
 }
+
+#[test]
+fn c3_numbered_drives_stay_together_and_a_second_pool_is_mentioned() {
+    let drives = "Number,FriendlyName,MediaType,CanPool,Size\n1001,M,SSD,False,1TB\n1002,M,SSD,False,1TB\n2001,M,SSD,False,4TB\n";
+    let plan = plan(&[NODES, drives, "FriendlyName,IsPrimordial\nEast,False\nWest,False\n"]);
+    let drives = ["A", "B"].map(|node| plan.entries[entry_index(&plan, node, "Drives")].value.as_str());
+    assert_eq!(drives, ["2 x 1024 GB SSD", "1 x 4096 GB SSD"]);
+    assert!(plan.left_out.concat().contains("several pools"), "{:?}", plan.left_out);
+}
