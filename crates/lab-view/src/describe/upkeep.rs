@@ -101,6 +101,14 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
         UpkeepEvent::RoleRemoved(group) => {
             new("RoleRemoved").field("group", group).text("The role {group} was removed from the cluster.")
         }
+        // A volume of the pool also leaves the cluster when it is deleted.
+        UpkeepEvent::DiskRemoved(lun)
+            if world.spaces().is_some()
+                && world.virtual_disk(*lun).is_none()
+                && (world.is_virtual_disk(*lun) || !world.luns.contains(*lun)) =>
+        {
+            of_lun("DiskRemoved", lun).text("A disk was removed from the cluster.")
+        }
         UpkeepEvent::DiskRemoved(lun) => {
             of_lun("DiskRemoved", lun).text("The disk {lun} was removed from the cluster. Its data stays.")
         }

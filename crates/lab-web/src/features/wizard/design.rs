@@ -97,7 +97,7 @@ impl Designs {
             <div class="designs">
                 <p role="status">{ &self.note }</p>
                 if let Some(spec) = self.chart.clone() {
-                    <p class="quiet small">{ "The worst outcome for a large volume, if these fail at the same moment:" }</p>
+                    <p class="quiet small">{ "The worst outcome for a large volume, if these nodes or capacity drives fail at the same moment:" }</p>
                     { table("What each resiliency survives", &columns, self.rows.iter().map(row).collect()) }
                     <Chart {spec} ondownload={downloads::reporter()} />
                 }
@@ -116,9 +116,9 @@ pub(super) fn cost(spaces: &Spaces, volume: &Volume) -> String {
     broken.settle();
     let job = broken.volume(volume.name.as_str()).and_then(|it| broken.job(it));
     let repair = if job.is_some_and(|it| !it.is_suspended) {
-        "After a drive fails, it is repaired at once."
+        "If a drive fails, the repair begins at once."
     } else {
-        "After a drive fails, its repair waits for a new one. Fewer columns or a smaller size may help."
+        "If a drive fails, the repair waits for a new drive. Fewer columns or a smaller size may help."
     };
     format!(
         "It takes {} of the pool, and leaves {}. {repair}",
