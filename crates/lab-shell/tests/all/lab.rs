@@ -349,7 +349,8 @@ fn names_of_the_lab_are_offered_where_they_fit() {
             "guest-cluster",
             "three-designs",
             "cloud",
-            "classroom"
+            "classroom",
+            "s2d"
         ]
     );
     assert_eq!(offered("Switch-LabBranch "), ["main"]);
