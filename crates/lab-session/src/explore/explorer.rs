@@ -63,7 +63,7 @@ pub struct Explorer {
     done: usize,
     trial: Option<Trial>,
     layer: Layer,
-    /// Those for the pool and the volumes, which run after this one.
+    /// The explorers of the pool and the volumes, which run after this one.
     storage: Vec<Explorer>,
 }
 

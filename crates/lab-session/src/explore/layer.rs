@@ -22,7 +22,7 @@ impl Layer {
         ["Cluster", "Pool", "Volumes"][self as usize]
     }
 
-    /// Those that the cluster in focus has besides itself.
+    /// The storage layers of the cluster in focus.
     pub(super) fn of_storage(world: &World) -> &'static [Self] {
         match own_spaces(world).map(|spaces| volumes(spaces).count()) {
             None => &[],

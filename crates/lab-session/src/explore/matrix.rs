@@ -62,7 +62,7 @@ pub struct Step {
     pub after: u32,
     /// The cluster answers.
     pub alive: bool,
-    /// The rule that decided: a row of facts: quorum §3, unless [`Self::layer`] is another.
+    /// The rule that decided: a row of facts: quorum §3, or a rule of the pool or the volumes (see [`Self::layer`]).
     pub rule: &'static str,
 }
 

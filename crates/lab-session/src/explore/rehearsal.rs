@@ -4,6 +4,7 @@ use lab_kernel::{Advance, Engine, Model, SimDuration, SimTime};
 use lab_units::map::Set;
 use lab_world::fault::{self, Fault, FaultTarget, FaultTargetKind};
 use lab_world::spaces::{Spaces, Usage};
+use lab_world::state::Power;
 use lab_world::{Command, Refusal, World};
 
 /// The estimated cost of copying a lab, in due entries.
@@ -81,14 +82,16 @@ fn is_worth_trying(world: &World, fault: Fault) -> bool {
             !has_spaces || world.arrays.ids().any(|array| !world.is_hidden_array(array))
         }
         ("RackPowerLost", FaultTarget::Host(host)) => {
-            has_spaces
-                && world.hosts.ids().find(|other| world.rack_of(*other) == world.rack_of(host)) == Some(host)
+            // The failure is refused for a host that is off, and each cluster names its own racks.
+            let rack = |host| (world.cluster_of(host), world.rack_of(host));
+            let mut powered = world.hosts.ids().filter(|it| world.hosts[*it].power != Power::Off);
+            has_spaces && powered.find(|other| rack(*other) == rack(host)) == Some(host)
         }
         _ => true,
     }
 }
 
-/// One working drive of each kind in each host, with data if there is such a one.
+/// One working drive of each kind in each host, preferably one that holds data.
 fn typical_drives(spaces: &Spaces) -> Vec<FaultTarget> {
     let working = spaces.drives.iter().filter(|it| it.is_pooled() && spaces.works(it));
     let (with_data, empty): (Vec<_>, Vec<_>) = working.partition(|it| spaces.holds_data(it.id));

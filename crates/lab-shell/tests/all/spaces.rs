@@ -166,6 +166,24 @@ fn m8_a_removed_volume_is_gone_on_the_next_line() {
 }
 
 #[test]
+fn m8_validation_passes_once_a_drive_is_replaced() {
+    let lab = &mut lab("Use-LabPreset s2d; Invoke-LabFault DriveLost -Target WP0001
+        Add-LabDrive N1 -Media SSD -Size 1TB; Wait-Lab 3h");
+    let warns = "(Test-Cluster -Include 'Storage Spaces Direct' 3> $null).Report -like '*Warning*'";
+    check(lab, warns, "True");
+    check(lab, "$old = Get-PhysicalDisk -SerialNumber WP0001", "");
+    check(lab, "Remove-PhysicalDisk -PhysicalDisks $old -StoragePoolFriendlyName S2D* -Confirm:$false", "");
+    check(lab, warns, "False");
+}
+
+#[test]
+fn v4_a_rack_is_a_weak_point_even_if_its_first_host_is_off() {
+    let lab = &mut lab("Use-LabPreset s2d; New-ClusterFaultDomain R1 -Type Rack
+        'N1', 'N2', 'N3' | % { Set-ClusterFaultDomain $_ -Parent R1 }; Stop-LabHost N1 -TurnOff; Wait-Lab 10m");
+    check(lab, "(Find-LabWeakPoint).Failure -like 'Rack*' | Select-Object -Unique", "RackPowerLost N2");
+}
+
+#[test]
 fn bad_input_changes_nothing() {
     let lab = &mut lab("Use-LabPreset s2d");
     let before = lab.1.journal().len();

@@ -3,7 +3,7 @@
 //! Assumed: what keeps `Enable-ClusterS2D` from working fails a test, and what is only unsupported is a warning.
 
 use lab_cluster::Witness;
-use lab_spaces::{Config, Contents, Drive, Media, Refusal, Rules, Spaces, Usage};
+use lab_spaces::{Config, Contents, Drive, DriveFault, Media, Refusal, Rules, Spaces, Usage};
 use lab_units::{BitsPerSec, Bytes, HostId};
 
 use super::{Test, Verdict};
@@ -80,13 +80,16 @@ fn drives(world: &World, hosts: &[HostId]) -> Verdict {
     world.add_plain_drives(&mut model, hosts);
     let is_usable =
         |it: &&Drive| !it.is_broken() && it.retired.is_none() && it.spec.contents == Contents::Empty;
+    // A drive that has left both the pool and its slot has been replaced (facts: s2d M8).
+    let is_listed = |it: &&Drive| it.is_pooled() || !it.has(DriveFault::Pulled);
     let usable: Vec<Vec<_>> =
         hosts.iter().map(|host| model.drives_of(*host).filter(is_usable).collect()).collect();
     let cache = cache_drives(&usable.concat(), model.config.as_ref());
     let mut found = Problems::default();
     for (&host, own) in hosts.iter().zip(&usable) {
         check_counts(world, host, own, &cache, &mut found);
-        let all = world.drives().filter(|it| it.host == host).count() + world.plain_drives(host).count();
+        let all = world.drives().filter(|it| it.host == host).filter(is_listed).count()
+            + world.plain_drives(host).count();
         if all > own.len() {
             let (name, left_out) = (world.host_name(host), all - own.len());
             found.warnings.push(format!(
