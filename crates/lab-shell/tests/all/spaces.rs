@@ -90,6 +90,26 @@ fn objects_lead_to_those_that_belong_to_them() {
 }
 
 #[test]
+fn a_virtual_disk_leads_only_to_its_own_partition_and_volume() {
+    let lab = &mut lab("Use-LabPreset s2d; New-Volume -FriendlyName A -Size 1GB");
+    check(lab, "(Get-VirtualDisk A | Get-Partition).Size / 1GB", "1");
+    check(lab, "@(Get-StoragePool | Get-Volume).Count", "2");
+    check(lab, "(Get-StoragePool | Get-VirtualDisk A).FriendlyName", "A");
+    check(lab, "Get-StorageScaleUnit N2 | Enable-StorageMaintenanceMode", "");
+    check(lab, "(Get-VirtualDisk A | Get-Volume).HealthStatus", "Warning");
+    check(lab, "Repair-VirtualDisk A", "ERROR: A cannot be repaired, because drives are in maintenance…");
+}
+
+#[test]
+fn a_lab_on_a_san_shows_nothing_of_a_pool() {
+    let lab = &mut lab("Use-LabPreset two-node-csv -Era 2016; Enter-PSSession HV1");
+    check(lab, "Get-StorageSubSystem HV*", "");
+    check(lab, "Get-PhysicalDisk -CanPool $false", "WARNING: Gap…");
+    check(lab, "Get-WinEvent -ListLog *Spaces*", "WARNING: Gap…");
+    check(lab, "Get-StorageScaleUnit", "ERROR: Get-StorageScaleUnit needs Windows Server 2019…");
+}
+
+#[test]
 fn the_pool_is_never_shown_as_an_array() {
     let lab = &mut lab("Use-LabPreset s2d");
     check(lab, "Get-LabArray; Get-LabLun; Get-LabPath N1; (Get-Disk -CimSession N1).BusType", "Spaces");
@@ -200,6 +220,8 @@ fn bad_input_changes_nothing() {
         "New-Volume -FriendlyName A -Size 1GB -NumberOfDataCopies 2 -PhysicalDiskRedundancy 2",
         "New-Volume -FriendlyName A -StorageTierFriendlyNames Capacity -StorageTierSizes 1GB, 2GB",
         "Set-StorageHealthSetting System.Storage.PhysicalDisk.AutoPool.Enabled maybe",
+        "New-Volume -FriendlyName A -StorageTierFriendlyNames Capacity -Size 1GB -PhysicalDiskRedundancy 1",
+        "Get-PhysicalDisk -PhysicallyConnected",
         "Stop-ClusterResource 'Cluster Pool 1'",
         "Remove-ClusterResource 'Cluster Pool 1'",
         "Remove-ClusterNode N3 -CleanupDisks",

@@ -9,6 +9,7 @@ use super::volume::{DISK_OBJECT, LABELS, LETTERS, given_disks, partition_object,
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{CIM, answering_hosts, select_by_name};
 use crate::cmdlet::windows::guid::{GuidKind, guid};
+use crate::cmdlet::windows::spaces::disk::belongs_to_input;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::{Object, Value};
@@ -66,12 +67,18 @@ fn candidates(run: &mut Invocation<'_>) -> Result<Vec<Object>, ErrorRecord> {
     let mut found = Vec::new();
     for host in answering_hosts(run, "CimSession")? {
         let world = run.world();
+        let is_meant = |it: &Object| disk_number(it).is_none_or(|disk| belongs_to_input(run, host, disk));
         match run.text("FilePath") {
             Some(path) => found.push(volume_under(world, host, path)?),
-            None => found.extend(volumes(world, host).into_iter().skip(hides_system_drive.into())),
+            None => found
+                .extend(volumes(world, host).into_iter().skip(hides_system_drive.into()).filter(is_meant)),
         }
     }
     Ok(found)
+}
+
+fn disk_number(volume: &Object) -> Option<u32> {
+    volume.get("DiskNumber")?.to_string().parse().ok()
 }
 
 fn volume_under(world: &World, host: HostId, path: &str) -> Result<Object, ErrorRecord> {
@@ -93,8 +100,7 @@ pub(super) fn volumes(world: &World, host: HostId) -> Vec<Object> {
 
 /// A volume's drive, else its folder, else its path. Each ends in a backslash.
 pub(super) fn mount_point(world: &World, host: HostId, volume: &Object) -> String {
-    let disk = volume.get("DiskNumber").and_then(|number| number.to_string().parse().ok());
-    match disk.filter(|disk| *disk > 0).and_then(|disk| partition_object(world, host, disk)) {
+    match disk_number(volume).filter(|disk| *disk > 0).and_then(|disk| partition_object(world, host, disk)) {
         Some(partition) => Value::from(partition).member("AccessPaths").into_items()[0].to_string(),
         None => format!(r"{}:\", world.hosts[host].system_drive),
     }

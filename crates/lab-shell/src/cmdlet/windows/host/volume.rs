@@ -207,6 +207,7 @@ fn selected(run: &mut Invocation<'_>, by: &[&str]) -> Result<Vec<(HostId, u32)>,
             check_reachable(run.world(), host)?;
             disks.extend(run.world().hosts[host].disks.keys().map(|number| (host, *number)));
         }
+        disks.retain(|(host, number)| disk::belongs_to_input(run, *host, *number));
     }
     for param in by {
         if run.value(param).is_some() {
@@ -372,7 +373,10 @@ pub(in crate::cmdlet::windows) fn volume_object(world: &World, host: HostId, num
             .with("FileSystem", if is_csvfs { "CSVFS" } else { base })
             .with("FileSystemType", format!("{}{base}", if is_csvfs { "CSVFS_" } else { "" }))
             .with("DriveType", "Fixed")
-            .with("HealthStatus", if volume.damaged { "Warning" } else { "Healthy" })
+            .with(
+                "HealthStatus",
+                if volume.damaged || disk::is_degraded(world, disk.lun) { "Warning" } else { "Healthy" },
+            )
             .with("OperationalStatus", if volume.damaged { "Full Repair Needed" } else { "OK" })
             .with("SizeRemaining", lun.volume_size().saturating_sub(world.used_space(disk.lun)).0)
             .with("Size", lun.volume_size().0)

@@ -1,8 +1,9 @@
-//! A drive outside the pool as a disk of its host, so that it can be found and cleared (facts: s2d T5).
+//! What the cmdlets for disks and volumes see of Storage Spaces Direct: its virtual disks, and the drives outside the
+//! pool, so that these can be found and cleared (facts: s2d T5).
 
-use lab_units::HostId;
+use lab_units::{HostId, LunId};
 use lab_world::World;
-use lab_world::spaces::{Contents, Drive, Media, Order};
+use lab_world::spaces::{Contents, Drive, Health, Media, Order};
 
 pub(crate) use super::drive::number;
 use super::scope::{Scope, order};
@@ -77,6 +78,27 @@ pub(crate) fn of_object(
             ));
         }
     })
+}
+
+/// Whether a disk belongs to the virtual disk, pool or subsystem that is piped in. True if none is.
+pub(crate) fn belongs_to_input(run: &Invocation<'_>, host: HostId, disk: u32) -> bool {
+    let world = run.world();
+    let Some(input) = run.input().first().filter(|_| world.spaces_cluster().is_some()) else { return true };
+    let name = input.member("FriendlyName").to_string();
+    let lun = world.hosts[host].disks.get(&disk).map(|it| it.lun);
+    let volume = lun.and_then(|lun| world.virtual_disk(lun));
+    match &*input.type_name() {
+        "VirtualDisk" => volume.is_some_and(|it| it.name.is(&name)),
+        "StoragePool" => volume.is_some() && !input.member("IsPrimordial").is_true(),
+        "StorageSubSystem" => lun.is_some_and(|lun| world.clustered(lun)) == name.starts_with("Clustered"),
+        _ => true,
+    }
+}
+
+/// Assumed: a volume shows the warning of the virtual disk below it.
+pub(crate) fn is_degraded(world: &World, lun: LunId) -> bool {
+    let found = world.spaces().zip(world.virtual_disk(lun));
+    found.is_some_and(|(spaces, volume)| spaces.volume_state(volume).health() != Health::Healthy)
 }
 
 /// `Clear-Disk`, if all the disks that it names are such drives. Returns whether they are.

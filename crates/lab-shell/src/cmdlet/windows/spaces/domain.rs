@@ -59,7 +59,7 @@ pub(super) const GET_SCALE_UNIT: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\n(Get-StorageScaleUnit N2).OperationalStatus",
         output: "OK",
     }],
-    run: Run::Now(|run| list(run, &SCALE_UNITS)),
+    run: Run::Now(list_scale_units),
 };
 
 pub(super) const GET_NODE: Cmdlet = Cmdlet {
@@ -103,6 +103,12 @@ pub(super) const END_MAINTENANCE: Cmdlet = Cmdlet {
     }],
     run: Run::Now(|run| maintain(run, false)),
 };
+
+fn list_scale_units(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    Scope::one(run)?
+        .check_newer_tools(run.cmdlet.name, "Use Get-StorageFaultDomain -Type StorageScaleUnit.")?;
+    list(run, &SCALE_UNITS)
+}
 
 fn maintain(run: &mut Invocation<'_>, on: bool) -> Result<(), ErrorRecord> {
     let (scope, things) = targets(run, &DOMAINS)?;

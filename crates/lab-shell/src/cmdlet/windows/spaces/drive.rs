@@ -64,7 +64,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
         script: "Use-LabPreset s2d\nInvoke-LabFault DriveLost -Target WP0001\n(Get-PhysicalDisk -SerialNumber WP0001).OperationalStatus",
         output: "Lost Communication",
     }],
-    run: Run::Now(|run| list(run, &DRIVES)),
+    run: Run::Now(get),
 };
 
 pub(super) const SET: Cmdlet = Cmdlet {
@@ -129,6 +129,15 @@ pub(super) const RESET: Cmdlet = Cmdlet {
     }],
     run: Run::Now(reset),
 };
+
+fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let world = run.world();
+    let has_drives = world.spaces().is_some() || world.luns.ids().any(|lun| world.is_local_drive(lun));
+    if run.value("CanPool").is_some() && !has_drives {
+        run.gap("The lab knows CanPool only where hosts have local drives.", "Add-LabDrive adds some.");
+    }
+    list(run, &DRIVES)
+}
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (scope, things) = targets(run, &DRIVES)?;

@@ -145,6 +145,10 @@ fn warnings(world: &World, spaces: &Spaces) -> Vec<&'static str> {
                 && nodes.iter().any(|it| !it.is_virtual),
             "HDDs without a cache are not supported in physical servers.",
         ),
+        (
+            config(world).is_some_and(|it| it.is_cache_off && it.cache_model.is_some()),
+            "-CacheDeviceModel has no effect, because the cache is disabled.",
+        ),
         (is_left_out, "Some drives cannot be pooled. Get-PhysicalDisk shows why, as CannotPoolReason."),
         (
             nodes.iter().any(|it| counts(it) != counts(&nodes[0])),

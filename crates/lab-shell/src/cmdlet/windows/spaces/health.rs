@@ -6,7 +6,6 @@ use super::scope::Scope;
 use super::select::{ID, INPUT, NAME, SESSION, targets};
 use super::subsystem::SUBSYSTEMS;
 use super::thing::Thing;
-use crate::cmdlet::windows::host::edit::invalid_argument;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
@@ -55,14 +54,10 @@ const BRING_BACK: &str = "Bring back the missing nodes or drives, and let the re
 
 fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for scope in Scope::all(run)? {
-        if !scope.has_newer_tools() {
-            let remedy = "Use Get-StorageSubSystem Cluster* | Debug-StorageSubSystem.";
-            return Err(invalid_argument(
-                "NotInVersion",
-                "Get-HealthFault needs Windows Server 2019 or later.",
-                remedy,
-            ));
-        }
+        scope.check_newer_tools(
+            run.cmdlet.name,
+            "Use Get-StorageSubSystem Cluster* | Debug-StorageSubSystem.",
+        )?;
         emit(run, &scope)?;
     }
     Ok(())

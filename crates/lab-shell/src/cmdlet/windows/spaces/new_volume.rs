@@ -104,11 +104,10 @@ fn hosts(run: &Invocation<'_>, scope: &Scope) -> Result<Vec<HostId>, ErrorRecord
 }
 
 fn tiers(run: &Invocation<'_>, scope: &Scope, hosts: &[HostId]) -> Result<Vec<TierSpec>, ErrorRecord> {
+    let names = templates(run, scope)?;
     let layout = requested(run, scope)?;
-    let mut tiers: Vec<_> = templates(run, scope)?
-        .into_iter()
-        .map(|name| TierSpec { template: Some(name), ..layout.clone() })
-        .collect();
+    let mut tiers: Vec<_> =
+        names.into_iter().map(|name| TierSpec { template: Some(name), ..layout.clone() }).collect();
     tiers.extend(tiers.is_empty().then_some(layout));
     let mut sizes: Vec<_> = run
         .items(TIER_SIZES)
@@ -137,7 +136,17 @@ fn templates(run: &Invocation<'_>, scope: &Scope) -> Result<Vec<Name>, ErrorReco
         let given = given_of(run, scope, "StorageTiers", &TEMPLATES)?;
         names.extend(templates_among(scope, &given).iter().map(|it| it.name.clone()));
     }
+    let resiliency = [SETTING, REDUNDANCY, COPIES].into_iter().find(|it| is_given(run, it.name));
     match &names[..] {
+        [_, ..] if let Some(param) = resiliency => Err(invalid_argument(
+            "ResiliencyWithTiers",
+            &format!(
+                "In the lab a tier has the resiliency of its template, which -{} cannot change.",
+                param.name
+            ),
+            "Leave it out, or make another template with New-StorageTier.",
+        )
+        .into_gap()),
         [first, second] if first.is(second.as_str()) => Err(invalid_argument(
             "SameTier",
             &format!("The tier {first} is named twice."),

@@ -9,7 +9,7 @@ use lab_world::{Command, Refusal, World};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::windows::common::{answering_hosts, check_reachable, wait};
 use crate::cmdlet::windows::guid::{GuidKind, named_guid};
-use crate::cmdlet::windows::host::edit::not_found;
+use crate::cmdlet::windows::host::edit::{invalid_argument, not_found};
 use crate::cmdlet::windows::host::wmi_storage::physical_disks;
 use crate::error::{ErrorRecord, error_of};
 use crate::find;
@@ -120,6 +120,17 @@ impl Scope {
         Rules::of(self.era()).history
     }
 
+    pub(super) fn check_newer_tools(&self, cmdlet: &str, remedy: &str) -> Result<(), ErrorRecord> {
+        if self.has_newer_tools() {
+            return Ok(());
+        }
+        Err(invalid_argument(
+            "NotInVersion",
+            &format!("{cmdlet} needs Windows Server 2019 or later."),
+            remedy,
+        ))
+    }
+
     pub(super) fn fault_domain_type(&self) -> &'static str {
         if self.spaces.pool.as_ref().is_some_and(|it| it.by_racks) {
             "StorageRack"
@@ -148,7 +159,7 @@ impl Scope {
     }
 }
 
-pub(in crate::cmdlet::windows) fn health_word(health: Health) -> &'static str {
+fn health_word(health: Health) -> &'static str {
     match health {
         Health::Healthy => "Healthy",
         Health::Warning => "Warning",

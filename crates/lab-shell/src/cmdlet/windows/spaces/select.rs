@@ -56,13 +56,26 @@ pub(super) fn is_given(run: &Invocation<'_>, param: &str) -> bool {
     run.takes(param) && run.value(param).is_some()
 }
 
+fn has_key(run: &Invocation<'_>) -> bool {
+    KEYS.iter().any(|key| is_given(run, key))
+}
+
 /// The body of a `Get-` cmdlet.
 pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRecord> {
+    let is_direct = run.takes("PhysicallyConnected") && run.flag("PhysicallyConnected");
+    let has_owner = is_given(run, "InputObject");
+    if is_direct && !has_owner {
+        let fact = "-PhysicallyConnected needs a storage node or a drive.";
+        return Err(invalid_argument(
+            "NothingNamed",
+            fact,
+            "Pipe one in from Get-StorageNode or Get-PhysicalDisk.",
+        ));
+    }
     for scope in Scope::all(run)? {
         let mut things = (noun.all)(&scope);
-        if is_given(run, "InputObject") && !things.is_empty() {
+        if has_owner && !things.is_empty() {
             let owners = given(run, &scope, "InputObject")?;
-            let is_direct = run.takes("PhysicallyConnected") && run.flag("PhysicallyConnected");
             let narrowed = |thing| match thing {
                 Thing::Node(host) if is_direct => Thing::ScaleUnit(host),
                 other => other,
@@ -74,8 +87,10 @@ pub(super) fn list(run: &mut Invocation<'_>, noun: &Noun) -> Result<(), ErrorRec
         if run.takes("HasMetadata") && run.flag("HasMetadata") {
             things.retain(|it| scope.spaces.voters().any(|voter| *it == Thing::Drive(voter.id)));
         }
-        for (_, object) in named(run, &scope, noun, &things)? {
-            if FILTERS.iter().all(|param| fits(run, param, &object)) {
+        // A name is not unknown just because it belongs to another of the piped objects.
+        let known = if has_owner && has_key(run) { (noun.all)(&scope) } else { things.clone() };
+        for (thing, object) in named(run, &scope, noun, &known)? {
+            if things.contains(&thing) && FILTERS.iter().all(|param| fits(run, param, &object)) {
                 run.emit(object);
             }
         }
@@ -105,7 +120,7 @@ pub(super) fn targets(run: &mut Invocation<'_>, noun: &Noun) -> Result<(Scope, V
     let scope = Scope::one(run)?;
     let things = if is_given(run, "InputObject") {
         given_of(run, &scope, "InputObject", noun)?
-    } else if KEYS.iter().any(|key| is_given(run, key)) {
+    } else if has_key(run) {
         (noun.all)(&scope)
     } else {
         let fact = format!("No {} was named.", noun.what);
@@ -154,8 +169,11 @@ fn named(
     let mut found: Vec<_> = things.iter().map(|it| (*it, shown(run, scope, *it))).collect();
     for key in KEYS {
         if is_given(run, key) {
-            let properties: &[&str] = if key == NAME.name { &[key, "Name"] } else { &[key] };
+            let has_wildcard = run.texts(key).iter().any(|it| it.contains(['*', '?']));
             let names_of = |(thing, object): &(Thing, Value)| -> Vec<(Name, Thing)> {
+                // `Cluster*` must not find the subsystem of a host named CLUSTER-N1.
+                let has_two = key == NAME.name && !(has_wildcard && *thing == Thing::HostSubsystem);
+                let properties: &[&str] = if has_two { &[key, "Name"] } else { &[key] };
                 properties
                     .iter()
                     .filter_map(|it| Some((object.member(it).as_str()?.into(), *thing)))

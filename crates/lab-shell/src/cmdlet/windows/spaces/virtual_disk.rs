@@ -2,7 +2,7 @@
 
 use lab_session::Session;
 use lab_units::LunId;
-use lab_world::spaces::{Detached, Event as SpacesEvent, JobKind, Order, Volume, VolumeState};
+use lab_world::spaces::{Detached, DriveState, Event as SpacesEvent, JobKind, Order, Volume, VolumeState};
 use lab_world::{Event, World};
 
 use super::resiliency::{columns, with_layout, with_sizes};
@@ -13,8 +13,7 @@ use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{time_span, wait};
 use crate::cmdlet::windows::host::edit::invalid_argument;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::Category;
-use crate::error::ErrorRecord;
+use crate::error::{Category, ErrorRecord};
 use crate::mirror::spaces::is_tiered;
 use crate::types::spaces as views;
 use crate::value::Object;
@@ -142,6 +141,10 @@ async fn repair(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             Some(job) if !job.is_suspended => continue,
             None if state == VolumeState::Ok => continue,
             _ if !state.is_online() => ("it is offline", "Debug-StorageSubSystem Cluster* shows why."),
+            None if spaces.drives.iter().any(|it| spaces.drive_state(it) == DriveState::InMaintenance) => (
+                "drives are in maintenance mode",
+                "Resume their node, or run Disable-StorageMaintenanceMode.",
+            ),
             Some(_) => ("no drive can take its copies", "Add or replace a drive."),
             None => {
                 ("some of its drives do not answer", "Bring them back, or retire them with Set-PhysicalDisk.")

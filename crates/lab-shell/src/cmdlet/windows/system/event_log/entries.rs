@@ -33,6 +33,11 @@ const ROUTINE: &[u32] = &[41, 1_074, 1_201, 1_204, 1_641, 6_005, 6_006, 6_008, 7
 /// The pool's resource fails with it (facts: s2d P5).
 const POOL_FAILED: u32 = 102;
 
+/// The logs or providers that this lab writes to.
+pub(super) fn in_use(world: &World, all: &[&'static str]) -> Vec<&'static str> {
+    all.iter().copied().filter(|name| world.spaces().is_some() || !name.starts_with(SPACES)).collect()
+}
+
 pub(super) fn is_logged(id: u32) -> bool {
     ROUTINE.contains(&id) || lab_world::event::is_logged(id)
 }

@@ -5,7 +5,7 @@ use lab_script::dotnet::Type;
 use lab_units::HostId;
 use lab_world::World;
 
-use super::entries::{Entry, LOGS, PROVIDERS, SERVICES, entries, is_logged};
+use super::entries::{Entry, LOGS, PROVIDERS, SERVICES, entries, in_use, is_logged};
 use super::values::{names, values};
 use crate::calendar::{date, to_date};
 use crate::cmdlet::Invocation;
@@ -122,13 +122,13 @@ fn matching(
     run: &mut Invocation<'_>,
     patterns: &[Value],
     lacks: &str,
-    written: &[&str],
+    written: &[&'static str],
     silent: &[&str],
 ) -> Result<Vec<Value>, ErrorRecord> {
-    let mut found = Vec::new();
+    let (written, mut found) = (in_use(run.world(), written), Vec::new());
     for pattern in patterns.iter().map(Value::to_string) {
         let mut fitting = Vec::new();
-        for name in silent.iter().chain(written) {
+        for name in silent.iter().chain(&written) {
             fitting.extend(is_like(run, name, &pattern)?.then_some(*name));
         }
         let first = fitting.first().copied().unwrap_or(&pattern);
