@@ -154,7 +154,12 @@ pub(super) async fn preview() -> Result<Prepare, LoadFailed> {
 /// The code that draws a page without a lab.
 pub(super) async fn page(subpage: Subpage) -> Result<ShowPage, LoadFailed> {
     load_later_styles().await;
-    if matches!(subpage, Subpage::ImportPage(_)) { entry::import().await } else { entry::pages().await }
+    if matches!(subpage, Subpage::ImportPage(_)) {
+        load_console_styles().await;
+        entry::import().await
+    } else {
+        entry::pages().await
+    }
 }
 
 pub(super) async fn shell() -> Result<Box<dyn ConsoleShell>, LoadFailed> {

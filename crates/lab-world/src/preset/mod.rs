@@ -8,7 +8,7 @@ mod cloud;
 mod cluster;
 mod datacenter;
 mod guests;
-mod spaces;
+pub(crate) mod spaces;
 mod tier;
 mod two_node_csv;
 
@@ -245,7 +245,9 @@ impl Preset {
     pub fn steps(&self) -> Vec<Step> {
         match *self {
             Self::Empty => Vec::new(),
-            Self::Spaces { nodes, witness, era, is_bare } => spaces::steps(nodes, witness, era, is_bare),
+            Self::Spaces { nodes, witness, era, is_bare } => {
+                (crate::spaces::hooks().preset)(nodes, witness, era, is_bare)
+            }
             Self::Cloud(version) => cloud::steps(version),
             Self::GuestCluster { hosts, era, .. } => cluster::steps(hosts, WitnessKind::Disk, era),
             Self::ThreeDesigns(era) => cluster::steps(guests::HOSTS_OF_DESIGNS, WitnessKind::Disk, era),

@@ -28,7 +28,7 @@ pub(super) fn check(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Re
     }
 }
 
-pub(super) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion, is_bare: bool) -> Vec<Step> {
+pub(crate) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion, is_bare: bool) -> Vec<Step> {
     let hosts: Vec<HostId> = (0..nodes).map(HostId).collect();
     let mut commands: Vec<Command> = networks(&NETWORKS, BitsPerSec::giga(25)).collect();
     commands.extend(hosts.iter().flat_map(|host| machine(*host, era, &NETWORKS)));

@@ -11,9 +11,10 @@ use std::sync::OnceLock;
 
 use lab_kernel::SimTime;
 pub use lab_spaces::*;
-use lab_units::{ArrayId, BitsPerSec, ClusterId, HostId, LunId, Name};
+use lab_units::{ArrayId, BitsPerSec, ClusterId, HostId, LunId, Name, WindowsVersion};
 
 use crate::Command;
+use crate::preset::{Step, WitnessKind};
 use crate::traffic::Direction;
 use crate::world::{Cx, World};
 
@@ -46,6 +47,7 @@ type Change<'a> = &'a dyn Fn(&mut Spaces);
 
 /// All ways from the rest of the World into this code. A page leaves it out of its first load, and calls [`install`].
 pub(crate) struct Hooks {
+    pub(crate) preset: fn(u32, WitnessKind, WindowsVersion, bool) -> Vec<Step>,
     pub(crate) admit: fn(&World, &Command) -> Result<(), crate::Refusal>,
     pub(crate) obey: fn(&mut World, &Order, &mut Cx<'_>),
     pub(crate) watch: fn(&mut World, &mut Cx<'_>),
@@ -63,6 +65,7 @@ static HOOKS: OnceLock<Hooks> = OnceLock::new();
 /// With the feature `late-spaces`, this must be called before the first command about drives.
 pub fn install() {
     HOOKS.get_or_init(|| Hooks {
+        preset: crate::preset::spaces::steps,
         admit: World::admit_with_spaces,
         obey: World::obey_spaces,
         watch: World::follow_cluster,
