@@ -142,7 +142,10 @@ pub(super) fn disk_object(world: &World, host: HostId, number: u32, disk: &Disk)
         .with("Number", number)
         .with("FriendlyName", name)
         .with("SerialNumber", lun.name.as_str())
-        .with("HealthStatus", if reached { "Healthy" } else { "Warning" })
+        .with(
+            "HealthStatus",
+            if reached && !spaces::is_degraded(world, disk.lun) { "Healthy" } else { "Warning" },
+        )
         .with("OperationalStatus", status)
         .with("Size", lun.size.0)
         .with("PartitionStyle", style)
