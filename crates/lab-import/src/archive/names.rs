@@ -19,8 +19,11 @@ pub(super) fn is_unrelated(path: &str) -> bool {
 
 /// Get-SddcDiagnosticInfo saves the output of some sixty commands for each node, as in `GetNetAdapter.txt`.
 fn is_other_command(stem: &str) -> bool {
-    let nouns = "net smb storage physicaldisk virtualdisk volume drivers hotfix process service scheduledtask windowsfeature";
-    stem.strip_prefix("get").is_some_and(|noun| nouns.split(' ').any(|start| noun.starts_with(start)))
+    let nouns = "net smb storage volume drivers hotfix process service scheduledtask windowsfeature";
+    let is_one_of = |nouns: &str| {
+        stem.strip_prefix("get").is_some_and(|noun| nouns.split(' ').any(|start| noun.starts_with(start)))
+    };
+    is_one_of(nouns) && !is_one_of("storagepool storagetier")
 }
 
 /// A package holds hundreds of event logs. The cluster's diagnostic ones repeat the cluster.log.

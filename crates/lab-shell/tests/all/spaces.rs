@@ -224,6 +224,7 @@ fn bad_input_changes_nothing() {
         "Get-PhysicalDisk -PhysicallyConnected",
         "Stop-ClusterResource 'Cluster Pool 1'",
         "Remove-ClusterResource 'Cluster Pool 1'",
+        "Set-ClusterOwnerNode -Resource 'Cluster Pool 1' -Owners N1",
         "Remove-ClusterNode N3 -CleanupDisks",
         "Start-ScheduledTask Other",
     ] {

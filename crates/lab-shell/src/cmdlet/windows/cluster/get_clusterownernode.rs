@@ -2,6 +2,7 @@
 
 use super::common::CLUSTER;
 use super::owners::{GROUP, OBJECT, RESOURCE, owner_target, owners_object, type_owners};
+use super::resource::find_resource;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
@@ -37,7 +38,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let object = match run.text("ResourceType") {
         Some(name) => type_owners(run, name)?,
-        None => owners_object(run, &owner_target(run)?)?,
+        None => owners_object(run, &owner_target(run, find_resource)?)?,
     };
     run.emit(object);
     Ok(())

@@ -2,11 +2,12 @@
 
 use lab_cluster::{Database, Group};
 use lab_units::NodeId;
+use lab_world::World;
 
 use super::common::{database, find_group_row};
 use super::object_ref;
 use super::parameter::TYPES;
-use super::pool_resource::find_with_group;
+use super::resource::Resource;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::error::{Category, ErrorRecord};
@@ -30,7 +31,11 @@ pub(super) struct OwnerTarget {
     pub(super) is_preference: bool,
 }
 
-pub(super) fn owner_target(run: &Invocation<'_>) -> Result<OwnerTarget, ErrorRecord> {
+/// `find` looks a resource up: one that can be read cannot always be changed.
+pub(super) fn owner_target(
+    run: &Invocation<'_>,
+    find: fn(&World, &Database, &str) -> Result<Resource, ErrorRecord>,
+) -> Result<OwnerTarget, ErrorRecord> {
     let (world, database) = (run.world(), database(run)?);
     let object = run.value("InputObject");
     let kind = object.map(Value::type_name);
@@ -45,7 +50,7 @@ pub(super) fn owner_target(run: &Invocation<'_>) -> Result<OwnerTarget, ErrorRec
             Ok(OwnerTarget { name: row.name.to_string(), groups: row.groups, is_preference: true })
         }
         (None, Some(resource)) => {
-            let resource = find_with_group(world, database, resource)?;
+            let resource = find(world, database, resource)?;
             Ok(OwnerTarget {
                 name: resource.name.to_string(),
                 groups: vec![resource.group],

@@ -6,6 +6,7 @@ use lab_world::Command;
 
 use super::common::{CLUSTER, database, nodes};
 use super::owners::{GROUP, OBJECT, OwnerTarget, RESOURCE, owner_target, owners};
+use super::pool_resource::find_with_group;
 use super::suspend_clusternode::PROPAGATION_LIMIT;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::wait;
@@ -46,7 +47,7 @@ fn changes_others(run: &Invocation<'_>, owned: &OwnerTarget, nodes: &[NodeId]) -
 }
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let owned = owner_target(run)?;
+    let owned = owner_target(run, find_with_group)?;
     let clears = owned.is_preference && run.texts("Owners").concat().is_empty();
     let nodes = if clears { Vec::new() } else { nodes(run, "Owners")? };
     if !run.should_process(&owned.name) {
