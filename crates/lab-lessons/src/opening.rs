@@ -153,11 +153,11 @@ impl Opening {
         [&self.start[..]].into_iter().chain(buttons)
     }
 
-    /// Whether its start or a button needs the code of Storage Spaces Direct, which a page fetches later.
-    pub fn needs_spaces(&self) -> bool {
+    /// Whether its start or a button needs the code of Storage Spaces Direct or of teams, which a page fetches later.
+    pub fn needs_late_code(&self) -> bool {
         self.runs().filter_map(|run| link::read(run).ok()).any(|run| {
             matches!(run.start.preset, Preset::Spaces { .. })
-                || run.commands.iter().any(|entry| is_for_spaces(&entry.command))
+                || run.commands.iter().any(|entry| is_late(&entry.command))
         })
     }
 
@@ -168,9 +168,10 @@ impl Opening {
 }
 
 /// The failure of a drive needs no test: it is refused in a lab without drives.
-fn is_for_spaces(command: &Command) -> bool {
+fn is_late(command: &Command) -> bool {
     match command {
-        Command::In { command, .. } => is_for_spaces(command),
+        Command::In { command, .. } => is_late(command),
+        Command::Upkeep(lab_world::upkeep::Upkeep::Edit(edit)) => edit.is_converged(),
         other => matches!(other, Command::Spaces(_)),
     }
 }

@@ -15,14 +15,14 @@ struct SpacesHooks {
 
 static SPACES_HOOKS: OnceLock<SpacesHooks> = OnceLock::new();
 
-/// With the feature `late-spaces`, drives, pool and volumes are drawn only after this call.
+/// With the feature `late`, drives, pool and volumes are drawn only after this call.
 pub fn install_spaces() {
     SPACES_HOOKS
         .get_or_init(|| SpacesHooks { build: build::spaces::hooks(), layout: layout::spaces::hooks() });
 }
 
 fn spaces_hooks() -> Option<&'static SpacesHooks> {
-    #[cfg(not(feature = "late-spaces"))]
+    #[cfg(not(feature = "late"))]
     install_spaces();
     SPACES_HOOKS.get()
 }

@@ -21,6 +21,7 @@ pub struct Filing {
 pub const LAB: &str = "Lab";
 pub const CLUSTER: &str = "FailoverClustering";
 pub const VMMS: &str = "Hyper-V-VMMS";
+pub const LBFO: &str = "MsLbfoSysEvtProvider";
 pub const HIGH_AVAILABILITY: &str = "Hyper-V-High-Availability";
 
 /// Gives an enum of events its method `filing`, and the list `IDS` of the ids that its rows use.

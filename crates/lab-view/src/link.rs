@@ -34,6 +34,8 @@ pub enum What {
     Files,
     /// Copies that Storage Spaces Direct repairs or rebalances.
     Repair,
+    /// Test traffic.
+    Test,
 }
 
 /// The link of a running migration; `None` if the migration has ended or its path is cut.
@@ -48,6 +50,13 @@ pub fn link(world: &World, id: MigrationId) -> Option<LinkView> {
             Sender::Migration(other) if *other == id => (migration.vm, What::This),
             Sender::Migration(other) => (world.migrations[*other].vm, What::OtherMemory),
             Sender::Transfer(vm) | Sender::Load(vm) => (*vm, What::Files),
+            Sender::Stream(index) => {
+                return SenderRow {
+                    vm: world.streams()[*index as usize].name.clone(),
+                    what: What::Test,
+                    rate: *rate,
+                };
+            }
             Sender::Repair(host) => {
                 return SenderRow { vm: world.host_name(*host), what: What::Repair, rate: *rate };
             }

@@ -23,7 +23,7 @@ pub(crate) struct Hooks {
 
 static HOOKS: OnceLock<Hooks> = OnceLock::new();
 
-/// With the feature `late-spaces`, this must be called before a lab with drives is shown.
+/// With the feature `late`, this must be called before a lab with drives is shown.
 pub fn install() {
     HOOKS.get_or_init(|| Hooks {
         describe: describe::spaces::describe,
@@ -36,7 +36,7 @@ pub fn install() {
 }
 
 pub(crate) fn hooks() -> &'static Hooks {
-    #[cfg(not(feature = "late-spaces"))]
+    #[cfg(not(feature = "late"))]
     install();
     HOOKS.get().expect("whatever can make a command about drives calls `install`")
 }

@@ -104,6 +104,8 @@ fn cluster_facts(era: WindowsVersion) -> Vec<Fact> {
 fn host_facts(era: WindowsVersion) -> Vec<Fact> {
     let HostRules {
         era: _, build, only_64_bit, processors, memory, standard_clusters, hyper_v_server_clusters,
+        teams_by_port, lbfo, dynamic_teaming, switch_on_lbfo, may_force_switch_on_lbfo, manages_bandwidth, smb_limits,
+        limits_smb_migrations,
         workgroup_clusters, embedded_teaming, takes_next_version, vm_versions, compares_steppings, compresses_migrations,
         migrates_in_workgroup, takes_partly_shared_disks, smb_and_storage_migration, redirects_blocks, refs,
         refs_in_clusters, storage_resiliency, virtual_disk, vhdx, shared_vhdx, vhd_sets,
@@ -120,6 +122,13 @@ fn host_facts(era: WindowsVersion) -> Vec<Fact> {
         fact(HOSTS, "Clustering in the free Hyper-V Server", yes_no(hyper_v_server_clusters)),
         fact(HOSTS, "Clusters without a domain", yes_no(workgroup_clusters)),
         fact(HOSTS, "Switch Embedded Teaming", yes_no(embedded_teaming)),
+        fact(HOSTS, "An embedded team balances by Hyper-V port by default", yes_no(teams_by_port)),
+        fact(HOSTS, "NIC Teaming (LBFO)", yes_no(lbfo)),
+        fact(HOSTS, "Dynamic load balancing in a team", yes_no(dynamic_teaming)),
+        fact(HOSTS, "A virtual switch on an LBFO team", if may_force_switch_on_lbfo { "with -AllowNetLbfoTeams".into() } else { yes_no(switch_on_lbfo) }),
+        fact(HOSTS, "Minimum and maximum bandwidth of virtual adapters", yes_no(manages_bandwidth)),
+        fact(HOSTS, "SMB bandwidth limits", yes_no(smb_limits)),
+        fact(HOSTS, "The cluster limits live migration over SMB", yes_no(limits_smb_migrations)),
         fact(UPDATES, "Rolling upgrade to the next version", yes_no(takes_next_version)).assumed_if(era == WindowsVersion::Ws2025),
         fact(UPDATES, "VM configuration versions", range(vm_versions)),
         fact(MIGRATION, "Processors must have the same stepping", yes_no(compares_steppings)),

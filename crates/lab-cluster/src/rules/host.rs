@@ -23,8 +23,24 @@ pub struct HostRules {
     pub hyper_v_server_clusters: bool,
     /// A node need not be in a domain (facts: versions).
     pub workgroup_clusters: bool,
-    /// A virtual switch can team its adapters (facts: membership §2).
+    /// A virtual switch can team its adapters (facts: networks T4).
     pub embedded_teaming: bool,
+    /// Such a team balances by HyperVPort, unless told otherwise (facts: networks T4).
+    pub teams_by_port: bool,
+    /// Windows has NIC Teaming (facts: networks T1).
+    pub lbfo: bool,
+    /// A team can balance by Dynamic, which is the default of LBFO (facts: networks T2).
+    pub dynamic_teaming: bool,
+    /// A virtual switch can be bound to an LBFO team (facts: networks T7).
+    pub switch_on_lbfo: bool,
+    /// It can only with `-AllowNetLbfoTeams`.
+    pub may_force_switch_on_lbfo: bool,
+    /// Virtual adapters have minimums and maximums (facts: networks B1).
+    pub manages_bandwidth: bool,
+    /// SMB can be limited by category (facts: networks B5).
+    pub smb_limits: bool,
+    /// Its cluster limits live migration over SMB (facts: networks B6).
+    pub limits_smb_migrations: bool,
     /// Two versions in a row may be mixed while the cluster is upgraded (facts: upgrade §1).
     pub takes_next_version: bool,
     /// A disk that only some nodes see can be a disk of the cluster (facts: storage §5).
@@ -105,6 +121,14 @@ const WS2008: HostRules = HostRules {
     hyper_v_server_clusters: false,
     workgroup_clusters: false,
     embedded_teaming: false,
+    teams_by_port: false,
+    lbfo: false,
+    dynamic_teaming: false,
+    switch_on_lbfo: false,
+    may_force_switch_on_lbfo: false,
+    manages_bandwidth: false,
+    smb_limits: false,
+    limits_smb_migrations: false,
     takes_next_version: false,
     takes_partly_shared_disks: false,
     smb_and_storage_migration: false,
@@ -133,6 +157,9 @@ const WS2008R2: HostRules = HostRules {
 const WS2012: HostRules = HostRules {
     era: WindowsVersion::Ws2012,
     build: 9_200,
+    lbfo: true,
+    switch_on_lbfo: true,
+    manages_bandwidth: true,
     refs: true,
     vm_memory: Bytes::gib(TB),
     vm_processors: 64,
@@ -153,6 +180,8 @@ const WS2012: HostRules = HostRules {
 const WS2012R2: HostRules = HostRules {
     era: WindowsVersion::Ws2012R2,
     build: 9_600,
+    dynamic_teaming: true,
+    smb_limits: true,
     vm_versions: (5, 5),
     generation_2: true,
     takes_next_version: true,
@@ -183,6 +212,7 @@ const WS2016: HostRules = HostRules {
 const WS2019: HostRules = HostRules {
     era: WindowsVersion::Ws2019,
     build: 17_763,
+    teams_by_port: true,
     vm_versions: (5, 9),
     csv_timeout: SimDuration::from_secs(30),
     ..WS2016
@@ -191,6 +221,9 @@ const WS2019: HostRules = HostRules {
 const WS2022: HostRules = HostRules {
     era: WindowsVersion::Ws2022,
     build: 20_348,
+    limits_smb_migrations: true,
+    switch_on_lbfo: false,
+    may_force_switch_on_lbfo: true,
     vm_processors: 1_024,
     csv_timeout: DISK_TIMEOUT,
     processors: 1_024,
@@ -202,6 +235,7 @@ const WS2022: HostRules = HostRules {
 const WS2025: HostRules = HostRules {
     era: WindowsVersion::Ws2025,
     build: 26_100,
+    may_force_switch_on_lbfo: false,
     vm_processors: 2_048,
     credential_guard: true,
     processors: 2_048,

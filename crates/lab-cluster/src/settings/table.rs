@@ -127,7 +127,7 @@ stored! {
     LIMITED_CPUID = flag(VmProcessor, "CompatibilityForOlderOperatingSystemsEnabled", false).stored_only();
     RESOURCE_PROTECTION = flag(VmProcessor, "EnableHostResourceProtection", false).stored_only();
 
-    VLAN = text(VmAdapter, "Vlan").stored_only();
+    VLAN = text(VmAdapter, "Vlan");
     STATIC_MAC_ADDRESS = text(VmAdapter, "StaticMacAddress").stored_only();
     MAC_ADDRESS_SPOOFING = choice(VmAdapter, "MacAddressSpoofing", ON_OFF, "Off").stored_only();
     DHCP_GUARD = choice(VmAdapter, "DhcpGuard", ON_OFF, "Off").stored_only();
@@ -154,6 +154,9 @@ stored! {
     CUSTOM_PATH_RECOVERY = choice(Host, "CustomPathRecovery", &["Disabled", "Enabled"], "Disabled").stored_only();
     PATH_RECOVERY_INTERVAL = number(Host, "NewPathRecoveryInterval", Ws2008, (0, i32::MAX as u32), |_, _| 40).stored_only();
     DISK_TIMEOUT = number(Host, "NewDiskTimeout", Ws2008, (0, i32::MAX as u32), |_, _| 60).stored_only();
+    // Facts: networks B6.
+    SMB_LIMIT_SET = number(Cluster, "SetSMBBandwidthLimit", Ws2022, (0, 1), |_, _| 1);
+    SMB_LIMIT_FACTOR = number(Cluster, "SMBBandwidthLimitFactor", Ws2022, (1, 10_000), |_, _| 2_500);
     SWITCH_NOTES = text(Switch, "Notes").stored_only();
     ALLOCATION_UNIT = number(Volume, "AllocationUnitSize", Ws2008, (512, 0x20_0000), |_, _| 4_096).stored_only();
 

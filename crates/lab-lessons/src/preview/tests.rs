@@ -93,7 +93,7 @@ fn released_links_show_their_opening() {
 fn an_opening_says_whether_its_start_or_a_button_needs_storage_spaces_direct() {
     let needs = |from, to| {
         let opening = Opening::prepare(&read(&LESSON.replace(from, to)), 1).expect("it starts");
-        opening.expect("it has one").needs_spaces()
+        opening.expect("it has one").needs_late_code()
     };
     assert!(!needs("", ""));
     assert!(needs("two-node-csv", "two-node-csv\nAdd-LabDrive HV1 -Media SSD -Size 1TB"));

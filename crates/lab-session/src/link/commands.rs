@@ -272,6 +272,7 @@ coded! { Edit {
     2 => Array(array, edit);
     3 => File(host, edit);
     4 => Domain(name);
+    5 => Network(edit);
 } }
 coded! { FileEdit { 0 => Create(path, size, format); 1 => Copy(from, to); 2 => Move(from, to); 3 => Delete(path); } }
 record! { DiskFormat { is_fixed, parent, block, logical_sector, physical_sector } }

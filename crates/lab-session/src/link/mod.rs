@@ -15,6 +15,7 @@ mod frame;
 mod history;
 pub mod lesson;
 mod mangled;
+mod networks;
 mod pack;
 mod playing;
 #[doc(hidden)]

@@ -21,6 +21,7 @@ pub(super) fn edit(world: &World, edit: &Edit) -> Line {
         Edit::Host(host, edit) => of_host(world, *host, edit),
         Edit::File(host, edit) => of_file(world.host_name(*host).as_str(), edit),
         Edit::Array(id, edit) => of_target(world, edit).name("ComputerName", array(world, *id).as_str()),
+        Edit::Network(edit) => super::networks::edit(world, edit),
         Edit::Domain(name) => Line::new("Set-LabDomain").arg(name.as_str()),
     }
 }
@@ -175,7 +176,7 @@ fn vm_setting(stored: &Stored) -> Line {
     })
 }
 
-fn vlan(value: &str) -> Line {
+pub(super) fn vlan(value: &str) -> Line {
     let line = Line::new("Set-VMNetworkAdapterVlan");
     match value.split_once(' ') {
         Some((native, list)) => {

@@ -1,6 +1,7 @@
 //! The sentences for changes of devices and settings.
 
 use lab_world::World;
+use lab_world::converged::NetworkEdit;
 use lab_world::fault::FaultTarget;
 use lab_world::upkeep::edit::{Edit, FileEdit, HostEdit, Stored, TargetEdit, VmEdit};
 
@@ -11,6 +12,11 @@ pub(super) fn subject(world: &World, edit: &Edit) -> (&'static str, String) {
     match edit {
         Edit::Vm(vm, _) => ("vm", struck(world, FaultTarget::Vm(*vm))),
         Edit::Host(host, _) | Edit::File(host, _) => ("host", world.host_name(*host).to_string()),
+        Edit::Network(edit) => match (&**edit, edit.host()) {
+            (NetworkEdit::VmBandwidth(vm, ..), _) => ("vm", struck(world, FaultTarget::Vm(*vm))),
+            (_, Some(host)) => ("host", world.host_name(host).to_string()),
+            (_, None) => ("lab", "The lab".to_owned()),
+        },
         Edit::Domain(_) => ("domain", "The domain".to_owned()),
         Edit::Array(array, _) => {
             ("array", world.arrays.get(*array).map_or("?", |it| it.name.as_str()).to_owned())
@@ -28,6 +34,7 @@ pub(super) fn predicate(world: &World, edit: &Edit) -> String {
         Edit::File(_, FileEdit::Move(from, to)) => format!("moved {from} to {to}"),
         Edit::File(_, FileEdit::Delete(path)) => format!("deleted {path}"),
         Edit::Array(_, TargetEdit::Create(name)) => format!("got the target {name}"),
+        Edit::Network(edit) => (crate::converged::hooks().predicate)(world, edit),
         Edit::Domain(name) => format!("got the name {name}"),
         Edit::Array(_, TargetEdit::Initiators(id, _) | TargetEdit::InitiatorIds(id, _)) => {
             format!("changed the initiators of {}", world.target_name(*id))

@@ -19,6 +19,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
         UpkeepEvent::Updating(host, stage) => update_stage(world, *stage).field("host", host),
         UpkeepEvent::UpdateBlocked(host, obstacle) => update_obstacle(world, *obstacle).field("host", host),
         UpkeepEvent::Run(event) => run_event(world, *event),
+        UpkeepEvent::Team(event) => (crate::converged::hooks().team_event)(world, event),
         UpkeepEvent::Edited(change) => {
             let (key, name) = edit::subject(world, change);
             new("Edited").field(key, &name).verbatim(&format!("{name} {}.", edit::predicate(world, change)))

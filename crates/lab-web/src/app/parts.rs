@@ -90,22 +90,22 @@ entries! {
     opening: stage -> DrawPiece = panels::draw_stage;
     unpack: opening_in_link -> fn(&str) -> Option<String> = lesson::opening_in_link;
     picture: picture -> DrawPiece = panels::draw_picture;
-    picture: presets -> fn(Route, EnterLab) = with_spaces(opening::build);
+    picture: presets -> fn(Route, EnterLab) = with_late(opening::build);
     microscope: microscope -> DrawPiece = panels::draw_microscope;
-    panels: other_panels -> DrawPiece = with_spaces(panels::draw_others);
-    console: shell -> Box<dyn ConsoleShell> = with_spaces(Box::new(ShellAdapter::default()));
+    panels: other_panels -> DrawPiece = with_late(panels::draw_others);
+    console: shell -> Box<dyn ConsoleShell> = with_late(Box::new(ShellAdapter::default()));
     samples: samples -> &'static [&'static str] = SAMPLE_TEXTS;
     editor: open_files -> OpenFiles = editor::open_files_at_prompt;
     editor: editor_panel -> DrawPiece = panels::draw_editor;
-    lessons: lessons -> OpenLesson = with_spaces(open_lesson);
+    lessons: lessons -> OpenLesson = with_late(open_lesson);
     address: short_address -> fn(String) -> Resolving = crate::state::short_address::resolve;
-    lessons: take_over -> fn(&Page, &lesson::PreviewState) -> Result<(), Reason> = with_spaces(lesson::take_over);
-    lessons: openings -> fn() -> Vec<(&'static str, String)> = with_spaces(lesson::course_openings);
-    pages: pages -> ShowPage = with_spaces(crate::app::pages::show);
-    import: import -> ShowPage = with_spaces(import::show);
+    lessons: take_over -> fn(&Page, &lesson::PreviewState) -> Result<(), Reason> = with_late(lesson::take_over);
+    lessons: openings -> fn() -> Vec<(&'static str, String)> = with_late(lesson::course_openings);
+    pages: pages -> ShowPage = with_late(crate::app::pages::show);
+    import: import -> ShowPage = with_late(import::show);
     guard: guard -> fn(&mut Session) = |session| session.guard(Guard::new(ALL));
     links: share -> fn(&Page) = Page::share;
-    links: replay -> Replay = with_spaces(opening::replay);
+    links: replay -> Replay = with_late(opening::replay);
     links: autosave -> fn(Page) -> SaveHook = crate::app::autosave::start;
 }
 
@@ -120,11 +120,13 @@ type Prepare = fn(&Route, &str) -> Option<super::preview::Show>;
 type ShowPage = fn(Subpage, EnterLab);
 type Replay = fn(Route, &str, EnterRun) -> Result<(), Reason>;
 
-/// Storage Spaces Direct is in neither the first load nor the part `opening`. Every entry that can make or decode a
-/// command about drives must bring it along.
-fn with_spaces<T>(entry: T) -> T {
+/// Storage Spaces Direct and teams are in neither the first load nor the part `opening`. Every entry that can make or
+/// decode a command about them must bring them along.
+fn with_late<T>(entry: T) -> T {
     lab_world::spaces::install();
+    lab_world::converged::install();
     lab_view::spaces::install();
+    lab_view::converged::install();
     lab_stage::install_spaces();
     entry
 }

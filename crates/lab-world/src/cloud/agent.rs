@@ -22,8 +22,7 @@ impl World {
     /// What the server gets in place of an answer.
     pub fn reach_agent(&self, host: HostId) -> Result<(), Answer> {
         let cloud = self.cloud.as_ref().filter(|_| self.runs_windows(host)).ok_or(Answer::NoRoute)?;
-        let works = |nic| self.nics[nic].enabled && self.sends(nic) && self.receives(nic);
-        if self.networks[cloud.network].down || !self.nic_on(host, cloud.network).is_some_and(works) {
+        if !self.nic_on(host, cloud.network).is_some_and(|nic| self.gets_through(nic)) {
             return Err(Answer::NoRoute);
         }
         cloud.agent(host).filter(|agent| !agent.is_hung).map(drop).ok_or(Answer::Silence)

@@ -19,7 +19,10 @@ commands! { |world, now, cx|
         /// Stores a value under a name; an empty one restores the default.
         Write(key: Key, name: Name, value: Name) =>
             admit world.admit_write(key, name, value),
-            run world.store_cluster_value(key, name.as_str(), value),
+            run {
+                world.store_cluster_value(key, name.as_str(), value);
+                world.on_limits_changed(cx);
+            },
             for_cluster true;
         RenameGroup(group: GroupId, name: Name) =>
             admit world.admit_rename_group(*group, name),

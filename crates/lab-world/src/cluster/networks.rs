@@ -26,7 +26,8 @@ impl World {
         let nodes: Vec<HostId> = self.node_hosts().collect();
         let mut roles = self.network_roles(&nodes);
         for (network, role) in roles.iter_mut() {
-            if is_named_for_storage(&self.networks[*network].name) {
+            // On a team, such a name stands for SMB between the nodes.
+            if is_named_for_storage(&self.networks[*network].name) && !self.is_carried(*network) {
                 *role = NetworkRole::None;
             }
         }

@@ -128,8 +128,9 @@ impl World {
             let nic = &self.nics[id];
             nic.enabled
                 && nic.has_address()
-                && self.uplink(id).is_some()
-                && self.networks[nic.network].carries_addresses()
+                && !self.is_unplugged(id)
+                && self.passes_vlan(id)
+                && self.networks[nic.network].fabric.is_none()
         };
         self.hosts[host].power != Power::Off && self.nics.ids_of(host).any(leads_out)
     }

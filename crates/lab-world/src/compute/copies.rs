@@ -2,7 +2,9 @@
 
 use lab_units::{BitsPerSec, HostId, LunId};
 
+use super::multichannel::in_series;
 use super::traffic::Direction;
+use crate::converged::SmbCategory;
 use crate::spaces::Paths;
 use crate::world::World;
 
@@ -16,16 +18,20 @@ impl World {
             .find(|(id, it)| it.lun == lun && (self.luns[lun].is_refs() || self.is_redirected(*id)));
         let writer = redirected.and_then(|(_, csv)| csv.coordinator).unwrap_or(host);
         if direction == Direction::In {
-            return Vec::from_iter(self.hop(writer, host));
+            return self.hop(writer, host);
         }
-        let Some((first, volume)) = self.hop(host, writer).zip(self.virtual_disk(lun)) else {
-            return Vec::new();
-        };
-        let hops: Vec<_> = self.storage_peers(writer).filter_map(|peer| self.hop(writer, peer)).collect();
+        let Some(volume) = self.virtual_disk(lun) else { return Vec::new() };
+        let first = self.hop(host, writer);
+        let hops: Vec<_> = self
+            .storage_peers(writer)
+            .map(|peer| self.hop(writer, peer))
+            .filter(|it| !it.is_empty())
+            .collect();
         let copies = (volume.tiers[0].layout.outer.tolerance as usize).min(hops.len());
-        let path =
-            |turn| hops.iter().cycle().skip(turn).take(copies).chain([&first]).flatten().copied().collect();
-        (0..hops.len().max(1)).map(path).collect()
+        let paths = |turn| {
+            in_series(&hops.iter().cycle().skip(turn).take(copies).chain([&first]).collect::<Vec<_>>())
+        };
+        (0..hops.len().max(1)).flat_map(paths).collect()
     }
 
     /// For each node that receives copies: a path from every other node, and what its drives could take.
@@ -35,7 +41,7 @@ impl World {
             let alone = self.storage_peers(host).next().is_none().then_some(host);
             (
                 host,
-                self.storage_peers(host).chain(alone).filter_map(|peer| self.hop(peer, host)).collect(),
+                self.storage_peers(host).chain(alone).flat_map(|peer| self.hop(peer, host)).collect(),
                 wants,
             )
         };
@@ -56,11 +62,11 @@ impl World {
         self.working_network(from, to)
     }
 
-    fn hop(&self, from: HostId, to: HostId) -> Option<Vec<u32>> {
+    fn hop(&self, from: HostId, to: HostId) -> Paths {
         if from == to {
-            Some(Vec::new())
-        } else {
-            self.ports_between(from, to, self.storage_network(from, to)?)
+            return vec![Vec::new()];
         }
+        self.storage_network(from, to)
+            .map_or_else(Vec::new, |it| self.smb_paths(from, to, it, SmbCategory::Default))
     }
 }

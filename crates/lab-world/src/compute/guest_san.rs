@@ -148,7 +148,8 @@ impl World {
 
     /// The network behind an external virtual switch of `host`.
     fn switched_network(&self, host: HostId, switch: &Name) -> Option<NetworkId> {
-        self.nics.get(self.behind_switch(host, switch)?).filter(|nic| nic.enabled).map(|nic| nic.network)
+        self.nics.get(self.behind_switch(host, switch)?).filter(|nic| nic.enabled)?;
+        Some(self.nics[self.bound_adapter(host, switch)?].network)
     }
 
     /// Logs each path of a running guest that went down or came back.

@@ -6,9 +6,11 @@ use lab_kernel::SimTime;
 use lab_units::{BitsPerSec, HostId, MigrationId, NetworkId, NodeId, VmId};
 
 use crate::command::{PolicyChange, StopRuleName};
+use crate::converged::SmbCategory;
 use crate::due::Due;
 use crate::event::{Event, VmStop};
 use crate::fault::Moment;
+use crate::host::transport::Transport;
 use crate::precopy::{AutoConverge, Fact, Next, Pass, Phase, Policy, Precopy, StopRule, Wire};
 use crate::refusal::{Refusal, admitted};
 use crate::state::{InstanceState, Migration, MigrationState, NetworkRole, Power};
@@ -129,6 +131,8 @@ impl World {
     ) {
         self.compute_part().vms[vm].writer.skip_until(cx.now());
         let transport = self.hosts[from].transport.under(&self.policy.stop);
+        let network =
+            if transport == Transport::Smb { self.network_of_smb(from, to, network) } else { network };
         let policy = transport.applied_to(self.policy);
         let copy = Precopy::new(policy, self.vms[vm].layout.clone(), cx.now());
         let migration = self.compute_part().migrations.insert(Migration {
@@ -155,6 +159,13 @@ impl World {
         self.on_moment(Moment::Setup, cx);
         self.wake_migration(migration, cx);
         self.schedule_rate_update(cx);
+    }
+
+    /// SMB leaves the network on which it has connected, if there are faster ones.
+    fn network_of_smb(&self, from: HostId, to: HostId, first: NetworkId) -> NetworkId {
+        let channels = self.smb_channels(from, to, SmbCategory::LiveMigration);
+        let used = channels.into_iter().map(|(nic, _)| self.nics[nic].network);
+        used.min_by_key(|network| *network != first).unwrap_or(first)
     }
 
     /// The live migration networks in order of preference. Unless the user chose them, cluster-only networks

@@ -3,13 +3,18 @@
 
 use lab_cluster::VmReport;
 use lab_kernel::SimDuration;
-use lab_units::{ArrayId, BitsPerSec, Bytes, HostId, LunId, MigrationId, NetworkId, NicId, VmId};
+use lab_units::{ArrayId, BitsPerSec, Bytes, HostId, LunId, MigrationId, NicId, VmId};
 
+use super::multichannel::in_series;
+pub use super::snapshot::{PortShare, Traffic};
+use crate::command::ArrayKind;
+use crate::converged::SmbCategory;
 use crate::due::Due;
 use crate::event::VmStop;
+use crate::host::transport::Transport;
 use crate::share::{Flow, max_min};
-use crate::spaces::hooks;
-use crate::state::{CsvMode, MigrationState, Purpose, Transfer, VmHome};
+use crate::spaces::{Paths, hooks};
+use crate::state::{CsvMode, Migration, MigrationState, Purpose, Transfer, VmHome};
 use crate::timing;
 use crate::world::{Cx, World};
 
@@ -26,14 +31,30 @@ pub enum Sender {
     Load(VmId),
     /// The copies that a storage job writes to a node.
     Repair(HostId),
+    /// Test traffic, by its place in [`World::streams`].
+    Stream(u32),
 }
 
 /// All current traffic: each sender with its number of paths, one flow per path in the same order, and the
 /// link capacities.
-struct Flows {
-    senders: Vec<(Sender, usize)>,
-    flows: Vec<Flow>,
-    capacities: Vec<BitsPerSec>,
+pub(crate) struct Flows {
+    pub(super) senders: Vec<(Sender, usize)>,
+    pub(super) flows: Vec<Flow>,
+    pub(super) capacities: Vec<BitsPerSec>,
+}
+
+impl Flows {
+    /// Each path wants as much.
+    fn add(&mut self, sender: Sender, paths: Paths, wants: BitsPerSec) {
+        self.senders.push((sender, paths.len()));
+        self.flows.extend(paths.into_iter().map(|crosses| Flow { crosses, wants }));
+    }
+
+    /// Each path takes an equal part of the demand.
+    fn divide(&mut self, sender: Sender, paths: Paths, wants: BitsPerSec) {
+        let part = BitsPerSec(wants.0 / (paths.len() as u64).max(1));
+        self.add(sender, paths, part);
+    }
 }
 
 /// The use of one port of an adapter, one way.
@@ -46,8 +67,8 @@ pub struct PortUse {
 }
 
 /// The direction of traffic, seen from the host.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Direction {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Direction {
     Out,
     In,
 }
@@ -69,10 +90,9 @@ impl World {
         if !copies && self.transfers.is_empty() && self.vms.busy().next().is_none() && self.wiring.is_none() {
             return;
         }
-        let Flows { senders, flows, capacities } = self.flows();
-        let rates = max_min(&flows, &capacities);
-        let (mut rates, mut repairs) = (rates.into_iter(), Vec::new());
-        for (sender, paths) in senders {
+        let all = self.flows();
+        let (mut rates, mut repairs) = (self.rates(&all).into_iter(), Vec::new());
+        for (sender, paths) in all.senders {
             let cut = paths == 0;
             let rate = BitsPerSec(rates.by_ref().take(paths).map(|rate| rate.0).sum());
             match sender {
@@ -83,6 +103,7 @@ impl World {
                     self.watch_growth(vm, cx);
                 }
                 Sender::Repair(host) => repairs.push((host, rate)),
+                Sender::Stream(_) => (),
             }
         }
         if self.wiring.is_some() {
@@ -90,59 +111,48 @@ impl World {
         }
     }
 
-    /// A migration's outgoing and incoming ports with all their users, or `None` if it has no path.
-    pub fn ports_of(&self, id: MigrationId) -> Option<[PortUse; 2]> {
-        let migration = self.migrations.get(id)?;
-        let Flows { senders, flows, capacities } = self.flows();
-        let rates = max_min(&flows, &capacities);
-        let used = |(host, direction): (HostId, Direction)| {
-            let link = port(self.physical_adapter(self.nic_on(host, migration.network)?), direction);
-            let mut first = 0;
-            let mut through = Vec::new();
-            for (sender, paths) in &senders {
-                let its = flows[first..first + paths].iter().zip(&rates[first..]);
-                let rate = its.filter(|(flow, _)| flow.crosses.contains(&link)).map(|(_, rate)| rate.0).sum();
-                through.extend(Some((*sender, BitsPerSec(rate))).filter(|_| rate > 0));
-                first += paths;
-            }
-            Some(PortUse { host, capacity: capacities[link as usize], senders: through })
-        };
-        self.ports_between(migration.from, migration.to, migration.network)?;
-        Some([used((migration.from, Direction::Out))?, used((migration.to, Direction::In))?])
+    pub(super) fn rates(&self, all: &Flows) -> Vec<BitsPerSec> {
+        self.converged()
+            .map_or_else(|| max_min(&all.flows, &all.capacities), |hooks| (hooks.share)(self, all))
     }
 
-    fn flows(&self) -> Flows {
-        let (mut senders, mut flows) = (Vec::new(), Vec::new());
-        let adapts = |host: HostId| self.hosts[host].path_policy.adapts();
-        // Each path takes an equal part of the demand, unless the host's MPIO policy adapts to the load.
-        let mut adapting = Vec::new();
-        let mut add = |sender, paths: Vec<Vec<u32>>, wants: BitsPerSec| {
-            senders.push((sender, paths.len()));
-            let adapts = match sender {
-                Sender::Migration(_) | Sender::Repair(_) => false,
-                Sender::Transfer(vm) => self.transfers.get(&vm).is_some_and(|transfer| adapts(transfer.host)),
-                Sender::Load(vm) => self.vm_instance(vm).is_some_and(|(host, _)| adapts(host)),
-            };
-            if adapts && paths.len() > 1 {
-                adapting.push((flows.len(), paths.len(), wants));
-            }
-            let part = BitsPerSec(wants.0 / (paths.len() as u64).max(1));
-            flows.extend(paths.into_iter().map(|crosses| Flow { crosses, wants: part }));
-        };
-        for (id, migration) in self.migrations.iter() {
-            if migration.state == MigrationState::Running {
-                let wants = migration.copy.as_ref().map_or(BitsPerSec(0), |copy| copy.demand());
-                // A destination that has restarted no longer expects the VM.
-                let awaited = self.hosts[migration.to].instances.contains_key(&migration.vm);
-                let crosses =
-                    self.ports_between(migration.from, migration.to, migration.network).filter(|_| awaited);
-                add(
-                    Sender::Migration(id),
-                    crosses.into_iter().collect(),
-                    wants.min(migration.transport.most()),
-                );
-            }
+    pub(super) fn flows(&self) -> Flows {
+        let mut all = Flows { senders: Vec::new(), flows: Vec::new(), capacities: self.capacities() };
+        if let Some(hooks) = self.converged() {
+            (hooks.complete)(self, &mut all);
         }
+        for (id, _) in self.migrations.iter().filter(|(_, it)| it.state == MigrationState::Running) {
+            self.add_migration(id, &mut all);
+        }
+        self.add_storage(&mut all);
+        all
+    }
+
+    fn add_migration(&self, id: MigrationId, all: &mut Flows) {
+        let Migration { vm, from, to, network, transport, ref copy, .. } = self.migrations[id];
+        let wants = copy.as_ref().map_or(BitsPerSec(0), |copy| copy.demand());
+        let mut paths = match transport {
+            // A destination that has restarted no longer expects the VM.
+            _ if !self.hosts[to].instances.contains_key(&vm) => Vec::new(),
+            Transport::Smb => self.smb_paths(from, to, network, SmbCategory::LiveMigration),
+            Transport::TcpIp | Transport::Compression => self.tcp_path(from, to, network, id.0),
+        };
+        if paths.len() > 1 {
+            // The demand is a link that they share, so that a free channel makes up for a busy one.
+            paths.iter_mut().for_each(|path| path.push(all.capacities.len() as u32));
+            all.capacities.push(wants);
+        }
+        all.add(Sender::Migration(id), paths, wants.min(transport.most()));
+    }
+
+    fn add_storage(&self, all: &mut Flows) {
+        let mut adapting = Vec::new();
+        let mut add = |sender, host: HostId, paths: Paths, wants| {
+            if self.hosts[host].path_policy.adapts() && paths.len() > 1 {
+                adapting.push((all.flows.len(), paths.len(), wants));
+            }
+            all.divide(sender, paths, wants);
+        };
         for (vm, transfer) in &self.transfers {
             let home = self.vms[*vm].home;
             let crosses = match transfer.purpose {
@@ -151,21 +161,19 @@ impl World {
                 Purpose::CopyFiles => self.paths_of_file_copy(*vm, transfer.host),
             };
             let limit = self.redirection_limit(transfer.host, home);
-            add(Sender::Transfer(*vm), crosses, timing::SAVE_RATE.min(limit));
+            add(Sender::Transfer(*vm), transfer.host, crosses, timing::SAVE_RATE.min(limit));
         }
         for (vm, host) in self.disk_loads() {
             let guest = &self.vms[vm];
             let limit = self.redirection_limit(host, guest.home);
             let paths = self.paths_to_storage(host, guest.home, Direction::Out);
             let paths = if self.is_out_of_blocks(vm) { Vec::new() } else { paths };
-            add(Sender::Load(vm), paths, guest.disk_load.min(limit));
+            add(Sender::Load(vm), host, paths, guest.disk_load.min(limit));
         }
         for (host, paths, wants) in self.wiring.iter().flat_map(|_| (hooks().repairs)(self)) {
-            add(Sender::Repair(host), paths, wants);
+            all.divide(Sender::Repair(host), paths, wants);
         }
-        let capacities = self.capacities();
-        split_adaptive_demand(&mut flows, &adapting, &capacities);
-        Flows { senders, flows, capacities }
+        split_adaptive_demand(&mut all.flows, &adapting, &all.capacities);
     }
 
     /// Every port of every adapter, outwards and inwards, then the storage of every host.
@@ -213,12 +221,9 @@ impl World {
         port(self.nics.next_id(), Direction::Out) + host.0
     }
 
-    /// The ports between two hosts on a network; `None` if it is cut, one way or the other.
-    pub(super) fn ports_between(&self, from: HostId, to: HostId, network: NetworkId) -> Option<Vec<u32>> {
-        let whole = self.path(from, to, network) && self.path(to, from, network);
-        let (from, to) = (self.nic_on(from, network)?, self.nic_on(to, network)?);
-        let (from, to) = (self.physical_adapter(from), self.physical_adapter(to));
-        whole.then(|| vec![port(from, Direction::Out), port(to, Direction::In)])
+    /// The links from here on stand for limits.
+    pub(super) fn first_limit_link(&self) -> u32 {
+        self.array_link(self.arrays.next_id())
     }
 
     /// The links between a host and a VM's files: its own paths, or the network to a CSV's coordinator and
@@ -242,34 +247,24 @@ impl World {
         let over = csv.and_then(|csv| csv.coordinator).and_then(|coordinator| {
             let network = self.working_network(host, coordinator)?;
             let wire = match direction {
-                Direction::Out => self.ports_between(host, coordinator, network)?,
-                Direction::In => self.ports_between(coordinator, host, network)?,
+                Direction::Out => self.smb_paths(host, coordinator, network, SmbCategory::Default),
+                Direction::In => self.smb_paths(coordinator, host, network, SmbCategory::Default),
             };
             Some((coordinator, wire))
         });
         let Some((coordinator, wire)) = over else { return Vec::new() };
-        let mut paths = self.paths_to_array(coordinator, lun, direction);
-        paths.iter_mut().for_each(|crosses| crosses.extend(&wire));
-        paths
+        in_series(&[&self.paths_to_array(coordinator, lun, direction), &wire])
     }
 
     /// The paths from a VM's files to their destination, across the network if the host changes. Source and
     /// destination paths are paired in turn.
     fn paths_of_file_copy(&self, vm: VmId, host: HostId) -> Vec<Vec<u32>> {
         let Some(plan) = self.vms[vm].moving.as_ref() else { return Vec::new() };
-        let wire = match plan.to {
-            Some(to) => {
-                self.network_between(host, to).and_then(|network| self.ports_between(host, to, network))
-            }
-            None => Some(Vec::new()),
-        };
-        let (Some(wire), from) = (wire, self.paths_to_storage(host, self.vms[vm].home, Direction::In)) else {
-            return Vec::new();
-        };
-        let to = self.paths_to_storage(plan.to.unwrap_or(host), plan.home, Direction::Out);
-        let pairs = if from.is_empty() || to.is_empty() { 0 } else { from.len().max(to.len()) };
-        let pair = |turn| [&from[turn % from.len()], &wire, &to[turn % to.len()]];
-        (0..pairs).map(|turn| pair(turn).into_iter().flatten().copied().collect()).collect()
+        let across =
+            |to| Some(self.smb_paths(host, to, self.network_between(host, to)?, SmbCategory::VirtualMachine));
+        let wire = plan.to.map_or_else(|| vec![Vec::new()], |to| across(to).unwrap_or_default());
+        let from = self.paths_to_storage(host, self.vms[vm].home, Direction::In);
+        in_series(&[&from, &wire, &self.paths_to_storage(plan.to.unwrap_or(host), plan.home, Direction::Out)])
     }
 
     /// The links of each active path.
@@ -281,9 +276,11 @@ impl World {
         }
         let portals = self.active_portals(host, lun).into_iter();
         let ports = portals.filter_map(|portal| self.port_to(host, array, portal));
-        ports
-            .map(|nic| common.iter().copied().chain([port(self.physical_adapter(nic), direction)]).collect())
-            .collect()
+        let links = |nic| match self.converged() {
+            Some(hooks) => (hooks.to_array)(self, nic, direction, self.arrays[array].kind == ArrayKind::Smb),
+            None => Some(vec![port(nic, direction)]),
+        };
+        ports.filter_map(links).map(|own| [common.as_slice(), &own].concat()).collect()
     }
 
     /// Starts a save, restore or file copy (S1-13, S1-14: in proportion to memory).
@@ -391,6 +388,6 @@ fn split_adaptive_demand(
 }
 
 /// An adapter's port in the list of links, one way.
-fn port(nic: NicId, direction: Direction) -> u32 {
+pub(super) fn port(nic: NicId, direction: Direction) -> u32 {
     nic.0 * 2 + u32::from(direction == Direction::In)
 }

@@ -39,11 +39,10 @@ impl World {
 
     /// Logs it if the users of a running VM have lost it, or have it back.
     pub(crate) fn watch_users(&mut self, vm: VmId, cx: &mut Cx<'_>) {
-        let Some(host) = self.vms.get(vm).map(|vm| vm.registered) else { return };
-        let instance = self.hosts.get(host).and_then(|host| host.instances.get(&vm));
-        if !instance.is_some_and(|instance| instance.state.runs()) {
-            return;
+        if let Some(hooks) = self.converged() {
+            (hooks.watch_vm)(self, vm, cx);
         }
+        let Some(host) = self.host_running(vm) else { return };
         let Some((switch, network)) = self.find_users(vm, host) else { return };
         let are_cut_off = !self.is_on_network(vm, host, network);
         let known = self.users.get(&vm);
@@ -58,16 +57,26 @@ impl World {
         self.compute_part().users.insert(vm, users);
     }
 
+    /// The host on which a VM is registered, if it runs there.
+    pub(crate) fn host_running(&self, vm: VmId) -> Option<HostId> {
+        let host = self.vms.get(vm)?.registered;
+        self.hosts.get(host)?.instances.get(&vm)?.state.runs().then_some(host)
+    }
+
     fn find_users(&self, vm: VmId, host: HostId) -> Option<(&Name, NetworkId)> {
-        let external = |switch| Some((switch, self.nics[self.behind_switch(host, switch)?].network));
+        let external = |switch| Some((switch, self.nics[self.bound_adapter(host, switch)?].network));
         let Some(known) = self.users.get(&vm) else { return self.switches_of(vm).find_map(external) };
         let chosen = self.vms[vm].switch.as_ref().filter(|switch| **switch != known.switch);
         chosen.and_then(external).or(Some((&known.switch, known.network)))
     }
 
     fn is_on_network(&self, vm: VmId, host: HostId, network: NetworkId) -> bool {
-        let mut uplinks = self.switches_of(vm).filter_map(|switch| self.behind_switch(host, switch));
-        uplinks.any(|nic| self.nics[nic].network == network && self.has_link(nic))
+        let mut uplinks = self.switches_of(vm).filter_map(|switch| self.bound_adapter(host, switch));
+        let leads_there = match self.converged() {
+            Some(hooks) => (hooks.reaches_users)(self, vm, network),
+            None => uplinks.any(|nic| self.nics[nic].network == network && self.has_link(nic)),
+        };
+        leads_there
             && self.vms[vm]
                 .guest
                 .and_then(|guest| self.access_adapter(guest))

@@ -15,8 +15,8 @@ use crate::world::{Cx, World};
 const COMPRESSED_PERCENT: u32 = 50;
 /// The rate at which idle processors compress memory. Assumed.
 const COMPRESSION: BitsPerSec = BitsPerSec::mega(500 * 8);
-/// The number of streams that SMB Multichannel opens. Assumed. SMB Direct is treated the same.
-const SMB_STREAMS: u64 = 4;
+/// The number of streams that SMB Multichannel opens on each adapter. Assumed. SMB Direct is treated the same.
+pub(crate) const SMB_STREAMS: u64 = 4;
 
 /// `VirtualMachineMigrationPerformanceOption`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -55,7 +55,7 @@ impl Transport {
         }
     }
 
-    /// The maximum rate of one migration on any link.
+    /// The maximum rate of one migration on each of its paths.
     pub(crate) const fn most(self) -> BitsPerSec {
         let stream = timing::ONE_STREAM.0;
         match self {

@@ -105,9 +105,11 @@ impl World {
             SwitchKind::External(id) => match self.nics.get(id) {
                 None => Err(Refusal::Gone),
                 Some(nic) if nic.host != spec.host => Err(Refusal::NicOfOtherHost),
-                Some(nic) if nic.switch.is_some() || !nic.has_address() => self.admit_free_adapter(id),
                 // Windows refuses a second switch on any adapter. Hand-ins have one beside a misnamed first.
-                Some(nic) => self.admit_wire(nic.network, false).map(drop),
+                Some(nic) => {
+                    self.admit_wire(nic.network, false)?;
+                    self.converged().map_or(Ok(()), |hooks| (hooks.admit_under_switch)(self, id, false))
+                }
             },
             SwitchKind::Internal | SwitchKind::Private => Ok(()),
         }
@@ -116,6 +118,18 @@ impl World {
     pub(crate) fn add_switch(&mut self, spec: SwitchSpec, cx: &mut Cx<'_>) {
         self.host_part().hosts[spec.host].switches.push(Switch { name: spec.name, kind: spec.kind });
         cx.emit(Event::SwitchAdded(spec.host));
+    }
+
+    /// Binds the switch on one adapter to another.
+    pub(crate) fn rebind_switch(&mut self, from: lab_units::NicId, to: lab_units::NicId) {
+        let host = self.nics[from].host;
+        for switch in self.host_part().hosts[host]
+            .switches
+            .iter_mut()
+            .filter(|it| it.kind == SwitchKind::External(from))
+        {
+            switch.kind = SwitchKind::External(to);
+        }
     }
 
     pub(crate) fn admit_vm_defaults(

@@ -63,9 +63,26 @@ impl End {
 }
 
 impl World {
-    /// The NIC by which `host` is on `network`, if it is enabled.
+    /// The NIC by which `host` is on `network`, if it is enabled. Of several, the first that gets through to the switch.
     pub fn nic_on(&self, host: HostId, network: NetworkId) -> Option<NicId> {
-        self.nics.on(host, network)
+        let first = self.nics.on(host, network)?;
+        Some(if self.is_converged() { self.better_adapter(first).unwrap_or(first) } else { first })
+    }
+
+    /// Facts: networks A5.
+    fn better_adapter(&self, first: NicId) -> Option<NicId> {
+        let all =
+            || self.adapters(self.nics[first].host, self.nics[first].network).filter(|it| it.1.has_address());
+        all().nth(1)?;
+        all().map(|(id, _)| id).find(|id| self.gets_through(*id))
+    }
+
+    /// True if frames pass both ways between two enabled adapters.
+    pub fn talk(&self, one: NicId, other: NicId) -> bool {
+        let id = self.nics[one].network;
+        let both_ways =
+            |(a, b): (Port, Port)| a.reaches(b, &self.networks[id]) && b.reaches(a, &self.networks[id]);
+        self.nics[other].network == id && self.port_of(one).zip(self.port_of(other)).is_some_and(both_ways)
     }
 
     /// True if what `from` sends on `network` arrives at `to`.
@@ -125,10 +142,22 @@ impl World {
                 }
             }
         }
-        self.copy_cuts(|_, wire| wire == network);
+        self.update_carried(network);
         cx.emit_as_cause(Event::NetworkCut { network, pairs: count });
         self.on_paths_changed(cx);
         self.on_storage_changed(cx);
+    }
+
+    fn update_carried(&mut self, changed: NetworkId) {
+        if let Some(hooks) = self.converged() {
+            (hooks.copy_cuts)(self, changed);
+        }
+    }
+
+    fn update_teams(&mut self, cx: &mut Cx<'_>) {
+        if let Some(hooks) = self.converged() {
+            (hooks.watch_teams)(self, cx);
+        }
     }
 
     pub(crate) fn admit_mend_network(&self, network: NetworkId) -> Result<(), Refusal> {
@@ -140,7 +169,7 @@ impl World {
         let net = &mut self.network_part().networks[network];
         net.down = false;
         net.cuts.clear();
-        self.copy_cuts(|carried, wire| carried == network || wire == network);
+        self.update_carried(network);
         cx.emit_as_cause(Event::NetworkMended(network));
         self.on_paths_changed(cx);
         self.on_storage_changed(cx);
@@ -186,6 +215,7 @@ impl World {
 
     /// Updates routes and migrations after connectivity has changed.
     pub(crate) fn on_paths_changed(&mut self, cx: &mut Cx<'_>) {
+        self.update_teams(cx);
         self.watch_users_on(&self.hosts.ids().collect::<Vec<_>>(), cx);
         self.update_routes(cx);
         self.schedule_rate_update(cx);
@@ -196,6 +226,7 @@ impl World {
 
     /// The same, limited to these machines and their guests.
     pub(crate) fn on_paths_of_hosts_changed(&mut self, hosts: &[HostId], cx: &mut Cx<'_>) {
+        self.update_teams(cx);
         self.watch_users_on(hosts, cx);
         let guests = self
             .hosts

@@ -60,7 +60,7 @@ impl World {
         };
         let mut ports = self
             .adapters(host, network)
-            .filter(|(id, nic)| nic.has_address() && zoned(*id) && self.is_wired(*id));
+            .filter(|(id, nic)| nic.has_address() && zoned(*id) && self.gets_through(*id));
         ports.next().map(|(id, _)| id)
     }
 

@@ -7,7 +7,7 @@ use lab_cluster::host_rules;
 use lab_kernel::SimDuration;
 use lab_units::{BitsPerSec, HostId, Name, NetworkId, NicId, VmId};
 
-use crate::command::NicSpec;
+use crate::command::{NicSpec, SwitchKind};
 use crate::event::Event;
 use crate::guest_os::GuestEvent;
 use crate::limits::{MAX_NETWORKS, admit_name, admit_range};
@@ -27,6 +27,10 @@ pub(crate) struct Port {
     own: (bool, bool),
     /// The same for its host's uplink.
     outside: (bool, bool),
+    /// The tag on its frames; `None` if its switch port sets the right one.
+    vlan: Option<u16>,
+    /// It is plugged into a switch that is linked to that of its network, and works without that one.
+    is_elsewhere: bool,
 }
 
 impl Port {
@@ -34,45 +38,79 @@ impl Port {
     pub(crate) fn reaches(self, to: Self, network: &Network) -> bool {
         let is_whole = |from, to| !network.cuts.contains(&(from, to));
         let inside = self.host == to.host && !(network.is_virtual && network.down);
-        let across =
-            self.outside.0 && to.outside.1 && network.carries_addresses() && is_whole(self.host, to.host);
-        self.own.0 && to.own.1 && (inside || across) && is_whole(self.machine, to.machine)
+        let is_up = network.carries_addresses() || self.is_elsewhere && to.is_elsewhere;
+        let across = self.outside.0 && to.outside.1 && is_up && is_whole(self.host, to.host);
+        let is_one_vlan = self.vlan.zip(to.vlan).is_none_or(|(from, to)| from == to);
+        self.own.0 && to.own.1 && (inside || across) && is_one_vlan && is_whole(self.machine, to.machine)
     }
 }
 
 impl World {
     /// The port of a machine that has power and an enabled adapter on the network.
     pub(crate) fn port(&self, machine: HostId, network: NetworkId) -> Option<Port> {
-        let state = self.hosts.get(machine).filter(|state| state.power != Power::Off)?;
-        let nic = self.nic_on(machine, network)?;
+        self.port_of(self.nic_on(machine, network)?)
+    }
+
+    pub(super) fn port_of(&self, nic: NicId) -> Option<Port> {
+        let machine = self.nics[nic].host;
+        let is_guest = self.hosts.get(machine).filter(|state| state.power != Power::Off)?.guest.is_some();
         let passes = |nic| (self.sends(nic), self.receives(nic));
-        if state.guest.is_none() {
-            let is_virtual = self.nics[nic].switch.is_some();
-            let outside =
-                if is_virtual { self.uplink(nic).map_or((false, false), passes) } else { (true, true) };
-            return Some(Port { machine, host: machine, own: passes(nic), outside });
-        }
-        let uplink = self.uplink(nic).filter(|uplink| !self.swallows_heartbeats(*uplink));
-        Some(Port {
+        let plain = Port {
             machine,
-            host: self.host_under(machine),
+            host: machine,
             own: passes(nic),
+            outside: (true, true),
+            vlan: None,
+            is_elsewhere: false,
+        };
+        if !is_guest && !self.is_converged() {
+            return Some(plain);
+        }
+        let is_open = |uplink: &NicId| {
+            !(is_guest && self.swallows_heartbeats(*uplink))
+                && !self.is_down_over(nic, *uplink)
+                && self.passes_vlan(nic)
+        };
+        let uplink = self.uplink(nic).filter(is_open);
+        Some(Port {
+            host: self.host_under(machine),
             outside: uplink.map_or((false, false), passes),
+            vlan: self.converged().and_then(|hooks| (hooks.vlan)(self, nic)).map(|id| id as u16),
+            is_elsewhere: uplink.is_some_and(|it| self.nics[it].network != self.nics[nic].network),
+            ..plain
         })
     }
 
     /// The enabled physical adapter behind an adapter.
     pub fn uplink(&self, id: NicId) -> Option<NicId> {
         let nic = &self.nics[id];
-        let Some(switch) = &nic.switch else { return Some(id) };
-        if self.hosts[nic.host].guest.is_none() {
-            return Some(self.physical_adapter(id)).filter(|member| self.nics[*member].enabled);
-        }
-        let uplink = self.behind_switch(self.host_under(nic.host), switch)?;
-        Some(uplink).filter(|uplink| self.nics[*uplink].enabled && self.nics[*uplink].network == nic.network)
+        let uplink = match (self.converged(), &nic.switch) {
+            (Some(hooks), _) => (hooks.member)(self, id)?,
+            (None, Some(switch)) => self.bound_adapter(self.host_under(nic.host), switch)?,
+            (None, None) => id,
+        };
+        let under = &self.nics[uplink];
+        (uplink == id || under.enabled && self.lan_of(under.network) == self.lan_of(nic.network))
+            .then_some(uplink)
     }
 
-    /// True if traffic passes both ways between an adapter and its physical network.
+    /// True if the switch of the uplink is down, or the adapter's carried subnet.
+    fn is_down_over(&self, nic: NicId, uplink: NicId) -> bool {
+        let own = self.nics[nic].network;
+        self.networks[self.nics[uplink].network].down || self.networks[own].down && self.is_carried(own)
+    }
+
+    /// True if an adapter has no way to a physical switch that is up.
+    pub fn is_unplugged(&self, nic: NicId) -> bool {
+        self.uplink(nic).is_none_or(|uplink| self.is_down_over(nic, uplink))
+    }
+
+    /// False if the switch port drops the adapter's VLAN.
+    pub(crate) fn passes_vlan(&self, nic: NicId) -> bool {
+        self.converged().is_none_or(|hooks| (hooks.passes_vlan)(self, nic))
+    }
+
+    /// True if an adapter and its uplink send and receive.
     pub(crate) fn is_wired(&self, nic: NicId) -> bool {
         let passes = |nic| self.sends(nic) && self.receives(nic);
         self.nics[nic].enabled && passes(nic) && self.uplink(nic).is_some_and(passes)
@@ -81,7 +119,16 @@ impl World {
     /// True if the adapter and its network work, be that a virtual switch or a wire.
     pub fn has_link(&self, id: NicId) -> bool {
         let network = &self.networks[self.nics[id].network];
-        !network.down && (self.is_wired(id) || network.is_virtual && self.nics[id].enabled)
+        if network.is_virtual {
+            !network.down && self.nics[id].enabled
+        } else {
+            self.is_wired(id) && !self.is_unplugged(id)
+        }
+    }
+
+    /// True if an adapter has a link, and its switch port carries its VLAN. Windows sees only the first.
+    pub fn gets_through(&self, nic: NicId) -> bool {
+        self.has_link(nic) && self.passes_vlan(nic)
     }
 
     /// True if the performance filter on this adapter of a host mistakes the heartbeats of guests for the
@@ -96,9 +143,18 @@ impl World {
         host.guest.is_none() && host.membership.is_some() && host_rules(host.era).filter_swallows_heartbeats
     }
 
-    /// The adapter behind an external switch.
-    pub(crate) fn behind_switch(&self, host: HostId, switch: &Name) -> Option<NicId> {
-        self.member_for(self.hosts[host].switches.iter().find(|known| known.name == *switch)?, 0)
+    /// The adapter that an external switch names.
+    pub(crate) fn bound_adapter(&self, host: HostId, switch: &Name) -> Option<NicId> {
+        match self.hosts.get(host)?.switches.iter().find(|known| known.name == *switch)?.kind {
+            SwitchKind::External(nic) => Some(nic),
+            SwitchKind::Internal | SwitchKind::Private => None,
+        }
+    }
+
+    /// A physical adapter behind an external switch: one with a link, if there is any.
+    pub fn behind_switch(&self, host: HostId, switch: &Name) -> Option<NicId> {
+        let bound = self.bound_adapter(host, switch)?;
+        Some(self.converged().map_or(bound, |hooks| (hooks.first_member)(self, bound)))
     }
 
     /// The adapter by which clients reach a guest: its first.
@@ -162,8 +218,8 @@ impl World {
 
     /// The network that a switch on the host of a VM leads to; for a private or internal switch it is made when first needed.
     fn network_behind(&mut self, vm: VmId, switch: &Name) -> NetworkId {
-        if let Some(uplink) = self.behind_switch(self.vm_place(vm), switch) {
-            return self.nics[uplink].network;
+        if let Some(uplink) = self.bound_adapter(self.vm_place(vm), switch) {
+            return self.lan_of(self.nics[uplink].network);
         }
         let name = Name::from(format!("{switch} (virtual)"));
         let known = self

@@ -121,14 +121,16 @@ impl World {
         self.network_part().nics.change(nic).address = address;
         self.on_adapters_changed(self.nics[nic].host, cx);
         // Only an adapter under or on a virtual switch may have had no address, or one on another network.
-        if self.switching != super::Switching::default() {
+        if self.is_converged() {
             self.on_storage_changed(cx);
         }
     }
 
     pub(crate) fn remove_nics_of(&mut self, host: HostId) {
         self.network_part().nics.remove_of(host);
-        self.forget_removed_adapters();
+        if let Some(hooks) = self.converged() {
+            (hooks.forget_removed)(self);
+        }
     }
 
     pub(crate) fn skip_network_id(&mut self) {

@@ -1,15 +1,15 @@
 //! The network part: networks, adapters, fabrics and heartbeat routes.
 
 pub(crate) mod connectivity;
+pub mod converged;
 mod fabric;
 pub(crate) mod guest;
 mod hardware;
 mod nics;
 mod subnet;
-mod switching;
 
+pub(crate) use converged::Switching;
 pub use nics::Nics;
 pub use subnet::{ClusterNetwork, Subnet};
-pub(crate) use switching::Switching;
 
 crate::parts::part!(network_part -> NetworkPart);

@@ -6,6 +6,13 @@ use lab_units::{Arena, HostId, NetworkId, NicId, Shared};
 
 use crate::state::Nic;
 
+impl Nic {
+    /// False for an adapter that a team or a virtual switch has taken over, and for a new virtual adapter of a host.
+    pub fn has_address(&self) -> bool {
+        !self.address.as_str().is_empty()
+    }
+}
+
 /// All NICs. A NIC never moves to another machine.
 #[derive(Clone, Debug, Default)]
 pub struct Nics {

@@ -128,7 +128,7 @@ state! {
         /// Who hears whom on which network: (listener, speaker, network).
         pub routes: Shared<Map<(HostId, HostId, NetworkId), Route>>,
         /// Teams, and the virtual adapters of hosts.
-        pub(crate) switching: crate::network::Switching,
+        pub(crate) switching: Shared<crate::network::Switching>,
         /// The fabric paths as last logged.
         pub(crate) fabric_paths: Vec<(HostId, ArrayId, NetworkId)>,
     }
@@ -250,7 +250,7 @@ impl World {
             hosts: Machines::default(),
             vhds: Shared::default(),
             domain: None,
-            switching: crate::network::Switching::default(),
+            switching: Shared::default(),
             target_servers: Vec::new(),
             local_drives: None,
             first_pass: None,

@@ -1,15 +1,21 @@
-//! `s2d -Nodes N -Witness W -Era E`: hosts N1 … NN on fast networks. Unless it is bare, each has four SSDs, and two
-//! VMs write to Volume1.
+//! `s2d -Nodes N -Witness W -Era E`: hosts N1 … NN on fast networks. Unless it is bare, each has four SSDs and a
+//! team on two switches, and two VMs write to Volume1.
 
 use lab_spaces::{Config, Contents, DriveSpec, Media, Order, VolumeSpec};
-use lab_units::{BitsPerSec, Bytes, HostId, VmId, WindowsVersion};
+use lab_units::{BitsPerSec, Bytes, HostId, NetworkId, NicId, VmId, WindowsVersion};
 
 use super::blocks::{SWITCH, networks, switch};
 use super::cluster::{SETTLE, machine, quorum, software};
 use super::{Step, WitnessKind};
 use crate::command::{Command, VmAction, VmSpec};
+use crate::converged::Layout;
+use crate::host::transport::Transport;
 
 const NETWORKS: [(&str, &str); 2] = [("Storage", "10.0.2.0/24"), ("Public", "10.0.1.0/24")];
+const SWITCHES: [(&str, &str); 2] = [("Switch1", "10.0.0.0/24"), ("Switch2", "10.0.0.0/24")];
+const MEMBERS: [(&str, &str); 2] = [("NIC1", ""), ("NIC2", "")];
+/// They come after the switches and the subnet for management.
+const SMB_NETWORKS: [NetworkId; 2] = [NetworkId(3), NetworkId(4)];
 const PUBLIC: u32 = 1;
 /// Name, GB of memory, and Mbit/s of writes.
 const VMS: [(&str, u64, u64); 2] = [("SQL1", 4, 1_600), ("WEB1", 2, 80)];
@@ -30,8 +36,10 @@ pub(super) fn check(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Re
 
 pub(crate) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion, is_bare: bool) -> Vec<Step> {
     let hosts: Vec<HostId> = (0..nodes).map(HostId).collect();
-    let mut commands: Vec<Command> = networks(&NETWORKS, BitsPerSec::giga(25)).collect();
-    commands.extend(hosts.iter().flat_map(|host| machine(*host, era, &NETWORKS)));
+    let (switches, adapters, speed) =
+        if is_bare { (NETWORKS, NETWORKS, 25) } else { (SWITCHES, MEMBERS, 10) };
+    let mut commands: Vec<Command> = networks(&switches, BitsPerSec::giga(speed)).collect();
+    commands.extend(hosts.iter().flat_map(|host| machine(*host, era, &adapters)));
     let cloud = witness == WitnessKind::Cloud;
     commands.extend(
         (witness != WitnessKind::None).then(|| Command::AddWitnessShare { name: "Witness".into(), cloud }),
@@ -39,7 +47,10 @@ pub(crate) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion, is_ba
     commands.extend(hosts.iter().flat_map(|host| software(*host)));
     commands.extend(hosts.iter().map(|host| Command::Restart(*host)));
     let mut steps: Vec<Step> = commands.into_iter().map(Step::Do).chain([Step::Wait(SETTLE * 2)]).collect();
-    steps.extend(hosts.iter().map(|host| Step::Do(switch(*host, NETWORKS.len(), PUBLIC))));
+    let wire = |host: &HostId| {
+        if is_bare { vec![switch(*host, NETWORKS.len(), PUBLIC)] } else { team(*host, nodes) }
+    };
+    steps.extend(hosts.iter().flat_map(wire).map(Step::Do));
     steps.push(Step::Do(Command::CreateCluster {
         name: "CLUSTER1".into(),
         hosts: hosts.clone(),
@@ -48,6 +59,7 @@ pub(crate) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion, is_ba
     steps.push(Step::Wait(SETTLE));
     steps.extend(quorum(witness).into_iter().chain([Step::Wait(SETTLE)]));
     if !is_bare {
+        steps.push(Step::Do(Command::SetMigrationNetworks(SMB_NETWORKS.into())));
         steps.extend(storage(hosts).map(|order| Step::Do(Command::Spaces(Box::new(order)))));
         steps.push(Step::Wait(SETTLE));
         steps.extend(
@@ -59,6 +71,14 @@ pub(crate) fn steps(nodes: u32, witness: WitnessKind, era: WindowsVersion, is_ba
         steps.push(Step::Wait(SETTLE));
     }
     steps
+}
+
+fn team(host: HostId, nodes: u32) -> Vec<Command> {
+    let layout = Layout::usual(SWITCH.into());
+    let next = NicId(2 * nodes + host.0 * layout.adapters.len() as u32);
+    let mut commands = layout.commands(host, &[NicId(2 * host.0), NicId(2 * host.0 + 1)], 11 + host.0, next);
+    commands.push(Command::SetTransport { host, transport: Transport::Smb });
+    commands
 }
 
 fn storage(hosts: Vec<HostId>) -> [Order; 3] {

@@ -31,9 +31,6 @@ refusals! {
         AdapterInSwitch(adapter: Name, switch: Name)
             => "The adapter {adapter} belongs to the virtual switch {switch}.",
             remedy "Use another adapter, or remove that switch with Remove-VMSwitch.", rule "facts: membership §2";
-        TeamOnSeveralNetworks as "TeamOnSeveralNetworksNotModelled"
-            => "The lab does not team adapters that are on different networks.",
-            remedy "Put all members on one network with Add-LabNic.", rule "the lab";
         MixedDomain(host: Name)
             => "{host} is not in a domain, but another host is. A cluster cannot mix the two.",
             remedy "Let it join the domain with Add-Computer, or take every node out of it with Remove-Computer.",

@@ -7,6 +7,7 @@ mod arrangement;
 mod cluster;
 mod guest;
 mod host;
+mod network;
 mod quantity;
 mod storage;
 mod table;
@@ -17,6 +18,7 @@ pub use arrangement::ArrangementRefusal;
 pub use cluster::ClusterRefusal;
 pub use guest::GuestRefusal;
 pub use host::HostRefusal;
+pub use network::NetworkRefusal;
 pub use quantity::Quantity;
 pub use storage::StorageRefusal;
 pub use upkeep::UpkeepRefusal;
@@ -305,6 +307,7 @@ refusals! {
         Cloud(it: lab_cloud::Denial) as it.words().0 => "{it}",
             remedy it.words().1, rule "facts: cloudstack §8";
         Spaces(it: lab_spaces::Refusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
+        Network(it: NetworkRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Guest(it: GuestRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Affinity(it: AffinityRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
     }

@@ -141,7 +141,7 @@ impl World {
 
     /// False for a guest whose access network does not work.
     pub(super) fn has_clients(&self, host: HostId) -> bool {
-        self.access_adapter(host).is_none_or(|nic| self.has_link(nic))
+        self.access_adapter(host).is_none_or(|nic| self.gets_through(nic))
     }
 
     /// A process ends with its Windows or its cluster service, and fails without what it depends on.

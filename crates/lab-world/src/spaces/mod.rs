@@ -62,7 +62,7 @@ pub(crate) struct Hooks {
 
 static HOOKS: OnceLock<Hooks> = OnceLock::new();
 
-/// With the feature `late-spaces`, this must be called before the first command about drives.
+/// With the feature `late`, this must be called before the first command about drives.
 pub fn install() {
     HOOKS.get_or_init(|| Hooks {
         preset: crate::preset::spaces::steps,
@@ -82,7 +82,7 @@ pub fn install() {
 }
 
 pub(crate) fn hooks() -> &'static Hooks {
-    #[cfg(not(feature = "late-spaces"))]
+    #[cfg(not(feature = "late"))]
     install();
     HOOKS.get().expect("whatever can make a command about drives calls `install`")
 }

@@ -1,11 +1,12 @@
 //! The events of upkeep, how the event viewer files them, and what the invariants check after them.
 
 use lab_cluster::VmFailure;
-use lab_units::event_log::{CLUSTER, LAB, VMMS};
+use lab_units::event_log::{CLUSTER, LAB, LBFO, VMMS};
 use lab_units::{Bytes, GroupId, HostId, LunId, Name, VmId, WindowsVersion, filings};
 
 use super::edit::Edit;
 use super::{NameState, Obstacle, RunEvent, Stage, TrustChange, VmChange};
+use crate::converged::{MemberState, TeamEvent};
 use crate::invariant::Touched;
 use crate::{BackupState, World};
 
@@ -58,6 +59,7 @@ pub enum UpkeepEvent {
     UpdateBlocked(HostId, Obstacle),
     /// Something has happened to an updating run as a whole.
     Run(RunEvent),
+    Team(Box<TeamEvent>),
 }
 
 filings! { pub(crate) UpkeepEvent {
@@ -77,6 +79,12 @@ filings! { pub(crate) UpkeepEvent {
     Self::DiskRemoved(_) => Information, CLUSTER, 1157;
     Self::Name(..) | Self::Updating(..) | Self::Run(RunEvent::RoleSet | RunEvent::RoleBegins) | Self::ClusterRemoved(_)
         => Information, CLUSTER;
+    // Facts: networks L1.
+    Self::Team(it) if it.is_embedded && it.state == MemberState::Failed => Warning, LAB;
+    Self::Team(it) if it.is_embedded => Information, LAB;
+    Self::Team(it) if it.state == MemberState::Failed => Warning, LBFO, 16949;
+    Self::Team(it) if it.state == MemberState::Waiting => Information, LBFO, 16948;
+    Self::Team(_) => Information, LBFO, 16950;
     Self::VolumeFull(..) => Error, VMMS;
     Self::VolumeLow(..) => Warning, VMMS;
     Self::AutomaticStart(_) => Information, VMMS;

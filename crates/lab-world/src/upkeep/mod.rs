@@ -58,6 +58,7 @@ commands! { |world, now, cx|
             cluster match edit {
                 Edit::Vm(vm, _) => world.cluster_of_vm(*vm),
                 Edit::Host(host, _) | Edit::File(host, _) => world.cluster_of(*host),
+                Edit::Network(edit) => edit.host().and_then(|host| world.cluster_of(host)),
                 Edit::Array(..) | Edit::Domain(_) => None,
             },
             skip edit.skip_ids(world);
@@ -176,6 +177,8 @@ pub enum UpkeepDue {
     Check(VmId, u32, Check),
     /// A host checks the protected networks of its VMs.
     Networks(HostId),
+    /// A member of a team has had its link back for long enough.
+    Failback,
     /// Virtual disks have grown.
     Growth,
     /// The updating run that began at this time polls its node.
@@ -201,6 +204,10 @@ impl World {
             UpkeepDue::HalfHour => self.on_half_hour(cx),
             UpkeepDue::Check(vm, run, check) => _ = self.check_health(vm, run, check, cx),
             UpkeepDue::Networks(host) => self.check_networks(host, cx),
+            UpkeepDue::Failback => {
+                self.on_paths_changed(cx);
+                self.on_storage_changed(cx);
+            }
             UpkeepDue::Growth => self.grow_disks(cx),
             UpkeepDue::Updating(cluster, began) => {
                 self.with_focus(Some(cluster), |world| _ = world.step_updating(began, cx))

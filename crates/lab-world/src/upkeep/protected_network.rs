@@ -5,7 +5,6 @@ use lab_cluster::{VmFailure, VmReport};
 use lab_units::{HostId, NicId, NodeSet, VmId};
 
 use super::UpkeepDue;
-use crate::command::SwitchKind;
 use crate::state::Switch;
 use crate::timing;
 use crate::world::{Cx, World};
@@ -57,8 +56,9 @@ impl World {
 
     /// Schedules a check if an external switch of the node has lost its link.
     fn schedule_network_check(&mut self, host: HostId, cx: &mut Cx<'_>) {
-        let is_cut =
-            |switch: &Switch| matches!(switch.kind, SwitchKind::External(nic) if !self.is_connected(nic));
+        let is_cut = |switch: &Switch| {
+            self.behind_switch(host, &switch.name).is_some_and(|nic| !self.is_connected(nic))
+        };
         let is_cut = self
             .hosts
             .get(host)

@@ -40,7 +40,7 @@ pub(crate) fn opening_in_link(link: &str) -> Option<String> {
 
 /// The lab of the opening in this line. `None` if the lesson has to be opened whole.
 pub(crate) fn open_preview(route: &Route, line: &str) -> Option<(Lab, Rc<PreviewState>)> {
-    let (preview, session) = Preview::begin(Opening::read(line).filter(|it| !it.needs_spaces())?)?;
+    let (preview, session) = Preview::begin(Opening::read(line).filter(|it| !it.needs_late_code())?)?;
     let mut lab = Lab::without_mirror(session, route);
     let state = Rc::new(PreviewState {
         preview: preview.into(),

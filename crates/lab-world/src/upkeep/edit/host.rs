@@ -3,7 +3,8 @@
 use lab_cluster::settings::table::ALLOCATION_UNIT;
 use lab_units::{ArrayId, Bytes, HostId, Name, NetworkId, NicId, TargetId};
 
-use super::{Owner, Stored};
+use super::{Edit, Owner, Stored};
+use crate::converged::hooks;
 use crate::limits::admit_name;
 use crate::network::connectivity::admit_address;
 use crate::refusal::{Refusal, StorageRefusal, UpkeepRefusal};
@@ -89,8 +90,8 @@ impl World {
             HostEdit::Address(nic, address) if self.nics[*nic].address == *address => Err(Refusal::AlreadySo),
             HostEdit::Address(nic, address) => {
                 self.admit_wire(self.nics[*nic].network, false)?;
-                if !self.nics[*nic].has_address() && self.host_adapter_name(*nic).is_none() {
-                    self.admit_free_adapter(*nic)?;
+                if !self.nics[*nic].has_address() && self.nics[*nic].switch.is_none() {
+                    (hooks().admit_free_adapter)(self, *nic)?;
                 }
                 admit_address(address.as_str(), false)?;
                 admit_name(address, self.nics.values().map(|nic| &nic.address))
@@ -112,21 +113,12 @@ impl World {
             HostEdit::InstallTargetServer => self.admit_target_server(id),
             HostEdit::Persist(target, network, on) => self.admit_persist(id, *target, *network, *on),
             HostEdit::MigrationLimit(limit) => self.admit_migration_limit(id, *limit),
-            HostEdit::AddSwitch { name, members, is_team, is_shared } => {
-                self.admit_switch_on(id, name, members, *is_team)?;
-                if *is_shared { self.admit_host_adapter_name(id, name) } else { Ok(()) }
-            }
-            HostEdit::AddAdapter(name, switch) => self.admit_host_adapter(id, name, switch),
-            HostEdit::RenameAdapter(nic, _)
-            | HostEdit::RemoveAdapter(nic)
-            | HostEdit::AddressInSubnet(nic, ..)
-                if self.host_adapter_name(*nic).is_none() || self.nics[*nic].host != id =>
-            {
-                Err(Refusal::Gone)
-            }
-            HostEdit::RenameAdapter(_, name) => self.admit_host_adapter_name(id, name),
-            HostEdit::RemoveAdapter(_) => Ok(()),
-            HostEdit::AddressInSubnet(_, address, bits) => self.admit_subnet(address, *bits),
+            // `network/converged` checks these.
+            HostEdit::AddSwitch { .. }
+            | HostEdit::AddAdapter(..)
+            | HostEdit::RenameAdapter(..)
+            | HostEdit::RemoveAdapter(_)
+            | HostEdit::AddressInSubnet(..) => Ok(()),
         }
     }
 
@@ -156,8 +148,11 @@ impl World {
     pub(super) fn edit_host(&mut self, id: HostId, edit: HostEdit, cx: &mut Cx<'_>) {
         match edit {
             HostEdit::Store(stored) => self.store(Place::Machine(Owner::Host(id)), stored),
-            HostEdit::RenameSwitch(name, to) => self.rename_switch(id, &name, &to),
-            HostEdit::RemoveSwitch(name) => self.remove_switch(id, &name, cx),
+            HostEdit::RenameSwitch(..) | HostEdit::RemoveSwitch(_) if self.is_converged() => {
+                (hooks().edit)(self, Edit::Host(id, edit), cx)
+            }
+            HostEdit::RenameSwitch(name, to) => self.replace_switch(id, &name, Some(&to)),
+            HostEdit::RemoveSwitch(name) => self.replace_switch(id, &name, None),
             HostEdit::RenameNic(nic, name) => self.rename_nic(nic, name),
             HostEdit::Address(nic, address) => self.set_address(nic, address, cx),
             HostEdit::RemovePortal(array) => self.remove_portal(id, array),
@@ -180,13 +175,11 @@ impl World {
             HostEdit::InstallTargetServer => self.install_target_server(id, cx),
             HostEdit::Persist(target, network, on) => self.persist(id, target, network, on),
             HostEdit::MigrationLimit(limit) => self.set_migration_limit(id, limit),
-            HostEdit::AddSwitch { name, members, is_team, is_shared } => {
-                self.add_switch_on(name, members, is_team, is_shared, cx);
-            }
-            HostEdit::AddAdapter(name, switch) => self.add_host_adapter(id, name, &switch, "".into(), cx),
-            HostEdit::RenameAdapter(nic, name) => self.rename_host_adapter(nic, name),
-            HostEdit::RemoveAdapter(nic) => self.remove_host_adapter(nic, cx),
-            HostEdit::AddressInSubnet(nic, address, bits) => self.move_to_subnet(nic, address, bits, cx),
+            HostEdit::AddSwitch { .. }
+            | HostEdit::AddAdapter(..)
+            | HostEdit::RenameAdapter(..)
+            | HostEdit::RemoveAdapter(_)
+            | HostEdit::AddressInSubnet(..) => (hooks().edit)(self, Edit::Host(id, edit), cx),
         }
     }
 }

@@ -10,6 +10,7 @@ use lab_units::{ArrayId, HostId, LunId, Name, TargetId, VmId};
 
 use super::store::admit_value;
 use super::{UpkeepEvent, log};
+use crate::converged::{NetworkEdit, hooks};
 use crate::refusal::Refusal;
 use crate::state::VmHome;
 use crate::world::{Cx, World};
@@ -30,6 +31,8 @@ pub enum Edit {
     File(HostId, FileEdit),
     /// Gives the lab's domain another name.
     Domain(Name),
+    /// Of teams, VLANs and limits.
+    Network(Box<NetworkEdit>),
 }
 
 impl Edit {
@@ -42,7 +45,13 @@ impl Edit {
             Self::Host(_, HostEdit::AddSwitch { is_shared: true, .. } | HostEdit::AddAdapter(..)) => {
                 world.skip_nic_id()
             }
-            Self::Vm(..) | Self::Host(..) | Self::Array(..) | Self::File(..) | Self::Domain(_) => (),
+            Self::Network(edit) if edit.adds_adapter() => world.skip_nic_id(),
+            Self::Network(_)
+            | Self::Vm(..)
+            | Self::Host(..)
+            | Self::Array(..)
+            | Self::File(..)
+            | Self::Domain(_) => (),
         }
     }
 }
@@ -113,7 +122,9 @@ impl World {
             Edit::Array(array, edit) => self.admit_target_edit(*array, edit),
             Edit::File(host, edit) => self.admit_file_edit(*host, edit),
             Edit::Domain(name) => self.admit_domain_name(name),
-        }
+            Edit::Network(_) => Ok(()),
+        }?;
+        if edit.is_converged() { (hooks().admit)(self, edit) } else { Ok(()) }
     }
 
     pub(super) fn edit(&mut self, edit: Edit, cx: &mut Cx<'_>) {
@@ -122,6 +133,8 @@ impl World {
             log(UpkeepEvent::Edited(Box::new(edit.clone())), cx);
         }
         match edit {
+            Edit::Network(_) => (hooks().edit)(self, edit, cx),
+            _ if edit.is_converged() => (hooks().edit)(self, edit, cx),
             Edit::Vm(vm, edit) => self.edit_vm(vm, edit, cx),
             Edit::Host(host, edit) => self.edit_host(host, edit, cx),
             Edit::Array(array, edit) => self.edit_target(array, edit, cx),

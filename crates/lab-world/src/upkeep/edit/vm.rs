@@ -214,7 +214,7 @@ impl World {
         Ok(drive)
     }
 
-    pub(super) fn edit_vm(&mut self, id: VmId, edit: VmEdit, cx: &mut Cx<'_>) {
+    pub(crate) fn edit_vm(&mut self, id: VmId, edit: VmEdit, cx: &mut Cx<'_>) {
         let (owner, mut adapters) = (Owner::Vm(id), self.vm_adapters(id));
         let place = |all: &[VmAdapter], name: &Name| all.iter().take_while(|it| it.name != *name).count();
         match edit {

@@ -3,7 +3,10 @@
 //! All flows grow together until a link is full or a flow reaches its demand. Those flows are frozen and the
 //! rest keep growing. So a flow gets less than another only if it crosses a fuller link or wants less.
 
+mod weights;
+
 use lab_units::BitsPerSec;
+pub(crate) use weights::{Class, weighted};
 
 /// Something that sends.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,0 +1,101 @@
+//! The events of teams, VLANs and limits.
+
+use lab_units::{Name, NicId};
+use lab_world::World;
+use lab_world::converged::{
+    AdapterChange, BandwidthChange, MemberState, NetworkEdit, TeamChange, TeamEvent, TeamStatus,
+};
+
+use super::Description;
+
+pub(crate) fn team_event<'a>(world: &'a World, event: &TeamEvent) -> Description<'a> {
+    let new = |name| {
+        Description::new(world, name)
+            .field("host", &event.host)
+            .field("team", &event.team)
+            .field("member", &adapter(world, event.member))
+    };
+    match event.state {
+        MemberState::Failed => new("TeamMemberLost")
+            .text_either(
+                event.status == TeamStatus::Down,
+                "{member} of {host} lost its link. The team {team} has no working member left.",
+                "{member} of {host} lost its link. The rest of the team {team} carries its traffic.",
+            )
+            .rule("facts: networks T6", "When a link drops, its traffic moves to the other members."),
+        MemberState::Waiting => new("TeamMemberWaiting")
+            .text("{member} of {host} has its link back, but the team {team} does not use it yet.")
+            .rule("facts: networks T3", "An LBFO team waits 30 s before it fails back."),
+        MemberState::Active | MemberState::Standby => {
+            new("TeamMemberBack").text("{member} of {host} is back in the team {team}.")
+        }
+    }
+}
+
+fn adapter(world: &World, nic: NicId) -> Name {
+    world.nics.get(nic).map_or_else(|| "an adapter".into(), |it| it.name.clone())
+}
+
+/// The rest of the sentence, after the machine's name.
+pub(crate) fn predicate(world: &World, edit: &NetworkEdit) -> String {
+    match edit {
+        NetworkEdit::AddTeam { name, .. } => format!("got the team {name}"),
+        NetworkEdit::ChangeTeam(_, _, change) => of_team(world, change),
+        NetworkEdit::RemoveTeam(..) => "removed a team".to_owned(),
+        NetworkEdit::AddSwitch(switch) => format!("handed adapters to the virtual switch {}", switch.name),
+        NetworkEdit::DefaultFlow(_, switch, change) => {
+            format!("gave the default flow of {switch} {}", bandwidth(*change))
+        }
+        NetworkEdit::ChangeAdapter(_, nic, change) => of_adapter(world, &adapter(world, *nic), change),
+        NetworkEdit::VmBandwidth(_, name, change) => format!("gave {name} {}", bandwidth(*change)),
+        NetworkEdit::SmbLimit(_, category, Some(limit)) => {
+            format!("limited SMB for {} to {limit}", category.name())
+        }
+        NetworkEdit::SmbLimit(_, category, None) => format!("removed its SMB limit for {}", category.name()),
+        NetworkEdit::StartStream(stream) => format!("started the test traffic {}", stream.name),
+        NetworkEdit::StopStream(name) => format!("stopped the test traffic {name}"),
+    }
+}
+
+fn of_team(world: &World, change: &TeamChange) -> String {
+    match change {
+        TeamChange::Mode(mode) => format!("set the mode of a team to {}", mode.name()),
+        TeamChange::Algorithm(algorithm) => {
+            format!("set the load balancing of a team to {}", algorithm.name())
+        }
+        TeamChange::Add(nic) => format!("added {} to a team", adapter(world, *nic)),
+        TeamChange::Remove(nic) => format!("took {} out of its team", adapter(world, *nic)),
+        TeamChange::Members(_) => "replaced the members of a team".to_owned(),
+        TeamChange::Standby(nic, true) => format!("made {} the standby of its team", adapter(world, *nic)),
+        TeamChange::Standby(nic, false) => format!("made {} an active member", adapter(world, *nic)),
+    }
+}
+
+fn of_adapter(world: &World, name: &Name, change: &AdapterChange) -> String {
+    match change {
+        AdapterChange::Vlan(vlan) if vlan.is("") => format!("set {name} to untagged"),
+        AdapterChange::Vlan(vlan) if vlan.as_str().contains(' ') => format!("made {name} a trunk"),
+        AdapterChange::Vlan(vlan) => format!("put {name} in VLAN {vlan}"),
+        AdapterChange::Bandwidth(change) => format!("gave {name} {}", bandwidth(*change)),
+        AdapterChange::Mapping(Some(member)) => format!("mapped {name} to {}", adapter(world, *member)),
+        AdapterChange::Mapping(None) => format!("removed the team mapping of {name}"),
+        AdapterChange::Frame(bytes) => format!("set the frame size of {name} to {bytes} bytes"),
+        AdapterChange::PortVlans(None) => format!("now gets every VLAN on the switch port of {name}"),
+        AdapterChange::PortVlans(Some(list)) if list.is("0") => {
+            format!("now gets no tagged VLAN on the switch port of {name}")
+        }
+        AdapterChange::PortVlans(Some(list)) => {
+            format!("now gets only VLAN {list} tagged on the switch port of {name}")
+        }
+    }
+}
+
+fn bandwidth(change: BandwidthChange) -> String {
+    match (change, change.setting().1) {
+        (BandwidthChange::Maximum(_), 0) => "no maximum".to_owned(),
+        (_, 0) => "no minimum".to_owned(),
+        (BandwidthChange::Weight(weight), _) => format!("the weight {weight}"),
+        (BandwidthChange::Absolute(rate), _) => format!("a minimum of {rate}"),
+        (BandwidthChange::Maximum(rate), _) => format!("a maximum of {rate}"),
+    }
+}

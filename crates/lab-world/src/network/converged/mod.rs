@@ -1,0 +1,133 @@
+//! Teams, the virtual adapters of hosts, VLANs and limits (facts: networks).
+//!
+//! ```text
+//!   vEthernet (Management) \                  / NIC1 -- Switch1     The members have no address.
+//!   vEthernet (SMB1)       -- virtual switch <             |        A virtual adapter uses one
+//!   a VM                   /                  \ NIC2 -- Switch2     that has a link.
+//! ```
+//! A virtual adapter of a host is a [`Nic`](crate::state::Nic). If its address is in another subnet than that of the
+//! physical switch, the subnet becomes a network of its own, which the switch carries. So no rule above this module
+//! knows of teams.
+
+mod adapters;
+mod bandwidth;
+mod edit;
+mod layout;
+mod members;
+mod streams;
+mod subnets;
+mod switches;
+mod teams;
+mod vlans;
+
+use std::sync::OnceLock;
+
+pub use adapters::{AdapterChange, AdapterOptions, STANDARD_FRAME};
+pub use bandwidth::{Bandwidth, BandwidthChange, Reservation, SMB_LIMIT_FEATURE, SmbCategory};
+pub use edit::{ExternalSwitch, NetworkEdit};
+use lab_units::map::Map;
+use lab_units::{BitsPerSec, HostId, Name, NetworkId, NicId, VmId};
+pub use layout::{AdapterPlan, Layout};
+pub(crate) use members::Connection;
+pub use members::{Algorithm, Endpoint, MemberState, Team, TeamMode, TeamStatus};
+pub use streams::Stream;
+pub use teams::{TeamChange, TeamEvent};
+pub use vlans::vlan_ids;
+
+use crate::refusal::Refusal;
+use crate::spaces::Paths;
+use crate::traffic::{Direction, Flows};
+use crate::upkeep::edit::Edit;
+use crate::world::{Cx, World};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Switching {
+    /// Until the first command about any of this, a lab pays nothing for it.
+    is_used: bool,
+    teams: Vec<Team>,
+    /// The virtual adapters of hosts, with the names that they have in Hyper-V.
+    adapters: Map<NicId, Name>,
+    options: Map<NicId, AdapterOptions>,
+    /// Each network of virtual adapters, with a physical switch that carries it.
+    carried: Vec<(NetworkId, NetworkId)>,
+    copied: Map<NetworkId, subnets::Copied>,
+    /// Each physical switch that is linked to earlier ones, with the first of those.
+    linked: Vec<(NetworkId, NetworkId)>,
+    /// Where each VM last came onto a team, and how many VMs had come there before it.
+    turns: Map<VmId, (HostId, u32)>,
+    arrivals: Map<HostId, u32>,
+    smb_limits: Map<(HostId, SmbCategory), BitsPerSec>,
+    streams: Vec<Stream>,
+}
+
+/// All ways from the rest of the World into this code. A page leaves it out of its first load, and calls [`install`].
+pub(crate) struct Hooks {
+    pub(crate) admit: fn(&World, &Edit) -> Result<(), Refusal>,
+    pub(crate) admit_under_switch: fn(&World, NicId, bool) -> Result<(), Refusal>,
+    pub(crate) admit_free_adapter: fn(&World, NicId) -> Result<(), Refusal>,
+    pub(crate) edit: fn(&mut World, Edit, &mut Cx<'_>),
+    pub(crate) watch_teams: fn(&mut World, &mut Cx<'_>),
+    pub(crate) watch_vm: fn(&mut World, VmId, &mut Cx<'_>),
+    pub(crate) forget_removed: fn(&mut World),
+    pub(crate) copy_cuts: fn(&mut World, NetworkId),
+    pub(crate) member: fn(&World, NicId) -> Option<NicId>,
+    pub(crate) first_member: fn(&World, NicId) -> NicId,
+    pub(crate) vlan: fn(&World, NicId) -> Option<u32>,
+    pub(crate) passes_vlan: fn(&World, NicId) -> bool,
+    pub(crate) reaches_users: fn(&World, VmId, NetworkId) -> bool,
+    pub(crate) speed: fn(&World, NicId) -> BitsPerSec,
+    pub(crate) connect: fn(&World, NicId, NicId, u32, Option<SmbCategory>) -> Paths,
+    pub(crate) to_array: fn(&World, NicId, Direction, bool) -> Option<Vec<u32>>,
+    pub(crate) complete: fn(&World, &mut Flows),
+    pub(crate) share: fn(&World, &Flows) -> Vec<BitsPerSec>,
+}
+
+static HOOKS: OnceLock<Hooks> = OnceLock::new();
+
+/// With the feature `late`, this must be called before the first edit that [`Edit::is_converged`].
+pub fn install() {
+    HOOKS.get_or_init(|| Hooks {
+        admit: World::admit_converged,
+        admit_under_switch: World::admit_under_switch,
+        admit_free_adapter: World::admit_free_adapter,
+        edit: World::edit_converged,
+        watch_teams: World::watch_teams,
+        watch_vm: World::watch_vm_on_team,
+        forget_removed: World::forget_removed_adapters,
+        copy_cuts: World::copy_cuts,
+        member: World::member_of,
+        first_member: |world, adapter| world.member_in_turn(adapter, 0),
+        vlan: World::vlan_on_wire,
+        passes_vlan: |world, nic| world.missing_vlan(&Endpoint::Adapter(nic)).is_none(),
+        reaches_users: World::reaches_users,
+        speed: World::link_speed,
+        connect: World::paths_between,
+        to_array: World::links_to_array,
+        complete: World::complete_flows,
+        share: World::share_by_weight,
+    });
+}
+
+pub(crate) fn hooks() -> &'static Hooks {
+    #[cfg(not(feature = "late"))]
+    install();
+    HOOKS.get().expect("whatever can make a command about teams calls `install`")
+}
+
+impl World {
+    /// True once the lab has had a team, a virtual adapter of a host, a VLAN or a limit.
+    pub fn is_converged(&self) -> bool {
+        self.switching.is_used
+    }
+
+    /// A cluster's settings may hold its limit for live migration.
+    pub(crate) fn on_limits_changed(&mut self, cx: &mut Cx<'_>) {
+        if self.is_converged() {
+            self.schedule_rate_update(cx);
+        }
+    }
+
+    pub(crate) fn converged(&self) -> Option<&'static Hooks> {
+        self.is_converged().then(hooks)
+    }
+}
