@@ -51,10 +51,12 @@ pub enum Kind {
     Storage,
     /// Copies that Storage Spaces Direct repairs or rebalances.
     Repair,
+    /// Traffic that was started to try the network.
+    Test,
 }
 
 impl Kind {
-    const ALL: [Kind; 4] = [Kind::This, Kind::Migration, Kind::Storage, Kind::Repair];
+    const ALL: [Kind; 5] = [Kind::This, Kind::Migration, Kind::Storage, Kind::Repair, Kind::Test];
 
     fn label(self) -> &'static str {
         match self {
@@ -62,6 +64,7 @@ impl Kind {
             Kind::Migration => "other migrations",
             Kind::Storage => "storage",
             Kind::Repair => "storage repair",
+            Kind::Test => "test traffic",
         }
     }
 
@@ -71,6 +74,7 @@ impl Kind {
             Kind::Migration => Style::Restart,
             Kind::Storage => Style::Storage,
             Kind::Repair => Style::Planned,
+            Kind::Test => Style::Ordered,
         }
     }
 }
@@ -95,7 +99,7 @@ impl Share {
         let mine = lab_text::rate(self.rate_of(Kind::This));
         let mut out =
             format!("This migration uses {mine} of the {} {}", lab_text::rate(self.capacity), self.port);
-        for kind in [Kind::Migration, Kind::Storage, Kind::Repair] {
+        for kind in [Kind::Migration, Kind::Storage, Kind::Repair, Kind::Test] {
             let rate = self.rate_of(kind);
             if rate > 0 {
                 let verb = if kind == Kind::Migration { "have" } else { "has" };

@@ -89,6 +89,7 @@ pub(crate) fn share(lab: &Lab, view: &MigrationView) -> Option<Spec> {
             What::OtherMemory => Kind::Migration,
             What::Files => Kind::Storage,
             What::Repair => Kind::Repair,
+            What::Test => Kind::Test,
         },
         rate: row.rate.0,
     };
