@@ -25,6 +25,7 @@ const EXTRAS = [
   "docs/console.html",
   "docs/import.html",
   "docs/storage-spaces-direct.html",
+  "docs/converged-networks.html",
   "docs/scripts/Get-ClusterInventory.ps1",
   "docs/lessons.html",
   "docs/rules.html",
