@@ -64,8 +64,8 @@ macro_rules! kinds {
 
         const _EVERY_COMMAND_HAS_A_ROW: fn(&Command) = |command| match command {
             $($pattern => (),)*
-            // Storage Spaces Direct has its own runs.
-            Spaces(_) => (),
+            // Storage Spaces Direct and converged networks have their own runs.
+            Spaces(_) | Upkeep(Upk::Edit(Edit::Network(_))) => (),
         };
     };
 }
