@@ -157,6 +157,18 @@ stored! {
     // Facts: networks B6.
     SMB_LIMIT_SET = number(Cluster, "SetSMBBandwidthLimit", Ws2022, (0, 1), |_, _| 1);
     SMB_LIMIT_FACTOR = number(Cluster, "SMBBandwidthLimitFactor", Ws2022, (1, 10_000), |_, _| 2_500);
+    // Facts: networks C9. One value for each adapter, policy, class or priority.
+    ADAPTER_RDMA = text(Host, "NetAdapterRdma").stored_only();
+    ADAPTER_QOS = text(Host, "NetAdapterQos").stored_only();
+    ADAPTER_VMQ = text(Host, "NetAdapterVmq").stored_only();
+    ADAPTER_PROPERTY = text(Host, "NetAdapterAdvancedProperty").stored_only();
+    QOS_POLICY = text(Host, "NetQosPolicy").stored_only();
+    QOS_CLASS = text(Host, "NetQosTrafficClass").stored_only();
+    QOS_FLOW_CONTROL = text(Host, "NetQosFlowControl").stored_only();
+    QOS_WILLING = text(Host, "NetQosDcbxSetting").stored_only();
+    HOST_PRIORITY_TAG = Definition { owner: Host, ..PRIORITY_TAG };
+    HOST_VMQ_WEIGHT = Definition { owner: Host, ..VMQ_WEIGHT };
+    SWITCH_IOV = flag(Switch, "EnableIov", false).stored_only();
     SWITCH_NOTES = text(Switch, "Notes").stored_only();
     ALLOCATION_UNIT = number(Volume, "AllocationUnitSize", Ws2008, (512, 0x20_0000), |_, _| 4_096).stored_only();
 

@@ -225,7 +225,10 @@ fn of_host(world: &World, id: HostId, edit: &HostEdit) -> Line {
     let drive = || Line::new("Add-LabDrive").arg(host.as_str());
     match edit {
         HostEdit::Store(stored) if stored.key.is(HOST_DVD_DRIVE) => drive().switch("Dvd", true),
-        HostEdit::Store(stored) if let Some(line) = share_or_rule(stored) => {
+        HostEdit::Store(stored)
+            if let Some(line) =
+                share_or_rule(stored).or_else(|| super::network_settings::line(world, id, stored)) =>
+        {
             line.name("CimSession", host.as_str())
         }
         HostEdit::Store(stored) => host_setting(stored).name("ComputerName", host.as_str()),

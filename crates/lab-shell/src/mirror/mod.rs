@@ -9,6 +9,7 @@ mod fabric;
 mod guest;
 mod hardware;
 mod host;
+mod network_settings;
 mod networks;
 mod share;
 pub(crate) mod spaces;

@@ -1,17 +1,24 @@
 //! The object types of the host cmdlets: Hyper-V, disks, the initiator, network adapters
 //! (facts: powershell §1).
 
-use super::{View, list, plain, same, size, table, titled};
+use super::{Column, View, list, plain, same, size, table, titled};
 
 const UNREAD: &str = "Nothing in the lab reads or writes it.";
 
+/// Facts: networks C4.
+const ADAPTER: &[Column] = &[
+    same("Name"),
+    same("IsManagementOs"),
+    same("VMName"),
+    same("SwitchName"),
+    same("MacAddress"),
+    same("Status"),
+    same("IPAddresses"),
+];
+
 pub(super) const ALL: &[View] = &[
-    table(
-        "VMNetworkAdapter",
-        "a network adapter of a VM",
-        &[same("Name"), same("VMName"), same("SwitchName"), same("IPAddresses")],
-    )
-    .aliases(&[("PortMirroringMode", "PortMirroring")]),
+    table("VMNetworkAdapter", "a network adapter of a VM", ADAPTER)
+        .aliases(&[("PortMirroringMode", "PortMirroring")]),
     list(
         "VirtualHardDisk",
         "a virtual disk",
@@ -109,7 +116,7 @@ pub(super) const ALL: &[View] = &[
         ("DeviceID", "InterfaceGuid"),
         ("LinkLayerAddress", "MacAddress"),
     ])
-    .gaps(&[(&["DriverVersion", "DriverName", "DriverDate", "MtuSize", "VlanID", "FullDuplex"], UNREAD)]),
+    .gaps(&[(&["DriverVersion", "DriverName", "DriverDate", "FullDuplex"], UNREAD)]),
     list(
         "NetIPAddress",
         "an IP address",
@@ -168,24 +175,14 @@ pub(super) const ALL: &[View] = &[
         ],
     ),
     table("SmbShare", "a share", &[same("Name"), same("ScopeName"), same("Path")]),
-    table(
-        "VMInternalNetworkAdapter",
-        "a virtual adapter of a host",
-        &[same("Name"), same("IsManagementOs"), same("SwitchName"), same("MacAddress"), same("Status")],
-    ),
-    table(
-        "VMSwitchTeam",
-        "the team of a virtual switch",
-        &[same("Name"), same("NetAdapterInterfaceDescription"), same("TeamingMode")],
-    )
-    .gaps(&[(&["LoadBalancingAlgorithm"], "In the lab each virtual adapter uses one member of the team.")]),
+    table("VMInternalNetworkAdapter", "a virtual adapter of a host", ADAPTER),
     plain("LunMapping", "a disk behind a target"),
     table(
         "VMSwitch",
         "a virtual switch",
         &[same("Name"), same("SwitchType"), same("NetAdapterInterfaceDescription")],
     )
-    .gaps(&[(&["BandwidthReservationMode", "IovEnabled", "Extensions", "PacketDirectEnabled"], UNREAD)]),
+    .gaps(&[(&["Extensions", "PacketDirectEnabled"], UNREAD)]),
     table(
         "VMHost",
         "a Hyper-V host",

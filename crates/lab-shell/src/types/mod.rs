@@ -4,6 +4,7 @@
 pub(crate) mod enums;
 mod host;
 mod lab;
+mod networks;
 pub(crate) mod spaces;
 mod system;
 mod windows;
@@ -34,7 +35,7 @@ fn state(item: &Value, state: Value) -> Value {
 }
 
 pub(crate) fn of(name: &str) -> Option<&'static View> {
-    [windows::ALL, system::ALL, host::ALL, lab::ALL, spaces::ALL]
+    [windows::ALL, system::ALL, host::ALL, lab::ALL, networks::ALL, spaces::ALL]
         .into_iter()
         .flatten()
         .find(|known| known.name == name)

@@ -3,9 +3,11 @@
 use lab_units::{Name, NicId};
 use lab_world::Command;
 use lab_world::command::NicSpec;
+use lab_world::converged::{AdapterChange, NetworkEdit};
 
 use super::common::HOSTS;
 use super::flag_or_true;
+use super::switch_port::{VLANS, given_vlans};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
@@ -28,6 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         ),
         Param::new("ClientForMicrosoftNetworks", Kind::Switch, "On by default; :$false turns it off."),
         Param::new("FileAndPrinterSharing", Kind::Switch, "On by default; :$false turns it off."),
+        VLANS,
     ],
     input: Input::Each,
     changes: true,
@@ -41,6 +44,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let network = find::network(run.world(), &run.word("Network"))?;
     let network_name = run.world().networks[network].name.clone();
+    let vlans = given_vlans(run)?;
     for given in run.texts("Host") {
         let host = find::host(run.world(), &given)?;
         let name: Name = run.text("Name").map_or_else(|| network_name.clone(), Name::from);
@@ -54,6 +58,11 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         };
         let nic = run.world().nics.next_id();
         if run.carry_out(&given, Command::AddNic(spec))? {
+            if vlans.is_some() {
+                run.submit(
+                    NetworkEdit::ChangeAdapter(host, nic, AdapterChange::PortVlans(vlans.clone())).into(),
+                )?;
+            }
             let address = run.world().nics[nic].address.to_string();
             let object = Object::new("LabNic")
                 .with("Host", run.world().host_name(host).as_str())

@@ -77,7 +77,9 @@ mod start_labhost;
 mod stop_labhost;
 mod stop_labmigration;
 mod switch_labbranch;
+mod switch_port;
 mod test_labinvariant;
+mod traffic;
 mod undo_lab;
 mod update_labclusterdisk;
 mod update_labhost;
@@ -192,6 +194,11 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &start_labhost::CMDLET,
     &stop_labhost::CMDLET,
     &stop_labmigration::CMDLET,
+    &switch_port::GET,
+    &switch_port::SET,
+    &traffic::GET,
+    &traffic::START,
+    &traffic::STOP,
     &switch_labbranch::CMDLET,
     &test_labinvariant::CMDLET,
     &undo_lab::CMDLET,

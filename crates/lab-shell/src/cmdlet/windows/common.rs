@@ -49,7 +49,7 @@ pub(in crate::cmdlet) fn on_each_host(
     visit_hosts(run, param, &act)
 }
 
-type HostAction<'a> = dyn Fn(&mut Invocation<'_>, HostId) -> Result<(), ErrorRecord> + 'a;
+pub(super) type HostAction<'a> = dyn Fn(&mut Invocation<'_>, HostId) -> Result<(), ErrorRecord> + 'a;
 
 // Not generic, or the page would load one copy for each cmdlet. The same holds for `wait_for` and `places_by_name`.
 fn visit_hosts(run: &mut Invocation<'_>, param: &str, act: &HostAction<'_>) -> Result<(), ErrorRecord> {

@@ -61,7 +61,7 @@ fn interface_of(
     let (members, switch) = (members(world), world.nics[adapter].network);
     if !members.contains(node) {
         InterfaceState::Unavailable
-    } else if world.networks[switch].down || !world.nics[adapter].enabled {
+    } else if is_cut_off(world, adapter) {
         InterfaceState::Failed
     } else if network.switches.len() > 1 || networks(world).contains(&(switch, NetworkRole::None)) {
         // The leader judges one switch at a time, and only those with heartbeats. So use the wiring.
@@ -70,6 +70,16 @@ fn interface_of(
     } else {
         database.interface(switch, node)
     }
+}
+
+/// An adapter on a team outlives a member and a switch, but not a port that lacks its VLAN (facts: networks A6).
+fn is_cut_off(world: &World, adapter: NicId) -> bool {
+    let nic = &world.nics[adapter];
+    // Guests on one host reach each other without its ports.
+    if world.is_converged() && world.vm_of(nic.host).is_none() {
+        return !world.gets_through(adapter);
+    }
+    !nic.enabled || world.networks[nic.network].down && !world.has_link(adapter)
 }
 
 /// The state of a network from those of its interfaces.

@@ -1,14 +1,15 @@
 //! Helpers for the cmdlets that change devices, and the settings in the World's store.
 
 use lab_cluster::settings::{Definition, Values};
-use lab_units::{HostId, VmId};
+use lab_units::{HostId, NicId, VmId};
 use lab_world::World;
+use lab_world::converged::{AdapterChange, NetworkEdit};
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Owner, Stored, VmEdit};
 
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::common::{host_name, submit_upkeep};
+use crate::cmdlet::windows::common::{HostAction, check_reachable, host_name, on_each_host, submit_upkeep};
 use crate::error::{Category, ErrorRecord};
 use crate::settings::script_value;
 use crate::value::{Object, Value};
@@ -82,6 +83,61 @@ pub(super) fn edit_vm(run: &mut Invocation<'_>, vm: VmId, edit: VmEdit) -> Resul
 
 pub(super) fn edit_host(run: &mut Invocation<'_>, host: HostId, edit: HostEdit) -> Result<(), ErrorRecord> {
     submit_upkeep(run, &host_name(run, host), Upkeep::Edit(Edit::Host(host, edit)))
+}
+
+pub(super) fn edit_network(
+    run: &mut Invocation<'_>,
+    target: &str,
+    edit: NetworkEdit,
+) -> Result<(), ErrorRecord> {
+    submit_upkeep(run, target, Upkeep::Edit(Edit::Network(Box::new(edit))))
+}
+
+pub(super) fn edit_adapter(
+    run: &mut Invocation<'_>,
+    id: NicId,
+    change: AdapterChange,
+) -> Result<(), ErrorRecord> {
+    let nic = &run.world().nics[id];
+    edit_network(run, nic.name.clone().as_str(), NetworkEdit::ChangeAdapter(nic.host, id, change))
+}
+
+/// Runs an action on each host that answers. An object in the parameter `objects` stands for its host and for the value
+/// of the parameter `name`.
+pub(super) fn on_each_given(
+    run: &mut Invocation<'_>,
+    (objects, name): (&str, &str),
+    act: &HostAction<'_>,
+) -> Result<(), ErrorRecord> {
+    let (hosts, property) = if run.takes("ComputerName") {
+        ("ComputerName", "ComputerName")
+    } else {
+        ("CimSession", "PSComputerName")
+    };
+    let act =
+        |run: &mut Invocation<'_>, host| check_reachable(run.world(), host).and_then(|()| act(run, host));
+    if !run.takes(objects) || run.value(objects).is_none() {
+        return on_each_host(run, hosts, act);
+    }
+    for given in run.items(objects) {
+        if given.member("Name").is_null() || given.member(property).is_null() {
+            let fact = format!("-{objects} takes what a Get cmdlet returns, not '{given}'.");
+            return Err(invalid_argument("InputObjectUnfit", &fact, &format!("Give a name with -{name}.")));
+        }
+        run.replace(name, Value::list(vec![given.member("Name")]));
+        run.replace(hosts, Value::list(vec![given.member(property)]));
+        on_each_host(run, hosts, act)?;
+    }
+    Ok(())
+}
+
+/// Refuses a change that says nowhere what it is for.
+pub(super) fn require(run: &Invocation<'_>, param: &str) -> Result<(), ErrorRecord> {
+    if run.cmdlet.changes && run.value(param).is_none() {
+        let fact = format!("{} needs -{param}.", run.cmdlet.name);
+        return Err(invalid_argument("MissingMandatoryParameter", &fact, "Give it, or pipe an object in."));
+    }
+    Ok(())
 }
 
 /// The parts of VMs that came by the pipeline or as `-VM`, if they are of this type.

@@ -1,5 +1,6 @@
 //! `Get-VMSwitch`: the virtual switches of a host.
 
+use lab_cluster::settings::table;
 use lab_units::{HostId, Name};
 use lab_world::World;
 use lab_world::command::SwitchKind;
@@ -8,11 +9,12 @@ use lab_world::upkeep::edit::Owner;
 
 use super::hostadapter::adapters_on;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{VM_HOST, check_reachable, emit_named, on_each_host, select_by_name};
+use crate::cmdlet::windows::common::{VM_HOST, check_reachable, on_each_host, select_by_name};
 use crate::cmdlet::windows::guid::{GuidKind, named_guid};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
+use crate::settings::script_value;
 use crate::types::enums;
 use crate::value::{Object, Value};
 
@@ -37,37 +39,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     run: Run::Now(run),
 };
 
-pub(super) const TEAM: Cmdlet = Cmdlet {
-    name: "Get-VMSwitchTeam",
-    aliases: &[],
-    synopsis: "Lists the virtual switches that team their adapters, with the members.",
-    signature: &[CMDLET.signature[0], VM_HOST],
-    input: Input::Each,
-    changes: false,
-    examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Hyper-V -Restart | Out-Null\nAdd-LabNic SEA-SVR1 -Network Public -Name Second | Out-Null\nNew-VMSwitch Team -NetAdapterName Ethernet, Second | Out-Null\n(Get-VMSwitchTeam Team).NetAdapterInterfaceDescription",
-        output: "Ethernet\nSecond",
-    }],
-    run: Run::Now(|run| on_each_host(run, "ComputerName", list_teams)),
-};
-
-fn list_teams(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    check_reachable(run.world(), host)?;
-    let world = run.world();
-    let team = |switch: &Switch| {
-        Object::new("VMSwitchTeam")
-            .with("Name", switch.name.as_str())
-            .with("NetAdapterInterfaceDescription", member_names(world, switch))
-            .with("TeamingMode", "SwitchIndependent")
-            .with("ComputerName", world.host_name(host).as_str())
-    };
-    let teams =
-        world.hosts[host].switches.iter().filter(|it| world.team_of(it).is_some()).map(team).collect();
-    emit_named(run, "Name", "virtual switch with a team", teams)
-}
-
-fn member_names<'a>(world: &'a World, switch: &Switch) -> Vec<&'a str> {
-    world.switch_members(switch).into_iter().map(|nic| world.nics[nic].name.as_str()).collect()
+pub(super) fn member_descriptions(world: &World, switch: &Switch) -> Vec<String> {
+    world.switch_members(switch).into_iter().map(|nic| super::netadapter::description(world, nic)).collect()
 }
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -103,8 +76,9 @@ pub(super) fn switch_object(world: &World, host: HostId, switch: &Switch) -> Obj
         SwitchKind::Internal => "Internal",
         SwitchKind::Private => "Private",
     };
-    let (members, is_team) = (member_names(world, switch), world.team_of(switch).is_some());
-    Object::new("VMSwitch")
+    let (members, is_team) = (member_descriptions(world, switch), world.team_of(switch).is_some());
+    let iov = world.setting(Owner::Host(host), switch.name.as_str(), &table::SWITCH_IOV);
+    let object = Object::new("VMSwitch")
         .with("Name", switch.name.as_str())
         .with("Id", id(world, host, &switch.name))
         .with("IsDeleted", false)
@@ -112,10 +86,12 @@ pub(super) fn switch_object(world: &World, host: HostId, switch: &Switch) -> Obj
         .with("NetAdapterInterfaceDescriptions", members.clone())
         .with(
             "NetAdapterInterfaceDescription",
-            if is_team { Some("Teamed-Interface") } else { members.first().copied() },
+            if is_team { Some("Teamed-Interface") } else { members.first().map(String::as_str) },
         )
         .with("AllowManagementOS", kind == "Internal" || !adapters_on(world, host, switch).is_empty())
         .with("EmbeddedTeamingEnabled", is_team)
         .with("Notes", world.stored(Owner::Host(host), switch.name.as_str(), "Notes").unwrap_or_default())
-        .with("ComputerName", world.host_name(host).as_str())
+        .with("IovEnabled", script_value(iov))
+        .with("ComputerName", world.host_name(host).as_str());
+    super::bandwidth::add_to_switch(world, host, switch, object)
 }

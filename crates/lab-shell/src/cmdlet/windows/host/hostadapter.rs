@@ -1,15 +1,19 @@
 //! The cmdlets for virtual network adapters with `-ManagementOS`, which act on those of the host itself.
 
+use lab_cluster::settings::table;
 use lab_units::{HostId, Name, NicId};
 use lab_world::World;
+use lab_world::converged::Endpoint;
 use lab_world::state::Switch;
-use lab_world::upkeep::edit::HostEdit;
+use lab_world::upkeep::edit::{HostEdit, Owner};
 
-use super::edit::edit_host;
-use super::netadapter::mac;
+use super::edit::{Settings, edit_host, on_each_given};
+use super::netadapter::store_key;
+use super::{bandwidth, get_vmswitch, vmadapter_settings};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::Invocation;
-use crate::cmdlet::windows::common::{check_reachable, on_each_host, select_by_name};
+use crate::cmdlet::windows::common::{on_each_host, select_by_name};
+use crate::cmdlet::windows::hardware::adapter_id;
 use crate::error::ErrorRecord;
 use crate::find;
 use crate::value::Object;
@@ -17,6 +21,16 @@ use crate::value::Object;
 pub(super) const MANAGEMENT_OS: Param =
     Param::new("ManagementOS", Kind::Switch, "For the host itself, in place of a VM.")
         .not_with(&["VMName", "VM"]);
+
+/// The objects that stand for such an adapter.
+pub(super) const TYPES: &[&str] = &["VMInternalNetworkAdapter", "VMNetworkAdapterTeamMapping"];
+
+const SETTINGS: Settings =
+    Settings { signature: &[], stored: &[table::HOST_PRIORITY_TAG, table::HOST_VMQ_WEIGHT] };
+
+pub(super) fn is_meant(run: &Invocation<'_>) -> bool {
+    run.flag(MANAGEMENT_OS.name) || run.items("VM").iter().any(|it| TYPES.contains(&&*it.type_name()))
+}
 
 /// The host's adapters on a switch, by their names in Hyper-V. On a plain switch of the lab the host keeps its address on
 /// the physical adapter, which then stands for the virtual one.
@@ -41,32 +55,33 @@ pub(super) fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             ));
         }
         let name = run.text("Name").map_or_else(|| switch.name.clone(), Name::from);
-        edit_host(run, host, HostEdit::AddAdapter(name.clone(), switch.name.clone()))?;
+        edit_host(run, host, HostEdit::AddAdapter(name, switch.name))?;
+        report_options_of_vms(run);
         if run.flag("Passthru") && run.world().nics.contains(nic) {
-            run.emit(object(run.world(), &(name, switch.name, nic)));
+            run.emit(object(run.world(), nic));
         }
         Ok(())
     })
 }
 
-/// An adapter's name, its switch and the adapter.
-type Adapter = (Name, Name, NicId);
+type Action<'a> = dyn Fn(&mut Invocation<'_>, NicId) -> Result<(), ErrorRecord> + 'a;
 
-fn selected(run: &mut Invocation<'_>, host: HostId) -> Result<Vec<Adapter>, ErrorRecord> {
-    check_reachable(run.world(), host)?;
-    let mut all = Vec::new();
-    for switch in &run.world().hosts[host].switches {
-        if run.text("SwitchName").is_none_or(|name| switch.name.is(name)) {
-            let own = adapters_on(run.world(), host, switch).into_iter();
-            all.extend(own.map(|(name, nic)| (name.clone(), (name, switch.name.clone(), nic))));
-        }
-    }
-    select_by_name(run, "Name", "virtual adapter of this host", &all)
+/// Runs an action on each adapter that was given as an object, or that `param` names.
+pub(super) fn on_each(run: &mut Invocation<'_>, param: &str, act: &Action<'_>) -> Result<(), ErrorRecord> {
+    on_each_given(run, ("VM", param), &|run, host| {
+        let only = run.takes("SwitchName").then(|| run.text("SwitchName")).flatten();
+        let switches =
+            run.world().hosts[host].switches.iter().filter(|it| only.is_none_or(|name| it.name.is(name)));
+        let all: Vec<_> = switches.flat_map(|switch| adapters_on(run.world(), host, switch)).collect();
+        select_by_name(run, param, "virtual adapter of this host", &all)?
+            .into_iter()
+            .try_for_each(|nic| act(run, nic))
+    })
 }
 
 pub(super) fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    on_each_host(run, "ComputerName", |run, host| {
-        selected(run, host)?.iter().for_each(|adapter| run.emit(object(run.world(), adapter)));
+    on_each(run, "Name", &|run, nic| {
+        run.emit(object(run.world(), nic));
         Ok(())
     })
 }
@@ -75,32 +90,63 @@ pub(super) fn change(
     run: &mut Invocation<'_>,
     edit: fn(&Invocation<'_>, NicId) -> HostEdit,
 ) -> Result<(), ErrorRecord> {
-    on_each_host(run, "ComputerName", |run, host| {
-        for (.., nic) in selected(run, host)? {
-            if run.world().host_adapter_name(nic).is_none() {
-                return Err(ErrorRecord::gap(
-                    "NotModelled",
-                    "On this switch the host uses the physical adapter itself.",
-                )
-                .hint(
-                    "Make the switch with -AllowManagementOS $false, and add the adapters that you want.",
-                ));
-            }
-            edit_host(run, host, edit(run, nic))?;
+    on_each(run, "Name", &|run, nic| {
+        if run.world().host_adapter_name(nic).is_none() {
+            let error =
+                ErrorRecord::gap("NotModelled", "On this switch the host uses the physical adapter itself.");
+            return Err(error.hint(
+                "Make the switch with -AllowManagementOS $false, and add the adapters that you want.",
+            ));
         }
-        Ok(())
+        edit_host(run, run.world().nics[nic].host, edit(run, nic))
     })
 }
 
-fn object(world: &World, (name, switch, nic): &Adapter) -> Object {
-    Object::new("VMInternalNetworkAdapter")
-        .with("Name", name.as_str())
-        .with("IsManagementOs", true)
+pub(super) fn set(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> {
+    bandwidth::set(run, &Endpoint::Adapter(nic))?;
+    for stored in SETTINGS.given(run, &store_key(run.world(), nic)) {
+        edit_host(run, run.world().nics[nic].host, HostEdit::Store(stored))?;
+    }
+    report_options_of_vms(run);
+    run.emit_all(run.flag("Passthru").then(|| object(run.world(), nic)));
+    Ok(())
+}
+
+fn report_options_of_vms(run: &mut Invocation<'_>) {
+    for given in vmadapter_settings::SETTINGS.given(run, "") {
+        if !SETTINGS.stored.iter().any(|row| given.key.is(row.name)) {
+            run.gap(format!("The lab ignores -{} for an adapter of a host.", given.key), "Leave it out.");
+        }
+    }
+}
+
+/// The name of an adapter in Hyper-V, or else in Windows.
+pub(crate) fn name(world: &World, nic: NicId) -> &str {
+    let of_switch = || world.switch_with(nic).map(|it| &it.name);
+    world.host_adapter_name(nic).or_else(of_switch).unwrap_or(&world.nics[nic].name).as_str()
+}
+
+/// The start of an object that belongs to an adapter.
+pub(super) fn part(world: &World, nic: NicId, type_name: &'static str) -> Object {
+    Object::new(type_name)
         .with("VMName", None::<&str>)
-        .with("SwitchName", switch.as_str())
-        .with("MacAddress", mac(world, *nic).map(|byte| format!("{byte:02X}")).concat())
+        .with("ComputerName", world.host_name(world.nics[nic].host).as_str())
+        .with("IsDeleted", false)
+}
+
+pub(super) fn object(world: &World, nic: NicId) -> Object {
+    let (host, end, mac) = (world.nics[nic].host, Endpoint::Adapter(nic), store_key(world, nic));
+    let switch = world.switch_with(nic).map(|it| &it.name);
+    let object = part(world, nic, "VMInternalNetworkAdapter")
+        .with("Name", name(world, nic))
+        .with("IsManagementOs", true)
+        .with("SwitchName", switch.map(Name::as_str))
+        .with("SwitchId", switch.map(|it| get_vmswitch::id(world, host, it)))
+        .with("DeviceId", format!("{{{}}}", adapter_id(world, nic)))
+        .with("MacAddress", mac.as_str())
         .with("Status", vec!["Ok"])
         // Hyper-V learns addresses from the integration services of a guest, so a host's adapter shows none.
         .with("IPAddresses", None::<&str>)
-        .with("ComputerName", world.host_name(world.nics[*nic].host).as_str())
+        .with("VlanSetting", vmadapter_settings::vlan_object(world, &end));
+    SETTINGS.show(world, Owner::Host(host), &mac, bandwidth::add_to_adapter(world, &end, object))
 }

@@ -28,7 +28,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "Name",
             Kind::List(&Names::Feature.kind()),
-            "Hyper-V, Failover-Clustering, Multipath-IO, FS-iSCSITarget-Server, Windows-Server-Backup. Others are stored, without effect.",
+            "Hyper-V, Failover-Clustering, Multipath-IO, FS-iSCSITarget-Server, FS-SMBBW, Windows-Server-Backup. Others are stored, without effect.",
         )
         .at(0)
         .required()
@@ -66,7 +66,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     .await
 }
 
-/// Windows features that are only stored. The backup cmdlets ask for theirs.
+/// Windows features that are only stored. Backups and the limits of SMB ask for theirs.
 pub(super) const WITHOUT_MODEL: &[&str] = &[
     "BitLocker",
     "Data-Center-Bridging",

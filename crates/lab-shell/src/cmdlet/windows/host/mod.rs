@@ -1,5 +1,6 @@
 //! Cmdlets that work on one host: features, virtual switches and machines, initiator, disks, adapters.
 
+mod bandwidth;
 mod checkpoint;
 mod drive;
 pub(super) mod edit;
@@ -11,13 +12,20 @@ mod iscsi;
 mod iscsiportal;
 mod iscsiserver;
 mod iscsisession;
+mod lbfo_member;
+mod lbfo_team;
 mod mpio;
 mod netadapter;
+mod netadapter_feature;
+mod netadapter_property;
 mod restart_vm;
 mod set_partition;
 mod set_vm;
+mod smb_limit;
+mod smb_multichannel;
 mod smbshare;
 pub(crate) mod smbshare_access;
+mod team_mapping;
 mod vhd;
 mod vm;
 pub(crate) mod vm_drives;
@@ -31,6 +39,7 @@ mod vmadapter_settings;
 mod vmmigration;
 mod vmnetworkadapter;
 mod vmswitch;
+mod vmswitch_team;
 pub(super) mod volume;
 mod wait_vm;
 pub(super) mod wmi_storage;
@@ -78,8 +87,10 @@ mod update_hoststoragecache;
 
 use crate::cmdlet::Cmdlet;
 pub(crate) use firewall::{RULE, RULE_ENABLED};
+pub(crate) use hostadapter::name as name_in_hyper_v;
 pub(in crate::cmdlet) use install_windowsfeature::{has_stored_feature, install};
 pub(crate) use iscsi::session_id;
+pub(crate) use netadapter::store_key;
 pub(super) use netadapter::wmi_adapters;
 pub(crate) use smbshare::SHARE;
 pub(in crate::cmdlet) use vm::vm_with_id;
@@ -102,7 +113,6 @@ pub(in crate::cmdlet) const HYPER_V: &[&Cmdlet] = &[
     &get_vmharddiskdrive::CMDLET,
     &get_vmhost::CMDLET,
     &get_vmswitch::CMDLET,
-    &get_vmswitch::TEAM,
     &integration::DISABLE,
     &integration::ENABLE,
     &integration::GET,
@@ -170,6 +180,13 @@ pub(in crate::cmdlet) const HYPER_V: &[&Cmdlet] = &[
     &vmswitch::REMOVE,
     &vmswitch::RENAME,
     &vmswitch::SET,
+    &vmswitch_team::ADD,
+    &vmswitch_team::GET,
+    &vmswitch_team::REMOVE,
+    &vmswitch_team::SET,
+    &team_mapping::GET,
+    &team_mapping::REMOVE,
+    &team_mapping::SET,
 ];
 
 pub(in crate::cmdlet) const ISCSI: &[&Cmdlet] = &[
@@ -205,7 +222,18 @@ pub(in crate::cmdlet) const MANAGEMENT: &[&Cmdlet] =
 pub(in crate::cmdlet) const MPIO: &[&Cmdlet] =
     &[&mpio::CLAIM, &mpio::CLAIMS, &mpio::GET, &mpio::GET_POLICY, &mpio::SET, &mpio::SET_POLICY];
 
-pub(in crate::cmdlet) const NET_LBFO: &[&Cmdlet] = &[&unused::TEAMS];
+pub(in crate::cmdlet) const NET_LBFO: &[&Cmdlet] = &[
+    &lbfo_member::ADD,
+    &lbfo_member::GET,
+    &lbfo_member::GET_NIC,
+    &lbfo_member::REMOVE,
+    &lbfo_member::SET,
+    &lbfo_member::SET_NIC,
+    &lbfo_team::GET,
+    &lbfo_team::NEW,
+    &lbfo_team::REMOVE,
+    &lbfo_team::SET,
+];
 
 pub(in crate::cmdlet) const NET_QOS: &[&Cmdlet] = &[&unused::QOS_POLICIES];
 
@@ -221,6 +249,10 @@ pub(in crate::cmdlet) const NET_SECURITY: &[&Cmdlet] = &[
 ];
 
 pub(in crate::cmdlet) const SMB_SHARE: &[&Cmdlet] = &[
+    &smb_limit::GET,
+    &smb_limit::REMOVE,
+    &smb_limit::SET,
+    &smb_multichannel::GET,
     &smbshare::GET,
     &smbshare::NEW,
     &smbshare::REMOVE,
@@ -237,6 +269,18 @@ pub(in crate::cmdlet) const NET_ADAPTER: &[&Cmdlet] = &[
     &netadapter::GET,
     &netadapter::RENAME,
     &netadapter::RESTART,
+    &netadapter_feature::QOS[0],
+    &netadapter_feature::QOS[1],
+    &netadapter_feature::QOS[2],
+    &netadapter_feature::RDMA[0],
+    &netadapter_feature::RDMA[1],
+    &netadapter_feature::RDMA[2],
+    &netadapter_feature::VMQ[0],
+    &netadapter_feature::VMQ[1],
+    &netadapter_feature::VMQ[2],
+    &netadapter_property::GET,
+    &netadapter_property::SET,
+    &netadapter_property::SET_ADAPTER,
     &set_netadapterbinding::CMDLET,
     &set_netadapterbinding::DISABLE,
     &set_netadapterbinding::ENABLE,

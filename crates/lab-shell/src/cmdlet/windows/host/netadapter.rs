@@ -7,18 +7,22 @@ use lab_world::{Command, World};
 use super::edit::{PASSTHRU, edit_host, invalid_argument};
 use super::get_netadapterbinding::host_adapters;
 use super::hostadapter::adapters_on;
+use super::netadapter_property::vlan_in_driver;
 use super::set_vm::NEW_NAME;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{CIM, check_reachable, on_each_host, select_by_name, submit_if_changed};
+use crate::cmdlet::windows::common::{
+    CIM, check_reachable, is_like, on_each_host, select_by_name, submit_if_changed,
+};
 use crate::cmdlet::windows::guid::{GuidKind, named_guid};
 use crate::cmdlet::windows::hardware::adapter_id;
 use crate::cmdlet::windows::system::cim::schema::Sources;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::error::{Ends, ErrorRecord};
+use crate::find;
 use crate::lab::Names;
 use crate::value::{Object, Value};
 
-const NAMES: Param =
+pub(super) const NAMES: Param =
     Param::new("Name", Kind::List(&Names::Nic.kind()), "The adapters; wildcards are allowed.")
         .at(0)
         .alias(&["InterfaceAlias", "ifAlias"])
@@ -28,9 +32,14 @@ const ALIASES: Param = Param::new("InterfaceAlias", Kind::List(&Names::Nic.kind(
     .from_pipe(Pipe::Property);
 const INDEXES: Param =
     Param::new("InterfaceIndex", Kind::List(&Kind::Int), "The adapters by number.").alias(&["ifIndex"]);
-const DESCRIPTIONS: Param =
+pub(super) const DESCRIPTIONS: Param =
     Param::new("InterfaceDescription", Kind::List(&Kind::Text), "The adapters by description.")
         .alias(&["ifDesc"]);
+pub(super) const NO_RESTART: Param =
+    Param::new("NoRestart", Kind::Switch, "Accepted; a change acts at once, without a restart.");
+/// The bytes of a frame that are not its packet.
+const ETHERNET_HEADER: u32 = 14;
+const TEAM_DEVICE: &str = "Microsoft Network Adapter Multiplexor Driver";
 const VIRTUAL_DEVICE: &str = "Hyper-V Virtual Ethernet Adapter";
 const FAMILY: Param =
     Param::new("AddressFamily", Kind::Choice(&["IPv4", "IPv6"]), "The lab has only IPv4 addresses.");
@@ -167,6 +176,10 @@ pub(super) struct Listed {
 }
 
 impl Listed {
+    fn description(&self, world: &World) -> String {
+        if self.virtual_name.is_some() { VIRTUAL_DEVICE.to_owned() } else { description(world, self.nic) }
+    }
+
     fn index(&self, world: &World) -> u64 {
         index(world, self.nic) + if self.virtual_name.is_some() { 100 } else { 0 }
     }
@@ -210,7 +223,7 @@ pub(super) fn selected(
     // A change must not reach one adapter twice, and lessons count the adapters that a learner has plugged in.
     let lists_all = !run.cmdlet.changes && !run.lab().is_for_lesson;
     if run.takes(PHYSICAL.name) && run.flag(PHYSICAL.name) {
-        adapters.retain(|(_, it)| world.host_adapter_name(it.nic).is_none());
+        adapters.retain(|(_, it)| !is_virtual(world, it.nic));
     } else if lists_all || names_virtual || has_index {
         adapters.extend(virtual_twins(world, host));
     }
@@ -313,6 +326,58 @@ fn on_each_adapter(
     })
 }
 
+/// The adapters that `param` names or describes. A name that matches none is an error, so that no team is made of the rest.
+pub(super) fn named_adapters(
+    run: &mut Invocation<'_>,
+    host: HostId,
+    param: &str,
+) -> Result<Vec<NicId>, ErrorRecord> {
+    let mut found = Vec::new();
+    for pattern in run.texts(param) {
+        let (before, exact) = (found.len(), find::nic(run.world(), host, &pattern));
+        for (name, nic) in host_adapters(run.world(), host) {
+            let fits = description(run.world(), nic) == pattern
+                || exact.is_err() && is_like(run, name.as_str(), &pattern)?;
+            found.extend(fits.then_some(nic));
+        }
+        if found.len() == before {
+            found.push(exact?);
+        }
+    }
+    Ok(found)
+}
+
+type DriverAction<'a> = dyn Fn(&mut Invocation<'_>, &Listed) -> Result<(), ErrorRecord> + 'a;
+
+/// Runs an action on each adapter that is named or described. An error on one does not stop the others.
+pub(super) fn on_each_driver(run: &mut Invocation<'_>, act: &DriverAction<'_>) -> Result<(), ErrorRecord> {
+    on_each_host(run, "CimSession", |run, host| {
+        let mut all = selected(run, host, NAMES.name)?;
+        if run.takes(DESCRIPTIONS.name) {
+            let described: Vec<(Name, _)> =
+                all.into_iter().map(|it| (it.description(run.world()).into(), it)).collect();
+            all = select_by_name(run, DESCRIPTIONS.name, "adapter description", &described)?;
+        }
+        for adapter in &all {
+            match act(run, adapter) {
+                Err(error) if error.ends == Ends::Nothing => run.write_error(error),
+                other => other?,
+            }
+        }
+        Ok(())
+    })
+}
+
+pub(super) fn driver_object(world: &World, adapter: &Listed, type_name: &'static str) -> Object {
+    let nic = &world.nics[adapter.nic];
+    let name = adapter.virtual_name.as_ref().unwrap_or(&nic.name).as_str();
+    Object::new(type_name)
+        .with("Name", name)
+        .with("InterfaceAlias", name)
+        .with("InterfaceDescription", adapter.description(world))
+        .with("PSComputerName", world.host_name(nic.host).as_str())
+}
+
 fn show(
     run: &mut Invocation<'_>,
     nic: NicId,
@@ -322,7 +387,7 @@ fn show(
     Ok(())
 }
 
-fn pass_thru(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> {
+pub(super) fn pass_thru(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> {
     if run.flag("Passthru") { show(run, nic, adapter_object) } else { Ok(()) }
 }
 
@@ -359,9 +424,9 @@ fn set_address(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> 
     let prefix =
         |text: &str| text.parse().ok().map(|it: std::net::Ipv4Addr| u64::from(it.to_bits()) >> (32 - bits));
     let asked = run.count("PrefixLength").unwrap_or(bits);
-    let edit = if prefix(&address) == prefix(base) && asked == bits {
+    let edit = if prefix(&address) == prefix(base) && asked == bits || is_taken_over(run.world(), nic) {
         HostEdit::Address(nic, address.into())
-    } else if run.world().host_adapter_name(nic).is_some() {
+    } else if is_virtual(run.world(), nic) {
         HostEdit::AddressInSubnet(nic, address.into(), asked)
     } else {
         let fact = format!("The lab keeps this adapter in the subnet of its network, {base}/{bits}.");
@@ -387,7 +452,7 @@ fn subnet(world: &World, nic: NicId) -> (&str, u32) {
 }
 
 /// Windows gives 1 to the loopback interface.
-fn index(world: &World, nic: NicId) -> u64 {
+pub(super) fn index(world: &World, nic: NicId) -> u64 {
     2 + world.nics.ids_of(world.nics[nic].host).take_while(|other| *other != nic).count() as u64
 }
 
@@ -400,9 +465,40 @@ fn interface(world: &World, id: NicId, type_name: &'static str) -> Object {
 }
 
 /// The description is the name, as in `Get-VMSwitch`: the lab knows no makes of adapters.
-fn description(world: &World, id: NicId) -> &str {
-    let nic = &world.nics[id];
-    if nic.switch.is_some() { VIRTUAL_DEVICE } else { nic.name.as_str() }
+/// Windows numbers the virtual devices of one kind.
+pub(super) fn description(world: &World, id: NicId) -> String {
+    let (nic, is_on_switch) = (&world.nics[id], world.nics[id].switch.is_some());
+    if world.is_physical(id) {
+        return nic.name.to_string();
+    }
+    let (device, twins) =
+        if is_on_switch { (VIRTUAL_DEVICE, virtual_twins(world, nic.host).len()) } else { (TEAM_DEVICE, 0) };
+    let is_earlier =
+        |it: &NicId| *it < id && is_virtual(world, *it) && world.nics[*it].switch.is_some() == is_on_switch;
+    match twins + world.nics.ids_of(nic.host).filter(is_earlier).count() {
+        0 => device.to_owned(),
+        earlier => format!("{device} #{}", earlier + 1),
+    }
+}
+
+/// A guest takes its adapters for hardware.
+fn is_virtual(world: &World, id: NicId) -> bool {
+    !world.is_physical(id) && world.vm_of(world.nics[id].host).is_none()
+}
+
+/// True under a team or a virtual switch. The World then refuses an address, and says why.
+fn is_taken_over(world: &World, id: NicId) -> bool {
+    !world.nics[id].has_address() && world.nics[id].switch.is_none()
+}
+
+/// Facts: networks A1.
+pub(super) fn speed(world: &World, id: NicId) -> u64 {
+    if world.has_link(id) { world.link_speed(id).0 } else { 0 }
+}
+
+/// The stored settings of an adapter go by its MAC address, which outlasts its name.
+pub(crate) fn store_key(world: &World, id: NicId) -> String {
+    mac(world, id).map(|byte| format!("{byte:02X}")).concat()
 }
 
 fn adapter_object(world: &World, id: NicId) -> Object {
@@ -412,11 +508,7 @@ fn adapter_object(world: &World, id: NicId) -> Object {
         (true, false) => "Disconnected",
         (true, true) => "Up",
     };
-    let switch = world.hosts[nic.host].switches.iter().find(|it| nic.switch.as_ref() == Some(&it.name));
-    // A virtual adapter shows the speed of all members that have a link (facts: membership §2).
-    let links =
-        switch.map_or(1, |it| world.switch_members(it).into_iter().filter(|it| world.has_link(*it)).count());
-    let speed = if is_up { world.networks[nic.network].bandwidth.0 * links as u64 } else { 0 };
+    let (speed, is_virtual) = (speed(world, id), is_virtual(world, id));
     let (unit, size) = [("Gbps", 1e9), ("Mbps", 1e6)]
         .into_iter()
         .find(|(_, size)| speed as f64 >= *size)
@@ -431,9 +523,11 @@ fn adapter_object(world: &World, id: NicId) -> Object {
         .with("Speed", speed)
         .with("AdminStatus", if nic.enabled { "Up" } else { "Down" })
         .with("MediaConnectionState", if is_up { "Connected" } else { "Disconnected" })
-        .with("Virtual", switch.is_some())
-        .with("HardwareInterface", switch.is_none())
-        .with("ConnectorPresent", switch.is_none())
+        .with("Virtual", is_virtual)
+        .with("HardwareInterface", !is_virtual)
+        .with("ConnectorPresent", !is_virtual)
+        .with("VlanID", vlan_in_driver(world, id))
+        .with("MtuSize", world.frame_of(id) - ETHERNET_HEADER)
         .with("Hidden", false)
         .with("MediaType", "802.3")
 }

@@ -1,18 +1,19 @@
 //! `New-VMSwitch`: a virtual switch; live migration needs the same name on every node (S1-33).
 
-use lab_units::{HostId, Name};
+use lab_units::{HostId, Name, NicId};
 use lab_world::Command;
 use lab_world::command::{SwitchKind, SwitchSpec};
+use lab_world::converged::{ExternalSwitch, NetworkEdit, Reservation};
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit};
 
 use super::edit::edit_host;
 use super::get_vmswitch::switch_object;
+use super::netadapter::named_adapters;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{VM_HOST, host_name, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
-use crate::find;
 use crate::lab::Names;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -39,8 +40,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "MinimumBandwidthMode",
             Kind::Choice(&["Default", "Weight", "Absolute", "None"]),
-            "None; the lab reserves no bandwidth.",
+            "How minimums are given; Absolute by default. It cannot be changed later.",
         ),
+        Param::new("AllowNetLbfoTeams", Kind::Bool, "Lets Windows Server 2022 bind it to an LBFO team."),
+        Param::new("EnableIov", Kind::Bool, "SR-IOV. Stored only: the simulation ignores it."),
         Param::new("SwitchType", Kind::Choice(&["Internal", "Private"]), "For a switch without an adapter."),
         Param::new("Notes", Kind::Text, "Any text."),
         VM_HOST,
@@ -55,31 +58,22 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if run.text("MinimumBandwidthMode").is_some_and(|mode| mode != "None") {
-        run.gap(
-            "The lab reserves no bandwidth on a virtual switch.",
-            "All traffic on an adapter shares it evenly.",
-        );
+    if run.text("MinimumBandwidthMode").is_some_and(|mode| mode == "Weight")
+        && run.value("SwitchType").is_some()
+    {
+        run.gap("The lab reserves bandwidth only on external switches.", "This switch takes no weights.");
     }
     on_each_host(run, "ComputerName", create)
 }
 
 fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let name = Name::from(run.word("Name"));
-    let members =
-        run.texts("NetAdapterName").into_iter().map(|adapter| find::nic(run.world(), host, &adapter));
-    let members = members.collect::<Result<Vec<_>, _>>()?;
-    let is_team = run.truth("EnableEmbeddedTeaming").unwrap_or(members.len() > 1);
-    let is_shared = run.truth("AllowManagementOS").unwrap_or(true);
+    let members = named_adapters(run, host, "NetAdapterName")?;
     let plain = |kind| Command::AddSwitch(SwitchSpec { host, name: name.clone(), kind });
     let command = match (members.as_slice(), run.text("SwitchType")) {
         ([], Some("Private")) => plain(SwitchKind::Private),
         ([], Some(_)) => plain(SwitchKind::Internal),
-        ([only], None) if is_shared && !is_team => plain(SwitchKind::External(*only)),
-        ([_, ..], None) => Command::Upkeep(Upkeep::Edit(Edit::Host(
-            host,
-            HostEdit::AddSwitch { name, members, is_team, is_shared },
-        ))),
+        ([_, ..], None) => external(run, host, name, members),
         ([], None) | ([_, ..], Some(_)) => {
             let message = "A virtual switch has either a network adapter or a type.";
             return Err(ErrorRecord::mistake(Category::InvalidArgument, "AmbiguousParameterSet", message)
@@ -88,13 +82,44 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     };
     if run.carry_out(&host_name(run, host), command)? {
         tell_shared_adapter(run, host);
-        let notes = super::vmswitch::notes(run, run.word("Name").into());
-        notes.into_iter().try_for_each(|edit| edit_host(run, host, edit))?;
+        let stored = super::vmswitch::stored(run, run.word("Name").into());
+        stored.into_iter().try_for_each(|edit| edit_host(run, host, edit))?;
         let made =
             run.world().hosts[host].switches.last().map(|switch| switch_object(run.world(), host, switch));
         run.emit_all(made);
     }
     Ok(())
+}
+
+/// On one plain adapter and without a mode, the host keeps its address on that adapter, as it always has in the lab.
+fn external(run: &Invocation<'_>, host: HostId, name: Name, members: Vec<NicId>) -> Command {
+    let is_team = run.truth("EnableEmbeddedTeaming").unwrap_or(members.len() > 1);
+    let (is_shared, mode) =
+        (run.truth("AllowManagementOS").unwrap_or(true), run.text("MinimumBandwidthMode"));
+    let is_plain =
+        mode.is_none() && !is_team && matches!(members[..], [only] if run.world().team_with(only).is_none());
+    if is_plain && is_shared {
+        Command::AddSwitch(SwitchSpec { host, name, kind: SwitchKind::External(members[0]) })
+    } else if is_plain {
+        Command::Upkeep(Upkeep::Edit(Edit::Host(
+            host,
+            HostEdit::AddSwitch { name, members, is_team, is_shared },
+        )))
+    } else {
+        let reservation =
+            Reservation::ALL.into_iter().find(|it| Some(it.name()) == mode).unwrap_or(Reservation::Absolute);
+        let allows_lbfo = run.truth("AllowNetLbfoTeams") == Some(true);
+        NetworkEdit::AddSwitch(ExternalSwitch {
+            host,
+            name,
+            members,
+            is_team,
+            is_shared,
+            reservation,
+            allows_lbfo,
+        })
+        .into()
+    }
 }
 
 fn tell_shared_adapter(run: &mut Invocation<'_>, host: HostId) {

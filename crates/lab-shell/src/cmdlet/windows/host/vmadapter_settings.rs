@@ -1,14 +1,16 @@
-//! The stored settings of a VM's network adapters, VLANs among them.
+//! The settings of virtual network adapters, VLANs among them.
 
 use lab_cluster::settings::table;
-use lab_units::VmId;
 use lab_world::World;
+use lab_world::converged::{AdapterChange, Endpoint, vlan_ids};
 use lab_world::upkeep::VmChange;
-use lab_world::upkeep::edit::{Owner, VmEdit};
+use lab_world::upkeep::edit::VmEdit;
 
-use super::edit::{PASSTHRU, Settings, edit_vm, invalid_argument, setting, settings};
+use super::bandwidth;
+use super::edit::{PASSTHRU, Settings, edit_adapter, edit_vm, invalid_argument, setting, settings};
+use super::hostadapter::{self, MANAGEMENT_OS};
 use super::vm::{OF_VM, change_each_vm};
-use super::vmnetworkadapter::{ADAPTER_OBJECT, NAMES, adapters, any_adapters, pass_thru_adapter};
+use super::vmnetworkadapter::{ANY_ADAPTER, NAMES, adapters, any_adapters, named_object, pass_thru_adapter};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -26,7 +28,11 @@ pub(super) const SETTINGS: Settings = settings!(
     [
         OF_VM,
         NAMES,
-        ADAPTER_OBJECT,
+        ANY_ADAPTER,
+        MANAGEMENT_OS.not_with(&["VMName", "VM", "NotMonitoredInCluster"]),
+        bandwidth::WEIGHT,
+        bandwidth::ABSOLUTE,
+        bandwidth::MAXIMUM,
         Param::new(
             "NotMonitoredInCluster",
             Kind::Bool,
@@ -53,7 +59,7 @@ pub(super) const SETTINGS: Settings = settings!(
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-VMNetworkAdapter",
     aliases: &[],
-    synopsis: "Sets whether the cluster moves a VM whose network is disconnected, and the options of its adapters.",
+    synopsis: "Sets the bandwidth and options of virtual adapters, and whether the cluster moves a VM whose network is disconnected.",
     signature: SETTINGS.signature,
     input: Input::Each,
     changes: true,
@@ -67,7 +73,8 @@ pub(super) const SET: Cmdlet = Cmdlet {
 const VLAN: &[Param] = &[
     OF_VM,
     VLAN_ADAPTERS,
-    ADAPTER_OBJECT,
+    ANY_ADAPTER,
+    MANAGEMENT_OS,
     Param::new("Untagged", Kind::Switch, "No VLAN.").not_with(&["Access", "Trunk"]),
     Param::new("Access", Kind::Switch, "One VLAN.").not_with(&["Trunk"]),
     Param::new("VlanId", Kind::IntIn(0, 4_094), "That VLAN.").alias(&["AccessVlanId"]),
@@ -83,13 +90,13 @@ const VLAN: &[Param] = &[
 pub(super) const SET_VLAN: Cmdlet = Cmdlet {
     name: "Set-VMNetworkAdapterVlan",
     aliases: &[],
-    synopsis: "Sets the VLANs of adapters. Stored only: the simulation does not separate traffic by VLAN.",
+    synopsis: "Sets the VLANs of virtual adapters. Their frames pass only the switch ports that carry the VLAN.",
     signature: VLAN,
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nSet-VMNetworkAdapterVlan APP -Access -VlanId 121\n(Get-VMNetworkAdapterVlan APP).AccessVlanId",
-        output: "WARNING: The setting Vlan of a VM's network adapter is stored only: the simulation ignores it.\n121",
+        output: "121",
     }],
     run: Run::Now(set_vlan),
 };
@@ -97,15 +104,15 @@ pub(super) const SET_VLAN: Cmdlet = Cmdlet {
 pub(super) const GET_VLAN: Cmdlet = Cmdlet {
     name: "Get-VMNetworkAdapterVlan",
     aliases: &[],
-    synopsis: "Shows the VLANs of the adapters of VMs.",
-    signature: &[OF_VM, VLAN_ADAPTERS, ADAPTER_OBJECT, VM_HOST],
+    synopsis: "Shows the VLANs of the adapters of VMs, or of the host.",
+    signature: &[OF_VM, VLAN_ADAPTERS, ANY_ADAPTER, MANAGEMENT_OS, VM_HOST],
     input: Input::Each,
     changes: false,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\n(Get-VMNetworkAdapterVlan).OperationMode",
         output: "Untagged",
     }],
-    run: Run::Now(list_vlans),
+    run: Run::Now(|run| on_each_endpoint(run, &show_vlan)),
 };
 
 pub(super) fn check_mac(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -122,10 +129,14 @@ pub(super) fn check_mac(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     check_mac(run)?;
+    if hostadapter::is_meant(run) {
+        return hostadapter::on_each(run, "Name", &hostadapter::set);
+    }
     if let Some(is_off) = run.truth("NotMonitoredInCluster") {
         change_each_vm(run, "VMName", &|_, _| VmChange::Protected(!is_off))?;
     }
     for (vm, name) in adapters(run, "Name")? {
+        bandwidth::set(run, &Endpoint::Vm(vm, name.clone()))?;
         SETTINGS.store(run, vm, name.as_str())?;
         if run.flag("DynamicMacAddress") {
             edit_vm(run, vm, VmEdit::Store(setting(name.as_str(), table::STATIC_MAC_ADDRESS.name, "")))?;
@@ -148,44 +159,57 @@ fn asked_vlan(run: &Invocation<'_>) -> Option<String> {
     }
 }
 
-fn vlan_ids(list: &str) -> Option<Vec<u32>> {
-    let range = |text: &str| {
-        let (first, last) = text.split_once('-').unwrap_or((text, text));
-        Some(first.parse::<u32>().ok()?..=last.parse().ok()?)
-            .filter(|ids| !ids.is_empty() && *ids.end() <= 4_094)
-    };
-    let ranges: Vec<_> = list.split(',').map(range).collect::<Option<_>>()?;
-    Some((0..=4_094).filter(|id| ranges.iter().any(|range| range.contains(id))).collect())
-}
-
 fn set_vlan(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let remedy = "Give -Untagged, -Access -VlanId, or -Trunk -NativeVlanId -AllowedVlanIdList.";
     let vlan = asked_vlan(run).ok_or_else(|| {
         invalid_argument("AmbiguousParameterSet", "An adapter has one mode, with VLANs up to 4094.", remedy)
     })?;
-    for (vm, name) in adapters(run, "VMNetworkAdapterName")? {
-        edit_vm(run, vm, VmEdit::Store(setting(name.as_str(), table::VLAN.name, &vlan)))?;
-        run.emit_all(run.flag("Passthru").then(|| vlan_object(run.world(), vm, name.as_str())));
+    on_each_endpoint(run, &|run, end| store_vlan(run, end, &vlan))
+}
+
+fn store_vlan(run: &mut Invocation<'_>, end: &Endpoint, vlan: &str) -> Result<(), ErrorRecord> {
+    match end {
+        Endpoint::Adapter(nic) => edit_adapter(run, *nic, AdapterChange::Vlan(vlan.into())),
+        Endpoint::Vm(vm, name) => {
+            edit_vm(run, *vm, VmEdit::Store(setting(name.as_str(), table::VLAN.name, vlan)))
+        }
+    }?;
+    if run.flag("Passthru") { show_vlan(run, end) } else { Ok(()) }
+}
+
+type Action<'a> = dyn Fn(&mut Invocation<'_>, &Endpoint) -> Result<(), ErrorRecord> + 'a;
+
+fn on_each_endpoint(run: &mut Invocation<'_>, act: &Action<'_>) -> Result<(), ErrorRecord> {
+    if hostadapter::is_meant(run) {
+        return hostadapter::on_each(run, VLAN_ADAPTERS.name, &|run, nic| act(run, &Endpoint::Adapter(nic)));
     }
+    let select = if run.cmdlet.changes { adapters } else { any_adapters };
+    select(run, VLAN_ADAPTERS.name)?.into_iter().try_for_each(|(vm, name)| act(run, &Endpoint::Vm(vm, name)))
+}
+
+fn show_vlan(run: &mut Invocation<'_>, end: &Endpoint) -> Result<(), ErrorRecord> {
+    let parent = match end {
+        Endpoint::Adapter(nic) => Some(hostadapter::object(run.world(), *nic)),
+        Endpoint::Vm(vm, name) => named_object(run.world(), *vm, name),
+    };
+    run.emit(vlan_object(run.world(), end).with("ParentAdapter", parent));
     Ok(())
 }
 
-fn list_vlans(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for (vm, name) in any_adapters(run, "VMNetworkAdapterName")? {
-        run.emit(vlan_object(run.world(), vm, name.as_str()));
-    }
-    Ok(())
-}
-
-pub(super) fn vlan_object(world: &World, vm: VmId, adapter: &str) -> Object {
-    let vlan = world.stored(Owner::Vm(vm), adapter, table::VLAN.name).unwrap_or_default();
+pub(super) fn vlan_object(world: &World, end: &Endpoint) -> Object {
+    const TYPE: &str = "VMNetworkAdapterVlanSetting";
+    let (object, adapter) = match end {
+        Endpoint::Adapter(nic) => (hostadapter::part(world, *nic, TYPE), hostadapter::name(world, *nic)),
+        Endpoint::Vm(vm, name) => (super::vm::vm_part_object(world, *vm, TYPE), name.as_str()),
+    };
+    let vlan = world.vlan_setting(end);
     let (native, list) = vlan.split_once(' ').unwrap_or_default();
     let mode = match (vlan, list) {
         ("", _) => "Untagged",
         (_, "") => "Access",
         _ => "Trunk",
     };
-    super::vm::vm_part_object(world, vm, "VMNetworkAdapterVlanSetting")
+    object
         .with("VMNetworkAdapterName", adapter)
         .with("OperationMode", mode)
         .with("AccessVlanId", vlan.parse().unwrap_or(0_u32))

@@ -1,6 +1,7 @@
 //! The cmdlets for the network adapters of a VM.
 
 use lab_units::{Name, NicId, VmId};
+use lab_world::converged::Endpoint;
 use lab_world::guest_os::GuestCommand;
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Owner, VmAdapter, VmEdit};
@@ -20,13 +21,16 @@ use crate::value::{Object, Value};
 
 /// `-VM`, which takes adapters too.
 pub(super) const ADAPTER_OBJECT: Param = VM_OBJECT.alias(&["VMNetworkAdapter"]);
+/// The same where those of the host will do.
+pub(super) const ANY_ADAPTER: Param =
+    ADAPTER_OBJECT.from_pipe(Pipe::Type(&["VirtualMachine", "VMInternalNetworkAdapter"]));
 pub(super) const NAMES: Param =
     Param::new("Name", Kind::List(&Names::Nic.kind()), "Only these adapters; wildcards are allowed.")
         .at(1)
         .alias(&["VMNetworkAdapterName"]);
 const SWITCH: Param =
     Param::new("SwitchName", Names::Switch.kind(), "The virtual switch.").alias(&["VMSwitch"]);
-const HOST_SWITCH: Param =
+pub(super) const HOST_SWITCH: Param =
     Param { about: "Only the host's adapters on this switch.", ..SWITCH }.only_with("ManagementOS");
 const ALL: Param = Param::new("All", Kind::Switch, "The adapters of the host and of all its VMs.");
 const NEW_NAME: Param = super::set_vm::NEW_NAME.at(2);
@@ -50,7 +54,7 @@ pub(super) const ADD: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nStop-VM G1\nAdd-VMNetworkAdapter G1 -Name Second -SwitchName GUEST1-Heartbeat\nGet-VMNetworkAdapter G1",
+        script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nStop-VM G1\nAdd-VMNetworkAdapter G1 -Name Second -SwitchName GUEST1-Heartbeat\nGet-VMNetworkAdapter G1 | Format-Table Name, VMName, SwitchName, IPAddresses",
         output: "Name            VMName SwitchName             IPAddresses\n----            ------ ----------             -----------\nNetwork Adapter G1     Public Virtual Network {10.0.1.14}\nHeartbeat       G1     GUEST1-Heartbeat       {10.101.1.14}\nSecond          G1     GUEST1-Heartbeat       {10.101.1.16}",
     }],
     run: Run::Now(|run| if run.flag("ManagementOS") { hostadapter::add(run) } else { add(run) }),
@@ -71,7 +75,7 @@ pub(super) const CONNECT: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nConnect-VMNetworkAdapter G1 Heartbeat -SwitchName Inside\nGet-VMNetworkAdapter G1",
+        script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nConnect-VMNetworkAdapter G1 Heartbeat -SwitchName Inside\nGet-VMNetworkAdapter G1 | Format-Table Name, VMName, SwitchName, IPAddresses",
         output: "Name            VMName SwitchName             IPAddresses\n----            ------ ----------             -----------\nNetwork Adapter G1     Public Virtual Network {10.0.1.14}\nHeartbeat       G1     Inside                 {192.168.3.11}",
     }],
     run: Run::Now(connect),
@@ -85,7 +89,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: false,
     examples: &[Example {
-        script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nGet-VMNetworkAdapter G1",
+        script: "Use-LabPreset guest-cluster -Seed 1\nEnter-PSSession N1\nGet-VMNetworkAdapter G1 | Format-Table Name, VMName, SwitchName, IPAddresses",
         output: "Name            VMName SwitchName             IPAddresses\n----            ------ ----------             -----------\nNetwork Adapter G1     Public Virtual Network {10.0.1.14}\nHeartbeat       G1     GUEST1-Heartbeat       {10.101.1.14}",
     }],
     run: Run::Now(|run| if run.flag("ManagementOS") { hostadapter::list(run) } else { list(run) }),
@@ -109,14 +113,14 @@ pub(super) const RENAME: Cmdlet = Cmdlet {
     name: "Rename-VMNetworkAdapter",
     aliases: &[],
     synopsis: "Renames an adapter of a VM without a guest, or of the host.",
-    signature: &[OF_VM, NAMES, NEW_NAME, ADAPTER_OBJECT, MANAGEMENT_OS, HOST_SWITCH, VM_HOST],
+    signature: &[OF_VM, NAMES, NEW_NAME, ANY_ADAPTER, MANAGEMENT_OS, HOST_SWITCH, VM_HOST],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nRename-VMNetworkAdapter APP -NewName Front\n(Get-VMNetworkAdapter APP).Name",
         output: "Front",
     }],
-    run: Run::Now(|run| match run.flag("ManagementOS") {
+    run: Run::Now(|run| match hostadapter::is_meant(run) {
         true => hostadapter::change(run, |run, nic| HostEdit::RenameAdapter(nic, run.word("NewName").into())),
         false => change(run, |run, name| VmEdit::RenameAdapter(name, run.word("NewName").into())),
     }),
@@ -126,14 +130,14 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-VMNetworkAdapter",
     aliases: &[],
     synopsis: "Removes adapters from a VM without a guest, or from the host.",
-    signature: &[OF_VM, NAMES, ADAPTER_OBJECT, MANAGEMENT_OS, HOST_SWITCH, VM_HOST],
+    signature: &[OF_VM, NAMES, ANY_ADAPTER, MANAGEMENT_OS, HOST_SWITCH, VM_HOST],
     input: Input::Each,
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\nRemove-VMNetworkAdapter APP\n@(Get-VMNetworkAdapter APP).Count",
         output: "0",
     }],
-    run: Run::Now(|run| match run.flag("ManagementOS") {
+    run: Run::Now(|run| match hostadapter::is_meant(run) {
         true => hostadapter::change(run, |_, nic| HostEdit::RemoveAdapter(nic)),
         false => change(run, |_, name| VmEdit::RemoveAdapter(name)),
     }),
@@ -239,8 +243,12 @@ pub(super) fn pass_thru_adapter(run: &mut Invocation<'_>, vm: VmId, name: &Name)
 }
 
 fn show(run: &mut Invocation<'_>, vm: VmId, name: &Name) {
-    let found = run.world().vm_adapters(vm).into_iter().enumerate().find(|(_, it)| it.name == *name);
-    run.emit_all(found.map(|(place, adapter)| object(run.world(), vm, place, &adapter)));
+    run.emit_all(named_object(run.world(), vm, name));
+}
+
+pub(super) fn named_object(world: &World, vm: VmId, name: &Name) -> Option<Object> {
+    let found = world.vm_adapters(vm).into_iter().enumerate().find(|(_, it)| it.name == *name);
+    found.map(|(place, adapter)| object(world, vm, place, &adapter))
 }
 
 pub(super) fn adapter_objects(world: &World, vm: VmId) -> Vec<Object> {
@@ -259,7 +267,7 @@ pub(super) fn dynamic_mac(vm: VmId, place: usize) -> [u8; 6] {
 }
 
 fn object(world: &World, vm: VmId, place: usize, adapter: &VmAdapter) -> Object {
-    let name = adapter.name.as_str();
+    let (name, end) = (adapter.name.as_str(), Endpoint::Vm(vm, adapter.name.clone()));
     let fixed = world
         .stored(Owner::Vm(vm), name, "StaticMacAddress")
         .map(|mac| mac.replace(['-', ':'], "").to_ascii_uppercase());
@@ -271,7 +279,6 @@ fn object(world: &World, vm: VmId, place: usize, adapter: &VmAdapter) -> Object 
         .with("AdapterId", named_guid(world.seed, GuidKind::VmAdapter, vm.0, name))
         .with("IsManagementOs", false)
         .with("IsLegacy", false)
-        .with("BandwidthSetting", None::<&str>)
         .with("SwitchName", adapter.switch.as_ref().map(Name::as_str))
         .with(
             "SwitchId",
@@ -284,6 +291,6 @@ fn object(world: &World, vm: VmId, place: usize, adapter: &VmAdapter) -> Object 
         .with("StatusDescription", Vec::from_iter(world.vm_instance(vm).map(|_| "OK")))
         .with("IPAddresses", Vec::from_iter(address))
         .with("ClusterMonitored", !world.vms[vm].config.is_unprotected)
-        .with("VlanSetting", vlan_object(world, vm, name));
-    SETTINGS.show(world, Owner::Vm(vm), name, object)
+        .with("VlanSetting", vlan_object(world, &end));
+    SETTINGS.show(world, Owner::Vm(vm), name, super::bandwidth::add_to_adapter(world, &end, object))
 }

@@ -4,6 +4,7 @@ use lab_cluster::settings::table;
 use lab_units::Name;
 use lab_world::upkeep::edit::HostEdit;
 
+use super::bandwidth::{DEFAULT_ABSOLUTE, DEFAULT_WEIGHT, set_default_flow};
 use super::edit::{Settings, edit_host, settings};
 use super::set_vm::NEW_NAME;
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -19,12 +20,18 @@ const NAMES: Param =
         .alias(&["SwitchName"])
         .from_pipe(Pipe::Either);
 
-pub(super) const SETTINGS: Settings = settings!([NAMES, VM_HOST], [(table::SWITCH_NOTES, "Any text.")]);
+pub(super) const SETTINGS: Settings = settings!(
+    [NAMES, DEFAULT_WEIGHT, DEFAULT_ABSOLUTE, VM_HOST],
+    [
+        (table::SWITCH_NOTES, "Any text."),
+        (table::SWITCH_IOV, "SR-IOV, for exported scripts; Windows fixes it in New-VMSwitch.")
+    ]
+);
 
 pub(super) const SET: Cmdlet = Cmdlet {
     name: "Set-VMSwitch",
     aliases: &[],
-    synopsis: "Sets the notes of virtual switches.",
+    synopsis: "Sets the notes of virtual switches, and the minimum of the adapters that have none of their own.",
     signature: SETTINGS.signature,
     input: Input::Each,
     changes: true,
@@ -32,7 +39,7 @@ pub(super) const SET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VMSwitch Inside -SwitchType Private | Out-Null\nSet-VMSwitch Inside -Notes Tests\n(Get-VMSwitch Inside).Notes",
         output: "WARNING: The setting Notes of a virtual switch is stored only: the simulation ignores it.\nTests",
     }],
-    run: Run::Now(|run| change(run, notes)),
+    run: Run::Now(|run| change(run, stored)),
 };
 
 pub(super) const RENAME: Cmdlet = Cmdlet {
@@ -65,7 +72,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     run: Run::Now(|run| change(run, |_, name| vec![HostEdit::RemoveSwitch(name)])),
 };
 
-pub(super) fn notes(run: &Invocation<'_>, switch: Name) -> Vec<HostEdit> {
+pub(super) fn stored(run: &Invocation<'_>, switch: Name) -> Vec<HostEdit> {
     SETTINGS.given(run, switch.as_str()).into_iter().map(HostEdit::Store).collect()
 }
 
@@ -77,6 +84,9 @@ fn change(
         let all: Vec<_> =
             run.world().hosts[host].switches.iter().map(|it| (it.name.clone(), it.name.clone())).collect();
         for name in select_by_name(run, "Name", "virtual switch", &all)? {
+            if run.takes(DEFAULT_WEIGHT.name) {
+                set_default_flow(run, host, &name)?;
+            }
             edits(run, name).into_iter().try_for_each(|edit| edit_host(run, host, edit))?;
         }
         Ok(())

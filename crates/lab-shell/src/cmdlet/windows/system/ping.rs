@@ -107,7 +107,7 @@ impl Address {
             Some(from) => {
                 from == to || world.path(from, to, self.network) && world.path(to, from, self.network)
             }
-            None => world.nic_on(to, self.network).is_some_and(|nic| world.has_link(nic)),
+            None => world.nic_on(to, self.network).is_some_and(|nic| world.gets_through(nic)),
         };
         is_open.then(|| (world.networks[self.network].latency * 2).as_millis())
     }

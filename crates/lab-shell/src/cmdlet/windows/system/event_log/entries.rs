@@ -9,6 +9,7 @@ use lab_units::event_log as source;
 use lab_units::{ClusterId, GroupId, HostId, NodeId};
 use lab_view::explain::{cluster_of, is_hidden};
 use lab_world::event::Level;
+use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
 const SYSTEM: &str = "System";
@@ -25,7 +26,8 @@ const EVENT_LOG: &str = "EventLog";
 pub(super) const SERVICES: &str = "Service Control Manager";
 const POWER: &str = "Microsoft-Windows-Kernel-Power";
 const SPACES: &str = "Microsoft-Windows-StorageSpaces-Driver";
-pub(super) const PROVIDERS: &[&str] = &[CLUSTERING, VMMS, HA, EVENT_LOG, POWER, "User32", SERVICES, SPACES];
+pub(super) const PROVIDERS: &[&str] =
+    &[CLUSTERING, VMMS, HA, EVENT_LOG, POWER, "User32", SERVICES, SPACES, source::LBFO];
 
 /// Events that only these logs number, because the lab's own log has no need to.
 const ROUTINE: &[u32] = &[41, 1_074, 1_201, 1_204, 1_641, 6_005, 6_006, 6_008, 7_036];
@@ -35,7 +37,11 @@ const POOL_FAILED: u32 = 102;
 
 /// The logs or providers that this lab writes to.
 pub(super) fn in_use(world: &World, all: &[&'static str]) -> Vec<&'static str> {
-    all.iter().copied().filter(|name| world.spaces().is_some() || !name.starts_with(SPACES)).collect()
+    all.iter()
+        .copied()
+        .filter(|name| world.spaces().is_some() || !name.starts_with(SPACES))
+        .filter(|name| world.is_converged() || *name != source::LBFO)
+        .collect()
 }
 
 pub(super) fn is_logged(id: u32) -> bool {
@@ -159,6 +165,8 @@ fn place(event: &Event) -> Option<(u32, &'static str, &'static str)> {
         // Assumed: informational events go to the operational log, except for redirected access.
         source::CLUSTER if filing.level == Level::Information && id != 5_121 => (id, OPERATIONAL, CLUSTERING),
         source::CLUSTER => (id, SYSTEM, CLUSTERING),
+        // Facts: networks L1.
+        source::LBFO => (id, SYSTEM, source::LBFO),
         source::VMMS => (id, VMMS_LOG, VMMS),
         source::HIGH_AVAILABILITY => (id, HA_LOG, HA),
         _ => return None,
@@ -213,6 +221,9 @@ impl<'w> Owners<'w> {
 
 /// An event that the lab ties to no machine is shown on every node of its cluster.
 fn is_writer(world: &World, host: HostId, event: &Event) -> bool {
+    if let Event::Upkeep(UpkeepEvent::Team(team)) = event {
+        return team.host == host;
+    }
     let who = lab_view::record::entry(world, event).who;
     match world.hosts.with_guests().iter().find(|(_, machine)| machine.name == who) {
         Some((writer, _)) => writer == host,

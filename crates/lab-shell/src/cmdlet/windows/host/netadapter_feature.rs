@@ -1,0 +1,93 @@
+//! Features of an adapter that are only stored (facts: networks C9). Assumed: every adapter has them, turned off.
+
+use lab_cluster::settings::table;
+use lab_units::NicId;
+use lab_world::World;
+use lab_world::upkeep::edit::{HostEdit, Owner};
+
+use super::edit::{PASSTHRU, edit_host, setting};
+use super::netadapter::{DESCRIPTIONS, NAMES, NO_RESTART, driver_object, on_each_driver, store_key};
+use crate::cmdlet::windows::common::CIM;
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::ErrorRecord;
+
+/// The cmdlets Get, Enable and Disable of a feature.
+macro_rules! cmdlets {
+    ($noun:literal, $what:literal, $row:expr) => {
+        [
+            Cmdlet {
+                name: concat!("Get-", $noun),
+                aliases: &[],
+                synopsis: concat!("Shows whether ", $what, " was enabled on adapters."),
+                signature: &[NAMES, DESCRIPTIONS, CIM],
+                input: Input::Each,
+                changes: false,
+                examples: &[Example {
+                    script: concat!(
+                        "Use-LabPreset classroom\n(Get-",
+                        $noun,
+                        " Ethernet -CimSession SEA-SVR1).Enabled"
+                    ),
+                    output: "False",
+                }],
+                run: Run::Now(|run| list(run, $row.name)),
+            },
+            cmdlets!("Enable", "True", $noun, $what, $row),
+            cmdlets!("Disable", "False", $noun, $what, $row),
+        ]
+    };
+    ($verb:literal, $value:literal, $noun:literal, $what:literal, $row:expr) => {
+        Cmdlet {
+            name: concat!($verb, "-", $noun),
+            aliases: &[],
+            synopsis: concat!($verb, "s ", $what, " on adapters. Stored only: the simulation ignores it."),
+            signature: &[NAMES.required(), NO_RESTART, PASSTHRU, CIM],
+            input: Input::Each,
+            changes: true,
+            examples: &[Example {
+                script: concat!(
+                    "Use-LabPreset classroom\n",
+                    $verb,
+                    "-",
+                    $noun,
+                    " Ethernet -CimSession SEA-SVR1"
+                ),
+                output: concat!(
+                    "WARNING: The setting ",
+                    $noun,
+                    " of a host is stored only: the simulation ignores it."
+                ),
+            }],
+            run: Run::Now(|run| set(run, $row.name, $value)),
+        }
+    };
+}
+
+pub(super) const RDMA: [Cmdlet; 3] = cmdlets!("NetAdapterRdma", "RDMA", table::ADAPTER_RDMA);
+pub(super) const QOS: [Cmdlet; 3] = cmdlets!("NetAdapterQos", "Data Center Bridging", table::ADAPTER_QOS);
+pub(super) const VMQ: [Cmdlet; 3] = cmdlets!("NetAdapterVmq", "VMQ", table::ADAPTER_VMQ);
+
+pub(super) fn has_rdma(world: &World, nic: NicId) -> bool {
+    is_enabled(world, nic, table::ADAPTER_RDMA.name)
+}
+
+fn is_enabled(world: &World, nic: NicId, feature: &str) -> bool {
+    world.stored(Owner::Host(world.nics[nic].host), &store_key(world, nic), feature) == Some("True")
+}
+
+fn list(run: &mut Invocation<'_>, feature: &'static str) -> Result<(), ErrorRecord> {
+    on_each_driver(run, &|run, it| {
+        run.emit(
+            driver_object(run.world(), it, feature).with("Enabled", is_enabled(run.world(), it.nic, feature)),
+        );
+        Ok(())
+    })
+}
+
+fn set(run: &mut Invocation<'_>, feature: &'static str, value: &str) -> Result<(), ErrorRecord> {
+    on_each_driver(run, &|run, it| {
+        let stored = setting(&store_key(run.world(), it.nic), feature, value);
+        edit_host(run, run.world().nics[it.nic].host, HostEdit::Store(stored))
+    })?;
+    if run.flag(PASSTHRU.name) { list(run, feature) } else { Ok(()) }
+}

@@ -1,0 +1,92 @@
+//! The object types of teams, limits and the features of adapters (facts: networks §4).
+
+use super::{Column, View, list, plain, same, table, titled};
+
+const FEATURE: &[Column] = &[same("Name"), same("InterfaceDescription"), same("Enabled")];
+
+pub(super) const ALL: &[View] = &[
+    list(
+        "NetLbfoTeam",
+        "a team",
+        &[
+            same("Name"),
+            same("Members"),
+            same("TeamNics"),
+            same("TeamingMode"),
+            same("LoadBalancingAlgorithm"),
+            same("Status"),
+        ],
+    ),
+    list(
+        "NetLbfoTeamMember",
+        "a member of a team",
+        &[
+            same("Name"),
+            same("InterfaceDescription"),
+            same("Team"),
+            same("AdministrativeMode"),
+            same("OperationalStatus"),
+            same("TransmitLinkSpeed"),
+            same("ReceiveLinkSpeed"),
+            same("FailureReason"),
+        ],
+    ),
+    list(
+        "NetLbfoTeamNic",
+        "the adapter of a team",
+        &[
+            same("Name"),
+            same("InterfaceDescription"),
+            same("Team"),
+            same("VlanID"),
+            same("Primary"),
+            same("Default"),
+        ],
+    ),
+    list(
+        "VMSwitchTeam",
+        "the team of a virtual switch",
+        &[
+            same("Name"),
+            same("Id"),
+            same("NetAdapterInterfaceDescription"),
+            same("TeamingMode"),
+            same("LoadBalancingAlgorithm"),
+        ],
+    ),
+    list(
+        "VMNetworkAdapterTeamMapping",
+        "a team mapping",
+        &[same("NetAdapterName"), same("NetAdapterDeviceId"), same("ParentAdapter"), same("ComputerName")],
+    ),
+    table("SmbBandwidthLimit", "a limit of SMB", &[same("Category"), same("BytesPerSecond")]),
+    table(
+        "SmbMultichannelConnection",
+        "a channel of SMB",
+        &[
+            titled("Server Name", "ServerName"),
+            same("Selected"),
+            titled("Client IP", "ClientIpAddress"),
+            titled("Server IP", "ServerIpAddress"),
+            titled("Client Interface Index", "ClientInterfaceIndex"),
+            titled("Server Interface Index", "ServerInterfaceIndex"),
+            titled("Client RSS Capable", "ClientRSSCapable"),
+            titled("Client RDMA Capable", "ClientRdmaCapable"),
+        ],
+    ),
+    table(
+        "NetAdapterAdvancedProperty",
+        "a property of a driver",
+        &[
+            same("Name"),
+            same("DisplayName"),
+            same("DisplayValue"),
+            same("RegistryKeyword"),
+            same("RegistryValue"),
+        ],
+    ),
+    plain("VMNetworkAdapterBandwidthSetting", "the bandwidth of an adapter"),
+    table("NetAdapterRdma", "the RDMA of an adapter", FEATURE),
+    table("NetAdapterVmq", "the VMQ of an adapter", FEATURE),
+    list("NetAdapterQos", "the QoS of an adapter", &[same("Name"), same("Enabled")]),
+];
