@@ -1,5 +1,7 @@
 //! The traffic that currently shares a migration's link.
 
+pub mod ports;
+
 use lab_units::{BitsPerSec, MigrationId, Name};
 use lab_world::World;
 use lab_world::traffic::{PortUse, Sender};
@@ -17,7 +19,7 @@ pub struct LinkView {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SenderRow {
-    /// The VM that the bytes belong to; for a repair, the host that receives them.
+    /// The VM that the bytes belong to; for a repair, the host that receives them; for test traffic, its name.
     pub vm: Name,
     pub what: What,
     pub rate: BitsPerSec,
@@ -45,29 +47,24 @@ pub fn link(world: &World, id: MigrationId) -> Option<LinkView> {
     let used = |port: &PortUse| port.senders.iter().map(|(_, rate)| rate.0).sum::<u64>();
     let (port, direction) = if used(&out) >= used(&into) { (out, "out of") } else { (into, "into") };
     let network = &world.networks[migration.network].name;
-    let row = |(sender, rate): &(Sender, BitsPerSec)| {
-        let (vm, what) = match sender {
-            Sender::Migration(other) if *other == id => (migration.vm, What::This),
-            Sender::Migration(other) => (world.migrations[*other].vm, What::OtherMemory),
-            Sender::Transfer(vm) | Sender::Load(vm) => (*vm, What::Files),
-            Sender::Stream(index) => {
-                return SenderRow {
-                    vm: world.streams()[*index as usize].name.clone(),
-                    what: What::Test,
-                    rate: *rate,
-                };
-            }
-            Sender::Repair(host) => {
-                return SenderRow { vm: world.host_name(*host), what: What::Repair, rate: *rate };
-            }
-        };
-        SenderRow { vm: world.vms[vm].name.clone(), what, rate: *rate }
-    };
     Some(LinkView {
         port: format!("{direction} {} on {network}", world.host_name(port.host)),
         capacity: port.capacity,
-        senders: port.senders.iter().map(row).collect(),
+        senders: port.senders.iter().map(|(sender, rate)| row(world, *sender, *rate, Some(id))).collect(),
     })
+}
+
+fn row(world: &World, sender: Sender, rate: BitsPerSec, this: Option<MigrationId>) -> SenderRow {
+    let (vm, what) = match sender {
+        Sender::Migration(id) => {
+            let what = if Some(id) == this { What::This } else { What::OtherMemory };
+            (world.vms[world.migrations[id].vm].name.clone(), what)
+        }
+        Sender::Transfer(vm) | Sender::Load(vm) => (world.vms[vm].name.clone(), What::Files),
+        Sender::Stream(index) => (world.streams()[index as usize].name.clone(), What::Test),
+        Sender::Repair(host) => (world.host_name(host), What::Repair),
+    };
+    SenderRow { vm, what, rate }
 }
 
 #[cfg(test)]

@@ -11,6 +11,7 @@ pub mod capacity;
 pub mod client;
 pub mod io;
 pub mod loads;
+pub mod ports;
 pub mod remaining;
 pub mod repair;
 pub mod share;
@@ -70,6 +71,7 @@ charts! {
     share: Share,
     repair: Repair,
     capacity: Capacity,
+    ports: Ports,
 }
 
 /// One kind of chart, for pickers.

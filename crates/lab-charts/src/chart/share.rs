@@ -68,7 +68,7 @@ impl Kind {
         }
     }
 
-    fn style(self) -> Style {
+    pub(super) fn style(self) -> Style {
         match self {
             Kind::This => Style::Mine,
             Kind::Migration => Style::Restart,

@@ -3,6 +3,7 @@
 mod availability;
 mod client;
 mod pool;
+mod ports;
 mod rates;
 mod remaining;
 
