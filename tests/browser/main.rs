@@ -8,6 +8,7 @@
 mod branches;
 mod builder;
 mod cloud;
+mod converged;
 mod course;
 mod every_browser;
 mod exam;

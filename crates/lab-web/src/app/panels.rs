@@ -17,6 +17,7 @@ use crate::features::datacenter::layers::LayerSwitches;
 use crate::features::datacenter::stage::plug::PlugButton;
 use crate::features::details::DetailsPanel;
 use crate::features::details::more_actions::MoreActions;
+use crate::features::details::traffic::Traffic;
 use crate::features::events::Events;
 use crate::features::events::notices::FailureNotices;
 use crate::features::lists::Lists;
@@ -52,6 +53,7 @@ pub(crate) enum Piece {
     /// The menus of the picture, in the row of tabs.
     PictureTools,
     MoreActions(ObjectRef),
+    Traffic(lab_units::NicId),
     Retry(MigrationId),
     Comparison(MigrationId),
     Curves(MigrationId),
@@ -87,7 +89,9 @@ pub(super) fn draw_picture(piece: Piece) -> Html {
             html! { <ConsolePanel load_shell={load_shell()} {load_samples} {load_open_files} /> }
         }
         Piece::Tree => html! { <ClusterTree /> },
-        Piece::Details => html! { <DetailsPanel more_actions={slot(Piece::MoreActions)} /> },
+        Piece::Details => {
+            html! { <DetailsPanel more_actions={slot(Piece::MoreActions)} traffic={slot(Piece::Traffic)} /> }
+        }
         _ => {
             let toolbar = html! { <Fetched key="bar" piece={Piece::Toolbar} /> };
             let plug = Callback::from(|(object, drawing)| html! { <PlugButton {object} {drawing} /> });
@@ -115,6 +119,7 @@ pub(super) fn draw_others(piece: Piece) -> Html {
         Piece::Toolbar => html! { <Toolbar /> },
         Piece::PictureTools => html! { <><WizardMenu /><LayerSwitches /></> },
         Piece::MoreActions(object) => html! { <MoreActions {object} /> },
+        Piece::Traffic(nic) => html! { <Traffic {nic} /> },
         Piece::Retry(id) => html! { <RetryForm {id} /> },
         Piece::Comparison(id) => html! { <ComparisonTable {id} /> },
         Piece::Curves(id) => html! { <Curves {id} /> },

@@ -2,7 +2,7 @@
 
 use lab_cluster::{Property, host_rules, rules};
 use lab_session::Session;
-use lab_units::WindowsVersion;
+use lab_units::{HostId, WindowsVersion};
 use lab_world::World;
 
 use super::object::ObjectRef;
@@ -17,7 +17,7 @@ pub struct WizardRequest {
 }
 
 /// In the order in which a cluster is built.
-const TITLES: [(&str, &str); 37] = [
+const TITLES: [(&str, &str); 41] = [
     ("network", "New network"),
     ("host", "New host"),
     ("nic", "New network adapter"),
@@ -26,6 +26,10 @@ const TITLES: [(&str, &str); 37] = [
     ("grant", "Mask a LUN"),
     ("features", "Install roles and features"),
     ("switch", "New virtual switch"),
+    ("converged", "Build a converged network"),
+    ("adapter", "Change a virtual adapter"),
+    ("port-vlans", "Set the VLANs of a switch port"),
+    ("smb-limit", "Limit live migration"),
     ("connect", "Connect hosts to storage"),
     ("disk", "Initialise and format a disk"),
     ("validate", "Validate a configuration"),
@@ -71,6 +75,8 @@ pub(crate) fn version_without(name: &str, world: &World) -> Option<WindowsVersio
     let era = world.level_of(world.node_hosts().next()?);
     let has_it = match name {
         "s2d" | "volume" => lab_world::spaces::Rules::of(era).exists,
+        "converged" => host_rules(era).embedded_teaming,
+        "smb-limit" => host_rules(era).smb_limits,
         "csv" => rules(era).csv,
         "migration" => rules(era).live_migration,
         "balancer" => era >= Property::AutoBalancerMode.since(),
@@ -78,6 +84,14 @@ pub(crate) fn version_without(name: &str, world: &World) -> Option<WindowsVersio
         _ => true,
     };
     (!has_it).then_some(era)
+}
+
+/// True for a host that could have an embedded team, and has none.
+pub(crate) fn can_converge(world: &World, host: HostId) -> bool {
+    world.hosts.get(host).is_some_and(|it| {
+        host_rules(it.era).embedded_teaming
+            && it.switches.iter().all(|switch| world.team_of(switch).is_none())
+    })
 }
 
 /// Says why the wizard of a name cannot succeed with any entries.

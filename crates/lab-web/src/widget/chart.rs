@@ -43,7 +43,7 @@ pub fn Chart(props: &ChartProps) -> Html {
     };
     html! {
         <figure class="chart">
-            <div class="chart-frame" ref={frame}>
+            <div class={classes!("chart-frame", matches!(props.spec, Spec::Ports(_)).then_some("is-whole"))} ref={frame}>
                 { for (*drawing).as_ref().map(|svg| Html::from_html_unchecked(svg.clone().into())) }
                 if *as_table { { table(&props.spec) } }
             </div>

@@ -97,6 +97,12 @@ pub(crate) fn of_property(name: &str) -> Option<&'static str> {
         "Files" => "The folder with its configuration and disks.",
         "Clustered" => "Highly available: the cluster restarts it on another node if its host fails.",
         "DVD" => "A DVD or image of one host. The VM cannot move while it is inserted.",
+        "Port VLANs" => {
+            "The VLANs that its port on the physical switch carries. Untagged frames always pass."
+        }
+        "Member" => "The physical adapter of the team on which it receives now.",
+        "Weight" => "Its part of a full port is its weight divided by the weights of all that send there.",
+        "Default flow" => "All adapters without a minimum of their own, which are usually the VMs.",
         "Pool" => "The capacity of the array.",
         "Taken" => "How much of the pool is in use or reserved.",
         "LUNs" => "Disks that the array presents to hosts.",

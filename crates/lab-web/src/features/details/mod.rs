@@ -8,6 +8,8 @@ mod links;
 pub(crate) mod model;
 pub(crate) mod more_actions;
 mod pool;
+mod teams;
+pub(crate) mod traffic;
 mod wiring;
 
 use yew::prelude::*;
@@ -40,6 +42,8 @@ fn failure_text(lab: &Lab, object: &ObjectRef) -> Option<String> {
 pub(crate) struct DetailsPanelProps {
     /// Draws the further actions, which are fetched later.
     pub more_actions: Callback<ObjectRef, Html>,
+    /// Draws the chart of a team's member, which is fetched later too.
+    pub traffic: Callback<lab_units::NicId, Html>,
 }
 
 #[component]
@@ -77,6 +81,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
             if let Some(failed) = failed { <p class="status-line failed-here">{ dot(Mark::Warn) }{ failed }</p> }
             if let ObjectRef::Host(host) = object { <drives::Drives {host} /> }
             { draw(|group| matches!(group, Group::Break | Group::Trouble)) }
+            <div>{ for view.member.map(|nic| props.traffic.emit(nic)) }</div>
             <>{ for below }</>
             if !waiting.is_empty() { { paused_notice(&lab, waiting.contains(&object)) } }
         </>

@@ -2,17 +2,18 @@
 
 use lab_cluster::{Drain, Witness};
 use lab_session::Session;
-use lab_units::{ArrayId, HostId, LunId};
+use lab_units::{ArrayId, HostId, LunId, NicId};
 use lab_view::storage::{self, LunState};
 use lab_view::{cluster, hosts, vm};
 use lab_world::World;
+use lab_world::converged::SmbCategory;
 use lab_world::service::Service;
 
 use super::links::{Link, Links};
-use super::wiring;
+use super::{teams, wiring};
 use crate::state::actions::repairs::masked_from;
 use crate::state::cluster_address;
-use crate::state::hardware::array_mark;
+use crate::state::hardware::{array_mark, has_no_cable, is_member};
 use crate::state::object::ObjectRef;
 use crate::state::view_model::{capitalize, host_mark, lun_mark, size, vm_mark_of};
 use crate::widget::status::Mark;
@@ -30,12 +31,23 @@ pub(crate) struct Details {
     /// Name and value.
     pub properties: Vec<(&'static str, String)>,
     pub lists: Vec<Links>,
+    /// The physical adapter whose traffic is drawn.
+    pub member: Option<NicId>,
 }
 
 impl Details {
     pub(super) fn new(kind: &'static str, name: impl ToString, (mark, state): (Mark, &str)) -> Details {
         let (name, state) = (name.to_string(), capitalize(state));
-        Details { kind, cluster: None, name, mark, state, properties: Vec::new(), lists: Vec::new() }
+        Details {
+            kind,
+            cluster: None,
+            name,
+            mark,
+            state,
+            properties: Vec::new(),
+            lists: Vec::new(),
+            member: None,
+        }
     }
 }
 
@@ -45,6 +57,9 @@ pub(crate) fn details(session: &Session, object: ObjectRef) -> Option<Details> {
     let mut details = object.is_in(world).then(|| of_object(session, object))??;
     let cluster = object.cluster(world).map(ObjectRef::Cluster).filter(|cluster| *cluster != object);
     details.cluster = cluster.and_then(|cluster| Some((cluster, cluster.name(world)?.to_string())));
+    if world.is_converged() {
+        add_converged(world, object, &mut details);
+    }
     details.lists.retain(|list| !list.rows.is_empty());
     if let Some(wait) = object.role(world).and_then(|group| world.group(group)?.waits) {
         details.properties.insert(0, ("Held back", capitalize(lab_view::explain::wait_words(wait))));
@@ -52,9 +67,28 @@ pub(crate) fn details(session: &Session, object: ObjectRef) -> Option<Details> {
     Some(details)
 }
 
+fn add_converged(world: &World, object: ObjectRef, details: &mut Details) {
+    match object {
+        ObjectRef::Vm(vm) => teams::add_to_vm(world, vm, details),
+        ObjectRef::Switch(nic) if !world.nics[nic].has_address() || has_no_cable(world, nic) => {
+            teams::add_to_switch(world, nic, details)
+        }
+        ObjectRef::Network(id) => teams::add_to_network(world, id, details),
+        ObjectRef::Host(host) => {
+            let limit = world.smb_limit(host, SmbCategory::LiveMigration);
+            details.properties.extend(
+                limit.map(|it| ("SMB limit", format!("{} for live migration", lab_text::rate(it.0)))),
+            );
+        }
+        _ => (),
+    }
+}
+
 fn of_object(session: &Session, object: ObjectRef) -> Option<Details> {
     let world = session.world();
     match object {
+        ObjectRef::Cable(nic) if is_member(world, nic) => Some(teams::of_member(world, nic)),
+        ObjectRef::Cable(nic) if has_no_cable(world, nic) => Some(teams::of_adapter(world, nic)),
         ObjectRef::Cable(nic) => Some(wiring::of_cable(world, nic)),
         ObjectRef::StorageCable(host) => Some(wiring::of_storage_cable(world, host)),
         ObjectRef::Switch(nic) => wiring::of_switch(world, nic),

@@ -8,11 +8,15 @@ use lab_world::state::Power;
 
 use super::links::{Link, Links};
 use super::model::{Details, array_link, host_link, vm_link};
-use crate::state::hardware::{cable_name, network_mark, switch_on};
+use super::teams;
+use crate::state::hardware::{cable_name, has_no_cable, is_member, network_mark, switch_on};
 use crate::state::object::ObjectRef;
 use crate::widget::status::Mark;
 
-fn cable_mark(world: &World, id: NicId) -> (Mark, &'static str) {
+pub(super) fn cable_mark(world: &World, id: NicId) -> (Mark, &'static str) {
+    if has_no_cable(world, id) {
+        return teams::adapter_mark(world, id);
+    }
     CableFault::of(world, id).map_or_else(|| link_mark(world, id), |fault| (Mark::Bad, fault.words()))
 }
 
@@ -21,9 +25,10 @@ fn link_mark(world: &World, id: NicId) -> (Mark, &'static str) {
     let nic = &world.nics[id];
     match world.hosts[nic.host].power {
         Power::Off => (Mark::Off, "host is off"),
+        _ if world.networks[nic.network].down && is_member(world, id) => (Mark::Warn, "switch is down"),
         _ if world.networks[nic.network].down => (Mark::Warn, "network is down"),
         _ if !world.has_link(id) => (Mark::Warn, "no uplink"),
-        _ => (Mark::Ok, "connected"),
+        _ => world.team_with(id).map_or((Mark::Ok, "connected"), |team| teams::member_mark(team, id)),
     }
 }
 
@@ -36,34 +41,45 @@ fn storage_cable_mark(world: &World, host: HostId) -> (Mark, &'static str) {
 }
 
 fn switch_mark(world: &World, uplink: NicId) -> (Mark, &'static str) {
+    let is_on = world.hosts[world.nics[uplink].host].power != Power::Off;
+    if let Some(team) = world.team_with(uplink).filter(|_| is_on) {
+        return teams::team_mark(team);
+    }
     match link_mark(world, uplink) {
         (Mark::Warn, _) => (Mark::Warn, "no uplink"),
         other => other,
     }
 }
 
-fn switch_link(world: &World, nic: NicId) -> Option<Link> {
+pub(super) fn switch_link(world: &World, nic: NicId) -> Option<Link> {
     Some(Link::new(ObjectRef::Switch(nic), switch_on(world, nic)?, switch_mark(world, nic)))
 }
 
-fn cable_link(world: &World, nic: NicId) -> Link {
+pub(super) fn cable_link(world: &World, nic: NicId) -> Link {
     Link::new(ObjectRef::Cable(nic), cable_name(world, nic), cable_mark(world, nic))
 }
 
-fn network_link(world: &World, id: NetworkId) -> Link {
+pub(super) fn network_link(world: &World, id: NetworkId) -> Link {
     Link::new(ObjectRef::Network(id), &world.networks[id].name, network_mark(&world.networks[id]))
 }
 
-/// The cables and the virtual switches of a host.
-pub(super) fn links_of_host(world: &World, host: HostId) -> [Links; 2] {
+/// The cables, virtual adapters and virtual switches of a host.
+pub(super) fn links_of_host(world: &World, host: HostId) -> [Links; 3] {
     let nics = || world.nics.ids_of(host);
-    let cables =
-        nics().map(|nic| Link::new(ObjectRef::Cable(nic), &world.nics[nic].name, cable_mark(world, nic)));
+    let link = |nic| {
+        Link::new(
+            ObjectRef::Cable(nic),
+            world.host_adapter_name(nic).unwrap_or(&world.nics[nic].name),
+            cable_mark(world, nic),
+        )
+    };
+    let cables = nics().filter(|nic| !has_no_cable(world, *nic)).map(link);
     let is_cabled = world.vm_of(host).is_none() && cabled_arrays(world).next().is_some();
     let storage = (is_cabled || world.storage_cut.contains(&host))
         .then(|| Link::new(ObjectRef::StorageCable(host), "Storage cable", storage_cable_mark(world, host)));
     [
         Links::new("Cables", cables.chain(storage)),
+        Links::new("Virtual adapters", nics().filter(|nic| has_no_cable(world, *nic)).map(link)),
         Links::new("Virtual switches", nics().filter_map(|nic| switch_link(world, nic))),
     ]
 }
@@ -128,8 +144,11 @@ pub(super) fn of_network(world: &World, id: NetworkId) -> Details {
         hosts::Purpose::Management => "management",
         hosts::Purpose::Migration => "live migration",
     };
-    let cables =
-        world.nics.iter().filter(|(_, nic)| nic.network == id).map(|(nic, _)| cable_link(world, nic));
+    let cables = world
+        .nics
+        .iter()
+        .filter(|(it, nic)| nic.network == id && !has_no_cable(world, *it))
+        .map(|(nic, _)| cable_link(world, nic));
     Details {
         properties: vec![
             ("Used for", purpose.to_owned()),

@@ -4,10 +4,10 @@ use lab_charts::Spec;
 use lab_charts::chart::client as client_chart;
 use lab_charts::chart::client::Client;
 use lab_charts::chart::remaining::{Blackout, Branch, PassStart, Remaining};
-use lab_charts::chart::share::{Kind, Sender, Share};
+use lab_charts::chart::share::Share;
 use lab_cluster::VmFailure;
 use lab_kernel::{Log, Record, SimDuration, SimTime};
-use lab_view::link::{self, What};
+use lab_view::link;
 use lab_view::migration::{MigrationView, PassRow, Stage};
 use lab_world::client::{Outage, Survival, pings, retries, survival};
 use lab_world::{Event, World};
@@ -15,6 +15,7 @@ use lab_world::{Event, World};
 use super::pass_table;
 use crate::state::branches::Comparison;
 use crate::state::lab::Lab;
+use crate::state::view_model::ports;
 use crate::widget::status::Mark;
 
 /// Cells of the memory picture.
@@ -81,23 +82,21 @@ fn client_run(
 
 /// The senders that share a running migration's link, and its rate in the compared branch.
 pub(crate) fn share(lab: &Lab, view: &MigrationView) -> Option<Spec> {
-    let link = link::link(lab.session.world(), view.id)?;
-    let sender = |row: link::SenderRow| Sender {
-        name: row.vm.to_string(),
-        kind: match row.what {
-            What::This => Kind::This,
-            What::OtherMemory => Kind::Migration,
-            What::Files => Kind::Storage,
-            What::Repair => Kind::Repair,
-            What::Test => Kind::Test,
-        },
-        rate: row.rate.0,
-    };
+    let world = lab.session.world();
+    let other = lab.beside(view).map(|beside| (beside.there, average_rate(&beside.view)));
+    if world.is_converged() {
+        let mut chart = ports::chart(link::ports::of_migration(world, view.id)?);
+        chart.notes.extend(other.map(|(name, rate)| {
+            format!("In {name} this migration had {} on average.", lab_text::rate(rate))
+        }));
+        return Some(Spec::Ports(chart));
+    }
+    let link = link::link(world, view.id)?;
     Some(Spec::Share(Share {
         port: link.port,
         capacity: link.capacity.0,
-        senders: link.senders.into_iter().map(sender).collect(),
-        other: lab.beside(view).map(|beside| (beside.there, average_rate(&beside.view))),
+        senders: link.senders.into_iter().map(ports::sender).collect(),
+        other,
     }))
 }
 

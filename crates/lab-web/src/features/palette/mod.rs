@@ -185,7 +185,9 @@ fn objects(lab: &Lab, wanted: &[String]) -> Vec<MenuItem> {
         add(&service.spec.name, "service", ObjectRef::Service(id));
     }
     for (id, network) in world.networks.iter() {
-        add(&network.name, "network", ObjectRef::Network(id));
+        let kind =
+            if crate::state::hardware::is_only_switch(world, id) { "physical switch" } else { "network" };
+        add(&network.name, kind, ObjectRef::Network(id));
     }
     for (id, array) in world.arrays.iter().filter(|(id, _)| !world.is_hidden_array(*id)) {
         add(&array.name, "storage array", ObjectRef::Array(id));

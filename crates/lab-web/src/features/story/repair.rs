@@ -33,7 +33,12 @@ fn reverse(world: &World, command: &Command) -> Option<Repair> {
         }
         Command::Inject(fault) => (fault_label(world, *fault)?, Command::Clear(*fault)),
         Command::SetNicEnabled { nic, enabled: false } => {
-            let label = format!("Plug {} back in", world.nics.get(*nic)?.name);
+            let name = &world.nics.get(*nic)?.name;
+            let label = if crate::state::hardware::has_no_cable(world, *nic) {
+                format!("Enable {name}")
+            } else {
+                format!("Plug {name} back in")
+            };
             (label, Command::SetNicEnabled { nic: *nic, enabled: true })
         }
         Command::CutNetwork { network, .. } => {

@@ -12,7 +12,7 @@ use lab_world::state::NetworkRole;
 use yew::AttrValue;
 
 use super::view::TreeRow;
-use crate::state::hardware::{array_mark, network_mark};
+use crate::state::hardware::{array_mark, is_only_switch, network_mark};
 use crate::state::object::ObjectRef;
 use crate::state::spaces::{disk_mark, pool_mark, pool_of};
 use crate::state::view_model::{host_mark, lun_mark, member_mark, size, vm_mark_of};
@@ -33,6 +33,8 @@ pub(crate) enum Folder {
     /// LUNs that are in no cluster.
     Luns,
     Networks,
+    /// The physical switches under teams, which no cluster sees.
+    Switches,
     /// Objects outside the cluster.
     Outside,
     /// Services that no cluster runs.
@@ -50,6 +52,7 @@ impl Folder {
             Self::Arrays => "folder-arrays",
             Self::Luns => "folder-luns",
             Self::Networks => "folder-networks",
+            Self::Switches => "folder-switches",
             Self::Outside => "folder-outside",
             Self::Services => "folder-services",
         }
@@ -189,12 +192,15 @@ impl Lines<'_> {
         let arrays: Vec<ObjectRef> =
             world.arrays.ids().filter(|id| !world.is_hidden_array(*id)).map(ObjectRef::Array).collect();
         let (luns, networks) = (self.luns(None), self.networks(None));
-        if objects.len() + arrays.len() + luns.len() + networks.len() > 0
+        let switches: Vec<ObjectRef> =
+            world.networks.ids().filter(|id| is_only_switch(world, *id)).map(ObjectRef::Network).collect();
+        if objects.len() + arrays.len() + luns.len() + networks.len() + switches.len() > 0
             && let Some(at) = self.folder(Folder::Outside, None, objects)
         {
             self.folder_unless_empty(Folder::Arrays, Some(at), arrays);
             self.folder_unless_empty(Folder::Luns, Some(at), luns);
             self.folder_unless_empty(Folder::Networks, Some(at), networks);
+            self.folder_unless_empty(Folder::Switches, Some(at), switches);
         }
     }
 
@@ -213,7 +219,7 @@ impl Lines<'_> {
         world
             .networks
             .ids()
-            .filter(|id| owner(*id).or(world.clusters.ids().next()) == cluster)
+            .filter(|id| owner(*id).or(world.clusters.ids().next()) == cluster && !is_only_switch(world, *id))
             .map(ObjectRef::Network)
             .collect()
     }
@@ -280,6 +286,7 @@ fn folder_words(
         Folder::Arrays => ("Arrays", count.to_string()),
         Folder::Luns => ("LUNs", count.to_string()),
         Folder::Networks => ("Networks", count.to_string()),
+        Folder::Switches => ("Physical switches", count.to_string()),
         Folder::Services => ("Services", count.to_string()),
         Folder::Outside if world.cluster().is_some() => ("Outside the cluster", String::new()),
         Folder::Outside => ("Rack", String::new()),
@@ -341,7 +348,9 @@ fn words(world: &World, cluster: Option<&ClusterView>, in_cluster: bool, object:
         }
         ObjectRef::Network(id) => {
             let network = world.networks.get(id)?;
-            (network.name.to_string(), network.bandwidth.to_string(), network_mark(network))
+            let note =
+                if world.is_carried(id) { network.subnet.to_string() } else { network.bandwidth.to_string() };
+            (network.name.to_string(), note, network_mark(network))
         }
         ObjectRef::Array(id) if world.is_pool(id) => {
             let spaces = world.spaces()?;

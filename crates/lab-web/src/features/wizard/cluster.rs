@@ -235,13 +235,19 @@ pub(super) static MIGRATION: Wizard = Wizard {
     verb: "Choose networks",
     steps: |world, _| {
         let cluster = world.cluster();
-        let used =
-            world.networks.iter().filter(|(id, _)| cluster.is_some_and(|its| its.networks.contains_key(id)));
+        let used = world.networks.iter().filter(|(id, _)| {
+            cluster.is_some_and(|its| its.networks.contains_key(id))
+                && !crate::state::hardware::is_only_switch(world, *id)
+        });
         let networks: Vec<Choice> =
             used.map(|(id, network)| numeric_choice(id, network.name.as_str())).collect();
         let now = cluster.map(|its| &its.migration_networks).filter(|ticked| !ticked.is_empty());
         let now = now.map(|ticked| ticked.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join("\n"));
-        let words = "Memory is copied over the first one that works, in this order. None ticked: the cluster chooses.";
+        let words = if world.is_converged() {
+            "SMB uses all the fastest at once; otherwise the first one that works is used. None ticked: the cluster chooses."
+        } else {
+            "Memory is copied over the first one that works, in this order. None ticked: the cluster chooses."
+        };
         vec![Step::new(
             "Networks",
             words,

@@ -5,6 +5,7 @@ use lab_units::{BitsPerSec, Bytes, HostId, Name};
 use lab_world::World;
 
 use super::{Choice, Field, FieldKind, Problem, Step, Todo, Wizard};
+use crate::state::hardware::is_only_switch;
 use crate::state::object::ObjectRef;
 
 /// Answers by the names of their fields; where none was given, the default.
@@ -129,9 +130,22 @@ pub(crate) fn choices<'a, I: Into<u32>>(objects: impl Iterator<Item = (I, &'a Na
     objects.map(|(id, name)| (id.into().to_string(), name.to_string())).collect()
 }
 
-/// Networks for adapters, or fabrics for host bus adapters, as choices.
+/// Networks for addresses, or fabrics for host bus adapters, as choices.
 pub(crate) fn network_choices(world: &World, is_fabric: bool) -> Vec<Choice> {
-    let fit = world.networks.iter().filter(|(_, network)| network.fabric.is_some() == is_fabric);
+    let has_only_members = |id| {
+        is_only_switch(world, id) && !world.nics.values().any(|nic| nic.network == id && nic.has_address())
+    };
+    let fit = world
+        .networks
+        .iter()
+        .filter(|(id, network)| network.fabric.is_some() == is_fabric && !has_only_members(*id));
+    choices(fit.map(|(id, network)| (id, &network.name)))
+}
+
+/// The networks that a cable can be plugged into.
+pub(crate) fn switch_choices(world: &World) -> Vec<Choice> {
+    let fit =
+        world.networks.iter().filter(|(id, network)| network.fabric.is_none() && !world.is_carried(*id));
     choices(fit.map(|(id, network)| (id, &network.name)))
 }
 

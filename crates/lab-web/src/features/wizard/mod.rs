@@ -13,6 +13,7 @@ mod arrays;
 mod asked;
 mod cloud;
 mod cluster;
+mod converged;
 mod design;
 mod disks;
 mod dry_run;
@@ -69,6 +70,8 @@ pub(crate) struct Step {
     pub(crate) report: Vec<Finding>,
     /// What the chosen storage would cost and survive.
     pub(crate) designs: Option<design::Designs>,
+    /// What the chosen network would guarantee and survive.
+    pub(crate) forecast: Option<converged::Forecast>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -115,7 +118,7 @@ pub(crate) enum Todo {
 pub(crate) type Next = Result<Todo, Todo>;
 
 /// Every wizard, in the order in which a cluster is built.
-pub(crate) static ALL: [&Wizard; 37] = [
+pub(crate) static ALL: [&Wizard; 41] = [
     &rack::NETWORK,
     &rack::HOST,
     &rack::NIC,
@@ -124,6 +127,10 @@ pub(crate) static ALL: [&Wizard; 37] = [
     &arrays::GRANT,
     &vms::FEATURES,
     &vms::SWITCH,
+    &converged::BUILD,
+    &converged::ADAPTER,
+    &converged::PORT_VLANS,
+    &converged::SMB_LIMIT,
     &disks::CONNECT,
     &disks::DISK,
     &cluster::VALIDATE,
@@ -219,7 +226,7 @@ impl Wizard {
 
 impl Step {
     fn new(title: &'static str, words: impl Into<String>, fields: Vec<Field>) -> Step {
-        Step { title, words: words.into(), fields, report: Vec::new(), designs: None }
+        Step { title, words: words.into(), fields, report: Vec::new(), designs: None, forecast: None }
     }
 }
 

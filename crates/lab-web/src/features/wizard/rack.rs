@@ -6,13 +6,14 @@ use lab_world::command::{Edition, HbaSpec, HostSpec, NetworkSpec, NicSpec, ZoneM
 use lab_world::state::Host;
 use lab_world::{Command, World};
 
-use super::entries::{host_choices, network_choices};
+use super::entries::{host_choices, network_choices, switch_choices};
 use super::{Choice, Entries, Field, Next, Step, Todo, Wizard};
+use crate::state::hardware::members_on;
 use crate::state::object::free_name;
 
 /// The usual networks of a first cluster, in the order of their creation.
 const USUAL: [&str; 5] = ["Public", "iSCSI", "Heartbeat", "Management", "LiveMigration"];
-const LATENCY_NANOS: u64 = 100_000;
+pub(super) const LATENCY_NANOS: u64 = 100_000;
 
 /// A new network and the hosts connected to it.
 pub(super) static NETWORK: Wizard = Wizard {
@@ -75,7 +76,7 @@ pub(super) static HOST: Wizard = Wizard {
         let editions =
             Edition::ALL.iter().filter(|edition| has_enterprise || **edition != Edition::Enterprise);
         let editions = editions.map(|edition| (edition.title().to_owned(), edition.title().to_owned()));
-        let networks = network_choices(world, false);
+        let networks = switch_choices(world);
         vec![
             Step::new(
                 "The host",
@@ -110,7 +111,11 @@ pub(super) static HOST: Wizard = Wizard {
             ),
             Step::new(
                 "Adapters",
-                "The host gets an adapter on each selected network. Use at least four: clients, storage, heartbeat and management.",
+                if world.teams().is_empty() {
+                    "The host gets an adapter on each selected network. Use at least four: clients, storage, heartbeat and management."
+                } else {
+                    "The host gets an adapter on each selected switch. To team them, install Hyper-V and then build a converged network on it."
+                },
                 vec![Field::many("networks", "Networks", networks, None)],
             ),
         ]
@@ -143,7 +148,7 @@ pub(super) static NIC: Wizard = Wizard {
     name: "nic",
     verb: "Plug in",
     steps: |world, entries| {
-        let networks = network_choices(world, false);
+        let networks = switch_choices(world);
         vec![
             Step::new(
                 "The wire",
@@ -274,9 +279,12 @@ pub(super) static ZONE: Wizard = Wizard {
     reports: false,
 };
 
-/// Adds an adapter with the usual settings: named after its network, with all bindings on.
+/// Adds an adapter with the usual settings: named like the members of teams on its switch, or else after its network,
+/// with all bindings on.
 fn plug(world: &World, host: HostId, network: NetworkId) -> Command {
     let name = world.networks.get(network).map_or_else(|| "?".into(), |network| network.name.clone());
+    let is_free = |name: &lab_units::Name| world.nics.ids_of(host).all(|it| world.nics[it].name != *name);
+    let name = members_on(world, network).map(|it| world.nics[it].name.clone()).find(is_free).unwrap_or(name);
     Command::AddNic(NicSpec { host, network, name, address: None, client: true, sharing: true })
 }
 

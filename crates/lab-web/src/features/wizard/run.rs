@@ -93,6 +93,10 @@ pub(super) fn created(world: &World, done: &[Command]) -> Option<ObjectRef> {
     if done.iter().any(|command| matches!(command.inner(), Command::AddService(_))) {
         return world.services.ids().next_back().map(ObjectRef::Service);
     }
+    // The physical switches of a converged network are only a means.
+    if done.iter().any(|command| super::converged::teamed_host(command).is_some()) {
+        return None;
+    }
     let name = |of: fn(&Command) -> Option<&Name>| done.iter().find_map(of);
     let host = name(|command| if let Command::AddHost(spec) = command { Some(&spec.name) } else { None });
     let network =

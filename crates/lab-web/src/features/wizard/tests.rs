@@ -58,7 +58,7 @@ pub(crate) fn play(
 }
 
 /// The field and error message for these answers.
-fn problem_text(
+pub(super) fn problem_text(
     session: &Session,
     name: &str,
     answers: &[(&'static str, &str)],
@@ -448,7 +448,7 @@ fn the_test_of_lessons_knows_the_label_of_every_field() {
     assert!(differences.is_empty(), "add to or remove from lab-lessons/wizard-fields.txt: {differences:#?}");
 }
 
-fn with_spaces(nodes: u32, witness: WitnessKind, is_bare: bool) -> Session {
+pub(super) fn with_spaces(nodes: u32, witness: WitnessKind, is_bare: bool) -> Session {
     Session::new(Start {
         preset: Preset::Spaces { nodes, witness, era: WindowsVersion::Ws2025, is_bare },
         seed: 1,

@@ -263,6 +263,8 @@ fn form_html(
                     <div class="wizard-fields">{ for step.fields.iter().enumerate().map(field) }</div>
                     if !step.report.is_empty() { { report_html(&step.report) } }
                     { for step.designs.as_ref().map(super::design::Designs::html) }
+                    // It would show the defaults of open fields.
+                    { for step.forecast.as_ref().map(|it| it.html(step.fields.iter().all(|field| !field.is_open))) }
                 } else {
                     { summary(page, place) }
                 }

@@ -8,7 +8,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal, World};
 
 use super::disks::disk_words;
-use super::entries::{choices, host_choices, network_choices};
+use super::entries::{choices, host_choices, switch_choices};
 use super::rack::{for_each_host, hosts_field, numeric_choice};
 use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
 use crate::state::object::free_name;
@@ -82,7 +82,7 @@ pub(super) static SWITCH: Wizard = Wizard {
     name: "switch",
     verb: "Make switch",
     steps: |world, entries| {
-        let on = network_choices(world, false)
+        let on = switch_choices(world)
             .into_iter()
             .map(|(id, name)| (format!("net-{id}"), format!("External: the adapter on {name}")));
         let inner = [
@@ -117,7 +117,12 @@ pub(super) static SWITCH: Wizard = Wizard {
 
 fn external_nic(world: &World, host: HostId, external: &str) -> Result<NicId, Todo> {
     let network = external.strip_prefix("net-").and_then(|id| id.parse().ok()).map(NetworkId);
-    let nic = world.nics.iter().find(|(_, nic)| nic.host == host && Some(nic.network) == network);
+    let on_it = world
+        .nics
+        .iter()
+        .filter(|(_, nic)| nic.host == host && Some(nic.network) == network && nic.switch.is_none());
+    // One that a team has taken over comes last, so that its refusal is shown.
+    let nic = on_it.min_by_key(|(_, nic)| !nic.has_address());
     nic.map(|(id, _)| id).ok_or_else(|| {
         let network =
             network.and_then(|id| world.networks.get(id)).map_or("it", |network| network.name.as_str());

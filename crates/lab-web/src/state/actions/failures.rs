@@ -9,12 +9,13 @@ use lab_world::service::Service;
 use lab_world::{Command, World};
 
 use super::{Action, Group, safe_action};
-use crate::state::hardware::{cable_name, switch_on};
+use crate::state::hardware::{cable_name, cables_under, has_no_cable, members_on, switch_on};
 use crate::state::object::ObjectRef;
 
 /// This fault has its own action, Cut power.
 pub(crate) const POWER_LOSS_FAULT: &str = "HostPowerLost";
 pub(super) const STORAGE_CABLE_FAULT: &str = "StoragePathLost";
+pub(super) const SWITCH_FAULT: &str = "NetworkDown";
 
 /// The faults that are in sight. All others are folded.
 const COMMON: [&str; 3] = ["ArrayDown", "GuestCrash", "WitnessLost"];
@@ -30,13 +31,21 @@ pub(super) fn failures(world: &World, object: ObjectRef) -> Vec<Action> {
         ObjectRef::Vm(vm) => of_vm(world, vm),
         ObjectRef::Service(service) => of_service(world, &world.services[service]),
         ObjectRef::Cable(nic) => vec![unplug(world, nic)],
-        ObjectRef::Switch(nic) => Vec::from_iter(switch_on(world, nic).map(|_| unplug(world, nic))),
+        ObjectRef::Switch(nic) => switch_on(world, nic)
+            .into_iter()
+            .flat_map(|_| cables_under(world, nic))
+            .map(|it| unplug(world, it))
+            .collect(),
         ObjectRef::StorageCable(host) => {
             let fault = Fault { name: STORAGE_CABLE_FAULT, struck: FaultTarget::Host(host) };
             vec![breaks(
                 format!("{} of {}", fault.kind().title, world.host_name(host)),
                 Command::Inject(fault),
             )]
+        }
+        ObjectRef::Network(network) if members_on(world, network).next().is_some() => {
+            let fault = Fault { name: SWITCH_FAULT, struck: FaultTarget::Network(network) };
+            vec![breaks(format!("Cut power of {}", world.networks[network].name), Command::Inject(fault))]
         }
         ObjectRef::Network(network) => {
             let cut = Command::CutNetwork { network, between: None };
@@ -58,13 +67,17 @@ fn cut_power(world: &World, host: HostId) -> Action {
 }
 
 fn unplug(world: &World, nic: NicId) -> Action {
-    breaks(format!("Unplug {}", cable_name(world, nic)), Command::SetNicEnabled { nic, enabled: false })
+    let verb = if has_no_cable(world, nic) { "Disable" } else { "Unplug" };
+    breaks(format!("{verb} {}", cable_name(world, nic)), Command::SetNicEnabled { nic, enabled: false })
 }
 
 fn of_host(world: &World, host: HostId) -> Vec<Action> {
     // A host outside a cluster is usually being set up, and those actions need the room.
     let is_outside = world.cluster_of(host).is_none();
-    let cables = world.nics.ids_of(host).map(|nic| unplug(world, nic).folded_if(is_outside));
+    let cables = world
+        .nics
+        .ids_of(host)
+        .map(|nic| unplug(world, nic).folded_if(is_outside || has_no_cable(world, nic)));
     [cut_power(world, host)].into_iter().chain(cables).collect()
 }
 
@@ -145,6 +158,10 @@ fn applies(world: &World, object: ObjectRef, fault: &str) -> bool {
     match (fault, object) {
         (_, ObjectRef::Array(array)) => !world.is_pool(array),
         ("RackPowerLost", ObjectRef::Host(host)) => has_spaces() && world.rack_of(host).is_some(),
+        // A switch under teams has an action of its own, and a carried subnet has no power to lose.
+        (SWITCH_FAULT, ObjectRef::Network(id)) => {
+            !world.is_carried(id) && members_on(world, id).next().is_none()
+        }
         (fault::DIRTY_LOG_FULL, _) => has_spaces(),
         (STORAGE_CABLE_FAULT, _) => !has_spaces() || world.arrays.ids().any(|it| !world.is_hidden_array(it)),
         _ => true,

@@ -15,7 +15,9 @@ use lab_cloud::Call;
 use lab_cluster::{Order, OrderSubject};
 use lab_units::{GroupId, LunId};
 use lab_world::cloud::CloudCommand;
+use lab_world::converged::{AdapterChange, NetworkEdit};
 use lab_world::fault::FaultTarget;
+use lab_world::upkeep::edit::Edit;
 use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, Refusal, World};
 
@@ -128,7 +130,13 @@ pub(crate) fn toggle(world: &World, object: ObjectRef) -> Option<Action> {
         object,
         ObjectRef::Cluster(_) | ObjectRef::Host(_) | ObjectRef::Vm(_) | ObjectRef::Service(_)
     );
-    if is_machine || !object.is_in(world) {
+    let has_no_plug = match object {
+        ObjectRef::Cable(nic) => super::hardware::has_no_cable(world, nic),
+        ObjectRef::Switch(nic) => world.team_with(nic).is_some(),
+        ObjectRef::Network(id) => world.is_carried(id),
+        _ => false,
+    };
+    if is_machine || has_no_plug || !object.is_in(world) {
         return None;
     }
     let world = &*object.in_focus(world);
@@ -193,6 +201,13 @@ fn of_upkeep(world: &World, command: &Upkeep) -> Option<ObjectRef> {
         | Upkeep::RemoveRole(_) => world.cluster().map(|_| ObjectRef::Cluster(world.cluster_id())),
         Upkeep::TestDisk(lun) | Upkeep::RemoveDisk(lun) => Some(ObjectRef::Lun(*lun)),
         Upkeep::Vm(vm, VmChange::Resume) => Some(ObjectRef::Vm(*vm)),
+        Upkeep::Edit(edit @ Edit::Vm(vm, _)) if edit.is_converged() => Some(ObjectRef::Vm(*vm)),
+        Upkeep::Edit(Edit::Network(edit)) => match **edit {
+            NetworkEdit::ChangeAdapter(host, _, AdapterChange::PortVlans(_) | AdapterChange::Vlan(_)) => {
+                Some(ObjectRef::Host(host))
+            }
+            _ => None,
+        },
         _ => None,
     }
 }

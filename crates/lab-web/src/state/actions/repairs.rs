@@ -8,9 +8,9 @@ use lab_world::state::{InstanceState, Power};
 use lab_world::upkeep::{NameAction, NameState, Upkeep, VmChange};
 use lab_world::{Command, World};
 
-use super::failures::{STORAGE_CABLE_FAULT, has_disk};
+use super::failures::{STORAGE_CABLE_FAULT, SWITCH_FAULT, has_disk};
 use super::{Action, Group, of_fault_target, safe_action};
-use crate::state::hardware::cable_name;
+use crate::state::hardware::{cable_name, cables_under, has_no_cable, members_on};
 use crate::state::object::ObjectRef;
 
 /// The label that clears each lasting fault. `{it}` stands for the target.
@@ -59,7 +59,8 @@ pub(super) fn repairs(world: &World, object: ObjectRef) -> Vec<Repair> {
     all.extend(world.armed.iter().flat_map(|armed| &armed.faults).map(|fault| disarm(world, *fault)));
     all.extend(world.networks.ids().filter_map(|network| mend(world, network)));
     all.extend(world.nics.iter().filter(|(_, nic)| !nic.enabled).map(|(nic, _)| {
-        let label = format!("Plug in {}", cable_name(world, nic));
+        let verb = if has_no_cable(world, nic) { "Enable" } else { "Plug in" };
+        let label = format!("{verb} {}", cable_name(world, nic));
         repair(ObjectRef::Cable(nic), label, Command::SetNicEnabled { nic, enabled: true })
     }));
     let luns = || world.luns.ids().filter(|lun| offers(world, object, ObjectRef::Lun(*lun)));
@@ -81,6 +82,7 @@ pub(super) fn repairs(world: &World, object: ObjectRef) -> Vec<Repair> {
 /// Whether `object` offers the repairs of `broken`.
 fn offers(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
     is_own(world, object, broken)
+        || world.is_converged() && runs_over(world, object, broken)
         || match (object, broken) {
             (ObjectRef::Cluster(cluster), _) => is_used_by(world, cluster, broken),
             (ObjectRef::Host(host), ObjectRef::Cable(nic)) => world.nics[nic].host == host,
@@ -99,6 +101,22 @@ fn offers(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
             }
             _ => false,
         }
+}
+
+/// Whether `broken` is a member or a physical switch under `object`.
+fn runs_over(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
+    match (object, broken) {
+        (ObjectRef::Cable(nic), _) if !has_no_cable(world, nic) => false,
+        (ObjectRef::Cable(nic) | ObjectRef::Switch(nic), _) => cables_under(world, nic)
+            .into_iter()
+            .any(|it| [ObjectRef::Cable(it), ObjectRef::Network(world.nics[it].network)].contains(&broken)),
+        (ObjectRef::Network(subnet), ObjectRef::Network(switch)) => {
+            world.is_carried(subnet)
+                && !world.is_carried(switch)
+                && world.lan_of(subnet) == world.lan_of(switch)
+        }
+        _ => false,
+    }
 }
 
 /// Whether a repair of `broken` is one of `object` itself.
@@ -149,6 +167,11 @@ pub(super) fn clear(world: &World, fault: Fault) -> Repair {
     let (broken, name) = struck_by(world, fault);
     let label = match CLEARING.iter().find(|(kind, _)| *kind == fault.name) {
         _ if is_former_witness(world, broken) => "Bring the former witness back".to_owned(),
+        _ if fault.name == SWITCH_FAULT
+            && matches!(broken, ObjectRef::Network(id) if members_on(world, id).next().is_some()) =>
+        {
+            format!("Power {name} on")
+        }
         Some((_, words)) => words.replace("{it}", &name),
         None => format!("Clear the failure {} of {name}", fault.name),
     };
@@ -166,11 +189,22 @@ fn disarm(world: &World, fault: Fault) -> Repair {
     repair(broken, format!("Cancel the planned failure {} of {name}", fault.name), Command::Clear(fault))
 }
 
-/// A network that a fault keeps down is repaired by clearing that fault.
+/// A network that a fault keeps down is repaired by clearing that fault, and damage that a carried subnet has from its
+/// switches is repaired there.
 fn mend(world: &World, id: NetworkId) -> Option<Repair> {
     let network = &world.networks[id];
     let has_fault = || world.faults.iter().any(|fault| fault.struck == FaultTarget::Network(id));
-    ((network.down || !network.cuts.is_empty()) && !has_fault())
+    let switches =
+        || world.networks_beside(id).filter(|it| !world.is_carried(*it)).map(|it| &world.networks[it]);
+    let is_inherited = || {
+        world.is_carried(id)
+            && if network.down {
+                switches().all(|it| it.down)
+            } else {
+                switches().any(|it| !it.cuts.is_empty())
+            }
+    };
+    ((network.down || !network.cuts.is_empty()) && !has_fault() && !is_inherited())
         .then(|| repair(ObjectRef::Network(id), format!("Mend {}", network.name), Command::MendNetwork(id)))
 }
 

@@ -9,10 +9,11 @@ use lab_world::{Command, World};
 
 use super::group::{Group, Section};
 use super::{Action, ActionState, safe_action};
+use crate::state::hardware::{is_member, members_on};
 use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::state::spaces::{has_only_pool, is_stand_in, pool_of};
-use crate::state::wizards::version_without;
+use crate::state::wizards::{can_converge, version_without};
 
 /// The policies that take no parameters.
 const POLICIES: [PathPolicy; 5] = [
@@ -26,7 +27,10 @@ const POLICIES: [PathPolicy; 5] = [
 /// The wizards that are opened on this object.
 pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
     let all: &[&'static str] = match object {
-        ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Switch(_) => &[],
+        ObjectRef::Cable(nic) if world.host_adapter_name(nic).is_some() => &["adapter"],
+        ObjectRef::Cable(nic) if is_member(world, nic) => &["port-vlans"],
+        ObjectRef::Switch(_) => &["adapter", "port-vlans"],
+        ObjectRef::Cable(_) | ObjectRef::StorageCable(_) => &[],
         _ if is_stand_in(world, object) => &["volume"],
         ObjectRef::Witness(_) => &["quorum"],
         ObjectRef::Cluster(id) if world.is_guest_cluster(id) => &["quorum", "rename", "file-server"],
@@ -42,6 +46,8 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
             "rename",
             "folders",
             "migration",
+            "converged",
+            "smb-limit",
             "file-server",
             "guest-cluster",
             "validate",
@@ -49,9 +55,24 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
             "upgrade",
         ],
         ObjectRef::Host(_) => &[
-            "nic", "features", "switch", "connect", "disk", "folders", "vm", "validate", "cluster", "upgrade",
+            "nic",
+            "features",
+            "switch",
+            "converged",
+            "adapter",
+            "port-vlans",
+            "smb-limit",
+            "connect",
+            "disk",
+            "folders",
+            "vm",
+            "validate",
+            "cluster",
+            "upgrade",
         ],
-        ObjectRef::Vm(_) => &["role", "role-settings", "attach"],
+        ObjectRef::Vm(_) => &["role", "role-settings", "attach", "adapter"],
+        ObjectRef::Network(id) if world.is_carried(id) => &["adapter"],
+        ObjectRef::Network(id) if members_on(world, id).next().is_some() => &["port-vlans", "nic"],
         ObjectRef::Network(_) => &["nic", "zone"],
         ObjectRef::Array(_) => &["lun", "connect"],
         ObjectRef::Lun(_) => &["grant", "connect", "disk", "csv", "rename", "enlarge", "lun"],
@@ -60,6 +81,11 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
         matches!(object, ObjectRef::Vm(id) if world.vms.get(id).is_some_and(|vm| vm.group.is_some()));
     let fits = |name: &&&str| match **name {
         "s2d" => world.arrays.is_empty(),
+        "adapter" | "port-vlans" | "smb-limit" => world.is_converged(),
+        "converged" => match object {
+            ObjectRef::Host(host) => can_converge(world, host),
+            _ => world.hosts.ids().any(|host| can_converge(world, host)),
+        },
         "volume" => pool_of(world).is_some(),
         "csv" | "connect" | "disk" if has_only_pool(world) => false,
         "role" => !is_role,
@@ -93,6 +119,7 @@ pub(crate) fn more_actions(world: &World, object: ObjectRef) -> Vec<Action> {
         return super::drives::of_pool_or_volume(world, object);
     }
     let mut actions = match object {
+        ObjectRef::Cable(nic) | ObjectRef::Switch(nic) if !world.nics[nic].has_address() => Vec::new(),
         ObjectRef::Cable(nic) | ObjectRef::Switch(nic) => vec![bindings(world, nic)],
         ObjectRef::Cluster(_) => of_cluster(world),
         ObjectRef::Host(host) => of_host(world, host),
@@ -161,7 +188,13 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
         ("Join the domain", HostAccess::Domain)
     };
     actions.push(safe_action(label, Command::SetAccess { host: id, change }).folded_if(host.domain));
-    actions.extend(world.nics.ids_of(id).map(|nic| bindings(world, nic).folded_if(true)));
+    actions.extend(
+        world
+            .nics
+            .ids_of(id)
+            .filter(|nic| world.nics[*nic].has_address())
+            .map(|nic| bindings(world, nic).folded_if(true)),
+    );
     actions.extend(host.sessions.keys().map(|target| {
         let iqn = &world.targets[*target].iqn;
         rare(format!("Disconnect {iqn}"), Command::DisconnectTarget { host: id, target: *target })

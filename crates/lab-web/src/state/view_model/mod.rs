@@ -2,6 +2,7 @@
 
 pub(crate) mod events;
 pub(crate) mod memory;
+pub(crate) mod ports;
 
 use lab_units::Bytes;
 use lab_view::cluster::NodeRow;

@@ -13,7 +13,10 @@ use crate::widget::dropdown::Dropdown;
 /// Headings with the names of their wizards. The panel Cloud offers those that need a cloud.
 const GROUPS: [(&str, &[&str]); 6] = [
     ("Hosts", &["host", "features", "folders", "upgrade"]),
-    ("Networks", &["network", "nic", "switch", "migration"]),
+    (
+        "Networks",
+        &["network", "nic", "switch", "converged", "adapter", "port-vlans", "migration", "smb-limit"],
+    ),
     ("Storage", &["array", "lun", "grant", "connect", "disk", "enlarge", "fabric", "zone"]),
     ("Cluster", &["validate", "cluster", "csv", "quorum", "rename", "balancer", "s2d", "volume"]),
     ("Virtual machines", &["vm", "role", "attach", "role-settings"]),

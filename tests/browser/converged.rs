@@ -1,0 +1,32 @@
+//! Teams, VLANs and weights.
+
+use lab_tests::browser::in_browser;
+
+use crate::helpers::{fill, type_line, wait_for_parts};
+
+#[test]
+fn a_converged_network_is_built_by_mouse_and_outlives_a_switch() {
+    in_browser(|tab| {
+        let press = |label: &str| tab.css(".part-side").find("button", label).click();
+        tab.goto("#build");
+        wait_for_parts(tab);
+        type_line(tab, "Use-LabPreset s2d -Nodes 2 -Bare");
+        tab.css("#tree-cluster").click();
+        press("Build a converged network…");
+        fill(tab, "Speed of each port", "1Gbps");
+        tab.wait_for_text("316 Mbps (33 %)");
+        tab.assert_accessible();
+        tab.find("button", "Summary").click();
+        tab.wait_for_text("Set-SmbBandwidthLimit");
+        tab.css("#wizard-go").click();
+        tab.wait_for_text("Done: Build a converged network");
+        tab.css("#tree-host-0").click();
+        tab.css("#link-cable-4").click();
+        tab.css("#link-net-2").click();
+        press("Cut power of Switch1");
+        tab.css("#link-net-3").click();
+        tab.css("#link-cable-6").click();
+        tab.wait_for_text("SMB1, weight 50, sure of 316 Mbps");
+        tab.assert_accessible();
+    });
+}
