@@ -87,6 +87,9 @@ fn is_worth_trying(world: &World, fault: Fault) -> bool {
             let mut powered = world.hosts.ids().filter(|it| world.hosts[*it].power != Power::Off);
             has_spaces && powered.find(|other| rack(*other) == rack(host)) == Some(host)
         }
+        // A carried subnet and a host's virtual adapter are no parts that could break.
+        (_, FaultTarget::Network(network)) => !world.is_carried(network),
+        (_, FaultTarget::Nic(nic)) => world.is_physical(nic) || world.vm_of(world.nics[nic].host).is_some(),
         _ => true,
     }
 }

@@ -29,6 +29,16 @@ impl World {
         Traffic { world: self, rates: self.rates(&all), all }
     }
 
+    /// The traffic as it would be if no live migration sent anything.
+    pub fn traffic_without_migrations(&self) -> Traffic<'_> {
+        let mut all = self.flows();
+        let senders = all.senders.iter().flat_map(|(sender, paths)| std::iter::repeat_n(*sender, *paths));
+        for (_, flow) in senders.zip(&mut all.flows).filter(|it| matches!(it.0, Sender::Migration(_))) {
+            flow.wants = BitsPerSec(0);
+        }
+        Traffic { world: self, rates: self.rates(&all), all }
+    }
+
     /// A migration's first outgoing and incoming port with all their users, or `None` if it has no path.
     pub fn ports_of(&self, id: MigrationId) -> Option<[PortUse; 2]> {
         let traffic = self.traffic();

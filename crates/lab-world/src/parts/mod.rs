@@ -139,6 +139,9 @@ state! {
         pub luns: Arena<LunId, Lun>,
         pub targets: Arena<TargetId, Target>,
         pub csvs: Arena<CsvId, Csv>,
+        /// The names that a pool's deleted disks and volumes have in old events. No rule reads them.
+        pub former_luns: Vec<(LunId, Name)>,
+        pub former_csvs: Vec<(CsvId, Name)>,
         /// Virtual disks for guests to share.
         pub vhds: Shared<Vec<Vhd>>,
         /// The arrays that are the iSCSI Target Server of a Windows server.
@@ -273,6 +276,8 @@ impl World {
             targets: Arena::default(),
             vms: crate::Vms::default(),
             csvs: Arena::default(),
+            former_luns: Vec::new(),
+            former_csvs: Vec::new(),
             migrations: Arena::default(),
             transfers: Map::new(),
             low_volumes: Vec::new(),

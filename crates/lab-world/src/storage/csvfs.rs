@@ -137,7 +137,7 @@ impl World {
     pub(crate) fn remove_csv(&mut self, csv: CsvId, cx: &mut Cx<'_>) {
         let volume = self.csvs[csv].clone();
         cx.emit_as_cause(Event::CsvRemoved { lun: volume.lun });
-        self.storage_part().csvs.remove(csv);
+        self.forget_csv(csv);
         self.send_wizard_order(Order::ChangeKind(volume.group, GroupKind::Disk(volume.lun)), cx);
         self.on_storage_changed(cx);
     }
@@ -177,7 +177,14 @@ impl World {
     /// Removes the volumes of the cluster in focus, which is being destroyed.
     pub(crate) fn drop_volumes(&mut self) {
         for csv in self.volumes().map(|(csv, _)| csv).collect::<Vec<_>>() {
-            self.storage_part().csvs.remove(csv);
+            self.forget_csv(csv);
+        }
+    }
+
+    fn forget_csv(&mut self, csv: CsvId) {
+        let removed = self.storage_part().csvs.remove(csv);
+        if let Some(volume) = removed.filter(|it| self.is_virtual_disk(it.lun)) {
+            self.storage_part().former_csvs.push((csv, volume.folder));
         }
     }
 
