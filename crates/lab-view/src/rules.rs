@@ -40,6 +40,12 @@ const S2D_LABS: &str = "Real output in microsoft/MSLab";
 const S2D_STATES: &str = "“Storage Spaces health and operational states”, windowsserverdocs";
 const S2D_HEALTH: &str = "“Health Service”, windowsserverdocs";
 const S2D_UPKEEP: &str = "“Failover cluster maintenance procedures”, azure-stack-docs";
+const TEAMING: &str = "“NIC Teaming”, windowsserverdocs";
+const TEAMING_GUIDE: &str = "Microsoft’s NIC Teaming guides for 2012 and 2012 R2";
+const SET: &str = "“RDMA and Switch Embedded Teaming”, windowsserverdocs";
+const CONVERGED: &str = "The Converged NIC guide, windowsserverdocs";
+const MULTICHANNEL: &str = "The pages on SMB Multichannel, windowsserverdocs";
+const BANDWIDTH: &str = "The page on cluster-wide bandwidth control for live migration, windowsserverdocs";
 // Each course is named after the prefix of its rows in `docs/facts/seeds.md`.
 const S1: &str = "Course “Hyper-V R2 cluster with Cluster Shared Volumes”";
 const S2: &str = "Course “A home-made cluster”";
@@ -507,6 +513,116 @@ pub const ALL: &[Rule] = &[
         S2D_LABS,
     ),
     rule("s2d C5", "A virtual disk can grow, but not shrink.", POWERSHELL),
+    rule(
+        "networks T1",
+        "An LBFO team joins 1 to 32 adapters. In the modes Static and Lacp, all of them must be on one physical switch.",
+        TEAMING,
+    ),
+    rule(
+        "networks T2",
+        "An LBFO team balances by a hash, by Hyper-V port or, from 2012 R2 on, dynamically.",
+        TEAMING_GUIDE,
+    ),
+    rule(
+        "networks T3",
+        "A switch-independent LBFO team may have one standby member. Failback takes 30 s. The last member cannot be removed.",
+        "Microsoft’s NIC Teaming guides and its Japanese support blog, 2021-04; windows-powershell-docs",
+    ),
+    rule(
+        "networks T4",
+        "From 2016 on, a virtual switch can team 1 to 8 adapters of the same kind. Such a team is switch-independent, has no standby, and balances dynamically or by Hyper-V port.",
+        SET,
+    ),
+    rule(
+        "networks T5",
+        "One connection uses one member of a team. With HyperVPort, so does all traffic of a virtual adapter.",
+        TEAMING,
+    ),
+    rule(
+        "networks T6",
+        "When a link drops, its traffic moves to the other members. The lab assumes that this takes no time, and that only the state of the link counts.",
+        TEAMING,
+    ),
+    rule(
+        "networks T7",
+        "A virtual switch can be bound to an LBFO team up to 2019. In 2022 that needs -AllowNetLbfoTeams, and 2025 refuses it.",
+        "Microsoft’s list of deprecated features; reports 139 and 302 of the eryph project on GitHub",
+    ),
+    rule(
+        "networks T8",
+        "A member must be a physical adapter that no other team or virtual switch has. The lab assumes that Windows refuses any other.",
+        SET,
+    ),
+    rule(
+        "networks A1",
+        "An external switch gives the host a virtual adapter, unless told not to. Its speed is the sum of the team’s members.",
+        CONVERGED,
+    ),
+    rule(
+        "networks A2",
+        "A virtual adapter may land on any member. In an embedded team, a team mapping chooses the member.",
+        CONVERGED,
+    ),
+    rule(
+        "networks A3",
+        "Two adapters reach each other only in the same VLAN, and only if both switch ports carry it.",
+        CONVERGED,
+    ),
+    rule(
+        "networks A4",
+        "A missing VLAN leaves the link up. So no team fails over, a live migration succeeds, and a protected network does not move the VM.",
+        "Derived from networks A3 and T6",
+    ),
+    rule(
+        "networks A5",
+        "The cluster has one network for each subnet. It sees the adapters that have an address, not the members of a team.",
+        MULTICHANNEL,
+    ),
+    rule(
+        "networks A6",
+        "An interface that reaches no other is Failed, and one that misses some is Unreachable, even if Windows shows its adapter as Up.",
+        "Win32 Failover Cluster API enumerations",
+    ),
+    rule(
+        "networks A7",
+        "If jumbo frames are set on only a part of the path, pings work and live migrations fail. The lab assumes that every frame that is too large is lost.",
+        "A case on the blog Working Hard In IT",
+    ),
+    rule(
+        "networks B1",
+        "Whether a virtual switch takes weights, absolute minimums or neither is fixed when it is created.",
+        POWERSHELL,
+    ),
+    rule(
+        "networks B2",
+        "Weights run from 1 to 100. On a full port, each adapter is sure of its weight divided by the sum of all. Adapters without one share the default flow.",
+        POWERSHELL,
+    ),
+    rule(
+        "networks B3",
+        "MaximumBandwidth, in bits per second, caps a virtual adapter even on an idle link.",
+        POWERSHELL,
+    ),
+    rule(
+        "networks B4",
+        "SMB Multichannel uses all the fastest adapters at once. A transfer goes on while one path is left.",
+        MULTICHANNEL,
+    ),
+    rule(
+        "networks B5",
+        "An SMB bandwidth limit needs the feature FS-SMBBW and is at least 1 MB per second. It applies to a live migration only if that uses SMB.",
+        POWERSHELL,
+    ),
+    rule(
+        "networks B6",
+        "From 2022 on, with FS-SMBBW, the cluster by default limits live migration over SMB to a quarter of a node’s bandwidth.",
+        BANDWIDTH,
+    ),
+    rule(
+        "networks B7",
+        "A live migration without a limit fills its ports, and delays the storage traffic on them. The lab assumes that they share a port fairly.",
+        BANDWIDTH,
+    ),
     rule("S0-02", "When a host fails without warning, its VMs stop with it.", S0),
     rule("S0-23", "A virtual Fibre Channel port needs a host bus adapter that supports NPIV.", S0),
     rule("S0-24", "A VM has at most four virtual host bus adapters.", S0),

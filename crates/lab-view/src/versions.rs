@@ -28,9 +28,11 @@ const MIGRATION: &str = "Migration";
 const STORAGE: &str = "Storage";
 const UPDATES: &str = "Updates and upgrades";
 const HOSTS: &str = "Hosts";
+const NETWORKS: &str = "Networks";
 const VMS: &str = "Virtual machines";
 const SETTINGS: &str = "Properties and their defaults";
-const TOPICS: [&str; 9] = [NODES, QUORUM, PLACEMENT, MIGRATION, STORAGE, UPDATES, HOSTS, VMS, SETTINGS];
+const TOPICS: [&str; 10] =
+    [NODES, QUORUM, PLACEMENT, MIGRATION, STORAGE, NETWORKS, UPDATES, HOSTS, VMS, SETTINGS];
 
 const NONE: &str = "–";
 
@@ -121,14 +123,14 @@ fn host_facts(era: WindowsVersion) -> Vec<Fact> {
         fact(HOSTS, "Clustering in the Standard edition", yes_no(standard_clusters)),
         fact(HOSTS, "Clustering in the free Hyper-V Server", yes_no(hyper_v_server_clusters)),
         fact(HOSTS, "Clusters without a domain", yes_no(workgroup_clusters)),
-        fact(HOSTS, "Switch Embedded Teaming", yes_no(embedded_teaming)),
-        fact(HOSTS, "An embedded team balances by Hyper-V port by default", yes_no(teams_by_port)),
-        fact(HOSTS, "NIC Teaming (LBFO)", yes_no(lbfo)),
-        fact(HOSTS, "Dynamic load balancing in a team", yes_no(dynamic_teaming)),
-        fact(HOSTS, "A virtual switch on an LBFO team", if may_force_switch_on_lbfo { "with -AllowNetLbfoTeams".into() } else { yes_no(switch_on_lbfo) }),
-        fact(HOSTS, "Minimum and maximum bandwidth of virtual adapters", yes_no(manages_bandwidth)),
-        fact(HOSTS, "SMB bandwidth limits", yes_no(smb_limits)),
-        fact(HOSTS, "The cluster limits live migration over SMB", yes_no(limits_smb_migrations)),
+        fact(NETWORKS, "Switch Embedded Teaming", yes_no(embedded_teaming)),
+        fact(NETWORKS, "An embedded team balances by Hyper-V port by default", if embedded_teaming { yes_no(teams_by_port) } else { NONE.into() }).assumed_if(teams_by_port),
+        fact(NETWORKS, "NIC Teaming (LBFO)", yes_no(lbfo)),
+        fact(NETWORKS, "Dynamic load balancing in a team", yes_no(dynamic_teaming)),
+        fact(NETWORKS, "A virtual switch on an LBFO team", if may_force_switch_on_lbfo { "with -AllowNetLbfoTeams".into() } else { yes_no(switch_on_lbfo) }),
+        fact(NETWORKS, "Minimum and maximum bandwidth of virtual adapters", yes_no(manages_bandwidth)),
+        fact(NETWORKS, "SMB bandwidth limits", yes_no(smb_limits)),
+        fact(NETWORKS, "The cluster limits live migration over SMB", yes_no(limits_smb_migrations)),
         fact(UPDATES, "Rolling upgrade to the next version", yes_no(takes_next_version)).assumed_if(era == WindowsVersion::Ws2025),
         fact(UPDATES, "VM configuration versions", range(vm_versions)),
         fact(MIGRATION, "Processors must have the same stepping", yes_no(compares_steppings)),

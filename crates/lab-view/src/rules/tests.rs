@@ -49,11 +49,11 @@ fn marks(citation: &str) -> usize {
         |word: &str, sign: char| word.strip_prefix(sign).is_some_and(|rest| rest.parse::<u32>().is_ok());
     let number = |word: &str| word.strip_prefix('R')?.parse::<usize>().ok();
     let row = |word: &str| word.len() == 5 && word.starts_with('S') && word.as_bytes()[2] == b'-';
-    let is_of_s2d =
-        |word: &str| citation.contains("s2d") && "CDJMPSTV".chars().any(|sign| numbered(word, sign));
+    let has_letters = citation.contains("s2d") || citation.contains("networks");
+    let is_lettered = |word: &str| has_letters && "ABCDJMPSTV".chars().any(|sign| numbered(word, sign));
     let marks = words(citation).map(|word| match word.split_once('–') {
         Some((first, last)) => number(last).zip(number(first)).map_or(0, |(last, first)| last - first + 1),
-        None => usize::from(numbered(word, '§') || numbered(word, 'R') || is_of_s2d(word) || row(word)),
+        None => usize::from(numbered(word, '§') || numbered(word, 'R') || is_lettered(word) || row(word)),
     });
     marks.sum()
 }
@@ -92,12 +92,13 @@ fn a_citation_names_its_rules_in_order() {
 }
 
 /// The headings of the page of rules, each with the beginnings of the citations below it.
-const SECTIONS: [(&str, &[&str]); 10] = [
+const SECTIONS: [(&str, &[&str]); 11] = [
     ("Quorum", &["quorum"]),
     ("Membership and events", &["membership", "events"]),
     ("Migration", &["migration"]),
     ("Storage", &["storage", "space", "letters"]),
     ("Storage Spaces Direct", &["s2d"]),
+    ("Converged networks", &["networks"]),
     ("Roles", &["roles", "sites"]),
     ("Virtual machines", &["memory", "hyper-v", "guest-clusters"]),
     ("Operation", &["validation", "directory", "updating", "upgrade", "powershell"]),
