@@ -36,7 +36,7 @@ macro_rules! named {
     )*};
 }
 named!(
-    ArrayId: arrays.name, CsvId: csvs.folder, HostId: hosts.name, LunId: luns.name, NetworkId: networks.name,
+    ArrayId: arrays.name, HostId: hosts.name, NetworkId: networks.name,
     NicId: nics.name, ServiceId: services.spec.name, TargetId: targets.iqn, VmId: vms.name
 );
 
@@ -51,12 +51,18 @@ macro_rules! looked_up {
 }
 looked_up!(
     FaultTarget: struck,
+    CsvId: |world: &World, id| or_former(world.csvs.get(id).map(|it| &it.folder), &world.former_csvs, id),
+    LunId: |world: &World, id| or_former(world.luns.get(id).map(|it| &it.name), &world.former_luns, id),
     NodeId: node_name,
     NodeSet: node_names,
     GroupId: |world: &World, group| world.group_name(group).to_string(),
     MigrationId: |world: &World, id| world.migrations.get(id).map(|it| it.vm).text(world),
     SimDuration: |_, time| span(time)
 );
+
+fn or_former<Id: Copy + PartialEq>(name: Option<&Name>, former: &[(Id, Name)], id: Id) -> String {
+    name.or_else(|| Some(&former.iter().find(|it| it.0 == id)?.1)).map_or("?", Name::as_str).to_owned()
+}
 
 impl<T: Value> Value for Option<T> {
     fn text(&self, world: &World) -> String {

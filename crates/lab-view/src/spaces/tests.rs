@@ -163,3 +163,17 @@ fn there_is_no_array_to_see_or_to_lose() {
         [3, 0, 0, 0, 0]
     );
 }
+
+#[test]
+fn a_deleted_volume_keeps_its_name_in_old_events() {
+    let mut lab = lab(2);
+    let volume = lab_world::spaces::VolumeSpec::new("Scratch".into(), lab_units::Bytes::gib(100));
+    give(&mut lab, Command::Spaces(Box::new(Order::AddVolume(volume))), 60);
+    let sentences = |lab: &Session| -> Vec<String> {
+        lab.log().iter().map(|it| crate::explain::sentence(lab.world(), &it.event)).collect()
+    };
+    let (before, luns) = (sentences(&lab), lab.world().luns.len());
+    give(&mut lab, Command::Spaces(Box::new(Order::RemoveVolume("Scratch".into()))), 60);
+    assert_eq!(lab.world().luns.len(), luns - 1);
+    assert_eq!(sentences(&lab)[..before.len()], before);
+}
