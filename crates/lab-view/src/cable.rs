@@ -17,11 +17,12 @@ pub enum CableFault {
 }
 
 impl CableFault {
+    /// A virtual adapter of a host has no cable, so it is never unplugged.
     pub fn of(world: &World, nic: NicId) -> Option<Self> {
         let has = |name| world.faults.iter().any(|it| it.struck == FaultTarget::Nic(nic) && it.name == name);
         let is_pulled = is_pulled_storage_cable(world, nic);
         if !world.nics[nic].enabled || is_pulled && !carries_other_traffic(world, nic) {
-            return Some(Self::Unplugged);
+            return (!is_virtual_adapter(world, nic)).then_some(Self::Unplugged);
         }
         match (has("NicSendLost"), has("NicReceiveLost")) {
             (true, true) => Some(Self::BothLost),
@@ -49,6 +50,11 @@ impl CableFault {
     }
 }
 
+/// True for a host's adapter on a virtual switch, and for that of an LBFO team.
+pub(crate) fn is_virtual_adapter(world: &World, id: NicId) -> bool {
+    world.nics.get(id).is_some_and(|nic| !world.is_physical(id) && world.vm_of(nic.host).is_none())
+}
+
 /// Where the arrays are on a network, a host's storage cable is that of its adapter there.
 pub fn is_pulled_storage_cable(world: &World, nic: NicId) -> bool {
     let nic = &world.nics[nic];
@@ -60,5 +66,7 @@ fn carries_other_traffic(world: &World, id: NicId) -> bool {
     let nic = &world.nics[id];
     let cluster = world.cluster_of(nic.host).and_then(|cluster| world.clusters.get(cluster));
     cluster.and_then(|it| it.networks.get(&nic.network)).is_some_and(|role| *role != NetworkRole::None)
+        || world.team_with(id).is_some()
+        || is_virtual_adapter(world, id)
         || world.hosts[nic.host].switches.iter().any(|switch| switch.kind == SwitchKind::External(id))
 }

@@ -15,10 +15,9 @@ mod upkeep;
 mod value;
 
 use lab_units::Name;
-use lab_world::World;
+use lab_world::{Event, World};
 
 use crate::record::Entry;
-pub(crate) use events::describe;
 use value::Value;
 
 /// The record, the sentence and the rule of one event.
@@ -30,6 +29,15 @@ pub(crate) struct Description<'a> {
     sentence: &'static str,
     /// A citation, and the part of its rule that applied.
     rule: Option<(&'static str, &'static str)>,
+}
+
+/// Describes an event. `world` must be focused on the event's cluster.
+pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
+    let plain = events::describe(world, event);
+    match crate::converged::hooks_for(world) {
+        Some(hooks) => (hooks.reword)(plain, event),
+        None => plain,
+    }
 }
 
 impl<'a> Description<'a> {

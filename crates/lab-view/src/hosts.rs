@@ -80,7 +80,9 @@ pub struct NicView {
     pub id: NicId,
     /// Its name in Windows.
     pub name: Name,
+    /// The switch of a physical adapter, or the subnet of a virtual one.
     pub network: NetworkId,
+    /// Empty for a member of a team.
     pub address: Name,
     pub enabled: bool,
 }
@@ -204,6 +206,7 @@ pub fn node_state(host: &Host) -> Option<NodeState> {
     Some(NodeState { node: member.node, status, quorate })
 }
 
+/// The physical switches, and the subnets that they carry; [`World::is_carried`] tells them apart.
 pub fn networks(world: &World) -> Vec<NetworkView> {
     world
         .networks
@@ -251,5 +254,6 @@ pub fn purpose(world: &World, id: NetworkId) -> Purpose {
 
 fn has_virtual_switch(world: &World, id: NetworkId) -> bool {
     let mut switches = world.hosts.values().flat_map(|host| &host.switches);
-    switches.any(|switch| matches!(switch.kind, SwitchKind::External(nic) if world.nics.get(nic).is_some_and(|it| it.network == id)))
+    let lan = world.lan_of(id);
+    !world.is_carried(id) && switches.any(|switch| matches!(switch.kind, SwitchKind::External(nic) if world.nics.get(nic).is_some_and(|it| world.lan_of(it.network) == lan)))
 }

@@ -234,7 +234,7 @@ fn sentence(world: &World, migration: &Migration, stage: Stage, live: Option<&Li
         Stage::Setup => {
             format!("{to} prepares an empty copy of {vm} and reserves memory for it. Nothing is copied yet.")
         }
-        Stage::Copying => copying_sentence(migration, live, &vm),
+        Stage::Copying => copying_sentence(world, migration, live, &vm),
         Stage::Blackout => {
             let reason = migration.reason.as_ref().map(reason_sentence).unwrap_or_default();
             format!("{vm} is paused while its last memory is sent. {reason}")
@@ -269,12 +269,14 @@ fn blackout_parts(migration: &Migration) -> Option<String> {
     ))
 }
 
-fn copying_sentence(migration: &Migration, live: Option<&Live>, vm: &Name) -> String {
+fn copying_sentence(world: &World, migration: &Migration, live: Option<&Live>, vm: &Name) -> String {
     let Some(live) = live else { return String::new() };
     let rate = migration.rate.bytes_per_sec();
     if migration.cut.is_some() {
+        // Jumbo frames can get lost on a network that is up.
+        let state = if world.is_converged() { "lets no data through" } else { "is down" };
         return format!(
-            "The network to the destination is down. The copy of {vm} waits, and is cancelled after 20 s."
+            "The network to the destination {state}. The copy of {vm} waits, and is cancelled after 20 s."
         );
     }
     let written = writes_per_second(migration);

@@ -22,11 +22,12 @@ use lab_world::World;
 use crate::availability::Ledger;
 pub use crate::weak_point::Service;
 pub use cause::Cause;
+pub(crate) use cause::{AT_ONCE, Suspect};
 pub use impact::{Impact, Phase, State, impact_of, impacts};
 pub use segment::{End, Segment, Timing};
 pub use summary::Summary;
-pub(crate) use why::outage_of;
 pub use why::{Explanation, why};
+pub(crate) use why::{outage_of, subject};
 
 /// The impact on users since some moment.
 #[derive(Clone, Debug, PartialEq, Eq)]

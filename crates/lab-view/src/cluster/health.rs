@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use lab_cluster::{ClusterService, Database, GroupState, Witness, WitnessHealth};
 use lab_units::{HostId, NodeId, NodeSet};
 use lab_world::World;
+use lab_world::converged::TeamStatus;
 use lab_world::state::{InstanceState, NetworkRole, Power};
 
 use crate::storage::{LunState, lun_state};
@@ -86,6 +87,8 @@ pub fn trouble(world: &World) -> Option<&'static str> {
         "A shared volume is not online."
     } else if has_role_down(world, database) {
         "A role is down."
+    } else if world.is_converged() && has_vm_cut_off(world) {
+        "Users cannot reach a VM."
     } else if database.witness_stopped {
         "The witness is offline."
     } else if database.witness.is_some() && world.witness_health(database) != WitnessHealth::Online {
@@ -93,7 +96,8 @@ pub fn trouble(world: &World) -> Option<&'static str> {
     } else if !database.networks.is_empty() || !database.interfaces.is_empty() {
         "A network or an adapter is down."
     } else {
-        return (crate::spaces::hooks_for(world)?.trouble)(world);
+        let volume = crate::spaces::hooks_for(world).and_then(|it| (it.trouble)(world));
+        return volume.or(has_degraded_team(world).then_some("A team has lost a member."));
     })
 }
 
@@ -102,4 +106,14 @@ fn has_role_down(world: &World, database: &Database) -> bool {
     let instances = world.node_hosts().flat_map(|host| world.hosts[host].instances.values());
     database.groups.values().any(|group| group.state == GroupState::Failed)
         || instances.into_iter().any(|instance| instance.state == InstanceState::Critical)
+}
+
+fn has_vm_cut_off(world: &World) -> bool {
+    let mut instances = world.node_hosts().flat_map(|host| world.hosts[host].instances.iter());
+    instances.any(|(vm, instance)| instance.state.runs() && world.is_cut_off(*vm))
+}
+
+fn has_degraded_team(world: &World) -> bool {
+    let mut degraded = world.teams().iter().filter(|team| team.status() != TeamStatus::Up);
+    degraded.any(|team| world.cluster_of(world.nics[team.adapter].host) == Some(world.cluster_id()))
 }

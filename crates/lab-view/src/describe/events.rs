@@ -15,8 +15,7 @@ use crate::record::network_names;
 use crate::storage::{mode_sentence, mode_word};
 use crate::text::{count, rate};
 
-/// Describes an event. `world` must be focused on the event's cluster.
-pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
+pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
     let new = |name| Description::new(world, name);
     let of_nic = |name, nic: &NicId| match world.nics.get(*nic) {
         Some(adapter) => new(name).by(&adapter.host).field("nic", nic),

@@ -1,16 +1,22 @@
 //! The events of teams, VLANs and limits.
 
+use lab_cluster::settings::table::VLAN;
 use lab_units::{Name, NicId};
-use lab_world::World;
 use lab_world::converged::{
     AdapterChange, BandwidthChange, MemberState, NetworkEdit, TeamChange, TeamEvent, TeamStatus,
 };
+use lab_world::fault::{Fault, FaultTarget};
+use lab_world::upkeep::UpkeepEvent;
+use lab_world::upkeep::edit::{Edit, VmEdit};
+use lab_world::{Event, World};
 
 use super::Description;
+use crate::cable::is_virtual_adapter;
 
 pub(crate) fn team_event<'a>(world: &'a World, event: &TeamEvent) -> Description<'a> {
     let new = |name| {
         Description::new(world, name)
+            .by(&event.host)
             .field("host", &event.host)
             .field("team", &event.team)
             .field("member", &adapter(world, event.member))
@@ -29,6 +35,73 @@ pub(crate) fn team_event<'a>(world: &'a World, event: &TeamEvent) -> Description
         MemberState::Active | MemberState::Standby => {
             new("TeamMemberBack").text("{member} of {host} is back in the team {team}.")
         }
+    }
+}
+
+/// Corrects the sentences that take every network for a switch, and every adapter for a cable.
+pub(crate) fn reword<'a>(plain: Description<'a>, event: &Event) -> Description<'a> {
+    let world = plain.world;
+    let is_switch =
+        |id| world.teams().iter().flat_map(|it| &it.members).any(|it| world.nics[*it].network == id);
+    match *event {
+        Event::NetworkCut { network, pairs: 0 }
+        | Event::FaultInjected(Fault { name: "NetworkDown", struck: FaultTarget::Network(network) })
+            if is_switch(network) =>
+        {
+            plain.detail("switch", &network).text("The switch {switch} went down.")
+        }
+        Event::NetworkMended(network) if is_switch(network) => {
+            plain.text("The switch {network} works again.")
+        }
+        Event::NicAdded(nic) if is_virtual_adapter(world, nic) => {
+            plain.text("Windows on {who} shows the new adapter {nic}.")
+        }
+        Event::NicEnabled { nic, enabled } if is_virtual_adapter(world, nic) => plain.text_either(
+            enabled,
+            "The adapter {nic} of {who} was enabled.",
+            "The adapter {nic} of {who} was disabled.",
+        ),
+        Event::NicAdded(nic) if !world.nics.contains(nic) => plain.text("A former adapter was added."),
+        Event::NicEnabled { nic, enabled } if !world.nics.contains(nic) => {
+            plain.text_either(enabled, "A former adapter was enabled.", "A former adapter was disabled.")
+        }
+        Event::VmReachable { reachable, .. } if !world.teams().is_empty() => plain.text_either(
+            reachable,
+            "The users of {vm} reach it again.",
+            "{vm} runs, but its users cannot reach it.",
+        ),
+        Event::Upkeep(UpkeepEvent::Edited(ref edit)) => reword_edit(plain, edit),
+        _ => plain,
+    }
+}
+
+fn reword_edit<'a>(plain: Description<'a>, edit: &Edit) -> Description<'a> {
+    match edit {
+        Edit::Vm(_, VmEdit::Store(stored)) if stored.key.is(VLAN.name) => {
+            let change = of_adapter(plain.world, &stored.part, &AdapterChange::Vlan(stored.value.clone()));
+            plain.detail("change", &change).text("{vm} {change}.")
+        }
+        Edit::Network(edit) => match &**edit {
+            NetworkEdit::ChangeAdapter(_, nic, AdapterChange::PortVlans(list)) => plain
+                .detail("nic", nic)
+                .detail("vlans", &port_vlans(list.as_ref()))
+                .text("The switch port of {nic} on {host} was set to carry {vlans}.")
+                .rule(
+                    "facts: networks A4",
+                    "A port drops the frames of a VLAN that it does not carry, but its link stays up.",
+                ),
+            _ => plain,
+        },
+        _ => plain,
+    }
+}
+
+fn port_vlans(list: Option<&Name>) -> String {
+    match list.map(Name::as_str) {
+        None => "every VLAN".to_owned(),
+        Some("0") => "no tagged VLAN".to_owned(),
+        Some(list) if list.contains([',', '-']) => format!("only some VLANs ({})", list.replace(',', ", ")),
+        Some(only) => format!("only VLAN {only}"),
     }
 }
 
@@ -80,13 +153,7 @@ fn of_adapter(world: &World, name: &Name, change: &AdapterChange) -> String {
         AdapterChange::Mapping(Some(member)) => format!("mapped {name} to {}", adapter(world, *member)),
         AdapterChange::Mapping(None) => format!("removed the team mapping of {name}"),
         AdapterChange::Frame(bytes) => format!("set the frame size of {name} to {bytes} bytes"),
-        AdapterChange::PortVlans(None) => format!("now gets every VLAN on the switch port of {name}"),
-        AdapterChange::PortVlans(Some(list)) if list.is("0") => {
-            format!("now gets no tagged VLAN on the switch port of {name}")
-        }
-        AdapterChange::PortVlans(Some(list)) => {
-            format!("now gets only VLAN {list} tagged on the switch port of {name}")
-        }
+        AdapterChange::PortVlans(list) => format!("gets {} on {name}", port_vlans(list.as_ref())),
     }
 }
 

@@ -35,6 +35,7 @@ pub(super) fn main_cause(world: &World, log: &Log<Record<Event>>, record: &Recor
     }
     let found = match Kind::of(&record.event) {
         Kind::Cluster(host, event) => past.of_cluster_event(host, event),
+        Kind::RouteUp(..) if world.is_converged() && past.follows_repair() => None,
         Kind::RouteUp(host, peer, network) => past.of_route_up(host, peer, network),
         Kind::VmStarts(vm) => past.of_start(vm),
         Kind::MigrationStarts(vm, from, _) => past.of_move(world.vms.get(vm).and_then(|vm| vm.group), from),
@@ -154,6 +155,20 @@ impl<'a> Lookback<'a> {
             ClusterEvent::DrainMoveFailed { group, node } => self.of_failed_drain_move(*group, *node),
             _ => None,
         }
+    }
+
+    /// On a team, a route can come up through a change to a port, a member or a switch that is not on its network.
+    fn follows_repair(&self) -> bool {
+        let cause = self.record.cause.and_then(|id| self.log.get(id.0 as usize)).map(|it| &it.event);
+        matches!(
+            cause,
+            Some(
+                Event::Upkeep(_)
+                    | Event::NicEnabled { .. }
+                    | Event::NetworkMended(_)
+                    | Event::NetworkCut { .. }
+            )
+        )
     }
 
     /// True if the record is under a second old, so the same message can have caused both events.

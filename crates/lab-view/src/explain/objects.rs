@@ -37,6 +37,7 @@ pub fn objects_of(world: &World, event: &Event) -> Vec<ObjectRef> {
         Event::PathChanged { host, network, .. }
         | Event::PathConnected { host, network, .. }
         | Event::FabricPath { host, fabric: network, .. } => cables(world, host, |its| its == network),
+        Event::Upkeep(UpkeepEvent::Team(ref event)) => vec![Cable(event.member), Host(event.host)],
         Event::VmReachable { vm, network, .. } => vec![Vm(vm), Network(network)],
         Event::MigrationStarted { vm, to, network, .. } => vec![Vm(vm), Host(to), Network(network)],
         Event::VmStartFailed { vm, host, .. } | Event::VmStarting { vm, host, .. } => {

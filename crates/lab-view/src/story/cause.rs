@@ -16,7 +16,7 @@ use crate::record::node_name;
 use crate::text::listed;
 
 /// An order reaches the cluster and is logged within this time (assumed).
-pub(super) const AT_ONCE: SimDuration = SimDuration::from_secs(1);
+pub(crate) const AT_ONCE: SimDuration = SimDuration::from_secs(1);
 
 /// A command or an event that an explanation names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,7 +32,7 @@ pub struct Cause {
 
 /// How a command can be a cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Suspect {
+pub(crate) enum Suspect {
     /// It removes something, which can matter long afterwards.
     Failure,
     /// It is blamed only for its immediate effect. An earlier move is not the cause if the new host fails.
@@ -75,6 +75,9 @@ pub(super) fn suspect(command: &Command) -> Option<Suspect> {
         | Command::SetZone { .. }
         | Command::Guest(GuestCommand::Connect { .. })
         | Command::Upkeep(Upkeep::Edit(Edit::Vm(_, VmEdit::Connect(..)))) => Some(Suspect::Order),
+        Command::Upkeep(Upkeep::Edit(edit)) if edit.is_converged() => {
+            (crate::converged::hooks().suspect)(edit)
+        }
         _ => None,
     }
 }

@@ -19,6 +19,9 @@ impl Summary {
         let (id, migration) = copying.next()?;
         let (vm, to) = (&world.vms.get(migration.vm)?.name, world.host_name(migration.to));
         let state = match (migration.cut, migration.passes.len()) {
+            (Some(_), _) if world.is_converged() => {
+                format!("No data gets through to {to}, so the copy waits.")
+            }
             (Some(_), _) => format!("The network to {to} is down, so the copy waits."),
             (None, 0) => "The first pass copies all of it. Users are served meanwhile.".to_owned(),
             (None, _) => "Each further pass copies what the guest changed during the one before.".to_owned(),

@@ -235,8 +235,11 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         }
         (Reason::NoRole, _) => down("A cluster restarts only VMs that are clustered roles."),
         (Reason::Unreachable, _) => {
-            let network =
-                world.network_of_users(vm).map(|network| format!(" on {}", world.networks[network].name));
+            // Behind teams, users are on no switch in particular.
+            let network = world
+                .network_of_users(vm)
+                .filter(|_| world.teams().is_empty())
+                .map(|network| format!(" on {}", world.networks[network].name));
             format!("{names} {is} running, but {its} users{} cannot reach {it}.", network.unwrap_or_default())
         }
     }

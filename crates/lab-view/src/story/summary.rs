@@ -85,7 +85,13 @@ impl Story {
             deadline: wait.map(|wait| wait.until).or(self.deadline),
             ..Summary::new(mark, headline, trigger(session, impact).unwrap_or_default())
         };
-        Some(summary.followed_by([reason]).followed_by(groups.into_iter().map(|group| group.text)))
+        let obstacle =
+            crate::converged::hooks_for(session.world()).and_then(|it| (it.why_cut_off)(session, impact));
+        Some(
+            summary
+                .followed_by([obstacle.unwrap_or(reason)])
+                .followed_by(groups.into_iter().map(|group| group.text)),
+        )
     }
 }
 

@@ -30,7 +30,7 @@ pub struct Explanation {
     pub felt: String,
     /// False if every VM and service stayed up.
     pub has_impact: bool,
-    /// The cause, in one sentence.
+    /// The cause, in one sentence. What was wrong with teams, VLANs or shared ports follows it.
     pub cause: String,
     /// The causes that this sentence names, in time order.
     pub causes: Vec<Cause>,
@@ -40,7 +40,7 @@ pub struct Explanation {
     pub outage: Option<Impact>,
     /// The steps in time order.
     pub steps: Vec<Step>,
-    /// What prolongs the outage, if it is ongoing.
+    /// What prolongs the outage, if it is ongoing, or what is still wrong with the network.
     pub now: Option<String>,
 }
 
@@ -72,7 +72,7 @@ pub fn why(session: &Session, event: EventId) -> Option<Explanation> {
     let mut anchors = outage.as_ref().map_or_else(Vec::new, |outage| turning_points(session, outage));
     anchors.extend(causes.iter().filter_map(|cause| cause.event).chain([event]));
     let pause = if felt.is_empty() { disk_io::pause_sentence(session, &causes) } else { None };
-    Some(Explanation {
+    let mut answer = Explanation {
         felt: pause.unwrap_or_else(|| sentences::impact_sentence(&felt)),
         has_impact: !felt.is_empty(),
         cause: cause_sentence(&causes, effect.start()),
@@ -81,7 +81,11 @@ pub fn why(session: &Session, event: EventId) -> Option<Explanation> {
         now: outage.as_ref().and_then(|outage| sentences::ongoing_sentence(world, outage)),
         causes,
         outage,
-    })
+    };
+    if let Some(hooks) = crate::converged::hooks_for(world) {
+        (hooks.explain)(session, record, &mut answer);
+    }
+    Some(answer)
 }
 
 /// Good news and the blackout of a live migration are traced in the log. A replay would blame them on the earlier failure
@@ -98,7 +102,7 @@ fn is_harm(effect: &Effect<'_>, root: Option<Suspect>) -> bool {
 }
 
 /// The VM or service whose state an event reports.
-pub(super) fn subject(world: &World, event: &Event) -> Option<Service> {
+pub(crate) fn subject(world: &World, event: &Event) -> Option<Service> {
     match event {
         Event::MigrationFailed { .. }
         | Event::Cluster {

@@ -19,7 +19,7 @@ pub(super) struct Footprint {
     network: Option<NetworkId>,
     /// The networks that can each replace it. Empty if the failure changed more than the health of its network.
     alternatives: Vec<NetworkId>,
-    /// It started a copy of memory or files, which runs over one network only.
+    /// It started a copy of memory or files, which may depend on one network. With SMB Multichannel, its speed does.
     copies: bool,
 }
 
@@ -84,8 +84,8 @@ fn is_copy(event: &Event) -> bool {
 /// True if no storage, guest, service, management server or user of a VM depends on the network.
 fn carries_only_cluster_traffic(world: &World, network: NetworkId) -> bool {
     let has_only_hosts = world.hosts.with_guests().len() == world.hosts.len();
-    // The network under a virtual adapter may carry other networks.
-    let has_only_cables = world.nics.values().all(|nic| nic.switch.is_none());
+    // With teams or VLANs, a switch or a member carries several networks, and the spare path may lack a VLAN.
+    let has_only_cables = !world.is_converged();
     let is_plain =
         has_only_hosts && has_only_cables && world.clusters.len() == 1 && world.services.is_empty();
     // The copies of Storage Spaces Direct may take any network between the nodes.
