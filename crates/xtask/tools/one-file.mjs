@@ -18,7 +18,7 @@ const script = [
   read("boot.js"),
 ].join("\n").replaceAll("\r", "");
 
-const style = ["style.css", "lab.css", "later.css", "console.css", "docs/docs.css"]
+const style = ["style.css", "lab.css", "later.css", "panels.css", "console.css", "docs/docs.css"]
   .map((name) => read(name))
   .join("")
   .replace(/url\("?(fonts\/.*?)"?\)/g, (_, font) => `url(data:font/woff2;base64,${read(font, "base64")})`);

@@ -46,9 +46,16 @@ pub(super) async fn with_lab_styles<T>(
     if dom::load_styles("lab").await { Ok(part) } else { Err(LoadFailed) }
 }
 
-/// Loads the panels' style sheet. If that fails, they still work unstyled.
-async fn load_later_styles() {
+/// Loads the styles of a lesson and its controls. If that fails, they still work unstyled.
+async fn load_lesson_styles() {
     dom::load_styles("later").await;
+}
+
+/// The same for all panels, dialogs and pages.
+async fn load_later_styles() {
+    yew::platform::spawn_local(load_lesson_styles());
+    dom::load_styles("panels").await;
+    load_lesson_styles().await;
 }
 
 /// Returns whether the sheet has arrived. The console works without it, but the editor does not.
@@ -99,7 +106,7 @@ entries! {
     editor: editor_panel -> DrawPiece = panels::draw_editor;
     lessons: lessons -> OpenLesson = with_late(open_lesson);
     address: short_address -> fn(String) -> Resolving = crate::state::short_address::resolve;
-    lessons: take_over -> fn(&Page, &lesson::PreviewState) -> Result<(), Reason> = with_late(lesson::take_over);
+    lessons: take_over -> TakeOver = with_late(lesson::take_over);
     lessons: openings -> fn() -> Vec<(&'static str, String)> = with_late(lesson::course_openings);
     pages: pages -> ShowPage = with_late(crate::app::pages::show);
     import: import -> ShowPage = with_late(import::show);
@@ -111,12 +118,12 @@ entries! {
 
 pub(super) use entry::{
     autosave, guard, open_files, opening_in_link, openings, presets, replay, samples, share, short_address,
-    take_over,
 };
 
 pub(super) type DrawPiece = fn(Piece) -> yew::Html;
 type OpenLesson = fn(&Route, Option<&str>) -> Result<Option<(Lab, Vec<String>)>, Reason>;
 type Prepare = fn(&Route, &str) -> Option<super::preview::Show>;
+type TakeOver = fn(&Page, &lesson::PreviewState) -> Result<(), Reason>;
 type ShowPage = fn(Subpage, EnterLab);
 type Replay = fn(Route, &str, EnterRun) -> Result<(), Reason>;
 
@@ -145,11 +152,16 @@ pub(super) async fn lessons() -> Result<OpenLesson, LoadFailed> {
     entry::lessons().await
 }
 
+pub(super) async fn take_over() -> Result<TakeOver, LoadFailed> {
+    yew::platform::spawn_local(load_later_styles());
+    entry::take_over().await
+}
+
 /// The code that shows a lesson from its opening, with the stage.
 pub(super) async fn preview() -> Result<Prepare, LoadFailed> {
-    yew::platform::spawn_local(load_later_styles());
+    yew::platform::spawn_local(load_lesson_styles());
     STAGE.set(Some(entry::stage().await?));
-    load_later_styles().await;
+    load_lesson_styles().await;
     entry::preview().await
 }
 
