@@ -18,6 +18,10 @@ use crate::widget::status::Mark;
 
 /// The story so far. Before the first command, it is the present state.
 pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
+    of_last_command(lab, ledger).with_networks(&lab.session)
+}
+
+fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
     let (session, world) = (&lab.session, lab.session.world());
     let Some(last) = session.journal()[..session.played()].last() else { return present_state(world) };
     if let Some((event, text)) = last_command_failure(session) {
