@@ -22,7 +22,7 @@ impl World {
     /// What the server gets in place of an answer.
     pub fn reach_agent(&self, host: HostId) -> Result<(), Answer> {
         let cloud = self.cloud.as_ref().filter(|_| self.runs_windows(host)).ok_or(Answer::NoRoute)?;
-        if !self.nic_on(host, cloud.network).is_some_and(|nic| self.gets_through(nic)) {
+        if !self.nic_towards(host, cloud.network).is_some_and(|nic| self.gets_through(nic)) {
             return Err(Answer::NoRoute);
         }
         cloud.agent(host).filter(|agent| !agent.is_hung).map(drop).ok_or(Answer::Silence)

@@ -130,7 +130,10 @@ impl World {
         let switched = |id| {
             hosts.iter().any(|host| {
                 self.hosts[*host].switches.iter().any(|switch| match switch.kind {
-                    SwitchKind::External(nic) => self.nics.get(nic).is_some_and(|nic| nic.network == id),
+                    SwitchKind::External(nic) => self
+                        .nics
+                        .get(nic)
+                        .is_some_and(|nic| self.network_of_teams(nic.network) == self.network_of_teams(id)),
                     SwitchKind::Internal | SwitchKind::Private => false,
                 })
             })
@@ -163,6 +166,7 @@ impl World {
     fn is_for_clients(&self, network: NetworkId) -> bool {
         let name = self.networks[network].name.as_str().to_ascii_lowercase();
         ["public", "management", "client"].iter().any(|word| name.contains(word))
+            || self.converged().is_some_and(|hooks| (hooks.is_for_management)(self, network))
     }
 
     /// True if an array or a target server offers disks on the network. SMB shares do not count.

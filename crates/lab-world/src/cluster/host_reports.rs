@@ -38,7 +38,7 @@ impl World {
 
         Some(Adapter {
             enabled: open.is_some(),
-            works: open.is_some_and(|nic| self.has_link(nic)),
+            works: open.is_some_and(|nic| self.gets_through(nic)),
             clients: role == NetworkRole::ClusterAndClient,
         })
     }

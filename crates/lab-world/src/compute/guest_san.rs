@@ -119,20 +119,19 @@ impl World {
         let (array, kind) = self.array_of(lun);
         let storage = &self.arrays[array];
         let unit = &self.luns[lun];
-        let network = match kind {
-            ArrayKind::FibreChannel => self.virtual_port(vm, host, array, over),
-            ArrayKind::Iscsi => self
-                .switched_network(host, over)
-                .filter(|_| self.targets.values().any(|target| target.luns.contains(&lun))),
-            ArrayKind::Smb => None,
+        let reaches = |portal| match kind {
+            ArrayKind::FibreChannel => self.virtual_port(vm, host, array, over) == Some(portal),
+            ArrayKind::Iscsi => {
+                self.switch_leads_to(vm, host, over, portal)
+                    && self.targets.values().any(|target| target.luns.contains(&lun))
+            }
+            ArrayKind::Smb => false,
         };
         unit.up
             && self.is_granted_to_vm(vm, lun)
             && storage.serves()
             && !self.storage_cut.contains(&host)
-            && network.is_some_and(|network| {
-                !self.networks[network].down && storage.portals().any(|portal| portal == network)
-            })
+            && storage.portals().any(|portal| self.is_portal_plugged_in(array, portal) && reaches(portal))
     }
 
     /// The fabric by that name, if a zone lets the VM's own port speak to the array there.
@@ -146,10 +145,15 @@ impl World {
         (zoned && self.has_npiv_port(host, fabric)).then_some(fabric)
     }
 
-    /// The network behind an external virtual switch of `host`.
-    fn switched_network(&self, host: HostId, switch: &Name) -> Option<NetworkId> {
-        self.nics.get(self.behind_switch(host, switch)?).filter(|nic| nic.enabled)?;
-        Some(self.nics[self.bound_adapter(host, switch)?].network)
+    /// True if a VM gets to a network through this virtual switch of `host`.
+    fn switch_leads_to(&self, vm: VmId, host: HostId, switch: &Name, network: NetworkId) -> bool {
+        match self.converged() {
+            Some(hooks) => (hooks.reaches_portal)(self, vm, host, switch, network),
+            None => self
+                .bound_adapter(host, switch)
+                .and_then(|it| self.nics.get(it))
+                .is_some_and(|nic| nic.enabled && nic.network == network),
+        }
     }
 
     /// Logs each path of a running guest that went down or came back.

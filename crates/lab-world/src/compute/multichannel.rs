@@ -11,7 +11,7 @@ use crate::world::World;
 
 impl World {
     /// The pairs of adapters that SMB uses between two machines. The cluster's own traffic keeps off the networks of
-    /// clients while it can, and a live migration keeps to the networks that are ticked for it.
+    /// clients unless they are faster, and a live migration keeps to the networks that are ticked for it.
     pub fn smb_channels(&self, from: HostId, to: HostId, category: SmbCategory) -> Vec<(NicId, NicId)> {
         let cluster = self.cluster_of(from).filter(|it| self.cluster_of(to) == Some(*it));
         let Some(cluster) = cluster.and_then(|it| self.clusters.get(it)) else {
@@ -66,7 +66,7 @@ impl World {
         network: NetworkId,
         category: SmbCategory,
     ) -> Paths {
-        let has_it = host_rules(self.hosts[from].era).smb_and_storage_migration;
+        let has_it = [from, to].iter().all(|it| host_rules(self.hosts[*it].era).smb_and_storage_migration);
         let mut channels = if has_it { self.smb_channels(from, to, category) } else { Vec::new() };
         if channels.is_empty() {
             channels.extend(self.channel_on(from, to, network));

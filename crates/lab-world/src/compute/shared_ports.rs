@@ -159,13 +159,11 @@ impl World {
             else {
                 continue;
             };
-            match default.last_mut().filter(|it| it.link == link && !is_own) {
-                Some(class) => class.flows.extend(flows),
-                None => if is_own { &mut own } else { &mut default }.push(Class {
-                    link,
-                    weight,
-                    flows: flows.clone(),
-                }),
+            let class = Class { link, weight, flows: flows.clone() };
+            match default.last_mut().filter(|it| it.link == link) {
+                _ if is_own => own.push(class),
+                Some(known) => known.flows.extend(flows),
+                None => default.push(class),
             }
         }
         own.into_iter().chain(default).collect()

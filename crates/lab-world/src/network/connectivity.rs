@@ -69,7 +69,13 @@ impl World {
         Some(if self.is_converged() { self.better_adapter(first).unwrap_or(first) } else { first })
     }
 
+    /// The NIC by which `host` speaks to a device that is plugged into this switch.
+    pub(crate) fn nic_towards(&self, host: HostId, switch: NetworkId) -> Option<NicId> {
+        self.nic_on(host, switch).or_else(|| self.nic_on(host, self.network_of_teams(switch)))
+    }
+
     /// Facts: networks A5.
+    #[inline(never)]
     fn better_adapter(&self, first: NicId) -> Option<NicId> {
         let all =
             || self.adapters(self.nics[first].host, self.nics[first].network).filter(|it| it.1.has_address());
@@ -82,7 +88,8 @@ impl World {
         let id = self.nics[one].network;
         let both_ways =
             |(a, b): (Port, Port)| a.reaches(b, &self.networks[id]) && b.reaches(a, &self.networks[id]);
-        self.nics[other].network == id && self.port_of(one).zip(self.port_of(other)).is_some_and(both_ways)
+        let port = |nic: NicId| self.port_of(self.nics[nic].host, nic);
+        self.nics[other].network == id && port(one).zip(port(other)).is_some_and(both_ways)
     }
 
     /// True if what `from` sends on `network` arrives at `to`.

@@ -58,10 +58,11 @@ impl World {
                 .iter()
                 .any(|zone| zone.members.ports.contains(&nic) && zone.members.arrays.contains(&array)),
         };
-        let mut ports = self
-            .adapters(host, network)
-            .filter(|(id, nic)| nic.has_address() && zoned(*id) && self.gets_through(*id));
-        ports.next().map(|(id, _)| id)
+        let networks = [network, self.network_of_teams(network)];
+        self.nics.ids_of(host).find(|id| {
+            let nic = &self.nics[*id];
+            networks.contains(&nic.network) && nic.has_address() && zoned(*id) && self.gets_through(*id)
+        })
     }
 
     /// The adapters of `host` on `network`, enabled or not.

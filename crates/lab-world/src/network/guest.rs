@@ -48,37 +48,38 @@ impl Port {
 impl World {
     /// The port of a machine that has power and an enabled adapter on the network.
     pub(crate) fn port(&self, machine: HostId, network: NetworkId) -> Option<Port> {
-        self.port_of(self.nic_on(machine, network)?)
+        self.port_of(machine, self.nic_on(machine, network)?)
     }
 
-    pub(super) fn port_of(&self, nic: NicId) -> Option<Port> {
-        let machine = self.nics[nic].host;
+    pub(super) fn port_of(&self, machine: HostId, nic: NicId) -> Option<Port> {
         let is_guest = self.hosts.get(machine).filter(|state| state.power != Power::Off)?.guest.is_some();
-        let passes = |nic| (self.sends(nic), self.receives(nic));
         let plain = Port {
             machine,
             host: machine,
-            own: passes(nic),
+            own: (self.sends(nic), self.receives(nic)),
             outside: (true, true),
             vlan: None,
             is_elsewhere: false,
         };
-        if !is_guest && !self.is_converged() {
-            return Some(plain);
-        }
+        Some(if is_guest || self.is_converged() { self.with_uplink(plain, nic, is_guest) } else { plain })
+    }
+
+    /// Kept out of line, because every message asks for two ports, and most have no uplink.
+    #[inline(never)]
+    fn with_uplink(&self, plain: Port, nic: NicId, is_guest: bool) -> Port {
         let is_open = |uplink: &NicId| {
             !(is_guest && self.swallows_heartbeats(*uplink))
                 && !self.is_down_over(nic, *uplink)
                 && self.passes_vlan(nic)
         };
         let uplink = self.uplink(nic).filter(is_open);
-        Some(Port {
-            host: self.host_under(machine),
-            outside: uplink.map_or((false, false), passes),
+        Port {
+            host: self.host_under(plain.machine),
+            outside: uplink.map_or((false, false), |it| (self.sends(it), self.receives(it))),
             vlan: self.converged().and_then(|hooks| (hooks.vlan)(self, nic)).map(|id| id as u16),
             is_elsewhere: uplink.is_some_and(|it| self.nics[it].network != self.nics[nic].network),
             ..plain
-        })
+        }
     }
 
     /// The enabled physical adapter behind an adapter.
@@ -134,7 +135,9 @@ impl World {
     /// True if the performance filter on this adapter of a host mistakes the heartbeats of guests for the
     /// host's own.
     pub fn swallows_heartbeats(&self, nic: NicId) -> bool {
-        self.nics[nic].filter && self.has_filter(self.nics[nic].host)
+        self.nics[nic].filter
+            && self.has_filter(self.nics[nic].host)
+            && self.team_with(nic).is_none_or(|team| self.nics[team.adapter].filter)
     }
 
     /// True for a cluster node of the version that has that fault (KB 2872325).
@@ -219,7 +222,7 @@ impl World {
     /// The network that a switch on the host of a VM leads to; for a private or internal switch it is made when first needed.
     fn network_behind(&mut self, vm: VmId, switch: &Name) -> NetworkId {
         if let Some(uplink) = self.bound_adapter(self.vm_place(vm), switch) {
-            return self.lan_of(self.nics[uplink].network);
+            return self.network_of_teams(self.nics[uplink].network);
         }
         let name = Name::from(format!("{switch} (virtual)"));
         let known = self

@@ -18,7 +18,7 @@ impl World {
         if machine.portals.contains(&array) {
             return Err(Refusal::AlreadySo);
         }
-        if storage.portals().all(|portal| self.nic_on(host, portal).is_none()) {
+        if storage.portals().all(|portal| self.nic_towards(host, portal).is_none()) {
             let network = self.networks[network].name.clone();
             return Err(Refusal::NoNicOnPortalNetwork { host: machine.name.clone(), network });
         }

@@ -70,9 +70,18 @@ impl World {
     /// True if `host` talks to the portal of `array` on `network` now.
     pub fn portal_answers(&self, host: HostId, array: ArrayId, network: NetworkId) -> bool {
         self.arrays[array].portals().any(|portal| portal == network)
-            && !self.networks[network].down
+            && self.is_portal_plugged_in(array, network)
             && self.server_answers(host, array, network)
             && (self.port_to(host, array, network).is_some() || self.has_virtual_port(host, array, network))
+    }
+
+    /// An array has one cable for each portal, but a target server may have a team on two switches.
+    pub(crate) fn is_portal_plugged_in(&self, array: ArrayId, network: NetworkId) -> bool {
+        !self.networks[network].down
+            || self
+                .server_of(array)
+                .and_then(|it| self.nic_on(it, network))
+                .is_some_and(|it| self.has_link(it))
     }
 
     /// The portals through which `host` is logged in to a target that offers `lun`, in the array's order. For

@@ -21,6 +21,17 @@ pub(crate) enum Place {
     Cluster(ClusterId, Key),
 }
 
+impl Place {
+    /// The store is sorted by this, because thousands of VMs may have settings.
+    fn rank(&self) -> (u8, u32) {
+        match self {
+            Self::Machine(Owner::Vm(vm)) => (2, vm.0),
+            Self::Machine(Owner::Host(host)) => (1, host.0),
+            Self::Machine(Owner::Volume(_) | Owner::Target(_)) | Self::Cluster(..) => (0, 0),
+        }
+    }
+}
+
 impl World {
     /// The stored settings of one owner.
     pub fn all_stored(&self, owner: Owner) -> impl Iterator<Item = &Stored> {
@@ -58,15 +69,30 @@ impl World {
     }
 
     fn stored_at(&self, place: Place) -> impl Iterator<Item = &Stored> {
-        self.settings.iter().filter(move |(its, _)| *its == place).map(|(_, stored)| stored)
+        self.settings[self.entries_near(&place)]
+            .iter()
+            .filter(move |(its, _)| *its == place)
+            .map(|(_, stored)| stored)
+    }
+
+    /// The entries of the same rank.
+    fn entries_near(&self, place: &Place) -> std::ops::Range<usize> {
+        let first = self.settings.partition_point(|(its, _)| its.rank() < place.rank());
+        first..first + self.settings[first..].iter().take_while(|(its, _)| its.rank() == place.rank()).count()
     }
 
     /// An empty value restores the default.
     pub(crate) fn store(&mut self, place: Place, new: Stored) {
+        let mut near = self.entries_near(&place);
         let settings = &mut self.upkeep_part().settings;
-        settings.retain(|(its, old)| *its != place || !old.is(new.part.as_str(), new.key.as_str()));
+        for at in near.clone().rev() {
+            if settings[at].0 == place && settings[at].1.is(new.part.as_str(), new.key.as_str()) {
+                settings.remove(at);
+                near.end -= 1;
+            }
+        }
         if !new.value.is("") {
-            settings.push((place, new));
+            settings.insert(near.end, (place, new));
         }
     }
 

@@ -204,6 +204,10 @@ impl World {
             (None, Endpoint::Adapter(nic)) => {
                 Err(NetworkRefusal::OnNoSwitch(self.nics[*nic].name.clone()).into())
             }
+            // A VM that is off reserves nothing yet.
+            (switch, Endpoint::Vm(vm, _)) if self.host_running(*vm).is_none() => {
+                self.admit_on_switch(host, switch, 0, change)
+            }
             (switch, _) => self.admit_on_switch(host, switch, old.absolute.0, change),
         }
     }

@@ -182,6 +182,7 @@ impl World {
 
     pub(super) fn edit_converged(&mut self, edit: Edit, cx: &mut Cx<'_>) {
         self.network_part().switching.is_used = true;
+        let links = self.switching.linked.len();
         let changed = match edit {
             Edit::Network(edit) => {
                 let host = edit.host();
@@ -195,10 +196,17 @@ impl World {
             Edit::Vm(vm, edit) => {
                 self.edit_vm(vm, edit, cx);
                 self.watch_users(vm, cx);
-                self.vms[vm].guest
+                let vm = &self.vms[vm];
+                vm.guest.or((!vm.san.is_empty()).then_some(vm.registered))
             }
             Edit::Array(..) | Edit::File(..) | Edit::Domain(_) => None,
         };
+        // A new link between switches may have put the adapters of any machine on another network.
+        if self.switching.linked.len() > links {
+            for machine in self.hosts.with_guests().ids().collect::<Vec<_>>() {
+                self.on_adapters_changed(machine, cx);
+            }
+        }
         if let Some(machine) = changed {
             self.on_adapters_changed(machine, cx);
             self.on_storage_changed(cx);

@@ -155,12 +155,13 @@ impl World {
 
     /// The team of which this is a member, or the LBFO team of which it is the adapter.
     pub fn team_with(&self, nic: NicId) -> Option<&Team> {
-        self.teams().iter().find(|team| team.adapter == nic || team.members.contains(&nic))
+        self.teams().get((*self.switching.team_places.get(nic.0 as usize)?)? as usize)
     }
 
     /// The team, of either kind, that a virtual switch is bound to.
     pub fn team_under(&self, switch: &Switch) -> Option<&Team> {
-        self.teams().iter().find(|team| switch.kind == SwitchKind::External(team.adapter))
+        let SwitchKind::External(nic) = switch.kind else { return None };
+        self.team_with(nic).filter(|team| team.adapter == nic)
     }
 
     pub fn team_name(&self, team: &Team) -> Name {
@@ -230,7 +231,7 @@ impl World {
     }
 
     /// The member that carries one connection of an endpoint, one way. Assumed: connections are spread only over
-    /// members whose ports carry the VLAN.
+    /// members that pass its frames.
     pub(crate) fn member_for(
         &self,
         end: &Endpoint,
@@ -241,7 +242,8 @@ impl World {
         let is_mapped = matches!(end, Endpoint::Adapter(nic) if self.mapped_member(*nic).is_some());
         let spread = self.team_with(own).filter(|_| !is_mapped).and_then(|team| {
             let hash = team.hash(direction, connection)?;
-            let usable: Vec<NicId> = team.active().filter(|it| self.port_carries(*it, end)).collect();
+            let usable: Vec<NicId> =
+                team.active().filter(|it| self.is_wired(*it) && self.port_carries(*it, end)).collect();
             usable.get(hash as usize % usable.len().max(1)).copied()
         });
         Some(spread.unwrap_or(own))

@@ -45,6 +45,8 @@ pub(crate) struct Switching {
     /// Until the first command about any of this, a lab pays nothing for it.
     is_used: bool,
     teams: Vec<Team>,
+    /// By adapter, the place of its team in `teams`. Every message between two nodes asks for it.
+    team_places: Vec<Option<u32>>,
     /// The virtual adapters of hosts, with the names that they have in Hyper-V.
     adapters: Map<NicId, Name>,
     options: Map<NicId, AdapterOptions>,
@@ -58,6 +60,19 @@ pub(crate) struct Switching {
     arrivals: Map<HostId, u32>,
     smb_limits: Map<(HostId, SmbCategory), BitsPerSec>,
     streams: Vec<Stream>,
+}
+
+impl Switching {
+    /// To be called whenever a team comes or goes.
+    fn index_teams(&mut self) {
+        self.team_places.clear();
+        for (place, team) in (0..).zip(&self.teams) {
+            for nic in team.members.iter().chain([&team.adapter]).map(|nic| nic.0 as usize) {
+                self.team_places.resize(self.team_places.len().max(nic + 1), None);
+                self.team_places[nic] = Some(place);
+            }
+        }
+    }
 }
 
 /// All ways from the rest of the World into this code. A page leaves it out of its first load, and calls [`install`].
@@ -75,6 +90,9 @@ pub(crate) struct Hooks {
     pub(crate) vlan: fn(&World, NicId) -> Option<u32>,
     pub(crate) passes_vlan: fn(&World, NicId) -> bool,
     pub(crate) reaches_users: fn(&World, VmId, NetworkId) -> bool,
+    pub(crate) reaches_portal: fn(&World, VmId, HostId, &Name, NetworkId) -> bool,
+    pub(crate) first_with_subnet: fn(&World, NetworkId) -> NetworkId,
+    pub(crate) is_for_management: fn(&World, NetworkId) -> bool,
     pub(crate) speed: fn(&World, NicId) -> BitsPerSec,
     pub(crate) connect: fn(&World, NicId, NicId, u32, Option<SmbCategory>) -> Paths,
     pub(crate) to_array: fn(&World, NicId, Direction, bool) -> Option<Vec<u32>>,
@@ -100,6 +118,9 @@ pub fn install() {
         vlan: World::vlan_on_wire,
         passes_vlan: |world, nic| world.missing_vlan(&Endpoint::Adapter(nic)).is_none(),
         reaches_users: World::reaches_users,
+        reaches_portal: World::reaches_portal,
+        first_with_subnet: World::first_with_subnet,
+        is_for_management: World::is_for_management,
         speed: World::link_speed,
         connect: World::paths_between,
         to_array: World::links_to_array,
@@ -120,11 +141,16 @@ impl World {
         self.switching.is_used
     }
 
-    /// A cluster's settings may hold its limit for live migration.
+    /// Follows a change that matters only to limits or to test traffic.
     pub(crate) fn on_limits_changed(&mut self, cx: &mut Cx<'_>) {
         if self.is_converged() {
             self.schedule_rate_update(cx);
         }
+    }
+
+    /// The network in which adapters on teams meet whatever is plugged into this switch.
+    pub(crate) fn network_of_teams(&self, switch: NetworkId) -> NetworkId {
+        self.converged().map_or(switch, |hooks| (hooks.first_with_subnet)(self, switch))
     }
 
     pub(crate) fn converged(&self) -> Option<&'static Hooks> {

@@ -56,7 +56,19 @@ impl World {
 
     /// Linked switches with the same subnet are one network to the adapters on teams.
     pub(super) fn first_with_subnet(&self, network: NetworkId) -> NetworkId {
+        if self.lan_of(network) == network {
+            return network;
+        }
         self.subnet_of_switch(network).and_then(|subnet| self.find_subnet(network, subnet)).unwrap_or(network)
+    }
+
+    /// The lab has no default gateways, so it goes by the name that a subnet has from its first adapter. An adapter that
+    /// came with its virtual switch has the name of that.
+    pub(super) fn is_for_management(&self, network: NetworkId) -> bool {
+        let name = self.networks[network].name.as_str();
+        self.is_carried(network)
+            && (name.to_ascii_lowercase().contains("mgmt")
+                || self.hosts.values().any(|it| it.has_switch(name)))
     }
 
     fn find_subnet(&self, beside: NetworkId, subnet: Subnet) -> Option<NetworkId> {

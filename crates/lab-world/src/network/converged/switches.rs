@@ -158,6 +158,7 @@ impl World {
         part.switching.adapters.retain(|nic, _| part.nics.contains(*nic));
         part.switching.options.retain(|nic, _| part.nics.contains(*nic));
         part.switching.teams.retain(|team| part.nics.contains(team.adapter));
+        part.switching.index_teams();
     }
 
     pub(super) fn rename_switch(&mut self, host: HostId, name: &Name, to: &Name) {
@@ -175,11 +176,13 @@ impl World {
         let kept = adapters
             .iter()
             .map(|nic| &self.nics[*nic])
-            .find(|nic| nic.has_address())
+            .filter(|nic| nic.has_address())
+            .min_by_key(|nic| self.is_carried(nic.network))
             .map(|nic| nic.address.clone());
         adapters.into_iter().for_each(|nic| self.remove_host_adapter(nic, cx));
         let switching = self.network_part().switching;
         switching.teams.retain(|team| team.members != members);
+        switching.index_teams();
         for (_, options) in switching.options.iter_mut().filter(|(nic, _)| members.contains(nic)) {
             (options.vlan, options.bandwidth) = (None, Bandwidth::default());
         }

@@ -150,8 +150,10 @@ impl World {
     }
 
     pub(super) fn add_team(&mut self, team: Team) {
-        self.take_over(&team.members);
-        self.network_part().switching.teams.push(team);
+        let (members, switching) = (team.members.clone(), &mut **self.network_part().switching);
+        switching.teams.insert(switching.teams.partition_point(|it| it.adapter < team.adapter), team);
+        switching.index_teams();
+        self.take_over(&members);
     }
 
     pub(super) fn take_over(&mut self, members: &[NicId]) {
@@ -210,7 +212,10 @@ impl World {
 
     fn take_team(&mut self, adapter: NicId) -> Team {
         let teams = &mut self.network_part().switching.teams;
-        teams.remove(teams.iter().position(|it| it.adapter == adapter).expect("the team was admitted"))
+        let team =
+            teams.remove(teams.iter().position(|it| it.adapter == adapter).expect("the team was admitted"));
+        self.network_part().switching.index_teams();
+        team
     }
 
     pub(super) fn change_team(&mut self, adapter: NicId, change: &TeamChange) {

@@ -5,7 +5,7 @@
 use std::ops::RangeInclusive;
 
 use lab_cluster::settings::table::VLAN;
-use lab_units::{NetworkId, NicId, VmId};
+use lab_units::{HostId, Name, NetworkId, NicId, VmId};
 
 use super::Endpoint;
 use crate::refusal::{NetworkRefusal, Refusal};
@@ -94,6 +94,20 @@ impl World {
     pub(super) fn lan_reached_by(&self, end: &Endpoint) -> Option<NetworkId> {
         let member = self.member_under(end).filter(|it| self.has_link(*it) && self.port_carries(*it, end))?;
         Some(self.lan_of(self.nics[member].network))
+    }
+
+    /// True if the adapter of a VM on this virtual switch gets through to a portal.
+    pub(super) fn reaches_portal(&self, vm: VmId, host: HostId, switch: &Name, portal: NetworkId) -> bool {
+        let adapter = self.vm_adapters(vm).into_iter().find(|it| it.switch.as_ref() == Some(switch));
+        let lan = match adapter.filter(|_| self.vms[vm].registered == host) {
+            Some(adapter) => self.lan_reached_by(&Endpoint::Vm(vm, adapter.name)),
+            // A path may name a switch on which the VM has no adapter.
+            None => self
+                .behind_switch(host, switch)
+                .filter(|it| self.has_carrier(*it))
+                .map(|it| self.lan_of(self.nics[it].network)),
+        };
+        lan == Some(self.lan_of(portal))
     }
 
     /// The users are in the VLAN of the VM's first adapter that leads to their switches.

@@ -153,7 +153,14 @@ impl World {
             }
             HostEdit::RenameSwitch(name, to) => self.replace_switch(id, &name, Some(&to)),
             HostEdit::RemoveSwitch(name) => self.replace_switch(id, &name, None),
-            HostEdit::RenameNic(nic, name) => self.rename_nic(nic, name),
+            HostEdit::RenameNic(nic, name) => {
+                // The VLAN and the limits of a guest's adapter are stored under its name.
+                if let Some(vm) = self.vm_of(id) {
+                    self.move_stored(Owner::Vm(vm), self.nics[nic].name.clone().as_str(), Some(&name));
+                }
+                self.rename_nic(nic, name);
+                self.on_limits_changed(cx);
+            }
             HostEdit::Address(nic, address) => self.set_address(nic, address, cx),
             HostEdit::RemovePortal(array) => self.remove_portal(id, array),
             HostEdit::Label(disk, label) => self.label_volume(self.hosts[id].disks[&disk].lun, label),
