@@ -5,6 +5,7 @@ mod course;
 mod links;
 mod migration;
 mod model_card;
+mod networks;
 mod pr_access;
 mod pr_oracle;
 mod pr_states;

@@ -4,6 +4,7 @@
 //! `SWARM_FROM` on; `SWARM_SIZE` (`small`, `any`, `large`, `guests`, `neighbours`) chooses the clusters. Each run says how many years its
 //! clusters lived per hour of one core.
 
+mod networks;
 mod recovery;
 mod spaces;
 

@@ -6,8 +6,10 @@
 mod dice;
 mod jobs;
 mod kinds;
+pub mod networks;
 mod repair;
 pub mod spaces;
+mod traffic;
 mod verdict;
 
 use std::collections::VecDeque;
@@ -126,7 +128,8 @@ impl Run {
 
     fn wait(&mut self, span: SimDuration) -> Result<(), Failure> {
         self.campaign.tail += span;
-        self.life.advance(span)
+        self.life.advance(span)?;
+        traffic::check(self.world())
     }
 
     /// A command that is refused is left out.
@@ -181,6 +184,7 @@ impl Run {
     }
 
     fn recover(&mut self) -> Result<(), Failure> {
+        traffic::lose_each_member(&self.life.engine)?;
         let forces =
             |command: &Command| matches!(command, Command::StartService { mode: StartMode::ForceQuorum, .. });
         let was_forced = self.campaign.steps.iter().any(|(_, command)| forces(command));

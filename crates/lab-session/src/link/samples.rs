@@ -12,6 +12,10 @@ use lab_world::command::{
     Licence, LunSpec, NetworkSpec, NicSpec, PathPolicy, PolicyChange, ScsiAction, ScsiSpec, StopRuleName,
     SwitchKind, SwitchSpec, VmAction, VmSpec, WorkloadSpec, ZoneMembers,
 };
+use lab_world::converged::{
+    AdapterChange, Algorithm, BandwidthChange, Endpoint, ExternalSwitch, NetworkEdit, SmbCategory, Stream,
+    TeamChange, TeamMode,
+};
 use lab_world::fault::{self, Fault, FaultTarget, Moment};
 use lab_world::guest::Pattern;
 use lab_world::guest_os::GuestCommand;
@@ -43,8 +47,50 @@ pub fn commands() -> Vec<Command> {
     all.extend(cloud());
     all.extend(upkeep());
     all.extend(updating());
+    all.extend(networks());
     all.extend(Order::samples().into_iter().chain(orders()).map(Command::Cluster));
     all
+}
+
+fn networks() -> impl Iterator<Item = Command> {
+    let (name, nic, other, rate) = (|| Name::from("Team1"), NicId(5), NicId(6), BitsPerSec::giga(2));
+    let of_team = [
+        TeamChange::Mode(TeamMode::Static),
+        TeamChange::Algorithm(Algorithm::HyperVPort),
+        TeamChange::Add(other),
+        TeamChange::Remove(other),
+        TeamChange::Members(vec![other, nic]),
+        TeamChange::Standby(other, true),
+    ];
+    let of_adapter = [
+        AdapterChange::Vlan("10 20-29".into()),
+        AdapterChange::Bandwidth(BandwidthChange::Absolute(rate)),
+        AdapterChange::Mapping(Some(other)),
+        AdapterChange::Frame(9_014),
+        AdapterChange::PortVlans(Some("10,20-29".into())),
+    ];
+    let (from, to) = (Some(Endpoint::Adapter(nic)), Some(Endpoint::Vm(VM, "Network Adapter".into())));
+    let others = [
+        NetworkEdit::AddTeam {
+            host: HOST,
+            name: name(),
+            members: vec![nic, other],
+            mode: TeamMode::Lacp,
+            algorithm: Algorithm::TransportPorts,
+        },
+        NetworkEdit::RemoveTeam(HOST, nic),
+        NetworkEdit::AddSwitch(ExternalSwitch::new(HOST, &name(), &[nic, other], true, false)),
+        NetworkEdit::DefaultFlow(HOST, name(), BandwidthChange::Weight(40)),
+        NetworkEdit::VmBandwidth(VM, "Network Adapter".into(), BandwidthChange::Maximum(rate)),
+        NetworkEdit::SmbLimit(HOST, SmbCategory::LiveMigration, Some(rate)),
+        NetworkEdit::StartStream(Stream { name: name(), from, to, connections: 4, rate: Some(rate) }),
+        NetworkEdit::StopStream(name()),
+    ];
+    others
+        .into_iter()
+        .chain(of_team.map(|change| NetworkEdit::ChangeTeam(HOST, nic, change)))
+        .chain(of_adapter.map(|change| NetworkEdit::ChangeAdapter(HOST, nic, change)))
+        .map(Command::from)
 }
 
 /// Every scenario is also played from its link, which covers the other kinds.
