@@ -164,8 +164,10 @@ pub(crate) fn fault_target_names(world: &World) -> Vec<Name> {
     let hosts = world.hosts.with_guests().values().map(|host| &host.name);
     let arrays = world.arrays.iter().filter(|it| !world.is_hidden_array(it.0)).map(|it| &it.1.name);
     let vms = world.vms.values().map(|vm| &vm.name);
-    let networks = world.networks.values().map(|network| &network.name);
-    let adapters = adapters(world).map(|(_, name)| name);
+    let networks = world.networks.iter().filter(|it| !world.is_carried(it.0)).map(|it| &it.1.name);
+    let adapters = adapters(world)
+        .filter(|it| world.is_physical(it.0) || world.vm_of(world.nics[it.0].host).is_some())
+        .map(|it| it.1);
     hosts
         .chain(arrays)
         .chain(vms)

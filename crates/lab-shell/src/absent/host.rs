@@ -7,16 +7,18 @@ use super::{Absent, AbsentParameters, any_fits, parameter_reason, reason};
 
 const PARAMETERS: &[AbsentParameters] = &[
     (
-        "*-VM*",
-        &["ManagementOS"],
-        "A host's virtual adapters have no VLANs, weights or options in the lab; each subnet is a network of its own.",
+        "*-NetQos*",
+        &["Interface*", "*Condition", "NetworkProfile", "NFS", "FCOE"],
+        "The lab stores only the usual QoS settings, for a whole host; leave it out.",
     ),
-    ("*-VM*", &["*Pool*"], "The lab has no resource pools; leave it out."),
+    ("Set-NetAdapter", &["MacAddress"], "The lab assigns these addresses itself; leave it out."),
     (
         "*-VM*",
-        &["*Bandwidth*", "*IOPS", "QoS*"],
-        "The lab shares bandwidth without policies; Set-LabMigrationPolicy limits migrations.",
+        &["ManagementOS"],
+        "The lab does this only for VMs; remove the host's adapter, and add it again with Add-VMNetworkAdapter.",
     ),
+    ("*-VM*", &["*Pool*"], "The lab has no resource pools; leave it out."),
+    ("*-VM*", &["*IOPS", "QoS*"], "The lab has no policies for storage; leave it out."),
     (
         "Set-VMSwitch",
         &["SwitchType", "NetAdapter*", "AllowManagementOS"],

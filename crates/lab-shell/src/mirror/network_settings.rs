@@ -5,14 +5,33 @@ use lab_units::HostId;
 use lab_world::World;
 use lab_world::upkeep::edit::Stored;
 
+use super::upkeep::truth;
 use super::words::Line;
+use crate::cmdlet::windows::host::qos_entry::{PREFIX, parameters};
 use crate::cmdlet::windows::host::{name_in_hyper_v, store_key};
 
 const FEATURES: [&str; 3] = [table::ADAPTER_RDMA.name, table::ADAPTER_QOS.name, table::ADAPTER_VMQ.name];
 const OPTIONS: [&str; 2] = [table::HOST_PRIORITY_TAG.name, table::HOST_VMQ_WEIGHT.name];
 
 pub(super) fn line(world: &World, host: HostId, stored: &Stored) -> Option<Line> {
-    of_adapter(world, host, stored)
+    of_qos(stored).or_else(|| of_adapter(world, host, stored))
+}
+
+fn of_qos(stored: &Stored) -> Option<Line> {
+    let (name, key) = (stored.part.as_str().strip_prefix(PREFIX)?, stored.key.as_str());
+    let add = |line: Line, (param, value): (&str, Option<&str>)| match value {
+        None => line.switch(param, true),
+        Some(list) if param == "Priority" => {
+            line.names(param, &Vec::from_iter(list.split(',').map(Into::into)))
+        }
+        Some(value) => line.name(param, value),
+    };
+    Some(match stored.value.as_str() {
+        _ if key == table::QOS_FLOW_CONTROL.name => enable_or_disable(stored).arg(name),
+        _ if key != table::QOS_POLICY.name && key != table::QOS_CLASS.name => return None,
+        "" => Line::new(&format!("Remove-{key}")).arg(name),
+        text => parameters(text).fold(Line::new(&format!("New-{key}")).arg(name), add),
+    })
 }
 
 fn enable_or_disable(stored: &Stored) -> Line {
@@ -26,6 +45,9 @@ fn of_adapter(world: &World, host: HostId, stored: &Stored) -> Option<Line> {
     let name = nic.map_or("?", |nic| world.nics[nic].name.as_str());
     if FEATURES.contains(&key) {
         Some(enable_or_disable(stored).name("Name", name))
+    } else if key == table::QOS_WILLING.name {
+        let line = Line::new("Set-NetQosDcbxSetting").raw("Willing", truth(value == "True"));
+        Some(if part.is_empty() { line } else { line.name("InterfaceAlias", name) })
     } else if OPTIONS.contains(&key) {
         let line = Line::new("Set-VMNetworkAdapter").switch("ManagementOS", true);
         Some(line.name("Name", nic.map_or("?", |nic| name_in_hyper_v(world, nic))).name(key, value))

@@ -85,6 +85,43 @@ pub(super) const ALL: &[View] = &[
             same("RegistryValue"),
         ],
     ),
+    list(
+        "NetQosPolicy",
+        "a QoS policy",
+        &[
+            same("Name"),
+            same("Owner"),
+            same("NetworkProfile"),
+            same("Precedence"),
+            same("Template"),
+            titled("NetDirectPort", "NetDirectPortMatchCondition"),
+            titled("PriorityValue", "PriorityValue8021Action"),
+        ],
+    )
+    .aliases(&[
+        ("NetDirectPort", "NetDirectPortMatchCondition"),
+        ("PriorityValue", "PriorityValue8021Action"),
+        ("MinBandwidthWeight", "MinBandwidthWeightAction"),
+    ]),
+    table(
+        "NetQosTrafficClass",
+        "a traffic class",
+        &[
+            same("Name"),
+            same("Algorithm"),
+            titled("Bandwidth(%)", "BandwidthPercentage"),
+            titled("Priority", "PriorityFriendly"),
+            same("PolicySet"),
+        ],
+    )
+    .aliases(&[("Bandwidth", "BandwidthPercentage")]),
+    table(
+        "NetQosFlowControl",
+        "the flow control of a priority",
+        &[same("Priority"), same("Enabled"), same("PolicySet")],
+    ),
+    table("NetQosDcbxSetting", "a setting of DCBX", &[same("Willing"), same("PolicySet"), same("IfAlias")]),
+    table("DnsClient", "the DNS client of an adapter", &[same("InterfaceAlias"), same("InterfaceIndex")]),
     plain("VMNetworkAdapterBandwidthSetting", "the bandwidth of an adapter"),
     table("NetAdapterRdma", "the RDMA of an adapter", FEATURE),
     table("NetAdapterVmq", "the VMQ of an adapter", FEATURE),

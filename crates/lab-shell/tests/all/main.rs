@@ -16,6 +16,7 @@ mod lab;
 mod limits;
 mod mirror;
 mod neighbours;
+mod networks;
 mod node_reports;
 mod objects;
 mod processes;

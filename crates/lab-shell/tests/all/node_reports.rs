@@ -28,7 +28,7 @@ fn the_ip_configuration_of_another_host_is_found_by_computer_name() {
 fn reports_can_tell_physical_adapters_from_virtual_ones() {
     let script = "Add-VMNetworkAdapter -ManagementOS -Name Backup
         (Get-NetAdapter | ? { -not ($_.HardwareInterface -or $_.ConnectorPresent) }).ifDesc -join ','";
-    check(script, "Hyper-V Virtual Ethernet Adapter,Hyper-V Virtual Ethernet Adapter", 0);
+    check(script, "Hyper-V Virtual Ethernet Adapter #2,Hyper-V Virtual Ethernet Adapter", 0);
 }
 
 #[test]

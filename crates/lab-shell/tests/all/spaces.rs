@@ -5,7 +5,7 @@ use lab_shell::Shell;
 use lab_world::preset::Preset;
 
 #[track_caller]
-fn lab(script: &str) -> (Shell, Session) {
+pub(crate) fn lab(script: &str) -> (Shell, Session) {
     let (mut shell, mut session) = (Shell::new(), Session::new(Start { preset: Preset::Empty, seed: 1 }));
     let lines = shell.run(script, &mut session).lines();
     assert!(!lines.iter().any(|line| line.starts_with("ERROR")), "{script}\n{lines:#?}");
@@ -14,7 +14,7 @@ fn lab(script: &str) -> (Shell, Session) {
 
 /// Runs of blanks and line ends count as one blank. A `…` at the end stands for the rest.
 #[track_caller]
-fn check((shell, session): &mut (Shell, Session), script: &str, expected: &str) {
+pub(crate) fn check((shell, session): &mut (Shell, Session), script: &str, expected: &str) {
     let said = shell.run(script, session).lines().join(" ").split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(
         expected.strip_suffix('…').map_or(said == expected, |it| said.starts_with(it)),

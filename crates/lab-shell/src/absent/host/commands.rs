@@ -81,15 +81,31 @@ pub(super) const COMMANDS: &[Absent] = &[
         &[
             "*-VM*SwitchExtension*",
             "*-VMNetworkAdapter*Acl",
-            "*-VMNetworkAdapterIsolation",
             "*-VMNetworkAdapterRoutingDomainMapping",
             "Test-VMNetworkAdapter",
         ],
         "Virtual switches of the lab do not look at packets; Disable-LabNetwork -Between blocks traffic.",
     ),
     (
-        &["*-VMSwitchTeam*", "*-VMNetworkAdapterTeamMapping", "*-NetLbfoTeam*", "*-NetSwitchTeam*"],
-        "A team of the lab is fixed, and has no modes; New-VMSwitch -EnableEmbeddedTeaming makes one.",
+        &["*-NetLbfoTeamNic"],
+        "A team of the lab has one adapter; Add-VMNetworkAdapter -ManagementOS adds more on a virtual switch.",
+    ),
+    (&["Rename-NetLbfoTeam"], "A team of the lab keeps its name; Rename-NetAdapter renames its adapter."),
+    (
+        &["*-NetSwitchTeam*"],
+        "The lab has no switch extensions; New-VMSwitch -EnableEmbeddedTeaming makes a team.",
+    ),
+    (
+        &["Get-VMNetworkAdapterIsolation"],
+        "The lab keeps isolation as an access VLAN; Get-VMNetworkAdapterVlan shows it.",
+    ),
+    (
+        &["*-NetQos*"],
+        "The lab only adds and removes QoS settings; see New-NetQosPolicy and Enable-NetQosFlowControl.",
+    ),
+    (
+        &["*-SmbMultichannel*", "Get-Smb*NetworkInterface"],
+        "SMB in the lab always takes the fastest adapters; Get-SmbMultichannelConnection shows them.",
     ),
     (
         &["Mount-VHD", "Dismount-VHD", "Merge-VHD", "Optimize-VHD", "Set-VHD", "*-VHDSet", "*-DiskImage"],
@@ -163,7 +179,6 @@ pub(super) const COMMANDS: &[Absent] = &[
     ),
     (
         &[
-            "Set-NetAdapter",
             "*-NetAdapter*Offload",
             "*-NetAdapterAdvancedProperty",
             "*-NetAdapterDataPath*",
@@ -175,10 +190,9 @@ pub(super) const COMMANDS: &[Absent] = &[
             "*-NetAdapterSriov*",
             "*-NetAdapterStatistics",
             "*-NetAdapterV*",
-            "*-NetQos*",
             "*-NetOffload*",
         ],
-        "Adapters of the lab have no driver; New-LabNetwork sets speed, latency and loss.",
+        "Adapters of the lab have few driver settings; Get-NetAdapterAdvancedProperty lists them.",
     ),
     (
         &[

@@ -15,7 +15,7 @@ const LATENCY: TimeSpan = TimeSpan::from_nanos(100_000);
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "New-LabNetwork",
     aliases: &[],
-    synopsis: "Makes a switch with one subnet.",
+    synopsis: "Makes a physical switch with a subnet. Virtual adapters may bring more subnets onto it.",
     signature: &[
         Param::new("Name", Kind::Text, "Its name.").at(0).required(),
         Param::new("Subnet", Kind::Text, "Its subnet, such as 10.0.1.0/24.").required(),

@@ -3,14 +3,16 @@
 use lab_script::cmdlet::{Results, Runspace};
 use lab_script::eval::Code;
 use lab_units::HostId;
+use lab_world::converged::Endpoint;
 
 use super::common::{FORCE, check_reachable, on_each_host};
 use super::sessions;
 use super::system::arguments::missing_argument;
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::computer_names::look_up;
 use crate::cmdlet::invocation::block_output;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Ends, ErrorRecord};
+use crate::error::{Category, Ends, ErrorRecord};
 use crate::host::Lab;
 use crate::lab::Names;
 use crate::value::{Object, Value};
@@ -111,7 +113,7 @@ async fn run_on_host(
     is_job: bool,
 ) -> Result<(String, Results), ErrorRecord> {
     let (name, before) = (run.take_name_as_given(host), run.lab().entered.clone());
-    run.enter(Some(host));
+    go_to(run, host);
     let results = run.run_remote(block, input, runspace.as_ref(), is_job).await;
     run.outside_mut::<Lab>().entered = before;
     let (mut results, is_hidden) = (results?, run.flag("HideComputerName"));
@@ -119,6 +121,30 @@ async fn run_on_host(
         *value = run.with_computer_name(value, &name, !is_hidden);
     }
     Ok((name, results))
+}
+
+/// Says so if a VLAN keeps the console's machine from the address behind a host's name (facts: networks A3).
+fn lost_to_vlan(run: &Invocation<'_>, host: HostId) -> Option<String> {
+    let (world, here) = (run.world(), run.entered());
+    if !world.is_converged() || here == Some(host) {
+        return None;
+    }
+    let found = look_up(world, here, world.host_name(host).as_str())?;
+    let end = |host| world.nic_on(host, found.network).map(Endpoint::Adapter);
+    let (target, own) = (end(host)?, here.and_then(end));
+    let is_dropped = |end: &Endpoint| world.missing_vlan(end).is_some();
+    let is_lost = is_dropped(&target)
+        || own.is_some_and(|own| is_dropped(&own) || world.vlan_of(&own) != world.vlan_of(&target));
+    let has_path = here.is_some_and(|here| world.path(here, host, found.network));
+    (is_lost && !has_path).then(|| format!("{} does not answer at {}.", found.name, found.address))
+}
+
+/// The console gets in all the same, or nobody could correct the VLAN.
+fn go_to(run: &mut Invocation<'_>, host: HostId) {
+    if let Some(fact) = lost_to_vlan(run, host) {
+        run.warn(format!("{fact} The lab lets you in, as the machine's own console would."));
+    }
+    run.enter(Some(host));
 }
 
 /// Scripts catch a failed connection by this type.
@@ -151,7 +177,7 @@ fn enter(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let [target] = &[run.items("ComputerName"), run.items("Session")].concat()[..] else {
         return Err(missing_argument("Enter-PSSession needs the name of one host, or one session."));
     };
-    sessions::connect(run, target).map(|(host, _)| run.enter(Some(host)))
+    sessions::connect(run, target).map(|(host, _)| go_to(run, host))
 }
 
 const EXIT: Cmdlet = Cmdlet {
@@ -196,6 +222,10 @@ const TEST: Cmdlet = Cmdlet {
     run: Run::Now(|run| {
         on_each_host(run, "ComputerName", |run, host| {
             check_reachable(run.world(), host)?;
+            if let Some(fact) = lost_to_vlan(run, host) {
+                return Err(ErrorRecord::refusal(Category::InvalidOperation, "WsManError", fact)
+                    .hint("Get-LabSwitchPort shows the VLANs of its ports."));
+            }
             let answer = Object::new("IdentifyResponse")
                 .with("wsmid", "http://schemas.dmtf.org/wbem/wsman/identity/1/wsmanidentity.xsd")
                 .with("ProtocolVersion", "http://schemas.dmtf.org/wbem/wsman/1/wsman.xsd")

@@ -2,6 +2,7 @@
 //! command.
 
 mod export;
+mod networks;
 mod round_trip;
 
 use std::collections::BTreeSet;

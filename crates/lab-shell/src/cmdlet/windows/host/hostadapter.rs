@@ -147,6 +147,7 @@ pub(super) fn object(world: &World, nic: NicId) -> Object {
         .with("Status", vec!["Ok"])
         // Hyper-V learns addresses from the integration services of a guest, so a host's adapter shows none.
         .with("IPAddresses", None::<&str>)
+        .with("IsolationSetting", None::<&str>)
         .with("VlanSetting", vmadapter_settings::vlan_object(world, &end));
     SETTINGS.show(world, Owner::Host(host), &mac, bandwidth::add_to_adapter(world, &end, object))
 }

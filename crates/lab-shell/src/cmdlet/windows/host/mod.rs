@@ -2,12 +2,14 @@
 
 mod bandwidth;
 mod checkpoint;
+mod dcb;
 mod drive;
 pub(super) mod edit;
 mod export_vm;
 mod firewall;
 mod hostadapter;
 mod integration;
+mod ip_client;
 mod iscsi;
 mod iscsiportal;
 mod iscsiserver;
@@ -18,6 +20,8 @@ mod mpio;
 mod netadapter;
 mod netadapter_feature;
 mod netadapter_property;
+pub(crate) mod qos_entry;
+mod qos_policy;
 mod restart_vm;
 mod set_partition;
 mod set_vm;
@@ -163,6 +167,7 @@ pub(in crate::cmdlet) const HYPER_V: &[&Cmdlet] = &[
     &vm_settings::VERSIONS,
     &vmadapter_settings::GET_VLAN,
     &vmadapter_settings::SET,
+    &vmadapter_settings::SET_ISOLATION,
     &vmadapter_settings::SET_VLAN,
     &vmmigration::ADD,
     &vmmigration::COMPARE,
@@ -235,7 +240,21 @@ pub(in crate::cmdlet) const NET_LBFO: &[&Cmdlet] = &[
     &lbfo_team::SET,
 ];
 
-pub(in crate::cmdlet) const NET_QOS: &[&Cmdlet] = &[&unused::QOS_POLICIES];
+pub(in crate::cmdlet) const NET_QOS: &[&Cmdlet] = &[&qos_policy::GET, &qos_policy::NEW, &qos_policy::REMOVE];
+
+pub(in crate::cmdlet) const DCB_QOS: &[&Cmdlet] = &[
+    &dcb::DISABLE_FLOW,
+    &dcb::ENABLE_FLOW,
+    &dcb::GET_CLASS,
+    &dcb::GET_FLOW,
+    &dcb::GET_WILLING,
+    &dcb::NEW_CLASS,
+    &dcb::REMOVE_CLASS,
+    &dcb::SET_WILLING,
+];
+
+pub(in crate::cmdlet) const DNS_CLIENT: &[&Cmdlet] =
+    &[&ip_client::CLEAR_CACHE, &ip_client::GET_CLIENT, &ip_client::SET_CLIENT, &ip_client::SET_SERVERS];
 
 pub(in crate::cmdlet) const SMB_WITNESS: &[&Cmdlet] = &[&unused::WITNESS_CLIENTS];
 
@@ -286,8 +305,12 @@ pub(in crate::cmdlet) const NET_ADAPTER: &[&Cmdlet] = &[
     &set_netadapterbinding::ENABLE,
 ];
 
-pub(in crate::cmdlet) const NET_TCPIP: &[&Cmdlet] =
-    &[&netadapter::CONFIGURATION, &netadapter::GET_ADDRESS, &netadapter::NEW_ADDRESS];
+pub(in crate::cmdlet) const NET_TCPIP: &[&Cmdlet] = &[
+    &ip_client::SET_INTERFACE,
+    &netadapter::CONFIGURATION,
+    &netadapter::GET_ADDRESS,
+    &netadapter::NEW_ADDRESS,
+];
 
 pub(in crate::cmdlet) const SERVER_MANAGER: &[&Cmdlet] =
     &[&get_windowsfeature::CMDLET, &install_windowsfeature::CMDLET];

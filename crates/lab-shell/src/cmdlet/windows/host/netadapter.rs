@@ -27,10 +27,11 @@ pub(super) const NAMES: Param =
         .at(0)
         .alias(&["InterfaceAlias", "ifAlias"])
         .from_pipe(Pipe::Either);
-const ALIASES: Param = Param::new("InterfaceAlias", Kind::List(&Names::Nic.kind()), "The adapters by name.")
-    .alias(&["ifAlias"])
-    .from_pipe(Pipe::Property);
-const INDEXES: Param =
+pub(super) const ALIASES: Param =
+    Param::new("InterfaceAlias", Kind::List(&Names::Nic.kind()), "The adapters by name.")
+        .alias(&["ifAlias"])
+        .from_pipe(Pipe::Property);
+pub(super) const INDEXES: Param =
     Param::new("InterfaceIndex", Kind::List(&Kind::Int), "The adapters by number.").alias(&["ifIndex"]);
 pub(super) const DESCRIPTIONS: Param =
     Param::new("InterfaceDescription", Kind::List(&Kind::Text), "The adapters by description.")
@@ -41,7 +42,7 @@ pub(super) const NO_RESTART: Param =
 const ETHERNET_HEADER: u32 = 14;
 const TEAM_DEVICE: &str = "Microsoft Network Adapter Multiplexor Driver";
 const VIRTUAL_DEVICE: &str = "Hyper-V Virtual Ethernet Adapter";
-const FAMILY: Param =
+pub(super) const FAMILY: Param =
     Param::new("AddressFamily", Kind::Choice(&["IPv4", "IPv6"]), "The lab has only IPv4 addresses.");
 const PHYSICAL: Param = Param::new("Physical", Kind::Switch, "Only physical adapters.");
 const HIDDEN: Param = Param::new("IncludeHidden", Kind::Switch, "Hidden adapters too; the lab has none.");
@@ -306,6 +307,14 @@ fn list_configurations(run: &mut Invocation<'_>, host: HostId) -> Result<(), Err
     Ok(())
 }
 
+pub(super) fn list_dns_clients(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    for it in interfaces(run, host)? {
+        let object = it.object(run.world(), |world, nic| interface(world, nic, "DnsClient"));
+        run.emit_all(run.world().nics[it.nic].has_address().then_some(object));
+    }
+    Ok(())
+}
+
 fn on_each_adapter(
     run: &mut Invocation<'_>,
     param: &str,
@@ -375,6 +384,7 @@ pub(super) fn driver_object(world: &World, adapter: &Listed, type_name: &'static
         .with("Name", name)
         .with("InterfaceAlias", name)
         .with("InterfaceDescription", adapter.description(world))
+        .with("SystemName", world.host_name(nic.host).as_str())
         .with("PSComputerName", world.host_name(nic.host).as_str())
 }
 

@@ -5,7 +5,7 @@ use lab_units::NicId;
 use lab_world::World;
 use lab_world::upkeep::edit::{HostEdit, Owner};
 
-use super::edit::{PASSTHRU, edit_host, setting};
+use super::edit::{PASSTHRU, edit_host, require, setting};
 use super::netadapter::{DESCRIPTIONS, NAMES, NO_RESTART, driver_object, on_each_driver, store_key};
 use crate::cmdlet::windows::common::CIM;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -41,7 +41,7 @@ macro_rules! cmdlets {
             name: concat!($verb, "-", $noun),
             aliases: &[],
             synopsis: concat!($verb, "s ", $what, " on adapters. Stored only: the simulation ignores it."),
-            signature: &[NAMES.required(), NO_RESTART, PASSTHRU, CIM],
+            signature: &[NAMES, DESCRIPTIONS, NO_RESTART, PASSTHRU, CIM],
             input: Input::Each,
             changes: true,
             examples: &[Example {
@@ -85,6 +85,7 @@ fn list(run: &mut Invocation<'_>, feature: &'static str) -> Result<(), ErrorReco
 }
 
 fn set(run: &mut Invocation<'_>, feature: &'static str, value: &str) -> Result<(), ErrorRecord> {
+    require(run, DESCRIPTIONS.name).or(require(run, NAMES.name))?;
     on_each_driver(run, &|run, it| {
         let stored = setting(&store_key(run.world(), it.nic), feature, value);
         edit_host(run, run.world().nics[it.nic].host, HostEdit::Store(stored))

@@ -34,7 +34,6 @@ macro_rules! none {
     };
 }
 
-pub(super) const QOS_POLICIES: Cmdlet = none!("Get-NetQosPolicy", "policy for network traffic");
 pub(super) const WITNESS_CLIENTS: Cmdlet = none!("Get-SmbWitnessClient", "client of a scale-out file server");
 pub(super) const VM_GROUPS: Cmdlet = none!("Get-VMGroup", "group of VMs", VM_HOST, "ComputerName");
 

@@ -12,7 +12,7 @@ use super::hostadapter::{self, MANAGEMENT_OS};
 use super::vm::{OF_VM, change_each_vm};
 use super::vmnetworkadapter::{ANY_ADAPTER, NAMES, adapters, any_adapters, named_object, pass_thru_adapter};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::VM_HOST;
+use crate::cmdlet::windows::common::{VM_HOST, check_reachable};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
@@ -112,7 +112,36 @@ pub(super) const GET_VLAN: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022\nEnter-PSSession N1\nNew-VM APP | Out-Null\n(Get-VMNetworkAdapterVlan).OperationMode",
         output: "Untagged",
     }],
-    run: Run::Now(|run| on_each_endpoint(run, &show_vlan)),
+    run: Run::Now(list_vlans),
+};
+
+pub(super) const SET_ISOLATION: Cmdlet = Cmdlet {
+    name: "Set-VMNetworkAdapterIsolation",
+    aliases: &[],
+    synopsis: "Puts virtual adapters into a VLAN. The lab keeps it as their access VLAN, which Get-VMNetworkAdapterVlan shows.",
+    signature: &[
+        OF_VM,
+        VLAN_ADAPTERS,
+        ANY_ADAPTER,
+        MANAGEMENT_OS,
+        Param::new("IsolationMode", Kind::Choice(&["None", "Vlan"]), "The lab has no virtual subnets.")
+            .required(),
+        Param::new("DefaultIsolationID", Kind::IntIn(0, 4_094), "The VLAN."),
+        Param::new(
+            "AllowUntaggedTraffic",
+            Kind::Bool,
+            "The lab always allows it; $false is reported as a gap.",
+        ),
+        PASSTHRU,
+        VM_HOST,
+    ],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d -Nodes 2\nEnter-PSSession N1\n(Set-VMNetworkAdapterIsolation -ManagementOS -VMNetworkAdapterName SMB1 -IsolationMode Vlan -DefaultIsolationID 42 -Passthru).AccessVlanId",
+        output: "42",
+    }],
+    run: Run::Now(isolate),
 };
 
 pub(super) fn check_mac(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -165,6 +194,37 @@ fn set_vlan(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         invalid_argument("AmbiguousParameterSet", "An adapter has one mode, with VLANs up to 4094.", remedy)
     })?;
     on_each_endpoint(run, &|run, end| store_vlan(run, end, &vlan))
+}
+
+fn isolate(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let is_vlan = run.text("IsolationMode") == Some("Vlan");
+    if is_vlan {
+        super::edit::require(run, "DefaultIsolationID")?;
+    }
+    if is_vlan && run.truth("AllowUntaggedTraffic") == Some(false) {
+        run.gap("The lab ignores -AllowUntaggedTraffic $false.", "Untagged frames go into the default VLAN.");
+    }
+    let vlan = run
+        .count("DefaultIsolationID")
+        .filter(|id| is_vlan && *id > 0)
+        .map(|id| id.to_string())
+        .unwrap_or_default();
+    on_each_endpoint(run, &|run, end| store_vlan(run, end, &vlan))
+}
+
+/// Without a VM or a name, Windows lists the host's own virtual adapters too.
+fn list_vlans(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let is_open =
+        ["VMName", "VM", VLAN_ADAPTERS.name, MANAGEMENT_OS.name].iter().all(|it| run.value(it).is_none());
+    // The listing of the VMs reports a host that does not answer.
+    for host in run.hosts_or_entered("ComputerName").into_iter().flatten().filter(|_| is_open) {
+        let is_listed = |nic: &_| {
+            run.world().host_adapter_name(*nic).is_some() && check_reachable(run.world(), host).is_ok()
+        };
+        let own: Vec<_> = run.world().nics.ids_of(host).filter(is_listed).collect();
+        own.into_iter().try_for_each(|nic| show_vlan(run, &Endpoint::Adapter(nic)))?;
+    }
+    on_each_endpoint(run, &show_vlan)
 }
 
 fn store_vlan(run: &mut Invocation<'_>, end: &Endpoint, vlan: &str) -> Result<(), ErrorRecord> {

@@ -291,6 +291,7 @@ fn object(world: &World, vm: VmId, place: usize, adapter: &VmAdapter) -> Object 
         .with("StatusDescription", Vec::from_iter(world.vm_instance(vm).map(|_| "OK")))
         .with("IPAddresses", Vec::from_iter(address))
         .with("ClusterMonitored", !world.vms[vm].config.is_unprotected)
+        .with("IsolationSetting", None::<&str>)
         .with("VlanSetting", vlan_object(world, &end));
     SETTINGS.show(world, Owner::Vm(vm), name, super::bandwidth::add_to_adapter(world, &end, object))
 }

@@ -3,9 +3,10 @@
 //! Every echo takes simulated time, so that a loop that waits for a machine comes to its end.
 
 use lab_kernel::SimDuration;
-use lab_units::{HostId, NetworkId};
+use lab_units::{HostId, NetworkId, NicId};
 use lab_world::World;
 use lab_world::command::Feature;
+use lab_world::converged::STANDARD_FRAME;
 use lab_world::state::Power;
 
 use super::arguments::not_modelled;
@@ -21,6 +22,10 @@ use crate::lab::Names;
 use crate::value::{Object, Value};
 
 const COUNT: Param = Param::new("Count", Kind::IntIn(1, 10_000), "How many echoes; 4 by default.");
+const SIZE: Param = Param::new("BufferSize", Kind::IntIn(0, 65_500), "Bytes in an echo; 32 by default.");
+const USUAL_SIZE: u32 = 32;
+/// The headers of Ethernet, IP and ICMP.
+const HEADERS: u32 = 42;
 const TARGETS: Param = Param::new(
     "ComputerName",
     Kind::List(&Names::Computer.kind()),
@@ -45,7 +50,7 @@ pub(super) const TEST: Cmdlet = Cmdlet {
             "The machine that sends; by default the console's current machine.",
         ),
         Param::new("Delay", Kind::IntIn(1, 60), "Seconds from one echo to the next."),
-        Param::new("BufferSize", Kind::IntIn(0, 65_500), "Bytes in an echo; 32 by default."),
+        SIZE,
     ],
     input: Input::Each,
     changes: false,
@@ -89,6 +94,13 @@ pub(super) const PING: Cmdlet = Cmdlet {
     signature: &[
         Param::new("Target", Names::Host.kind(), "A name or an address.").at(0).required(),
         COUNT.alias(&["n"]),
+        SIZE.alias(&["l"]),
+        Param::new(
+            "DontFragment",
+            Kind::Switch,
+            "Sends each echo as one frame; with -l 8972 it tests jumbo frames.",
+        )
+        .alias(&["f"]),
     ],
     input: Input::None,
     changes: false,
@@ -101,16 +113,49 @@ pub(super) const PING: Cmdlet = Cmdlet {
 
 impl Address {
     /// The round-trip time in milliseconds, if it answers.
-    fn echo(&self, world: &World, from: Option<HostId>) -> Option<u64> {
+    fn echo(&self, world: &World, from: Option<HostId>, size: u32) -> Option<u64> {
         let to = self.host.filter(|host| world.hosts[*host].power == Power::On && !world.is_paused(*host))?;
-        let is_open = match from {
-            Some(from) => {
-                from == to || world.path(from, to, self.network) && world.path(to, from, self.network)
+        let is_open = from == Some(to) || {
+            let target = self.adapter(world)?;
+            match from {
+                Some(from) => world
+                    .nic_on(from, self.network)
+                    .is_some_and(|own| world.talk(own, target) && frames_fit(world, &[own, target], size)),
+                None => world.gets_through(target) && frames_fit(world, &[target], size),
             }
-            None => world.nic_on(to, self.network).is_some_and(|nic| world.gets_through(nic)),
         };
         is_open.then(|| (world.networks[self.network].latency * 2).as_millis())
     }
+
+    /// Two adapters in one subnet may be in different VLANs, or on different members.
+    fn adapter(&self, world: &World) -> Option<NicId> {
+        let own = world
+            .nics
+            .ids_of(self.host?)
+            .find(|it| world.is_converged() && world.nics[*it].address.is(&self.address));
+        own.or_else(|| world.nic_on(self.host?, self.network)).filter(|it| world.nics[*it].enabled)
+    }
+}
+
+/// Each end cuts an echo to its own frames, and a hop drops a frame that is too large for it (facts: networks A7).
+fn frames_fit(world: &World, ends: &[NicId], size: u32) -> bool {
+    let largest = ends.iter().map(|it| world.frame_of(*it).min(size + HEADERS)).max();
+    let mut hops = ends.iter().flat_map(|it| [Some(*it), world.uplink(*it)]).flatten();
+    hops.all(|it| Some(world.frame_of(it)) >= largest)
+}
+
+fn echo_size(run: &Invocation<'_>) -> u32 {
+    run.count(SIZE.name).unwrap_or(USUAL_SIZE)
+}
+
+/// True if `-f` keeps an echo from leaving the sender.
+fn is_too_large(run: &Invocation<'_>, name: &str) -> bool {
+    let (world, from) = (run.world(), run.entered());
+    let target = look_up(world, from, name).filter(|it| run.flag("DontFragment") && it.host != from);
+    let frame = |target: Address| {
+        from.and_then(|it| world.nic_on(it, target.network)).map_or(STANDARD_FRAME, |it| world.frame_of(it))
+    };
+    target.map(frame).is_some_and(|frame| echo_size(run) + HEADERS > frame)
 }
 
 /// Resolves a name or address. Returns `None` if the lab does not know it.
@@ -157,7 +202,8 @@ async fn echoes(
             Some((LOOPBACK.to_owned(), 0))
         } else {
             let target = resolve(run.world(), from, name)?;
-            target.and_then(|it| it.echo(run.world(), from).map(|millis| (it.address, millis)))
+            target
+                .and_then(|it| it.echo(run.world(), from, echo_size(run)).map(|millis| (it.address, millis)))
         });
         run.wait_until(SimDuration::from_secs(delay.into()), |_| false).await?;
     }
@@ -196,7 +242,7 @@ async fn test(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 .with("IPV4Address", ip(&address));
             run.emit(
                 reply
-                    .with("BufferSize", run.count("BufferSize").unwrap_or(32))
+                    .with("BufferSize", echo_size(run))
                     .with("ResponseTime", millis)
                     .with("StatusCode", 0_u32),
             );
@@ -211,13 +257,18 @@ fn ip(address: &str) -> Object {
 
 async fn ping(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Target");
-    let all = echoes(run, run.entered(), &name, 1).await?;
+    let (size, is_too_large) = (echo_size(run), is_too_large(run, &name));
+    let mut all = echoes(run, run.entered(), &name, 1).await?;
+    if is_too_large {
+        all.fill(None);
+    }
     let (sent, back) = (all.len(), all.iter().flatten().count());
-    run.emit(format!("Pinging {name} with 32 bytes of data:"));
+    run.emit(format!("Pinging {name} with {size} bytes of data:"));
     for echo in all {
         run.emit(match echo {
-            Some((address, 0)) => format!("Reply from {address}: bytes=32 time<1ms TTL=128"),
-            Some((address, millis)) => format!("Reply from {address}: bytes=32 time={millis}ms TTL=128"),
+            Some((address, 0)) => format!("Reply from {address}: bytes={size} time<1ms TTL=128"),
+            Some((address, millis)) => format!("Reply from {address}: bytes={size} time={millis}ms TTL=128"),
+            None if is_too_large => "Packet needs to be fragmented but DF set.".to_owned(),
             None => "Request timed out.".to_owned(),
         });
     }
@@ -253,7 +304,7 @@ async fn test_port(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn probe(world: &World, from: Option<HostId>, name: &str, port: Option<u32>) -> Result<Object, ErrorRecord> {
     let target = resolve(world, from, name)?;
-    let reached = target.as_ref().filter(|it| it.echo(world, from).is_some());
+    let reached = target.as_ref().filter(|it| it.echo(world, from, USUAL_SIZE).is_some());
     let is_open = match (reached, port) {
         (Some(Address { host: Some(host), network, .. }), Some(port)) => {
             is_listening(world, *host, *network, port)?

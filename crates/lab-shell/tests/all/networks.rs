@@ -1,0 +1,104 @@
+//! Converged networks at the console. The tests are named after their rows in facts: networks.
+
+use crate::spaces::{check, lab};
+
+const USUAL: &str = "Use-LabPreset s2d -Nodes 3 -Era 2022; Enter-PSSession N1";
+const BARE: &str = "New-LabHost H -Era 2019; New-LabNetwork S -Subnet 10.0.0.0/24; Enter-PSSession H
+'A', 'B' | % { Add-LabNic H S -Name $_ }; Install-WindowsFeature Hyper-V -Restart";
+
+#[test]
+fn t6_l1_a_team_shows_and_logs_a_lost_member() {
+    let lab = &mut lab(&format!("{BARE}; New-NetLbfoTeam T *"));
+    check(lab, "(Get-NetAdapter T).LinkSpeed; (Get-NetAdapter -Physical).Name", "2 Gbps A B");
+    check(lab, "Disable-LabNic H A; (Get-NetAdapter T).LinkSpeed", "1 Gbps");
+    check(
+        lab,
+        "(Get-NetLbfoTeam | Get-NetLbfoTeamMember).FailureReason",
+        "PhysicalMediaDisconnected NoFailure",
+    );
+    check(
+        lab,
+        "Enable-LabNic H A; Wait-Lab 1m; (Get-WinEvent -ProviderName MsLbfoSysEvtProvider).Id",
+        "16950 16948 16949",
+    );
+}
+
+#[test]
+fn a6_an_interface_fails_with_its_vlan_but_not_with_one_switch() {
+    let (lab, failed) = (&mut lab(USUAL), "Wait-Lab 1m; (Get-ClusterNetworkInterface | ? State -ne Up).Name");
+    check(lab, &format!("Disable-LabNetwork Switch1; {failed}; Enable-LabNetwork Switch1"), "");
+    check(lab, &format!("Set-LabSwitchPort N2 NIC2 -Vlan 711; {failed}"), "N2 - vEthernet (SMB2)");
+    check(lab, "(Get-NetAdapter *SMB2* -CimSession N2).Status", "Up");
+    check(lab, "Test-Connection 10.71.1.12, 10.71.2.12 -Count 1 -Quiet", "True False");
+    check(lab, "(Get-SmbMultichannelConnection N2).ServerIpAddress", "10.71.1.12");
+}
+
+#[test]
+fn a3_a_host_in_the_wrong_vlan_does_not_answer() {
+    let lab = &mut lab(USUAL);
+    check(
+        lab,
+        "Get-VMNetworkAdapter -ManagementOS -Name Management -ComputerName N2 | Set-VMNetworkAdapterVlan -Access -VlanId 5",
+        "",
+    );
+    check(lab, "'N2', 'N3' | % { [bool](Test-WSMan $_ -ErrorAction Ignore) }", "False True");
+    check(lab, "Exit-PSSession; Invoke-Command N2 { 1 }", "1");
+    check(
+        lab,
+        "Set-LabSwitchPort N2 NIC1, NIC2 -Vlan None; Enter-PSSession N2",
+        "WARNING: N2 does not answer…",
+    );
+}
+
+#[test]
+fn a7_a_jumbo_ping_needs_every_hop() {
+    let (lab, ping) = (&mut lab(USUAL), "(ping 10.71.1.12 -n 1 -f -l 8972)[1]");
+    let jumbo =
+        "Set-NetAdapterAdvancedProperty -RegistryKeyword *JumboPacket -RegistryValue 9014 -CimSession N1, N2";
+    check(lab, ping, "Packet needs to be fragmented but DF set.");
+    check(
+        lab,
+        &format!("{jumbo} -Name *SMB1*; {ping}; Test-Connection 10.71.1.12 -Quiet"),
+        "Request timed out. True",
+    );
+    check(lab, &format!("{jumbo} -Name NIC1; {ping}"), "Reply from 10.71.1.12: bytes=8972…");
+}
+
+#[test]
+fn b2_a_percentage_is_the_weight_over_the_sum() {
+    let lab = &mut lab(USUAL);
+    check(lab, "Set-VMNetworkAdapter SQL1 -MinimumBandwidthWeight 50", "");
+    check(lab, "(Get-VMNetworkAdapter -All).BandwidthPercentage", "5 25 25 25…");
+    check(lab, "(Get-VMSwitch).BandwidthPercentage", "20");
+}
+
+#[test]
+fn c9_a_stored_setting_warns_once_and_outlasts_a_new_name() {
+    let lab = &mut lab(BARE);
+    check(lab, "Enable-NetAdapterRdma A", "WARNING: The setting NetAdapterRdma…");
+    check(lab, "Disable-NetAdapterRdma B; Rename-NetAdapter A C; (Get-NetAdapterRdma).Enabled", "True False");
+}
+
+#[test]
+fn bad_input_says_what_is_wrong_and_changes_nothing() {
+    let (mut shell, mut session) = lab(BARE);
+    let before = session.journal().len();
+    for (line, part) in [
+        ("New-NetLbfoTeam T A, Nope", "named 'Nope'"),
+        ("New-NetLbfoTeam T A, B -WhatIf", "What if"),
+        ("Remove-NetLbfoTeam", "needs -Name"),
+        ("Set-VMSwitchTeam -VMSwitch 5", "what a Get cmdlet returns"),
+        ("Add-LabNic H S -Name C -Vlan 5000", "does not name VLANs"),
+        ("Set-LabSwitchPort H A -Vlan '1 0'", "does not name VLANs"),
+        ("Set-SmbBandwidthLimit Default 1GB", "not installed"),
+        ("Set-SmbBandwidthLimit Default 9000000000000000000", "too large"),
+        ("Set-NetAdapterAdvancedProperty A -RegistryKeyword *Nope -RegistryValue 1", "no property"),
+        ("Set-NetAdapterAdvancedProperty A -DisplayName Jumbo* -DisplayValue big", "does not take"),
+        ("Enable-NetQosFlowControl 3", "not installed"),
+        ("Start-LabTraffic T", "two different ends"),
+        ("Start-LabTraffic T -From H -FromAdapter Nope", "named 'Nope'"),
+    ] {
+        let said = shell.run(line, &mut session).lines().join("\n");
+        assert!(said.contains(part) && session.journal().len() == before, "{line}\n{said}");
+    }
+}
