@@ -1,6 +1,7 @@
 //! The validation wizard: what `Test-Cluster` looks at before a cluster is made. One function per test, one line in
 //! [`TESTS`]; the outcomes are those of Windows (facts: validation §5).
 
+pub(crate) mod converged;
 mod network;
 pub mod spaces;
 mod storage;
@@ -58,7 +59,7 @@ static TESTS: &[Test] = &[
     },
     Test { category: "Network", name: "Validate Cluster Network Configuration", run: network::configuration },
     Test { category: "Network", name: "Validate IP Configuration", run: network::addresses },
-    Test { category: "Network", name: "Validate Network Communication", run: network::communication },
+    Test { category: "Network", name: network::COMMUNICATION, run: network::communication },
     Test { category: "Storage", name: "List Potential Cluster Disks", run: storage::potential_disks },
     Test { category: "Storage", name: "Validate Disk Arbitration", run: storage::arbitration },
     Test { category: "Storage", name: "Validate File System", run: storage::file_system },
@@ -89,7 +90,7 @@ static TESTS: &[Test] = &[
 
 /// Every test by category and name, in the order of the report.
 pub fn tests() -> impl Iterator<Item = (&'static str, &'static str)> {
-    TESTS.iter().map(|test| (test.category, test.name))
+    TESTS.iter().map(|test| (test.category, test.name)).chain([converged::TEAMING])
 }
 
 impl World {
@@ -111,7 +112,11 @@ impl World {
 
     /// What the tests find on these hosts as they are now.
     pub fn findings(&self, hosts: &[HostId]) -> Vec<Finding> {
-        TESTS.iter().map(|test| self.finding(test, hosts)).collect()
+        let mut findings = TESTS.iter().map(|test| self.finding(test, hosts)).collect();
+        if let Some(hooks) = self.converged() {
+            (hooks.validate)(self, hosts, &mut findings);
+        }
+        findings
     }
 
     fn finding(&self, test: &Test, hosts: &[HostId]) -> Finding {

@@ -8,6 +8,8 @@ use super::Verdict;
 use crate::state::Outcome;
 use crate::world::World;
 
+pub(super) const COMMUNICATION: &str = "Validate Network Communication";
+
 /// Networks on which every one of `hosts` has an enabled NIC, storage networks left out.
 fn common(world: &World, hosts: &[HostId]) -> Vec<NetworkId> {
     let everyone = |id| hosts.iter().all(|host| world.nic_on(*host, id).is_some());

@@ -1,0 +1,108 @@
+//! The tests of hosts with teams, virtual adapters or VLANs (facts: validation §5).
+//!
+//! They use only what Windows has: its own settings, and packets between the hosts' addresses. So neither a port that
+//! lacks the VLAN of a VM nor a team on one physical switch shows here (facts: networks A4).
+
+use lab_units::{HostId, NicId};
+
+use super::{Test, Verdict, network};
+use crate::converged::Endpoint;
+use crate::state::{Finding, Outcome, Switch};
+use crate::world::World;
+
+pub(super) const TEAMING: (&str, &str) =
+    ("System Configuration", "Validate Switch Enabled Teaming Configurations");
+
+/// Adapts the findings of the other tests.
+pub(crate) fn refine(world: &World, hosts: &[HostId], findings: &mut Vec<Finding>) {
+    let adapters = || hosts.iter().flat_map(|host| world.nics.ids_of(*host));
+    let is_converged = |nic| {
+        world.team_with(nic).is_some()
+            || world.host_adapter_name(nic).is_some()
+            || world.vlan_of(&Endpoint::Adapter(nic)) > 0
+    };
+    if adapters().any(is_converged)
+        && let Some(finding) = findings.iter_mut().find(|it| it.test == network::COMMUNICATION)
+    {
+        Verdict { outcome: finding.outcome, lines: finding.lines } = communication(world, hosts);
+    }
+    if adapters().filter_map(|nic| world.team_with(nic)).any(|team| team.is_embedded()) {
+        findings.push(world.finding(&Test { category: TEAMING.0, name: TEAMING.1, run: teaming }, hosts));
+    }
+}
+
+/// A team or a virtual adapter is one interface, however many members are under it (facts: networks A5).
+fn interfaces(world: &World, hosts: &[HostId], host: HostId) -> Vec<NicId> {
+    let counts = |id: &NicId| {
+        let nic = &world.nics[*id];
+        nic.has_address() && world.has_link(*id) && !world.is_kept_for_storage(hosts, nic.network)
+    };
+    world.nics.ids_of(host).filter(counts).collect()
+}
+
+/// Assumed: the test fails only if two nodes have no path at all.
+fn communication(world: &World, hosts: &[HostId]) -> Verdict {
+    let nodes: Vec<_> =
+        hosts.iter().map(|it| (world.host_name(*it), interfaces(world, hosts, *it))).collect();
+    let (mut outcome, mut lines) = (Outcome::Warning, Vec::new());
+    for (index, (one, own)) in nodes.iter().enumerate() {
+        for (other, theirs) in &nodes[index + 1..] {
+            let pairs = own.iter().flat_map(|from| theirs.iter().map(move |to| (*from, *to)));
+            let (working, silent): (Vec<_>, Vec<_>) = pairs.partition(|(from, to)| world.talk(*from, *to));
+            lines.extend(silent.into_iter().filter_map(|(from, to)| unreachable(world, from, to)));
+            match working.len() {
+                0 => {
+                    outcome = Outcome::Failed;
+                    lines.push(format!("{one} and {other} do not reach each other."));
+                }
+                1 => lines.push(format!(
+                    "Node {other} is reachable from node {one} by only one pair of network interfaces. \
+                     Make sure that this path is highly available, or add a network."
+                )),
+                _ => (),
+            }
+        }
+    }
+    Verdict::unless(lines, outcome, "All nodes reach each other.")
+}
+
+/// `None` if they are in different subnets, and so need not reach each other.
+fn unreachable(world: &World, from: NicId, to: NicId) -> Option<String> {
+    (world.subnet_of_adapter(from)? == world.subnet_of_adapter(to)?).then(|| {
+        let (from, to) = (&world.nics[from], &world.nics[to]);
+        let [one, other] = [from, to].map(|nic| format!("{} - {}", world.host_name(nic.host), nic.name));
+        format!(
+            "Network interfaces {one} and {other} are on the same cluster network, yet address {} is not \
+             reachable from {} using UDP on port 3343.",
+            to.address, from.address
+        )
+    })
+}
+
+/// Assumed: what is compared, and that a difference is a warning.
+fn teaming(world: &World, hosts: &[HostId]) -> Verdict {
+    let switches = || hosts.iter().flat_map(|host| world.hosts[*host].switches.iter().map(|it| (*host, it)));
+    let difference = |(host, switch): (HostId, &Switch)| {
+        let (first, namesake) = switches().find(|(_, it)| it.name == switch.name)?;
+        let mut settings = settings(world, first, namesake).into_iter().zip(settings(world, host, switch));
+        let ((what, one), (_, other)) = settings.find(|(one, other)| one != other)?;
+        let (name, first, host) = (&switch.name, world.host_name(first), world.host_name(host));
+        Some(format!(
+            "The virtual switch '{name}' differs in {what}: {one} on {first}, but {other} on {host}."
+        ))
+    };
+    let differences = switches().filter_map(difference).collect();
+    Verdict::unless(differences, Outcome::Warning, "Teamed switches of the same name have the same settings.")
+}
+
+fn settings(world: &World, host: HostId, switch: &Switch) -> Vec<(&'static str, String)> {
+    let Some(team) = world.team_under(switch).filter(|team| team.is_embedded()) else {
+        return vec![("embedded teaming", "off".into())];
+    };
+    vec![
+        ("embedded teaming", "on".into()),
+        ("its number of members", team.members.len().to_string()),
+        ("load balancing", team.algorithm.name().into()),
+        ("its bandwidth mode", world.reservation_of(host, &switch.name).name().into()),
+    ]
+}
