@@ -13,7 +13,12 @@ pub(super) fn inventory(findings: &Findings) -> String {
     let mut text = wrong_now(findings)
         + &section("files", findings.files.iter().filter(|file| file.problem.is_none()).map(file));
     for (kind, title) in Kind::all() {
-        let title = if kind == Kind::VirtualDisk { "virtual disks" } else { title };
+        let title = match kind {
+            Kind::VirtualDisk => "virtual disks",
+            Kind::VirtualAdapter => "virtual adapters",
+            Kind::SmbLimit => "SMB limits",
+            _ => title,
+        };
         text += &section(title, findings.inventory.of(kind).map(|row| row_line(findings, row)));
     }
     text + &section("follows", findings.inventory.follows.clone())

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::limits::{Cost, DEPTH_MAX};
-use super::names::file_name;
+use super::names::{file_name, is_about_adapters};
 use crate::FileReport;
 use crate::events::LEFT_OUT;
 use crate::file::{ClosedFile, OpenFile};
@@ -64,7 +64,7 @@ impl Contents {
     }
 
     pub(super) fn add(&mut self, path: &str, crc: u32, file: OpenFile) {
-        let identity = (file_name(path).to_owned(), crc);
+        let identity = (if is_about_adapters(path) { path } else { file_name(path) }.to_owned(), crc);
         if file.is_too_large() {
             return self.add_trouble(Trouble::TooLarge, path);
         }

@@ -13,11 +13,21 @@ pub(super) fn is_unrelated(path: &str) -> bool {
     EXTENSIONS.split(' ').any(|known| known == extension)
         // The Health Service's log has the layout of a cluster.log.
         || name.ends_with("health.log")
-        || is_other_command(stem)
+        || is_other_command(stem) && !is_about_adapters(path)
         || is_other_event_log(stem)
 }
 
-/// Get-SddcDiagnosticInfo saves the output of some sixty commands for each node, as in `GetNetAdapter.txt`.
+/// Such a file describes the node in whose folder it is, even if another node has the same text.
+pub(super) fn is_about_adapters(path: &str) -> bool {
+    let nouns = "netadapter netadapteradvancedproperty netipaddress netlbfoteam netlbfoteammember netlbfoteamnic \
+        smbbandwidthlimit vmswitch vmswitchteam vmnetworkadapter vmnetworkadaptervlan vmnetworkadapterisolation \
+        vmnetworkadapterteammapping";
+    let name = file_name(path).to_lowercase().replace('-', "");
+    let noun = name.split('.').next().and_then(|stem| stem.strip_prefix("get"));
+    nouns.split(' ').any(|known| Some(known) == noun)
+}
+
+/// Get-SddcDiagnosticInfo saves the output of some sixty commands for each node, as in `GetNetRoute.txt`.
 fn is_other_command(stem: &str) -> bool {
     let nouns = "net smb storage volume drivers hotfix process service scheduledtask windowsfeature";
     let is_one_of = |nouns: &str| {

@@ -94,7 +94,7 @@ fn the_next_input_follows_the_members() {
 
 #[test]
 fn unrelated_members_and_copies_are_only_counted() {
-    let mut entries = vec![entry(0, b"GetNetLbfoTeam.txt", NODES), entry(0, b"N1_health.log", LOG)];
+    let mut entries = vec![entry(0, b"GetNetRoute.txt", NODES), entry(0, b"N1_health.log", LOG)];
     entries.extend(vec![entry(0, b"notes.txt", b"hello"); 199]);
     entries.push(entry(0, b"setup.log", b"2025/03/04-13:05:07.000 ERR [Setup] No licence."));
     let useless = read(&zip(&entries));
@@ -102,8 +102,17 @@ fn unrelated_members_and_copies_are_only_counted() {
     entries.extend([entry(0, b"a/n", NODES), entry(0, b"b/n", NODES)]);
     let findings = read(&zip(&entries));
     assert_eq!(names(&findings), ["p.zip", "p.zip/a/n"]);
-    let left_out = "unrelated or unusable: GetNetLbfoTeam.txt and 201 other files; copies of other files: 1";
+    let left_out = "unrelated or unusable: GetNetRoute.txt and 201 other files; copies of other files: 1";
     assert_eq!(findings.files[0].reads[1].1, left_out);
+}
+
+#[test]
+fn nodes_with_the_same_team_each_keep_theirs() {
+    let team = b"Name : T\nMembers : {A, B}\nTeamNics : T\n";
+    let entries =
+        [entry(0, b"Node_A/GetNetLbfoTeam.txt", team), entry(0, b"Node_B/GetNetLbfoTeam.txt", team)];
+    let findings = read(&zip(&entries));
+    assert_eq!(findings.inventory.wirings().iter().map(|it| it.node).collect::<Vec<_>>(), ["A", "B"]);
 }
 
 #[test]

@@ -67,7 +67,9 @@ fn is_part_of_cluster(row: &Row) -> bool {
             row.fields.len() > 1 || row.field("name").is_none()
         }
         Kind::Vm => row.truth("clustered") == Some(true),
-        Kind::Host => false,
+        Kind::Host | Kind::Adapter | Kind::Team | Kind::Switch | Kind::VirtualAdapter | Kind::SmbLimit => {
+            false
+        }
         Kind::Drive | Kind::Pool | Kind::VirtualDisk | Kind::Tier => super::spaces::evidence(row).is_some(),
     }
 }

@@ -2,14 +2,14 @@
 
 use super::enums::{self, Enumeration};
 use super::record::{Cell, Record, is_cut};
-use super::{Datum, Kind, dates, kinds, numbers, spaces};
+use super::{Datum, Kind, dates, kinds, networking, numbers, spaces};
 
 /// The properties that decide how a cluster reacts to a failure.
 pub(super) const CLUSTER_PROPERTIES: &str = "AutoBalancerMode AutoBalancerLevel ClusterEnforcedAntiAffinity \
     ClusterFunctionalLevel CrossSiteDelay CrossSiteThreshold CrossSubnetDelay CrossSubnetThreshold \
     DrainOnShutdown DynamicQuorum LowerQuorumPriorityNodeId PreferredSite QuarantineDuration \
     QuarantineThreshold ResiliencyDefaultPeriod ResiliencyLevel S2DEnabled SameSubnetDelay \
-    SameSubnetThreshold WitnessDynamicWeight WitnessRestartInterval";
+    SameSubnetThreshold SetSMBBandwidthLimit SMBBandwidthLimitFactor WitnessDynamicWeight WitnessRestartInterval";
 
 #[derive(Clone, Copy)]
 pub(super) enum FieldType {
@@ -20,6 +20,8 @@ pub(super) enum FieldType {
     Priority,
     Hour,
     Bytes,
+    /// Bits per second.
+    Rate,
     Truth,
     Enum(Enumeration),
     Status,
@@ -58,6 +60,11 @@ pub(super) fn rules(kind: Kind) -> impl Iterator<Item = Rule> {
         Kind::Drive => spaces::DRIVE,
         Kind::Pool => spaces::POOL,
         Kind::VirtualDisk | Kind::Tier => spaces::VIRTUAL_DISK,
+        Kind::Adapter => networking::ADAPTER,
+        Kind::Team => networking::TEAM,
+        Kind::Switch => networking::SWITCH,
+        Kind::VirtualAdapter => networking::VIRTUAL_ADAPTER,
+        Kind::SmbLimit => networking::SMB_LIMIT,
     };
     let properties = if kind == Kind::Cluster { CLUSTER_PROPERTIES } else { "" };
     rules.iter().copied().chain(properties.split_whitespace().map(|name| (name, name, FieldType::Property)))
@@ -68,7 +75,7 @@ pub(super) const SKIPPED: &str = "skipped";
 /// Marks a row of Get-ClusterOwnerNode until merging has found out what it is about.
 pub(super) const OWNER_LIST: &str = "ownerList";
 /// Lists to which each line adds. Two values of any other field contradict each other.
-pub(super) const CUMULATIVE: &str = "disks directOn redirectedOn unavailableOn redirectReasons";
+pub(super) const CUMULATIVE: &str = "addresses disks directOn redirectedOn unavailableOn redirectReasons";
 const REDIRECT_REASONS: &str = "filesystemredirectedioreason blockredirectedioreason";
 const POSSIBLE_OWNERS: Rule = ("possibleOwners", "possibleowners ownernodes", FieldType::Hosts);
 pub(super) const OWNER: Rule = ("owner", "ownernode node", FieldType::Host);
@@ -107,6 +114,12 @@ const HOST: &[Rule] = &[
     ("maintenance", "inmaintenancemode", FieldType::Truth),
     ("multipath", "multipathinstalled", FieldType::Truth),
     ("storagePaths", "feweststoragepaths", FieldType::Number),
+    (
+        "migrationOption",
+        "virtualmachinemigrationperformanceoption",
+        FieldType::Enum(networking::MIGRATION_OPTIONS),
+    ),
+    ("smbLimitFeature", "smblimitinstalled", FieldType::Truth),
 ];
 const GROUP: &[Rule] = &[
     ("name", "name group groupname clusterobject role rolle vmname", FieldType::Text),
@@ -221,6 +234,7 @@ pub(super) fn value(
             numbers::parse_integer(text).map_or_else(|_| Datum::Text(text.to_owned()), Datum::Number)
         }
         FieldType::Number => Datum::Number(numbers::parse_integer(text)?),
+        FieldType::Rate => Datum::Number(numbers::rate(text)?),
         FieldType::Priority => {
             Datum::Number(numbers::parse_integer(enums::canonical(enums::PRIORITY, text).unwrap_or(text))?)
         }

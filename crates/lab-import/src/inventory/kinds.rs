@@ -12,7 +12,9 @@ pub(super) const NAMES: &str =
 const FOREIGN: &str = "timecreated providername eventid switchtype controllertype snapshottype macaddress frequencysec childrennames";
 
 pub(super) fn kind(record: &Record) -> Option<Kind> {
-    if let Some(kind) = of_part(record).or_else(|| super::spaces::kind(record)) {
+    if let Some(kind) =
+        of_part(record).or_else(|| super::spaces::kind(record)).or_else(|| super::networking::kind(record))
+    {
         return Some(kind);
     }
     if record.has(FOREIGN) && !record.has("processorcount memorystartup") {
@@ -66,6 +68,7 @@ fn by_titles(record: &Record) -> Option<Kind> {
     {
         Kind::Node
     } else if has("logicalprocessorcount memorycapacity maximumvirtualmachinemigrations")
+        || has("virtualmachinemigrationperformanceoption")
         || is_vmware_host(record)
     {
         Kind::Host

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::fields::{CUMULATIVE, OWNER_LIST, SKIPPED};
 use super::record::is_one_of;
-use super::{Datum, Field, Inventory, Kind, Reading, Row, conclusions, owner_lists, roles};
+use super::{Datum, Field, Inventory, Kind, Reading, Row, conclusions, networking, owner_lists, roles};
 
 /// The limit on conflicting values per field. More would tell the user nothing new.
 const OTHERS_MAX: usize = 16;
@@ -54,6 +54,7 @@ impl Rows {
         for row in rows {
             let identity = match (lower_case(&row, "name"), lower_case(&row, "host")) {
                 _ if matches!(row.kind, Kind::Cluster | Kind::Quorum) => String::new(),
+                (Some(name), _) if row.kind.is_networking() => format!("{name}\n{}", networking::owner(&row)),
                 // Two hosts may each have a VM with the same name, such as a replica.
                 (Some(name), Some(host)) if *hosts.entry(name.clone()).or_insert(host.clone()) != host => {
                     format!("{name}\n{host}")
@@ -78,10 +79,12 @@ impl Rows {
         }
     }
 
-    /// Hyper-V tells VMs apart by their ids, so even one host may have two with the same name.
+    /// Hyper-V tells VMs apart by their ids, so even one host may have two with the same name. The adapters of a VM
+    /// usually have one name, too.
     fn apart_from_namesake(&self, row: &Row, identity: String) -> String {
-        let id = row.text("vmId");
-        let has_other_id = |index: &usize| !["", id].contains(&self.rows[*index].text("vmId"));
+        let field = if row.field("vm").is_some() { "mac" } else { "vmId" };
+        let id = row.text(field);
+        let has_other_id = |index: &usize| !["", id].contains(&self.rows[*index].text(field));
         let is_namesake =
             !id.is_empty() && self.indices.get(&(row.kind, identity.clone())).is_some_and(has_other_id);
         if is_namesake { id.to_owned() } else { identity }
@@ -135,10 +138,16 @@ fn merge_field(row: &mut Row, mut new: Field) {
 fn values_agree(known: &Field, new: &Field) -> bool {
     let [one, other] = [known, new].map(|field| field.value.to_string().to_lowercase());
     let is_part = |part: &str, whole: &str| whole.contains(part.trim_matches(['.', '…']));
+    // Get-NetAdapter shortens a description in the middle.
+    let is_short_for = |part: &str, whole: &str| {
+        part.split_once("...#").is_some_and(|(start, end)| whole.starts_with(start) && whole.ends_with(end))
+    };
     // The uptime differs from one command to the next, and a time without a zone cannot be compared.
     let is_incomparable =
         known.name == "uptimeSeconds" || known.name == "created" && one.len() != other.len();
     one == other
+        || is_short_for(&one, &other)
+        || is_short_for(&other, &one)
         || is_incomparable
         || new.is_cut && is_part(&other, &one)
         || known.is_cut && is_part(&one, &other)

@@ -13,6 +13,7 @@ mod fields;
 mod forms;
 mod kinds;
 mod merge;
+mod networking;
 mod numbers;
 mod owner_lists;
 mod precedence;
@@ -24,6 +25,7 @@ mod spaces;
 
 use std::fmt;
 
+pub use networking::{HostInterface, Member, Wiring};
 pub use problems::Problem;
 pub(crate) use reading::Reading;
 pub use roles::Workload;
@@ -38,7 +40,8 @@ pub enum Kind {
     Quorum,
     /// `name`, `id`, `state`, `status`, `vote`, `currentVote`, `build`, `site`, `rack`.
     Node,
-    /// `name`, `memoryBytes`, `processors`, `migrations`, `maintenance`, `multipath`, `storagePaths`.
+    /// `name`, `memoryBytes`, `processors`, `migrations`, `maintenance`, `multipath`, `storagePaths`,
+    /// `migrationOption`, `smbLimitFeature`.
     Host,
     /// `name`, `owner`, `state`, `type`, `priority`, `memoryBytes`, `antiAffinity`, `preferredOwners`, `failback`, `failbackFrom`, `failbackTo`, `core`.
     Group,
@@ -62,6 +65,19 @@ pub enum Kind {
     VirtualDisk,
     /// As a virtual disk, and `virtualDisk`.
     Tier,
+    /// An adapter as Windows lists it: `name`, `node`, `description`, `link`, `bitsPerSecond`, `addresses`, `frameBytes`,
+    /// `team`, `memberMode`, `memberState`, `vlan`, `mac`.
+    Adapter,
+    /// An LBFO team: `name`, `node`, `members`, `interfaces`, `mode`, `algorithm`, `state`.
+    Team,
+    /// A virtual switch: `name`, `node`, `type`, `embedded`, `members` (their descriptions), `algorithm`, `bandwidthMode`,
+    /// and the default flow's `weight` and `minimum`.
+    Switch,
+    /// An adapter as Hyper-V lists it: `name`, `vm`, `node`, `switch`, `vlan`, `isolationVlan`, `weight`, `mapping`, `mac`,
+    /// and `minimum` and `maximum` in bits per second.
+    VirtualAdapter,
+    /// `name` (the category), `node`, `bytesPerSecond`.
+    SmbLimit,
 }
 
 impl Kind {
@@ -69,6 +85,7 @@ impl Kind {
     pub fn is_detail(self, field: &str) -> bool {
         let details = "preferredOwners possibleOwners anyOwner core vmId disks directOn redirectedOn unavailableOn redirectReasons failedTests warnedTests";
         matches!((self, field), (Self::Quorum | Self::Host | Self::Interface, _) | (Self::Vm, "path"))
+            || self.is_networking()
             || record::is_one_of(field, details)
     }
 }

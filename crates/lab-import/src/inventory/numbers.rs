@@ -31,6 +31,16 @@ pub(super) fn parse_integer(text: &str) -> Result<i64, &'static str> {
     if number.fract() == 0.0 { Ok(number as i64) } else { Err(NO_NUMBER) }
 }
 
+/// `10 Gbps`, or a bare number of bits per second.
+pub(super) fn rate(text: &str) -> Result<i64, &'static str> {
+    let text = text.to_lowercase();
+    let units = [("gbps", 1e9), ("mbps", 1e6), ("kbps", 1e3), ("bps", 1.0)];
+    let named = units.iter().find_map(|(name, unit)| Some((text.strip_suffix(name)?, *unit)));
+    let (digits, unit) = named.unwrap_or((&text, 1.0));
+    let bits = number(digits, Some(' '))? * unit;
+    if bits < 1e18 { Ok(bits.round() as i64) } else { Err(NO_NUMBER) }
+}
+
 /// `unit` applies if neither value nor title names one. `decimal` is the separator of the file's other sizes.
 pub(super) fn bytes(cell: &Cell, unit: Option<i64>, decimal: Option<char>) -> Result<i64, &'static str> {
     let text = cell.text.to_lowercase();

@@ -2,6 +2,7 @@
 
 use super::fields::{self, FieldType, Region, Rule};
 use super::forms::{self, ParsedFile};
+use super::networking::{cells, nodes};
 use super::record::{Cell, Record, is_cut};
 use super::{Field, Kind, Row, dates, enums, kinds, numbers};
 use crate::Source;
@@ -39,6 +40,7 @@ impl Reading {
         let mut builder = RowBuilder { file, text, line_ends, region, reading };
         parsed.unread.iter().for_each(|(at, why)| builder.leave_out(*at, why));
         let stem = name.rsplit(['/', '\\']).next().and_then(|name| name.split('.').next()).unwrap_or(name);
+        let hosts = nodes::Context::of(name, text, &parsed.records);
         for mut record in parsed.records {
             // The file name is the last resort, for objects with little more than a name and a numeric state.
             let mut kind = kinds::kind(&record);
@@ -46,7 +48,10 @@ impl Reading {
                 record.hint = super::record::key(stem);
                 kind = kinds::kind(&record);
             }
-            builder.add_record(&record, kind);
+            match kind {
+                Some(kind) if kind.is_networking() => builder.add_networking(&record, kind, &hosts),
+                _ => builder.add_record(&record, kind),
+            }
         }
         let lists_nodes = builder.reading.has(Kind::Node);
         parsed.nested.iter().for_each(|record| builder.add_record(record, kinds::kind(record)));
@@ -135,6 +140,13 @@ impl RowBuilder<'_> {
             let role =
                 self.row(Kind::Group, [("name", "ownergroup group", FieldType::Text), fields::OWNER], record);
             self.reading.named.extend(role.full_text("name").map(|_| role));
+        }
+    }
+
+    fn add_networking(&mut self, record: &Record, kind: Kind, hosts: &nodes::Context) {
+        if let Some(mut completed) = cells::completed(kind, record) {
+            completed.cells.extend(hosts.node_of(record));
+            self.add_row(kind, fields::rules(kind), &completed);
         }
     }
 

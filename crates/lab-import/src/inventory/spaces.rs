@@ -59,6 +59,11 @@ impl Kind {
             (Self::Drive, "drives"),
             (Self::VirtualDisk, "virtualDisks"),
             (Self::Tier, "tiers"),
+            (Self::Adapter, "adapters"),
+            (Self::Team, "teams"),
+            (Self::Switch, "switches"),
+            (Self::VirtualAdapter, "virtualAdapters"),
+            (Self::SmbLimit, "smbLimits"),
         ])
     }
 }

@@ -86,7 +86,7 @@ fn detect_special_form(text: &str, parsed: &mut ParsedFile) {
 }
 
 /// For a prompt, the last `Get-` command of its line as a hint.
-pub(super) fn command(line: &str) -> Option<String> {
+pub(in crate::inventory) fn command(line: &str) -> Option<String> {
     let (prompt, typed) = line.trim_start().split_once('>')?;
     let is_prompt = prompt == "PS"
         || prompt.starts_with("PS ")

@@ -1,7 +1,7 @@
 //! The forms in which PowerShell and spreadsheets write objects.
 
 mod clixml;
-mod console;
+pub(super) mod console;
 mod html;
 mod inline;
 mod json;

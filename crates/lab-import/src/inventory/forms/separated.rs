@@ -3,7 +3,7 @@
 use super::{COLUMNS_MAX, ParsedFile, console, offset, table, type_hint};
 use crate::inventory::kinds::{self, NAMES};
 use crate::inventory::record::{Cell, Record, is_one_of, key};
-use crate::inventory::spaces;
+use crate::inventory::{networking, spaces};
 
 /// The titles must be within this many lines.
 const HEAD_LINES: usize = 60;
@@ -104,6 +104,9 @@ pub(super) fn titles(row: &csv::StringRecord) -> Option<Vec<Cell>> {
             && (titles.has("up down online offline running off")
                 || row.iter().any(|cell| cell.parse::<u64>().is_ok()))
     };
-    (row.len() > 1 && (titles.has(NAMES) || spaces::kind(&titles).is_some()) && is_known() && !has_values())
-        .then_some(titles.cells)
+    (row.len() > 1
+        && (titles.has(NAMES) || spaces::kind(&titles).or(networking::kind(&titles)).is_some())
+        && is_known()
+        && !has_values())
+    .then_some(titles.cells)
 }

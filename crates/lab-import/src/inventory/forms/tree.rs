@@ -1,8 +1,8 @@
 //! Nested objects, from JSON or Clixml, as flat records.
 
 use super::{ParsedFile, inline, nested};
-use crate::inventory::kinds;
 use crate::inventory::record::{Cell, Record, is_one_of, key};
+use crate::inventory::{kinds, networking};
 
 /// Useful data is never nested more deeply.
 pub(super) const DEPTH_MAX: usize = 12;
@@ -59,6 +59,10 @@ impl Tree {
         {
             record.hint = "cluster".to_owned();
         }
+        // Whatever its properties resemble, such an object is no node.
+        if networking::is_class(&self.type_hint) && networking::kind(&record).is_none() {
+            return;
+        }
         let is_known = has_identity && kinds::kind(&record).is_some();
         parsed.add(form, record);
         for property in self.properties.into_iter().filter(|property| property.name != "value") {
@@ -84,7 +88,7 @@ impl Tree {
     /// Diagnostic packages hold services, adapters and disks, whose properties can resemble those of a cluster.
     fn is_foreign(&self) -> bool {
         let has = |words: &[&str]| words.iter().any(|word| self.type_hint.contains(word));
-        has(&["msft", "win32"]) && !has(&["mscluster"])
+        has(&["msft", "win32"]) && !has(&["mscluster"]) && !networking::is_class(&self.type_hint)
             // Marks the resources of Azure and Kubernetes.
             || self.property("apiVersion").is_some()
             || is_one_of(&self.type_hint, "process servicecontroller feature eventlogrecord")
@@ -121,7 +125,12 @@ impl Tree {
             });
         }
         cells.extend(self.disk_paths());
-        for part in ["SharedVolumeInfo", "Partition"].iter().filter_map(|name| self.property(name)) {
+        for name in ["Name", "VMName"] {
+            let value = self.property("ParentAdapter").and_then(|parent| parent.property(name));
+            cells.extend(value.map(|it| Cell::titled(&format!("Parent{name}")).with(&it.text, it.at)));
+        }
+        let parts = ["SharedVolumeInfo", "Partition", "VlanSetting", "IsolationSetting", "BandwidthSetting"];
+        for part in parts.iter().filter_map(|name| self.property(name)) {
             let part = part.list().first().unwrap_or(part);
             part.cells(cells, parsed);
             cells.extend(inline::cells(&part.text, part.at));

@@ -2,8 +2,8 @@
 
 use super::{Cluster, Kind, Problem, Row};
 
-const TROUBLES: [&str; 7] =
-    ["Down", "Failed", "Paused", "Partitioned", "Unreachable", "Isolated", "Quarantined"];
+const TROUBLES: [&str; 8] =
+    ["Down", "Degraded", "Failed", "Paused", "Partitioned", "Unreachable", "Isolated", "Quarantined"];
 
 pub(super) fn states(cluster: &Cluster<'_>) -> Vec<Problem> {
     let problem = |row: &Row| {

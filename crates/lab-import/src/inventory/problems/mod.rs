@@ -7,11 +7,12 @@ mod quorum;
 mod roles;
 mod spaces;
 mod storage;
+mod teams;
 #[cfg(test)]
 mod tests;
 mod validation;
 
-use super::{Field, Inventory, Kind, Row, Workload};
+use super::{Field, Inventory, Kind, Row, Wiring, Workload};
 use crate::{Findings, Source};
 
 /// The limit on problems of one kind. A last one counts the rest.
@@ -34,6 +35,9 @@ const CHECKS: &[Check] = &[
     roles::critical_vms,
     network::failed_networks,
     network::failed_interfaces,
+    teams::degraded,
+    teams::vlans,
+    teams::frames,
     conflicts::states,
     storage::redirected_volumes,
     storage::full_volumes,
@@ -46,6 +50,10 @@ const CHECKS: &[Check] = &[
     memory::shortage,
     network::single_network,
     network::nodes_on_one_network,
+    teams::single_members,
+    teams::smb_on_one_member,
+    teams::unlimited_migration,
+    teams::switches_on_lbfo,
     storage::single_paths,
     roles::unclustered_vms,
     roles::no_drain,
@@ -104,11 +112,16 @@ impl Findings {
         };
         let has_health =
             |kind| inventory.storage_spaces_direct().is_none() || has(kind, &["health", "status"]);
+        let is_plain = !inventory.wirings().iter().any(Wiring::is_converged);
         let others = [
             ("the pool", has_health(Kind::Pool)),
             ("the virtual disks", has_health(Kind::VirtualDisk)),
             ("the drives", has_health(Kind::Drive)),
             ("the witness", inventory.witness_state().or(inventory.missing_witness()).is_some()),
+            ("the links of team members", is_plain || has(Kind::Adapter, &["link", "memberState"])),
+            ("VLANs", is_plain || has(Kind::VirtualAdapter, &["vlan"]) || has(Kind::Adapter, &["vlan"])),
+            ("jumbo frames", is_plain || has(Kind::Adapter, &["frameBytes"])),
+            ("the limit for live migration", is_plain || has(Kind::Host, &["smbLimitFeature"])),
             ("spare memory", memory::is_known(&Cluster::of(inventory))),
             (
                 "storage paths",
@@ -128,11 +141,17 @@ struct Cluster<'a> {
     inventory: &'a Inventory,
     nodes: Vec<&'a Row>,
     workloads: Vec<Workload<'a>>,
+    wirings: Vec<Wiring<'a>>,
 }
 
 impl<'a> Cluster<'a> {
     fn of(inventory: &'a Inventory) -> Self {
-        Self { inventory, nodes: inventory.of(Kind::Node).collect(), workloads: inventory.workloads() }
+        Self {
+            inventory,
+            nodes: inventory.of(Kind::Node).collect(),
+            workloads: inventory.workloads(),
+            wirings: inventory.wirings(),
+        }
     }
 
     fn check_each(&self, kind: Kind, check: impl FnMut(&Row) -> Option<Problem>) -> Vec<Problem> {

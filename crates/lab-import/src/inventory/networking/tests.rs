@@ -1,0 +1,99 @@
+use crate::inventory::Kind;
+use crate::{Findings, Reader};
+
+const TEAM: &str = "Name : T\nMembers : {A, B}\nTeamNics : T\nTeamingMode : Lacp\nStatus : Up\n";
+const ADAPTERS: &str = "
+Name InterfaceDescription Status       LinkSpeed
+---- -------------------- ------       ---------
+A    Contoso Fast Ethe... Up            2,5 Gbps
+B    Contoso Fast Et...#2 Disconnected     0 bps
+";
+const VLANS: &str = "
+VMName VMNetworkAdapterName Mode   VlanList
+------ -------------------- ----   --------
+       SMB1                 Access 711
+FW     Network Adapter      Trunk  1,20-29
+";
+
+fn read(files: &[(&str, &str)]) -> Findings {
+    let mut reader = Reader::default();
+    for (name, text) in files {
+        reader.open(name);
+        reader.feed(text.as_bytes());
+    }
+    let findings = reader.finish();
+    assert!(findings.files.iter().all(|file| file.problem.is_none()), "{:?}", findings.files);
+    assert_eq!(findings.inventory.unread, [""; 0]);
+    findings
+}
+
+fn wrong(texts: &[&str]) -> String {
+    let files: Vec<_> = texts.iter().map(|text| ("some.txt", *text)).collect();
+    read(&files).wrong_now().into_iter().map(|it| it.sentence).collect()
+}
+
+#[test]
+fn t6_a_team_of_either_kind_is_degraded_by_a_lost_member() {
+    assert_eq!(wrong(&[TEAM]), "");
+    assert_eq!(wrong(&[&TEAM.replace("Up", "Degraded")]), "The team T is Degraded.");
+    let embedded = "Name : S\nNetAdapterInterfaceDescription : {Contoso Fast Ethernet, Contoso Fast Ethernet #2}\nTeamingMode : SwitchIndependent";
+    assert_eq!(wrong(&[embedded, ADAPTERS]), "The team S is Degraded: B is Disconnected.");
+    assert_eq!(read(&[("a", ADAPTERS)]).inventory.rows[0].number("bitsPerSecond"), Some(2_500_000_000));
+}
+
+#[test]
+fn a_list_that_is_cut_short_is_no_team_of_one() {
+    assert_eq!(wrong(&[&TEAM.replace(", B", "")]), "The team T has only one member, A.");
+    assert_eq!(wrong(&[&TEAM.replace(", B", "...")]), "");
+    assert_eq!(wrong(&["Name,SwitchType,NetAdapterInterfaceDescription\nS,External,Teamed-Interface"]), "");
+}
+
+#[test]
+fn t7_a_switch_on_lbfo_is_known_by_its_driver() {
+    let switch = "Name,SwitchType,NetAdapterInterfaceDescription\nS,External,Microsoft Network Adapter Multiplexor Driver";
+    assert_eq!(wrong(&[switch]), "The virtual switch S is bound to an LBFO team.");
+}
+
+#[test]
+fn a3_vlans_are_compared_between_the_hosts_that_prompts_and_folders_name() {
+    let other = VLANS.replace("711", "712");
+    let paste = format!(
+        "[N1]: PS C:\\> Get-VMNetworkAdapterVlan{VLANS}\nPS C:\\> Get-VMNetworkAdapterVlan -ComputerName N2{other}"
+    );
+    assert!(wrong(&[&paste]).ends_with("711 on SMB1 of N1, but 712 on SMB1 of N2."));
+    let sites = "PSComputerName,InterfaceAlias,IPAddress,PrefixLength\nN1,vEthernet (SMB1),10.1.0.1,24\nN2,vEthernet (SMB1),10.2.0.1,24";
+    assert_eq!(wrong(&[&paste, sites]), "");
+    let package = read(&[("Node_N1/v.txt", VLANS), ("Node_N2/v.txt", &other)]);
+    assert_eq!(package.wrong_now().len(), 1);
+    assert!(package.inventory.of(Kind::VirtualAdapter).any(|it| it.text("vlan") == "1 20-29"));
+    assert!(!package.describes_cluster());
+}
+
+#[test]
+fn x4_frames_differ_only_by_more_than_their_headers() {
+    let frames = |size| {
+        format!(
+            "Name,RegistryKeyword,RegistryValue\nA,*JumboPacket,{{9014}}\nB,*RSS,1\nB,*JumboPacket,{size}"
+        )
+    };
+    assert_eq!(wrong(&[TEAM, &frames(9000)]), "");
+    assert_eq!(
+        wrong(&[TEAM, &frames(1514)]),
+        "The frame sizes differ in the team T: 9014 on A, but 1514 on B."
+    );
+}
+
+#[test]
+fn x5_smb_adapters_on_one_member_are_found_in_lists_and_in_json() {
+    let list = "NetAdapterName : A\nParentAdapter  : VMInternalNetworkAdapter, Name = 'SMB1'";
+    let json = r#"{"NetAdapterName": "A", "ParentAdapter": {"Name": "SMB2", "IsManagementOs": true}}"#;
+    assert_eq!(wrong(&[list, json]), "SMB1 and SMB2 are mapped to the same team member, A.");
+    assert_eq!(wrong(&[&list.replace(": A", ": B"), json]), "");
+}
+
+#[test]
+fn clixml_gives_the_numbers_of_cim() {
+    let xml = r#"<Objs><Obj RefId="0"><TN RefId="0"><T>Microsoft.Management.Infrastructure.CimInstance#ROOT/StandardCimv2/MSFT_NetLbfoTeam</T></TN>
+        <Props><S N="Name">T</S><U32 N="TeamingMode">1</U32><U32 N="Status">2</U32><S N="PSComputerName">n1.example.com</S></Props></Obj></Objs>"#;
+    assert_eq!(wrong(&[xml]), "The team T of n1 is Degraded.");
+}
