@@ -2,7 +2,8 @@
 #
 # It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, resources and shared volumes;
 #            with Storage Spaces Direct, its pool, drives, virtual disks, tiers and racks;
-#            from each node that is up, its memory, storage paths, VMs and recent events.
+#            from each node that is up, its memory, storage paths, VMs and recent events,
+#            and its network adapters, teams, virtual switches, VLANs and bandwidth limits.
 # It writes: the one file, and nothing else. It changes nothing in the cluster and sends nothing anywhere.
 #            The file holds names, addresses, paths, serial numbers and the texts of events, which may name user accounts.
 #            It asks for no passwords or keys.
@@ -102,7 +103,7 @@ $settings = @(
     'SameSubnetDelay', 'SameSubnetThreshold', 'CrossSubnetDelay', 'CrossSubnetThreshold'
     'CrossSiteDelay', 'CrossSiteThreshold', 'QuarantineThreshold', 'QuarantineDuration'
     'ResiliencyLevel', 'ResiliencyDefaultPeriod', 'AutoBalancerMode', 'AutoBalancerLevel'
-    'ClusterEnforcedAntiAffinity', 'S2DEnabled', 'DrainOnShutdown'
+    'ClusterEnforcedAntiAffinity', 'S2DEnabled', 'DrainOnShutdown', 'SetSMBBandwidthLimit', 'SMBBandwidthLimitFactor'
 )
 $found = [ordered]@{}
 $found['Cluster'] = Read-Part 'the cluster' {
@@ -243,20 +244,130 @@ if ($found['Cluster']['S2DEnabled'] -eq 1) {
     })
 }
 
-$found['Hosts'] = @()
-$found['VMs'] = @()
-$found['Events'] = @()
+# Adds the rows that $Rows returns to a list of the file, each with its node.
+function Add-NodePart([string]$List, [string]$Subject, [string]$Computer, [scriptblock]$Rows) {
+    $new = @(Read-Part "the $Subject of $Computer" $Rows)
+    foreach ($row in $new) { $row['ComputerName'] = $Computer }
+    $found[$List] += $new
+}
+
+function Add-Adapter([string]$Computer) {
+    Add-NodePart 'Adapters' 'network adapters' $Computer {
+        foreach ($adapter in (Get-NetAdapter -CimSession $Computer -ErrorAction Stop)) {
+            Copy-Property $adapter @('Name', 'InterfaceDescription', 'Status', 'LinkSpeed', 'MacAddress', 'VlanID')
+        }
+    }
+    Add-NodePart 'Addresses' 'addresses' $Computer {
+        foreach ($address in (Get-NetIPAddress -CimSession $Computer -AddressFamily IPv4 -ErrorAction Stop)) {
+            Copy-Property $address @('InterfaceAlias', 'IPAddress', 'PrefixLength', 'SkipAsSource')
+        }
+    }
+    # Asking for the keyword would fail on a node whose drivers do not have it.
+    Add-NodePart 'JumboFrames' 'jumbo frames' $Computer {
+        foreach ($setting in (Get-NetAdapterAdvancedProperty -CimSession $Computer -ErrorAction Stop)) {
+            if ($setting.RegistryKeyword -eq '*JumboPacket') { Copy-Property $setting @('Name', 'RegistryKeyword', 'RegistryValue') }
+        }
+    }
+}
+
+function Add-LbfoTeam([string]$Computer) {
+    $before = $found['Teams'].Count
+    Add-NodePart 'Teams' 'LBFO teams' $Computer {
+        foreach ($team in (Get-NetLbfoTeam -CimSession $Computer -ErrorAction Stop)) {
+            $row = Copy-Property $team @('Name', 'TeamingMode', 'LoadBalancingAlgorithm', 'Status')
+            foreach ($part in 'Members', 'TeamNics') { $row[$part] = @(foreach ($name in $team.$part) { [string]$name }) }
+            $row
+        }
+    }
+    if ($found['Teams'].Count -eq $before) { return }
+    Add-NodePart 'TeamAdapters' 'team members' $Computer {
+        foreach ($member in (Get-NetLbfoTeamMember -CimSession $Computer -ErrorAction Stop)) {
+            Copy-Property $member @('Name', 'Team', 'AdministrativeMode', 'OperationalStatus')
+        }
+        foreach ($interface in (Get-NetLbfoTeamNic -CimSession $Computer -ErrorAction Stop)) {
+            if ($interface.VlanID) { Copy-Property $interface @('Name', 'Team', 'VlanID') }
+        }
+    }
+}
+
+function Copy-VirtualAdapter($Adapter) {
+    $row = Copy-Property $Adapter @('Name', 'VMName', 'SwitchName', 'MacAddress') @('IsManagementOs')
+    $parts = @(
+        Copy-Property $Adapter.VlanSetting @('OperationMode', 'AccessVlanId', 'NativeVlanId', 'AllowedVlanIdListString')
+        Copy-Property $Adapter.PSObject.Properties['IsolationSetting'].Value @('IsolationMode', 'DefaultIsolationID')
+        Copy-Property $Adapter.BandwidthSetting @('MinimumBandwidthWeight', 'MinimumBandwidthAbsolute', 'MaximumBandwidth')
+    )
+    foreach ($part in $parts) {
+        foreach ($name in $part.Keys) { $row[$name] = $part[$name] }
+    }
+    $row
+}
+
+function Add-VirtualSwitch([string]$Computer) {
+    Add-NodePart 'Switches' 'virtual switches' $Computer {
+        $values = 'EmbeddedTeamingEnabled', 'DefaultFlowMinimumBandwidthWeight', 'DefaultFlowMinimumBandwidthAbsolute'
+        foreach ($vSwitch in (Get-VMSwitch -ComputerName $Computer -ErrorAction Stop)) {
+            $row = Copy-Property $vSwitch @('Name', 'SwitchType', 'BandwidthReservationMode') $values
+            $bound = $vSwitch
+            # The cmdlets for embedded teams exist from Windows Server 2016 on.
+            if ($vSwitch.EmbeddedTeamingEnabled) {
+                $bound = Read-Part "the team $($vSwitch.Name) of $Computer" {
+                    Get-VMSwitchTeam -Name $vSwitch.Name -ComputerName $Computer -ErrorAction Stop
+                }
+                $row['LoadBalancingAlgorithm'] = [string]$bound.LoadBalancingAlgorithm
+            }
+            $row['NetAdapterInterfaceDescriptions'] = @(foreach ($text in $bound.NetAdapterInterfaceDescription) { [string]$text })
+            $row
+        }
+    }
+    $teamed = @(foreach ($row in $found['Switches']) {
+        if ($row['ComputerName'] -eq $Computer -and $row['EmbeddedTeamingEnabled']) { $row['Name'] }
+    })
+    Add-NodePart 'VirtualAdapters' 'virtual adapters' $Computer {
+        foreach ($adapter in (Get-VMNetworkAdapter -All -ComputerName $Computer -ErrorAction Stop)) {
+            $row = Copy-VirtualAdapter $adapter
+            if ($adapter.IsManagementOs -and $teamed -contains $adapter.SwitchName) {
+                try {
+                    $mapping = Get-VMNetworkAdapterTeamMapping -ManagementOS -Name $adapter.Name -ComputerName $Computer -ErrorAction Stop
+                    if ($mapping) { $row['NetAdapterName'] = [string]$mapping.NetAdapterName }
+                } catch { Skip-Part "the team mapping of $($adapter.Name) of $Computer" $_.Exception.Message }
+            }
+            $row
+        }
+    }
+}
+
+function Add-SmbLimit([string]$Computer) {
+    Add-NodePart 'SmbLimits' 'SMB limits' $Computer {
+        $isInstalled = [bool](Get-WindowsFeature -Name FS-SMBBW -ComputerName $Computer -ErrorAction Stop).Installed
+        if ($isInstalled) {
+            foreach ($limit in (Get-SmbBandwidthLimit -CimSession $Computer -ErrorAction Stop)) {
+                Copy-Property $limit @('Category') @('BytesPerSecond')
+            }
+        }
+        # This comes last, so that limits which could not be read do not pass for "no limit".
+        $found['Hosts'] += @([ordered]@{ Name = $Computer; SmbLimitInstalled = $isInstalled })
+    }
+}
+
+$lists = 'Hosts', 'Adapters', 'Addresses', 'JumboFrames', 'Teams', 'TeamAdapters', 'Switches', 'VirtualAdapters', 'SmbLimits', 'VMs', 'Events'
+foreach ($list in $lists) { $found[$list] = @() }
 foreach ($node in $found['Nodes']) {
     $computer = $node['Name']
     # Asking a node that is down would only wait for a time-out.
     if ($node['State'] -eq 'Down') {
-        Skip-Part "the VMs and events of $computer" 'It is down.'
+        Skip-Part "the adapters, VMs and events of $computer" 'It is down.'
         continue
     }
     $found['Hosts'] += @(Read-Part "memory and processors of $computer" {
         $machine = Get-VMHost -ComputerName $computer -ErrorAction Stop
-        Copy-Property $machine @('Name') @('LogicalProcessorCount', 'MemoryCapacity', 'MaximumVirtualMachineMigrations')
+        $numbers = 'LogicalProcessorCount', 'MemoryCapacity', 'MaximumVirtualMachineMigrations'
+        Copy-Property $machine @('Name', 'VirtualMachineMigrationPerformanceOption') $numbers
     })
+    Add-Adapter $computer
+    Add-LbfoTeam $computer
+    Add-VirtualSwitch $computer
+    Add-SmbLimit $computer
     $found['Hosts'] += @(Read-Part "the storage paths of $computer" {
         $disks = @(Get-Disk -CimSession $computer -ErrorAction Stop |
             Where-Object { $_.IsClustered -and [string]$_.BusType -match 'iSCSI|Fibre' })

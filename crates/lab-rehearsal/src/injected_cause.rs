@@ -7,6 +7,7 @@ use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 
 use crate::plan::is_same_host;
+use crate::plan::teams::network_name;
 
 pub(crate) struct InjectedCause {
     pub(crate) inject: Vec<Command>,
@@ -39,8 +40,10 @@ impl InjectedCause {
     pub(crate) fn of(world: &World, cause: RootCause, targets: &[String]) -> Self {
         let hosts = hosts_named(world, targets);
         let each = hosts.iter().copied();
-        let named =
-            world.networks.iter().filter(|(_, network)| targets.iter().any(|name| network.name.is(name)));
+        let named = world
+            .networks
+            .iter()
+            .filter(|(id, _)| targets.iter().any(|name| network_name(world, *id).is(name)));
         let mut networks: Vec<FaultTarget> = named.map(|(id, _)| FaultTarget::Network(id)).collect();
         if networks.is_empty() {
             networks.extend(world.cluster_networks().map(FaultTarget::Network));

@@ -18,6 +18,8 @@ pub(crate) enum Step {
     Must(Command),
     /// A refusal is noted, and the rest goes on.
     May(Command),
+    /// As `May`, and these steps follow only if the lab takes it.
+    Provided(Command, Vec<Step>),
     Wait(SimDuration),
     Until(SimTime),
     /// Steps that are computed from the lab's state at that point.
@@ -77,6 +79,13 @@ impl Building {
                     _ => (),
                 }
             }
+            Step::Provided(command, rest) => {
+                if self.session.admit(&command).is_ok() {
+                    rest.into_iter().rev().for_each(|step| self.steps.push_front(step));
+                }
+                self.steps.push_front(Step::May(command));
+            }
+            Step::Note(sentence) if self.refused.contains(&sentence) => (),
             Step::Note(sentence) => self.refused.push(sentence),
             Step::Refuse(why) => return Some(Err(why.into())),
             Step::Wait(span) => self.steps.push_front(Step::Until(self.session.now() + span)),

@@ -1,13 +1,16 @@
 //! A plan in the lab's own types. Nodes and volumes are identified by index.
 
 use lab_cluster::Property;
-use lab_units::{Bytes, Name, WindowsVersion};
+use lab_units::{Bytes, HostId, Name, WindowsVersion};
+use lab_world::Command;
 use lab_world::preset::WitnessKind;
 use lab_world::spaces::TierSpec;
 use lab_world::state::NetworkRole;
+use lab_world::transport::Transport;
 
 use super::drives::{self, Batch};
 use super::resiliency::LAYOUTS;
+use super::teams::{Cabling, VmNetwork, cluster_limits, host_limits};
 use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_size, split_list};
 use super::{CLUSTER, Entry, LOCAL_DISK, NETWORKS, NODES, Plan, SPACES_DIRECT, VMS, VOLUMES};
 
@@ -35,6 +38,9 @@ pub(crate) struct Settings {
     pub(crate) has_spaces_direct: bool,
     pub(crate) is_pool_by_racks: bool,
     pub(crate) down_networks: Vec<u32>,
+    pub(crate) cabling: Cabling,
+    /// They set the migration options and the limits of SMB.
+    pub(crate) limits: Vec<Command>,
 }
 
 #[derive(Default)]
@@ -53,6 +59,7 @@ pub(crate) struct Node {
     pub(crate) is_down: bool,
 }
 
+#[derive(Clone)]
 pub(crate) struct Network {
     pub(crate) name: String,
     pub(crate) subnet: String,
@@ -87,22 +94,28 @@ pub(crate) struct Vm {
     pub(crate) is_local: bool,
     pub(crate) is_off: bool,
     pub(crate) is_unclustered: bool,
+    pub(crate) network: VmNetwork,
 }
 
 /// The entries of one node, network, volume or VM.
 #[derive(Clone, Copy, Default)]
-struct Entries<'a>(&'a [Entry]);
+pub(super) struct Entries<'a>(&'a [Entry]);
 
 impl<'a> Entries<'a> {
-    fn name(self) -> String {
+    pub(super) fn of(plan: &'a Plan, section: &'static str) -> impl Iterator<Item = Self> {
+        let all = plan.entries.chunk_by(|one, next| one.section == next.section && one.thing == next.thing);
+        all.filter(move |entries| entries[0].section == section).map(Entries)
+    }
+
+    pub(super) fn name(self) -> String {
         self.0[0].thing.clone()
     }
 
-    fn get(self, label: &str) -> &'a str {
+    pub(super) fn get(self, label: &str) -> &'a str {
         self.0.iter().find(|entry| entry.label == label).map_or("", |entry| &entry.value)
     }
 
-    fn named(self, label: &str) -> Option<Name> {
+    pub(super) fn named(self, label: &str) -> Option<Name> {
         Some(Name::from(self.get(label))).filter(Name::is_usable)
     }
 
@@ -111,7 +124,7 @@ impl<'a> Entries<'a> {
     }
 
     /// The index of the value among its choices.
-    fn chosen(self, label: &str) -> Option<u32> {
+    pub(super) fn chosen(self, label: &str) -> Option<u32> {
         let entry = self.0.iter().find(|entry| entry.label == label)?;
         entry.choices.iter().position(|choice| *choice == entry.value).map(|index| index as u32)
     }
@@ -119,24 +132,30 @@ impl<'a> Entries<'a> {
 
 impl Design {
     pub(super) fn of(plan: &Plan) -> Self {
-        let groups = |section: &'static str| {
-            let all =
-                plan.entries.chunk_by(|one, next| one.section == next.section && one.thing == next.thing);
-            all.filter(move |entries| entries[0].section == section).map(Entries)
-        };
+        let groups = |section| Entries::of(plan, section);
         let cluster = groups(CLUSTER).next().unwrap_or_default();
         let nodes: Vec<Node> = groups(NODES).map(node).collect();
         let volumes: Vec<Volume> = groups(VOLUMES).map(volume).collect();
         let down = (0..).zip(groups(NETWORKS)).filter(|(_, it)| it.get("State") == "Down");
         let witness = WITNESSES.iter().position(|word| *word == cluster.get("Witness"));
+        let era = WindowsVersion::ALL
+            .into_iter()
+            .find(|era| era.to_string() == cluster.get("Version"))
+            .unwrap_or(WindowsVersion::Ws2022);
+        let limits = (0..)
+            .map(HostId)
+            .zip(groups(NODES))
+            .flat_map(|(host, it)| host_limits(host, it, Transport::of(era)));
+        let limits = limits.chain(cluster_limits(cluster)).collect();
         Self {
             name: cluster.get("Name").into(),
-            era: WindowsVersion::ALL
-                .into_iter()
-                .find(|era| era.to_string() == cluster.get("Version"))
-                .unwrap_or(WindowsVersion::Ws2022),
+            era,
             witness: WitnessKind::ALL[witness.unwrap_or(0)],
-            settings: settings(cluster, down.map(|(index, _)| index).collect()),
+            settings: Settings {
+                cabling: Cabling::of(plan),
+                limits,
+                ..settings(cluster, down.map(|(index, _)| index).collect())
+            },
             networks: groups(NETWORKS).map(network).collect(),
             vms: groups(VMS).map(|entries| vm(entries, &nodes, &volumes)).collect(),
             volumes,
@@ -159,6 +178,7 @@ fn settings(cluster: Entries<'_>, down_networks: Vec<u32>) -> Settings {
         has_spaces_direct: cluster.get("Storage") == SPACES_DIRECT,
         is_pool_by_racks: cluster.get("Fault domains") == "Racks",
         down_networks,
+        ..Settings::default()
     }
 }
 
@@ -230,6 +250,7 @@ fn vm(entries: Entries<'_>, nodes: &[Node], volumes: &[Volume]) -> Vm {
         preferred: split_list(entries.get("Preferred owners")).filter_map(index).collect(),
         possible: split_list(entries.get("Possible owners")).filter_map(index).collect(),
         role_name: entries.named("Role name"),
+        network: VmNetwork::of(entries),
         is_local: volume == LOCAL_DISK,
         is_off: entries.get("State") == "Off",
         is_unclustered: entries.get("Clustered") == "No" || volume == LOCAL_DISK,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lab_cluster::Property;
-use lab_import::inventory::{Datum, Field, Kind, Row};
+use lab_import::inventory::{Datum, Field, Kind, Row, Wiring};
 use lab_import::{Findings, Source};
 use lab_units::{Bytes, Name, WindowsVersion};
 use lab_world::state::NetworkRole;
@@ -63,6 +63,7 @@ pub(super) fn first_of<const N: usize>(sources: [Readings; N]) -> Readings {
 pub(super) struct Draft<'a> {
     pub(super) findings: &'a Findings,
     pub(super) plan: Plan,
+    pub(super) wirings: Vec<Wiring<'a>>,
     /// The section and the object that entries are added to.
     pub(super) current: (&'static str, String),
     /// The rows other than roles and VMs, by [`key`].
@@ -72,7 +73,13 @@ pub(super) struct Draft<'a> {
 pub(super) fn plan(findings: &Findings) -> Plan {
     let rows = findings.inventory.rows.iter().rev().filter(|row| !matches!(row.kind, Kind::Group | Kind::Vm));
     let by_name = rows.map(|row| (key(row.kind, row.text("name")), row)).collect();
-    let mut draft = Draft { findings, plan: Plan::default(), current: (CLUSTER, String::new()), by_name };
+    let mut draft = Draft {
+        findings,
+        wirings: findings.inventory.wirings(),
+        plan: Plan::default(),
+        current: (CLUSTER, String::new()),
+        by_name,
+    };
     if !findings.describes_cluster() {
         draft.leave_out(ASSUMED_CLUSTER.into());
     }
@@ -84,6 +91,7 @@ pub(super) fn plan(findings: &Findings) -> Plan {
     draft.add_cluster(&nodes);
     let after_cluster = draft.plan.entries.len();
     draft.add_networks();
+    draft.add_teams(&nodes);
     let volumes = draft.add_volumes(&nodes);
     draft.add_roles(&nodes, &volumes);
     // Last, because the memory to assume for them follows from the VMs.
@@ -222,6 +230,7 @@ impl<'a> Draft<'a> {
         for property in Property::ALL {
             self.add_if_known(property.name(), read_with(row, property.name(), &resiliency_number), &[]);
         }
+        self.add_cluster_limits(row);
         let spaces =
             read_field(self.findings.inventory.storage_spaces_direct(), &|_| Some(SPACES_DIRECT.into()));
         self.add_if_known("Storage", spaces, &[SPACES_DIRECT, "Array"]);
@@ -264,10 +273,12 @@ impl<'a> Draft<'a> {
     }
 
     fn add_networks(&mut self) {
+        let of_adapters = self.networks_of_adapters();
         let names = [
             self.column(Kind::Network, "name"),
             self.column(Kind::Interface, "network"),
             self.named_by("network-"),
+            of_adapters.iter().map(|it| it.0.clone()).collect(),
         ];
         let mut names = self.usable_names(
             names.into_iter().find(|names| !names.is_empty()).unwrap_or_default(),
@@ -281,13 +292,15 @@ impl<'a> Draft<'a> {
             self.leave_out("The files name no network for the cluster, so one is made up; add the output of Get-ClusterNetwork.".into());
             names.push(super::ASSUMED_NETWORK.into());
         }
-        self.leave_out("The lab runs every network at 10 Gbps, and connects all VMs to the first one that serves clients.".into());
+        if !self.has_teams() {
+            self.leave_out("The lab runs every network at 10 Gbps, and connects all VMs to the first one that serves clients.".into());
+        }
         if self
             .column(Kind::Interface, "state")
             .iter()
             .any(|state| state == "Failed" || state == "Unreachable")
         {
-            self.leave_out("In the lab every network interface works, unlike in the files.".into());
+            self.leave_out(match self.has_teams() { true => "In the lab a network interface fails only if the plan gives a reason, such as a wrong VLAN.", false => "In the lab every network interface works, unlike in the files."}.into());
         }
         let carried = self.column(Kind::Interface, "network");
         let adapters = |name: &String| carried.iter().filter(|network| *network == name).count();
@@ -304,6 +317,7 @@ impl<'a> Draft<'a> {
             .any(|row| row.text("state") == "Up" && matches!(row.text("role"), "ClusterAndClient" | ""));
         for (index, name) in names.iter().enumerate() {
             let row = self.row(Kind::Network, name);
+            let of_adapter = of_adapters.iter().find(|it| it.0 == *name).map(|it| it.1.clone());
             self.current = (NETWORKS, name.clone());
             self.add(
                 "Role",
@@ -314,7 +328,7 @@ impl<'a> Draft<'a> {
             );
             self.add(
                 "Subnet",
-                read_text(row, "subnet"),
+                first_of([read_text(row, "subnet"), of_adapter.unwrap_or_default()]),
                 &[],
                 &format!("198.18.{index}.0/24"),
                 "it gets a subnet that is reserved for tests",

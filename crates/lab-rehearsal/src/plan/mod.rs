@@ -10,6 +10,7 @@ mod pool;
 mod resiliency;
 mod roles;
 mod steps;
+pub(crate) mod teams;
 mod values;
 mod witness;
 
@@ -52,7 +53,7 @@ pub enum Origin {
 /// One value that can be corrected.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    /// Cluster, Nodes, Networks, Volumes or VMs.
+    /// Cluster, Nodes, Networks, Volumes or VMs. With teams also Ports, LBFO teams, Virtual switches and Host adapters.
     pub section: &'static str,
     /// The name of what it belongs to.
     pub thing: String,

@@ -112,6 +112,7 @@ impl Draft<'_> {
             self.add("Memory", read_size(host, "memoryBytes"), &[], &memory, why);
             self.add_if_known("Processors", read_text(host, "processors"), &[]);
             self.add_if_known("Live migrations", read_text(host, "migrations"), &[]);
+            self.add_host_limits(name, host);
             self.add_if_known("Site", read_text(node, "site"), &[]);
             if has_spaces {
                 self.add_if_known("Rack", read_text(node, "rack"), &[]);

@@ -66,6 +66,7 @@ impl<'a> Draft<'a> {
             |name: &&str| self.row(Kind::Node, name).is_none_or(|row| matches!(row.text("state"), "Up" | ""));
         let up: Vec<&str> = nodes.iter().copied().filter(is_up).collect();
         let mut first_owners = self.first_owners();
+        let adapters = self.vm_adapters();
         let is_planned = !self.findings.describes_cluster();
         let is_typed = workloads.len() * (nodes.len() + homes.len()) > MOST_CHOICES;
         for (index, (name, workload)) in workloads.iter().enumerate() {
@@ -91,6 +92,9 @@ impl<'a> Draft<'a> {
                 }
             }
             self.add_vm_settings(workload.role, workload.vm);
+            if let Some(adapters) = &adapters {
+                self.add_vm_network(workload, adapters);
+            }
             if !is_planned {
                 self.add_role_settings(workload, nodes.len());
             }

@@ -17,7 +17,7 @@ use super::Step::{self, May, Must};
 use super::design::{Design, Vm};
 use super::{Building, SPACES_STAND_IN};
 
-const SWITCH: &str = "VM switch";
+pub(super) const SWITCH: &str = "VM switch";
 /// Seconds in which a change is stored and the votes settle.
 const SETTLE: u64 = 30;
 /// Seconds in which the cluster notices that its witness has failed, and takes its vote.
@@ -25,11 +25,17 @@ const WITNESS_NOTICED: u64 = 300;
 /// The database stores changes one at a time, so the build waits after each batch of this size.
 const BATCH: usize = 64;
 
+type Stage = fn(&Design, &World) -> Vec<Step>;
+
 pub(crate) fn add_network_command(name: &str, subnet: &str) -> Command {
+    network_command(name, subnet, BitsPerSec::giga(10))
+}
+
+pub(super) fn network_command(name: &str, subnet: &str, bandwidth: BitsPerSec) -> Command {
     Command::AddNetwork(NetworkSpec {
         name: name.into(),
         subnet: subnet.into(),
-        bandwidth: BitsPerSec::giga(10),
+        bandwidth,
         latency_nanos: 100_000,
         loss_permille: 0,
     })
@@ -67,7 +73,7 @@ fn paced<S: IntoIterator<Item = Step>>(items: impl IntoIterator<Item = S>) -> im
 
 impl Design {
     pub(crate) fn begin(self, seed: u64) -> Building {
-        let stages: [fn(&Self, &World) -> Vec<Step>; 11] = [
+        let mut stages: Vec<Stage> = vec![
             Self::add_hosts,
             Self::add_storage,
             Self::create_cluster,
@@ -80,6 +86,9 @@ impl Design {
             Self::break_what_is_broken,
             Self::match_current_votes,
         ];
+        if !self.settings.cabling.is_empty() {
+            stages.splice(1..1, [Self::add_teams as Stage, Self::add_adapters]);
+        }
         let design = std::rc::Rc::new(self);
         let steps = stages.into_iter().flat_map(|stage| {
             let design = design.clone();
@@ -88,13 +97,14 @@ impl Design {
         Building::new(Session::new(Start { preset: Preset::Empty, seed }), steps.collect())
     }
 
-    fn hosts(&self) -> Vec<HostId> {
+    pub(super) fn hosts(&self) -> Vec<HostId> {
         (0..self.nodes.len() as u32).map(HostId).collect()
     }
 
     fn add_hosts(&self, _: &World) -> Vec<Step> {
+        let networks = if self.settings.cabling.is_empty() { &self.networks[..] } else { &[] };
         let mut commands: Vec<Command> =
-            self.networks.iter().map(|it| add_network_command(&it.name, &it.subnet)).collect();
+            networks.iter().map(|it| add_network_command(&it.name, &it.subnet)).collect();
         for (host, node) in (0..).map(HostId).zip(&self.nodes) {
             commands.push(Command::AddHost(HostSpec {
                 name: node.name.as_str().into(),
@@ -105,9 +115,8 @@ impl Design {
                 cores: node.cores.unwrap_or(32),
                 memory: node.memory,
             }));
-            commands.extend(
-                (0..).zip(&self.networks).map(|(id, it)| add_nic_command(host, NetworkId(id), &it.name)),
-            );
+            commands
+                .extend((0..).zip(networks).map(|(id, it)| add_nic_command(host, NetworkId(id), &it.name)));
             commands.extend(
                 [Feature::HyperV, Feature::FailoverClustering]
                     .map(|feature| Command::InstallFeature { host, feature }),
@@ -154,7 +163,7 @@ impl Design {
         commands.into_iter().map(Must).chain(note).collect()
     }
 
-    fn create_cluster(&self, _: &World) -> Vec<Step> {
+    fn create_cluster(&self, world: &World) -> Vec<Step> {
         let is_up = |index: &u32| !self.settings.down_networks.contains(index);
         let public = (0..)
             .zip(&self.networks)
@@ -168,18 +177,20 @@ impl Design {
                 kind: SwitchKind::External(nic),
             }))
         };
-        let mut steps: Vec<Step> = self.hosts().into_iter().map(switch).collect();
+        let mut steps: Vec<Step> = match self.settings.cabling.is_empty() {
+            true => self.hosts().into_iter().map(switch).collect(),
+            false => self.add_missing_switches(world, self.network_id(world, public)),
+        };
         steps.extend([
             Must(Command::CreateCluster { name: self.name.clone(), hosts: self.hosts(), no_storage: true }),
             Step::wait(60),
             Must(Command::EnableCsv),
         ]);
-        steps.extend(
-            (0..)
-                .map(NetworkId)
-                .zip(&self.networks)
-                .map(|(network, it)| May(Command::SetNetworkRole { network, role: it.role })),
-        );
+        steps.extend((0..).zip(&self.networks).map(|(index, it)| {
+            May(Command::SetNetworkRole { network: self.network_id(world, index), role: it.role })
+        }));
+        steps.extend(self.name_networks(world));
+        steps.extend(self.settings.limits.iter().cloned().map(May));
         if self.builds_pool() {
             return steps;
         }
@@ -284,12 +295,13 @@ impl Design {
                 path: (!it.is_local)
                     .then(|| format!(r"C:\ClusterStorage\{}", world.csvs[CsvId(it.volume)].folder).into()),
                 vhd: None,
-                switch: Some(SWITCH.into()),
+                switch: it.network.switch_on(world, HostId(it.owner)),
             };
+            let network = it.network.steps(vm, spec.switch.is_some());
             let start = (!it.is_off && self.starts_vms_first())
                 .then_some(May(Command::Vm { vm, action: VmAction::Start }));
             let role = (!it.is_unclustered).then_some(May(Command::AddVmRole(vm)));
-            [Must(Command::AddVm(spec))].into_iter().chain(start).chain(role)
+            [Must(Command::AddVm(spec))].into_iter().chain(network).chain(start).chain(role)
         };
         paced((0..).map(VmId).zip(&self.vms).map(add)).collect()
     }
@@ -321,10 +333,14 @@ impl Design {
 
     /// The witness goes before the nodes, because the last node does not survive its loss.
     fn break_what_is_broken(&self, world: &World) -> Vec<Step> {
-        let networks =
-            self.settings.down_networks.iter().map(|index| FaultTarget::Network(NetworkId(*index)));
+        let networks = self
+            .settings
+            .down_networks
+            .iter()
+            .map(|index| FaultTarget::Network(self.network_id(world, *index)));
         let mut steps: Vec<Step> =
             networks.flat_map(|it| [inject("NetworkDown", it), Step::wait(SETTLE)]).collect();
+        steps.extend(self.pull_cables(world));
         let has_witness = self.witness != WitnessKind::None;
         if has_witness && self.settings.is_witness_failed {
             steps.extend([

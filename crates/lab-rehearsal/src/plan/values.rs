@@ -78,6 +78,9 @@ pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<S
         let fitting = parse_size(value).filter(|size| (low..=high).contains(size));
         (fitting.map(size_text), format!("a size from {} to {}", size_text(low), size_text(high)))
     };
+    if let Some((fits, wanted)) = super::teams::check(entry.label, value).filter(|_| choices.is_empty()) {
+        return as_typed(fits).ok_or_else(|| must_be(entry, wanted));
+    }
     let (taken, wanted) = match entry.label {
         _ if !choices.is_empty() => (None, format!("one of {}", choices.join(", "))),
         "Memory" if entry.section == VMS => between(Bytes::mib(32), Bytes::gib(1_024)),
@@ -102,7 +105,11 @@ pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<S
             (as_typed(fits), format!("a number from {low} to {high}"))
         }
     };
-    taken.ok_or_else(|| format!("{} of {} must be {wanted}.", entry.label, entry.thing))
+    taken.ok_or_else(|| must_be(entry, &wanted))
+}
+
+fn must_be(entry: &Entry, wanted: &str) -> String {
+    format!("{} of {} must be {wanted}.", entry.label, entry.thing)
 }
 
 fn is_subnet(text: &str) -> bool {

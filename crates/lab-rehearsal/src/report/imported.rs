@@ -10,9 +10,12 @@ use lab_world::World;
 use super::Section;
 use super::premises::Premises;
 use super::sections::prose;
-use crate::plan::{ASSUMED_CLUSTER, ASSUMED_NODES, NO_CLUSTER, NODES, Origin, Plan, abridged_list};
+use crate::plan::{ASSUMED_CLUSTER, ASSUMED_NODES, Entry, NO_CLUSTER, NODES, Origin, Plan, abridged_list};
 
 const MOST_UNREAD: usize = 10;
+const ASSUMED_SWITCHES: &str = "No file shows the physical switches or the VLANs of their ports. The lab assumes that \
+    every port carries every VLAN, and that each team uses two switches (one if it is static or uses LACP). If a team \
+    really uses only one, that switch is a single point of failure.";
 
 pub(super) struct Imported {
     /// What the title calls a cluster whose name the files do not give.
@@ -104,6 +107,8 @@ fn caveats(world: &World, findings: &Findings, plan: &Plan) -> Vec<String> {
     sentences.extend(world.vms.ids().next().is_none().then(|| {
         "The files name no role or VM, so the lab tested only whether the cluster keeps running.".into()
     }));
+    let is_assumed = |it: &Entry| it.label == "Physical switch" && matches!(it.origin, Origin::Assumed(_));
+    sentences.extend(plan.entries.iter().any(is_assumed).then(|| ASSUMED_SWITCHES.into()));
     let differing = differing_votes(world, plan);
     sentences.extend((!differing.is_empty()).then(|| {
         format!("The lab could not reproduce the current vote of {}, so the real cluster may lose quorum in other cases.", abridged_list(differing))

@@ -8,6 +8,7 @@ use lab_view::weak_point::{Service, WeakPoint};
 use lab_world::World;
 use lab_world::fault::FaultTarget;
 
+use crate::plan::teams::{ADAPTERS, PORTS, SWITCHES, TEAMS};
 use crate::plan::{CLUSTER, NETWORKS, NODES, Origin, Plan, VMS, VOLUMES};
 
 /// Words that complete "assumptions about".
@@ -27,7 +28,7 @@ enum Scope {
 }
 
 /// The section and label of each value that matters.
-const VALUES: [(&str, &str, Scope, Premise); 15] = [
+const VALUES: [(&str, &str, Scope, Premise); 21] = [
     (CLUSTER, "Version", Scope::Quorum, "the version of Windows"),
     (CLUSTER, "Witness", Scope::Quorum, "the witness"),
     (CLUSTER, "Witness state", Scope::Quorum, "the witness"),
@@ -37,6 +38,12 @@ const VALUES: [(&str, &str, Scope, Premise); 15] = [
     (NODES, "Drives", Scope::Quorum, "the pool"),
     (VOLUMES, "Resiliency", Scope::Quorum, "the volumes' resiliency"),
     (NETWORKS, "Role", Scope::Network, "the networks"),
+    (ADAPTERS, "Network", Scope::Network, "the networks"),
+    (ADAPTERS, "Virtual switch", Scope::Network, "the teams"),
+    (TEAMS, "Members", Scope::Network, "the teams"),
+    (SWITCHES, "Members", Scope::Network, "the teams"),
+    (PORTS, "Physical switch", Scope::Network, "the physical switches"),
+    (PORTS, "Port VLANs", Scope::Network, "the VLANs of switch ports"),
     (NODES, "Memory", Scope::Failover, "memory"),
     (VMS, "Memory", Scope::Failover, "memory"),
     (VMS, "Owner", Scope::OwnVm, "where VMs run"),

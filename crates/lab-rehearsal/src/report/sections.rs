@@ -73,6 +73,9 @@ fn qualified(finding: String, premises: Option<Vec<Premise>>) -> String {
 fn failure_names(world: &World, faults: &[Fault], is_imported: bool) -> String {
     let part = |fault: &Fault| match fault.struck {
         FaultTarget::Witness(_) if world.clusters.len() == 1 => "the witness".into(),
+        FaultTarget::Network(id) if world.teams().iter().any(|it| world.switches_under(it).contains(&id)) => {
+            format!("{} (a physical switch)", struck(world, fault.struck))
+        }
         FaultTarget::Network(_) => format!("network {}", struck(world, fault.struck)),
         FaultTarget::Array(_) if is_imported => "the shared storage".into(),
         FaultTarget::Array(_) => format!("storage {}", struck(world, fault.struck)),
@@ -252,6 +255,11 @@ fn limits(world: &World, is_imported: bool) -> Vec<String> {
     ].map(String::from).into();
     if world.spaces_cluster().is_some() {
         sentences[1] = sentences[1].replace("arrays", "racks, drives");
+    }
+    if !world.teams().is_empty() {
+        sentences[1] = sentences[1]
+            .replace("networks", "physical switches")
+            .replace("teamed adapters", "stacked switches");
     }
     if !is_imported {
         sentences.push("If this lab was imported, the report under Your cluster also says what is wrong now and what was assumed.".into());

@@ -44,7 +44,7 @@ fn random_cluster(seed: u64) -> Session {
     lab
 }
 
-fn collected(lab: &mut Session) -> Findings {
+pub(crate) fn collected(lab: &mut Session) -> Findings {
     let (mut shell, before) = (Shell::new(), lab.journal().len());
     let outcome = shell.run(COLLECTOR, lab);
     let errors: Vec<String> =
@@ -55,7 +55,7 @@ fn collected(lab: &mut Session) -> Findings {
     read(&[(path, text)])
 }
 
-fn imported(lab: &mut Session) -> Session {
+pub(crate) fn imported(lab: &mut Session) -> Session {
     let mut building = Plan::of(&collected(lab)).begin();
     let copy = building.finish().expect("it can be built");
     assert_eq!(building.refused(), [""; 0]);
