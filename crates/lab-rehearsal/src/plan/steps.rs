@@ -64,6 +64,12 @@ pub(super) fn rename_disk(lun: LunId, name: lab_units::Name) -> Step {
     })
 }
 
+/// A subnet whose VLANs differ is down without a fault, and comes back once they are corrected.
+fn is_silent(world: &World, network: NetworkId) -> bool {
+    let reaches_another = |from| world.hosts.ids().any(|to| to != from && world.path(from, to, network));
+    world.is_carried(network) && !world.hosts.ids().any(reaches_another)
+}
+
 /// Waits after each batch of items.
 fn paced<S: IntoIterator<Item = Step>>(items: impl IntoIterator<Item = S>) -> impl Iterator<Item = Step> {
     (1..).zip(items).flat_map(|(count, steps): (usize, S)| {
@@ -333,11 +339,8 @@ impl Design {
 
     /// The witness goes before the nodes, because the last node does not survive its loss.
     fn break_what_is_broken(&self, world: &World) -> Vec<Step> {
-        let networks = self
-            .settings
-            .down_networks
-            .iter()
-            .map(|index| FaultTarget::Network(self.network_id(world, *index)));
+        let networks = self.settings.down_networks.iter().map(|index| self.network_id(world, *index));
+        let networks = networks.filter(|id| !is_silent(world, *id)).map(FaultTarget::Network);
         let mut steps: Vec<Step> =
             networks.flat_map(|it| [inject("NetworkDown", it), Step::wait(SETTLE)]).collect();
         steps.extend(self.pull_cables(world));

@@ -45,7 +45,13 @@ fn random_cluster(seed: u64) -> Session {
 }
 
 pub(crate) fn collected(lab: &mut Session) -> Findings {
+    collected_after("", lab)
+}
+
+/// Runs `prelude` first, in the same console.
+pub(crate) fn collected_after(prelude: &str, lab: &mut Session) -> Findings {
     let (mut shell, before) = (Shell::new(), lab.journal().len());
+    shell.run(prelude, lab);
     let outcome = shell.run(COLLECTOR, lab);
     let errors: Vec<String> =
         outcome.items.iter().filter(|item| matches!(item, Item::Error(_))).flat_map(Item::lines).collect();

@@ -7,7 +7,7 @@ use lab_session::{Session, Start};
 use lab_shell::{Item, Shell};
 use lab_world::preset::Preset;
 
-use crate::round_trip::{collected, imported};
+use crate::round_trip::{collected, collected_after, imported};
 use crate::{read, run_to_end};
 
 const S2D: &str = "Use-LabPreset s2d -Nodes 2";
@@ -118,7 +118,7 @@ fn the_usual_layout_comes_back_with_its_settings_and_its_faults() {
         &mut lab,
         "Get-NetAdapter | ft Name, Status, LinkSpeed; Get-NetIPAddress | ft InterfaceAlias, IPAddress
         Get-VMSwitch | ft Name, BandwidthReservationMode, DefaultFlowMinimumBandwidthWeight
-        Get-VMSwitchTeam | ft Name, LoadBalancingAlgorithm; Get-NetAdapterAdvancedProperty | ft
+        Get-VMSwitchTeam | ft Name, LoadBalancingAlgorithm; Get-NetAdapterAdvancedProperty -DisplayName Jumbo* | ft
         Get-VMNetworkAdapter -All | % { $_.SwitchName; $_.VlanSetting | ft; $_.BandwidthSetting | ft M*Band* }
         (Get-VMNetworkAdapterTeamMapping -ManagementOS).NetAdapterName; (Get-Cluster).SetSMBBandwidthLimit
         (Get-VMHost).VirtualMachineMigrationPerformanceOption; Get-SmbBandwidthLimit -CimSession N1 | ft",
@@ -139,9 +139,16 @@ fn lbfo_teams_come_back_with_and_without_a_switch() {
 
 #[test]
 fn the_collector_goes_on_where_a_cmdlet_is_missing() {
-    let findings = collected(&mut lab("Use-LabPreset two-node-csv -Era 2008R2"));
-    has(&findings.inventory.unread.concat(), &["LBFO teams of HV1"]);
-    assert_eq!(Plan::of(&findings).begin().finish().unwrap().world().vms.len(), 3);
+    let missing =
+        ["Get-NetLbfoTeam", "Get-VMSwitchTeam", "Get-VMNetworkAdapterTeamMapping", "Get-WindowsFeature"];
+    let prelude = missing.map(|name| format!("function {name} {{ Get-Missing }}\n")).concat();
+    let findings = collected_after(&prelude, &mut lab(S2D));
+    assert_eq!(wrong(&findings), "");
+    has(
+        &findings.inventory.unread.concat(),
+        &["LBFO teams of N1", "mapping of SMB2 of N2", "SMB limits of N2"],
+    );
+    assert_eq!(Plan::of(&findings).begin().finish().unwrap().world().teams().len(), 2);
 }
 
 #[test]
@@ -157,6 +164,14 @@ fn tables_from_one_node_give_every_node_its_layout() {
     let look =
         "Get-VMNetworkAdapterVlan -ManagementOS -ComputerName N2 | ft; (Get-ClusterNetwork SMB2).Address";
     has(&run(&mut plan.begin().finish().unwrap(), look), &["712", "10.71.2.0"]);
+}
+
+#[test]
+fn mappings_name_the_members_that_csv_has_lost() {
+    let switch = "Name,NetAdapterInterfaceDescription,TeamingMode\nS,System.String[],SwitchIndependent";
+    let adapter = "Name,IsManagementOs,SwitchName,NetAdapterName\nSMB1,True,S,A";
+    let plan = Plan::of(&read(&[("nodes", NODES), ("switch", switch), ("adapter", adapter)]));
+    assert!(plan.assumptions().iter().any(|it| it.values == "A, S port 2"));
 }
 
 #[test]

@@ -50,9 +50,12 @@ fn rewritten(cell: &Cell, text: &str) -> Cell {
     Cell::default().with(text, cell.at)
 }
 
-/// `9014` of `{9014}` and of `9014 Bytes`.
+/// `9014` of `{9014}`, of `9014 Bytes` and of a spreadsheet's `9014.0`.
 fn first_word(cell: &Cell) -> Cell {
-    rewritten(cell, cell.text.trim_matches(['{', '}']).split(' ').next().unwrap_or_default())
+    rewritten(
+        cell,
+        cell.text.trim_matches(['{', '}']).split(' ').next().unwrap_or_default().trim_end_matches(".0"),
+    )
 }
 
 /// The value in a row of Get-NetAdapterAdvancedProperty, whose table cuts the last column short.
@@ -112,10 +115,10 @@ fn vm(record: &Record) -> Option<Cell> {
 /// `0` for none, `30` for an access VLAN, or the native VLAN and the list of a trunk: `10 20-29`.
 fn vlan(record: &Record) -> Option<Cell> {
     let access = record.get("accessvlanid vlanlist vlanid");
-    let Some(mode) = record.get("operationmode mode") else { return access.cloned() };
+    let Some(mode) = record.get("operationmode mode") else { return access.map(first_word) };
     match key(&mode.text).as_str() {
         "untagged" | "0" => Some(rewritten(mode, "0")),
-        "access" | "1" => access.cloned(),
+        "access" | "1" => access.map(first_word),
         "trunk" | "2" => {
             let (native, list) = match record.get("nativevlanid") {
                 Some(native) => {

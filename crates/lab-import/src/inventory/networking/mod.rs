@@ -17,7 +17,7 @@ use super::fields::Rule;
 use super::record::Record;
 use super::{Kind, Row};
 
-// The numbers are those of the classes MSFT_NetLbfoTeam and MSFT_NetLbfoTeamMember, and of the module Hyper-V.
+// JSON and Clixml may hold numbers. Assumed: those of LBFO teams, of their members and of the categories of SMB.
 const MODES: Enumeration = &[("Static", "0"), ("SwitchIndependent", "1"), ("Lacp", "2")];
 const ALGORITHMS: Enumeration = &[
     ("TransportPorts", "0"),
@@ -26,6 +26,8 @@ const ALGORITHMS: Enumeration = &[
     ("HyperVPort", "4"),
     ("Dynamic", "5"),
 ];
+const LINKS: Enumeration =
+    &[("Up", "ok"), ("Disconnected", "down"), ("Disabled", "off"), ("Not Present", "notpresent")];
 const TEAM_STATES: Enumeration = &[("Up", "0"), ("Down", "1"), ("Degraded", "2")];
 const MEMBER_STATES: Enumeration = &[("Active", "0"), ("Standby", "1"), ("Failed", "4096")];
 const SWITCH_TYPES: Enumeration = &[("Private", "0"), ("Internal", "1"), ("External", "2")];
@@ -43,7 +45,7 @@ pub(super) const ADAPTER: &[Rule] = &[
     ("name", "interfacealias name", Text),
     NODE,
     ("description", "interfacedescription", Text),
-    ("link", "status", Text),
+    ("link", "status", Enum(LINKS)),
     ("bitsPerSecond", "linkspeed transmitlinkspeed speed", Rate),
     ("addresses", "=addresses", Names),
     ("frameBytes", "=frame", Number),

@@ -173,7 +173,7 @@ impl<'a> Member<'a> {
     /// The value that shows that it carries no traffic.
     pub fn failure(&self) -> Option<&'a Field> {
         let is_bad = |it: &&Field| {
-            matches!(&*it.value.to_string(), "Failed" | "Disconnected" | "Disabled" | "Not Present" | "Down")
+            matches!(&*it.value.to_string(), "Failed" | "Disconnected" | "Disabled" | "Not Present")
         };
         ["link", "memberState"].into_iter().filter_map(|name| self.adapter?.field(name)).find(is_bad)
     }

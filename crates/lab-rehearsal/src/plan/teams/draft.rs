@@ -50,7 +50,7 @@ impl Draft<'_> {
         self.plan.entries[start..]
             .sort_by_key(|it| [PORTS, TEAMS, SWITCHES, ADAPTERS].map(|section| section != it.section));
         self.note_own_cables(start);
-        self.leave_out("The lab links the physical switches under a team, and that link never fails. It leaves out RDMA, DCB, internal switches and the choice of networks for live migration.".into());
+        self.leave_out("The lab links the physical switches under a team, and that link never fails. Each network outside the teams has a switch of its own. The lab leaves out RDMA, DCB, internal switches and the choice of networks for live migration.".into());
     }
 
     fn mark_as_copied(&mut self, first: usize, model: &str) {
@@ -158,12 +158,19 @@ impl Draft<'_> {
     }
 
     /// Ends the current team or switch, and adds its ports. `usual` is the number to assume.
-    fn add_members(&mut self, host: &Host<'_>, name: &str, row: Option<&Row>, usual: u32, speeds: &[String]) {
+    fn add_members(
+        &mut self,
+        host: &Host<'_>,
+        name: &str,
+        row: Option<&Row>,
+        usual: usize,
+        speeds: &[String],
+    ) {
         let members = row.map(|it| host.wiring.members(it)).unwrap_or_default();
         let names = members.iter().map(|it| port_name(it.name)).collect::<Vec<_>>().join(", ");
         let field =
             row.and_then(|it| it.field("members").or(it.field("name"))).filter(|_| !members.is_empty());
-        let assumed: Vec<_> = (1..=usual).map(|number| port_name(&format!("{name} port {number}"))).collect();
+        let assumed = assumed_ports(host.wiring, name, row, usual);
         let read = read_field(field, &|_| Some(names.clone()));
         let ports =
             self.add_typed("Members", read, &[], &assumed.join(", "), "that number is usual").value.clone();
@@ -204,6 +211,15 @@ impl Draft<'_> {
         let failure = member.and_then(Member::failure).filter(|_| !host.is_copy);
         self.add_if_known("Link", read_field(failure, &|_| Some("Down".into())), &["Up", "Down"]);
     }
+}
+
+/// CSV loses the list of members, but team mappings still name some.
+fn assumed_ports(wiring: &Wiring<'_>, name: &str, row: Option<&Row>, usual: usize) -> Vec<String> {
+    let adapters = row.into_iter().flat_map(|switch| wiring.adapters_on(switch));
+    let mapped: BTreeSet<_> =
+        adapters.map(|it| port_name(it.text("mapping"))).filter(|it| !it.is_empty()).collect();
+    let others = (mapped.len() + 1..=usual).map(|number| port_name(&format!("{name} port {number}")));
+    mapped.into_iter().chain(others).collect()
 }
 
 /// Commas separate the members. A long description keeps its end, which has its number.
