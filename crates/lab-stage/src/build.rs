@@ -2,6 +2,7 @@
 
 mod cables;
 mod cloud;
+pub(crate) mod converged;
 mod flows;
 mod guests;
 mod heartbeats;
@@ -57,13 +58,17 @@ pub fn scene(session: &Session, ledger: &mut Ledger, focus: &Focus<'_>) -> Scene
         guest_groups: guests.groups,
         arrays: storage::arrays(&lab, &flows),
         spaces: None,
+        converged: None,
         flows,
         copy: moves::memory_copy(&lab),
         summary: summary::summary(&lab),
         is_odd_beat: heartbeats::is_odd_beat(&lab),
     };
     spaces::add(&lab, &mut scene);
-    cables::connect(&lab, &mut scene);
+    match crate::converged_hooks().filter(|_| lab.world.is_converged()) {
+        Some(hooks) => (hooks.build.connect)(&lab, &mut scene),
+        None => cables::connect(&lab, &mut scene),
+    }
     scene
 }
 

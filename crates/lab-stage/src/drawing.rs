@@ -129,7 +129,15 @@ impl Shape {
 /// The id of a note is this, and then the id of the item that it is about.
 pub(crate) const NOTE_ON: &str = "note-on-";
 
+/// The class of a team that shows its members.
+pub(crate) const IS_OPEN: &str = "is-open";
+
 impl Item {
+    /// What is selected after a click on it. A click on an open team selects nothing, which closes it.
+    pub fn selects(&self) -> Option<ObjectRef> {
+        self.object.filter(|_| !self.classes.contains(&IS_OPEN))
+    }
+
     /// If it is a note, the id of the item that a click on it selects.
     pub fn note_on(&self) -> Option<&str> {
         self.id.strip_prefix(NOTE_ON)

@@ -6,6 +6,7 @@ mod boundary;
 mod cables;
 mod canvas;
 mod cards;
+pub(crate) mod converged;
 mod flows;
 mod glyph;
 mod host;
@@ -42,6 +43,10 @@ pub fn draw(scene: &Scene, (width, height): (i32, i32)) -> Drawing {
     if plan.size != frame && zoom_percent > 100 {
         (plan, zoom_percent) = (Plan::new(scene, (width, height)), 100);
     }
+    let teams = converged::hooked(scene);
+    if let Some((all, hooks)) = teams {
+        (hooks.tie)(&mut plan, all);
+    }
     let mut canvas = Canvas::new(plan.size);
     cards::draw(&mut canvas, &plan);
     cables::draw_networks(&mut canvas, &plan);
@@ -50,11 +55,17 @@ pub fn draw(scene: &Scene, (width, height): (i32, i32)) -> Drawing {
         host::draw(&mut canvas, &plan, place);
         spaces::draw_bay(&mut canvas, &plan, place);
         cables::draw_cables(&mut canvas, &plan, place);
+        if let Some((all, hooks)) = teams {
+            (hooks.draw_bundles)(&mut canvas, &plan, all, place);
+        }
     }
     host::draw_empty_row(&mut canvas, &plan);
     storage::draw(&mut canvas, &plan);
     spaces::draw(&mut canvas, &plan);
     // These take the room that is left.
+    if let Some((all, hooks)) = teams {
+        (hooks.draw_shared)(&mut canvas, &plan, all);
+    }
     cables::draw_notes(&mut canvas, &plan);
     flows::draw(&mut canvas, &plan);
     canvas.finish(zoom_percent)

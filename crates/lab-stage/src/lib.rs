@@ -26,3 +26,25 @@ fn spaces_hooks() -> Option<&'static SpacesHooks> {
     install_spaces();
     SPACES_HOOKS.get()
 }
+
+/// All ways into the code for teams and VLANs, which the first lesson does not download either.
+struct ConvergedHooks {
+    build: build::converged::Hooks,
+    layout: layout::converged::Hooks,
+}
+
+static CONVERGED_HOOKS: OnceLock<ConvergedHooks> = OnceLock::new();
+
+/// With the feature `late`, this must be called before a lab with teams, virtual adapters or VLANs is drawn.
+pub fn install_converged() {
+    CONVERGED_HOOKS.get_or_init(|| ConvergedHooks {
+        build: build::converged::hooks(),
+        layout: layout::converged::hooks(),
+    });
+}
+
+fn converged_hooks() -> Option<&'static ConvergedHooks> {
+    #[cfg(not(feature = "late"))]
+    install_converged();
+    CONVERGED_HOOKS.get()
+}

@@ -1,5 +1,6 @@
 //! What the stage shows, as plain data. It holds all the words, and no coordinates.
 
+pub mod converged;
 pub mod spaces;
 
 use lab_view::hosts::Purpose;
@@ -24,6 +25,8 @@ pub struct Scene {
     pub arrays: Vec<Array>,
     /// `None` in a lab without local drives.
     pub spaces: Option<spaces::Storage>,
+    /// `None` in a lab without teams, virtual adapters of hosts and VLANs.
+    pub converged: Option<converged::Late>,
     /// The most important first.
     pub flows: Vec<Flow>,
     /// The memory of one live migration: the selected VM's, or else the oldest under way.

@@ -20,21 +20,15 @@ const DIRECT_CABLES: &str = "Fibre Channel";
 pub(super) fn connect(lab: &Lab<'_>, scene: &mut Scene) {
     let world = lab.world;
     let needed = needed_networks(scene);
-    let is_shown = |network: &Network| match network.purpose {
-        _ if needed.contains(&network.label.object) => true,
-        Purpose::Heartbeat => lab.shows(Layer::Heartbeats),
-        Purpose::Storage => lab.shows(Layer::Storage),
-        Purpose::Client | Purpose::Management | Purpose::Migration => true,
-    };
-    let wired = world.networks.iter().filter(|(_, network)| !network.is_virtual).map(|(id, _)| {
-        let mut network = network(world, id);
-        if scene.spaces.as_ref().is_some_and(|spaces| spaces.networks.contains(&network.label.object)) {
-            network.purpose = Purpose::Storage;
-        }
-        network
-    });
+    let is_shown =
+        |network: &Network| needed.contains(&network.label.object) || is_in_layers(lab, network.purpose);
+    let wired = world
+        .networks
+        .iter()
+        .filter(|(_, network)| !network.is_virtual)
+        .map(|(id, _)| network(world, scene, id));
     scene.networks = wired.chain(direct_network(world)).filter(is_shown).collect();
-    scene.networks.sort_by_key(|network| place(network.purpose));
+    sort(&mut scene.networks);
 
     for host in scene.groups.iter_mut().flat_map(|group| &mut group.hosts) {
         if let ObjectRef::Host(id) = host.label.object {
@@ -55,10 +49,10 @@ pub(super) fn direct_array(world: &World) -> Option<ArrayId> {
 }
 
 pub(super) fn has_cable(world: &World, host: HostId, network: NetworkId) -> bool {
-    world.nics.ids_of(host).any(|nic| world.nics[nic].network == network)
+    world.nics.ids_of(host).any(|nic| world.lan_of(world.nics[nic].network) == world.lan_of(network))
 }
 
-fn needed_networks(scene: &Scene) -> Set<ObjectRef> {
+pub(super) fn needed_networks(scene: &Scene) -> Set<ObjectRef> {
     let crossed = scene.flows.iter().flat_map(|flow| &flow.stops).filter_map(|stop| match stop {
         Stop::Network(network) => Some(*network),
         _ => None,
@@ -69,7 +63,19 @@ fn needed_networks(scene: &Scene) -> Set<ObjectRef> {
         .collect()
 }
 
-fn place(purpose: Purpose) -> u32 {
+pub(super) fn is_in_layers(lab: &Lab<'_>, purpose: Purpose) -> bool {
+    match purpose {
+        Purpose::Heartbeat => lab.shows(Layer::Heartbeats),
+        Purpose::Storage => lab.shows(Layer::Storage),
+        Purpose::Client | Purpose::Management | Purpose::Migration => true,
+    }
+}
+
+pub(super) fn sort(networks: &mut [Network]) {
+    networks.sort_by_key(|network| place(network.purpose));
+}
+
+pub(super) fn place(purpose: Purpose) -> u32 {
     match purpose {
         Purpose::Client => 0,
         Purpose::Heartbeat => 1,
@@ -79,9 +85,9 @@ fn place(purpose: Purpose) -> u32 {
     }
 }
 
-fn network(world: &World, id: NetworkId) -> Network {
+pub(super) fn health(world: &World, id: NetworkId) -> (Mark, String) {
     let network = &world.networks[id];
-    let (mark, note) = match (network.down, world.flaps.contains_key(&id)) {
+    match (network.down, world.flaps.contains_key(&id)) {
         (true, true) => (Mark::Bad, "down, unstable".to_owned()),
         (true, false) => (Mark::Bad, "down".to_owned()),
         (false, true) => (Mark::Warn, "unstable".to_owned()),
@@ -90,29 +96,34 @@ fn network(world: &World, id: NetworkId) -> Network {
             (Mark::Warn, format!("loses {} % of heartbeats", f64::from(network.loss_permille) / 10.0))
         }
         _ => (Mark::Ok, String::new()),
-    };
+    }
+}
+
+pub(super) fn network(world: &World, scene: &Scene, id: NetworkId) -> Network {
+    let (network, (mark, note)) = (&world.networks[id], health(world, id));
     let kind = if network.fabric.is_some() { "Fibre Channel fabric" } else { "network" };
     let spoken = [kind, if note.is_empty() { "up" } else { &note }, &network.bandwidth.to_string()];
     let label = label(ObjectRef::Network(id), network.name.as_str(), mark, &note, &spoken);
-    Network { label, purpose: purpose(world, id) }
+    let has_copies = scene.spaces.as_ref().is_some_and(|spaces| spaces.networks.contains(&label.object));
+    Network { label, purpose: if has_copies { Purpose::Storage } else { purpose(world, id) } }
 }
 
 fn purpose(world: &World, id: NetworkId) -> Purpose {
     if world.networks[id].fabric.is_some() { Purpose::Storage } else { hosts::purpose(world, id) }
 }
 
-fn direct_network(world: &World) -> Option<Network> {
+pub(super) fn direct_network(world: &World) -> Option<Network> {
     let object = ObjectRef::Array(direct_array(world)?);
     let label = label(object, DIRECT_CABLES, Mark::Ok, "", &["direct cables from the hosts to the storage"]);
     Some(Network { label, purpose: Purpose::Storage })
 }
 
-fn cables(lab: &Lab<'_>, host: HostId, network: &Network) -> Vec<Cable> {
+pub(super) fn cables(lab: &Lab<'_>, host: HostId, network: &Network) -> Vec<Cable> {
     let world = lab.world;
     match network.label.object {
         ObjectRef::Network(id) => {
             let nics = world.nics.ids_of(host).filter(|nic| world.nics[*nic].network == id);
-            nics.map(|nic| of_adapter(lab, nic, network)).collect()
+            nics.map(|nic| of_adapter(world, nic, network, heartbeats::beats_on(lab, host, id))).collect()
         }
         _ => {
             let fault = world.storage_cut.contains(&host).then_some(CableFault::Unplugged);
@@ -121,13 +132,12 @@ fn cables(lab: &Lab<'_>, host: HostId, network: &Network) -> Vec<Cable> {
     }
 }
 
-fn of_adapter(lab: &Lab<'_>, id: NicId, network: &Network) -> Cable {
-    let (world, nic) = (lab.world, &lab.world.nics[id]);
+pub(super) fn of_adapter(world: &World, id: NicId, network: &Network, is_beating: bool) -> Cable {
+    let nic = &world.nics[id];
     let fault = CableFault::of(world, id);
     let mut cable = cable(world, ObjectRef::Cable(id), nic.host, network, fault);
-    cable.has_beats = fault.is_none_or(CableFault::still_sends)
-        && !world.networks[nic.network].down
-        && heartbeats::beats_on(lab, nic.host, nic.network);
+    cable.has_beats =
+        fault.is_none_or(CableFault::still_sends) && !world.networks[nic.network].down && is_beating;
     if cable.has_beats {
         cable.label.spoken.push_str(", carries heartbeats");
     }

@@ -12,12 +12,12 @@ use crate::drawing::{Font, Item, NOTE_ON, Point, Rect};
 use crate::scene::{Cable, CableState, HostGroup, Label};
 
 /// Half the size that a finger needs.
-const REACH: i32 = 12;
+pub(super) const REACH: i32 = 12;
 /// How the note of a network begins that is cut between some of its hosts.
 const CUT: &str = "cut";
 const MARK_RADIUS: i32 = 8;
 
-fn hue(rail: Rail<'_>) -> &'static str {
+pub(super) fn hue(rail: Rail<'_>) -> &'static str {
     match rail.network.purpose {
         Purpose::Client => "net-client",
         Purpose::Heartbeat => "net-heartbeat",
@@ -51,17 +51,24 @@ pub(super) fn draw_networks(canvas: &mut Canvas, plan: &Plan<'_>) {
 /// Tiles share one cable for each group and network.
 fn draw_trunks(canvas: &mut Canvas, plan: &Plan<'_>) {
     for (group, rect) in plan.scene.groups.iter().zip(&plan.groups) {
-        let is_used = |rail: &&Rail<'_>| {
-            group
-                .hosts
-                .iter()
-                .flat_map(|host| &host.cables)
-                .any(|cable| cable.network == rail.network.label.object)
-        };
+        let is_used =
+            |rail: &&Rail<'_>| {
+                group.hosts.iter().flat_map(|host| &host.cables).any(|cable| {
+                    cable.network == rail.network.label.object && plan.member_name(cable).is_none()
+                })
+            };
         let used = plan.rows.rails.iter().filter(is_used);
         let (above, below): (Vec<&Rail<'_>>, _) =
             used.partition(|rail| Side::of(rail.network) == Side::Above);
-        for (rails, y) in [(above, rect.y - 5), (below, rect.bottom() + 8)] {
+        for (rails, side) in [(above, Side::Above), (below, Side::Below)] {
+            let y = bracket(*rect, side);
+            // Where teams carry everything, there is no room under the tiles, and nothing to lead to.
+            if plan.scene.converged.is_some()
+                && side == Side::Below
+                && plan.rows.rails.iter().all(|it| it.y < y)
+            {
+                continue;
+            }
             let mut bracket = Item::decoration("d-trunk");
             bracket.line((rect.x, y), (rect.right(), y), "d-line");
             canvas.add(Depth::Cable, bracket);
@@ -74,6 +81,11 @@ fn draw_trunks(canvas: &mut Canvas, plan: &Plan<'_>) {
             }
         }
     }
+}
+
+/// The height of the line that gathers the cables of a group of tiles.
+pub(super) fn bracket(group: Rect, side: Side) -> i32 {
+    if side == Side::Above { group.y - 5 } else { group.bottom() + 8 }
 }
 
 /// A cable that cannot be pulled. It follows the points, and then runs straight to its network.
@@ -91,7 +103,9 @@ pub(super) fn draw_link(canvas: &mut Canvas, points: &[Point], rail: Rail<'_>, i
 
 pub(super) fn draw_cables(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>) {
     for &Port { cable, side, x } in &place.ports {
-        let Some(rail) = plan.rail(cable.network) else { continue };
+        let Some(rail) = plan.rail(cable.network).filter(|_| plan.member_name(cable).is_none()) else {
+            continue;
+        };
         let item = Item::selectable(&cable.label, "d-cable", (0, 0))
             .with_class(hue(rail), true)
             .with_class("is-dead", cable.state != CableState::Up || is_down(rail));
@@ -107,16 +121,21 @@ pub(super) fn draw_cables(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlac
     }
 }
 
-fn edge(place: &HostPlace<'_>, side: Side) -> i32 {
+pub(super) fn edge(place: &HostPlace<'_>, side: Side) -> i32 {
     if side == Side::Above { place.rect.y } else { place.rect.bottom() }
 }
 
 /// Where a cable shows its heartbeat or its break.
-fn mark_of((x, y): Point, side: Side) -> Point {
+pub(super) fn mark_of((x, y): Point, side: Side) -> Point {
     (x, if side == Side::Above { y - 15 } else { y + 13 })
 }
 
-fn draw_cable(canvas: &mut Canvas, mut item: Item, cable: &Cable, [port, mark, joint]: [Point; 3]) {
+pub(super) fn draw_cable(
+    canvas: &mut Canvas,
+    mut item: Item,
+    cable: &Cable,
+    [port, mark, joint]: [Point; 3],
+) {
     item.area(Rect::around(mark, REACH), 4, "d-hit");
     item.line(port, joint, "d-reach");
     item.line(port, joint, "d-line");
@@ -194,14 +213,17 @@ pub(super) fn trouble<'a>(plan: &Plan<'_>, cables: impl Iterator<Item = &'a Cabl
     let note =
         if broken.iter().all(|it| it.label.note == first.label.note) { &first.label.note } else { "broken" };
     let subject = match plan.rail(first.network).filter(|_| broken.len() == 1) {
-        Some(rail) => rail.network.label.name.clone(),
+        Some(rail) => plan.member_name(first).unwrap_or(&rail.network.label.name).to_owned(),
         None => counted(broken.len(), "cable"),
     };
-    Some([format!("{subject} {note}"), note.to_owned()])
+    // The note alone would say that the host is unplugged, while its team goes on.
+    let short = plan.member_name(first).map_or(note.to_owned(), |_| "NIC fault".to_owned());
+    Some([format!("{subject} {note}"), short])
 }
 
 fn draw_cable_note(canvas: &mut Canvas, plan: &Plan<'_>, place: &HostPlace<'_>, side: Side) {
-    let ports = || place.ports.iter().filter(|port| port.side == side);
+    let ports =
+        || place.ports.iter().filter(|port| port.side == side && plan.member_name(port.cable).is_none());
     let (Some(left), Some(right)) = (ports().next(), ports().next_back()) else { return };
     let Some([full, note]) = trouble(plan, ports().map(|port| port.cable)) else { return };
     let y = mark_of((0, edge(place, side)), side).1 + 4;

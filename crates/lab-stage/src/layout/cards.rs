@@ -3,10 +3,10 @@
 use lab_view::mark::Mark;
 use lab_view::object::ObjectRef;
 
-use super::cables;
 use super::canvas::{Canvas, Depth, note_font};
 use super::glyph;
 use super::plan::{EDGE, Plan, Rail, Side, spread};
+use super::{cables, converged};
 use crate::drawing::{Font, Item, Point, Rect};
 use crate::scene::{Host, Label, Ping, Presence, Remote, RemoteKind, Users};
 
@@ -23,28 +23,38 @@ const PING_PITCH: i32 = 5;
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
     let cards = chosen(plan);
     for (card, place) in cards.iter().zip(spread(plan.rows.cards, cards.len(), WIDEST)) {
-        let (item, network) = match card {
-            Card::Users(users) => (users_card(users, place), users.network),
-            Card::Remote(remote) => (remote_card(remote, place), remote.network),
+        let item = match card {
+            Card::Users(users) => users_card(users, place),
+            Card::Remote(remote) => remote_card(remote, place),
         };
         canvas.add(Depth::Front, item);
         let object = card.label().object;
         canvas.slots.insert((object, object), place);
-        if let Some(rail) = network.and_then(|network| plan.rail(network)) {
-            let is_lost = matches!(card, Card::Remote(remote) if remote.label.mark == Mark::Bad);
-            cables::draw_link(canvas, &way_out(plan, object, place, rail), rail, is_lost);
+        if let Some(rail) = card.network().and_then(|network| plan.rail(network)) {
+            cables::draw_link(canvas, &way_out(plan, object, place, rail), rail, card.is_lost());
         }
     }
 }
 
 #[derive(Clone, Copy)]
-enum Card<'a> {
+pub(super) enum Card<'a> {
     Users(&'a Users),
     Remote(&'a Remote),
 }
 
 impl Card<'_> {
-    fn label(&self) -> &Label {
+    pub(super) fn network(&self) -> Option<ObjectRef> {
+        match self {
+            Card::Users(users) => users.network,
+            Card::Remote(remote) => remote.network,
+        }
+    }
+
+    pub(super) fn is_lost(&self) -> bool {
+        matches!(self, Card::Remote(remote) if remote.label.mark == Mark::Bad)
+    }
+
+    pub(super) fn label(&self) -> &Label {
         match self {
             Card::Users(users) => &users.label,
             Card::Remote(remote) => &remote.label,
@@ -53,7 +63,7 @@ impl Card<'_> {
 }
 
 /// The cards that fit. Those without news give way, the last of each kind first.
-fn chosen<'a>(plan: &Plan<'a>) -> Vec<Card<'a>> {
+pub(super) fn chosen<'a>(plan: &Plan<'a>) -> Vec<Card<'a>> {
     let (scene, fitting) =
         (plan.scene, |width: i32| ((plan.rows.cards.width + 8) / (width + 8)).max(1) as usize);
     let shows_each =
@@ -76,6 +86,10 @@ pub(super) fn way_out(plan: &Plan<'_>, object: ObjectRef, card: Rect, rail: Rail
     if Side::of(rail.network) != Side::Above {
         // Behind a host it would look like that host's cable, so it goes round them all.
         return vec![card.centre(), (plan.size.0 - EDGE - 5, card.centre().1)];
+    }
+    if let Some(x) = converged::hooked(plan.scene).and_then(|(all, hooks)| (hooks.card_tap)(plan, all, card))
+    {
+        return vec![(x, card.bottom())];
     }
     // Two cables in one line would say that the users reach that host, so only the host of their VM may do that.
     let x = plan.tap(card, 0, 1);

@@ -7,7 +7,7 @@ use lab_view::object::ObjectRef;
 
 use super::canvas::{Canvas, Depth};
 use super::plan::{HostPlace, Plan, Port, Rail, Side};
-use super::{cards, tag};
+use super::{cards, converged, tag};
 use crate::drawing::{Item, Point, Rect};
 use crate::scene::{Array, Flow, FlowKind, Stop};
 
@@ -17,9 +17,12 @@ const CLEAR_OF_GAUGE: i32 = 36;
 const BEND: i32 = 8;
 
 pub(super) fn draw(canvas: &mut Canvas, plan: &Plan<'_>) {
-    let legs_of =
-        |flow: &Flow| flow.stops.windows(3).filter_map(|it| leg(canvas, plan, flow.kind, it)).collect();
-    let flows: Vec<(&Flow, Vec<Leg>)> = plan.scene.flows.iter().map(|flow| (flow, legs_of(flow))).collect();
+    let legs_of = |at: usize, flow: &Flow| match converged::hooked(plan.scene) {
+        Some((all, hooks)) => (hooks.legs)(canvas, plan, all, at),
+        None => flow.stops.windows(3).filter_map(|it| leg(canvas, plan, flow.kind, it)).collect(),
+    };
+    let flows: Vec<(&Flow, Vec<Leg>)> =
+        plan.scene.flows.iter().enumerate().map(|(at, flow)| (flow, legs_of(at, flow))).collect();
     for (flow, legs) in &flows {
         canvas.add(Depth::Flow, line(canvas, flow, legs));
         for pair in legs.iter().flat_map(|leg| leg.points.windows(2)).filter(|pair| pair[0].0 == pair[1].0) {
@@ -49,39 +52,39 @@ fn shorter_and_shorter(caption: &str) -> [&str; 3] {
 }
 
 /// The way from one machine over a network to the next.
-struct Leg {
-    points: Vec<Point>,
+pub(super) struct Leg {
+    pub points: Vec<Point>,
     /// The middle of its stretch on the network.
-    middle: Point,
+    pub middle: Point,
 }
 
-fn leg(canvas: &Canvas, plan: &Plan<'_>, kind: FlowKind, stops: &[Stop]) -> Option<Leg> {
+pub(super) fn leg(canvas: &Canvas, plan: &Plan<'_>, kind: FlowKind, stops: &[Stop]) -> Option<Leg> {
     let [from, Stop::Network(network), to] = *stops else { return None };
     let rail = plan.rail(network)?;
     let (mut points, back) =
-        (way_out(canvas, plan, kind, from, rail)?, way_out(canvas, plan, kind, to, rail)?);
+        (way_out(canvas, plan, kind, from, (rail, None))?, way_out(canvas, plan, kind, to, (rail, None))?);
     let (on, off) = ((points.last()?.0, rail.y), (back.last()?.0, rail.y));
     points.extend([on, off].into_iter().chain(back.into_iter().rev()));
     points.dedup();
     Some(Leg { points, middle: ((on.0 + off.0) / 2, rail.y) })
 }
 
-/// From a stop to the place where its cable leaves for this network.
-fn way_out(
+/// From a stop to the place where its cable leaves for this network. Of several cables it takes the given one, or the first.
+pub(super) fn way_out(
     canvas: &Canvas,
     plan: &Plan<'_>,
     kind: FlowKind,
     stop: Stop,
-    rail: Rail<'_>,
+    (rail, cable): (Rail<'_>, Option<ObjectRef>),
 ) -> Option<Vec<Point>> {
     let slot = |owner: ObjectRef, object: ObjectRef| canvas.slots.get(&(owner, object)).copied();
     Some(match stop {
         Stop::Network(_) => return None,
         Stop::Users(object) => cards::way_out(plan, object, slot(object, object)?, rail),
-        Stop::Host(host) => out_of_host(canvas, plan, plan.host(host)?, None, rail),
+        Stop::Host(host) => out_of_host(canvas, plan, plan.host(host)?, None, rail, cable),
         Stop::Vm { vm, host } => {
             let pages = canvas.pages.get(&host).copied().filter(|_| kind == FlowKind::Memory);
-            out_of_host(canvas, plan, plan.host(host)?, pages.or(slot(host, vm)), rail)
+            out_of_host(canvas, plan, plan.host(host)?, pages.or(slot(host, vm)), rail, cable)
         }
         Stop::Disk { disk, array } => {
             let Some(Array { networks, .. }) = plan.scene.arrays.iter().find(|it| it.label.object == array)
@@ -106,9 +109,13 @@ fn out_of_host(
     place: &HostPlace<'_>,
     from: Option<Rect>,
     rail: Rail<'_>,
+    cable: Option<ObjectRef>,
 ) -> Vec<Point> {
     let rect = place.rect;
-    let port = place.ports.iter().find(|port| port.cable.network == rail.network.label.object);
+    let port = place.ports.iter().find(|port| {
+        port.cable.network == rail.network.label.object
+            && cable.is_none_or(|it| it == port.cable.label.object)
+    });
     let Some(&Port { side, x, .. }) = port.filter(|_| plan.is_wired) else {
         // The gap beside a tile leads past all the others.
         let (x, y) = from.map_or((rect.right(), rect.centre().1), |from| (from.right(), from.centre().1));
@@ -175,7 +182,6 @@ fn line(canvas: &Canvas, flow: &Flow, legs: &[Leg]) -> Item {
     };
     let mut item = Item::decoration("d-flow").with_class(class, true).with_class(flow.mark.class(), true);
     item.spoken.clone_from(&flow.spoken);
-    let data: String = legs.iter().map(|leg| rounded(&leg.points)).collect();
     // A line between two rows of VMs would not show whose it is. An expected VM keeps its own outline.
     let ends = flow.stops.iter().filter_map(|stop| match *stop {
         Stop::Vm { .. } if flow.kind == FlowKind::Memory && flow.stops.first() != Some(stop) => None,
@@ -184,9 +190,14 @@ fn line(canvas: &Canvas, flow: &Flow, legs: &[Leg]) -> Item {
         Stop::Users(_) | Stop::Host(_) | Stop::Network(_) => None,
     });
     ends.for_each(|slot| item.area(slot.grown(2, 2), 8, "d-end"));
+    trace(&mut item, legs);
+    item
+}
+
+pub(super) fn trace(item: &mut Item, legs: &[Leg]) {
+    let data: String = legs.iter().map(|leg| rounded(&leg.points)).collect();
     item.path((0, 0), data.clone(), "d-glow");
     item.path((0, 0), data, "d-packets");
-    item
 }
 
 /// A path of level and upright stretches, with round corners.

@@ -19,7 +19,7 @@ pub fn key() -> Vec<(Item, &'static str)> {
             item.area(Rect::new(at * 8 - 12, -4, 7, 7), 0, class);
         }
     };
-    vec![
+    let mut key = vec![
         (
             symbol(&|item| cards::draw_pings(item, (10, 6), &pings)),
             "A ping each second: answered, slow, lost",
@@ -33,5 +33,7 @@ pub fn key() -> Vec<(Item, &'static str)> {
         (icon(glyph::LOCK, "d-icon"), "A disk that a node has reserved"),
         (icon(glyph::DVD, "d-icon"), "A DVD that ties a VM to its host"),
         (symbol(&pages), "Memory: to send, arrived, written again"),
-    ]
+    ];
+    key.extend(crate::converged_hooks().map(|hooks| (hooks.layout.key)()).unwrap_or_default());
+    key
 }

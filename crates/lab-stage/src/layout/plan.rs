@@ -7,9 +7,9 @@ use lab_view::object::ObjectRef;
 
 use self::columns::Columns;
 pub(super) use self::columns::{GROUP_PAD, HostPlace, Port};
-use super::{cards, host, spaces, storage, tile, vms};
+use super::{cards, converged, host, spaces, storage, tile, vms};
 use crate::drawing::{Font, Rect};
-use crate::scene::{Network, Scene};
+use crate::scene::{Cable, Network, Scene};
 
 /// From the frame to everything in it.
 pub(super) const EDGE: i32 = 8;
@@ -19,6 +19,8 @@ const ABOVE_HOSTS: i32 = 36;
 /// Room for the marks on the cables.
 const UNDER_HOSTS: i32 = 22;
 const NETWORK_PITCH: i32 = 16;
+/// Above a switch, for the names of its subnets.
+pub(super) const CAPTION: i32 = 18;
 /// Hosts grow to this height first. Then the gaps grow, and then the hosts again.
 const GOOD_HOST: i32 = 176;
 const TALLEST_HOST: i32 = 300;
@@ -49,6 +51,22 @@ pub(super) struct Rail<'a> {
     pub y: i32,
 }
 
+/// The heights that teams and VLANs change.
+pub(super) struct Room {
+    /// Beyond what a single cable needs.
+    pub above_hosts: i32,
+    pub under_hosts: i32,
+    pub sheet: i32,
+    /// The networks with a [`CAPTION`].
+    pub captioned: Vec<ObjectRef>,
+}
+
+impl Default for Room {
+    fn default() -> Room {
+        Room { above_hosts: 0, under_hosts: UNDER_HOSTS, sheet: 0, captioned: Vec::new() }
+    }
+}
+
 /// The rows, each as wide as the frame.
 #[derive(Default)]
 pub(super) struct Rows<'a> {
@@ -58,6 +76,8 @@ pub(super) struct Rows<'a> {
     pub boundaries: Rect,
     pub hosts: Rect,
     pub arrays: Rect,
+    /// The members of the open team.
+    pub sheet: Rect,
     /// The volumes and the pool of Storage Spaces Direct, and their key.
     pub pool: Rect,
     pub rails: Vec<Rail<'a>>,
@@ -99,7 +119,9 @@ impl<'a> Plan<'a> {
         let width = width.max(storage::least_width(scene));
         let names_end = names_end(scene, width);
         let pool = spaces::pool_height(scene, (width, height));
-        let rows = |wants| Rows::new(scene, width, has_bands, pool, wants);
+        let room = converged::hooked(scene)
+            .map_or_else(Room::default, |(all, hooks)| (hooks.room)(scene, all, width));
+        let rows = |wants| Rows::new(scene, width, has_bands, pool, &room, wants);
         let least = Wants { hosts: 0, gap: 0, disk_rows: 1, top: 0 };
         let columns = Columns::new(scene, width, height - rows(least).height, names_end);
         let rows = rows(share_height(scene, &columns, height, storage::wanted_rows(scene, width), &|it| {
@@ -128,6 +150,11 @@ impl<'a> Plan<'a> {
 
     pub(super) fn host(&self, object: ObjectRef) -> Option<&HostPlace<'a>> {
         self.hosts.iter().find(|place| place.host.label.object == object)
+    }
+
+    /// The name of its adapter, if the cable is in a team and so is drawn with its bundle.
+    pub(super) fn member_name(&self, cable: &Cable) -> Option<&'a str> {
+        converged::hooked(self.scene).and_then(|(all, hooks)| (hooks.member_name)(all, cable.label.object))
     }
 
     /// Where the cable with this index, of so many, leaves a box.
@@ -180,24 +207,25 @@ fn share_height(
 }
 
 impl<'a> Rows<'a> {
-    fn new(scene: &'a Scene, width: i32, has_bands: bool, pool: i32, wants: Wants) -> Rows<'a> {
+    fn new(scene: &'a Scene, width: i32, has_bands: bool, pool: i32, room: &Room, wants: Wants) -> Rows<'a> {
         let mut rows = Rows { height: wants.top + 4 + wants.gap, ..Rows::default() };
         let has_cards = !scene.user_groups.is_empty() || !scene.remotes.is_empty();
         let has_guest_row = !has_bands && !scene.guest_groups.is_empty();
         rows.guests = rows.take(width, has_guest_row, PILL, 4 + wants.gap);
         rows.cards = rows.take(width, has_cards, cards::HEIGHT, 2 + wants.gap);
-        rows.take_rails(scene, Side::Above, wants.gap);
+        rows.take_rails(scene, room, Side::Above, wants.gap);
         let top = rows.height + PILL / 2 + wants.gap / 2;
         let has_boundary = scene.groups.iter().any(|group| group.boundary.is_some());
-        rows.height = if has_boundary { top + ABOVE_HOSTS } else { top + PILL / 2 };
-        rows.hosts = rows.take(width, true, wants.hosts, UNDER_HOSTS);
-        rows.take_rails(scene, Side::Inside, wants.gap);
+        rows.height = top + room.above_hosts + if has_boundary { ABOVE_HOSTS } else { PILL / 2 };
+        rows.hosts = rows.take(width, true, wants.hosts, room.under_hosts);
+        rows.take_rails(scene, room, Side::Inside, wants.gap);
         rows.boundaries = Rect::new(EDGE, top, width - 2 * EDGE, rows.height + 2 - top);
         rows.height += 4 + wants.gap;
-        rows.take_rails(scene, Side::Below, wants.gap);
+        rows.take_rails(scene, room, Side::Below, wants.gap);
         rows.height += 2 + wants.gap;
         rows.arrays =
             rows.take(width, !scene.arrays.is_empty(), storage::height(wants.disk_rows), 4 + wants.gap);
+        rows.sheet = rows.take(width, room.sheet > 0, room.sheet, 6);
         rows.pool = rows.take(width, pool > 0, pool, 4 + wants.gap);
         // Unlike an array, a pool is part of its cluster.
         if pool > 0 && scene.groups.len() == 1 && scene.arrays.is_empty() {
@@ -212,8 +240,9 @@ impl<'a> Rows<'a> {
         row
     }
 
-    fn take_rails(&mut self, scene: &'a Scene, side: Side, gap: i32) {
+    fn take_rails(&mut self, scene: &'a Scene, room: &Room, side: Side, gap: i32) {
         for network in scene.networks.iter().filter(|network| Side::of(network) == side) {
+            self.height += if room.captioned.contains(&network.label.object) { CAPTION } else { 0 };
             self.rails.push(Rail { network, y: self.height + (NETWORK_PITCH + gap) / 2 });
             self.height += NETWORK_PITCH + gap;
         }

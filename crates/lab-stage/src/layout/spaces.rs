@@ -81,7 +81,10 @@ fn draw_shared(canvas: &mut Canvas, plan: &Plan<'_>, storage: &Storage) {
     racks::draw(canvas, plan, storage);
     cards::draw(canvas, storage, Rect { height: row.height - for_key, ..row });
     key::draw(canvas, storage, Rect { y: row.bottom() - for_key, height: for_key, ..row });
-    storage.repairs.iter().for_each(|it| repair::draw(canvas, plan, it));
+    // Those that cross teams are drawn with them.
+    let streams = || plan.scene.converged.iter().flat_map(|all| &all.streams);
+    let plain = storage.repairs.iter().filter(|it| streams().all(|stream| stream.label != it.label));
+    plain.for_each(|it| repair::draw(canvas, plan, it));
 }
 
 fn bay_of<'a>(storage: &'a Storage, place: &HostPlace<'_>) -> Option<&'a Bay> {
@@ -89,7 +92,7 @@ fn bay_of<'a>(storage: &'a Storage, place: &HostPlace<'_>) -> Option<&'a Bay> {
 }
 
 /// As many of a text's clauses as fit, or the beginning of the first.
-fn clauses(font: Font, text: &str, room: i32) -> String {
+pub(super) fn clauses(font: Font, text: &str, room: i32) -> String {
     match text.rsplit_once(", ") {
         Some((start, _)) if font.width(text) > room => clauses(font, start, room),
         _ => font.fit(text, room),

@@ -91,7 +91,7 @@ fn hosts(scene: &Scene) -> impl Iterator<Item = &Host> {
     scene.groups.iter().flat_map(|group| &group.hosts)
 }
 
-fn check_references(scene: &Scene, place: &str) {
+pub(crate) fn check_references(scene: &Scene, place: &str) {
     let has_network = |object| scene.networks.iter().any(|network| network.label.object == object);
     let host = |object| hosts(scene).find(|host| host.label.object == object);
     let mut networks = (hosts(scene).flat_map(|host| &host.cables).map(|cable| cable.network))
@@ -108,6 +108,11 @@ fn check_references(scene: &Scene, place: &str) {
             }
             Stop::Host(object) => host(object).is_some(),
             Stop::Network(object) => has_network(object),
+            Stop::Disk { disk, .. }
+                if scene.spaces.iter().flat_map(|it| &it.volumes).any(|it| it.label.object == disk) =>
+            {
+                true
+            }
             Stop::Disk { disk, array } => (scene.arrays.iter().filter(|it| it.label.object == array))
                 .any(|array| array.disks.iter().any(|it| it.label.object == disk)),
         };

@@ -66,8 +66,17 @@ fn silence(scene: &Scene, drawing: &Drawing) -> Option<String> {
     let shapes_of = |label: &Label| drawing.item(&label.object.key()).map_or(&[][..], |item| &item.shapes);
     let is_red_or_amber = |shape: &Shape| matches!(shape, Shape::Text { class: "ink-warn" | "ink-bad", .. });
     let is_cross = |shape: &Shape| matches!(shape, Shape::Area { class: "d-break", .. });
+    let is_told_by_team = |cable: &Label| {
+        let mut bundles = scene.converged.iter().flat_map(|all| &all.bundles);
+        bundles.any(|it| {
+            it.member(cable.object).is_some() && it.label.mark != Mark::Ok && !shapes_of(&it.label).is_empty()
+        })
+    };
     let is_silent = |host: &&Host| {
-        let mut broken = host.cables.iter().filter(|cable| cable.state == CableState::Broken);
+        let mut broken = host
+            .cables
+            .iter()
+            .filter(|cable| cable.state == CableState::Broken && !is_told_by_team(&cable.label));
         let has_remark = host.remarks.iter().any(|remark| remark.mark == Mark::Bad);
         broken.any(|cable| shapes_of(&cable.label).is_empty() && !shapes_of(&host.label).iter().any(is_cross))
             || has_remark && !shapes_of(&host.label).iter().any(is_red_or_amber)

@@ -1,6 +1,7 @@
 //! The stage without a browser: what its scenes say, and how they are laid out.
 
 mod consistency;
+mod converged;
 mod facts;
 mod front_page;
 mod layout;

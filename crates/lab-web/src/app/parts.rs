@@ -135,6 +135,7 @@ fn with_late<T>(entry: T) -> T {
     lab_view::spaces::install();
     lab_view::converged::install();
     lab_stage::install_spaces();
+    lab_stage::install_converged();
     entry
 }
 

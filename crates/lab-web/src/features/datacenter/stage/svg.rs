@@ -53,7 +53,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     };
     let onclick =
         use_callback((drawing.clone(), props.onselect.clone()), |event: MouseEvent, (drawing, select)| {
-            select.emit(item_at(drawing, &event).and_then(|item| item.object));
+            select.emit(item_at(drawing, &event).and_then(Item::selects));
         });
     let onkeydown = use_callback((drawing.clone(), props.onselect.clone()), |event, (drawing, select)| {
         on_key(&event, drawing, select)
@@ -124,7 +124,7 @@ fn item_at<'a>(drawing: &'a Drawing, event: &Event) -> Option<&'a Item> {
 }
 
 fn on_key(event: &KeyboardEvent, drawing: &Drawing, select: &Callback<Option<ObjectRef>>) {
-    let Some(Item { id, object: Some(object), .. }) = item_at(drawing, event) else { return };
+    let Some(item @ Item { id, object: Some(_), .. }) = item_at(drawing, event) else { return };
     let (order, mut ids) = (&drawing.order, drawing.order.iter());
     let at = ids.position(|other| other == id).unwrap_or(0);
     // Up and down pass over the parts of a machine, so that a lab of many hosts is quick to cross.
@@ -138,7 +138,7 @@ fn on_key(event: &KeyboardEvent, drawing: &Drawing, select: &Callback<Option<Obj
         "Home" => order.first(),
         "End" => order.last(),
         "Enter" | " " => {
-            select.emit(Some(*object));
+            select.emit(item.selects());
             None
         }
         _ => return,

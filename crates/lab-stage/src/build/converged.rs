@@ -1,0 +1,79 @@
+//! Wires a scene that has teams, virtual adapters or VLANs. The rest of the stage reaches this code only through [`Hooks`].
+
+mod bundles;
+mod crossings;
+mod lans;
+mod riders;
+mod streams;
+
+use lab_units::{HostId, NetworkId, NicId};
+use lab_view::cable::CableFault;
+use lab_view::object::ObjectRef;
+use lab_world::World;
+use lab_world::converged::Endpoint;
+
+use self::crossings::Tracer;
+use super::{Lab, cables, heartbeats};
+use crate::scene::converged::Converged;
+use crate::scene::{Cable, Network, Scene};
+
+pub(crate) struct Hooks {
+    pub(super) connect: fn(&Lab<'_>, &mut Scene),
+}
+
+pub(crate) fn hooks() -> Hooks {
+    Hooks { connect }
+}
+
+/// Takes the place of [`cables::connect`].
+fn connect(lab: &Lab<'_>, scene: &mut Scene) {
+    scene.networks = lans::switches(lab, scene);
+    let mut all = Converged { lans: lans::lans(lab, &scene.networks), ..Converged::default() };
+    for host in scene.groups.iter_mut().flat_map(|group| &mut group.hosts) {
+        let ObjectRef::Host(id) = host.label.object else { continue };
+        host.cables = physical_cables(lab, id, &scene.networks);
+        all.bundles.extend(bundles::gather(lab, id, &mut host.cables));
+        all.blocks.extend(riders::blocks(lab, id, &host.cables));
+    }
+    lans::plug_in_outsiders(lab.world, scene);
+    let tracer = Tracer::new(lab);
+    all.crossings = tracer.reroute(&all, scene);
+    all.streams = streams::repairs(&tracer, &all, scene);
+    all.streams.extend(streams::tests(&tracer));
+    scene.converged = Some(all.into());
+}
+
+/// The physical switch that an adapter's cable leads to.
+fn switch_of(world: &World, nic: NicId) -> NetworkId {
+    let network = world.nics[nic].network;
+    if world.is_carried(network) { lans::working_switch(world, network) } else { network }
+}
+
+fn physical_cables(lab: &Lab<'_>, host: HostId, networks: &[Network]) -> Vec<Cable> {
+    let (world, beating) = (lab.world, beating_cables(lab, host));
+    let to = |network: &Network| match network.label.object {
+        ObjectRef::Network(id) => (world.nics.ids_of(host))
+            .filter(|nic| world.is_physical(*nic) && switch_of(world, *nic) == id)
+            .map(|nic| cables::of_adapter(world, nic, network, beating.contains(&nic)))
+            .collect(),
+        _ => cables::cables(lab, host, network),
+    };
+    networks.iter().flat_map(to).collect()
+}
+
+/// The cluster sends heartbeats from adapters with an address, so a member has only those of its riders (facts: networks A5).
+fn beating_cables(lab: &Lab<'_>, host: HostId) -> Vec<NicId> {
+    let world = lab.world;
+    let beats = |nic: &NicId| {
+        world.nics[*nic].has_address()
+            && world.nics[*nic].enabled
+            && CableFault::of(world, *nic).is_none_or(CableFault::still_sends)
+            && heartbeats::beats_on(lab, host, world.nics[*nic].network)
+    };
+    world
+        .nics
+        .ids_of(host)
+        .filter(beats)
+        .filter_map(|nic| world.member_under(&Endpoint::Adapter(nic)))
+        .collect()
+}

@@ -1,0 +1,100 @@
+//! The link between physical switches, and the row above them that names their subnets.
+
+use lab_view::mark::Mark;
+
+use super::{symbols, trunks};
+use crate::drawing::{Item, Rect};
+use crate::layout::canvas::{Canvas, Depth, ink, note_font};
+use crate::layout::plan::{CAPTION, EDGE, Plan, Rail, Side};
+use crate::layout::{cables, cards};
+use crate::scene::converged::{Converged, Lan, Subnet};
+
+const CHIP: i32 = 16;
+const PAD: i32 = 4;
+const GAP: i32 = 4;
+/// From the cable of a card to the nearest of a host.
+const APART: i32 = 24;
+
+/// Linked switches are joined at their right ends.
+pub(super) fn link_x(plan: &Plan<'_>) -> i32 {
+    plan.size.0 - EDGE - 1
+}
+
+pub(super) fn draw_links(canvas: &mut Canvas, plan: &Plan<'_>, lan: &Lan) {
+    let rails: Vec<Rail<'_>> = lan.switches.iter().filter_map(|switch| plan.rail(*switch)).collect();
+    for pair in rails.windows(2) {
+        let (x, [upper, lower]) = (link_x(plan), [0, 1].map(|at| &pair[at].network.label));
+        let is_dead = upper.mark == Mark::Bad || lower.mark == Mark::Bad;
+        let mut item = Item::decoration("d-switch").prefixed("link").with_class(cables::hue(pair[0]), true);
+        item.spoken = format!("{} is linked to {}", upper.name, lower.name);
+        item.line((x, pair[0].y), (x, pair[1].y), "d-line");
+        symbols::draw_chain(&mut item, (x, (pair[0].y + pair[1].y) / 2));
+        canvas.add_wire((x, pair[0].y), (x, pair[1].y), 8);
+        canvas.add(Depth::Front, item.with_class(if is_dead { "is-dead" } else { Mark::Ok.class() }, true));
+    }
+    extend_cards(canvas, plan, lan, &rails);
+}
+
+/// As near to the card's middle as the strands allow: in line with one, it would seem to join that to every switch.
+/// `None` without teams.
+pub(super) fn card_tap(plan: &Plan<'_>, all: &Converged, card: Rect) -> Option<i32> {
+    all.bundles.first()?;
+    let ports = plan.hosts.iter().flat_map(|place| &place.ports).filter(|port| port.side == Side::Above);
+    let taken: Vec<i32> =
+        ports.map(|port| port.x).chain(trunks::of(plan, all).iter().map(|it| it.foot.0)).collect();
+    let room = |x: i32| taken.iter().map(|other| (other - x).abs()).fold(APART, i32::min);
+    ((card.x + 12).max(plan.names_end)..card.right() - 12)
+        .min_by_key(|x| (-room(*x), (x - card.centre().0).abs()))
+}
+
+/// Users and witnesses reach all linked switches, so that they outlast any one of them.
+fn extend_cards(canvas: &mut Canvas, plan: &Plan<'_>, lan: &Lan, rails: &[Rail<'_>]) {
+    for card in cards::chosen(plan) {
+        let object = card.label().object;
+        let own = card.network().filter(|network| lan.switches.contains(network));
+        let Some((own, place)) = own.zip(canvas.slots.get(&(object, object)).copied()) else { continue };
+        for rail in rails.iter().filter(|rail| rail.network.label.object != own) {
+            cables::draw_link(canvas, &cards::way_out(plan, object, place, *rail), *rail, card.is_lost());
+        }
+    }
+}
+
+/// All subnets in the fullest wording that fits between the cables, or else as many as fit, those in trouble first.
+pub(super) fn draw_subnets(canvas: &mut Canvas, plan: &Plan<'_>, lan: &Lan) {
+    let Some(rail) = plan.rail(lan.switches[0]) else { return };
+    let (troubled, well): (Vec<&Subnet>, _) = lan.subnets.iter().partition(|it| it.label.mark != Mark::Ok);
+    let (subnets, count) = ([troubled, well].concat(), lan.subnets.len());
+    let mut tries = [(0, count), (1, count)].into_iter().chain((0..=count).rev().map(|shown| (2, shown)));
+    let found = tries.find_map(|(form, shown)| {
+        let named = subnets[..shown].iter().map(|it| (it.wordings[form].clone(), it.label.mark));
+        let texts: Vec<_> =
+            named.chain((shown < count).then(|| (format!("{} more", count - shown), Mark::Ok))).collect();
+        Some((places(canvas, plan, &texts, rail.y - CAPTION - 7)?, texts, shown))
+    });
+    let Some((places, texts, shown)) = found else { return };
+    for (at, (place, (text, mark))) in places.into_iter().zip(texts).enumerate() {
+        let label = &subnets[at].label;
+        let mut item = Item::boxed(label, "d-chip", place, 5);
+        item.text((PAD, 12), text, note_font(mark), ink(mark));
+        if at == shown {
+            item.spoken =
+                subnets[shown..].iter().map(|it| it.label.spoken.as_str()).collect::<Vec<_>>().join("; ");
+        }
+        canvas.add(
+            Depth::Front,
+            if lan.switches.contains(&label.object) { item.prefixed("subnet") } else { item },
+        );
+    }
+}
+
+fn places(canvas: &Canvas, plan: &Plan<'_>, texts: &[(String, Mark)], y: i32) -> Option<Vec<Rect>> {
+    let mut left = EDGE + GAP;
+    let place = |(text, mark): &(String, Mark)| {
+        let width = note_font(*mark).width(text) + 2 * PAD;
+        let mut tries = (left..=plan.size.0 - EDGE - width).step_by(2).map(|x| Rect::new(x, y, width, CHIP));
+        let found = tries.find(|rect| !canvas.has_wire(*rect) && canvas.is_clear(*rect))?;
+        left = found.right() + GAP;
+        Some(found)
+    };
+    texts.iter().map(place).collect()
+}
