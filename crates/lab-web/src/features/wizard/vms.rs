@@ -3,6 +3,7 @@
 use lab_cluster::{Order, host_rules};
 use lab_units::{HostId, NetworkId, NicId, VmId};
 use lab_world::command::{Feature, SwitchKind, SwitchSpec, VmAction, VmSpec};
+use lab_world::converged::{ExternalSwitch, NetworkEdit};
 use lab_world::state::{Host, InstanceState, Power, Vm};
 use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal, World};
@@ -110,7 +111,15 @@ pub(super) static SWITCH: Wizard = Wizard {
             "private" => SwitchKind::Private,
             external => SwitchKind::External(external_nic(world, host, external)?),
         };
-        Ok(Todo::Do("name", Command::AddSwitch(SwitchSpec { host, name: entries.name("name"), kind })))
+        let name = entries.name("name");
+        let command = match kind {
+            // As with New-VMSwitch, a virtual adapter takes over the address of a team.
+            SwitchKind::External(nic) if !world.is_physical(nic) => {
+                NetworkEdit::AddSwitch(ExternalSwitch::new(host, &name, &[nic], false, true)).into()
+            }
+            kind => Command::AddSwitch(SwitchSpec { host, name, kind }),
+        };
+        Ok(Todo::Do("name", command))
     },
     reports: false,
 };
