@@ -93,7 +93,9 @@ pub(super) fn health(world: &World, id: NetworkId) -> (Mark, String) {
         (false, true) => (Mark::Warn, "unstable".to_owned()),
         _ if !network.cuts.is_empty() => (Mark::Warn, "cut between hosts".to_owned()),
         _ if network.loss_permille > 0 => {
-            (Mark::Warn, format!("loses {} % of heartbeats", f64::from(network.loss_permille) / 10.0))
+            // A float would bring the code that prints floats into the opening of every lesson.
+            let percent = format!("{}.{}", network.loss_permille / 10, network.loss_permille % 10);
+            (Mark::Warn, format!("loses {} % of heartbeats", percent.strip_suffix(".0").unwrap_or(&percent)))
         }
         _ => (Mark::Ok, String::new()),
     }
