@@ -18,7 +18,7 @@ pub(crate) const BROKEN_CLUSTERS: Chapter = Chapter {
 };
 
 /// In the order of the course. The address of an exam counts them from 1.
-pub const ALL: [Chapter; 8] = [
+pub const ALL: [Chapter; 9] = [
     Chapter {
         title: "First steps",
         outcome: "move a running VM, and say what happens when a host, a cable or the witness fails",
@@ -44,6 +44,10 @@ pub const ALL: [Chapter; 8] = [
     Chapter {
         title: "Storage Spaces Direct",
         outcome: "build a cluster without an array, say what its copies survive, and patch it safely",
+    },
+    Chapter {
+        title: "Converged networks",
+        outcome: "put all traffic on one team, and keep it apart with VLANs and limits",
     },
 ];
 
