@@ -107,8 +107,12 @@ pub(super) fn is_class(hint: &str) -> bool {
 
 pub(super) fn kind(record: &Record) -> Option<Kind> {
     let has = |titles| record.has(titles);
-    // A list of VMs may have columns about their networks.
-    if has("processorcount memorystartup memoryassigned memory") || has("vmname") && has("state") {
+    // A list of VMs, roles, nodes or cluster interfaces may have columns about networks.
+    if has("processorcount memorystartup memoryassigned memory memorycapacity logicalprocessorcount")
+        || has("ownernode nodeweight dynamicweight")
+        || has("vmname") && has("state")
+        || has("network") && has("node")
+    {
         return None;
     }
     if has("category") && has("bytespersecond") {

@@ -97,3 +97,15 @@ fn clixml_gives_the_numbers_of_cim() {
         <Props><S N="Name">T</S><U32 N="TeamingMode">1</U32><U32 N="Status">2</U32><S N="PSComputerName">n1.example.com</S></Props></Obj></Objs>"#;
     assert_eq!(wrong(&[xml]), "The team T of n1 is Degraded.");
 }
+
+#[test]
+fn a_column_about_networks_does_not_change_what_a_list_is_about() {
+    for (text, kind) in [
+        ("Name,MemoryCapacity,LinkSpeed\nN1,64 GB,10 Gbps", Kind::Host),
+        ("Name,State,NodeWeight,TeamingMode\nN1,Up,1,Lacp", Kind::Node),
+        ("VMName,OwnerNode,Status,SwitchName\nA,N1,Online,S", Kind::Group),
+        ("Name,Node,Network,State,LinkSpeed\nN1 - A,N1,LAN,Failed,1 Gbps", Kind::Interface),
+    ] {
+        assert_eq!(read(&[("a", text)]).inventory.of(kind).count(), 1, "{text}");
+    }
+}
