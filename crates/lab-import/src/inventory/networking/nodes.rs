@@ -14,10 +14,10 @@ impl Context {
     pub(in crate::inventory) fn of(path: &str, text: &str, records: &[Record]) -> Self {
         let offset = |line: &str| line.as_ptr().addr() - text.as_ptr().addr();
         let prompts = text.lines().filter(|line| command(line).is_some());
+        let is_local = !prompts.clone().any(is_remote);
         let prompts: Vec<_> = prompts.map(|line| (offset(line), asked_by(line).map(str::to_owned))).collect();
         // Get-SddcDiagnosticInfo has a folder for each node.
         let folder = path.rsplit(['/', '\\']).skip(1).find_map(|folder| folder.strip_prefix("Node_"));
-        let is_local = prompts.iter().all(|(_, host)| host.is_none());
         let of_file = folder.or_else(|| only_host(records).filter(|_| is_local)).map(str::to_owned);
         Self { prompts, of_file }
     }
@@ -42,10 +42,16 @@ fn only_host(records: &[Record]) -> Option<&str> {
     hosts.next().filter(|first| hosts.all(|other| other.eq_ignore_ascii_case(first)))
 }
 
+/// True also if the host is in a variable, or is one of several.
+fn is_remote(line: &str) -> bool {
+    let line = line.to_lowercase();
+    ["]: ps ", " -cim", " -computer", "invoke-command ", "icm "].iter().any(|sign| line.contains(sign))
+}
+
 /// From `-CimSession HV1` or `-ComputerName HV1`, or else from the prompt `[HV1]: PS C:\>`.
 fn asked_by(line: &str) -> Option<&str> {
-    let is_remote = |word: &str| ["-cim", "-computer"].iter().any(|it| word.to_lowercase().starts_with(it));
-    let argument = line.split_whitespace().skip_while(|word| !is_remote(word)).nth(1);
+    let takes_host = |word: &str| ["-cim", "-computer"].iter().any(|it| word.to_lowercase().starts_with(it));
+    let argument = line.split_whitespace().skip_while(|word| !takes_host(word)).nth(1);
     let session = || Some(line.trim_start().strip_prefix('[')?.split_once("]:")?.0);
     argument.map(|it| it.trim_matches(['\'', '"'])).or_else(session).filter(|name| is_one_host(name))
 }

@@ -109,3 +109,12 @@ fn a_column_about_networks_does_not_change_what_a_list_is_about() {
         assert_eq!(read(&[("a", text)]).inventory.of(kind).count(), 1, "{text}");
     }
 }
+
+#[test]
+fn local_output_is_not_taken_for_that_of_a_remote_host() {
+    let local = TEAM.replace("Up", "Degraded");
+    for remote in ["Invoke-Command N2 { Get-NetLbfoTeam }", "Get-NetLbfoTeam -CimSession $other"] {
+        let paste = format!("PS> Get-NetLbfoTeam\n{local}\nPS> {remote}\n{TEAM}PSComputerName : N2\n");
+        assert_eq!(wrong(&[&paste]), "The team T is Degraded.");
+    }
+}
