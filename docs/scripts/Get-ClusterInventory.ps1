@@ -282,7 +282,9 @@ function Add-LbfoTeam([string]$Computer) {
     if ($found['Teams'].Count -eq $before) { return }
     Add-NodePart 'TeamAdapters' 'team members' $Computer {
         foreach ($member in (Get-NetLbfoTeamMember -CimSession $Computer -ErrorAction Stop)) {
-            Copy-Property $member @('Name', 'Team', 'AdministrativeMode', 'OperationalStatus')
+            # The list shows OperationalStatus, but the CIM class calls it OperationalMode.
+            $state = if ($member.PSObject.Properties['OperationalMode']) { 'OperationalMode' } else { 'OperationalStatus' }
+            Copy-Property $member @('Name', 'Team', 'AdministrativeMode', $state)
         }
         foreach ($interface in (Get-NetLbfoTeamNic -CimSession $Computer -ErrorAction Stop)) {
             if ($interface.VlanID) { Copy-Property $interface @('Name', 'Team', 'VlanID') }

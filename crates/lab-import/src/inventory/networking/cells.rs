@@ -12,7 +12,7 @@ type Derive = fn(&Record) -> Option<Cell>;
 const ADAPTER: &[(&str, Derive)] = &[
     ("=addresses", addresses),
     ("=frame", frame),
-    ("=memberstate", |it| it.get("operationalstatus").filter(|_| it.has("team")).cloned()),
+    ("=memberstate", |it| it.get("operationalmode operationalstatus").filter(|_| it.has("team")).cloned()),
     ("=vlan", |it| it.get("vlanid").or_else(|| advanced(it, "vlanid")).map(first_word)),
     ("=mac", mac),
 ];
@@ -134,6 +134,6 @@ fn vlan(record: &Record) -> Option<Cell> {
 
 /// Set-VMNetworkAdapterIsolation also tags frames, while Get-VMNetworkAdapterVlan goes on saying Untagged.
 fn isolation(record: &Record) -> Option<Cell> {
-    let is_vlan = key(record.text("isolationmode")) == "vlan";
+    let is_vlan = matches!(&*key(record.text("isolationmode")), "vlan" | "3");
     record.get("defaultisolationid").filter(|id| is_vlan && id.text != "0").cloned()
 }

@@ -17,7 +17,8 @@ use super::fields::Rule;
 use super::record::Record;
 use super::{Kind, Row};
 
-// JSON and Clixml may hold numbers. Assumed: those of LBFO teams, of their members and of the categories of SMB.
+// JSON and Clixml may hold numbers. Those of teams, members and categories are from Microsoft's pages on
+// MSFT_NetLbfoTeam, MSFT_NetLbfoTeamMember and MSFT_SmbBandwidthLimit.
 const MODES: Enumeration = &[("Static", "0"), ("SwitchIndependent", "1"), ("Lacp", "2")];
 const ALGORITHMS: Enumeration = &[
     ("TransportPorts", "0"),
@@ -140,7 +141,7 @@ fn kind_of_named(record: &Record) -> Option<Kind> {
     } else {
         let is_adapter = has("linkspeed registrykeyword displayvalue")
             || has("interfacedescription") && has("status macaddress")
-            || has("team") && has("administrativemode operationalstatus vlanid");
+            || has("team") && has("administrativemode operationalstatus operationalmode vlanid");
         is_adapter.then_some(Kind::Adapter)
     }
 }

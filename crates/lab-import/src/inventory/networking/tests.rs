@@ -118,3 +118,11 @@ fn local_output_is_not_taken_for_that_of_a_remote_host() {
         assert_eq!(wrong(&[&paste]), "The team T is Degraded.");
     }
 }
+
+#[test]
+fn json_gives_the_state_of_a_member_and_isolation_as_numbers() {
+    let member = r#"{"Name": "B", "Team": "T", "OperationalMode": 4096}"#;
+    assert_eq!(wrong(&[TEAM, member]), "The team T is Degraded: B is Failed.");
+    let adapter = r#"{"ParentAdapter": {"Name": "SMB1"}, "IsolationMode": 3, "DefaultIsolationID": 711}"#;
+    assert_eq!(read(&[("a", adapter)]).inventory.rows[0].text("isolationVlan"), "711");
+}
