@@ -126,3 +126,18 @@ fn json_gives_the_state_of_a_member_and_isolation_as_numbers() {
     let adapter = r#"{"ParentAdapter": {"Name": "SMB1"}, "IsolationMode": 3, "DefaultIsolationID": 711}"#;
     assert_eq!(read(&[("a", adapter)]).inventory.rows[0].text("isolationVlan"), "711");
 }
+
+#[test]
+fn a7_a_virtual_adapter_may_have_smaller_frames_than_its_port_but_not_larger_ones() {
+    let found = |own, port| {
+        wrong(&[
+            "Name,SwitchType,NetAdapterInterfaceDescription\nS,External,A",
+            "Name,IsManagementOs,SwitchName\nSMB1,True,S",
+            &format!(
+                "Name,RegistryKeyword,RegistryValue\nvEthernet (SMB1),*JumboPacket,{own}\nA,*JumboPacket,{port}"
+            ),
+        ])
+    };
+    assert_eq!(found(9014, 1514), "SMB1 uses frames of 9014 bytes, but A under it takes only 1514.");
+    assert_eq!([found(1514, 9014), found(9014, 9000)], ["", ""]);
+}

@@ -38,6 +38,7 @@ const CHECKS: &[Check] = &[
     teams::degraded,
     teams::vlans,
     teams::frames,
+    teams::frames_too_large,
     conflicts::states,
     storage::redirected_volumes,
     storage::full_volumes,

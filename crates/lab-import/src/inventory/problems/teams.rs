@@ -7,6 +7,8 @@ use crate::inventory::{Datum, HostInterface, Wiring};
 
 /// Some drivers count the headers of a frame, and others do not: 9014 and 9000 are the same size.
 const HEADER_BYTES: u64 = 22;
+const FRAME_ADVICE: &str =
+    "Set *JumboPacket to one size throughout. Otherwise pings pass, but live migrations may fail.";
 
 /// For each team or subnet, the values that should agree, each with its place.
 type Groups<'a> = BTreeMap<String, Vec<(String, &'a Field)>>;
@@ -125,9 +127,29 @@ pub(super) fn frames(cluster: &Cluster<'_>) -> Vec<Problem> {
             groups.entry(format!("in the team {}", team.text("name"))).or_default().extend(sizes);
         }
     }
-    let advice =
-        "Set *JumboPacket to one size throughout. Otherwise pings pass, but live migrations may fail.";
-    differences(groups, "The frame sizes", advice)
+    differences(groups, "The frame sizes", FRAME_ADVICE)
+}
+
+/// Facts: networks A7. The reverse is usual: only the adapters for storage use the jumbo frames of their team.
+pub(super) fn frames_too_large(cluster: &Cluster<'_>) -> Vec<Problem> {
+    let problem = |wiring: &Wiring<'_>, it: &HostInterface<'_>| {
+        let (own, switch) = (it.adapter?, wiring.named(Kind::Switch, it.row.text("switch"))?);
+        let size = own.number("frameBytes")?;
+        wiring.members(wiring.team_under(switch).unwrap_or(switch)).into_iter().find_map(|member| {
+            let most = member.adapter?.number("frameBytes")?;
+            let (name, port) = (title(wiring, it.name), member.name);
+            (most < size && size.abs_diff(most) > HEADER_BYTES).then_some(Problem::new(
+                format!("{name} uses frames of {size} bytes, but {port} under it takes only {most}."),
+                FRAME_ADVICE,
+                [own.field("frameBytes"), member.adapter?.field("frameBytes")],
+            ))
+        })
+    };
+    cluster
+        .wirings
+        .iter()
+        .filter_map(|wiring| wiring.interfaces().iter().find_map(|it| problem(wiring, it)))
+        .collect()
 }
 
 /// Facts: networks X5. Only its name says that an adapter is meant for SMB.
@@ -168,7 +190,7 @@ pub(super) fn unlimited_migration(cluster: &Cluster<'_>) -> Vec<Problem> {
     Vec::from_iter(hosts.first().map(|host| {
         Problem::new(
             format!("Live migration over SMB has no limit on {}, and shares its ports with the cluster's other traffic.", listed(&names)),
-            "Install the feature FS-SMBBW, and run Set-SmbBandwidthLimit -Category LiveMigration.",
+            "Run Set-SmbBandwidthLimit -Category LiveMigration, which needs the feature FS-SMBBW. QoS policies were not checked.",
             [host.field("migrationOption"), host.field("smbLimitFeature")],
         )
     }))
@@ -177,7 +199,9 @@ pub(super) fn unlimited_migration(cluster: &Cluster<'_>) -> Vec<Problem> {
 /// The files do not say which network carries migrations, so all must be on one switch, and none may have a maximum.
 fn shares_all_ports(wiring: &Wiring<'_>) -> bool {
     let all = wiring.interfaces();
+    // Without addresses, the adapters outside the team would be overlooked.
     wiring.is_converged()
+        && all.iter().any(|it| it.address().is_some())
         && all.first().is_some_and(|first| all.len() == 1 || first.row.field("switch").is_some())
         && all.iter().all(|it| {
             it.row.text("switch") == all[0].row.text("switch") && it.row.number("maximum").unwrap_or(0) == 0
