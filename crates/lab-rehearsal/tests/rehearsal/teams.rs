@@ -208,3 +208,16 @@ fn t7_a_switch_that_the_version_refuses_is_named_and_the_cluster_still_runs() {
     assert_eq!(building.finish().unwrap().world().cluster_networks().count(), 1);
     has(&building.refused().concat(), &["LBFO", "separate cable"]);
 }
+
+#[test]
+fn a_cluster_network_may_be_named_like_an_assumed_switch() {
+    let mut lab = lab(&format!("{S2D}; (Get-ClusterNetwork SMB1).Name = 'Switch A'"));
+    check_copy(&mut lab, "Get-NetAdapter | ft Name, Status");
+}
+
+#[test]
+fn virtual_adapters_without_their_switch_do_not_pass_for_separate_cables() {
+    let adapters = "Name,IsManagementOs,SwitchName\nSMB1,True,S\nSMB2,True,S";
+    let plan = Plan::of(&read(&[("nodes", NODES), ("adapters", adapters)]));
+    has(&plan.left_out.concat(), &["may share their ports"]);
+}

@@ -31,6 +31,9 @@ impl Draft<'_> {
         let wirings = self.wirings.clone();
         let Some(model) = wirings.iter().filter(|it| it.is_converged()).min_by_key(|it| it.node.is_empty())
         else {
+            if wirings.iter().any(hides_a_switch) {
+                self.leave_out("The nodes have several virtual adapters, which may share their ports. The lab gives each network separate cables; add the output of Get-VMSwitch and Get-VMSwitchTeam.".into());
+            }
             return;
         };
         let host = |name| {
@@ -211,6 +214,11 @@ impl Draft<'_> {
         let failure = member.and_then(Member::failure).filter(|_| !host.is_copy);
         self.add_if_known("Link", read_field(failure, &|_| Some("Down".into())), &["Up", "Down"]);
     }
+}
+
+fn hides_a_switch(wiring: &Wiring<'_>) -> bool {
+    wiring.of(Kind::Switch).next().is_none()
+        && wiring.interfaces().iter().filter(|it| it.kind == Kind::VirtualAdapter).count() > 1
 }
 
 /// CSV loses the list of members, but team mappings still name some.

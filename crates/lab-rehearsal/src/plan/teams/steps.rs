@@ -36,7 +36,8 @@ impl Design {
     /// Teams link the physical switches, so all are made before the first subnet.
     pub(in crate::plan) fn add_teams(&self, _: &World) -> Vec<Step> {
         let (cabling, mut steps) = (&self.settings.cabling, Vec::new());
-        for (index, name) in PHYSICAL_SWITCHES.iter().enumerate() {
+        let names = PHYSICAL_SWITCHES.map(|name| self.switch_name(name));
+        for (index, name) in names.iter().enumerate() {
             // The members of an embedded team must be equally fast, so a pair of switches is.
             let speeds = cabling.used_ports().filter(|it| it.switch / 2 == index / 2).map(|it| it.speed);
             if cabling.used_ports().any(|it| it.switch == index) {
@@ -47,7 +48,7 @@ impl Design {
                 ));
             }
         }
-        steps.extend(cabling.used_ports().map(|it| later(it, add_port)));
+        steps.extend(cabling.used_ports().map(|it| later(&(it.clone(), names[it.switch].clone()), add_port)));
         steps.extend(cabling.teams.iter().map(|it| match cabling.needs_team(it) {
             true => later(it, add_team),
             false => Note(format!(
@@ -57,6 +58,12 @@ impl Design {
         }));
         steps.extend(cabling.switches.iter().map(|it| later(it, add_switch)));
         steps
+    }
+
+    /// A cluster network may be named after a switch.
+    fn switch_name(&self, name: &str) -> String {
+        let is_taken = self.networks.iter().any(|it| it.name.eq_ignore_ascii_case(name));
+        if is_taken { format!("Physical {name}") } else { name.into() }
     }
 
     pub(in crate::plan) fn add_adapters(&self, _: &World) -> Vec<Step> {
@@ -181,8 +188,8 @@ fn add_physical_switch(name: &str, subnet: &str, speeds: Vec<BitsPerSec>) -> Vec
     [Must(network_command(name, subnet, slowest))].into_iter().chain(note).collect()
 }
 
-fn add_port(world: &World, port: Port) -> Vec<Step> {
-    let switch = world.networks.ids().find(|id| world.networks[*id].name.is(PHYSICAL_SWITCHES[port.switch]));
+fn add_port(world: &World, (port, name): (Port, String)) -> Vec<Step> {
+    let switch = world.networks.ids().find(|id| world.networks[*id].name.is(&name));
     let add = add_nic_command(port.host, switch.expect("its switch was built"), port.name.as_str());
     first(add, change(port.host, world.nics.next_id(), port.options))
 }
