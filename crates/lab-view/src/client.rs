@@ -10,7 +10,7 @@ use crate::availability::{Reason, Span, of_vm};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientView {
     pub name: Name,
-    /// The network on which the client reaches the VM.
+    /// The network on which the client reaches the VM. Behind a team it is named after the virtual switch.
     pub network: Name,
     /// It answers now.
     pub answers: bool,
@@ -28,7 +28,7 @@ pub fn client(
     since: Option<SimTime>,
     now: SimTime,
 ) -> Option<ClientView> {
-    let network = world.networks.get(world.network_of_users(vm)?)?.name.clone();
+    let network = network_name(world, vm)?;
     // The whole log is read, because `now` may lie in the past.
     let view = of_vm(world, log, vm, SimTime::MAX)?;
     let spans: Vec<Span> = view.spans.into_iter().filter(|span| span.reason != Reason::Copying).collect();
@@ -42,6 +42,14 @@ pub fn client(
         seen: look(&outages, since.map_or(view.began, |since| since.max(view.began)), now),
         outages,
     })
+}
+
+fn network_name(world: &World, vm: VmId) -> Option<Name> {
+    let id = world.network_of_users(vm)?;
+    let teams = world.teams().iter().filter(|team| world.nics[team.adapter].network == id);
+    let switches = teams.filter_map(|team| Some(&world.switch_with(team.adapter)?.name));
+    let own = world.vms.get(vm).and_then(|it| it.switch.as_ref());
+    Some(switches.min_by_key(|name| Some(*name) != own).unwrap_or(&world.networks.get(id)?.name).clone())
 }
 
 fn outage(spans: &[Span]) -> Option<Outage> {

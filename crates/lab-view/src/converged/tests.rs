@@ -350,3 +350,10 @@ fn every_moment_of_a_random_run_can_be_told() {
         }
     }
 }
+
+#[test]
+fn a_client_is_on_no_physical_switch_in_particular() {
+    let lab = lab(2);
+    let view = crate::client::client(lab.world(), lab.log(), SQL1, None, lab.now());
+    assert_eq!(view.map(|it| it.network), Some("Public Virtual Network".into()));
+}
