@@ -1,4 +1,4 @@
-//! Random runs on teams. `NETWORK_RUNS=5000` plays more of them.
+//! Random runs on teams. `NETWORK_RUNS=5000` plays more of them, from the seed `NETWORK_FROM` on.
 
 use lab_tests::swarm::recovery::networks::run;
 
@@ -8,24 +8,17 @@ const PLAYED: &str = "AddTeam RemoveTeam AddSwitch RemoveSwitch Lacp Mode( Algor
 
 #[test]
 fn every_run_shares_its_ports_by_the_rules_and_recovers() {
-    let (mut missed, mut failures) = (Vec::from_iter(PLAYED.split(' ')), std::collections::BTreeMap::new());
-    for seed in 0..std::env::var("NETWORK_RUNS").map_or(100, |runs| runs.parse().unwrap()) {
+    let number = |name, usual: u64| std::env::var(name).map_or(usual, |it| it.parse().unwrap());
+    let (first, mut missed, mut failures) = (number("NETWORK_FROM", 0), Vec::from_iter(PLAYED.split(' ')), Vec::new());
+    for seed in first..first + number("NETWORK_RUNS", 100) {
         match run(seed).map(|commands| format!("{commands:?}")) {
             Ok(commands) => missed.retain(|word| !commands.contains(word)),
-            Err(stuck) => {
-                failures.entry(stuck.failure.what.clone()).or_insert_with(Vec::new).push((seed, stuck))
-            }
+            Err(stuck) => failures.push((seed, stuck)),
         }
     }
-    let mut reports = Vec::new();
-    for alike in failures.values() {
-        reports.extend(
-            alike
-                .iter()
-                .take(3)
-                .map(|(seed, it)| format!("seed {seed}, one of {}\n{}", alike.len(), it.scenario())),
-        );
-    }
-    assert!(reports.is_empty(), "{}", reports.concat());
-    assert!(missed.is_empty(), "no run played {missed:?}");
+    let lines: Vec<_> = failures.iter().map(|(seed, it)| format!("seed {seed}: {:?}", it.failure)).collect();
+    // To shrink a run takes much longer than to play it.
+    let scenario = if let [(_, only)] = failures.as_slice() { only.scenario() } else { "Play one seed alone to get its scenario.".into() };
+    assert!(failures.is_empty(), "{}\n{scenario}", lines.join("\n"));
+    assert!(first > 0 || missed.is_empty(), "no run played {missed:?}");
 }
