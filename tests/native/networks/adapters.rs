@@ -1,8 +1,9 @@
 //! Facts: networks §2.
 
 use lab_units::WindowsVersion::Ws2022;
-use lab_units::{BitsPerSec, HostId, NicId};
+use lab_units::{BitsPerSec, Bytes, HostId, NicId};
 use lab_world::Command;
+use lab_world::command::{ArrayKind, ArraySpec, GuestSan, LunSpec, TargetSpec};
 use lab_world::converged::AdapterChange::{Frame, Mapping, PortVlans, Vlan};
 use lab_world::converged::{Endpoint, NetworkEdit, TeamStatus};
 use lab_world::preset::{GuestStorage, Preset, WitnessKind};
@@ -10,7 +11,7 @@ use lab_world::state::NetworkRole;
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Stored, VmEdit};
 
-use super::{Lab, N1, N2, SQL1, SWITCH1, of_host, sql1, switch_on};
+use super::{Lab, N1, N2, SQL1, SWITCH1, SWITCH2, of_host, sql1, switch_on};
 
 fn set_vlan(lab: &mut Lab, end: Endpoint, vlan: &str) {
     let Endpoint::Vm(vm, part) = end else { panic!("{end:?} is no adapter of a VM") };
@@ -127,4 +128,43 @@ fn a7_a_member_drops_jumbo_frames_but_passes_heartbeats() {
         lab.change(host, adapter, Frame(9_014));
         assert_eq!((lab.percent(stream), working_networks(&lab).len()), (percent, 3));
     }
+}
+
+#[test]
+fn a7_writes_stall_if_their_copies_are_dropped() {
+    let mut lab = Lab::usual(Ws2022);
+    lab.run(Command::SetDiskLoad { vm: SQL1, rate: BitsPerSec::giga(1) });
+    for (host, adapter) in [(N1, "SMB1"), (N1, "SMB2"), (N2, "SMB1"), (N2, "SMB2")] {
+        assert_eq!(lab.vms[SQL1].disk_rate, BitsPerSec::giga(1));
+        lab.change(host, adapter, Frame(9_014));
+    }
+    assert_eq!(lab.vms[SQL1].disk_rate, BitsPerSec(0));
+}
+
+#[test]
+fn a3_iscsi_in_a_guest_needs_its_vlan() {
+    let mut lab = Lab::usual(Ws2022);
+    let (array, lun, size) = (lab.arrays.next_id(), lab.luns.next_id(), Bytes::gib(10));
+    lab.run(Command::AddArray(ArraySpec {
+        name: "SAN".into(),
+        kind: ArrayKind::Iscsi,
+        pool: size,
+        network: Some(SWITCH2),
+    }));
+    lab.run(Command::AddLun(LunSpec {
+        array,
+        name: "Data".into(),
+        size,
+        thin: true,
+        persistent_reservation: true,
+        alua: false,
+    }));
+    lab.run(Command::AddTarget(TargetSpec { array, luns: vec![lun], multiple: true }));
+    lab.run(Command::SetGuestSan { vm: SQL1, change: GuestSan::Grant(lun) });
+    let over = lab.vms[SQL1].switch.clone().unwrap();
+    lab.run(Command::SetGuestSan { vm: SQL1, change: GuestSan::Connect { lun, over } });
+    set_ports(&mut lab, N1, "711-712");
+    assert!(lab.vms[SQL1].san[0].told);
+    set_vlan(&mut lab, sql1(), "30");
+    assert!(!lab.vms[SQL1].san[0].told);
 }

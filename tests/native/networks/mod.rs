@@ -48,13 +48,13 @@ impl Lab {
 
     #[track_caller]
     fn run(&mut self, command: impl Into<Command>) {
-        self.0.submit(command.into()).unwrap();
+        self.0.submit(command.into()).expect("the lab accepts it");
         self.wait(0);
     }
 
     #[track_caller]
     fn refuses(&mut self, command: impl Into<Command>, words: &str) {
-        let refusal = self.0.submit(command.into()).unwrap_err().to_string();
+        let refusal = self.0.submit(command.into()).expect_err("the lab refuses it").to_string();
         assert!(refusal.contains(words), "{refusal}");
     }
 
@@ -63,7 +63,10 @@ impl Lab {
     }
 
     fn nic(&self, host: HostId, name: &str) -> NicId {
-        self.nics.ids_of(host).find(|it| self.nics[*it].name.as_str().contains(name)).unwrap()
+        self.nics
+            .ids_of(host)
+            .find(|it| self.nics[*it].name.as_str().contains(name))
+            .expect("the host has it")
     }
 
     fn end(&self, host: HostId, name: &str) -> Endpoint {
@@ -110,7 +113,7 @@ impl Lab {
 
     /// Moves SQL1 to N2, and returns as soon as its memory flows.
     fn migrate(&mut self) -> Sender {
-        let (id, group) = (self.migrations.next_id(), self.vms[SQL1].group.unwrap());
+        let (id, group) = (self.migrations.next_id(), self.vms[SQL1].group.expect("it is a role"));
         self.run(Command::Cluster(Order::Move { group, to: None, kind: MoveKind::Live }));
         let end = self.0.now() + SimDuration::from_secs(10);
         while self.migrations.get(id).is_none_or(|it| it.rate.0 == 0) && self.0.step_to(end) {}

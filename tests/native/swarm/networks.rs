@@ -9,7 +9,8 @@ const PLAYED: &str = "AddTeam RemoveTeam AddSwitch RemoveSwitch Lacp Mode( Algor
 #[test]
 fn every_run_shares_its_ports_by_the_rules_and_recovers() {
     let number = |name, usual: u64| std::env::var(name).map_or(usual, |it| it.parse().unwrap());
-    let (first, mut missed, mut failures) = (number("NETWORK_FROM", 0), Vec::from_iter(PLAYED.split(' ')), Vec::new());
+    let (first, mut missed, mut failures) =
+        (number("NETWORK_FROM", 0), Vec::from_iter(PLAYED.split(' ')), Vec::new());
     for seed in first..first + number("NETWORK_RUNS", 100) {
         match run(seed).map(|commands| format!("{commands:?}")) {
             Ok(commands) => missed.retain(|word| !commands.contains(word)),
@@ -18,7 +19,22 @@ fn every_run_shares_its_ports_by_the_rules_and_recovers() {
     }
     let lines: Vec<_> = failures.iter().map(|(seed, it)| format!("seed {seed}: {:?}", it.failure)).collect();
     // To shrink a run takes much longer than to play it.
-    let scenario = if let [(_, only)] = failures.as_slice() { only.scenario() } else { "Play one seed alone to get its scenario.".into() };
+    let scenario = if let [(_, only)] = failures.as_slice() {
+        only.scenario()
+    } else {
+        "Play one seed alone to get its scenario.".into()
+    };
     assert!(failures.is_empty(), "{}\n{scenario}", lines.join("\n"));
     assert!(first > 0 || missed.is_empty(), "no run played {missed:?}");
+}
+
+#[test]
+fn runs_that_once_failed_recover() {
+    for (seed, what) in [
+        (283, "test traffic between two virtual switches of one host"),
+        (272, "a busy VM that is turned off"),
+        (2_171, "a busy VM whose files have moved"),
+    ] {
+        assert_eq!(run(seed).err().map(|stuck| stuck.scenario()), None, "{what}");
+    }
 }

@@ -22,11 +22,10 @@ impl World {
         }
         let Some(volume) = self.virtual_disk(lun) else { return Vec::new() };
         let first = self.hop(host, writer);
-        let hops: Vec<_> = self
-            .storage_peers(writer)
-            .map(|peer| self.hop(writer, peer))
-            .filter(|it| !it.is_empty())
-            .collect();
+        // A write waits for a peer that answers but whose large frames are lost (facts: networks A7).
+        let answers = |peer| !self.smb_channels(writer, peer, SmbCategory::Default).is_empty();
+        let hop = |peer| Some(self.hop(writer, peer)).filter(|it| !it.is_empty() || answers(peer));
+        let hops: Vec<_> = self.storage_peers(writer).filter_map(hop).collect();
         let copies = (volume.tiers[0].layout.outer.tolerance as usize).min(hops.len());
         let paths = |turn| {
             in_series(&hops.iter().cycle().skip(turn).take(copies).chain([&first]).collect::<Vec<_>>())

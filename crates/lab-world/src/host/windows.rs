@@ -108,7 +108,7 @@ impl World {
                 // Windows refuses a second switch on any adapter. Hand-ins have one beside a misnamed first.
                 Some(nic) => {
                     self.admit_wire(nic.network, false)?;
-                    self.converged().map_or(Ok(()), |hooks| (hooks.admit_under_switch)(self, id, false))
+                    self.converged().map_or(Ok(()), |hooks| (hooks.admit_plain_switch)(self, id))
                 }
             },
             SwitchKind::Internal | SwitchKind::Private => Ok(()),

@@ -35,8 +35,9 @@ pub(crate) struct Port {
 
 impl Port {
     /// True if what leaves this port arrives at the other.
+    #[inline]
     pub(crate) fn reaches(self, to: Self, network: &Network) -> bool {
-        let is_whole = |from, to| !network.cuts.contains(&(from, to));
+        let is_whole = |from, to| network.cuts.is_empty() || !network.cuts.contains(&(from, to));
         let inside = self.host == to.host && !(network.is_virtual && network.down);
         let is_up = network.carries_addresses() || self.is_elsewhere && to.is_elsewhere;
         let across = self.outside.0 && to.outside.1 && is_up && is_whole(self.host, to.host);
@@ -51,6 +52,7 @@ impl World {
         self.port_of(machine, self.nic_on(machine, network)?)
     }
 
+    #[inline]
     pub(super) fn port_of(&self, machine: HostId, nic: NicId) -> Option<Port> {
         let is_guest = self.hosts.get(machine).filter(|state| state.power != Power::Off)?.guest.is_some();
         let plain = Port {
@@ -68,9 +70,8 @@ impl World {
     #[inline(never)]
     fn with_uplink(&self, plain: Port, nic: NicId, is_guest: bool) -> Port {
         let is_open = |uplink: &NicId| {
-            !(is_guest && self.swallows_heartbeats(*uplink))
-                && !self.is_down_over(nic, *uplink)
-                && self.passes_vlan(nic)
+            let is_swallowed = is_guest && self.swallows_heartbeats(*uplink);
+            !is_swallowed && !self.is_down_over(nic, *uplink) && self.passes_vlan(nic)
         };
         let uplink = self.uplink(nic).filter(is_open);
         Port {

@@ -118,8 +118,10 @@ pub(super) fn lose_each_member(lab: &Engine<World>) -> Result<(), Failure> {
         })
     };
     let [now, later] = play(None);
-    // What is under way may take longer with less bandwidth.
-    let lasting = if now == later { later } else { BTreeSet::new() };
+    // A migration ends sooner or later on another member, and a flapping switch may take a second one.
+    let is_calm = lab.model().migrations.values().all(|it| it.ended.is_some())
+        && lab.model().faults.iter().all(|it| it.name != "NetworkFlapping");
+    let lasting = if is_calm && now == later { later } else { BTreeSet::new() };
     members.into_iter().try_for_each(|nic| {
         let [at_once, afterwards] = play(Some(nic));
         let lost: Vec<_> = now.difference(&at_once).chain(lasting.difference(&afterwards)).collect();

@@ -121,13 +121,20 @@ fn records_agree(world: &World, cluster: &ClusterInfo, database: &Database) -> V
 }
 
 fn nodes_at_rest(world: &World, cluster: &ClusterInfo, database: &Database) -> Verdict {
+    // A node that the run has cut off for good never learns that it was evicted.
+    let nodes = || {
+        cluster
+            .nodes
+            .iter()
+            .filter(|(node, host)| database.nodes.contains_key(*node) || !is_cut_off(world, **host))
+    };
     demand(
-        database.nodes.keys().eq(cluster.nodes.keys()),
+        database.nodes.keys().eq(nodes().map(|(node, _)| node)),
         "the database lists the nodes that exist",
         || format!("{} lists {:?}", cluster.name, database.all_nodes()),
     )?;
     let view = world.leading().and_then(ClusterService::view_epoch);
-    for (node, host) in cluster.nodes.iter() {
+    for (node, host) in nodes() {
         let name = || world.host_name(*host).to_string();
         let service = world.hosts[*host].service();
         let is_member = service.is_some_and(|service| service.is_quorate() && service.view_epoch() == view);
@@ -135,6 +142,12 @@ fn nodes_at_rest(world: &World, cluster: &ClusterInfo, database: &Database) -> V
         demand(database.nodes[node].drain != Drain::InProgress, "every drain ends", name)?;
     }
     Ok(())
+}
+
+fn is_cut_off(world: &World, host: HostId) -> bool {
+    let reaches = |other| other != host && world.cluster_networks().any(|it| world.path(host, other, it));
+    let is_member = |other: &HostId| world.hosts[*other].service().is_some_and(ClusterService::is_quorate);
+    world.is_converged() && !world.node_hosts().filter(is_member).any(reaches)
 }
 
 /// False if the run has left the node without what it needs: a VM to run in, a domain controller, or a network that it

@@ -74,6 +74,9 @@ impl World {
             AdapterChange::Vlan(_) | AdapterChange::Bandwidth(_) if is_taken_over => {
                 Err(NetworkRefusal::TakenOver(nic.name.clone()).into())
             }
+            AdapterChange::Vlan(trunk) if trunk.as_str().contains(' ') && self.switch_with(id).is_none() => {
+                Err(NetworkRefusal::OnNoSwitch(nic.name.clone()).into())
+            }
             AdapterChange::Vlan(setting) => vlans::admit_setting(setting.as_str()),
             AdapterChange::Bandwidth(change) => self.admit_bandwidth(&Endpoint::Adapter(id), *change),
             AdapterChange::Mapping(member) => self.admit_mapping(id, *member),

@@ -78,7 +78,7 @@ impl Switching {
 /// All ways from the rest of the World into this code. A page leaves it out of its first load, and calls [`install`].
 pub(crate) struct Hooks {
     pub(crate) admit: fn(&World, &Edit) -> Result<(), Refusal>,
-    pub(crate) admit_under_switch: fn(&World, NicId, bool) -> Result<(), Refusal>,
+    pub(crate) admit_plain_switch: fn(&World, NicId) -> Result<(), Refusal>,
     pub(crate) admit_free_adapter: fn(&World, NicId) -> Result<(), Refusal>,
     pub(crate) validate: fn(&World, &[HostId], &mut Vec<crate::state::Finding>),
     pub(crate) edit: fn(&mut World, Edit, &mut Cx<'_>),
@@ -107,7 +107,7 @@ static HOOKS: OnceLock<Hooks> = OnceLock::new();
 pub fn install() {
     HOOKS.get_or_init(|| Hooks {
         admit: World::admit_converged,
-        admit_under_switch: World::admit_under_switch,
+        admit_plain_switch: World::admit_plain_switch,
         admit_free_adapter: World::admit_free_adapter,
         validate: crate::validate::converged::refine,
         edit: World::edit_converged,
@@ -143,7 +143,7 @@ impl World {
         self.switching.is_used
     }
 
-    /// Follows a change that matters only to limits or to test traffic.
+    /// Divides the ports anew, after a change to a limit or to the traffic under it.
     pub(crate) fn on_limits_changed(&mut self, cx: &mut Cx<'_>) {
         if self.is_converged() {
             self.schedule_rate_update(cx);

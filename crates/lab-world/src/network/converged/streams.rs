@@ -81,7 +81,9 @@ impl World {
             return stream.ends().all(|end| self.lan_reached_by(end).is_some());
         };
         if let (Endpoint::Adapter(from), Endpoint::Adapter(to)) = (from, to) {
-            return self.talk(*from, *to);
+            // Two adapters of one host need the cables too, unless they share a virtual switch.
+            let has_way = self.stays_in_host(stream) || self.gets_through(*from) && self.gets_through(*to);
+            return has_way && self.talk(*from, *to);
         }
         let lan = self.lan_reached_by(from).filter(|lan| self.lan_reached_by(to) == Some(*lan));
         let is_whole = |lan| !self.networks[lan].cuts.contains(&(self.host_at(from), self.host_at(to)));

@@ -54,8 +54,13 @@ impl World {
         }
     }
 
+    /// A switch that leaves its adapter to the host needs a physical one. A team takes an [`ExternalSwitch`].
+    pub(super) fn admit_plain_switch(&self, id: NicId) -> Result<(), Refusal> {
+        self.admit_under_switch(id, false).and(self.admit_physical_adapter(id))
+    }
+
     /// Checks an adapter that a virtual switch is to be bound to (facts: networks T7, T8).
-    pub(super) fn admit_under_switch(&self, id: NicId, allows_lbfo: bool) -> Result<(), Refusal> {
+    fn admit_under_switch(&self, id: NicId, allows_lbfo: bool) -> Result<(), Refusal> {
         let nic = &self.nics[id];
         if self.is_physical(id) && nic.has_address() {
             return Ok(());
