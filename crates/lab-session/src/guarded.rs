@@ -20,6 +20,8 @@ const MAX_FINDINGS: usize = 64;
 pub(crate) struct Guarded {
     guard: Guard,
     findings: Vec<Found>,
+    /// A pointer, so that a page fetches the code that compares commands with the guard, and not at first.
+    is_past: fn(&Found, &Timeline<World>) -> bool,
 }
 
 /// A finding and the commands that led to it.
@@ -42,7 +44,7 @@ impl Found {
 
 impl Guarded {
     pub(crate) fn new(guard: Guard) -> Self {
-        Self { guard, findings: Vec::new() }
+        Self { guard, findings: Vec::new(), is_past: Found::is_past }
     }
 
     /// The same guard for another run, without its findings.
@@ -69,7 +71,7 @@ impl Session {
     /// The findings up to the current moment, the earliest first.
     pub fn findings(&self) -> impl Iterator<Item = &Finding> {
         self.guarded.iter().flat_map(|guarded| {
-            let past = guarded.findings.iter().filter(|found| found.is_past(&self.timeline));
+            let past = guarded.findings.iter().filter(|found| (guarded.is_past)(found, &self.timeline));
             past.map(|found| &found.finding)
         })
     }
@@ -100,8 +102,9 @@ impl Session {
     pub(crate) fn look(&mut self) {
         let Some(guarded) = &mut self.guarded else { return };
         for finding in guarded.guard.look(&self.timeline.engine) {
-            let is_known =
-                |found: &Found| found.finding.name == finding.name && found.is_past(&self.timeline);
+            let is_known = |found: &Found| {
+                found.finding.name == finding.name && (guarded.is_past)(found, &self.timeline)
+            };
             if guarded.findings.len() < MAX_FINDINGS && !guarded.findings.iter().any(is_known) {
                 let journal = self.timeline.journal[..self.timeline.played].to_vec();
                 guarded.findings.push(Found { finding, journal });
