@@ -10,7 +10,7 @@ use crate::style::Style;
 use crate::table::Table;
 
 pub const TITLE: &str = super::share::TITLE;
-pub const ABOUT: &str = "Each bar is as long as its physical port can carry. The mark shows what a virtual adapter is sure of when all are sending.";
+pub const ABOUT: &str = "Each bar is the capacity of a physical port. The mark shows what a virtual adapter is sure of when all are sending.";
 
 /// Above the first line; an exported drawing says "simulated" there.
 const HEAD: i32 = 24;
@@ -171,7 +171,7 @@ impl Sheet {
             self.bars.push(((x(sent), x(sent + sender.rate) - 1), (y, HALF), sender.kind.style()));
             sent += sender.rate;
         }
-        self.bars.extend(lane.sure.map(|it| ((x(it) - 2, x(it) + 1), (y, HALF + 3), Style::Waits)));
+        self.bars.extend(lane.sure.map(|it| ((x(it) - 2, x(it) + 1), (y, HALF + 3), Style::Note)));
         self.y += LINE;
     }
 }

@@ -91,7 +91,7 @@ pub(crate) fn MoreActions(props: &MoreActionsProps) -> Html {
     let set_up = use_lab_cached(object, |lab, object| set_up(lab, *object));
     let refused = use_lab_cached(object, refused);
     let has_placement = !is_lesson && lab.read(|lab| object.role(lab.session.world()).is_some());
-    let wizards = lab.read(|lab| wizards(lab.session.world(), object));
+    let wizards = use_lab_cached(object, |lab, object| wizards(lab.session.world(), *object));
     let leading = (has_placement || !wizards.is_empty()).then(|| {
         html! { <>{ wizard_buttons(&ui, &wizards, Some(object)) } if has_placement { { placement_button(&ui) } }</> }
     });

@@ -5,7 +5,7 @@ use lab_units::{NetworkId, NicId, VmId};
 use lab_view::cable::CableFault;
 use lab_world::World;
 use lab_world::converged::{Endpoint, MemberState, Reservation, Team, TeamStatus};
-use lab_world::state::Power;
+use lab_world::state::{NetworkRole, Power};
 
 use super::links::Links;
 use super::model::{Details, host_link};
@@ -133,7 +133,8 @@ pub(super) fn add_to_network(world: &World, id: NetworkId, details: &mut Details
     if world.is_carried(id) {
         let vlans: lab_units::map::Set<String> =
             own().map(|it| vlan(world, &Endpoint::Adapter(it))).collect();
-        details.properties.retain(|(name, _)| *name != "Rate");
+        details.properties.retain(|(name, _)| *name == "Subnet");
+        details.properties.extend(uses(world, id).map(|it| ("Used for", it)));
         details.properties.push(("VLAN", listed(&Vec::from_iter(vlans.iter().cloned()), "none")));
         details.lists.push(beside("Carried by", false));
     } else if members_on(world, id).next().is_some() {
@@ -143,6 +144,20 @@ pub(super) fn add_to_network(world: &World, id: NetworkId, details: &mut Details
         }
         details.lists.extend([beside("Networks on it", true), beside("Linked to", false)]);
     }
+}
+
+/// A subnet on a team usually has several purposes. `None` if no cluster knows it.
+fn uses(world: &World, id: NetworkId) -> Option<String> {
+    let (cluster, role) = world.clusters.values().find_map(|it| Some((it, *it.networks.get(&id)?)))?;
+    let is_for_storage = world.arrays.values().any(|it| it.portals().any(|portal| portal == id));
+    let all = [
+        ("clients", role == NetworkRole::ClusterAndClient),
+        ("cluster traffic", role != NetworkRole::None),
+        ("storage", is_for_storage || role == NetworkRole::ClusterOnly && world.spaces_cluster().is_some()),
+        ("live migration", role != NetworkRole::None && cluster.migration_networks.contains(&id)),
+    ];
+    let used: Vec<String> = all.iter().filter(|it| it.1).map(|it| it.0.to_owned()).collect();
+    Some(listed(&used, "nothing of the cluster"))
 }
 
 fn of_team(world: &World, team: &Team) -> Properties {

@@ -250,8 +250,9 @@ fn form_html(
         let entries = if field.is_open { &place.entered } else { &page.entries };
         field_html(field, entries.text(field.name), problem.map(|(_, it)| it), &onanswer, go, i == 0)
     };
+    let is_tall = page.steps.iter().any(|step| step.forecast.is_some());
     html! {
-        <form class="wizard" {onsubmit} novalidate=true>
+        <form class={classes!("wizard", is_tall.then_some("is-tall"))} {onsubmit} novalidate=true>
             <ol class="wizard-steps" aria-label="Steps">
                 { for page.steps.iter().map(|step| step.title).chain(["Summary"]).enumerate().map(|(i, title)| html! {
                     <li aria-current={(i == page.at).then_some("step")} class={(i < page.at).then_some("is-done")}>{ title }</li>

@@ -60,7 +60,7 @@ fn effect(world: &World, entries: &Entries) -> String {
             "All migrations of a host together get at most {}.{}",
             rate(own.0),
             if may_follow {
-                " By default, a cluster of this version also holds them to a quarter of a node's ports."
+                " By default, a cluster of this version also holds them to a quarter of a node's bandwidth."
             } else {
                 ""
             }
