@@ -2,7 +2,7 @@
 
 use lab_session::Session;
 use lab_stage::build::{Focus, scene};
-use lab_stage::drawing::{Drawing, Shape};
+use lab_stage::drawing::{Drawing, Item, Rect, Shape};
 use lab_stage::layout::draw;
 use lab_stage::scene::converged::{Crossing, End};
 use lab_stage::scene::{CableState, Layer, Scene};
@@ -205,7 +205,7 @@ fn teams_are_drawn_while_they_are_built_and_taken_apart() {
         Remove-VMSwitch Teamed -ComputerName HV1 -Force; Remove-NetLbfoTeam Front -CimSession HV1 -Confirm:$false
         Disable-LabNic HV2 Team1; Invoke-LabFault StoragePathLost -Target HV1; Stop-LabHost HV2 -TurnOff";
     let of_set = "Add-LabNic N2 -Network Switch2 -Name Lone; Invoke-LabFault NetworkDown -Target Switch2
-        Get-VMSwitch -ComputerName N3 | Remove-VMSwitch -Force; Invoke-LabFault NetworkDown -Target Switch1; Wait-Lab 2m";
+        Get-VMSwitch -ComputerName N2 | Remove-VMSwitch -Force; Invoke-LabFault NetworkDown -Target Switch1; Wait-Lab 2m";
     for mut session in [
         play(&format!("{LBFO_BESIDE_SAN}; {MORE_TEAMS}; {of_lbfo}")),
         preset(3, &format!("{TEST_TRAFFIC}; {of_set}")),
@@ -222,6 +222,24 @@ fn teams_are_drawn_while_they_are_built_and_taken_apart() {
             if session.undo().is_none() {
                 break;
             }
+        }
+    }
+}
+
+#[test]
+fn the_button_of_a_member_lies_in_its_team_and_hides_nothing() {
+    let session = preset(3, "");
+    let bundle = &look(&session, None).converged.unwrap().bundles[0];
+    for member in bundle.members.iter().map(|it| it.label.object) {
+        for drawing in FRAMES.map(|frame| draw(&look(&session, Some(member)), frame)) {
+            let (x, y) = drawing.room_beside(&member.key(), (150, 28)).unwrap();
+            let under = drawing
+                .items
+                .iter()
+                .flat_map(Item::claims)
+                .filter(|it| it.overlaps(Rect::new(x, y, 150, 28)));
+            let sheet = drawing.item(&format!("members-{}", bundle.label.object.key())).and_then(Item::place);
+            assert!(under.eq(sheet), "{:?}", drawing.size);
         }
     }
 }

@@ -15,15 +15,29 @@ use crate::scene::converged::{Bundle, Converged, Member};
 const JACKET: i32 = 5;
 /// From the end of the sleeve to the nearest switch.
 const STRIPPED: i32 = 10;
+/// What `2 × 10 Gbps` needs beyond the usual gap between two bundles.
+const WORDS: i32 = 64;
 
 pub(super) fn tie(plan: &mut Plan<'_>, all: &Converged) {
     for place in &mut plan.hosts {
+        if plan.is_wired {
+            bundles_of(all, place).for_each(|bundle| leave_room_for_words(place, bundle));
+        }
         for bundle in bundles_of(all, place).filter(|bundle| !bundle.is_open) {
             let Some((left, right, _)) = span(place, bundle) else { continue };
             let ports =
                 place.ports.iter_mut().filter(|port| bundle.member(port.cable.label.object).is_some());
             ports.zip(strands((left + right) / 2, bundle.members.len())).for_each(|(port, x)| port.x = x);
         }
+    }
+}
+
+/// Moves the ports after a bundle to the right, if the words of the last one still fit.
+fn leave_room_for_words(place: &mut HostPlace<'_>, bundle: &Bundle) {
+    let Some((_, right, side)) = span(place, bundle) else { return };
+    let is_later = |port: &Port<'_>| port.side == side && port.x > right;
+    if place.ports.iter().all(|port| !is_later(port) || port.x + 2 * WORDS <= place.rect.right()) {
+        place.ports.iter_mut().filter(|port| is_later(port)).for_each(|port| port.x += WORDS);
     }
 }
 

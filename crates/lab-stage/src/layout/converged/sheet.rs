@@ -17,12 +17,15 @@ const WIDEST_CARD: i32 = 260;
 const INDENT: i32 = 8;
 /// The furthest that the sheet points to its host.
 const LONGEST_POINTER: i32 = 44;
+/// Above the selected member, for the button that pulls it. Below, it would appear under the pointer.
+const BUTTON: i32 = 32;
 
 struct Grid {
     columns: usize,
     card_width: i32,
     /// Of each row of cards.
     heights: Vec<i32>,
+    selected_row: Option<usize>,
 }
 
 impl Grid {
@@ -34,12 +37,14 @@ impl Grid {
         let height = |member: &Member| 23 + LINE * lines(all, member, card_width).len() as i32;
         let heights =
             bundle.members.chunks(columns).map(|row| row.iter().map(height).max().unwrap_or(0)).collect();
-        Grid { columns, card_width, heights }
+        let selected_row = bundle.members.iter().position(|member| member.is_selected).map(|at| at / columns);
+        Grid { columns, card_width, heights, selected_row }
     }
 
     /// From the top of the sheet to this row.
     fn top(&self, row: usize) -> i32 {
-        HEADING + self.heights[..row].iter().map(|height| height + PAD).sum::<i32>()
+        let for_button = if self.selected_row.is_some_and(|selected| selected <= row) { BUTTON } else { 0 };
+        HEADING + for_button + self.heights[..row].iter().map(|height| height + PAD).sum::<i32>()
     }
 }
 
