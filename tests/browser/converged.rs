@@ -14,12 +14,14 @@ fn a_converged_network_is_built_by_mouse_and_outlives_a_switch() {
         tab.css("#tree-cluster").click();
         press("Build a converged network…");
         fill(tab, "Speed of each port", "1Gbps");
-        tab.wait_for_text("316");
+        tab.wait_for_text("316 Mbps (33 %)");
         tab.assert_accessible();
         tab.find("button", "Summary").click();
         tab.wait_for_text("Set-SmbBandwidthLimit");
         tab.css("#wizard-go").click();
         tab.wait_for_text("Done: Build a converged network");
+        // The notice that time is paused would cover the lowest rows of the details.
+        press("Let time run");
         tab.css("#tree-host-0").click();
         tab.css("#link-cable-4").click();
         tab.css("#link-net-2").click();
