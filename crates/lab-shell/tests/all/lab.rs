@@ -434,3 +434,16 @@ fn a_script_given_up_leaves_no_variable_and_no_host_entered() {
     shell.cancel(before);
     assert_eq!((shell.variable("x").to_string().as_str(), shell.entered()), ("1", None));
 }
+
+#[test]
+fn why_does_not_blame_the_restart_that_installed_hyper_v() {
+    let mut session = empty();
+    run(
+        &mut session,
+        "New-LabHost H1 -Era 2022; Install-WindowsFeature Hyper-V -ComputerName H1 -Restart; Wait-Lab 4m
+        New-VM VM1 -MemoryStartupBytes 1GB -Generation 2 -ComputerName H1; Start-VM VM1 -ComputerName H1; Wait-Lab 2m
+        Stop-LabHost H1 -TurnOff; Wait-Lab 1m",
+    );
+    let lines = run(&mut session, "Show-LabWhy VM1").lines();
+    assert!(lines[0].ends_with("The cause: the power of H1 was cut."), "{lines:?}");
+}

@@ -3,7 +3,7 @@
 use lab_kernel::{Advance, Engine, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::COPY;
-use lab_world::{Event, World};
+use lab_world::{Command, Event, Refusal, World};
 
 use super::cause::{AT_ONCE, Suspect, suspect};
 use super::{Impact, impact_of};
@@ -74,6 +74,8 @@ pub(super) struct Replay {
     pub(super) engine: Engine<World>,
     /// The later commands that were refused in this replay.
     refused: Vec<usize>,
+    /// When it failed to build the lab, as without the restart that installs Hyper-V. From then on it proves nothing.
+    unbuilt_at: Option<SimTime>,
 }
 
 /// Replays one session within a budget. Every method returns `None` once that is spent.
@@ -98,6 +100,9 @@ impl<'a> Trials<'a> {
                 continue;
             }
             let replay = self.without(&[index], effect.end() + SLACK)?;
+            if replay.unbuilt_at.is_some_and(|time| time <= effect.start()) {
+                continue;
+            }
             // If the trigger is refused without this command, the replay proves nothing about it.
             let is_moot = trigger.is_some_and(|trigger| replay.refused.contains(&trigger));
             if !is_moot && !effect.occurs_in(self.session.world(), &replay.engine) {
@@ -152,12 +157,21 @@ impl<'a> Trials<'a> {
     pub(super) fn without(&mut self, left_out: &[usize], end: SimTime) -> Option<Replay> {
         let (first, end) = (*left_out.iter().min()?, end.min(self.session.now()));
         self.budget = self.budget.checked_sub(COPY)?;
-        let mut replay = Replay { engine: self.session.before_command(first), refused: Vec::new() };
+        let mut replay =
+            Replay { engine: self.session.before_command(first), refused: Vec::new(), unbuilt_at: None };
         let played = self.session.journal()[..self.session.played()].iter().enumerate().skip(first);
         for (index, entry) in played.filter(|(index, entry)| entry.time <= end && !left_out.contains(index)) {
             self.advance(&mut replay.engine, entry.time)?;
             self.budget = self.budget.checked_sub(COPY)?;
-            if replay.engine.replay((*entry.command).clone()).is_err() {
+            if let Err(refusal) = replay.engine.replay((*entry.command).clone()) {
+                let builds = matches!(refusal, Refusal::FeatureMissing { .. })
+                    || matches!(
+                        entry.command.inner(),
+                        Command::CreateCluster { .. } | Command::AddNode { .. }
+                    );
+                if builds && self.session.refused().iter().all(|(other, _)| *other != index) {
+                    replay.unbuilt_at.get_or_insert(entry.time);
+                }
                 replay.refused.push(index);
             }
         }
