@@ -447,3 +447,17 @@ fn why_does_not_blame_the_restart_that_installed_hyper_v() {
     let lines = run(&mut session, "Show-LabWhy VM1").lines();
     assert!(lines[0].ends_with("The cause: the power of H1 was cut."), "{lines:?}");
 }
+
+#[test]
+fn why_leads_with_what_made_a_drain_fail_even_after_the_repair() {
+    let owners = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners HV1";
+    for (obstacle, words) in [
+        (owners, "SQL1 could not be moved off HV1: HV2 is not among its possible owners."),
+        (r"Set-VMDvdDrive SQL1 -Path C:\a.iso -ComputerName HV1", "SQL1 could not be moved to HV2: a DVD"),
+    ] {
+        let mut session = two_nodes();
+        run(&mut session, &format!("{obstacle}; Suspend-ClusterNode HV1 -Drain -Wait; {owners},HV2"));
+        let lines = run(&mut session, "Show-LabWhy HV1").lines();
+        assert!(lines[0].starts_with(words), "{lines:?}");
+    }
+}

@@ -1,0 +1,93 @@
+//! Why a drain left roles on its node. This is apart from the story, so that the page loads it with the console.
+
+use lab_cluster::{CORE_GROUP, ClusterEvent, Criterion, Drain, Occasion, Verdict};
+use lab_kernel::{Engine, Record, SimDuration};
+use lab_session::Session;
+use lab_units::{GroupId, NodeId};
+use lab_world::{Event, World};
+
+use crate::explain::{cluster_of, sentence};
+use crate::record::node_name;
+use crate::story::{AT_ONCE, Explanation};
+use crate::text::listed;
+
+/// The longest wait for another node to take the lead.
+const NEW_LEADER: SimDuration = SimDuration::from_secs(30);
+
+/// If the explanation is about a failed drain, a sentence for each role that could not move.
+pub fn obstacles(session: &Session, answer: &Explanation) -> Vec<String> {
+    let steps = answer.steps.iter().rev().filter(|_| answer.outage.is_none());
+    let failure =
+        steps.filter_map(|step| session.event(step.event.id)).find_map(|record| match note(record)? {
+            ClusterEvent::NodeDrain { node, drain: Drain::Failed }
+            | ClusterEvent::DrainMoveFailed { node, .. } => Some((record, *node)),
+            _ => None,
+        });
+    let Some((end, node)) = failure else { return Vec::new() };
+    let (mut past, events) = (lab_at(session, end), events_of_drain(session, end, node));
+    let cluster = cluster_of(session.world(), &end.event);
+    // The core group leaves as the drain ends, and for a moment no node leads.
+    let is_led =
+        |world: &World| world.leading().is_some_and(|it| it.placement(CORE_GROUP, Occasion::Leave).is_some());
+    while !is_led(&past.model().about(cluster)) && past.now() < end.time + NEW_LEADER {
+        past.advance_to(past.now() + AT_ONCE, u64::MAX);
+    }
+    let world = &past.model().about(cluster);
+    let stuck = events.iter().rev().filter_map(|record| match note(record)? {
+        ClusterEvent::DrainMoveFailed { group, node: its } if *its == node => Some(*group),
+        _ => None,
+    });
+    let obstacle = |group| {
+        let attempt = events.iter().find(
+            |it| matches!(note(it), Some(ClusterEvent::MoveFailed { group: its, .. }) if *its == group),
+        );
+        attempt.map(|it| sentence(world, &it.event)).or_else(|| why_no_node(world, group, node))
+    };
+    stuck.filter_map(obstacle).collect()
+}
+
+fn note(record: &Record<Event>) -> Option<&ClusterEvent> {
+    if let Event::Cluster { note, .. } = &record.event { Some(note) } else { None }
+}
+
+/// The events of the cluster from `end` back to the start of the drain.
+fn events_of_drain<'a>(session: &'a Session, end: &Record<Event>, node: NodeId) -> Vec<&'a Record<Event>> {
+    let cluster = |record: &Record<Event>| cluster_of(session.world(), &record.event);
+    let start = ClusterEvent::NodeDrain { node, drain: Drain::InProgress };
+    let earlier = session.log().iter().rev().filter(|it| it.id <= end.id && cluster(it) == cluster(end));
+    earlier.take_while(|it| note(it) != Some(&start)).collect()
+}
+
+/// The lab just after an event. A script may have removed the obstacle in the same instant.
+fn lab_at(session: &Session, record: &Record<Event>) -> Engine<World> {
+    let at_once = (0..session.played()).filter(|index| session.journal()[*index].time == record.time);
+    let mut labs = at_once.map(|index| session.before_command(index));
+    labs.find(|lab| lab.log().len() > record.id.0 as usize).unwrap_or_else(|| {
+        let mut past = session.clone();
+        past.seek(record.time);
+        past.fork()
+    })
+}
+
+/// For a role that the cluster did not even try to move.
+fn why_no_node(world: &World, group: GroupId, from: NodeId) -> Option<String> {
+    let placement = world.leading()?.placement(group, Occasion::Leave)?;
+    let excluded = |verdict: &Verdict| {
+        let nodes = verdict.asked.minus(verdict.met);
+        let names: Vec<_> = nodes.iter().filter(|it| *it != from).map(|it| node_name(world, it)).collect();
+        let state = match verdict.criterion {
+            _ if names.is_empty() => return None,
+            Criterion::Up => "not up",
+            Criterion::NotPaused => "paused or shutting down",
+            Criterion::Possible => "not among its possible owners",
+            Criterion::Allowed => "ruled out by anti-affinity",
+            _ => return None,
+        };
+        let verb = if names.len() == 1 { "is" } else { "are" };
+        Some(format!("{} {verb} {state}", listed(names)))
+    };
+    let reasons: Vec<_> = placement.verdicts.iter().filter_map(excluded).collect();
+    let reasons =
+        if reasons.is_empty() { "no other node could take it".to_owned() } else { reasons.join("; ") };
+    Some(format!("{} could not be moved off {}: {reasons}.", world.group_name(group), node_name(world, from)))
+}
