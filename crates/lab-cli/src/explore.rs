@@ -5,7 +5,7 @@ use std::thread;
 use lab_session::Session;
 use lab_shell::Value;
 use lab_shell::format::render;
-use lab_view::weak_point::{Plan, Search};
+use lab_view::weak_point::{Plan, Search, not_judged};
 
 use crate::output::{self, Error};
 use crate::run::print_json;
@@ -23,6 +23,9 @@ pub(crate) fn explore(script: &mut Script, seed: u64, pairs: bool, json: bool) -
     let search = search(session, pairs);
     let rows = search.found().iter().map(|point| Value::from(lab_shell::weak_point(session.world(), point)));
     let rows: Vec<Value> = rows.collect();
+    if let Some(sentence) = not_judged(session.world()) {
+        output::note(&sentence);
+    }
     if json {
         print_json(&script.name, &rows)?;
         return finished.result();

@@ -18,6 +18,7 @@ use lab_world::{Command, World};
 
 use crate::availability::Ledger;
 use crate::record::struck;
+use crate::text::listed;
 use spare::Footprint;
 
 /// How often the search checks the cluster and its file servers.
@@ -292,10 +293,26 @@ fn lost(ledger: &Ledger, engine: &Engine<World>, service: Service) -> SimDuratio
 
 /// Every service that is up, by kind and age.
 pub fn services_up(world: &World) -> Vec<Service> {
+    all_services(world).filter(|service| is_up(world, *service)).collect()
+}
+
+/// A sentence that names what a search leaves out; `None` if everything is up.
+pub fn not_judged(world: &World) -> Option<String> {
+    let down = all_services(world).filter(|service| !is_up(world, *service));
+    let names: Vec<_> = down.map(|service| service_name(world, service).to_string()).collect();
+    let (are, they_were) = match names.len() {
+        0 => return None,
+        1 => ("is", "it was"),
+        _ => ("are", "they were"),
+    };
+    Some(format!("{} {are} already down or unreachable, so {they_were} not judged.", listed(names)))
+}
+
+fn all_services(world: &World) -> impl Iterator<Item = Service> {
     let cluster = world.clusters.ids().map(Service::Cluster);
     let servers = world.services.ids().map(Service::Application);
     let vms = world.vms.ids().map(Service::Vm);
-    cluster.chain(servers).chain(vms).filter(|service| is_up(world, *service)).collect()
+    cluster.chain(servers).chain(vms)
 }
 
 fn is_up(world: &World, service: Service) -> bool {

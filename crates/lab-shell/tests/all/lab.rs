@@ -461,3 +461,11 @@ fn why_leads_with_what_made_a_drain_fail_even_after_the_repair() {
         assert!(lines[0].starts_with(words), "{lines:?}");
     }
 }
+
+#[test]
+fn the_search_for_weak_points_names_what_is_down_already() {
+    check_two(
+        "$null = Stop-ClusterGroup SQL1; $null = Find-LabWeakPoint -For 1s",
+        &["WARNING: SQL1 and TEST1 are already down or unreachable, so they were not judged."],
+    );
+}

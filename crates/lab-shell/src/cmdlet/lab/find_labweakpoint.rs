@@ -1,6 +1,8 @@
 //! `Find-LabWeakPoint`: which failures take which service down.
 
-use lab_view::weak_point::{Plan, Search, Service, WeakPoint, failures_text, service_name, services_up};
+use lab_view::weak_point::{
+    Plan, Search, Service, WeakPoint, failures_text, not_judged, service_name, services_up,
+};
 use lab_world::World;
 
 use super::{seconds, span};
@@ -47,6 +49,9 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         tolerated: tolerated.unwrap_or(Plan::USUAL.tolerated),
     };
     let services = named_services(run)?;
+    if let Some(sentence) = not_judged(run.world()).filter(|_| services.is_none()) {
+        run.warn(sentence);
+    }
     let mut search = Search::new(run.session(), plan, services);
     let permille = |(done, all): (usize, usize)| (done as u64 * 1_000 / all.max(1) as u64) as u32;
     run.work_on_copies(&mut |budget| (!search.advance(budget)).then(|| permille(search.progress()))).await?;
