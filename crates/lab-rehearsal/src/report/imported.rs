@@ -10,12 +10,17 @@ use lab_world::World;
 use super::Section;
 use super::premises::Premises;
 use super::sections::prose;
-use crate::plan::{ASSUMED_CLUSTER, ASSUMED_NODES, Entry, NO_CLUSTER, NODES, Origin, Plan, abridged_list};
+use crate::plan::{
+    ASSUMED_CLUSTER, ASSUMED_NODES, Entry, NO_CLUSTER, NODES, Origin, Plan, SPACES_STAND_IN, abridged_list,
+};
 
 const MOST_UNREAD: usize = 10;
 const ASSUMED_SWITCHES: &str = "No file shows the physical switches or the VLANs of their ports. The lab assumes that \
     every port carries every VLAN, and that each team uses two switches (one if it is static or uses LACP). If a team \
     really uses only one, that switch is a single point of failure.";
+const ASSUMED_STORAGE_NETWORK: &str = "The storage network was assumed and not judged: the lab connects every node to \
+    the shared storage by Fibre Channel. If the real paths share one switch, such as a single iSCSI switch, that is a \
+    single point of failure.";
 
 pub(super) struct Imported {
     /// What the title calls a cluster whose name the files do not give.
@@ -109,6 +114,8 @@ fn caveats(world: &World, findings: &Findings, plan: &Plan) -> Vec<String> {
     }));
     let is_assumed = |it: &Entry| it.label == "Physical switch" && matches!(it.origin, Origin::Assumed(_));
     sentences.extend(plan.entries.iter().any(is_assumed).then(|| ASSUMED_SWITCHES.into()));
+    let has_san = world.arrays.values().any(|array| !array.name.is(SPACES_STAND_IN));
+    sentences.extend(has_san.then(|| ASSUMED_STORAGE_NETWORK.into()));
     let differing = differing_votes(world, plan);
     sentences.extend((!differing.is_empty()).then(|| {
         format!("The lab could not reproduce the current vote of {}, so the real cluster may lose quorum in other cases.", abridged_list(differing))

@@ -127,3 +127,8 @@ fn one_host_outside_a_cluster_gets_no_report() {
     let vms = "Name,ComputerName,State,MemoryStartup,IsClustered\nshop,PC7,Running,1GB,False\n";
     assert!(report_on(&[vms]).unwrap_err().contains("describe no cluster"));
 }
+
+#[test]
+fn the_summary_says_that_the_storage_network_was_not_judged() {
+    assert_summary(&report_with(&[]), "The storage network was assumed and not judged");
+}
