@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::built_in::is_built_in;
 use super::{Inventory, Kind, Row};
 
 /// A field, a value of it, and what that means for the row.
@@ -70,7 +71,8 @@ pub(super) fn follows(inventory: &Inventory) -> Vec<String> {
 pub(super) fn not_said(inventory: &Inventory) -> Vec<String> {
     let mut missing = Vec::new();
     for (kind, field, what) in NEEDED_FIELDS {
-        let without = values(inventory.of(kind).filter(|row| row.field(field).is_none()), "name");
+        let lacking = inventory.of(kind).filter(|row| row.field(field).is_none());
+        let without = values(lacking.filter(|row| kind != Kind::Group || !is_built_in(row, &[])), "name");
         let is_known = inventory.of(kind).any(|row| row.field(field).is_some());
         if !is_known && (field == "name" || !without.is_empty()) {
             missing.push(what.to_owned());

@@ -187,3 +187,10 @@ fn pasted_storage_tables_show_what_is_wrong_and_give_a_pool() {
     let copy = Plan::of(&findings).begin().finish().expect("it can be built");
     assert_eq!((copy.world().hosts.len(), copy.world().drives().count()), (3, 12));
 }
+
+#[test]
+fn the_hidden_group_of_a_pool_is_not_a_role_with_missing_values() {
+    let mut lab = Session::new(Start { preset: Preset::Empty, seed: 1 });
+    Shell::new().run("Use-LabPreset s2d", &mut lab);
+    assert_eq!(collected(&mut lab).inventory.not_said, [""; 0]);
+}
