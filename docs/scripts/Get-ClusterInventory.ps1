@@ -69,7 +69,9 @@ function Read-Event([string]$Computer, [hashtable]$Filter) {
         Get-WinEvent -ComputerName $Computer -FilterHashtable $Filter -MaxEvents $MaxEvents -ErrorAction Stop
     } catch {
         # Get-WinEvent reports a quiet log as an error. Its text is translated, but its id is not.
-        if ($_.FullyQualifiedErrorId -notlike 'NoMatchingEventsFound*') { throw }
+        # A node without Hyper-V lacks its logs.
+        $isAbsent = $Filter['LogName'] -like '*Hyper-V*' -and $_.FullyQualifiedErrorId -like 'NoMatchingLogsFound*'
+        if (-not $isAbsent -and $_.FullyQualifiedErrorId -notlike 'NoMatchingEventsFound*') { throw }
     } finally {
         if ($culture) { [Threading.Thread]::CurrentThread.CurrentCulture = $culture }
     }
@@ -96,6 +98,8 @@ $eventKinds = [ordered]@{
         LogName = 'Microsoft-Windows-FailoverClustering/Operational'
         Id = 1061, 1062, 1201, 1204, 1641, 1650
     }
+    'failed migrations and starts' = @{ LogName = 'Microsoft-Windows-Hyper-V-High-Availability-Admin'; Level = 1, 2, 3 }
+    'errors of Hyper-V' = @{ LogName = 'Microsoft-Windows-Hyper-V-VMMS-Admin'; Level = 1, 2 }
 }
 
 $settings = @(

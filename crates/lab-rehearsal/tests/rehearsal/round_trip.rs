@@ -194,3 +194,11 @@ fn the_hidden_group_of_a_pool_is_not_a_role_with_missing_values() {
     Shell::new().run("Use-LabPreset s2d", &mut lab);
     assert_eq!(collected(&mut lab).inventory.not_said, [""; 0]);
 }
+
+#[test]
+fn a_failed_migration_is_collected() {
+    let mut lab = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2019), seed: 1 });
+    let script = r"Set-VMDvdDrive SQL1 -Path C:\a.iso -ComputerName HV1; Move-ClusterVirtualMachineRole SQL1 -Node HV2";
+    Shell::new().run(script, &mut lab);
+    assert!(collected(&mut lab).events.iter().any(|fact| fact.id == Some(21502)));
+}
