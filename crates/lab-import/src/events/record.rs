@@ -84,7 +84,11 @@ impl EventRecord {
 
     pub(super) fn set(&mut self, part: Option<EventField>, value: &str) {
         if let Some(part) = part {
-            value.trim().clone_into(self.part(part));
+            let value = value.trim();
+            // Some tools write every number with decimals, as in 1135.0.
+            let whole = value.trim_end_matches('0').strip_suffix(['.', ',']);
+            let is_number = matches!(part, EventField::Id | EventField::Level) && value.ends_with('0');
+            whole.filter(|_| is_number).unwrap_or(value).clone_into(self.part(part));
         }
     }
 

@@ -29,7 +29,8 @@ fn collect_events(value: &Value, records: &mut Vec<EventRecord>) {
     for (title, value) in fields {
         record.set(EventField::titled(title), &value_text(value));
     }
-    if record.is_event() {
+    // An event with an unreadable id is kept, so that it is counted as damaged.
+    if record.is_event() || fields.contains_key("TimeCreated") && !record.provider.is_empty() {
         // ConvertTo-Json writes only the type name of a property that is nested too deeply.
         let data = value["Properties"].as_array().into_iter().flatten().map(value_text);
         record.data = data.filter(|value| !value.ends_with(".EventProperty")).collect();

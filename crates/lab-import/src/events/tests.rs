@@ -155,3 +155,13 @@ fn events_without_a_zone_get_the_one_that_a_log_states() {
     let (findings, log) = reader.finish_with_log();
     assert_eq!([findings.events[0].at, log.mark(0).at].map(Time::spoken), ["2025-03-04 18:05:06 UTC"; 2]);
 }
+
+#[test]
+fn an_id_with_decimals_is_read_or_counted_as_damaged() {
+    for form in [FORMS[1], FORMS[5]] {
+        assert_eq!(facts(&form.replace("1135", "1135.0"))[0].id, Some(1135), "{form}");
+    }
+    let damaged = FORMS[5].replace("1135", r#"1135.5,"ProviderName":"P""#);
+    let reads = from_text(0, &format!("[{},{damaged}]", FORMS[5])).unwrap().reads;
+    assert!(reads.iter().any(|(_, text)| text.contains("damaged")), "{reads:?}");
+}
