@@ -37,6 +37,7 @@ impl Inventory {
         rows.add_file(lists);
         inventory.rows = rows.rows;
         inventory.follows.extend(conclusions::follows(&inventory));
+        inventory.unread.extend(inventory.wirings_cut_short());
         inventory.not_said = conclusions::not_said(&inventory);
         inventory
     }

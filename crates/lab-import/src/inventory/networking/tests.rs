@@ -141,3 +141,12 @@ fn a7_a_virtual_adapter_may_have_smaller_frames_than_its_port_but_not_larger_one
     assert_eq!(found(9014, 1514), "SMB1 uses frames of 9014 bytes, but A under it takes only 1514.");
     assert_eq!([found(1514, 9014), found(9014, 9000)], ["", ""]);
 }
+
+#[test]
+fn rows_beyond_the_limit_are_reported() {
+    let mut reader = Reader::default();
+    reader.open("adapters.csv");
+    reader.feed(b"Name,InterfaceDescription,Status,LinkSpeed\n");
+    (0..257).for_each(|number| reader.feed(format!("A{number},Contoso #{number},Up,1 Gbps\n").as_bytes()));
+    assert!(reader.finish().inventory.unread.concat().contains("first 256 of the 257"));
+}

@@ -40,12 +40,29 @@ pub struct HostInterface<'a> {
 impl Inventory {
     /// One for each host whose adapters, teams, switches or limits the files show.
     pub fn wirings(&self) -> Vec<Wiring<'_>> {
+        let mut all = self.whole_wirings();
+        all.iter_mut().for_each(|wiring| wiring.rows.truncate(MOST_ROWS));
+        all
+    }
+
+    /// A sentence for each host of which [`Self::wirings`] leaves rows out.
+    pub(crate) fn wirings_cut_short(&self) -> Vec<String> {
+        let sentence = |Wiring { node, rows }: Wiring<'_>| {
+            let (host, count) = (if node.is_empty() { "one host" } else { node }, rows.len());
+            format!(
+                "Only the first {MOST_ROWS} of the {count} adapters, teams and switches of {host} are checked and used; remove the unused ones from the files."
+            )
+        };
+        self.whole_wirings().into_iter().filter(|it| it.rows.len() > MOST_ROWS).map(sentence).collect()
+    }
+
+    fn whole_wirings(&self) -> Vec<Wiring<'_>> {
         let mut all = BTreeMap::new();
         let of_hosts = self.rows.iter().filter(|row| row.kind.is_networking() && row.field("vm").is_none());
         for row in of_hosts.filter(|row| row.full_text("name").is_some()) {
             let node = row.text("node");
             let wiring = all.entry(node.to_lowercase()).or_insert(Wiring { node, rows: Vec::new() });
-            wiring.rows.extend((wiring.rows.len() < MOST_ROWS).then_some(row));
+            wiring.rows.push(row);
         }
         all.into_values().collect()
     }
