@@ -61,7 +61,7 @@ impl<'a> Checker<'a> {
         text.filled(&mut |expression| {
             if let Some(name) = expression.text.strip_prefix("lost ") {
                 return Ok(self
-                    .worst_loss(self.session, Some(name))
+                    .worst_loss(self.session, Some(clause::unquoted(name)))
                     .map_or_else(|| "?".to_owned(), |(lost, _)| span(lost)));
             }
             let outcome = self.console.run("live value", &expression, &mut self.session.clone())?;

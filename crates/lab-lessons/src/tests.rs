@@ -236,3 +236,13 @@ fn markup_knows_lists_bold_and_code_and_leaves_html_as_text() {
         [(Style::Plain, "a "), (Style::Code, "**b**"), (Style::Plain, " **c")]
     );
 }
+
+#[test]
+fn any_name_in_a_check_may_be_quoted() {
+    let read = |text: &str| crate::clause::read(&crate::lesson::Text::at(1, text));
+    let check = "'SQL 1' survives the loss of network 'Switch A'; 'A' is online on 'N1'; 'A' can move to 'N2'
+        lose 'N1'; lose host-of 'A'; users reach 'A'; 'N1' can be drained; 'A' lost at most 5 seconds";
+    for quote in ["", "\""] {
+        assert_eq!(read(check), read(&check.replace('\'', quote)));
+    }
+}
