@@ -37,7 +37,7 @@ fn an_exam_is_found_by_its_name_and_by_its_title() {
     for name in ["exam-", "exam-x", "exam-99999999999", "exam-1-chapters-", "exam-1-chapters-0", "exam-1-2"] {
         assert!(Exam::parse(name).is_err_and(|why| why.contains(name)), "{name}");
     }
-    assert_eq!(Exam::of_title("Exam on chapter 9 (seed 1)"), None);
+    assert_eq!(Exam::of_title("Exam on chapter 99 (seed 1)"), None);
 }
 
 #[test]
