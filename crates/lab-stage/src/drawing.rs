@@ -161,6 +161,11 @@ impl Item {
 }
 
 impl Drawing {
+    /// The team that shows its members.
+    pub fn open_team(&self) -> Option<ObjectRef> {
+        self.items.iter().find(|item| item.classes.contains(&IS_OPEN))?.object
+    }
+
     pub fn item(&self, id: &str) -> Option<&Item> {
         self.items.iter().find(|item| item.id == id)
     }

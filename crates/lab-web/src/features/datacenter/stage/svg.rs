@@ -32,10 +32,17 @@ pub struct PictureProps {
 #[component]
 pub fn Picture(props: &PictureProps) -> Html {
     let PictureProps { drawing, selected, lit, .. } = props;
-    let selected_id = selected.map(ObjectRef::key).filter(|id| drawing.order.contains(id));
-    let focused = use_state_eq(|| None::<String>);
-    let is_there = focused.as_ref().is_none_or(|id| drawing.order.contains(id));
-    let stop = focused.as_ref().filter(|_| is_there).or(selected_id.as_ref()).or(drawing.order.first());
+    let id_of =
+        |object: Option<ObjectRef>| object.map(ObjectRef::key).filter(|id| drawing.order.contains(id));
+    let selected_id = id_of(*selected);
+    // With the team that was open then, which takes the focus back from its members when it closes.
+    let focused = use_state_eq(|| None::<(String, Option<ObjectRef>)>);
+    let is_there = focused.as_ref().is_none_or(|(id, _)| drawing.order.contains(id));
+    let team_id = focused.as_ref().and_then(|(_, team)| id_of(*team));
+    let stop = (focused.as_ref().map(|(id, _)| id).filter(|_| is_there))
+        .or(selected_id.as_ref())
+        .or(team_id.as_ref())
+        .or(drawing.order.first());
     // An item can go while it has the focus, as a partition does when it heals.
     use_whenever(!is_there, (stop.cloned(), focused.setter()), |(stop, focused)| {
         focused.set(None);
@@ -44,7 +51,7 @@ pub fn Picture(props: &PictureProps) -> Html {
     });
     let onfocusin =
         use_callback((drawing.clone(), focused.setter()), |event: FocusEvent, (drawing, focused)| {
-            focused.set(item_at(drawing, &event).map(|item| item.id.clone()));
+            focused.set(item_at(drawing, &event).map(|item| (item.id.clone(), drawing.open_team())));
         });
     let group = |item: &Item| {
         let is = |id: Option<&String>| id == Some(&item.id);
