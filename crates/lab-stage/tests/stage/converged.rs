@@ -122,6 +122,7 @@ fn closed_and_open_teams_fit_and_every_member_can_be_pulled() {
         }
         for drawing in FRAMES.map(|frame| draw(&open, frame)) {
             assert_eq!(drawing.item(&bundle.label.object.key()).unwrap().selects(), None, "{name}");
+            assert_eq!(drawing.open_team(), Some(bundle.label.object), "{name}");
             assert!(bundle.members.iter().all(|it| drawing.order.contains(&it.label.object.key())), "{name}");
             assert!(
                 drawing.room_beside(&bundle.members[0].label.object.key(), (180, 28)).is_some(),
@@ -155,6 +156,12 @@ fn t6_riders_and_heartbeats_leave_a_member_that_is_pulled() {
     assert!(scene.groups[0].hosts[0].cables.iter().map(|it| it.has_beats).eq([false, true]));
     assert!(FRAMES.iter().all(|frame| says(&draw(&scene, *frame), "1 lost")));
     assert_eq!(cables(&session, &scene.converged.unwrap().crossings[0].1), "outside > N1.NIC2");
+}
+
+#[test]
+fn no_member_carries_a_disabled_adapter() {
+    let session = preset(2, "Disable-LabNic N1 'vEthernet (SMB2)'");
+    assert_eq!(members(&session)[1], "NIC2 active: ");
 }
 
 #[test]

@@ -17,12 +17,13 @@ use crate::scene::{Cable, CableState, Label};
 /// More VMs than these are counted.
 const MAX_NAMED_VMS: usize = 4;
 
-/// The host's own adapters first, and then those of its running VMs.
+/// The host's enabled adapters first, and then those of its running VMs.
 pub(super) fn on(lab: &Lab<'_>, member: NicId) -> Vec<Endpoint> {
     let (world, host) = (lab.world, lab.world.nics[member].host);
     let own = world
         .nics
         .ids_of(host)
+        .filter(|nic| world.nics[*nic].enabled)
         .filter(|nic| world.nics[*nic].has_address() || world.nics[*nic].switch.is_some());
     let vms = lab.vms.iter().filter(|vm| vm.host == host && !vm.is_idle());
     let all = own.map(Endpoint::Adapter).chain(vms.flat_map(|vm| world.endpoints_of(vm.id)));
