@@ -81,23 +81,48 @@ fn c9_a_stored_setting_warns_once_and_outlasts_a_new_name() {
 
 #[test]
 fn bad_input_says_what_is_wrong_and_changes_nothing() {
-    let (mut shell, mut session) = lab(BARE);
+    check_unchanged(
+        BARE,
+        &[
+            ("New-NetLbfoTeam T A, Nope", "named 'Nope'"),
+            ("New-NetLbfoTeam T A, B -WhatIf", "What if"),
+            ("Remove-NetLbfoTeam", "needs -Name"),
+            ("Set-VMSwitchTeam -VMSwitch 5", "what a Get cmdlet returns"),
+            ("Add-LabNic H S -Name C -Vlan 5000", "does not name VLANs"),
+            ("Set-LabSwitchPort H A -Vlan '1 0'", "does not name VLANs"),
+            ("Set-SmbBandwidthLimit Default 1GB", "not installed"),
+            ("Set-SmbBandwidthLimit Default 9000000000000000000", "too large"),
+            ("Set-NetAdapterAdvancedProperty A -RegistryKeyword *Nope -RegistryValue 1", "no property"),
+            ("Set-NetAdapterAdvancedProperty A -DisplayName Jumbo* -DisplayValue big", "does not take"),
+            ("Enable-NetQosFlowControl 3", "not installed"),
+            ("Start-LabTraffic T", "two different ends"),
+            ("Start-LabTraffic T -From H -FromAdapter Nope", "named 'Nope'"),
+        ],
+    );
+}
+
+#[test]
+fn a_refused_change_is_not_left_half_done() {
+    let start =
+        format!("{USUAL}; 'A', 'B' | % {{ Add-LabNic N1 Switch1 -Name $_ }}; New-NetLbfoTeam T A -tm Lacp");
+    check_unchanged(
+        &start,
+        &[
+            ("New-NetLbfoTeam U B -TeamNicName NIC1", "is taken"),
+            ("Add-NetLbfoTeamMember B T Standby", "has a standby"),
+            ("Remove-VMSwitchTeamMember * -NetAdapterName NIC1, NIC2", "last member"),
+            ("Set-VMSwitchTeam * -lba Dynamic -NetAdapterName A", "member of the team T"),
+            ("Set-VMNetworkAdapter SQL1 -MinimumBandwidthAbsolute 1GB -MaximumBandwidth 2GB", "mode Weight"),
+            ("Set-LabSwitchPort N1 NIC1, Nope -Vlan 5", "named 'Nope'"),
+        ],
+    );
+}
+
+/// Each line comes with a part of its answer.
+fn check_unchanged(start: &str, lines: &[(&str, &str)]) {
+    let (mut shell, mut session) = lab(start);
     let before = session.journal().len();
-    for (line, part) in [
-        ("New-NetLbfoTeam T A, Nope", "named 'Nope'"),
-        ("New-NetLbfoTeam T A, B -WhatIf", "What if"),
-        ("Remove-NetLbfoTeam", "needs -Name"),
-        ("Set-VMSwitchTeam -VMSwitch 5", "what a Get cmdlet returns"),
-        ("Add-LabNic H S -Name C -Vlan 5000", "does not name VLANs"),
-        ("Set-LabSwitchPort H A -Vlan '1 0'", "does not name VLANs"),
-        ("Set-SmbBandwidthLimit Default 1GB", "not installed"),
-        ("Set-SmbBandwidthLimit Default 9000000000000000000", "too large"),
-        ("Set-NetAdapterAdvancedProperty A -RegistryKeyword *Nope -RegistryValue 1", "no property"),
-        ("Set-NetAdapterAdvancedProperty A -DisplayName Jumbo* -DisplayValue big", "does not take"),
-        ("Enable-NetQosFlowControl 3", "not installed"),
-        ("Start-LabTraffic T", "two different ends"),
-        ("Start-LabTraffic T -From H -FromAdapter Nope", "named 'Nope'"),
-    ] {
+    for (line, part) in lines {
         let said = shell.run(line, &mut session).lines().join("\n");
         assert!(said.contains(part) && session.journal().len() == before, "{line}\n{said}");
     }

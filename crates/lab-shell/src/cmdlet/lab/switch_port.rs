@@ -74,13 +74,14 @@ pub(super) fn given_vlans(run: &Invocation<'_>) -> Result<Option<Name>, ErrorRec
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let change = AdapterChange::PortVlans(given_vlans(run)?);
+    let mut edits = Vec::new();
     for host in find::hosts(run.world(), &run.texts(HOSTS.name))? {
         for name in run.texts(NICS.name) {
             let nic = find::nic(run.world(), host, &name)?;
-            run.carry_out(&name, NetworkEdit::ChangeAdapter(host, nic, change.clone()).into())?;
+            edits.push((name, NetworkEdit::ChangeAdapter(host, nic, change.clone())));
         }
     }
-    Ok(())
+    edits.into_iter().try_for_each(|(name, edit)| run.carry_out(&name, edit.into()).map(drop))
 }
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

@@ -5,7 +5,7 @@ use lab_world::World;
 use lab_world::converged::{AdapterChange, Bandwidth, BandwidthChange, Endpoint, NetworkEdit, Reservation};
 use lab_world::state::Switch;
 
-use super::edit::{edit_adapter, edit_network};
+use super::edit::{all_or_nothing, edit_adapter, edit_network};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::Invocation;
 use crate::error::ErrorRecord;
@@ -47,7 +47,7 @@ pub(super) fn set(run: &mut Invocation<'_>, end: &Endpoint) -> Result<(), ErrorR
     if bits(run, ABSOLUTE.name) > Some(run.world().bandwidth_of(end).maximum) {
         changes.reverse();
     }
-    changes.into_iter().try_for_each(|change| match end {
+    apply(run, &changes, &|run, change| match end {
         Endpoint::Adapter(nic) => edit_adapter(run, *nic, AdapterChange::Bandwidth(change)),
         Endpoint::Vm(vm, name) => {
             edit_network(run, name.as_str(), NetworkEdit::VmBandwidth(*vm, name.clone(), change))
@@ -60,10 +60,18 @@ pub(super) fn set_default_flow(
     host: HostId,
     switch: &Name,
 ) -> Result<(), ErrorRecord> {
-    let mut changes = minimums(run, DEFAULT_WEIGHT.name, DEFAULT_ABSOLUTE.name).into_iter();
-    changes.try_for_each(|it| {
+    apply(run, &minimums(run, DEFAULT_WEIGHT.name, DEFAULT_ABSOLUTE.name), &|run, it| {
         edit_network(run, switch.as_str(), NetworkEdit::DefaultFlow(host, switch.clone(), it))
     })
+}
+
+fn apply(
+    run: &mut Invocation<'_>,
+    changes: &[BandwidthChange],
+    edit: &dyn Fn(&mut Invocation<'_>, BandwidthChange) -> Result<(), ErrorRecord>,
+) -> Result<(), ErrorRecord> {
+    let all = |run: &mut Invocation<'_>| changes.iter().try_for_each(|it| edit(run, *it));
+    if changes.len() > 1 { all_or_nothing(run, &all) } else { all(run) }
 }
 
 /// Windows shows a whole number. Assumed: it rounds to the nearest.

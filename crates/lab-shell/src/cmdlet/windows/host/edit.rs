@@ -102,6 +102,15 @@ pub(super) fn edit_adapter(
     edit_network(run, nic.name.clone().as_str(), NetworkEdit::ChangeAdapter(nic.host, id, change))
 }
 
+/// For one change that takes several commands: if one is refused, those before it are taken back.
+pub(super) fn all_or_nothing(
+    run: &mut Invocation<'_>,
+    act: &dyn Fn(&mut Invocation<'_>) -> Result<(), ErrorRecord>,
+) -> Result<(), ErrorRecord> {
+    let before = run.session().clone();
+    act(run).inspect_err(|_| *run.session() = before)
+}
+
 /// Runs an action on each host that answers. An object in the parameter `objects` stands for its host and for the value
 /// of the parameter `name`.
 pub(super) fn on_each_given(

@@ -4,8 +4,7 @@ use lab_units::{HostId, NicId};
 use lab_world::World;
 use lab_world::converged::{MemberState, Team, TeamChange};
 
-use super::edit::require;
-use super::edit::{PASSTHRU, on_each_given};
+use super::edit::{PASSTHRU, all_or_nothing, on_each_given, require};
 use super::lbfo_team::{change, selected};
 use super::netadapter::{NAMES, description, named_adapters, speed};
 use super::netadapter_property::{VLAN, set_vlan, vlan_in_driver};
@@ -140,10 +139,10 @@ fn add(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;
     for team in selected(run, host, TEAM.name)? {
         for nic in named_adapters(run, host, NAMES.name)? {
-            change(run, &team, TeamChange::Add(nic))?;
-            if is_standby(run) {
-                change(run, &team, TeamChange::Standby(nic, true))?;
-            }
+            all_or_nothing(run, &|run| {
+                change(run, &team, TeamChange::Add(nic))?;
+                if is_standby(run) { change(run, &team, TeamChange::Standby(nic, true)) } else { Ok(()) }
+            })?;
             show(run, &team, nic)?;
         }
     }

@@ -4,8 +4,7 @@ use lab_units::{HostId, Name};
 use lab_world::converged::{Algorithm, NetworkEdit, Team, TeamChange, TeamMode, TeamStatus};
 use lab_world::upkeep::edit::HostEdit;
 
-use super::edit::require;
-use super::edit::{PASSTHRU, edit_host, edit_network, on_each_given};
+use super::edit::{PASSTHRU, all_or_nothing, edit_host, edit_network, on_each_given, require};
 use super::netadapter::named_adapters;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{CIM, check_reachable, on_each_host, select_by_name};
@@ -49,7 +48,9 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nAdd-LabNic SEA-SVR1 -Network Public -Name Second | Out-Null\n(New-NetLbfoTeam Team1 'Ethernet', 'Second').Status",
         output: "Up",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", create)),
+    run: Run::Now(|run| {
+        on_each_host(run, "CimSession", |run, host| all_or_nothing(run, &|run| create(run, host)))
+    }),
 };
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -161,7 +162,7 @@ pub(super) fn set_mode_and_algorithm(run: &mut Invocation<'_>, team: &Team) -> R
 
 fn set(run: &mut Invocation<'_>, team: &Team) -> Result<(), ErrorRecord> {
     report_timer(run);
-    set_mode_and_algorithm(run, team)?;
+    all_or_nothing(run, &|run| set_mode_and_algorithm(run, team))?;
     let changed = run.world().team_with(team.adapter).filter(|_| run.flag(PASSTHRU.name)).cloned();
     changed.map_or(Ok(()), |team| show(run, &team))
 }

@@ -4,8 +4,7 @@ use lab_units::{HostId, NicId};
 use lab_world::World;
 use lab_world::converged::{Team, TeamChange};
 
-use super::edit::require;
-use super::edit::{PASSTHRU, on_each_given};
+use super::edit::{PASSTHRU, all_or_nothing, on_each_given, require};
 use super::get_vmswitch::{id, member_descriptions};
 use super::lbfo_team::{ALGORITHM, MODE, change, set_mode_and_algorithm};
 use super::netadapter::named_adapters;
@@ -95,7 +94,9 @@ fn on_each_team(
             .map(|(at, it)| (it.name.clone(), at))
             .collect();
         for at in select_by_name(run, NAMES.name, "virtual switch with a team", &all)? {
-            act(run, host, at)?;
+            if run.cmdlet.changes {
+                all_or_nothing(run, &|run| act(run, host, at))?;
+            }
             if !run.cmdlet.changes || run.flag(PASSTHRU.name) {
                 run.emit(object(run.world(), host, at));
             }
