@@ -51,6 +51,15 @@ fn a3_a_host_in_the_wrong_vlan_does_not_answer() {
 }
 
 #[test]
+fn ending_isolation_says_that_it_clears_the_vlan() {
+    check(
+        &mut lab(USUAL),
+        "Set-VMNetworkAdapterIsolation -ManagementOS -IsolationMode None",
+        "WARNING: Gap in the lab, line 1: In the lab this also clears…",
+    );
+}
+
+#[test]
 fn a7_a_jumbo_ping_needs_every_hop() {
     let (lab, ping) = (&mut lab(USUAL), "(ping 10.71.1.12 -n 1 -f -l 8972)[1]");
     let jumbo =
@@ -95,6 +104,7 @@ fn bad_input_says_what_is_wrong_and_changes_nothing() {
             ("Set-NetAdapterAdvancedProperty A -RegistryKeyword *Nope -RegistryValue 1", "no property"),
             ("Set-NetAdapterAdvancedProperty A -DisplayName Jumbo* -DisplayValue big", "does not take"),
             ("Enable-NetQosFlowControl 3", "not installed"),
+            ("New-NetQosPolicy P -SMB -Cluster", "one kind of traffic"),
             ("Start-LabTraffic T", "two different ends"),
             ("Start-LabTraffic T -From H -FromAdapter Nope", "named 'Nope'"),
         ],
@@ -113,6 +123,7 @@ fn a_refused_change_is_not_left_half_done() {
             ("Remove-VMSwitchTeamMember * -NetAdapterName NIC1, NIC2", "last member"),
             ("Set-VMSwitchTeam * -lba Dynamic -NetAdapterName A", "member of the team T"),
             ("Set-VMNetworkAdapter SQL1 -MinimumBandwidthAbsolute 1GB -MaximumBandwidth 2GB", "mode Weight"),
+            ("Set-VMNetworkAdapterVlan -VM (Get-VMNetworkAdapter -All) -Untagged", "in one list"),
             ("Set-LabSwitchPort N1 NIC1, Nope -Vlan 5", "named 'Nope'"),
         ],
     );

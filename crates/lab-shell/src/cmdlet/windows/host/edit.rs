@@ -140,7 +140,7 @@ pub(super) fn on_each_given(
     Ok(())
 }
 
-/// Refuses a change that says nowhere what it is for.
+/// Requires `param` if the cmdlet changes something.
 pub(super) fn require(run: &Invocation<'_>, param: &str) -> Result<(), ErrorRecord> {
     if run.cmdlet.changes && run.value(param).is_none() {
         let fact = format!("{} needs -{param}.", run.cmdlet.name);

@@ -68,6 +68,10 @@ type Action<'a> = dyn Fn(&mut Invocation<'_>, NicId) -> Result<(), ErrorRecord> 
 
 /// Runs an action on each adapter that was given as an object, or that `param` names.
 pub(super) fn on_each(run: &mut Invocation<'_>, param: &str, act: &Action<'_>) -> Result<(), ErrorRecord> {
+    if run.items("VM").iter().any(|it| !TYPES.contains(&&*it.type_name())) {
+        let fact = "The lab does not take the adapters of a host and of VMs in one list.";
+        return Err(ErrorRecord::gap("NotModelled", fact).hint("Pipe them in instead."));
+    }
     on_each_given(run, ("VM", param), &|run, host| {
         let only = run.takes("SwitchName").then(|| run.text("SwitchName")).flatten();
         let switches =

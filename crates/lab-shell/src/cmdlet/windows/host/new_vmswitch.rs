@@ -58,10 +58,10 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    if run.text("MinimumBandwidthMode").is_some_and(|mode| mode == "Weight")
+    if run.text("MinimumBandwidthMode").is_some_and(|mode| mode != "None")
         && run.value("SwitchType").is_some()
     {
-        run.gap("The lab reserves bandwidth only on external switches.", "This switch takes no weights.");
+        run.gap("The lab reserves bandwidth only on external switches.", "Leave -MinimumBandwidthMode out.");
     }
     on_each_host(run, "ComputerName", create)
 }
@@ -91,7 +91,7 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-/// On one plain adapter and without a mode, the host keeps its address on that adapter, as it always has in the lab.
+/// On one plain adapter and without a mode, the host keeps its address on that adapter.
 fn external(run: &Invocation<'_>, host: HostId, name: Name, members: Vec<NicId>) -> Command {
     let is_team = run.truth("EnableEmbeddedTeaming").unwrap_or(members.len() > 1);
     let (is_shared, mode) =

@@ -3,6 +3,7 @@
 use lab_cluster::settings::table;
 use lab_units::HostId;
 
+use super::edit::invalid_argument;
 use super::qos_entry::{NAME, NAMES, create, entries, on_host, parameter, parameters, remove};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{CIM, check_reachable, emit_named, on_each_host};
@@ -55,7 +56,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\n$WarningPreference = 'SilentlyContinue'\n(New-NetQosPolicy SMB -NetDirectPortMatchCondition 445 -PriorityValue8021Action 3).PriorityValue",
         output: "3",
     }],
-    run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| create(run, host, KEY, object))),
+    run: Run::Now(new),
 };
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -85,6 +86,14 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     }],
     run: Run::Now(|run| on_each_host(run, "CimSession", |run, host| remove(run, host, KEY, WHAT))),
 };
+
+fn new(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    if run.cmdlet.signature.iter().filter(|it| it.kind == Kind::Switch && run.flag(it.name)).count() > 1 {
+        let fact = "A policy matches one kind of traffic.";
+        return Err(invalid_argument("AmbiguousParameterSet", fact, "Make a policy for each."));
+    }
+    on_each_host(run, "CimSession", |run, host| create(run, host, KEY, object))
+}
 
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     check_reachable(run.world(), host)?;

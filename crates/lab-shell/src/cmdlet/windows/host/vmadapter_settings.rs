@@ -209,7 +209,15 @@ fn isolate(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .filter(|id| is_vlan && *id > 0)
         .map(|id| id.to_string())
         .unwrap_or_default();
-    on_each_endpoint(run, &|run, end| store_vlan(run, end, &vlan))
+    on_each_endpoint(run, &|run, end| {
+        if vlan.is_empty() && !run.world().vlan_setting(end).is_empty() {
+            run.gap(
+                "In the lab this also clears a VLAN from Set-VMNetworkAdapterVlan.",
+                "Set it again if the adapter needs it.",
+            );
+        }
+        store_vlan(run, end, &vlan)
+    })
 }
 
 /// Without a VM or a name, Windows lists the host's own virtual adapters too.
