@@ -1,7 +1,7 @@
 //! Tables: a header, dashes, rows.
 
-use super::MAX_WIDTH;
 use super::cell::{Align, length, wrapped};
+use super::{DEFAULT_WIDTH, MAX_WIDTH};
 
 /// The minimum width when columns are shrunk to fit.
 const MIN_WIDTH: usize = 3;
@@ -29,13 +29,13 @@ pub(crate) enum Overflow {
 pub(crate) struct Table {
     headings: Vec<Heading>,
     overflow: Overflow,
-    /// The longest text of each column so far.
+    /// The longest cell of each column so far.
     longest: Vec<usize>,
 }
 
 impl Table {
     pub(crate) fn new(headings: Vec<Heading>, overflow: Overflow) -> Table {
-        let longest = headings.iter().map(|heading| length(&heading.title)).collect();
+        let longest = vec![0; headings.len()];
         Table { headings, overflow, longest }
     }
 
@@ -50,7 +50,9 @@ impl Table {
     pub(super) fn widths(&self, console: usize) -> Vec<usize> {
         let console = console.clamp(1, MAX_WIDTH);
         let columns = self.headings.iter().zip(&self.longest);
-        let wanted = columns.map(|(heading, longest)| heading.width.unwrap_or(*longest).clamp(1, console));
+        let wanted = columns.map(|(heading, longest)| {
+            heading.width.unwrap_or(length(&heading.title).max(*longest)).clamp(1, console)
+        });
         if self.overflow == Overflow::CutWidest {
             return self.shrink_to_fit(wanted.take(console).collect(), console);
         }
@@ -64,8 +66,11 @@ impl Table {
 
     /// Columns whose titles cannot fit are left out from the right; then the widest are cut.
     fn shrink_to_fit(&self, mut widths: Vec<usize>, console: usize) -> Vec<usize> {
-        let least: Vec<usize> =
+        let mut least: Vec<usize> =
             self.headings.iter().map(|heading| length(&heading.title).max(MIN_WIDTH)).collect();
+        if console >= DEFAULT_WIDTH && total(&least) > console {
+            self.wrap_titles(&mut widths, &mut least, console);
+        }
         while widths.len() > 1 && total(&least[..widths.len()]) > console {
             widths.pop();
         }
@@ -79,6 +84,20 @@ impl Table {
             widths[at] = now.saturating_sub(over).max(least[at]).max(next).min(now - 1);
         }
         widths
+    }
+
+    /// Wraps the longest titles, if that makes room for every column.
+    fn wrap_titles(&self, widths: &mut [usize], least: &mut [usize], console: usize) {
+        let narrow: Vec<usize> = least
+            .iter()
+            .zip(&self.longest)
+            .map(|(title, cell)| title.div_ceil(2).max(*cell).clamp(MIN_WIDTH, *title))
+            .collect();
+        while total(&narrow) <= console && total(widths) > console {
+            let longest = (0..widths.len()).filter(|at| least[*at] > narrow[*at]).max_by_key(|at| least[*at]);
+            let Some(at) = longest else { break };
+            (widths[at], least[at]) = (narrow[at], narrow[at]);
+        }
     }
 
     /// Titles and dashes.

@@ -82,6 +82,13 @@ fn b2_a_percentage_is_the_weight_over_the_sum() {
 }
 
 #[test]
+fn c8_long_titles_leave_room_for_the_last_column() {
+    let lab = &mut lab(USUAL);
+    check(lab, "(Get-SmbMultichannelConnection | Out-String) -match 'Client RDMA'", "True");
+    check(lab, "(Get-VirtualDisk | Out-String) -match '33.33%'", "True");
+}
+
+#[test]
 fn c9_a_stored_setting_warns_once_and_outlasts_a_new_name() {
     let lab = &mut lab(BARE);
     check(lab, "Enable-NetAdapterRdma A", "WARNING: The setting NetAdapterRdma…");
