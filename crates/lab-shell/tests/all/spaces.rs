@@ -232,3 +232,10 @@ fn bad_input_changes_nothing() {
     }
     assert_eq!(lab.1.journal().len(), before);
 }
+
+#[test]
+fn the_resource_of_the_pool_leads_to_its_hidden_group() {
+    let script = "$pool = Get-ClusterResource 'Cluster Pool 1'; $group = $pool | Get-ClusterGroup
+        $group.State; $group.Name -eq $pool.OwnerGroup.Name";
+    check(&mut lab("Use-LabPreset s2d -Nodes 2"), script, "Online True");
+}

@@ -5,6 +5,7 @@ use lab_units::{Name, NodeId};
 use lab_world::World;
 
 use super::common::{CLUSTER, GroupRow, database, find_group_row, group_object, group_rows, node_name};
+use super::pool_resource;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::select_by_name;
 use crate::cmdlet::windows::host::vm_with_id;
@@ -57,6 +58,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             let group = value.member("OwnerGroup");
             let name = if group.is_true() { group.member("Name") } else { value.member("Name") };
             let name = if name.is_true() { name } else { value.clone() };
+            if let Some(hidden) = pool_resource::group(run.world(), database(run)?, &name.to_string()) {
+                run.emit(hidden);
+                return Ok(());
+            }
             vec![find_group_row(run.world(), database(run)?, &name.to_string())?]
         }
         (Some(_), Some(_)) | (None, _) => match run.text("VMId") {

@@ -5,10 +5,13 @@ use lab_cluster::Database;
 use lab_world::World;
 use lab_world::spaces::PoolState;
 
+use super::object_ref;
 use super::resource::{Resource, find_resource};
 use crate::cmdlet::windows::guid::{GuidKind, guid};
 use crate::cmdlet::windows::system::arguments::not_modelled;
 use crate::error::{Category, ErrorRecord};
+use crate::types::enums;
+use crate::value::Object;
 
 pub(crate) const NAME: &str = "Cluster Pool 1";
 pub(crate) const KIND: &str = "Storage Pool";
@@ -33,6 +36,18 @@ pub(super) fn resource(world: &World, database: &Database) -> Option<Resource> {
         in_maintenance: false,
         index: 0,
     })
+}
+
+/// The hidden group, if that is its name. It has no settings.
+pub(super) fn group(world: &World, database: &Database, name: &str) -> Option<Object> {
+    let pool = resource(world, database).filter(|it| it.owner_group.is(name))?;
+    let group = Object::new("ClusterGroup")
+        .with("Cluster", object_ref::cluster(world))
+        .with("OwnerNode", object_ref::node(world, pool.owner))
+        .with("State", enums::GROUP_STATE.value(pool.state))
+        .with("Name", pool.owner_group.as_str())
+        .with("Id", pool.owner_group.as_str());
+    Some(group)
 }
 
 /// A resource whose group is to be changed. For the pool, that would strike the core group.
