@@ -33,10 +33,17 @@ pub(super) const GET: Cmdlet<Run> = Cmdlet {
         Param::new("Noun", Kind::Text, "The part after the dash, with wildcards."),
         Param::new("Module", Kind::Text, "The module, such as FailoverClusters or Hyper-V."),
         Param::new("CommandType", Kind::Choice(&["Cmdlet", "Function"]), "Only this kind."),
+        Param::new("Syntax", Kind::Switch, "Shows only how each is called."),
     ],
     input: Input::Each,
     changes: false,
-    examples: &[Example { script: "(Get-Command -Verb Sort).Name", output: "Sort-Object" }],
+    examples: &[
+        Example { script: "(Get-Command -Verb Sort).Name", output: "Sort-Object" },
+        Example {
+            script: "function Add-One($To) { $To + 1 }\nGet-Command Add-One, Get-Alias -Syntax",
+            output: "Add-One [-To]\nGet-Alias [[-Name] <String>] [-Definition <String>] [<CommonParameters>]",
+        },
+    ],
     run: Run::Now(get),
 };
 
@@ -64,6 +71,12 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 let code = run.machine.frame.scope.function(name).filter(|_| cmdlet.is_none());
                 let parameters = parameters(run, name, cmdlet);
                 run.charge(8 * parameters.entries().len())?;
+                is_found = true;
+                if run.flag("Syntax") {
+                    let of_function = code.map(|code| super::comment_help::syntax(name, &code));
+                    run.emit(cmdlet.map(crate::help::syntax).or(of_function));
+                    continue;
+                }
                 let (synopsis, aliases) =
                     cmdlet.map(|cmdlet| (cmdlet.synopsis, cmdlet.aliases)).unwrap_or_default();
                 run.emit(
@@ -75,7 +88,6 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                         .with("Definition", code.as_ref().map(|code| Value::Str(code.block.text.clone())))
                         .with("ScriptBlock", code.map(Value::Block)),
                 );
-                is_found = true;
             }
         }
         if !is_found && !wanted.contains(['*', '?', '[']) {

@@ -22,6 +22,10 @@ static CLASS: Class = Class {
 #[derive(Debug)]
 struct Help(Vec<(String, String)>);
 
+pub(super) fn syntax(name: &str, code: &crate::eval::Code) -> String {
+    code.block.params.iter().fold(name.to_owned(), |line, param| line + " [-" + &param.variable.name + "]")
+}
+
 /// The help of the function or file of this name, if there is one.
 pub(super) fn find(run: &mut Invocation<'_>, name: &str) -> Result<Option<Value>, ErrorRecord> {
     let code = match run.machine.frame.scope.function(name) {
@@ -33,10 +37,7 @@ pub(super) fn find(run: &mut Invocation<'_>, name: &str) -> Result<Option<Value>
         None => return Ok(None),
     };
     run.charge(code.block.source.len() / 4)?;
-    let params: String =
-        code.block.params.iter().map(|param| format!(" [-{}]", param.variable.name)).collect();
-    let mut all =
-        vec![("NAME".to_owned(), name.to_owned()), ("SYNTAX".to_owned(), format!("{name}{params}"))];
+    let mut all = vec![("NAME".to_owned(), name.to_owned()), ("SYNTAX".to_owned(), syntax(name, &code))];
     all.extend(
         comments(&code.block)
             .into_iter()
