@@ -236,7 +236,10 @@ impl Running {
         let serves = |node: &NodeId| {
             let heard = self.networks.heard.get(node);
             let on = |network| heard.and_then(|heard| heard.get(network)).copied().unwrap_or_default();
-            let works = |network| on(network).contains(*node) && !on(network).contains(self.me);
+            // A node whose interface has failed too would hand the group straight back.
+            let has_failed =
+                |network: &NetworkId| self.db.interface(*network, *node) == InterfaceState::Failed;
+            let works = |it| on(it).contains(*node) && !on(it).contains(self.me) && !has_failed(it);
             self.networks.clients.iter().any(works)
         };
         if let Some(to) = self.candidates().without(self.me).iter().find(serves) {
