@@ -131,10 +131,10 @@ fn a7_a_member_drops_jumbo_frames_but_passes_heartbeats() {
 }
 
 #[test]
-fn a7_writes_stall_if_their_copies_are_dropped() {
+fn a7_writes_stall_only_if_every_channel_drops_their_copies() {
     let mut lab = Lab::usual(Ws2022);
     lab.run(Command::SetDiskLoad { vm: SQL1, rate: BitsPerSec::giga(1) });
-    for (host, adapter) in [(N1, "SMB1"), (N1, "SMB2"), (N2, "SMB1"), (N2, "SMB2")] {
+    for (host, adapter) in ["SMB1", "SMB2", "Management"].into_iter().flat_map(|it| [(N1, it), (N2, it)]) {
         assert_eq!(lab.vms[SQL1].disk_rate, BitsPerSec::giga(1));
         lab.change(host, adapter, Frame(9_014));
     }
@@ -167,4 +167,15 @@ fn a3_iscsi_in_a_guest_needs_its_vlan() {
     assert!(lab.vms[SQL1].san[0].told);
     set_vlan(&mut lab, sql1(), "30");
     assert!(!lab.vms[SQL1].san[0].told);
+}
+
+#[test]
+fn a7_a_migration_names_the_network_that_passes_its_data() {
+    let mut lab = Lab::usual(Ws2022);
+    for host in [N1, N2] {
+        lab.change(host, "SMB1", Frame(9_014));
+    }
+    lab.migrate();
+    let network = lab.migrations.values().next_back().unwrap().network;
+    assert_eq!(lab.networks[network].name.as_str(), "SMB2");
 }

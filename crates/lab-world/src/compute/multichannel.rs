@@ -48,6 +48,12 @@ impl World {
             let least_used = peers.min_by_key(|peer| all.iter().filter(|it| it.1 == *peer).count());
             all.extend(least_used.map(|peer| (own, peer)));
         }
+        // Assumed: SMB gives up a channel that loses its large frames, if it has another (facts: networks A7).
+        let passes_data =
+            |it: &(NicId, NicId)| !self.paths_of_channel(*it, 0, Some(SmbCategory::Default)).is_empty();
+        if self.is_converged() && all.iter().any(passes_data) {
+            all.retain(passes_data);
+        }
         let speed = |(own, peer): &(NicId, NicId)| self.speed_of(*own).min(self.speed_of(*peer));
         let best = all.iter().map(speed).max();
         all.retain(|it| Some(speed(it)) == best);
