@@ -223,7 +223,8 @@ impl World {
     /// The network that a switch on the host of a VM leads to; for a private or internal switch it is made when first needed.
     fn network_behind(&mut self, vm: VmId, switch: &Name) -> NetworkId {
         if let Some(uplink) = self.bound_adapter(self.vm_place(vm), switch) {
-            return self.network_of_teams(self.nics[uplink].network);
+            let wire = self.nics[uplink].network;
+            return self.converged().map_or(wire, |hooks| (hooks.network_of_guests)(self, wire));
         }
         let name = Name::from(format!("{switch} (virtual)"));
         let known = self

@@ -7,6 +7,7 @@ use std::net::Ipv4Addr;
 use lab_units::{Name, NetworkId, NicId};
 
 use super::Team;
+use super::vlans::UNTAGGED;
 use crate::limits::{MAX_NETWORKS, admit_count, admit_name};
 use crate::network::Subnet;
 use crate::network::connectivity::admit_address;
@@ -60,6 +61,19 @@ impl World {
             return network;
         }
         self.subnet_of_switch(network).and_then(|subnet| self.find_subnet(network, subnet)).unwrap_or(network)
+    }
+
+    /// Guests join the subnet of the physical switch if a machine uses it, and otherwise the first untagged one there.
+    pub(super) fn network_of_guests(&self, switch: NetworkId) -> NetworkId {
+        let own = self.first_with_subnet(switch);
+        let fits = |nic, network| {
+            network == own
+                || self.is_carried(network)
+                    && self.lan_of(network) == self.lan_of(own)
+                    && self.vlan_on_wire(nic) == Some(UNTAGGED)
+        };
+        let used = self.nics.iter().filter(|(id, nic)| nic.has_address() && fits(*id, nic.network));
+        used.map(|(_, nic)| nic.network).min_by_key(|it| (*it != own, *it)).unwrap_or(own)
     }
 
     /// The lab has no default gateways, so it goes by the name that a subnet has from its first adapter. An adapter that

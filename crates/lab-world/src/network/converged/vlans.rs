@@ -13,7 +13,7 @@ use crate::upkeep::edit::Owner;
 use crate::world::World;
 
 const LAST: u32 = 4_094;
-const UNTAGGED: u32 = 0;
+pub(super) const UNTAGGED: u32 = 0;
 
 fn ranges(list: &str) -> impl Iterator<Item = Option<RangeInclusive<u32>>> {
     list.split(',').map(|text| {
