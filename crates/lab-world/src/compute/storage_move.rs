@@ -161,7 +161,7 @@ impl World {
         self.compute_part().vms.set_home(vm, plan.home);
         self.move_drives_to_folder(vm);
         cx.emit_as_cause(Event::StorageMoved(vm));
-        self.on_limits_changed(cx);
+        self.schedule_rate_update(cx);
     }
 
     /// Discards the copy. The VM keeps its old files.

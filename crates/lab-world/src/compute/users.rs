@@ -39,6 +39,10 @@ impl World {
 
     /// Logs it if the users of a running VM have lost it, or have it back.
     pub(crate) fn watch_users(&mut self, vm: VmId, cx: &mut Cx<'_>) {
+        // The disk traffic of a VM starts and stops with it.
+        if self.vms.get(vm).is_some_and(|it| it.disk_load.0 > 0) {
+            self.schedule_rate_update(cx);
+        }
         if let Some(hooks) = self.converged() {
             (hooks.watch_vm)(self, vm, cx);
         }

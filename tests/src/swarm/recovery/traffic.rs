@@ -20,15 +20,19 @@ fn sum<'a>(shares: impl IntoIterator<Item = &'a PortShare>) -> u64 {
 }
 
 pub(super) fn check(world: &World) -> Result<(), Failure> {
+    let traffic = world.traffic();
+    check_rates(world, &traffic)?;
     if !world.is_converged() {
         return Ok(());
     }
-    let traffic = world.traffic();
     for host in world.hosts.ids() {
         world.nics.ids_of(host).try_for_each(|nic| check_port(world, &traffic, nic))?;
         check_limits(world, &traffic, host)?;
     }
-    check_minimums(world, &traffic)?;
+    check_minimums(world, &traffic)
+}
+
+fn check_rates(world: &World, traffic: &Traffic<'_>) -> Result<(), Failure> {
     let running = world.migrations.iter().filter(|(_, it)| it.ended.is_none());
     let loads = world.disk_loads().into_iter().map(|(vm, _)| (Sender::Load(vm), world.vms[vm].disk_rate));
     running.map(|(id, it)| (Sender::Migration(id), it.rate)).chain(loads).try_for_each(|(sender, rate)| {

@@ -259,9 +259,9 @@ impl World {
         }
     }
 
-    /// The traffic of a VM starts and stops with it. One that has begun to run on a host gets the next turn there.
+    /// A VM's test traffic starts and stops with it. One that has begun to run on a host gets the next turn there.
     pub(super) fn watch_vm_on_team(&mut self, vm: VmId, cx: &mut Cx<'_>) {
-        if !self.streams().is_empty() || self.vms.get(vm).is_some_and(|it| it.disk_load.0 > 0) {
+        if !self.streams().is_empty() {
             self.schedule_rate_update(cx);
         }
         let Some(host) = self.host_running(vm) else { return };
