@@ -34,6 +34,7 @@ fn runs_that_once_failed_recover() {
         (283, "test traffic between two virtual switches of one host"),
         (272, "a busy VM that is turned off"),
         (542, "two nodes that do not hear each other on the network of clients"),
+        (1_220, "a volume that fails during the blackout of a migration"),
         (2_171, "a busy VM whose files have moved"),
     ] {
         assert_eq!(run(seed).err().map(|stuck| stuck.scenario()), None, "{what}");

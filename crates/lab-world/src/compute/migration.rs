@@ -386,6 +386,10 @@ impl World {
         self.report_vm(vm, from, VmReport::MigratedAway, cx);
         self.follow_demand(vm, cx);
         self.on_moment(Moment::Announcement, cx);
+        // Its volume may have failed during the blackout.
+        if self.host_running(vm) == Some(to) && !self.reaches_disks(to, vm) {
+            self.recheck_disks_of(vm, to, cx);
+        }
         self.schedule_rate_update(cx);
     }
 
