@@ -200,9 +200,9 @@ impl World {
 
     pub(crate) fn add_guest_adapter(&mut self, vm: VmId, name: Name, switch: Name, cx: &mut Cx<'_>) {
         let Some(host) = self.vms[vm].guest else { return };
-        let (nic, network) = (self.nics.next_id(), self.network_behind(vm, &switch));
-        self.add_nic(NicSpec { host, network, name, address: None, client: true, sharing: true }, cx);
-        self.network_part().nics.change(nic).switch = Some(switch);
+        let network = self.network_behind(vm, &switch);
+        let spec = NicSpec { host, network, name, address: None, client: true, sharing: true };
+        self.add_nic_on(Some(switch), spec, cx);
     }
 
     pub(crate) fn connect_adapter(&mut self, id: NicId, switch: Name, cx: &mut Cx<'_>) {
