@@ -108,6 +108,21 @@ fn every_object_of_the_tree_has_details() {
 }
 
 #[test]
+fn an_lbfo_team_has_details_with_and_without_a_virtual_switch() {
+    let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2012R2), seed: 1 });
+    let mut shell = lab_shell::Shell::default();
+    shell.run("New-NetLbfoTeam Team1 -TeamMembers Heartbeat -CimSession HV1 -Confirm:$false", &mut session);
+    let team = ObjectRef::Switch(session.world().teams()[0].adapter);
+    assert_eq!(details(&session, team).expect("the stage selects it").kind, "Team");
+    assert!(actions(session.world(), team).iter().any(|it| it.label == "Unplug Heartbeat of HV1"));
+    shell.run(
+        "New-VMSwitch T -NetAdapterName Team1 -ComputerName HV1; Disable-LabNic HV1 Team1",
+        &mut session,
+    );
+    assert_eq!(details(&session, team).expect("it has a switch").state, "No uplink");
+}
+
+#[test]
 fn cut_power_marks_the_host_lost_and_offers_to_switch_it_on() {
     let mut session = two_nodes();
     let host = session.world().hosts.ids().next().expect("has hosts");

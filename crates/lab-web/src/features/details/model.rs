@@ -91,7 +91,9 @@ fn of_object(session: &Session, object: ObjectRef) -> Option<Details> {
         ObjectRef::Cable(nic) if has_no_cable(world, nic) => Some(teams::of_adapter(world, nic)),
         ObjectRef::Cable(nic) => Some(wiring::of_cable(world, nic)),
         ObjectRef::StorageCable(host) => Some(wiring::of_storage_cable(world, host)),
-        ObjectRef::Switch(nic) => wiring::of_switch(world, nic),
+        // On the stage it also stands for an LBFO team without a virtual switch.
+        ObjectRef::Switch(nic) => wiring::of_switch(world, nic)
+            .or_else(|| has_no_cable(world, nic).then(|| teams::of_adapter(world, nic))),
         ObjectRef::Witness(id) => of_witness(&world.about(Some(id))),
         ObjectRef::Cluster(id) => of_cluster(&world.about(Some(id))),
         ObjectRef::Service(id) => world.services.get(id).map(|service| of_service(world, service)),

@@ -42,7 +42,9 @@ fn storage_cable_mark(world: &World, host: HostId) -> (Mark, &'static str) {
 
 fn switch_mark(world: &World, uplink: NicId) -> (Mark, &'static str) {
     let is_on = world.hosts[world.nics[uplink].host].power != Power::Off;
-    if let Some(team) = world.team_with(uplink).filter(|_| is_on) {
+    if let Some(team) =
+        world.team_with(uplink).filter(|it| is_on && (it.is_embedded() || world.nics[uplink].enabled))
+    {
         return teams::team_mark(team);
     }
     match link_mark(world, uplink) {

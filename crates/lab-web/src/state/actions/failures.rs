@@ -31,11 +31,8 @@ pub(super) fn failures(world: &World, object: ObjectRef) -> Vec<Action> {
         ObjectRef::Vm(vm) => of_vm(world, vm),
         ObjectRef::Service(service) => of_service(world, &world.services[service]),
         ObjectRef::Cable(nic) => vec![unplug(world, nic)],
-        ObjectRef::Switch(nic) => switch_on(world, nic)
-            .into_iter()
-            .flat_map(|_| cables_under(world, nic))
-            .map(|it| unplug(world, it))
-            .collect(),
+        ObjectRef::Switch(nic) if switch_on(world, nic).is_none() && !has_no_cable(world, nic) => Vec::new(),
+        ObjectRef::Switch(nic) => cables_under(world, nic).into_iter().map(|it| unplug(world, it)).collect(),
         ObjectRef::StorageCable(host) => {
             let fault = Fault { name: STORAGE_CABLE_FAULT, struck: FaultTarget::Host(host) };
             vec![breaks(
