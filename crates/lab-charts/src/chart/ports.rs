@@ -59,7 +59,7 @@ impl Ports {
             add(&port.name, "", "free".into(), port.free());
         }
         for (vm, gets, wants) in &self.starved {
-            add("", "", format!("{vm} storage lacks"), wants.saturating_sub(*gets));
+            add("", "", format!("{vm} storage shortfall"), wants.saturating_sub(*gets));
         }
         table
     }

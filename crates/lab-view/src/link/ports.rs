@@ -52,7 +52,7 @@ pub fn of_migration(world: &World, id: MigrationId) -> Option<PortsView> {
     view.limits.extend(hosts.into_iter().flat_map(|host| smb_limits(world, host)));
     let is_limited = hosts.iter().any(|it| world.smb_limit(*it, SmbCategory::LiveMigration).is_some());
     if is_limited && migration.transport != Transport::Smb {
-        view.limits.push("This migration does not use SMB, so no limit of SMB holds it back.".into());
+        view.limits.push("This migration does not use SMB, so SMB limits do not apply.".into());
     }
     Some(view).filter(|it| !it.ports.is_empty())
 }
@@ -203,7 +203,7 @@ fn smb_limits(world: &World, host: HostId) -> impl Iterator<Item = String> {
             SmbCategory::LiveMigration => "live migration over SMB",
         };
         let by =
-            if world.own_smb_limit(host, category) == Some(limit) { "" } else { ", as the cluster has set" };
+            if world.own_smb_limit(host, category) == Some(limit) { "" } else { " (set by the cluster)" };
         Some(format!("{} limits {what} to {}{by}.", world.host_name(host), rate(limit.0)))
     })
 }

@@ -43,7 +43,7 @@ pub(super) fn member_mark(team: &Team, member: NicId) -> (Mark, &'static str) {
     match team.state_of(member) {
         MemberState::Active => (Mark::Ok, "active"),
         MemberState::Standby => (Mark::Off, "standby"),
-        MemberState::Waiting => (Mark::Moving, "about to return"),
+        MemberState::Waiting => (Mark::Moving, "waiting to rejoin"),
         MemberState::Failed => (Mark::Bad, "no link"),
     }
 }
@@ -157,7 +157,7 @@ fn uses(world: &World, id: NetworkId) -> Option<String> {
         ("live migration", role != NetworkRole::None && cluster.migration_networks.contains(&id)),
     ];
     let used: Vec<String> = all.iter().filter(|it| it.1).map(|it| it.0.to_owned()).collect();
-    Some(listed(&used, "nothing of the cluster"))
+    Some(listed(&used, "no cluster traffic"))
 }
 
 fn of_team(world: &World, team: &Team) -> Properties {

@@ -244,7 +244,7 @@ pub(super) static MIGRATION: Wizard = Wizard {
         let now = cluster.map(|its| &its.migration_networks).filter(|ticked| !ticked.is_empty());
         let now = now.map(|ticked| ticked.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join("\n"));
         let words = if world.is_converged() {
-            "SMB uses all the fastest at once; otherwise the first one that works is used. None ticked: the cluster chooses."
+            "SMB uses all the fastest networks at once. Without SMB, the first one that works is used. None ticked: the cluster chooses."
         } else {
             "Memory is copied over the first one that works, in this order. None ticked: the cluster chooses."
         };

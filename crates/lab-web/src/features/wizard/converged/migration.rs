@@ -53,7 +53,7 @@ fn effect(world: &World, entries: &Entries) -> String {
         (Err(_), _) => String::new(),
         _ if !entries.is("smb") => "Without SMB, a migration uses one port and ignores the limit.".into(),
         (Ok(own), Some(lower)) if own.is_none_or(|it| lower < it) => {
-            format!("The cluster has a limit of its own, which holds: {}.", rate(lower.0))
+            format!("The cluster's own limit of {} applies instead.", rate(lower.0))
         }
         (Ok(None), _) => "Without a limit, migrations can fill the ports and slow storage down.".into(),
         (Ok(Some(own)), _) => format!(
