@@ -91,6 +91,7 @@ fn the_whole_course_is_the_course_page_and_any_choice_from_it_fits_a_qr_code() {
         |set: &LessonSet| Pack::of_set(set, SITE).and_then(|pack| pack.address(1)).expect("it has a link");
     assert_eq!(address(&set), "https://lab.example/lab/#learn");
     set.reorder(0, 1);
-    assert!(address(&set).len() < 800, "{}", address(&set).len());
+    // A longer code is too fine to be read from a projector.
+    assert!(address(&set).len() <= 1_000, "{}", address(&set).len());
     assert_eq!(LessonSet::read(&address(&set)), Ok(set));
 }
