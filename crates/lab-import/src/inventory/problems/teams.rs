@@ -152,7 +152,7 @@ pub(super) fn frames_too_large(cluster: &Cluster<'_>) -> Vec<Problem> {
         .collect()
 }
 
-/// Facts: networks X5. Only its name says that an adapter is meant for SMB.
+/// Facts: networks X5. SMB adapters are recognised by their names alone.
 pub(super) fn smb_on_one_member(cluster: &Cluster<'_>) -> Vec<Problem> {
     let is_for_smb =
         |it: &&Row| ["smb", "storage"].iter().any(|word| it.text("name").to_lowercase().contains(word));

@@ -145,7 +145,7 @@ impl World {
         self.switching.is_used
     }
 
-    /// Divides the ports anew, after a change to a limit or to the traffic under it.
+    /// Recomputes the rates after a change to a limit or to the traffic under it.
     pub(crate) fn on_limits_changed(&mut self, cx: &mut Cx<'_>) {
         if self.is_converged() {
             self.schedule_rate_update(cx);
