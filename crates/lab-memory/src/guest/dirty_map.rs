@@ -336,7 +336,8 @@ impl Batch<'_> {
     }
 
     /// Reads every cache line in order. Many migrations at once evict each other's maps, and the processor fetches
-    /// lines in order several times as fast as at random.
+    /// lines in order several times as fast as at random. Inlined, it makes a whole copy 1.7 times as slow.
+    #[inline(never)]
     fn load_into_cache(&self) {
         let touch =
             |seen, chunk: &&mut Chunk| chunk.chunks_exact(LINE_WORDS).fold(seen, |seen, line| seen | line[0]);
