@@ -19,7 +19,7 @@ impl World {
             // A virtual switch hands packets to its guests one after the other. This also keeps the instants of a
             // regroup short.
             let queued = self.vm_of(receiver).map_or(0, |_| 100 * u64::from(node.0));
-            let network = self.network_from(outlet?, receiver)?;
+            let network = self.network_from(outlet.as_ref()?, receiver)?;
             Some((receiver, self.networks[network].latency + SimDuration::from_nanos(queued)))
         };
         let mut arrivals = to.iter().filter_map(arrival).peekable();
@@ -72,7 +72,7 @@ impl World {
             if self.is_paused(to) {
                 self.hold_while_paused(Due::Deliver { to, from, message: Box::new(message.clone()), sender });
             } else if !self.would_ignore(to, from, message)
-                && match outlet {
+                && match &outlet {
                     Some(outlet) => self.network_from(outlet, to).is_some(),
                     None => self.reaches_after_eviction(sender, to),
                 }

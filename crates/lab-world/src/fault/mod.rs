@@ -217,6 +217,10 @@ impl World {
         self.faults.iter().any(|fault| fault.struck == struck && fault.name == name)
     }
 
+    pub(crate) fn has_adapter_faults(&self) -> bool {
+        self.faults.iter().any(|fault| matches!(fault.struck, FaultTarget::Nic(_)))
+    }
+
     /// True if this NIC can send.
     pub(crate) fn sends(&self, nic: NicId) -> bool {
         !self.has_fault(nic_mute::KIND.name, FaultTarget::Nic(nic))

@@ -14,7 +14,7 @@ use crate::event::Event;
 use crate::guest_os::Port;
 use crate::refusal::{ClusterRefusal, Quantity, Refusal};
 use crate::route::{Loss, Route};
-use crate::state::NetworkRole;
+use crate::state::{Host, NetworkRole, Power};
 use crate::timing;
 use crate::world::{Cx, World};
 
@@ -30,6 +30,8 @@ pub(crate) struct Outlet {
     host: HostId,
     network: NetworkId,
     port: Port,
+    /// Nothing on the network is broken or virtual, so every physical host with power and an adapter there is reached.
+    is_clear: bool,
 }
 
 /// A host at its end of a network.
@@ -310,7 +312,7 @@ impl World {
         let (latency, loss) = (network.latency, self.loss(key));
         let route = self.network_part().routes.entry(key).or_insert_with(|| Route::new(latency, window));
         if route.change(cx.now(), delay, window, loss) {
-            self.watch_route(key, cx);
+            watch_route(route, key, loss, cx);
         }
     }
 
@@ -319,26 +321,13 @@ impl World {
         let loss = self.loss(key);
         let Some(route) = self.network_part().routes.get_mut(&key) else { return };
         if route.change(cx.now(), None, route.window(), loss) {
-            self.watch_route(key, cx);
+            watch_route(route, key, loss, cx);
         }
     }
 
     /// Which beats of a route its network loses.
     fn loss(&self, (listener, speaker, network): RouteKey) -> Loss {
         Loss::new(self.seed, network, speaker, listener, self.networks[network].loss_permille)
-    }
-
-    /// Schedules a wake-up for the route's next change, or at once if the listener does not know of the last one yet.
-    fn watch_route(&mut self, key: RouteKey, cx: &mut Cx<'_>) {
-        let (host, peer, network) = key;
-        let loss = self.loss(key);
-        let route = self.network_part().routes.get_mut(&key).expect("it was just changed");
-        route.generation += 1;
-        let generation = route.generation;
-        let next = if route.up == route.told { route.next(cx.now(), loss) } else { Some(cx.now()) };
-        if let Some(at) = next {
-            cx.at(at, Due::Route { host, peer, network, generation });
-        }
     }
 
     /// The longest time until a node notices that another one is silent, on the routes there are.
@@ -367,7 +356,7 @@ impl World {
         let (up, news) = (route.up, route.up != route.told);
         let silent = route.heard.map_or(SimDuration::ZERO, |heard| now.since(heard));
         route.told = up;
-        self.watch_route(key, cx);
+        watch_route(route, key, loss, cx);
         if news {
             self.report_route(key, up, silent, cx);
         }
@@ -415,12 +404,27 @@ impl World {
 
     /// The network that a node tries first, with its port. `None` if the node has no port on any cluster network.
     pub(crate) fn outlet(&self, host: HostId) -> Option<Outlet> {
-        self.find_network(host, |network| Some(Outlet { host, network, port: self.port(host, network)? }))
+        self.find_network(host, |network| {
+            let (port, wire) = (self.port(host, network)?, &self.networks[network]);
+            let is_plain = self.vm_of(host).is_none() && !self.is_converged() && !self.has_adapter_faults();
+            let is_clear = is_plain && wire.carries_addresses() && wire.cuts.is_empty();
+            Some(Outlet { host, network, port, is_clear })
+        })
     }
 
     /// [`Self::working_network`] for one of many receivers.
-    pub(crate) fn network_from(&self, outlet: Outlet, to: HostId) -> Option<NetworkId> {
-        let Outlet { host, network, port } = outlet;
+    #[inline]
+    pub(crate) fn network_from(&self, outlet: &Outlet, to: HostId) -> Option<NetworkId> {
+        let is_on = |machine: &Host| machine.guest.is_none() && machine.power != Power::Off;
+        let is_reached = outlet.is_clear
+            && self.hosts.get(to).is_some_and(is_on)
+            && self.nics.on(to, outlet.network).is_some();
+        if is_reached { Some(outlet.network) } else { self.network_by_ports(outlet, to) }
+    }
+
+    #[inline(never)]
+    fn network_by_ports(&self, outlet: &Outlet, to: HostId) -> Option<NetworkId> {
+        let Outlet { host, network, port, .. } = *outlet;
         let works = self.port(to, network).is_some_and(|to| port.reaches(to, &self.networks[network]));
         if works { Some(network) } else { self.working_network(host, to) }
     }
@@ -458,6 +462,15 @@ impl World {
     }
 }
 
+/// Schedules a wake-up for the route's next change, or at once if the listener does not know of the last one yet.
+fn watch_route(route: &mut Route, (host, peer, network): RouteKey, loss: Loss, cx: &mut Cx<'_>) {
+    route.generation += 1;
+    let next = if route.up == route.told { route.next(cx.now(), loss) } else { Some(cx.now()) };
+    if let Some(at) = next {
+        cx.at(at, Due::Route { host, peer, network, generation: route.generation });
+    }
+}
+
 pub(crate) fn is_named_for_storage(network: &Name) -> bool {
     let name = network.as_str().to_ascii_lowercase();
     ["iscsi", "storage"].iter().any(|word| name.contains(word))
@@ -473,7 +486,7 @@ fn pairs<'a>(these: &'a [HostId], those: &'a [HostId]) -> impl Iterator<Item = (
 }
 
 /// The length of the prefix in `10.0.1.0/24`; 24 by default.
-fn prefix_of(subnet: &str) -> u32 {
+pub(super) fn prefix_of(subnet: &str) -> u32 {
     let said = subnet.split_once('/').and_then(|(_, bits)| bits.parse().ok());
     said.filter(|bits| (1..=32).contains(bits)).unwrap_or(24)
 }
@@ -489,7 +502,7 @@ pub(crate) fn admit_address(text: &str, subnet: bool) -> Result<(), Refusal> {
 }
 
 /// The bits of an IPv4 address.
-fn bits_of(address: &str) -> Option<u32> {
+pub(super) fn bits_of(address: &str) -> Option<u32> {
     let mut bytes = address.split('.').map(|byte| byte.parse::<u8>().ok());
     let mut byte = || bytes.next().flatten();
     let four = [byte()?, byte()?, byte()?, byte()?];

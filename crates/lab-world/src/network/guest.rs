@@ -52,7 +52,7 @@ impl World {
         self.port_of(machine, self.nic_on(machine, network)?)
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn port_of(&self, machine: HostId, nic: NicId) -> Option<Port> {
         let is_guest = self.hosts.get(machine).filter(|state| state.power != Power::Off)?.guest.is_some();
         let plain = Port {
@@ -120,9 +120,11 @@ impl World {
 
     /// True if the adapter and its network work, be that a virtual switch or a wire.
     pub fn has_link(&self, id: NicId) -> bool {
-        let network = &self.networks[self.nics[id].network];
-        if network.is_virtual {
-            !network.down && self.nics[id].enabled
+        let nic = &self.nics[id];
+        let network = &self.networks[nic.network];
+        let is_sound_cable = nic.switch.is_none() && !self.is_converged() && !self.has_adapter_faults();
+        if network.is_virtual || is_sound_cable {
+            !network.down && nic.enabled
         } else {
             self.is_wired(id) && !self.is_unplugged(id)
         }

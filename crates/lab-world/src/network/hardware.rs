@@ -8,7 +8,7 @@ use lab_units::{BitsPerSec, HostId, Name, NicId};
 use crate::command::{NetworkSpec, NicSpec};
 use crate::event::Event;
 use crate::limits::{MAX_NETWORKS, admit_count, admit_name, admit_range};
-use crate::network::connectivity::admit_address;
+use crate::network::connectivity::{admit_address, bits_of, prefix_of};
 use crate::refusal::{Quantity, Refusal};
 use crate::state::{Network, Nic};
 use crate::world::{Cx, World};
@@ -102,13 +102,21 @@ impl World {
         self.on_paths_of_hosts_changed(&[host], cx);
     }
 
-    /// The next address of a subnet that nobody has, from .11 on: `10.0.1.0/24` gives `10.0.1.11`.
+    /// The next address of a subnet that nobody has, from .11 on: `10.0.1.0/24` gives `10.0.1.11`. Once the subnet is
+    /// full, it is an automatic private address (RFC 3927).
     pub(crate) fn free_address(&self, network: lab_units::NetworkId) -> Name {
         let subnet = self.networks[network].subnet.as_str();
-        let stem =
-            subnet.split('/').next().and_then(|base| base.rsplit_once('.')).map_or(subnet, |(stem, _)| stem);
-        (11_u32..)
-            .map(|last| Name::from(format!("{stem}.{last}")))
+        let written = subnet.split('/').next().and_then(bits_of).unwrap_or_default();
+        let mask = u32::MAX << (32 - prefix_of(subnet));
+        let (first, broadcast) = ((written & mask).saturating_add(1), written | !mask);
+        let preferred = first.max(written & !0xff | 11);
+        (preferred..broadcast)
+            .chain(first..broadcast)
+            .chain(u32::from_be_bytes([169, 254, 1, 1])..)
+            .map(|bits| {
+                let [a, b, c, d] = bits.to_be_bytes();
+                Name::from(format!("{a}.{b}.{c}.{d}"))
+            })
             .find(|address| self.nics.values().all(|nic| nic.address != *address))
             .expect("numbers do not run out")
     }
