@@ -116,6 +116,8 @@ pub enum Due {
     Upkeep(crate::upkeep::UpkeepDue),
     /// A storage job or a timer of Storage Spaces Direct may have ended.
     Spaces,
+    /// Windows tries a read of a reservation again, which it has held since then.
+    HeldRead { host: HostId, run: u32, lun: LunId, since: SimTime },
 }
 
 impl Due {
@@ -128,6 +130,7 @@ impl Due {
             | Self::ServiceTimer { host, .. }
             | Self::Deliver { to: host, .. }
             | Self::DiskReply { host, .. }
+            | Self::HeldRead { host, .. }
             | Self::Answer { host, .. }
             | Self::Route { host, .. }
             | Self::React { host, .. }

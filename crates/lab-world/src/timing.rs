@@ -44,6 +44,14 @@ pub const CRITICAL_LIMIT: SimDuration = SimDuration::from_secs(30 * 60);
 pub const MIRROR: SimDuration = SimDuration::from_secs(2);
 /// Storage that does not answer for this long is given up. Assumed: the disk time-out Windows sets.
 pub const DISK_TIMEOUT: SimDuration = SimDuration::from_secs(60);
+/// How long the iSCSI initiator holds requests without MPIO: MaxRequestHoldTime (facts: storage §1).
+pub(crate) const REQUEST_HOLD: SimDuration = SimDuration::from_secs(60);
+/// The same for each path with MPIO: LinkDownTime (facts: storage §1).
+pub(crate) const LINK_DOWN: SimDuration = SimDuration::from_secs(15);
+/// How long MPIO keeps a disk without a path: PDORemovePeriod (facts: storage §1). Assumed for all of Fibre Channel.
+pub(crate) const DISK_REMOVAL: SimDuration = SimDuration::from_secs(20);
+/// How often a held request is tried again. Assumed.
+pub(crate) const REQUEST_RETRY: SimDuration = SimDuration::from_secs(1);
 /// A node's CSV access mode is logged this long after a change. Assumed.
 pub const CSV_SETTLE: SimDuration = SimDuration::from_millis(20);
 /// The throughput of one LUN: its commands wait in one queue (S3-07). Assumed.

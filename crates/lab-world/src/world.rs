@@ -1,6 +1,6 @@
 //! The World as a model of the engine, and the dispatch of due entries. Commands dispatch themselves; see `command`.
 
-use lab_cluster::Timer;
+use lab_cluster::{DiskCommand, Timer};
 use lab_kernel::{Digest, Model, SimDuration, SimTime};
 use lab_units::{HostId, Name};
 
@@ -103,6 +103,9 @@ impl World {
             Due::DiskReply { host, run, lun, command, reply } => {
                 let input = lab_cluster::Input::Disk { lun, command: *command, reply: *reply };
                 self.feed_run(host, run, input, cx);
+            }
+            Due::HeldRead { host, run, lun, since } => {
+                self.send_to_disk((host, run), lun, DiskCommand::ReadReservation, since, cx)
             }
             Due::Answer { host, run, input } => self.feed_run(host, run, *input, cx),
             Due::Route { host, peer, network, generation } => {

@@ -38,7 +38,8 @@ impl World {
 
         Some(Adapter {
             enabled: open.is_some(),
-            works: open.is_some_and(|nic| self.gets_through(nic)),
+            // A missing VLAN shows only in the heartbeats (facts: networks A4, A6).
+            works: open.is_some_and(|nic| self.has_link(nic)),
             clients: role == NetworkRole::ClusterAndClient,
         })
     }

@@ -404,11 +404,7 @@ impl World {
         match out {
             Output::Send { to, message } => self.send(host, NodeSet::of(to), message, cx),
             Output::Broadcast { to, message } => self.send(host, to, message, cx),
-            Output::Disk { lun, command } => {
-                let reply = self.disk_reply(host, lun, &command, cx);
-                let (command, reply) = (Box::new(command), Box::new(reply));
-                cx.after(timing::STORAGE_ANSWER, Due::DiskReply { host, run, lun, command, reply });
-            }
+            Output::Disk { lun, command } => self.send_to_disk((host, run), lun, command, cx.now(), cx),
             Output::Share(command) => {
                 let input = Box::new(Input::Share(self.share_reply(host, command)));
                 cx.after(timing::STORAGE_ANSWER, Due::Answer { host, run, input });

@@ -9,6 +9,7 @@ use super::traffic::{Direction, Flows, Sender, port};
 use crate::converged::{Connection, Endpoint, STANDARD_FRAME, SmbCategory, Stream};
 use crate::share::{Class, Flow, weighted};
 use crate::spaces::Paths;
+use crate::state::VmHome;
 use crate::world::World;
 
 const UNLIMITED: BitsPerSec = BitsPerSec(u64::MAX >> 8);
@@ -105,6 +106,11 @@ impl World {
             is_smb.then(|| self.smb_link(self.nics[nic].host, SmbCategory::VirtualMachine, direction)),
         );
         Some(links)
+    }
+
+    /// True if every path to the files drops the frames of a write, although small commands pass (facts: networks A7).
+    pub(crate) fn drops_writes(&self, host: HostId, home: VmHome) -> bool {
+        self.has_jumbo_frames() && self.paths_to_home(host, home, Direction::Out).is_empty()
     }
 
     /// Adds the limits and the test traffic.

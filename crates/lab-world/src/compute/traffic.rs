@@ -84,6 +84,10 @@ impl World {
     }
 
     pub(crate) fn update_rates(&mut self, cx: &mut Cx<'_>) {
+        // With jumbo frames, any change of channels can open or close the way to a disk.
+        if self.has_jumbo_frames() {
+            self.recheck_vm_disks(&|_| true, None, cx);
+        }
         *self.compute_part().shares_due = false;
         let copies =
             self.migrations.values().rev().any(|migration| migration.state == MigrationState::Running);
@@ -229,9 +233,11 @@ impl World {
     /// The links between a host and a VM's files: its own paths, or the network to a CSV's coordinator and
     /// the paths from there (facts: storage §6, redirected I/O). Empty if no path is open.
     fn paths_to_storage(&self, host: HostId, home: VmHome, direction: Direction) -> Vec<Vec<u32>> {
-        if !self.reaches_home(host, home) {
-            return Vec::new();
-        }
+        if self.reaches_home(host, home) { self.paths_to_home(host, home, direction) } else { Vec::new() }
+    }
+
+    /// The same for a host that has access to the files.
+    pub(super) fn paths_to_home(&self, host: HostId, home: VmHome, direction: Direction) -> Paths {
         let (lun, csv) = match home {
             VmHome::Local(_) => return vec![vec![self.storage_link(host)]],
             VmHome::Lun(lun) => (lun, None),

@@ -50,7 +50,7 @@ impl World {
     }
 
     /// Checks the VMs whose storage location is concerned, and those to which this LUN is passed through.
-    fn recheck_vm_disks(
+    pub(super) fn recheck_vm_disks(
         &mut self,
         is_concerned: &dyn Fn(VmHome) -> bool,
         passed: Option<LunId>,

@@ -34,6 +34,8 @@ refusals! {
             rule "facts: networks T7";
         LbfoUnsupported(team: Name) => "This version cannot attach a virtual switch to an LBFO team such as {team}.",
             remedy "Remove the team and give its members to New-VMSwitch.", rule "facts: networks T7";
+        LbfoBeforeUpgrade(team: Name) => "The new version does not support a virtual switch on the LBFO team {team}.",
+            remedy "Replace both by a switch with embedded teaming first.", rule "facts: networks T7";
         NoEmbeddedTeam(adapter: Name) => "{adapter} is not a virtual adapter on a switch with embedded teaming.",
             remedy "Map only such adapters.", rule "facts: networks A2";
         VlanUnfit(text: Name) => "'{text}' does not name VLANs.",

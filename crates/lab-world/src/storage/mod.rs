@@ -4,6 +4,7 @@ pub(crate) mod backup;
 mod csvfs;
 pub(crate) mod disk;
 mod hardware;
+mod held_reads;
 mod initiator;
 mod letters;
 mod maintenance;

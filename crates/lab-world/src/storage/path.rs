@@ -74,14 +74,15 @@ impl World {
 
     /// True if a VM stored on `home` can do I/O from `host`: direct, or through the CSV's coordinator.
     pub fn reaches_home(&self, host: HostId, home: VmHome) -> bool {
-        match home {
+        let has_access = match home {
             VmHome::Local(owner) => owner == host && self.hosts[host].power != Power::Off,
             VmHome::Lun(lun) => {
                 let has = !self.clustered(lun) || self.luns[lun].mounted.contains(&host);
                 has && self.may_write(host, lun)
             }
             VmHome::Csv(csv) => self.reaches_csv(host, csv),
-        }
+        };
+        has_access && self.converged().is_none_or(|hooks| !(hooks.drops_writes)(self, host, home))
     }
 
     /// True if a VM stored on `home` could continue on `host`. A CSV that is paused while it changes its coordinator

@@ -79,6 +79,7 @@ impl World {
         if machine.features.contains(&Feature::FailoverClustering) && !machine.edition.clusters(era) {
             return Err(Refusal::EditionLacksFeature { edition: machine.edition.title(), era });
         }
+        self.converged().map_or(Ok(()), |hooks| (hooks.admit_upgrade)(self, host, era))?;
         let Some(node) = self.node_of(host) else { return Ok(()) };
         let database = self.database().ok_or(Refusal::ClusterNotAnswering)?;
         self.admit_version(host, era, database.era)?;

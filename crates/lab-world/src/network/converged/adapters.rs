@@ -48,6 +48,10 @@ impl World {
         .unwrap_or(STANDARD_FRAME)
     }
 
+    pub(crate) fn has_jumbo_frames(&self) -> bool {
+        self.switching.options.values().any(|it| it.frame > Some(STANDARD_FRAME))
+    }
+
     pub(super) fn own_adapter(&self, host: HostId, nic: NicId) -> Result<&Nic, Refusal> {
         let nic = self.nics.get(nic).ok_or(Refusal::Gone)?;
         if nic.host == host { Ok(nic) } else { Err(Refusal::NicOfOtherHost) }

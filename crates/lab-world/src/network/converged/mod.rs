@@ -26,7 +26,7 @@ pub use adapters::{AdapterChange, AdapterOptions, STANDARD_FRAME};
 pub use bandwidth::{Bandwidth, BandwidthChange, Reservation, SMB_LIMIT_FEATURE, SmbCategory};
 pub use edit::{ExternalSwitch, NetworkEdit};
 use lab_units::map::Map;
-use lab_units::{BitsPerSec, HostId, Name, NetworkId, NicId, VmId};
+use lab_units::{BitsPerSec, HostId, Name, NetworkId, NicId, VmId, WindowsVersion};
 pub use layout::{AdapterPlan, Layout};
 pub(crate) use members::Connection;
 pub use members::{Algorithm, Endpoint, MemberState, Team, TeamMode, TeamStatus};
@@ -36,6 +36,7 @@ pub use vlans::vlan_ids;
 
 use crate::refusal::Refusal;
 use crate::spaces::Paths;
+use crate::state::VmHome;
 use crate::traffic::{Direction, Flows};
 use crate::upkeep::edit::Edit;
 use crate::world::{Cx, World};
@@ -80,6 +81,7 @@ pub(crate) struct Hooks {
     pub(crate) admit: fn(&World, &Edit) -> Result<(), Refusal>,
     pub(crate) admit_plain_switch: fn(&World, NicId) -> Result<(), Refusal>,
     pub(crate) admit_free_adapter: fn(&World, NicId) -> Result<(), Refusal>,
+    pub(crate) admit_upgrade: fn(&World, HostId, WindowsVersion) -> Result<(), Refusal>,
     pub(crate) validate: fn(&World, &[HostId], &mut Vec<crate::state::Finding>),
     pub(crate) edit: fn(&mut World, Edit, &mut Cx<'_>),
     pub(crate) watch_teams: fn(&mut World, &mut Cx<'_>),
@@ -98,6 +100,7 @@ pub(crate) struct Hooks {
     pub(crate) speed: fn(&World, NicId) -> BitsPerSec,
     pub(crate) connect: fn(&World, NicId, NicId, u32, Option<SmbCategory>) -> Paths,
     pub(crate) to_array: fn(&World, NicId, Direction, bool) -> Option<Vec<u32>>,
+    pub(crate) drops_writes: fn(&World, HostId, VmHome) -> bool,
     pub(crate) complete: fn(&World, &mut Flows),
     pub(crate) share: fn(&World, &Flows) -> Vec<BitsPerSec>,
 }
@@ -110,6 +113,7 @@ pub fn install() {
         admit: World::admit_converged,
         admit_plain_switch: World::admit_plain_switch,
         admit_free_adapter: World::admit_free_adapter,
+        admit_upgrade: World::admit_switches_in,
         validate: crate::validate::converged::refine,
         edit: World::edit_converged,
         watch_teams: World::watch_teams,
@@ -128,6 +132,7 @@ pub fn install() {
         speed: World::link_speed,
         connect: World::paths_between,
         to_array: World::links_to_array,
+        drops_writes: World::drops_writes,
         complete: World::complete_flows,
         share: World::share_by_weight,
     });

@@ -1,7 +1,7 @@
 //! Virtual switches that take their adapters over, and the host's own virtual adapters (facts: networks T4, T7, A1).
 
 use lab_cluster::host_rules;
-use lab_units::{HostId, Name, NicId};
+use lab_units::{HostId, Name, NicId, WindowsVersion};
 
 use super::{Algorithm, Bandwidth, ExternalSwitch, Reservation, Team};
 use crate::command::{NicSpec, SwitchKind, SwitchSpec};
@@ -71,6 +71,16 @@ impl World {
             (false, true) if !allows_lbfo => Err(NetworkRefusal::LbfoDeprecated(nic.name.clone()).into()),
             (false, false) => Err(NetworkRefusal::LbfoUnsupported(nic.name.clone()).into()),
             _ => Ok(()),
+        }
+    }
+
+    /// No source says what becomes of a switch on an LBFO team in a version that has none (facts: networks T7).
+    pub(super) fn admit_switches_in(&self, host: HostId, era: WindowsVersion) -> Result<(), Refusal> {
+        let rules = host_rules(era);
+        let team = self.hosts[host].switches.iter().find_map(|it| self.team_under(it)?.lbfo_name.clone());
+        match team.filter(|_| !rules.switch_on_lbfo && !rules.may_force_switch_on_lbfo) {
+            Some(team) => Err(NetworkRefusal::LbfoBeforeUpgrade(team).into()),
+            None => Ok(()),
         }
     }
 

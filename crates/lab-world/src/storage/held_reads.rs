@@ -1,0 +1,51 @@
+//! Windows holds disk requests for a while when their array stops answering, so a short outage fails no disk (facts:
+//! storage §1).
+//!
+//! Only the cluster's periodic read of a reservation is held, because that is how it notices a lost disk. A read can be
+//! answered late without harm.
+
+use lab_cluster::{DiskCommand, DiskReply};
+use lab_kernel::{SimDuration, SimTime};
+use lab_units::{HostId, LunId};
+
+use crate::command::{ArrayKind, Feature};
+use crate::due::Due;
+use crate::timing;
+use crate::world::{Cx, World};
+
+impl World {
+    /// Carries out a command that the cluster service sent at `since`, or tries it again later.
+    pub(crate) fn send_to_disk(
+        &mut self,
+        (host, run): (HostId, u32),
+        lun: LunId,
+        command: DiskCommand,
+        since: SimTime,
+        cx: &mut Cx<'_>,
+    ) {
+        let reply = self.disk_reply(host, lun, &command, cx);
+        let is_unanswered = matches!((&command, &reply), (DiskCommand::ReadReservation, DiskReply::NoPath));
+        if is_unanswered && self.hold_time(host, lun).is_some_and(|hold| cx.now() < since + hold) {
+            cx.after(timing::REQUEST_RETRY, Due::HeldRead { host, run, lun, since });
+        } else {
+            let (command, reply) = (Box::new(command), Box::new(reply));
+            cx.after(timing::STORAGE_ANSWER, Due::DiskReply { host, run, lun, command, reply });
+        }
+    }
+
+    /// Simplified: nothing is held while another node reaches the array, so the disk fails over at once.
+    fn hold_time(&self, host: HostId, lun: LunId) -> Option<SimDuration> {
+        let array = self.luns.get(lun)?.array;
+        let is_on_array = self.vhd_of(lun).is_none() && !self.is_virtual_disk(lun);
+        if !is_on_array || self.node_hosts().any(|node| self.reaches_array(node, array)) {
+            return None;
+        }
+        let has_mpio = self.hosts.get(host)?.features.contains(&Feature::MultipathIo);
+        match self.arrays[array].kind {
+            ArrayKind::Iscsi if has_mpio => Some(timing::LINK_DOWN + timing::DISK_REMOVAL),
+            ArrayKind::Iscsi => Some(timing::REQUEST_HOLD),
+            ArrayKind::FibreChannel => Some(timing::DISK_REMOVAL),
+            ArrayKind::Smb => None,
+        }
+    }
+}
