@@ -50,6 +50,12 @@ pub(crate) fn binding_error(id: &'static str, message: String) -> ErrorRecord {
         .exception("System.Management.Automation.ParameterBindingException")
 }
 
+pub(crate) fn missing(parameter: &str) -> ErrorRecord {
+    let message =
+        format!("Cannot process command because of one or more missing mandatory parameters: {parameter}.");
+    binding_error("MissingMandatoryParameter", message)
+}
+
 /// The values of a cmdlet's parameters for one run.
 #[derive(Clone, Debug)]
 pub(crate) struct Bound {

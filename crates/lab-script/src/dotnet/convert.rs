@@ -1,8 +1,9 @@
-//! `[Convert]` and `[BitConverter]`.
+//! `[Convert]`.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
+use super::text::byte_array;
 use super::{Call, Class, Outcome, Type, basics, computed, index, lists, method, numbers};
 use crate::ops::format::formatted;
 use crate::ops::operands;
@@ -25,7 +26,7 @@ pub(super) static CONVERT: Class =
             }),
             method("ToChar", 1, 1, cast),
             method("ToDateTime", 1, 2, cast),
-            method("ToHexString", 1, 1, |c| to_hex(c, "")),
+            method("ToHexString", 1, 1, to_hex),
             method("ToString", 1, 2, to_text),
             method("ToByte", 1, 2, to_number),
             method("ToSByte", 1, 2, to_number),
@@ -41,24 +42,6 @@ pub(super) static CONVERT: Class =
         ],
         ..Class::new("System.Convert")
     };
-
-pub(super) static BIT_CONVERTER: Class = Class {
-    statics: &[
-        computed("IsLittleEndian", |_| Ok(true.into())),
-        method("GetBytes", 1, 1, |c| match c.arg(0).whole() {
-            Some((width, number)) => byte_array(c, &number.to_le_bytes()[..width.bits() as usize / 8]),
-            None => byte_array(c, &c.float(0)?.to_le_bytes()),
-        }),
-        method("ToString", 1, 1, |c| to_hex(c, "-")),
-        method("ToInt16", 1, 2, |c| from_bytes(c, Width::Int16)),
-        method("ToInt32", 1, 2, |c| from_bytes(c, Width::Int32)),
-        method("ToInt64", 1, 2, |c| from_bytes(c, Width::Int64)),
-        method("ToUInt16", 1, 2, |c| from_bytes(c, Width::UInt16)),
-        method("ToUInt32", 1, 2, |c| from_bytes(c, Width::UInt32)),
-        method("ToUInt64", 1, 2, |c| from_bytes(c, Width::UInt64)),
-    ],
-    ..Class::new("System.BitConverter")
-};
 
 /// The type after the `To` in the method's name.
 fn target(call: &Call<'_>) -> Type {
@@ -111,27 +94,10 @@ fn bytes(call: &mut Call<'_>) -> Outcome<Vec<u8>> {
     bytes.ok_or_else(|| call.unfit(0, "System.Byte[]"))
 }
 
-fn byte_array(call: &mut Call<'_>, bytes: &[u8]) -> Outcome {
-    call.meter.charge(bytes.len() as u64)?;
-    Ok(lists::typed(
-        Type::known("byte[]"),
-        bytes.iter().map(|byte| Width::Byte.wrapped((*byte).into())).collect(),
-    ))
-}
-
-fn from_bytes(call: &mut Call<'_>, width: Width) -> Outcome {
+fn to_hex(call: &mut Call<'_>) -> Outcome {
     let bytes = bytes(call)?;
-    let part = usize::try_from(call.int(1)?)
-        .ok()
-        .and_then(|start| bytes.get(start..)?.get(..width.bits() as usize / 8));
-    let part = part.ok_or_else(|| call.throws("System.ArgumentOutOfRangeException", index::OUT_OF_RANGE))?;
-    Ok(width.wrapped(part.iter().rfold(0, |bits, byte| (bits << 8) | i128::from(*byte))))
-}
-
-fn to_hex(call: &mut Call<'_>, between: &str) -> Outcome {
-    let bytes = bytes(call)?;
-    call.meter.text(bytes.len() * (2 + between.len()))?;
-    Ok(bytes.iter().map(|byte| format!("{byte:02X}")).collect::<Vec<_>>().join(between).into())
+    call.meter.text(bytes.len() * 2)?;
+    Ok(bytes.iter().map(|byte| format!("{byte:02X}")).collect::<String>().into())
 }
 
 fn from_hex(call: &mut Call<'_>) -> Outcome {
@@ -140,7 +106,7 @@ fn from_hex(call: &mut Call<'_>) -> Outcome {
         (0..text.len()).step_by(2).map(|at| u8::from_str_radix(text.get(at..at + 2)?, 16).ok()).collect();
     let bytes =
         bytes.ok_or_else(|| call.throws("System.FormatException", "The input is not a valid hex string."))?;
-    byte_array(call, &bytes)
+    byte_array(&bytes, call)
 }
 
 fn from_base64(call: &mut Call<'_>) -> Outcome {
@@ -148,5 +114,5 @@ fn from_base64(call: &mut Call<'_>) -> Outcome {
                padding characters, or an illegal character among the padding characters.";
     let text: String = call.text(0).split_whitespace().collect();
     let bytes = STANDARD.decode(text).map_err(|_| call.throws("System.FormatException", why))?;
-    byte_array(call, &bytes)
+    byte_array(&bytes, call)
 }

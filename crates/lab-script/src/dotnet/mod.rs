@@ -43,14 +43,8 @@ type Outcome<T = crate::Value> = Result<T, crate::ErrorRecord>;
 
 /// Every class, the most used ones first.
 fn classes() -> impl Iterator<Item = &'static Class> {
-    static OTHERS: &[&Class] = &[
-        &math::MATH,
-        &arrays::ARRAY,
-        &convert::CONVERT,
-        &convert::BIT_CONVERTER,
-        &enums::ENUM,
-        &basics::NOTE_PROPERTY,
-    ];
+    static OTHERS: &[&Class] =
+        &[&math::MATH, &arrays::ARRAY, &convert::CONVERT, &enums::ENUM, &basics::NOTE_PROPERTY];
     let families = [
         basics::ALL,
         OTHERS,

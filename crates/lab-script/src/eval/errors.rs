@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::stream::{Action, Sink, Stream, handle_of};
 use super::{Machine, Stop};
+use crate::dotnet::RUNTIME;
 use crate::dotnet::{self, Type};
 use crate::error::{Category, Ends, ErrorRecord, Thrown};
 use crate::lex::Span;
@@ -12,8 +13,6 @@ use crate::value::{Object, Value};
 
 pub(crate) const RECORD: &str = "System.Management.Automation.ErrorRecord";
 const STOPPED: &str = "System.Management.Automation.ActionPreferenceStopException";
-const RUNTIME: &str = "System.Management.Automation.RuntimeException";
-
 /// `$MaximumErrorCount`.
 const MAX_ERROR_COUNT: usize = 256;
 

@@ -366,11 +366,7 @@ fn argument_error(id: &'static str, message: String, exception: &'static str) ->
 }
 
 fn missing(param: &Parameter) -> ErrorRecord {
-    let message = format!(
-        "Cannot process command because of one or more missing mandatory parameters: {}.",
-        param.variable.name
-    );
-    binding_error("MissingMandatoryParameter", message)
+    crate::bind::missing(&param.variable.name)
         .hint("Pass the value, or give the parameter a default instead of Mandatory.")
 }
 

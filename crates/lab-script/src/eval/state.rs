@@ -1,6 +1,7 @@
 //! The state that an interpreter keeps between scripts.
 
 use crate::dotnet::{ACTION_PREFERENCE, CONFIRM_IMPACT};
+use crate::files::path::HOME;
 use std::any::Any;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
@@ -17,8 +18,6 @@ use crate::meter::{DEFAULT_STEP_LIMIT, Meter};
 use crate::parse::ast::Key;
 use crate::suggest::nearest_command;
 use crate::value::{List, Map, Shared, Value, same_name};
-
-const HOME: &str = r"C:\Users\Administrator";
 
 const ENVIRONMENT: &[(&str, &str)] = &[
     ("ALLUSERSPROFILE", r"C:\ProgramData"),

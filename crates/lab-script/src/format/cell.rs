@@ -17,7 +17,7 @@ pub(crate) enum Align {
 impl Align {
     /// The alignment of a column that starts with this value.
     pub(crate) fn of(value: &Value) -> Align {
-        if is_number(value) || matches!(value, Value::Bool(_) | Value::Word(_)) {
+        if value.is_number() || matches!(value, Value::Bool(_) | Value::Word(_)) {
             Align::Right
         } else {
             Align::Left
@@ -43,23 +43,6 @@ impl Align {
             _ => line.chars().take(kept).chain(['…']).collect(),
         }
     }
-}
-
-pub(crate) fn is_number(value: &Value) -> bool {
-    const OTHERS: &[&str] = &[
-        "Decimal",
-        "Single",
-        "Byte",
-        "SByte",
-        "Int16",
-        "Int64",
-        "UInt16",
-        "UInt32",
-        "UInt64",
-        "Numerics.BigInteger",
-    ];
-    matches!(value, Value::Int(_) | Value::Float(_))
-        || value.type_name().strip_prefix("System.").is_some_and(|name| OTHERS.contains(&name))
 }
 
 pub(super) fn length(text: &str) -> usize {

@@ -1,6 +1,6 @@
 //! The default display of a value.
 
-use super::cell::{Align, is_number};
+use super::cell::Align;
 use super::table::Heading;
 use super::view::{Column, Shape, View, plain};
 use crate::dotnet;
@@ -72,7 +72,7 @@ pub(crate) fn is_plain(value: &Value) -> bool {
             true
         }
         Value::Object(object) => object.borrow().properties().is_empty(),
-        Value::Native(native) => is_number(value) || native.class().properties.is_empty(),
+        Value::Native(native) => native.class().properties.is_empty(),
         _ => true,
     }
 }
@@ -154,7 +154,7 @@ fn shown_properties(value: &Value) -> Vec<(String, Value)> {
 
 /// In a view only numbers are right-aligned.
 fn view_field(column: &'static Column, first: &Value) -> Field {
-    let align = if is_number(&column.of(first)) { Align::Right } else { Align::Left };
+    let align = if column.of(first).is_number() { Align::Right } else { Align::Left };
     Field { column: Some(column), ..Field::new(column.title, align, None) }
 }
 

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use super::Case;
+use super::operands;
 use crate::dotnet::text::regex::{self, Regex};
 use crate::dotnet::text::{append, strings};
 use crate::meter::Meter;
@@ -32,13 +33,6 @@ pub(crate) fn matches(
     let regex = Regex::of(pattern, case, meter)?;
     let all = regex.find(text, usize::MAX, meter)?;
     all.iter().map(|found| Ok((found.whole.clone(), regex.object(text, Some(found), meter)?))).collect()
-}
-
-/// Unlike in a pipeline, null is an operand: the empty text.
-fn operands(value: &Value, meter: &mut Meter) -> Result<Vec<Value>, ErrorRecord> {
-    let items = if value.is_null() { vec![Value::Null] } else { value.clone().into_items() };
-    meter.charge(items.len() as u64)?;
-    Ok(items)
 }
 
 fn bad_operand(id: impl Into<Cow<'static, str>>, message: String) -> ErrorRecord {

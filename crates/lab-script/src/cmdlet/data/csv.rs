@@ -6,9 +6,10 @@ use std::str::Chars;
 
 use super::find::matching;
 use super::table::{Table, cell_text};
-use super::{APPEND, Done, ENCODING, FORCE, INPUT, NO_CLOBBER, PATH, TEXTS, push, save, settled_input};
+use super::{APPEND, Done, ENCODING, FORCE, INPUT, NO_CLOBBER, PATH, TEXTS, save, settled_input};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::dotnet::text::append;
 use crate::error::{Category, ErrorRecord};
 use crate::eval::Stop;
 use crate::files::{failure, io_error};
@@ -157,7 +158,7 @@ fn lines(
                 other => other != "never",
             };
             let text = if is_quoted { lab_text::csv::quote(&text) } else { text };
-            push(&mut line, &text, run.meter())?;
+            append(&mut line, &text, run.meter())?;
             line.push(delimiter);
         }
         line.pop();

@@ -1,10 +1,11 @@
 //! Objects as a web page. Values are escaped; what the script gives as HTML is not.
 
 use super::table::{Table, cell_text};
-use super::{Done, INPUT, TEXTS, push, settled_input};
+use super::{Done, INPUT, TEXTS, settled_input};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::objects::selector::{resolved, selectors};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::dotnet::text::{append, html_encode};
 use crate::eval::Stop;
 use crate::value::{Value, same_name};
 
@@ -82,10 +83,11 @@ fn start_page(run: &mut Invocation<'_>) -> Done {
     run.emit("<head>");
     let title = run.value("Head").is_none().then(|| run.text("Title").unwrap_or("HTML TABLE"));
     let tags = [
-        run.text("Charset").map(|name| format!("<meta charset=\"{}\">", escaped(name))),
-        title.map(|title| format!("<title>{}</title>", escaped(title))),
-        run.text("CssUri")
-            .map(|uri| format!("<link rel=\"stylesheet\" type=\"text/css\" href=\"{}\" />", escaped(uri))),
+        run.text("Charset").map(|name| format!("<meta charset=\"{}\">", html_encode(name))),
+        title.map(|title| format!("<title>{}</title>", html_encode(title))),
+        run.text("CssUri").map(|uri| {
+            format!("<link rel=\"stylesheet\" type=\"text/css\" href=\"{}\" />", html_encode(uri))
+        }),
     ];
     emit_given(run, "Head");
     for tag in tags.into_iter().flatten() {
@@ -122,23 +124,8 @@ fn emit_list(run: &mut Invocation<'_>, table: &Table) -> Done {
 fn emit_row(run: &mut Invocation<'_>, tag: &str, cells: &mut dyn Iterator<Item = String>) -> Done {
     let mut row = String::new();
     for cell in cells {
-        push(&mut row, &format!("<{tag}>{}</{tag}>", escaped(&cell)), run.meter())?;
+        append(&mut row, &format!("<{tag}>{}</{tag}>", html_encode(&cell)), run.meter())?;
     }
     run.emit(format!("<tr>{row}</tr>"));
     Ok(())
-}
-
-fn escaped(text: &str) -> String {
-    let mut html = String::new();
-    for c in text.chars() {
-        match c {
-            '&' => html.push_str("&amp;"),
-            '<' => html.push_str("&lt;"),
-            '>' => html.push_str("&gt;"),
-            '"' => html.push_str("&quot;"),
-            '\'' | '\u{a0}'..='\u{ff}' => html.push_str(&format!("&#{};", u32::from(c))),
-            _ => html.push(c),
-        }
-    }
-    html
 }

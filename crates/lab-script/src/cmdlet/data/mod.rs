@@ -12,8 +12,10 @@ mod paths;
 mod registry;
 mod table;
 
+use crate::bind::missing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Invocation};
+use crate::dotnet::text::append;
 use crate::error::{Category, ErrorRecord};
 use crate::eval::Stop;
 use crate::files::Files;
@@ -137,17 +139,9 @@ fn unrolled(values: &[Value], meter: &mut Meter) -> Result<Vec<Value>, ErrorReco
 fn lines_text(values: &[Value], end: &str, meter: &mut Meter) -> Result<String, ErrorRecord> {
     let mut text = String::new();
     for value in unrolled(values, meter)? {
-        push(&mut text, &(table::cell_text(&value) + end), meter)?;
+        append(&mut text, &(table::cell_text(&value) + end), meter)?;
     }
     Ok(text)
-}
-
-/// Adds to a text that must not grow too long, and charges only for what is new.
-fn push(text: &mut String, more: &str, meter: &mut Meter) -> Done {
-    let whole = text.len() + more.len();
-    meter.text(if whole > MAX_TEXT_BYTES { whole } else { more.len() })?;
-    text.push_str(more);
-    Ok(())
 }
 
 fn delimiter(run: &Invocation<'_>, default: char) -> Result<char, ErrorRecord> {
@@ -159,12 +153,6 @@ fn delimiter(run: &Invocation<'_>, default: char) -> Result<char, ErrorRecord> {
         );
         ErrorRecord::mistake(Category::InvalidArgument, "CannotConvertArgumentNoMessage", message)
     })
-}
-
-fn missing(parameter: &str) -> ErrorRecord {
-    let message =
-        format!("Cannot process command because of one or more missing mandatory parameters: {parameter}.");
-    ErrorRecord::mistake(Category::InvalidArgument, "MissingMandatoryParameter", message)
 }
 
 /// Files are always UTF-8 here, but a word that names no encoding would fail on Windows.

@@ -184,7 +184,7 @@ async fn measure(run: &mut Invocation<'_>) -> Result<(), Stop> {
     if let Some(block) = run.block("Expression") {
         run.call(&block, run.variable("_")).await?;
     }
-    run.emit(crate::value::TimeSpan::from_nanos((run.now().0 - start.0).saturating_mul(100)));
+    run.emit(crate::value::TimeSpan::from_ticks(run.now().0 - start.0));
     Ok(())
 }
 

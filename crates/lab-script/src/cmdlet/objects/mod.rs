@@ -12,6 +12,7 @@ mod sort;
 
 use super::{Cmdlet, Invocation};
 use crate::bind::binding_error;
+use crate::bind::missing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::error::{Category, ErrorRecord};
 use crate::ops::{Case, like};
@@ -83,12 +84,6 @@ fn text_of(run: &mut Invocation<'_>, value: &Value) -> Result<String, ErrorRecor
     let text = value.to_string();
     run.meter().text(text.len())?;
     Ok(text)
-}
-
-fn missing(name: &str) -> ErrorRecord {
-    let message =
-        format!("Cannot process command because of one or more missing mandatory parameters: {name}.");
-    binding_error("MissingMandatoryParameter", message)
 }
 
 fn null_given(name: &str) -> ErrorRecord {

@@ -10,7 +10,6 @@ use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Phase, Run};
 use crate::dotnet;
 use crate::error::{Category, ErrorRecord};
 use crate::eval::Stop;
-use crate::format::cell::is_number;
 use crate::format::default_view;
 use crate::value::number::to_count;
 use crate::value::{Object, Value};
@@ -236,7 +235,7 @@ fn not_expanded(id: &'static str, message: String) -> ErrorRecord {
 }
 
 fn is_new(run: &mut Invocation<'_>, item: &Value) -> Result<bool, ErrorRecord> {
-    let kind = if is_number(item) { "".into() } else { item.type_name() };
+    let kind = if item.is_number() { "".into() } else { item.type_name() };
     let mut identity = format!("{kind}\u{1e}{}", text_of(run, item)?);
     if matches!(item, Value::Object(_) | Value::Date(_)) {
         for (name, value) in dotnet::properties(item) {

@@ -20,6 +20,7 @@ use std::rc::Rc;
 
 pub(crate) use character::CHAR;
 pub(crate) use string::STRING;
+pub(crate) use web::html_encode;
 
 use super::{Call, Class, Native, Type};
 use crate::meter::{MAX_TEXT_BYTES, Meter};
@@ -83,7 +84,7 @@ pub(crate) fn strings(items: Vec<Value>) -> Value {
     array("string[]", items)
 }
 
-fn byte_array(bytes: &[u8], call: &mut Call<'_>) -> MethodResult {
+pub(super) fn byte_array(bytes: &[u8], call: &mut Call<'_>) -> MethodResult {
     call.meter.charge(bytes.len() as u64)?;
     Ok(array("byte[]", bytes.iter().map(|byte| Value::Whole(Width::Byte, i64::from(*byte))).collect()))
 }

@@ -153,7 +153,7 @@ fn unescape(text: &str) -> String {
 const ENTITIES: &[(char, &str)] =
     &[('<', "lt"), ('>', "gt"), ('&', "amp"), ('"', "quot"), ('\'', "apos"), ('\u{a0}', "nbsp")];
 
-fn html_encode(text: &str) -> String {
+pub(crate) fn html_encode(text: &str) -> String {
     let encoded = |c: char| match ENTITIES.iter().find(|(known, _)| *known == c) {
         _ if matches!(c, '\'' | '\u{a0}'..='ÿ') => format!("&#{};", u32::from(c)),
         Some((_, name)) => format!("&{name};"),
