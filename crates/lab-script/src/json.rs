@@ -38,6 +38,7 @@ pub(crate) struct Json {
     pub(crate) text: String,
     pub(crate) is_truncated: bool,
     pub(crate) has_date: bool,
+    pub(crate) has_code: bool,
 }
 
 /// The value as JSON; containers deeper than `depth` become their text.
@@ -47,12 +48,20 @@ pub(crate) fn to_json(
     depth: u16,
     meter: &mut Meter,
 ) -> Result<Json, ErrorRecord> {
-    let mut writer =
-        Writer { text: String::new(), layout, words, depth, is_truncated: false, has_date: false, meter };
+    let mut writer = Writer {
+        text: String::new(),
+        layout,
+        words,
+        depth,
+        is_truncated: false,
+        has_date: false,
+        has_code: false,
+        meter,
+    };
     writer.value(value, 0)?;
-    let Writer { text, is_truncated, has_date, .. } = writer;
+    let Writer { text, is_truncated, has_date, has_code, .. } = writer;
     meter.text(text.len())?;
-    Ok(Json { text, is_truncated, has_date })
+    Ok(Json { text, is_truncated, has_date, has_code })
 }
 
 impl Value {
@@ -97,6 +106,7 @@ struct Writer<'m> {
     depth: u16,
     is_truncated: bool,
     has_date: bool,
+    has_code: bool,
     meter: &'m mut Meter,
 }
 
@@ -120,7 +130,10 @@ impl Writer<'_> {
             Value::Native(native) if ["System.Guid", "System.Uri"].contains(&native.class().name) => {
                 self.string(&value.to_string())
             }
-            Value::Char(_) | Value::Type(_) | Value::Block(_) => self.string(&value.to_string()),
+            Value::Char(_) | Value::Type(_) | Value::Block(_) => {
+                self.has_code |= matches!(value, Value::Block(_));
+                self.string(&value.to_string());
+            }
             Value::Word(word) if self.words == Words::Numbers => {
                 self.text.push_str(&word.number().to_string())
             }

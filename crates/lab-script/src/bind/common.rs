@@ -1,8 +1,6 @@
 //! The parameters that every cmdlet and advanced function has.
 
-use std::borrow::Cow;
-
-use super::signature::{CHANGING, COMMON, PREFERENCE, PREFERENCES, Param};
+use super::signature::{CHANGING, COMMON, Param};
 use super::{RawArgument, conversion_error, convert, has_prefix};
 use crate::error::ErrorRecord;
 use crate::eval::Machine;
@@ -31,8 +29,8 @@ impl Common {
         if self.get(param.name).is_some() {
             return Err(super::given_twice(param));
         }
-        let value = convert(&named_preference(param, raw), param.kind)
-            .map_err(|why| conversion_error(command, param, &why).at(raw.span))?;
+        let value =
+            convert(raw, param.kind).map_err(|why| conversion_error(command, param, &why).at(raw.span))?;
         self.0.push((param.name, value));
         Ok(())
     }
@@ -40,17 +38,5 @@ impl Common {
     /// The action for a stream's messages: the parameter decides, otherwise the preference variable.
     pub(crate) fn action(&self, stream: Stream, machine: &Machine) -> Action {
         self.get(stream.preference().0).map_or_else(|| machine.preference(stream), Action::of)
-    }
-}
-
-/// `-ErrorAction 0` is short for SilentlyContinue.
-fn named_preference<'r>(param: &Param, raw: &'r RawArgument) -> Cow<'r, RawArgument> {
-    let number = match raw.value {
-        Value::Int(number) if param.kind == PREFERENCE => usize::try_from(number).ok(),
-        _ => None,
-    };
-    match number.and_then(|number| PREFERENCES.get(number)) {
-        Some(name) => Cow::Owned(RawArgument::plain((*name).into(), raw.span)),
-        None => Cow::Borrowed(raw),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::signature::Kind;
+use super::signature::{COLOURS, Kind, PREFERENCES};
 use crate::lex::Span;
 use crate::value::number::{to_bool, to_float, to_int, to_rate, to_time_span};
 use crate::value::{Value, same_name};
@@ -81,7 +81,8 @@ pub(crate) fn convert(raw: &RawArgument, kind: Kind) -> Result<Value, Conversion
         },
         Kind::Choice(allowed) => {
             let given = text(raw, value).ok_or_else(misfit)?;
-            match allowed.iter().find(|word| same_name(word, &given)) {
+            match allowed.iter().find(|word| same_name(word, &given)).or_else(|| abbreviated(allowed, &given))
+            {
                 Some(word) => Ok(Value::from(*word)),
                 None => Err(ConversionError::NotInSet { shown: given, allowed }),
             }
@@ -95,6 +96,15 @@ pub(crate) fn convert(raw: &RawArgument, kind: Kind) -> Result<Value, Conversion
         }
         _ => Ok(converted),
     }
+}
+
+/// `-ErrorAction 0` or `Silent`. Of other enumerations the lab may lack words, so it cannot tell what is meant.
+fn abbreviated(words: &'static [&'static str], given: &str) -> Option<&'static &'static str> {
+    if words != PREFERENCES && words != COLOURS {
+        return None;
+    }
+    let mut begun = words.iter().filter(|word| super::has_prefix(word, given));
+    begun.next().filter(|_| begun.next().is_none()).or_else(|| words.get(given.parse::<usize>().ok()?))
 }
 
 fn convert_list(raw: &RawArgument, of: Kind) -> Result<Value, ConversionError> {

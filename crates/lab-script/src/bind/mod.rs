@@ -63,6 +63,8 @@ pub(crate) struct Bound {
     pub(crate) common: Common,
     /// The path was given as -LiteralPath, so it is no pattern.
     pub(crate) is_literal: bool,
+    /// A parameter, and the block that computes it from each piped object (about_Script_Blocks, "delay-bind").
+    pub(crate) delayed: Option<(&'static str, Rc<crate::eval::Code>)>,
 }
 
 impl Bound {
@@ -169,8 +171,12 @@ pub(crate) fn bind(
     arguments: Vec<Argument>,
     host: &dyn Host,
 ) -> Result<Bound, ErrorRecord> {
-    let mut bound =
-        Bound { values: vec![None; cmdlet.signature.len()], common: Common::default(), is_literal: false };
+    let mut bound = Bound {
+        values: vec![None; cmdlet.signature.len()],
+        common: Common::default(),
+        is_literal: false,
+        delayed: None,
+    };
     let mut loose = Vec::new();
     let mut arguments = arguments.into_iter().peekable();
     while let Some(argument) = arguments.next() {
@@ -274,6 +280,9 @@ fn set(cmdlet: &Cmdlet, bound: &mut Bound, param: &Param, raw: &RawArgument) -> 
     };
     let value =
         convert(raw, param.kind).map_err(|why| conversion_error(cmdlet.name, param, &why).at(raw.span))?;
+    if let (Value::Block(code), "ChildPath" | "Destination" | "NewName") = (&raw.value, param.name) {
+        bound.delayed = Some((param.name, code.clone()));
+    }
     match bound.values[at].replace(value) {
         Some(_) => Err(given_twice(param)),
         None => Ok(()),

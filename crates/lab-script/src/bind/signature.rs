@@ -188,6 +188,26 @@ impl Param {
 pub(crate) const PREFERENCES: &[&str] = &["SilentlyContinue", "Stop", "Continue", "Inquire", "Ignore"];
 pub(crate) const PREFERENCE: Kind = Kind::Choice(PREFERENCES);
 
+/// The colours of a Windows console, by their numbers.
+pub(crate) const COLOURS: &[&str] = &[
+    "Black",
+    "DarkBlue",
+    "DarkGreen",
+    "DarkCyan",
+    "DarkRed",
+    "DarkMagenta",
+    "DarkYellow",
+    "Gray",
+    "DarkGray",
+    "Blue",
+    "Green",
+    "Cyan",
+    "Red",
+    "Magenta",
+    "Yellow",
+    "White",
+];
+
 /// Parameters every cmdlet has.
 pub const COMMON: &[Param] = &[
     Param::new(

@@ -285,7 +285,7 @@ impl<'i> Invocation<'i> {
 
     /// Sets `$LASTEXITCODE`, as a program does.
     pub fn set_exit_code(&mut self, code: i64) {
-        self.machine.frame.scope.set_exit_code(code.into());
+        self.machine.set_exit_code(code);
     }
 
     /// Gives a variable another value until the returned guard is dropped.

@@ -4,7 +4,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
 use super::text::byte_array;
-use super::{Call, Class, Outcome, Type, basics, computed, index, lists, method, numbers};
+use super::{Call, Class, Outcome, Type, basics, method, numbers};
 use crate::ops::format::formatted;
 use crate::ops::operands;
 use crate::value::number::to_int;

@@ -34,7 +34,7 @@ const LACKING: &[(&str, &str)] = &[
     ("FunctionInfo", "CommandType Definition Noun Parameters ParameterSets ScriptBlock ScriptContents Verb"),
     ("Exception", "ErrorRecord HResult Source StackTrace TargetSite"),
     (
-        "FileSystemInfo FileInfo DirectoryInfo",
+        "FileInfo DirectoryInfo",
         "AppendText Attributes CopyTo Create CreateSubdirectory CreateText CreationTime CreationTimeUtc Delete \
          Directory EnumerateDirectories EnumerateFiles GetAccessControl GetDirectories GetFiles GetFileSystemInfos \
          IsReadOnly LastAccessTime LastAccessTimeUtc LastWriteTimeUtc MoveTo Open OpenRead OpenText OpenWrite \
@@ -70,6 +70,8 @@ const OF_VERSION_TABLE: &str = "BuildVersion CLRVersion PSCompatibleVersions PSR
 pub(crate) fn lacks_member(value: &Value, name: &str) -> bool {
     match value {
         Value::Null | Value::Word(_) => false,
+        // Compare-Object -PassThru and Get-Content add these to plain values.
+        Value::Str(_) | Value::Int(_) if is_among("ReadCount SideIndicator", name) => true,
         Value::Object(object) if object.borrow().is_custom() || object.borrow().is_absent(name) => false,
         Value::Map(map) if is_among(OF_VERSION_TABLE, name) => {
             map.borrow().get(&"PSEdition".into()).is_some()

@@ -28,8 +28,8 @@ pub(super) static MATH: Class = Class {
         method("Abs", 1, 1, |c| {
             if c.float(0)? < 0.0 { unary(UnaryOp::Minus, &c.arg(0), c.meter) } else { number(c, 0) }
         }),
-        method("Max", 2, 2, |c| Ok(in_order(number(c, 0)?, number(c, 1)?).1)),
-        method("Min", 2, 2, |c| Ok(in_order(number(c, 0)?, number(c, 1)?).0)),
+        method("Max", 2, 2, |c| Ok(min_and_max(c)?.1)),
+        method("Min", 2, 2, |c| Ok(min_and_max(c)?.0)),
         method("Clamp", 3, 3, clamp),
         method("Sign", 1, 1, sign),
         method("BigMul", 2, 2, |c| Ok(Width::Int64.wrapped(i128::from(c.int(0)?) * i128::from(c.int(1)?)))),
@@ -67,6 +67,14 @@ fn of_two(call: &Call<'_>, function: fn(f64, f64) -> f64) -> Outcome {
 
 fn number(call: &Call<'_>, at: usize) -> Outcome {
     to_typed(&call.arg(at)).ok_or_else(|| call.unfit(at, "System.Double"))
+}
+
+/// PowerShell chooses the overload by a whole first argument, so `Max(0, 2.7)` is 3.
+fn min_and_max(call: &Call<'_>) -> Outcome<(Value, Value)> {
+    let (first, second) = (number(call, 0)?, number(call, 1)?);
+    let rounds = matches!((&first, &second), (Value::Int(_), Value::Float(_)));
+    let second = if rounds { numbers::cast_like(&first, &second).unwrap_or(second) } else { second };
+    Ok(in_order(first, second))
 }
 
 /// The smaller and the larger number, in the wider of their types.

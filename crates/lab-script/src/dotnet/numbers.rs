@@ -3,6 +3,7 @@
 use rust_decimal::Decimal;
 
 use super::cast::{failed, impossible};
+use super::text::culture::Culture;
 use super::{Call, Class, Method, Outcome, computed, failure, math, method};
 use crate::error::ErrorRecord;
 use crate::value::number::{parse_decimal, to_decimal, to_float, to_int, to_typed, to_whole, ungrouped};
@@ -162,7 +163,10 @@ fn malformed(text: &str) -> String {
 
 /// Reads the first argument as .NET does, which is stricter than a cast: no `1GB`, and no fraction in a whole number.
 pub(super) fn parse(call: &Call<'_>, class: &Class) -> Outcome {
-    let text = call.text(0);
+    let text = match Culture::among(call.args).filter(|culture| culture.point != ".") {
+        Some(culture) => call.text(0).replace(culture.group, "").replace(culture.point, "."),
+        None => call.text(0),
+    };
     let style = call.args.get(1).filter(|style| matches!(style, Value::Word(_) | Value::Str(_)));
     if style.is_some_and(|style| style.to_string().contains("Hex")) {
         return parse_digits(call, class, 16);

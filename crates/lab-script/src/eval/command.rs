@@ -99,6 +99,10 @@ impl Machine {
         let outer = std::mem::replace(&mut self.frame.scope, inner);
         let binding = self.bind_function(name, &code.block, arguments, has_input).await;
         let scope = std::mem::replace(&mut self.frame.scope, outer);
+        if command.is_dotted && binding.is_ok() {
+            // Scripts test this to run their main part only when they are called.
+            self.set_property(&scope.value("MyInvocation"), "InvocationName", ".".into())?;
+        }
         Ok(Callee::Function(Function { code, binding: binding?, scope, is_file: is_file(name) }))
     }
 

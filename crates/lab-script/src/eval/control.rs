@@ -20,6 +20,16 @@ fn should_continue(turn: Result<(), Stop>, own: &Label) -> Result<bool, Stop> {
     }
 }
 
+/// .NET lets no collection change while something walks over it.
+pub(super) fn check_unchanged(collection: &Value, revision: u64) -> Result<(), Stop> {
+    if collection.revision() == revision {
+        return Ok(());
+    }
+    let error =
+        invalid("CollectionModified", "Collection was modified; enumeration operation may not execute.");
+    Err(error.hint("Loop over a copy: @($list).").exception("System.InvalidOperationException").into())
+}
+
 impl Machine {
     async fn test_condition(&mut self, condition: &Statement) -> Result<bool, Stop> {
         match self.quick_value(condition) {
@@ -75,16 +85,7 @@ impl Machine {
             if !should_continue(self.run_iteration(body, sink).await, label)? {
                 break;
             }
-            if source.revision() != revision {
-                let error = invalid(
-                    "CollectionModified",
-                    "Collection was modified; enumeration operation may not execute.",
-                );
-                return Err(error
-                    .hint("Loop over a copy: @($list).")
-                    .exception("System.InvalidOperationException")
-                    .into());
-            }
+            check_unchanged(&source, revision)?;
         }
         Ok(())
     }

@@ -129,6 +129,19 @@ impl Machine {
         record
     }
 
+    /// The value of a calculated or script property. As in PowerShell, an error only blanks it and enters `$Error`.
+    pub(crate) fn blank_if_failed(&mut self, result: Result<Vec<Value>, Stop>) -> Result<Value, Stop> {
+        match result {
+            Err(Stop::Error(error)) if !is_limit(&error) => {
+                self.meter.charge(64)?;
+                self.tell_gap(&error);
+                self.record_error(&error);
+                Ok(Value::Null)
+            }
+            other => other.map(Value::from_output),
+        }
+    }
+
     /// Reports an error after which the script goes on, unless the action is Stop.
     pub(crate) async fn report(&mut self, mut error: ErrorRecord, action: Action) -> Result<(), Stop> {
         self.failures += 1;
@@ -174,7 +187,9 @@ impl Machine {
                 Err(Stop::Continue(_)) => Ok(()),
                 Err(Stop::Break(_)) => Err(error.ending(Ends::Script).into()),
                 Ok(()) | Err(Stop::Return) => {
-                    self.report(error.ending(Ends::Statement), Action::Continue).await
+                    let is_silent = self.preference(Stream::Error) == Action::Silent;
+                    let action = if is_silent { Action::Silent } else { Action::Continue };
+                    self.report(error.ending(Ends::Statement), action).await
                 }
                 other => other,
             };

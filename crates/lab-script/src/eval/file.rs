@@ -1,5 +1,6 @@
 //! A script that is run from outside, as `pwsh -File` runs it: its arguments are text.
 
+use super::function::Binding;
 use super::parameters::{Matched, attributes_named, constant};
 use super::{Machine, Stop};
 use crate::bind::{Argument, RawArgument};
@@ -19,7 +20,11 @@ pub(crate) struct ScriptFile {
 }
 
 impl Machine {
-    pub(super) async fn bind_file(&mut self, file: &ScriptFile, script: &ScriptBlock) -> Result<(), Stop> {
+    pub(super) async fn bind_file(
+        &mut self,
+        file: &ScriptFile,
+        script: &ScriptBlock,
+    ) -> Result<Binding, Stop> {
         let arguments = file.arguments.iter().map(|text| argument(text)).collect();
         let mut matched = Matched::of(&file.path, script, arguments).map_err(|error| error.at(START))?;
         for (at, raw) in &mut matched.given {
@@ -27,7 +32,7 @@ impl Machine {
                 raw.value = script.params[*at].value_of_text(text);
             }
         }
-        self.bind_matched(&file.path, script, matched, false).await.map(drop).map_err(|stop| stop.at(START))
+        self.bind_matched(&file.path, script, matched, false).await.map_err(|stop| stop.at(START))
     }
 }
 

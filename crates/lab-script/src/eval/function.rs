@@ -1,9 +1,11 @@
 //! Calls of functions and script blocks.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
+use super::Shadow;
 use super::intrinsic::Caller;
-use super::parameters::Matched;
+use super::parameters::{ALL_SETS, Matched};
 use super::scope::{Scope, Slot};
 use super::stream::{Sink, Stream};
 use super::{Code, Machine, Stop, Task};
@@ -22,6 +24,18 @@ pub(super) const CALL_DEPTH: u32 = 3;
 pub(super) struct Binding {
     pub(super) matched: Matched,
     set: String,
+    /// It has called `$PSCmdlet.WriteError()`.
+    pub(super) has_written_error: Rc<Cell<bool>>,
+    /// Its automatic variables. They end with the call, so a dot-sourced script leaves those of its caller.
+    automatic: Vec<Shadow>,
+}
+
+/// How a parameter takes a piped object, the best way last.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+enum Fit {
+    Converted,
+    ByName,
+    Exact,
 }
 
 impl Machine {
@@ -78,8 +92,8 @@ impl Machine {
                 if let Value::Bool(on) = value { Value::Switch(*on) } else { value.clone() },
             );
         }
-        let binding = Binding { matched, set };
-        self.define_automatic(name, block, &binding, bound.into(), has_input);
+        let mut binding = Binding { matched, set, has_written_error: Rc::default(), automatic: Vec::new() };
+        binding.automatic = self.define_automatic(name, block, &binding, bound.into(), has_input);
         Ok(binding)
     }
 
@@ -107,11 +121,12 @@ impl Machine {
         &self,
         name: &str,
         block: &ScriptBlock,
-        Binding { matched, set }: &Binding,
+        Binding { matched, set, has_written_error, .. }: &Binding,
         bound: Value,
         has_input: bool,
-    ) {
-        let scope = &self.frame.scope;
+    ) -> Vec<Shadow> {
+        let (scope, mut defined) = (&self.frame.scope, Vec::new());
+        let mut define = |name, value| defined.push(scope.shadow(name, value));
         let leaf = crate::files::path::split(name).1;
         let mut command =
             Object::new("System.Management.Automation.FunctionInfo").with("Name", leaf).shown_as(leaf);
@@ -130,31 +145,42 @@ impl Machine {
         let file = caller.as_str().unwrap_or_default();
         let invocation = invocation.with("PSScriptRoot", crate::files::path::split(file).0);
         let invocation: Value = invocation.with("ScriptName", file).with("PSCommandPath", file).into();
-        scope.define("args", Value::list(matched.rest.clone()));
-        scope.define("PSBoundParameters", bound);
-        scope.define("MyInvocation", invocation.clone());
+        define("args", Value::list(matched.rest.clone()));
+        define("PSBoundParameters", bound);
+        define("MyInvocation", invocation.clone());
         if block.is_advanced() {
             let cmdlet = Object::new("System.Management.Automation.PSScriptCmdlet")
                 .with("ParameterSetName", set.as_str())
                 .with("MyInvocation", invocation);
             let has_high_impact =
                 block.binding("ConfirmImpact").is_some_and(|it| it.to_string().eq_ignore_ascii_case("High"));
-            let caller = Caller { name: name.into(), has_high_impact, confirmed: Rc::default() };
-            scope.define("PSCmdlet", cmdlet.live(caller).into());
+            let caller = Caller {
+                name: name.into(),
+                has_high_impact,
+                confirmed: Rc::default(),
+                has_written_error: has_written_error.clone(),
+            };
+            define("PSCmdlet", cmdlet.live(caller).into());
         }
         for (parameter, variable) in Stream::ALL.map(Stream::preference) {
-            match matched.common.get(parameter) {
-                Some(Value::Bool(on)) => {
-                    scope.define(variable, if *on { "Continue" } else { "SilentlyContinue" }.into())
-                }
-                Some(action) => scope.define(variable, action.clone()),
-                None => (),
-            }
+            let action = match matched.common.get(parameter) {
+                Some(Value::Bool(true)) => "Continue",
+                Some(Value::Bool(false)) => "SilentlyContinue",
+                Some(action) => action.as_str().unwrap_or_default(),
+                None => continue,
+            };
+            define(variable, dotnet::ACTION_PREFERENCE.value(action));
         }
-        matched.common.get("WhatIf").into_iter().for_each(|on| scope.define("WhatIfPreference", on.clone()));
+        if let Some(on) = matched.common.get("WhatIf") {
+            define("WhatIfPreference", Value::Switch(on.is_true()));
+        }
         if let Some(on) = matched.common.get("Confirm") {
-            scope.define("ConfirmPreference", if on.is_true() { "Low" } else { "None" }.into());
+            define(
+                "ConfirmPreference",
+                dotnet::CONFIRM_IMPACT.value(if on.is_true() { "Low" } else { "None" }),
+            );
         }
+        defined
     }
 
     pub(super) async fn default_of(&mut self, param: &Parameter) -> Result<Value, Stop> {
@@ -223,6 +249,11 @@ impl Machine {
                 "Boolean parameters accept only Boolean values and numbers, such as $True, $False, 1 or 0.",
             )
             .into()),
+            ("System.String", Value::List(list))
+                if param.has("Parameter") && list.borrow().items.len() > 1 =>
+            {
+                Err(super::invalid("InvalidCast", "Cannot convert value to type System.String.").into())
+            }
             ("System.String" | "System.String[]", _) => self.cast(&wanted, raw.as_written()).await,
             _ => self.cast(&wanted, raw.value.clone()).await,
         }
@@ -236,23 +267,38 @@ impl Machine {
         item: &Value,
     ) -> Result<(), Stop> {
         let mut is_used = !block.is_advanced();
+        let (mut open, mut set, mut best) = (Vec::new(), binding.set.clone(), None);
         for (_, param) in block
             .params
             .iter()
             .enumerate()
             .filter(|(at, param)| param.is_piped() && !binding.matched.has(*at))
         {
-            match self.piped_value(param, item) {
+            let (fit, piece) = self.piped_value(param, item).unzip();
+            // Each object chooses the parameter set that it fits best.
+            let is_usual = param.is_in(&binding.set);
+            let own =
+                if is_usual { Some(binding.set.clone()) } else { binding.matched.set_with(block, param) };
+            let rank = fit.map(|fit| (fit, is_usual));
+            if let Some(own) = own.filter(|_| rank > best && !param.is_in(ALL_SETS)) {
+                (set, best) = (own, rank);
+            }
+            open.push((param, piece));
+        }
+        if let (Some(_), Value::Object(cmdlet)) = (best, self.frame.scope.value("PSCmdlet")) {
+            cmdlet.borrow_mut().set("ParameterSetName".into(), set.as_str().into());
+        }
+        for (param, piece) in open {
+            match piece.filter(|_| param.is_in(&set)) {
                 Some(piece) => {
-                    let value = self
-                        .bind_value(param, &RawArgument::plain(piece, Span::default()), &binding.set)
-                        .await?;
+                    let value =
+                        self.bind_value(param, &RawArgument::plain(piece, Span::default()), &set).await?;
                     if let Value::Map(bound) = self.frame.scope.value("PSBoundParameters") {
                         bound.borrow_mut().set(Value::Str(param.variable.name.clone()), value);
                     }
                     is_used = true;
                 }
-                None if param.is_mandatory(&binding.set) => return Err(missing(param).into()),
+                None if param.is_mandatory(&set) => return Err(missing(param).into()),
                 None => {
                     let value = self.default_of(param).await?;
                     self.define_parameter(param, value)?;
@@ -269,11 +315,16 @@ impl Machine {
     }
 
     /// The object itself if it has the right type, otherwise its property, otherwise the object to be converted.
-    fn piped_value(&mut self, param: &Parameter, item: &Value) -> Option<Value> {
-        let whole = param.is("ValueFromPipeline").then(|| item.clone());
-        let fits = param.of.as_ref().is_none_or(|of| self.state.find_type(of).is_ok_and(|of| of.holds(item)));
-        let by_name = param.is("ValueFromPipelineByPropertyName") && !(fits && whole.is_some());
-        param.names().filter(|_| by_name).find_map(|name| dotnet::property(item, &name)).or(whole)
+    fn piped_value(&mut self, param: &Parameter, item: &Value) -> Option<(Fit, Value)> {
+        let holds = |of: &str| self.state.find_type(of.trim_end_matches("[]")).is_ok_and(|of| of.holds(item));
+        let fit = if param.of.as_deref().is_none_or(holds) { Fit::Exact } else { Fit::Converted };
+        let whole = param.is("ValueFromPipeline").then(|| (fit, item.clone()));
+        let by_name = param.is("ValueFromPipelineByPropertyName") && !(fit == Fit::Exact && whole.is_some());
+        param
+            .names()
+            .filter(|_| by_name)
+            .find_map(|name| Some((Fit::ByName, dotnet::property(item, &name)?)))
+            .or(whole)
     }
 
     /// Runs one of the named blocks of a function; `return` ends it.
@@ -309,7 +360,9 @@ impl Machine {
             let inner = self.scope_for(code, true, false);
             let _item = inner.shadow("_", item);
             let outer = std::mem::replace(&mut self.frame.scope, inner);
+            let failures = self.failures;
             let result = self.run_all_blocks(&code.block, sink).await;
+            self.failures = failures;
             self.meter.leave(CALL_DEPTH);
             self.frame.scope = outer;
             result
@@ -320,6 +373,17 @@ impl Machine {
     pub(crate) async fn call(&mut self, code: &Code, item: Value) -> Result<Vec<Value>, Stop> {
         let sink = Sink::collector();
         self.call_into(code, item, &sink).await.map(|()| sink.take())
+    }
+
+    /// Like [`Self::call`], but what the block assigns ends with it.
+    pub(crate) fn call_in_child<'t>(&'t mut self, code: &'t Code, item: Value) -> Task<'t, Vec<Value>> {
+        Box::pin(async move {
+            let inner = self.frame.scope.child(false);
+            let outer = std::mem::replace(&mut self.frame.scope, inner);
+            let result = self.call(code, item).await;
+            self.frame.scope = outer;
+            result
+        })
     }
 
     /// Runs a block in a scope of its own, with arguments by position and perhaps one more variable.
@@ -352,7 +416,7 @@ impl Machine {
             .map(|arg| Argument::Value(RawArgument::plain(arg.clone(), Span::default())))
             .collect();
         let result = match self.bind_function("", &code.block, arguments, false).await {
-            Ok(_) => self.run_all_blocks(&code.block, sink).await,
+            Ok(_binding) => self.run_all_blocks(&code.block, sink).await,
             Err(stop) => Err(stop),
         };
         self.frame.scope = outer;

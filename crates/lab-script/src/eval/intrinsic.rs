@@ -25,6 +25,7 @@ pub(super) struct Caller {
     pub(super) has_high_impact: bool,
     /// The answer that holds for all further changes of this call.
     pub(super) confirmed: Rc<Cell<Option<bool>>>,
+    pub(super) has_written_error: Rc<Cell<bool>>,
 }
 
 impl Machine {
@@ -42,6 +43,8 @@ impl Machine {
             return Box::pin(self.console_method(&lower, args)).await;
         }
         Ok(Some(match (whole, lower.as_str(), args) {
+            // A set has neither, and its keys would no longer fit its items.
+            (Value::List(list), "sort" | "removeall", _) if list.borrow().keys.is_some() => return Ok(None),
             (Value::List(list), "sort", [Value::Block(order)]) => Box::pin(self.sort(list, order)).await?,
             (_, "foreach", [what, rest @ ..]) => Box::pin(self.for_each(whole, what, rest)).await?,
             (_, "where", [Value::Block(test), rest @ ..]) => Box::pin(self.filter(whole, test, rest)).await?,
@@ -96,8 +99,10 @@ impl Machine {
             (RECORD, "new", [exception, id, category, target]) => {
                 record(&with_details(error_from(exception), id.to_string(), category, target.clone()))
             }
-            (REGEX, "replace", [text, pattern, Value::Block(code)]) => {
-                self.replace_by(text.clone(), pattern, Case::Sensitive, code).await?
+            (REGEX, "replace", [text, pattern, Value::Block(code), options @ ..]) => {
+                let args = [std::slice::from_ref(pattern), options].concat();
+                let regex = self.static_method(&Value::Type(of.clone()), "new", &args).await?;
+                self.replace_by(text.clone(), &regex, Case::Sensitive, code).await?
             }
             ("System.Console", lower @ ("readline" | "readkey"), _) => {
                 return Box::pin(self.console_method(lower, args)).await;
@@ -317,6 +322,7 @@ impl Machine {
             "writeobject" if rest.first().is_some_and(Value::is_true) => return Ok(Some(first.clone())),
             "writeobject" => return Ok(Some(Value::list(vec![first.clone()]))),
             "writeerror" => {
+                caller.has_written_error.set(true);
                 self.report(error_from(first).ending(Ends::Nothing), self.preference(Stream::Error)).await?
             }
             "writewarning" | "writeverbose" | "writedebug" => {

@@ -177,9 +177,10 @@ impl Machine {
         span: Option<Span>,
     ) -> Result<Option<Value>, Stop> {
         if let Some(Value::Block(getter)) = script_property(whole, name) {
-            return Ok(Some(Value::from_output(
-                self.invoke(&getter, &[], Some(("this", whole.clone()))).await?,
-            )));
+            let was_caught = std::mem::replace(&mut self.frame.is_caught, true);
+            let result = self.invoke(&getter, &[], Some(("this", whole.clone()))).await;
+            self.frame.is_caught = was_caught;
+            return self.blank_if_failed(result).map(Some);
         }
         self.check_remote_property(whole, span);
         if let Some(full) = self.full_type_name(whole).filter(|_| same_name(name, "FullName")) {

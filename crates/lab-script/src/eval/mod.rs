@@ -179,7 +179,7 @@ pub(crate) struct Machine {
     pub(crate) transcript: Transcript,
     /// The error of the `catch` that is running.
     handling: Option<ErrorRecord>,
-    /// Errors reported so far, from which `$?` follows.
+    /// A statement during which this count changes makes `$?` false.
     failures: u32,
     pipelines: u32,
     iterations: u32,
@@ -254,11 +254,11 @@ impl Machine {
             script.source.main_file.get_or_init(|| file.path.clone());
             self.frame.scope.enter_file(&script.source)
         });
-        if let Some(file) = &file {
-            self.bind_file(file, script).await?;
-        } else if !script.params.is_empty() {
-            self.bind_function("The script", script, Vec::new(), false).await?;
-        }
+        let _binding = match &file {
+            Some(file) => Some(self.bind_file(file, script).await?),
+            None if script.params.is_empty() => None,
+            None => Some(self.bind_function("The script", script, Vec::new(), false).await?),
+        };
         self.block(&script.begin, &Sink::Console).await?;
         self.block(script.process.as_deref().unwrap_or_default(), &Sink::Console).await?;
         for (at, statement) in script.end.iter().enumerate() {

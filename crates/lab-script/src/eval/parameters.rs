@@ -11,6 +11,8 @@ use crate::parse::ast::{Attribute, Expr, ExprKind, Parameter};
 use crate::value::number::to_int;
 use crate::value::{Value, same_name};
 
+pub(super) const ALL_SETS: &str = "__AllParameterSets";
+
 /// The arguments of attributes are constants.
 pub(super) fn constant(expression: &Expr) -> Value {
     match &expression.kind {
@@ -33,7 +35,8 @@ impl Attribute {
     }
 
     fn is_for(&self, set: &str) -> bool {
-        self.get("ParameterSetName").is_none_or(|own| same_name(&own.to_string(), set))
+        self.get("ParameterSetName")
+            .is_none_or(|own| [set, ALL_SETS].iter().any(|set| same_name(&own.to_string(), set)))
     }
 }
 
@@ -59,7 +62,7 @@ impl Parameter {
         self.settings().any(|it| it.is_for(set) && it.get("Mandatory").is_some_and(|value| value.is_true()))
     }
 
-    fn is_in(&self, set: &str) -> bool {
+    pub(super) fn is_in(&self, set: &str) -> bool {
         !self.has("Parameter") || self.settings().any(|it| it.is_for(set))
     }
 
@@ -69,6 +72,10 @@ impl Parameter {
 
     pub(super) fn is_switch(&self) -> bool {
         self.of.as_ref().is_some_and(|of| same_name(of, "switch") || of.ends_with("SwitchParameter"))
+    }
+
+    fn takes_text(&self) -> bool {
+        self.of.as_ref().is_some_and(|of| of.to_ascii_lowercase().contains("string"))
     }
 
     fn position(&self) -> Option<i64> {
@@ -194,6 +201,12 @@ impl Matched {
         self.given.iter().any(|(given, _)| *given == at)
     }
 
+    /// A parameter set that has this parameter and those that are given.
+    pub(super) fn set_with(&self, block: &ScriptBlock, param: &Parameter) -> Option<String> {
+        let mut sets = param.settings().filter_map(|it| Some(it.get("ParameterSetName")?.to_string()));
+        sets.find(|set| self.given.iter().all(|(at, _)| block.params[*at].is_in(set)))
+    }
+
     /// A loose value has no position if it follows an unknown name.
     fn by_position(
         &mut self,
@@ -210,7 +223,13 @@ impl Matched {
                     && Some(*at) != takes_rest
                     && if are_numbered { param.position().is_some() } else { !param.is_switch() }
             });
-            match open.min_by_key(|(_, param)| param.position()) {
+            // Parameter sets may share a position: one takes a name there, and another the object.
+            let rank = |param: &Parameter| {
+                let position = param.position()?;
+                let is_ruled_out = !param.is_in(ALL_SETS) && self.set_with(block, param).is_none();
+                Some((is_ruled_out, position, param.takes_text() != is_text(&raw.value)))
+            };
+            match open.min_by_key(|(_, param)| rank(param)) {
                 Some((at, _)) => self.given.push((at, raw)),
                 None => self.rest.push(raw.value),
             }
@@ -250,13 +269,20 @@ impl Matched {
         // Among those that fit, the first that has all it needs and can take the input.
         sets.filter(fits)
             .min_by_key(|set| (lacks(set), is_deaf(set)))
-            .or_else(|| Some("__AllParameterSets".to_owned()).filter(fits))
+            .or_else(|| Some(ALL_SETS.to_owned()).filter(fits))
             .ok_or_else(|| {
                 binding_error(
                     "AmbiguousParameterSet",
                     "Parameter set cannot be resolved using the specified named parameters.".to_owned(),
                 )
             })
+    }
+}
+
+fn is_text(value: &Value) -> bool {
+    match value {
+        Value::List(list) => matches!(list.borrow().items.first(), Some(Value::Str(_))),
+        other => other.as_str().is_some(),
     }
 }
 

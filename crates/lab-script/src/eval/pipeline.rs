@@ -29,6 +29,7 @@ pub(crate) struct Stage {
     callee: Callee,
     frame: Frame,
     has_begun: Cell<bool>,
+    has_failed: Cell<bool>,
     /// The answer to `-Confirm` that holds for all objects.
     confirmed: Cell<Option<bool>>,
     /// Input for a command that takes all of it at the end.
@@ -66,6 +67,7 @@ impl Machine {
             next += 1;
             result = self.enter(stage, Phase::End, None).await;
         };
+        self.failures += u32::from(stages.iter().any(|stage| stage.has_failed.get()));
         files.iter().try_for_each(|file| self.write_file(file))?;
         result
     }
@@ -105,6 +107,7 @@ impl Machine {
                     callee,
                     frame,
                     has_begun,
+                    has_failed: Cell::new(false),
                     confirmed,
                     waiting,
                     memory,
@@ -245,10 +248,13 @@ impl Machine {
         Box::pin(async move {
             self.meter.enter(STAGE_DEPTH)?;
             let outer = std::mem::replace(&mut self.frame, stage.frame.clone());
+            let failures = self.failures;
             let result = match &stage.callee {
                 Callee::Cmdlet(cmdlet, bound) => self.cmdlet_phase(stage, cmdlet, bound, phase, item).await,
                 Callee::Function(function) => self.function_phase(stage, function, phase, item).await,
             };
+            // An earlier stage that runs script code forgets the failures in it, and this one runs inside that code.
+            stage.has_failed.set(stage.has_failed.get() || self.failures != failures);
             self.frame = outer;
             self.meter.leave(STAGE_DEPTH);
             result.map_err(|stop| match stop {
@@ -275,7 +281,13 @@ impl Machine {
             (Input::All, ..) | (Input::None | Input::Each, Phase::Begin | Phase::End, _) => return Ok(()),
             (_, _, None) => (bound.clone(), Vec::new()),
             (_, _, Some(item)) => match bind_object(cmdlet, bound, &item, stage.span) {
-                Ok(bound) => (bound, vec![item]),
+                Ok(mut bound) => {
+                    if let Some((name, code)) = bound.delayed.take() {
+                        let value = Value::from_output(self.call_in_child(&code, item.clone()).await?);
+                        bound.replace(cmdlet, name, value.to_string().into());
+                    }
+                    (bound, vec![item])
+                }
                 Err(_) if item.is_null() => return Ok(()),
                 // The next object may fit.
                 Err(error) => {
@@ -298,6 +310,12 @@ impl Machine {
             }
         }
         cmdlet.run.start(Invocation::new(self, stage, cmdlet, bound, phase, input)).await
+    }
+
+    /// Sets `$LASTEXITCODE`. Any but 0 also makes `$?` false.
+    pub(crate) fn set_exit_code(&mut self, code: i64) {
+        self.frame.scope.set_exit_code(code.into());
+        self.failures += u32::from(code != 0);
     }
 
     pub(crate) fn is_what_if(&self, common: &Common) -> bool {
@@ -331,10 +349,14 @@ impl Machine {
         let _place = scope.enter_file(&block.source);
         let _item = item.map(|item| scope.shadow("_", item));
         let _input = scope.shadow("input", Value::list(stage.waiting.take()));
-        match self.run_body(body, &stage.out).await {
+        let failures = self.failures;
+        let result = self.run_body(body, &stage.out).await;
+        // Errors inside a function leave its caller's `$?` true (about_Automatic_Variables).
+        self.failures = failures + u32::from(function.binding.has_written_error.get());
+        match result {
             Err(Stop::Fail(error)) => Err(Stop::Error(error)),
             Err(Stop::Exit(code)) if function.is_file => {
-                self.frame.scope.set_exit_code(code.into());
+                self.set_exit_code(code);
                 Ok(())
             }
             other => other,

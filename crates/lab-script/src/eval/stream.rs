@@ -138,8 +138,11 @@ impl Machine {
 
     /// Sends a value, or the items of a collection one by one.
     pub(crate) async fn put_items(&mut self, value: Option<Value>, sink: &Sink) -> Result<(), Stop> {
+        let source = value.clone().filter(|it| matches!(it, Value::List(_))).unwrap_or_default();
+        let revision = source.revision();
         for item in unrolled(value) {
             self.put(item, sink).await?;
+            super::control::check_unchanged(&source, revision)?;
         }
         Ok(())
     }

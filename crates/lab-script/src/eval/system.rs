@@ -74,7 +74,7 @@ pub(super) fn as_script(class: &str, lower: &str, count: usize) -> Option<&'stat
 }
 
 impl Machine {
-    /// Sets a property of the console or of its thread; `None` for any other.
+    /// Sets a property of the console, of its thread or of a file; `None` for any other.
     pub(super) fn set_system_property(
         &mut self,
         whole: &Value,
@@ -88,6 +88,11 @@ impl Machine {
                 Some(value.map(|value| self.state.session.web_settings.set(name.into(), value)))
             }
             Value::Type(of) => (of.name() == "System.Console" && is_among(LOOKS, name)).then_some(Ok(())),
+            Value::Object(_)
+                if same_name(name, "LastWriteTime") && whole.type_name().starts_with("System.IO.") =>
+            {
+                Some(Err(ErrorRecord::gap("NotModelled", "The lab cannot change the date of a file.")))
+            }
             Value::Object(object)
                 if object.borrow().type_name() == THREAD && !same_name(&value.to_string(), "en-US") =>
             {
@@ -322,6 +327,7 @@ impl Machine {
                 }));
             }
             ("writealltext" | "appendalltext", Some(text)) => text.to_string(),
+            ("writealllines", Some(Value::List(lines))) if lines.borrow().items.is_empty() => String::new(),
             ("writealllines", Some(lines)) => {
                 format!("{}\n", crate::ops::text::join(lines, "\n", &mut self.meter)?)
             }

@@ -25,7 +25,7 @@ impl Machine {
         for item in items {
             self.meter.charge(1)?;
             let why = match (rule, &bounds[..]) {
-                ("script", [Value::Block(test)]) => match self.call(test, item.clone()).await {
+                ("script", [Value::Block(test)]) => match self.call_in_child(test, item.clone()).await {
                     Err(Stop::Error(error)) if !super::errors::is_limit(&error) => Some(error.message),
                     answer => (!Value::from_output(answer?).is_true()).then(|| format!("The \"{}\" validation script for the argument with value \"{item}\" did not return a result of True. Determine why the validation script failed, and then try the command again.", test.text())),
                 },

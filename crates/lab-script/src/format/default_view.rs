@@ -10,6 +10,8 @@ use crate::value::{Object, Value, same_name};
 /// list.
 const TABLE_PROPERTIES: usize = 4;
 
+pub(crate) const FILE: &str = "System.IO.FileInfo";
+pub(crate) const FOLDER: &str = "System.IO.DirectoryInfo";
 pub(crate) const GROUP: &str = "Microsoft.PowerShell.Commands.GroupInfo";
 pub(crate) const GROUP_COUNT: &str = "Microsoft.PowerShell.Commands.GroupInfoNoElement";
 pub(crate) const MEMBER: &str = "Microsoft.PowerShell.Commands.MemberDefinition";

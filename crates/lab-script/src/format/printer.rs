@@ -340,6 +340,7 @@ fn kind_of(value: &Value) -> String {
         _ if default_view::is_selection(value) => {
             default_view::fields(value).into_iter().map(|field| field.heading.title + ",").collect()
         }
+        name if name == default_view::FOLDER => default_view::FILE.into(),
         name => name.into_owned(),
     }
 }

@@ -70,7 +70,9 @@ impl Drive {
     pub(super) fn list(self, run: &mut Invocation<'_>, full: &str) -> Done {
         let content = if matches!(self, Drive::Function) { "ScriptBlock" } else { "Value" };
         for (name, value) in self.existing(run, full)? {
-            run.emit(Object::custom().with("Name", name).with(content, value));
+            run.emit(
+                Object::custom().with_hidden("Key", name.as_str()).with("Name", name).with(content, value),
+            );
         }
         Ok(())
     }

@@ -8,6 +8,7 @@ use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, Ends, ErrorRecord};
 use crate::files::Entry;
 use crate::files::path;
+use crate::format::default_view::{FILE, FOLDER};
 use crate::format::view::{Column, View, same, table};
 use crate::ops::Case;
 use crate::ops::like;
@@ -15,7 +16,6 @@ use crate::value::{Object, Value, same_name};
 
 const WILDCARDS: [char; 3] = ['*', '?', '['];
 const COLUMNS: &[Column] = &[same("Mode"), same("LastWriteTime"), same("Length"), same("Name")];
-/// Files and folders are of one type, so that they share a table.
 static VIEW: View = table("System.IO.FileSystemInfo", "a file or folder", COLUMNS);
 
 pub(super) const FILTER: Param = Param::new("Filter", Kind::Text, "Only names that match this pattern.");
@@ -28,7 +28,7 @@ pub(super) const RECURSE: Param = Param::new("Recurse", Kind::Switch, "With all 
 pub(super) fn item(run: &Invocation<'_>, entry: &Entry) -> Object {
     let (is_folder, (folder, name)) = (entry.is_folder(), path::split(&entry.path));
     let (base, extension) = path::split_extension(name);
-    Object::new(VIEW.name)
+    Object::new(if is_folder { FOLDER } else { FILE })
         .with("Name", name)
         .with("FullName", &*entry.path)
         .with("BaseName", if is_folder { name } else { base })
@@ -47,10 +47,7 @@ pub(super) fn item(run: &Invocation<'_>, entry: &Entry) -> Object {
 
 /// The folder above an item, with its names only.
 fn parent(folder: &str) -> Object {
-    Object::new("System.IO.DirectoryInfo")
-        .with("Name", path::split(folder).1)
-        .with("FullName", folder)
-        .shown_as(folder)
+    Object::new(FOLDER).with("Name", path::split(folder).1).with("FullName", folder).shown_as(folder)
 }
 
 /// Reports the failure of one item without stopping the others.
@@ -96,12 +93,25 @@ pub(super) fn entries_at(
     act: fn(&mut Invocation<'_>, &Entry) -> Done,
 ) -> Done {
     for entry in existing(run, path)? {
+        if entry.is_folder() {
+            check_deep_filter(run);
+        }
         if is_chosen(run, entry.name())? {
             let result = act(run, &entry);
             report_and_continue(run, result)?;
         }
     }
     Ok(())
+}
+
+fn check_deep_filter(run: &mut Invocation<'_>) {
+    let has = |name| run.takes(name) && run.flag(name);
+    if has("Recurse") && (has("Filter") || has("Destination") && has("Exclude")) {
+        run.gap(
+            "The lab does not filter inside the folders that it copies or removes.",
+            "Pipe the files from Get-ChildItem -Recurse.",
+        );
+    }
 }
 
 /// A pattern may match nothing, but a plain path must exist.
@@ -131,7 +141,7 @@ pub(super) fn matching(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry
 
 /// The path of -LiteralPath or of a piped file is no pattern, even if it has brackets.
 fn first_wildcard(run: &Invocation<'_>, path: &str) -> Option<usize> {
-    let is_file = |piped: &Value| piped.type_name() == VIEW.name;
+    let is_file = |piped: &Value| matches!(&*piped.type_name(), FILE | FOLDER);
     path.find(WILDCARDS).filter(|_| !run.bound.is_literal && !run.input().iter().any(is_file))
 }
 
@@ -161,7 +171,9 @@ pub(super) fn is_chosen(run: &mut Invocation<'_>, name: &str) -> Result<bool, Er
         }
         let (patterns, mut is_match) = (run.texts(parameter), false);
         for pattern in &patterns {
-            is_match |= like(name, pattern, Case::Ignored, run.meter())?;
+            // The file system applies -Filter, and there `*.*` needs no dot.
+            is_match |=
+                parameter == "Filter" && pattern == "*.*" || like(name, pattern, Case::Ignored, run.meter())?;
         }
         if !patterns.is_empty() && is_match != wanted {
             return Ok(false);
@@ -243,6 +255,8 @@ fn list(run: &mut Invocation<'_>, full: &str) -> Done {
     let is_pattern = found.as_ref().is_none_or(Entry::is_folder);
     let (folders, pattern) = match found {
         Some(entry) if entry.is_folder() => (full, "*"),
+        // A missing name is searched for in the folders below.
+        None if depth > 0 && is_below(run, full, depth) => path::split(full),
         _ => {
             existing(run, full)?;
             path::split(full)
@@ -263,6 +277,12 @@ fn list(run: &mut Invocation<'_>, full: &str) -> Done {
         }
     }
     Ok(())
+}
+
+fn is_below(run: &mut Invocation<'_>, full: &str, depth: usize) -> bool {
+    let (folder, name) = path::split(full);
+    children(run, folder, depth)
+        .is_ok_and(|all| all.iter().any(|it| !it.is_folder() && same_name(it.name(), name)))
 }
 
 fn emit_if_chosen(run: &mut Invocation<'_>, found: Value, relative: &str) -> Done {

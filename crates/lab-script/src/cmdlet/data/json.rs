@@ -48,6 +48,12 @@ async fn write(run: &mut Invocation<'_>) -> Result<(), Stop> {
     if json.has_date {
         run.machine.warn_of_newer("Writing a date to JSON in ISO format");
     }
+    if json.has_code {
+        run.gap(
+            "The lab writes a block or a nested script property to JSON as its code.",
+            "Select-Object computes such properties.",
+        );
+    }
     if json.is_truncated {
         run.warn(format!(
             "Resulting JSON is truncated as serialization has exceeded the set depth of {depth}."

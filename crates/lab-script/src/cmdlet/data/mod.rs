@@ -20,7 +20,6 @@ use crate::error::{Category, ErrorRecord};
 use crate::eval::Stop;
 use crate::files::Files;
 use crate::files::exists;
-use crate::meter::MAX_TEXT_BYTES;
 use crate::meter::Meter;
 use crate::value::Value;
 
@@ -156,10 +155,14 @@ fn delimiter(run: &Invocation<'_>, default: char) -> Result<char, ErrorRecord> {
 }
 
 /// Files are always UTF-8 here, but a word that names no encoding would fail on Windows.
-pub(super) fn check_encoding(run: &Invocation<'_>) -> Done {
-    const WORDS: &str = "ansi ascii bigendianunicode bigendianutf32 byte default oem string unicode unknown utf7 utf8 \
+pub(super) fn check_encoding(run: &mut Invocation<'_>) -> Done {
+    const WORDS: &str = "ansi ascii bigendianunicode bigendianutf32 default oem string unicode unknown utf7 utf8 \
                          utf8bom utf8nobom utf32 latin1";
     let Some(given) = run.text("Encoding") else { return Ok(()) };
+    if given.eq_ignore_ascii_case("byte") {
+        run.gap("The lab reads and writes files only as text.", "-Encoding Byte has no effect.");
+        return Ok(());
+    }
     // Code pages and their registered names, such as 1252 and windows-1252, are too many to list.
     let is_code_page = given.contains('-') || given.parse::<u16>().is_ok();
     if is_code_page || WORDS.split(' ').any(|word| word.eq_ignore_ascii_case(given)) {

@@ -149,7 +149,7 @@ fn parameters(run: &Invocation<'_>, name: &str, cmdlet: Option<&Cmdlet>) -> Map 
     let mut map = Map::new();
     let mut add = |name: &str| map.set(name.into(), Object::custom().with("Name", name).into());
     match (cmdlet, run.machine.frame.scope.function(name)) {
-        (Some(cmdlet), _) => cmdlet.signature.iter().for_each(|param| add(param.name)),
+        (Some(cmdlet), _) => crate::bind::all_params(cmdlet).for_each(|param| add(param.name)),
         (None, code) => {
             code.iter().flat_map(|code| &code.block.params).for_each(|param| add(&param.variable.name))
         }

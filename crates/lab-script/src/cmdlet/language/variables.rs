@@ -124,7 +124,9 @@ pub(super) const SET: Cmdlet<Run> = Cmdlet {
 };
 
 fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let value = run.value("Value").cloned().unwrap_or_else(|| Value::from_output(run.take_input()));
+    let replaces = run.is_piped() || run.cmdlet.verb() == "New";
+    let given =
+        run.value("Value").cloned().or_else(|| replaces.then(|| Value::from_output(run.take_input())));
     let options = run.texts("Option");
     let has = |word: &str| options.iter().any(|option| option == word);
     if has("AllScope") {
@@ -134,7 +136,8 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         );
     }
     for name in run.texts("Name") {
-        store(run, &name, value.clone())?.local(Key::of(&name), |slot| {
+        let old = scope(run)?.local(Key::of(&name), |slot| slot.value.clone()).flatten();
+        store(run, &name, given.clone().or(old).into())?.local(Key::of(&name), |slot| {
             slot.is_constant |= has("ReadOnly") || has("Constant");
             slot.is_read_only = (slot.is_read_only || has("ReadOnly")) && !has("Constant");
             slot.is_private |= has("Private");

@@ -1,6 +1,6 @@
 //! Cmdlets that write to the output and to the streams beside it.
 
-use crate::bind::signature::{Kind, Param, Pipe};
+use crate::bind::signature::{COLOURS, Kind, Param, Pipe};
 use crate::cmdlet::{Body, Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Ends, ErrorRecord};
 use crate::eval::errors::{error_from, with_details};
@@ -57,27 +57,7 @@ pub(super) const NULL: Cmdlet<Run> = Cmdlet {
     run: Run::Now(|_| Ok(())),
 };
 
-/// The colours of a Windows console, by their numbers.
-const COLOURS: &[&str] = &[
-    "Black",
-    "DarkBlue",
-    "DarkGreen",
-    "DarkCyan",
-    "DarkRed",
-    "DarkMagenta",
-    "DarkYellow",
-    "Gray",
-    "DarkGray",
-    "Blue",
-    "Green",
-    "Cyan",
-    "Red",
-    "Magenta",
-    "Yellow",
-    "White",
-];
-
-/// The ANSI codes of these colours for text. Those for the background are 10 higher.
+/// The ANSI codes of [`COLOURS`] for text. Those for the background are 10 higher.
 const COLOUR_CODES: [u8; 16] = [30, 34, 32, 36, 31, 35, 33, 37, 90, 94, 92, 96, 91, 95, 93, 97];
 
 pub(super) const HOST: Cmdlet<Echo> = Cmdlet {
@@ -115,6 +95,7 @@ async fn host(run: &mut Invocation<'_>) -> Result<(), Stop> {
             Value::Map(map) => {
                 words.extend(map.borrow().entries().iter().map(|(key, value)| format!("[{key}, {value}]")))
             }
+            Value::Date(_) => words.push(crate::format::cell::plain_text(&value)),
             other => words.push(run.machine.with_custom_to_string(other).await?.to_string()),
         }
     }

@@ -11,7 +11,6 @@ pub(super) mod selector;
 mod sort;
 
 use super::{Cmdlet, Invocation};
-use crate::bind::binding_error;
 use crate::bind::missing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::error::{Category, ErrorRecord};

@@ -131,7 +131,15 @@ impl Selector {
     pub(crate) async fn value(&self, run: &mut Invocation<'_>, item: &Value) -> Result<Value, Stop> {
         run.charge(1 + self.label().len() / 16)?;
         match &self.block {
-            Some(block) => Ok(Value::from_output(run.call(block, item.clone()).await?)),
+            Some(block) => {
+                // Cmdlets that sort, group or measure by the value do report its error.
+                let is_column = matches!(run.cmdlet.verb(), "ConvertTo" | "Format" | "Select");
+                let was_caught = run.is_caught();
+                run.machine.frame.is_caught |= is_column;
+                let result = run.machine.call_in_child(block, item.clone()).await;
+                run.machine.frame.is_caught = was_caught;
+                if is_column { run.machine.blank_if_failed(result) } else { result.map(Value::from_output) }
+            }
             // Unlike `$item.Name`, this neither looks into the items of an array nor obeys strict mode.
             None if self.is_missing(item) && !may_have(item, &self.name) => Ok(Value::Null),
             None => run.member(item, &self.name).await,
@@ -143,7 +151,7 @@ impl Selector {
 fn may_have(item: &Value, name: &str) -> bool {
     match item {
         Value::Native(_) => true,
-        Value::List(_) => false,
+        Value::List(_) | Value::Block(_) => false,
         _ if dotnet::is_among("Count Length", name) => false,
         Value::Object(object) => !object.borrow().is_custom(),
         _ => dotnet::lacks_member(item, name),

@@ -5,6 +5,7 @@ use crate::cmdlet::data::find::existing;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::dotnet::text::append;
 use crate::dotnet::text::regex::{self, Regex};
+use crate::format::default_view::{FILE, FOLDER};
 use crate::ops::Case;
 use crate::value::number::to_count;
 use crate::{ErrorRecord, Object, Value};
@@ -103,7 +104,7 @@ fn patterns(run: &mut Invocation<'_>) -> Result<Vec<(Value, Regex)>, ErrorRecord
 fn sources(run: &mut Invocation<'_>) -> Result<Vec<Source>, ErrorRecord> {
     let (mut paths, mut lines) = (run.texts("Path"), Vec::new());
     for item in run.take_input().into_iter().filter(|item| !item.is_null()) {
-        let is_file = item.type_name() == "System.IO.FileInfo";
+        let is_file = matches!(&*item.type_name(), FILE | FOLDER);
         let text = if is_file { item.member("FullName") } else { item }.to_string();
         run.meter().text(text.len())?;
         if is_file { paths.push(text) } else { lines.push(text) }

@@ -68,9 +68,9 @@ impl Place {
         let (tree, mut groups) = (&self.0, Map::new());
         for child in tree.children(self.1).map(|at| Place(tree.clone(), at)) {
             meter.charge(4)?;
-            let is_plain = tree.children(child.1).all(|at| tree.nodes[at].kind == Kind::Text);
+            let is_plain = tree.children(child.1).all(|at| tree.nodes[at].name == "#text");
             let value = if is_plain { tree.text(child.1, meter)?.into() } else { child.object(meter)? };
-            let name = child.node().name.as_str().into();
+            let name = child.node().name.rsplit(':').next().into();
             match groups.get(&name) {
                 Some(Value::List(same)) => same.borrow_mut().items.push(value),
                 _ => groups.set(name, Value::list(vec![value])),

@@ -148,6 +148,9 @@ fn all(call: &mut Call<'_>) -> MethodResult {
 }
 
 fn replace(call: &mut Call<'_>) -> MethodResult {
+    if let Value::Block(_) = call.arg(1) {
+        return Err(crate::dotnet::member::no_overload(call));
+    }
     let with = call.read(if is_static(call) { 2 } else { 1 })?;
     let most = if is_static(call) || call.args.len() < 3 { -1 } else { count(call, 2)? };
     regex(call, 1, 3)?.replace(&call.text(0), &with, usize::try_from(most).unwrap_or(usize::MAX), call.meter)
