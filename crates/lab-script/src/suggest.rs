@@ -27,6 +27,12 @@ pub fn nearest_command<'a>(name: &str, candidates: impl Iterator<Item = &'a str>
     nearest(name, candidates.filter(|candidate| distance(&given, &noun(candidate)) <= 2))
 }
 
+/// Whether a long name is one letter off. Short names that close may both be real.
+pub(crate) fn is_typo_of(given: &str, name: &str) -> bool {
+    let [given, name] = [given, name].map(|it| it.to_lowercase().chars().collect::<Vec<_>>());
+    name.len() > 12 && distance(&given, &name) == 1
+}
+
 /// Edit distance: insertions, deletions, replacements.
 fn distance(a: &[char], b: &[char]) -> usize {
     let mut row: Vec<usize> = (0..=b.len()).collect();

@@ -15,7 +15,7 @@ use crate::error::{Category, ErrorRecord};
 use crate::host::Host;
 use crate::lex::Span;
 use crate::meter::Meter;
-use crate::suggest::nearest;
+use crate::suggest::{is_typo_of, nearest};
 use crate::value::Value;
 
 /// An argument of a command, evaluated.
@@ -196,7 +196,8 @@ pub(crate) fn bind(
                         [RawArgument::plain(format!("-{name}").into(), span)].into_iter().chain(value),
                     ),
                     Err(error) => {
-                        return Err(match host.lacks_parameter(cmdlet.name, &name) {
+                        let is_typo = cmdlet.signature.iter().any(|param| is_typo_of(&name, param.name));
+                        return Err(match host.lacks_parameter(cmdlet.name, &name).filter(|_| !is_typo) {
                             Some(why) => error.hint(why).lacking(lacks_parameter(cmdlet, &name)),
                             None => error,
                         }
