@@ -22,7 +22,8 @@ enum Content {
     Evtx(Vec<u8>),
     Head(String),
     Text(String),
-    Log(Box<ClusterLog>, u32),
+    /// With the number of its last line, and the output of commands that was pasted among its first lines.
+    Log(Box<ClusterLog>, u32, String),
     Refused(&'static str),
 }
 
@@ -40,6 +41,8 @@ pub(crate) struct ClosedFile {
     pub(crate) reading: Reading,
     pub(crate) facts: Vec<Fact>,
     pub(crate) lines: FileLog,
+    /// It is a log, and no line shows that the cluster wrote it.
+    pub(crate) is_doubtful_log: bool,
 }
 
 impl ClosedFile {
@@ -99,9 +102,13 @@ impl OpenFile {
         self.content.recognise(self.index, &self.name);
         let refused = |why: &str| Evidence { problem: Some(why.to_owned()), ..Evidence::default() };
         let mut reading = Reading::default();
+        let is_doubtful_log = matches!(&self.content, Content::Log(log, ..) if log.is_doubtful());
         let evidence = match self.content {
             Content::Evtx(bytes) => events::from_evtx(self.index, &bytes),
-            Content::Log(log, _) => log.finish(),
+            Content::Log(log, _, output) => {
+                reading = Reading::of(self.index, &self.name, &output);
+                log.finish()
+            }
             Content::Refused(why) => refused(why),
             Content::Text(text) if !text.trim().is_empty() => {
                 reading = Reading::of(self.index, &self.name, &text);
@@ -129,7 +136,7 @@ impl OpenFile {
         }
         reading.rows.extend(evidence.rows);
         let report = FileReport { name: self.name, reads, problem };
-        ClosedFile { report, reading, facts: evidence.facts, lines: evidence.lines }
+        ClosedFile { report, reading, facts: evidence.facts, lines: evidence.lines, is_doubtful_log }
     }
 
     fn consume(&mut self, bytes: &[u8], is_last: bool) {
@@ -161,7 +168,7 @@ impl Content {
 
     fn on_line(&mut self, file: usize, name: &str, line: &str) {
         match self {
-            Self::Log(log, number) => {
+            Self::Log(log, number, _) => {
                 *number = number.saturating_add(1);
                 log.on_line(*number, line);
             }
@@ -180,12 +187,22 @@ impl Content {
         let text = std::mem::take(text);
         match ClusterLog::recognise(file, name, &text[..text.floor_char_boundary(HEAD_BYTES)]) {
             Some(log) => {
-                *self = Self::Log(Box::new(log), 0);
+                *self = Self::Log(Box::new(log), 0, pasted_output(&text));
                 text.lines().for_each(|line| self.on_line(file, name, line));
             }
             None => *self = Self::Text(text),
         }
     }
+}
+
+/// Blanks the lines of the log, so that the others keep their numbers.
+fn pasted_output(head: &str) -> String {
+    if ClusterLog::has_sections(head) {
+        return String::new();
+    }
+    head.lines()
+        .flat_map(|line| [if events::LogLine::of(line.trim()).is_of_log() { "" } else { line }, "\n"])
+        .collect()
 }
 
 /// The advice for a file that is not text.

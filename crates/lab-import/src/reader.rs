@@ -102,7 +102,7 @@ impl Reader {
         }
     }
 
-    fn add(&mut self, ClosedFile { report, reading, facts, lines }: ClosedFile) {
+    fn add(&mut self, ClosedFile { report, reading, facts, lines, .. }: ClosedFile) {
         self.lines.push(lines);
         self.readings.push((report.name.clone(), reading));
         self.files.push(report);

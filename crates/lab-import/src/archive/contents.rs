@@ -131,9 +131,7 @@ impl Contents {
 
 /// Many programs write a time and a level on each line, as the cluster does.
 fn is_other_log(path: &str, file: &ClosedFile) -> bool {
-    file.report.reads.iter().any(|(what, how)| *what == "form" && how == "cluster log")
-        && file.value_count() == 0
-        && !file_name(path).to_lowercase().contains("cluster")
+    file.is_doubtful_log && file.value_count() == 0 && !file_name(path).to_lowercase().contains("cluster")
 }
 
 impl Tally {

@@ -157,3 +157,13 @@ fn expansion_and_the_number_of_files_are_limited() {
     assert!(problem(&zip(&[entry(DEFLATE, b"z.zip", &inner)])).contains("500 times"));
     assert!(problem(&zip(&vec![entry(0, b"d/", b""); 50_001])).contains("50,000 files"));
 }
+
+#[test]
+fn a_renamed_log_with_only_unknown_errors_is_recognised_by_its_lines() {
+    let findings = read(&zip(&[
+        entry(0, b"a.log", b"00000a10.00000b20::2026/03/14-10:00:00.000 ERR   [NEW] It broke\n"),
+        entry(0, b"b.log", b"2026/03/14-10:00:00.000 ERR   [RCM] It broke\n"),
+        entry(0, b"agent.log", b"2026-03-14 10:00:00.000 WARN [main] It broke\n"),
+    ]));
+    assert_eq!(names(&findings), ["p.zip", "p.zip/a.log", "p.zip/b.log"]);
+}

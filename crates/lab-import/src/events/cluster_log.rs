@@ -37,6 +37,8 @@ pub(crate) struct ClusterLog {
     /// From the head, or else from the name of the file.
     writer: Option<String>,
     has_head: bool,
+    /// At least one line can only be the cluster's.
+    is_certain: bool,
     /// The ids with which lines are signed, and the latest one as a name. A paste can mix the lines of several nodes.
     signers: BTreeMap<u32, Source>,
     signer: Option<String>,
@@ -60,9 +62,20 @@ pub(crate) struct ClusterLog {
 impl ClusterLog {
     /// From the first 64 kB.
     pub(crate) fn recognise(file: usize, name: &str, head: &str) -> Option<ClusterLog> {
-        let is_log =
-            head.lines().any(|line| line.starts_with("[=== ") || LogLine::of(line.trim()).is_of_log());
+        let lines = || head.lines().map(|line| LogLine::of(line.trim()));
+        let is_log = Self::has_sections(head) || lines().any(|line| line.is_of_cluster())
+// The message of an event may quote the log of another program.
+|| lines().any(|line| line.is_of_log()) && !super::is_export(head);
         is_log.then(|| ClusterLog::new(file, name))
+    }
+
+    pub(crate) fn has_sections(head: &str) -> bool {
+        head.lines().any(|line| line.starts_with("[=== "))
+    }
+
+    /// Whether another program may have written it.
+    pub(crate) fn is_doubtful(&self) -> bool {
+        !self.has_head && !self.is_certain
     }
 
     /// Messages that were pasted without any frame, if one of them is known or has an error code.
@@ -92,6 +105,7 @@ impl ClusterLog {
         }
         let line = LogLine::of(text);
         self.is_in_table &= !line.is_of_log();
+        self.is_certain = self.is_certain || line.is_of_cluster();
         if line.at.is_none() && (self.is_in_table || self.now.is_none()) {
             self.read_head(number, text);
         }

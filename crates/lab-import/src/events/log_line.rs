@@ -11,6 +11,10 @@ const HEAD_WORDS: usize = 6;
 /// These components begin a line with the id of its writer.
 const SIGNING: [&str; 6] = ["[CORE]", "[NODE]", "[QUORUM]", "[RGP]", "[GUM]", "[GEM]"];
 
+/// How the messages of other common components begin.
+const COMPONENTS: [&str; 11] =
+    ["[RES]", "[RHS]", "[RCM]", "[CS]", "[DM]", "[IM]", "[NETFT", "[CHM]", "[SV]", "[FTI]", "[System]"];
+
 pub(crate) struct LogLine<'a> {
     pub(super) at: Option<Time>,
     pub(super) level: Option<Level>,
@@ -41,8 +45,14 @@ impl<'a> LogLine<'a> {
         line
     }
 
-    /// Whether it can hardly come from any other kind of file.
-    pub(super) fn is_of_log(&self) -> bool {
+    /// Many programs log a time and a level. The form of the ids and the components are the cluster's own.
+    pub(super) fn is_of_cluster(&self) -> bool {
+        self.is_of_log()
+            && (self.has_thread || SIGNING.iter().chain(&COMPONENTS).any(|it| self.message.starts_with(it)))
+    }
+
+    /// Whether it has the layout of a log.
+    pub(crate) fn is_of_log(&self) -> bool {
         [self.at.is_some() || self.has_thread, self.level.is_some(), self.message.starts_with('[')]
             .into_iter()
             .filter(|has| *has)

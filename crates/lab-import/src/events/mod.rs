@@ -61,6 +61,12 @@ pub(crate) fn from_text(file: usize, text: &str) -> Option<Evidence> {
     Some(evidence)
 }
 
+/// Whether a file that begins like this was exported from an event log.
+fn is_export(head: &str) -> bool {
+    let readers = [structured::clixml, text::separated, text::pasted];
+    readers.iter().map(|read| read(head)).any(|(form, records)| form != record::PASTED && !records.is_empty())
+}
+
 /// A short text in no known form: bare messages, or events with little more than their ids.
 pub(crate) fn from_paste(file: usize, name: &str, text: &str) -> Option<Evidence> {
     let records = quoted::records(text);

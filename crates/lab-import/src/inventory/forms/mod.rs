@@ -94,13 +94,24 @@ pub(super) fn read(text: &str) -> ParsedFile {
     }
     if let Some(at) = text.find("ClassId2e4f51ef").filter(|_| parsed.form.is_empty()) {
         parsed.leave_out(at, "this is the layout of Format-Table instead of data; export again without Format-Table or Format-List");
-    } else if is_clixml {
         return parsed;
-    } else if validation::is_report(text) {
+    }
+    if !is_clixml && validation::is_report(text) {
         validation::read(text, &mut parsed);
-    } else if text.contains("<table") || text.contains("<TABLE") {
+    } else if !is_clixml && (text.contains("<table") || text.contains("<TABLE")) {
         html::read(text, &mut parsed);
-    } else if !text.trim_start().starts_with('<') && !json::read(text, &mut parsed) {
+    }
+    if !parsed.form.is_empty() || text.trim_start().starts_with('<') {
+        return parsed;
+    }
+    // Any markup was only inside a value, such as the notes of a VM.
+    let plain = read_plain(text);
+    if plain.form.is_empty() && !parsed.unread.is_empty() { parsed } else { plain }
+}
+
+fn read_plain(text: &str) -> ParsedFile {
+    let mut parsed = ParsedFile::default();
+    if !json::read(text, &mut parsed) {
         separated::read(text, &mut parsed);
         console::read(text, &mut parsed);
     }

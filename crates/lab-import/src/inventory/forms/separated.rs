@@ -52,9 +52,7 @@ fn read_rows(text: &str, start: usize, separator: u8, mut hint: String, parsed: 
             columns = titles;
         } else if columns.is_empty() || first.starts_with("# ") {
             continue;
-        } else if filled.len() == 1 && (columns.len() > 2 || row.len() == 1)
-            || is_one_of(&key(first), "total totals sum summe gesamt")
-        {
+        } else if filled.len() == 1 && (columns.len() > 2 || row.len() == 1) || is_sum(&filled) {
             let why =
                 format!("'{first:.60}' looks like a remark or a sum; if it is a row, fill in its columns");
             parsed.leave_out(at, &why);
@@ -73,6 +71,14 @@ fn read_rows(text: &str, start: usize, separator: u8, mut hint: String, parsed: 
             return;
         }
     }
+}
+
+/// A VM may have such a name too, but a sum has no state.
+fn is_sum(cells: &[&str]) -> bool {
+    is_one_of(&key(cells[0]), "total totals sum summe gesamt")
+        && !cells
+            .iter()
+            .any(|cell| cell.starts_with(char::is_alphabetic) && super::loose_table::is_state(cell))
 }
 
 /// Quotes remain after a space, and in `="007"`, which stops a spreadsheet from reading a number.

@@ -175,3 +175,30 @@ fn prose_and_other_programs_give_no_rows() {
         assert!(answer(&[text])["inventory"].is_null(), "{text}");
     }
 }
+
+#[test]
+fn a_value_does_not_decide_the_form_of_its_file() {
+    for note in ["<table><tr><td>x</table>", "<Objs>"] {
+        let object = json!({"Name": "Sum", "State": "Failed", "OwnerNode": "N1", "Notes": note});
+        for text in
+            [object.to_string(), format!("Name,State,OwnerNode,Notes\nSum,Failed,N1,{note}\nTotal,1,1,\n")]
+        {
+            assert_eq!(
+                answer(&[&text])["inventory"]["groups"],
+                json!([{"name": "Sum", "owner": "N1", "state": "Failed"}])
+            );
+        }
+    }
+    let events = "TimeCreated,Id,ProviderName,Message\n2026-03-14 10:00:00,1177,FailoverClustering,x\n\
+                  2026-03-14 10:00:01,5,App,\"It said:\n2026-03-14 10:00:01.123 INFO starting\"\n";
+    assert_eq!(answer(&[events])["events"][0]["at"], "2026-03-14T10:00:00");
+}
+
+#[test]
+fn one_paste_may_hold_a_table_and_lines_of_a_log() {
+    let found = answer(&[
+        "Name State\n---- -----\nN1   Down\n2026/03/14-10:00:00.000 WARN [QUORUM] Lost quorum (1)\n",
+    ]);
+    assert_eq!(found["inventory"]["nodes"], json!([{"name": "N1", "state": "Down"}]));
+    assert_eq!(found["events"][0]["says"], "quorum-lost-here");
+}
