@@ -46,7 +46,11 @@ impl Decoder {
             self.searched = 0;
             self.decode(&rest[..end]);
             let line = self.line.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n', '\u{1a}']);
-            line.split('\r').for_each(&mut on_line);
+            if memchr::memchr(b'\r', line.as_bytes()).is_some() {
+                line.split('\r').for_each(&mut on_line);
+            } else {
+                on_line(line);
+            }
             rest = &rest[end..];
         }
         let used = pending.len() - rest.len();
@@ -111,7 +115,7 @@ impl Decoder {
             Width::Utf16Le => self.decode_wide(bytes, u16::from_le_bytes, "utf-16le"),
             Width::Utf16Be => self.decode_wide(bytes, u16::from_be_bytes, "utf-16be"),
         };
-        if self.line.contains('\0') {
+        if memchr::memchr(0, self.line.as_bytes()).is_some() {
             self.line.retain(|letter| letter != '\0');
         }
         if !self.seen.contains(&name) {

@@ -115,7 +115,9 @@ impl OpenFile {
                 // A long text that quotes a known message is a document, not a paste.
                 let is_paste = reading.rows.is_empty() && text.len() < HEAD_BYTES;
                 let loose = || is_paste.then(|| events::from_paste(self.index, &self.name, &text))?;
-                events::from_text(self.index, &text).or_else(loose).unwrap_or_else(|| refused(UNKNOWN))
+                events::from_text(self.index, &text, reading.is_json)
+                    .or_else(loose)
+                    .unwrap_or_else(|| refused(UNKNOWN))
             }
             _ => refused(EMPTY),
         };

@@ -52,9 +52,11 @@ pub(crate) struct Evidence {
 }
 
 /// The events in a decoded text, if it has any. It may hold an inventory as well.
-pub(crate) fn from_text(file: usize, text: &str) -> Option<Evidence> {
+pub(crate) fn from_text(file: usize, text: &str, is_json: bool) -> Option<Evidence> {
     let text = text.trim_start_matches('\u{feff}');
     let forms = [structured::json, structured::clixml, text::separated, text::pasted];
+    // JSON has no tables or lists, but its strings may hold the XML of events.
+    let forms = if is_json && !text.contains("<System>") { &forms[..1] } else { &forms[..] };
     let (form, records) = forms.iter().map(|read| read(text)).find(|(_, records)| !records.is_empty())?;
     let mut evidence = record::evidence(file, form, &records, 0);
     evidence.reads.extend(text::language(text).map(|language| ("language", language.to_owned())));

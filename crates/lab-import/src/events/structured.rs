@@ -2,7 +2,10 @@
 //!
 //! The XML is searched rather than parsed, because it can lack a root, sit inside prose, or be cut off.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use serde_json::Value;
+use serde_json::value::RawValue;
 
 use super::record::{EventField, EventRecord, ParsedEvents};
 use super::{after, between};
@@ -10,16 +13,44 @@ use crate::escapes::unescape_xml;
 
 pub(super) fn json(text: &str) -> ParsedEvents {
     let mut records = Vec::new();
+    if !has_time_title(text) {
+        return ("json", records);
+    }
     // A prompt or a warning may precede it.
     let before = text.split_inclusive('\n').take_while(|line| !line.trim_start().starts_with(['[', '{']));
     let start: usize = before.map(str::len).sum();
     for value in serde_json::Deserializer::from_str(&text[start..]).into_iter().map_while(Result::ok) {
-        collect_events(&value, &mut records);
+        parts_with_events(value).for_each(|part| collect_events(&part, &mut records));
     }
     for (record, (line, ..)) in records.iter_mut().zip(split_numbered(text, "\"TimeCreated\"")) {
         record.line = line;
     }
     ("json", records)
+}
+
+/// A `Value` takes several times the memory of its text, and most of a collector's file is inventory.
+fn parts_with_events(whole: &RawValue) -> impl Iterator<Item = Value> {
+    let parts = match serde_json::from_str::<BTreeMap<String, &RawValue>>(whole.get()) {
+        Ok(parts) if !parts.keys().any(|title| is_time_title(title)) => parts.into_values().collect(),
+        _ => vec![whole],
+    };
+    parts
+        .into_iter()
+        .filter(|part| has_time_title(part.get()))
+        .filter_map(|part| serde_json::from_str(part.get()).ok())
+}
+
+/// A title with an escape could be any.
+fn has_time_title(json: &str) -> bool {
+    let mut seen = BTreeSet::new();
+    memchr::memchr_iter(b':', json.as_bytes())
+        .filter_map(|colon| json[..colon].trim_ascii_end().strip_suffix('"'))
+        .filter_map(|before| Some(&before[memchr::memrchr(b'"', before.as_bytes())? + 1..]))
+        .any(|title| seen.insert((title.len(), title)) && (title.contains('\\') || is_time_title(title)))
+}
+
+fn is_time_title(title: &str) -> bool {
+    EventField::titled(title) == Some(EventField::Time)
 }
 
 fn collect_events(value: &Value, records: &mut Vec<EventRecord>) {

@@ -18,7 +18,7 @@ const FORMS: [&str; 12] = [
 ];
 
 fn facts(text: &str) -> Vec<Fact> {
-    from_text(0, text).unwrap_or_default().facts
+    from_text(0, text, false).unwrap_or_default().facts
 }
 
 fn log(text: &str) -> Evidence {
@@ -58,14 +58,14 @@ fn file_cut_anywhere_gives_no_false_name() {
 #[test]
 fn id_from_a_spreadsheet_is_read_and_a_missing_one_reported() {
     let rows = "Id;TimeCreated\n1.177;04.03.2025 13:05\n1177,0;04.03.2025 13:06\n;04.03.2025 13:07";
-    let read = from_text(0, rows).unwrap();
+    let read = from_text(0, rows, false).unwrap();
     assert_eq!(read.facts.len(), 2);
     assert!(read.reads.iter().any(|(key, what)| *key == LEFT_OUT && what.ends_with(": 1")));
 }
 
 #[test]
 fn same_id_of_another_provider_says_nothing() {
-    let read = from_text(0, &XML.replace("FailoverClustering", "GroupPolicy")).unwrap();
+    let read = from_text(0, &XML.replace("FailoverClustering", "GroupPolicy"), false).unwrap();
     assert!(read.facts.is_empty() && read.problem.is_some());
 }
 
@@ -162,6 +162,6 @@ fn an_id_with_decimals_is_read_or_counted_as_damaged() {
         assert_eq!(facts(&form.replace("1135", "1135.0"))[0].id, Some(1135), "{form}");
     }
     let damaged = FORMS[5].replace("1135", r#"1135.5,"ProviderName":"P""#);
-    let reads = from_text(0, &format!("[{},{damaged}]", FORMS[5])).unwrap().reads;
+    let reads = from_text(0, &format!("[{},{damaged}]", FORMS[5]), false).unwrap().reads;
     assert!(reads.iter().any(|(_, text)| text.contains("damaged")), "{reads:?}");
 }

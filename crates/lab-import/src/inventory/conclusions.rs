@@ -80,8 +80,7 @@ pub(super) fn not_said(inventory: &Inventory) -> Vec<String> {
             missing.push(format!("{what}: {}", abridged_list(without)));
         }
     }
-    let has_witness =
-        values(inventory.of(Kind::Resource), "type").iter().any(|kind| kind.ends_with("Witness"));
+    let has_witness = inventory.of(Kind::Resource).any(|row| row.text("type").ends_with("Witness"));
     let fields = || inventory.rows.iter().flat_map(|row| &row.fields);
     let is_loose = inventory.of(Kind::Group).count() == 0
         && inventory.of(Kind::Vm).any(|vm| vm.field("clustered").is_none());
@@ -90,7 +89,7 @@ pub(super) fn not_said(inventory: &Inventory) -> Vec<String> {
         (is_loose, "whether the machines are roles of a cluster"),
         (fields().any(|field| field.is_cut), "the full text of the values that the console cut short"),
         (
-            fields().any(|field| field.name == "name" && field.value.to_string().contains('?')),
+            inventory.rows.iter().any(|row| row.text("name").contains('?')),
             "the letters saved as ? in names: export with -Encoding UTF8",
         ),
         (
@@ -117,10 +116,10 @@ fn from_references(inventory: &Inventory) -> Vec<String> {
     let machines =
         workloads.iter().filter(|it| it.role.is_none()).filter_map(|it| it.vm).filter(may_be_outside);
     let is_machine = |row: &&Row| {
-        ["name", "type"].iter().filter_map(|field| row.full_text(field)).any(|text| {
+        ["name", "type"].iter().filter_map(|field| row.whole(field)).any(|text| {
             text == "Virtual Machine"
                 || text.starts_with("Virtual Machine Configuration")
-                || row.full_text("group").is_some_and(|group| text == format!("Virtual Machine {group}"))
+                || text.strip_prefix("Virtual Machine ") == Some(row.text("group"))
         })
     };
     let lists = [
@@ -152,11 +151,12 @@ fn rows_with<'a>(
     field: &'a str,
     value: &'a str,
 ) -> impl Iterator<Item = &'a Row> {
-    inventory.of(kind).filter(move |row| row.full_text(field).as_deref() == Some(value))
+    inventory.of(kind).filter(move |row| row.whole(field).as_deref() == Some(value))
 }
 
 fn values<'a>(rows: impl Iterator<Item = &'a Row>, field: &str) -> BTreeSet<String> {
-    rows.filter_map(|row| row.full_text(field)).collect()
+    let distinct: BTreeSet<_> = rows.filter_map(|row| row.whole(field)).collect();
+    distinct.into_iter().map(String::from).collect()
 }
 
 fn abridged_list(names: BTreeSet<String>) -> String {

@@ -101,6 +101,9 @@ pub(super) fn bare(text: &str) -> &str {
 }
 
 pub(super) fn canonical(members: Enumeration, text: &str) -> Option<&'static str> {
+    if let Some((word, _)) = members.iter().find(|(word, _)| word.eq_ignore_ascii_case(text)) {
+        return Some(word);
+    }
     let spelling =
         if text.starts_with('-') { text.to_owned() } else { key(bare(text).trim_end_matches(".0")) };
     members

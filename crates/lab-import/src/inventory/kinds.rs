@@ -12,15 +12,26 @@ pub(super) const NAMES: &str =
 const FOREIGN: &str = "timecreated providername eventid switchtype controllertype snapshottype macaddress frequencysec childrennames";
 
 pub(super) fn kind(record: &Record) -> Option<Kind> {
-    if let Some(kind) =
-        of_part(record).or_else(|| super::spaces::kind(record)).or_else(|| super::networking::kind(record))
-    {
-        return Some(kind);
-    }
-    if record.has(FOREIGN) && !record.has("processorcount memorystartup") {
-        return None;
-    }
-    by_titles(record).or_else(|| by_hint(record)).or_else(|| by_state(record))
+    by_columns(record)
+        .or_else(|| (!is_foreign(record)).then(|| by_hint(record).or_else(|| by_state(record)))?)
+}
+
+/// The kind of all records with the hint and the titles of this one, if no value can change it.
+pub(super) fn of_layout(record: &Record) -> Option<Kind> {
+    by_columns(record)
+        .filter(|_| !record.has("value type") && !record.has(&CLUSTER_PROPERTIES.to_ascii_lowercase()))
+}
+
+/// [`of_layout`] must know every column whose value is read here.
+fn by_columns(record: &Record) -> Option<Kind> {
+    of_part(record)
+        .or_else(|| super::spaces::kind(record))
+        .or_else(|| super::networking::kind(record))
+        .or_else(|| by_titles(record).filter(|_| !is_foreign(record)))
+}
+
+fn is_foreign(record: &Record) -> bool {
+    record.has(FOREIGN) && !record.has("processorcount memorystartup")
 }
 
 /// A record that adds to another object: a node's access to a volume, a VM's disk, or a resource's parameter.

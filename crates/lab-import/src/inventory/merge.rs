@@ -104,7 +104,7 @@ fn take_skipped(row: &mut Row) -> Vec<String> {
 }
 
 fn lower_case(row: &Row, field: &str) -> Option<String> {
-    row.full_text(field).map(|text| text.to_lowercase())
+    row.whole(field).map(|text| text.to_lowercase())
 }
 
 fn merge_field(row: &mut Row, mut new: Field) {

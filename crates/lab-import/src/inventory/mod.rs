@@ -12,6 +12,7 @@ mod enums;
 mod fields;
 mod forms;
 mod kinds;
+mod layout;
 mod merge;
 mod networking;
 mod numbers;
@@ -23,6 +24,7 @@ mod record;
 mod roles;
 mod spaces;
 
+use std::borrow::Cow;
 use std::fmt;
 
 pub use networking::{HostInterface, Member, Wiring};
@@ -167,7 +169,13 @@ impl Row {
 
     /// A field as text, unless it is truncated.
     pub(crate) fn full_text(&self, name: &str) -> Option<String> {
-        self.field(name).filter(|field| !field.is_cut).map(|field| field.value.to_string())
+        self.whole(name).map(Cow::into_owned)
+    }
+
+    /// The same, without a copy of the text.
+    fn whole(&self, name: &str) -> Option<Cow<'_, str>> {
+        let value = &self.field(name).filter(|field| !field.is_cut)?.value;
+        Some(if let Datum::Text(text) = value { text.into() } else { value.to_string().into() })
     }
 }
 

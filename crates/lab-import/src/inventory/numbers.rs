@@ -62,6 +62,9 @@ pub(super) fn bytes(cell: &Cell, unit: Option<i64>, decimal: Option<char>) -> Re
 
 /// `decimal` decides about `1,024` only.
 fn number(text: &str, decimal: Option<char>) -> Result<f64, &'static str> {
+    if let Ok(plain @ ..1_000_000_000_000_000) = text.parse::<u64>() {
+        return Ok(plain as f64);
+    }
     let text = text.trim_start_matches('+').replace([' ', '\u{a0}', '\u{202f}', '\'', '’'], "");
     if text.contains("e+") || text.contains("E+") {
         return Err("may have been rounded by a spreadsheet; bring the file as PowerShell wrote it");

@@ -2,9 +2,10 @@
 
 use super::fields::{self, FieldType, Region, Rule};
 use super::forms::{self, ParsedFile};
+use super::layout::Layouts;
 use super::networking::{cells, nodes};
 use super::record::{Cell, Record, is_cut};
-use super::{Field, Kind, Row, dates, enums, kinds, numbers};
+use super::{Datum, Field, Kind, Row, dates, enums, kinds, numbers};
 use crate::Source;
 
 const EXCERPT_BYTES: usize = 160;
@@ -18,6 +19,8 @@ pub(crate) struct Reading {
     /// Its nodes were found inside other objects, so the cluster may have more.
     pub(super) has_only_owners: bool,
     pub(super) is_validation: bool,
+    /// The text holds nothing but JSON.
+    pub(crate) is_json: bool,
     pub(super) follows: Vec<String>,
     pub(crate) reads: Vec<(&'static str, String)>,
     /// The skipped parts, each as its line and a reason.
@@ -30,31 +33,18 @@ impl Reading {
         let text = page.as_deref().unwrap_or(text);
         let parsed = forms::read(text);
         let region = region(&parsed);
-        let mut reading = Self { follows: parsed.follows, ..Self::default() };
+        let mut reading = Self { follows: parsed.follows, is_json: parsed.is_json, ..Self::default() };
         reading.reads.push(("form", parsed.form.to_owned()));
         reading.is_validation = parsed.form == forms::validation::FORM;
         reading.reads.extend(page.is_some().then(|| ("lines", "counted in the decoded page".to_owned())));
         reading.reads.extend(parsed.separator.map(|sign| ("separator", sign.to_string())));
         reading.reads.extend((region.decimal == Some(',')).then(|| ("decimal", ",".to_owned())));
         let line_ends = memchr::memchr_iter(b'\n', text.as_bytes()).collect();
-        let mut builder = RowBuilder { file, text, line_ends, region, reading };
+        let mut builder = RowBuilder { file, text, line_ends, region, reading, fields: Vec::new() };
         parsed.unread.iter().for_each(|(at, why)| builder.leave_out(*at, why));
-        let stem = name.rsplit(['/', '\\']).next().and_then(|name| name.split('.').next()).unwrap_or(name);
-        let hosts = nodes::Context::of(name, text, &parsed.records);
-        for mut record in parsed.records {
-            // The file name is the last resort, for objects with little more than a name and a numeric state.
-            let mut kind = kinds::kind(&record);
-            if kind.is_none() && record.has("state") {
-                record.hint = super::record::key(stem);
-                kind = kinds::kind(&record);
-            }
-            match kind {
-                Some(kind) if kind.is_networking() => builder.add_networking(&record, kind, &hosts),
-                _ => builder.add_record(&record, kind),
-            }
-        }
+        builder.add_records(name, parsed.records);
         let lists_nodes = builder.reading.has(Kind::Node);
-        parsed.nested.iter().for_each(|record| builder.add_record(record, kinds::kind(record)));
+        parsed.nested.iter().for_each(|record| builder.add_record(record, kinds::kind(record), None));
         builder.reading.has_only_owners = !lists_nodes && builder.reading.has(Kind::Node);
         builder.reading
     }
@@ -96,7 +86,7 @@ fn region(parsed: &ParsedFile) -> Region {
     let sizes = parsed.records.iter().flat_map(|record| &record.cells).filter(|cell| cell.unit.is_some());
     let decimal = sizes.filter_map(|cell| numbers::decimal_sign(&cell.text)).min();
     let day_first =
-        parsed.records.iter().find_map(|record| dates::is_day_first(record.text(fields::CREATED)));
+        parsed.records.iter().find_map(|record| dates::is_day_first(&record.get(fields::CREATED)?.text));
     // Text that a script formatted is the same in every region.
     let is_invariant = matches!(parsed.form, "json" | "clixml" | forms::INLINE);
     Region {
@@ -111,10 +101,33 @@ struct RowBuilder<'a> {
     line_ends: Vec<usize>,
     region: Region,
     reading: Reading,
+    /// Those of the row being read. The row then gets exactly the room that it needs.
+    fields: Vec<Field>,
 }
 
 impl RowBuilder<'_> {
-    fn add_record(&mut self, record: &Record, kind: Option<Kind>) {
+    fn add_records(&mut self, path: &str, records: Vec<Record>) {
+        let stem = path.rsplit(['/', '\\']).next().and_then(|name| name.split('.').next()).unwrap_or(path);
+        let mut layouts = Layouts::default();
+        let networking = records.iter().filter(|it| layouts.of(it).kind.is_none_or(Kind::is_networking));
+        let hosts = nodes::Context::of(path, if self.reading.is_json { "" } else { self.text }, networking);
+        for mut record in records {
+            let layout = layouts.of(&record);
+            let mut kind = layout.kind.or_else(|| kinds::kind(&record));
+            // The file name is the last resort, for objects with little more than a name and a numeric state.
+            if kind.is_none() && record.has("state") {
+                record.hint = super::record::key(stem);
+                kind = kinds::kind(&record);
+            }
+            match kind {
+                Some(kind) if kind.is_networking() => self.add_networking(&record, kind, &hosts),
+                _ => self.add_record(&record, kind, layout.kind.map(|_| &layout.rules[..])),
+            }
+        }
+    }
+
+    /// Without `rules`, all those of its kind are tried.
+    fn add_record(&mut self, record: &Record, kind: Option<Kind>, rules: Option<&[Rule]>) {
         if record.text("name") == "SharePath" {
             return self.add_row(Kind::Quorum, [("sharePath", "value", FieldType::Text)], record);
         }
@@ -126,12 +139,15 @@ impl RowBuilder<'_> {
             }
             return;
         };
-        if enums::canonical(enums::TRUTH, record.text("template")) == Some("True")
+        if record.get("template").and_then(|cell| enums::canonical(enums::TRUTH, &cell.text)) == Some("True")
             || super::spaces::is_placeholder(kind, record)
         {
             return;
         }
-        self.add_row(kind, fields::rules(kind), record);
+        match rules {
+            Some(rules) => self.add_row(kind, rules.iter().copied(), record),
+            None => self.add_row(kind, fields::rules(kind), record),
+        }
         self.add_row(Kind::Cluster, [("name", "cluster", FieldType::Host)], record);
         if kind == Kind::Node && record.has("memorycapacity memory logicalprocessorcount") {
             self.add_row(Kind::Host, fields::rules(Kind::Host), record);
@@ -165,8 +181,13 @@ impl RowBuilder<'_> {
     }
 
     fn row(&mut self, kind: Kind, rules: impl IntoIterator<Item = Rule>, record: &Record) -> Row {
-        let mut fields: Vec<Field> = rules.into_iter().filter_map(|rule| self.field(rule, record)).collect();
-        fields.shrink_to_fit();
+        for rule in rules {
+            if let Some(field) = self.field(rule, record) {
+                self.fields.push(field);
+            }
+        }
+        let mut fields = Vec::with_capacity(self.fields.len());
+        fields.append(&mut self.fields);
         Row { kind, fields }
     }
 
@@ -175,7 +196,11 @@ impl RowBuilder<'_> {
         let value = fields::value(field_type, cell, record, self.region)
             .map_err(|why| self.leave_out_value(cell, why))
             .ok()??;
-        let is_cut = is_cut(&value.to_string());
+        let is_cut = match &value {
+            Datum::Text(text) => is_cut(text),
+            Datum::List(members) => is_cut(&members.join(", ")),
+            Datum::Number(_) | Datum::Truth(_) => false,
+        };
         Some(Field { name: name.to_owned(), value, is_cut, source: self.source(cell.at), others: Vec::new() })
     }
 

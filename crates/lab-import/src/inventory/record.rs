@@ -43,7 +43,8 @@ impl Cell {
     }
 
     pub(super) fn with(&self, text: &str, at: usize) -> Self {
-        Self { text: text.trim().replace('\u{a0}', " "), at, ..self.clone() }
+        let text = if text.is_ascii() { text.trim().to_owned() } else { text.trim().replace('\u{a0}', " ") };
+        Self { title: self.title.clone(), unit: self.unit, text, members: Vec::new(), at }
     }
 }
 
@@ -57,15 +58,17 @@ pub(super) struct Record {
 impl Record {
     /// Whether it has one of these space-separated titles.
     pub(super) fn has(&self, titles: &str) -> bool {
-        titles.split(' ').any(|title| self.cells.iter().any(|cell| cell.title == title))
+        split(titles).any(|title| self.cells.iter().any(|cell| cell.title.as_bytes() == title))
     }
 
     /// The first of these titles that has a value.
     pub(super) fn get(&self, titles: &str) -> Option<&Cell> {
-        let find = |title: &str| {
-            self.cells.iter().find(|cell| cell.title.eq_ignore_ascii_case(title) && is_value(&cell.text))
+        let find = |title: &[u8]| {
+            self.cells
+                .iter()
+                .find(|cell| cell.title.as_bytes().eq_ignore_ascii_case(title) && is_value(&cell.text))
         };
-        titles.split(' ').find_map(find)
+        split(titles).find_map(find)
     }
 
     pub(super) fn text(&self, titles: &str) -> &str {
@@ -82,8 +85,8 @@ fn is_value(text: &str) -> bool {
         "Microsoft.FailoverClusters.",
         "Microsoft.HyperV.",
     ];
-    !matches!(text, "" | "{}" | "-")
-        && !types.iter().any(|name| text.trim_start_matches('{').starts_with(name))
+    let bare = text.trim_start_matches('{');
+    !matches!(text, "" | "{}" | "-") && !types.iter().any(|name| bare.starts_with(name))
 }
 
 /// Keeps only letters and digits, in lower case.
@@ -92,7 +95,12 @@ pub(super) fn key(text: &str) -> String {
 }
 
 pub(super) fn is_one_of(word: &str, words: &str) -> bool {
-    words.contains(word) && words.split(' ').any(|known| known == word)
+    !word.is_empty() && split(words).any(|known| known == word.as_bytes())
+}
+
+/// For words this short, it is quicker than `str::split`.
+fn split(words: &str) -> impl Iterator<Item = &[u8]> {
+    words.as_bytes().split(|byte| *byte == b' ')
 }
 
 pub(super) fn is_cut(text: &str) -> bool {

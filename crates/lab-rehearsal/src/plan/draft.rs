@@ -66,12 +66,17 @@ pub(super) struct Draft<'a> {
     pub(super) wirings: Vec<Wiring<'a>>,
     /// The section and the object that entries are added to.
     pub(super) current: (&'static str, String),
-    /// The rows other than roles and VMs, by [`key`].
+    /// The rows other than roles, resources and VMs, by [`key`].
     by_name: BTreeMap<(Kind, String), &'a Row>,
 }
 
 pub(super) fn plan(findings: &Findings) -> Plan {
-    let rows = findings.inventory.rows.iter().rev().filter(|row| !matches!(row.kind, Kind::Group | Kind::Vm));
+    let rows = findings
+        .inventory
+        .rows
+        .iter()
+        .rev()
+        .filter(|row| !matches!(row.kind, Kind::Group | Kind::Resource | Kind::Vm));
     let by_name = rows.map(|row| (key(row.kind, row.text("name")), row)).collect();
     let mut draft = Draft {
         findings,
@@ -178,22 +183,24 @@ impl<'a> Draft<'a> {
             section: self.current.0,
             thing: self.current.1.clone(),
             label,
-            value: default.into(),
+            value: String::new(),
             choices: Vec::new(),
-            origin: Origin::Assumed(["The files do not say; ", why, "."].concat()),
+            origin: Origin::Corrected,
             others: readings,
             question: None,
         };
-        if let Some((value, source)) = entry.others.first().cloned() {
-            match values::validate(&entry, choices, &value) {
-                Ok(taken) => {
+        let assumed = |gap: &str| (default.into(), Origin::Assumed([gap, "; ", why, "."].concat()));
+        (entry.value, entry.origin) =
+            match entry.others.first().map(|it| values::validate(&entry, choices, &it.0)) {
+                None => assumed("The files do not say"),
+                Some(Err(_)) => assumed(&format!("The lab cannot use {}", entry.others[0].0)),
+                Some(Ok(taken)) => {
+                    let (value, source) = entry.others.remove(0);
                     entry.others.retain(|(other, _)| !other.eq_ignore_ascii_case(&value));
                     entry.others.shrink_to_fit();
-                    (entry.value, entry.origin) = (taken, Origin::Read(source));
+                    (taken, Origin::Read(source))
                 }
-                Err(_) => entry.origin = Origin::Assumed(format!("The lab cannot use {value}; {why}.")),
-            }
-        }
+            };
         self.plan.entries.push(entry);
         self.plan.entries.last_mut().expect("it was just added")
     }

@@ -69,6 +69,9 @@ pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
 /// The value in its usual spelling, or a sentence that says which values are valid.
 pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<String, String> {
     let value = value.trim();
+    if choices.contains(&value) {
+        return Ok(value.into());
+    }
     let name = Name::from(value);
     if let Some(choice) = choices.iter().find(|choice| name.is(choice)) {
         return Ok(choice.to_string());
@@ -76,16 +79,18 @@ pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<S
     let as_typed = |fits: bool| fits.then(|| value.to_owned());
     let between = |low: Bytes, high: Bytes| {
         let fitting = parse_size(value).filter(|size| (low..=high).contains(size));
-        (fitting.map(size_text), format!("a size from {} to {}", size_text(low), size_text(high)))
+        fitting
+            .map(size_text)
+            .ok_or_else(|| must_be(entry, &format!("a size from {} to {}", size_text(low), size_text(high))))
     };
     if let Some((fits, wanted)) = super::teams::check(entry.label, value).filter(|_| choices.is_empty()) {
         return as_typed(fits).ok_or_else(|| must_be(entry, wanted));
     }
     let (taken, wanted) = match entry.label {
         _ if !choices.is_empty() => (None, format!("one of {}", choices.join(", "))),
-        "Memory" if entry.section == VMS => between(Bytes::mib(32), Bytes::gib(1_024)),
-        "Memory" | "Size" => between(Bytes::gib(1), Bytes::gib(64 * 1_024)),
-        "Mirror size" => between(Bytes::mib(256), Bytes::gib(64 * 1_024)),
+        "Memory" if entry.section == VMS => return between(Bytes::mib(32), Bytes::gib(1_024)),
+        "Memory" | "Size" => return between(Bytes::gib(1), Bytes::gib(64 * 1_024)),
+        "Mirror size" => return between(Bytes::mib(256), Bytes::gib(64 * 1_024)),
         "Drives" | "Cache drives" => (
             as_typed(super::drives::parse(value).is_some_and(|it| !it.is_empty() || entry.label != "Drives")),
             "a list such as 4 x 2 TB SSD, 8 x 6 TB HDD, with up to 64 drives of 4 GB to 256 TB".into(),

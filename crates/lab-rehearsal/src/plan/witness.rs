@@ -59,6 +59,9 @@ impl Draft<'_> {
             };
             Some((kind, fact.source.clone()))
         });
+        let named = |name| {
+            self.findings.inventory.of(Kind::Resource).find(|row| row.text("name").eq_ignore_ascii_case(name))
+        };
         let none = read_field(self.findings.inventory.missing_witness(), &|_| Some("None".into()));
         first_of([
             none,
@@ -67,7 +70,7 @@ impl Draft<'_> {
             read_with(quorum, "resource", &witness_in),
             read_with(quorum, "sharePath", &|_| Some("File share".into())),
             ["File Share Witness", "Cloud Witness"]
-                .map(|name| read_with(self.row(Kind::Resource, name), "name", &witness_in))
+                .map(|name| read_with(named(name), "name", &witness_in))
                 .concat(),
             by_event.take(1).collect(),
         ])

@@ -11,13 +11,13 @@ use crate::escapes::unescape;
 struct References<'a> {
     types: BTreeMap<&'a str, String>,
     /// Stores only plain values, so that chains of references cannot multiply the data.
-    objects: BTreeMap<&'a str, Tree>,
+    objects: BTreeMap<&'a str, Tree<'a>>,
     values: usize,
 }
 
 pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
     let mut known = References::default();
-    let mut open: Vec<(Tag<'_>, Tree)> = Vec::new();
+    let mut open: Vec<(Tag<'_>, Tree<'_>)> = Vec::new();
     for tag in tags(text).filter(|tag| !tag.name.ends_with("Objs")) {
         if open.len() > DEPTH_MAX * 8 || known.values > super::CELLS_MAX {
             let why = "the objects are too deep or too many; export with -Depth 2 and fewer properties";
@@ -26,7 +26,12 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
         let ends = tag.is_closed() || tag.name.starts_with('/');
         if !tag.name.starts_with('/') {
             let name = unescape_clixml(tag.attribute("N").unwrap_or_default());
-            let tree = Tree { name, text: unescape_clixml(tag.text().trim()), at: tag.at, ..Tree::default() };
+            let tree = Tree {
+                name: name.into(),
+                text: unescape_clixml(tag.text().trim()).into(),
+                at: tag.at,
+                ..Tree::default()
+            };
             open.push((tag, tree));
         }
         let Some((tag, tree)) = open.pop_if(|_| ends) else { continue };
@@ -42,7 +47,7 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
 }
 
 impl<'a> References<'a> {
-    fn resolve(&mut self, tag: &Tag<'a>, mut tree: Tree) -> Tree {
+    fn resolve(&mut self, tag: &Tag<'a>, mut tree: Tree<'a>) -> Tree<'a> {
         let id = tag.attribute("RefId").unwrap_or_default();
         match tag.name {
             "TN" => {
@@ -70,18 +75,18 @@ impl<'a> References<'a> {
     }
 }
 
-fn flat(tree: &Tree) -> Tree {
-    let text = format!("{:.500}", tree.as_text());
+fn flat<'a>(tree: &Tree<'a>) -> Tree<'a> {
+    let text = format!("{:.500}", tree.as_text()).into();
     Tree { name: tree.name.clone(), type_hint: tree.type_hint.clone(), text, at: tree.at, ..Tree::default() }
 }
 
-fn attach(tag: &str, tree: Tree, outer: &str, parent: &mut Tree) {
+fn attach<'a>(tag: &str, tree: Tree<'a>, outer: &str, parent: &mut Tree<'a>) {
     match tag {
         "TN" | "TNRef" => parent.type_hint = tree.type_hint,
         "MS" | "Props" | "DCT" => parent.properties.extend(tree.properties),
         "LST" | "IE" => parent.members = tree.members,
         "En" => {
-            if let Ok([key, value]) = <[Tree; 2]>::try_from(tree.properties) {
+            if let Ok([key, value]) = <[Tree<'_>; 2]>::try_from(tree.properties) {
                 parent.properties.push(Tree { name: key.text, ..value });
             }
         }

@@ -1,6 +1,6 @@
 //! `ConvertTo-Json`: one value, one on each line, or several between prompts.
 
-use std::collections::BTreeMap;
+use std::borrow::Cow;
 
 use serde_json::value::RawValue;
 
@@ -13,12 +13,12 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) -> bool {
     while !rest.is_empty() {
         let mut length = rest.find('\n').unwrap_or(rest.len());
         if begins_value(rest) {
-            match serde_json::Deserializer::from_str(rest).into_iter::<&RawValue>().next() {
+            match first_value(rest) {
                 Some(Ok(raw)) => {
                     length = raw.get().len();
-                    let mut room = CELLS_MAX;
-                    tree(text, raw.get(), 0, &mut room).flatten("json", &hint, parsed);
-                    if room == 0 {
+                    let mut cursor = Cursor { text, at: offset(text, rest), room: CELLS_MAX };
+                    cursor.tree(0).flatten("json", &hint, parsed);
+                    if cursor.room == 0 {
                         let why = "reading stops after a million values; export with a smaller -Depth";
                         parsed.leave_out(offset(text, rest), why);
                     }
@@ -52,28 +52,90 @@ fn begins_value(text: &str) -> bool {
         .is_some_and(|inner| inner.trim_start().starts_with(['"', '{', '[', '\'', '/']))
 }
 
-/// Raw values are slices of the text, so each knows its line.
-fn tree(text: &str, raw: &str, depth: usize, room: &mut usize) -> Tree {
-    let mut value = Tree { at: offset(text, raw), ..Tree::default() };
-    let mut inner = |name: String, raw: &RawValue| {
-        *room = room.checked_sub(1)?;
-        Some(Tree { name, ..tree(text, raw.get(), depth + 1, room) })
-    };
-    match raw.as_bytes().first().filter(|_| depth < DEPTH_MAX) {
-        Some(b'{') => {
-            let mut properties: BTreeMap<String, &RawValue> = serde_json::from_str(raw).unwrap_or_default();
-            properties.remove("Events");
-            value.properties.reserve_exact(properties.len().min(CELLS_MAX));
-            value.properties.extend(properties.into_iter().map_while(|(name, raw)| inner(name, raw)));
+/// Walks JSON that `serde_json` has found valid. That library tells where a value is only by reading the text again
+/// for each level.
+struct Cursor<'a> {
+    text: &'a str,
+    at: usize,
+    /// So many more values may be read.
+    room: usize,
+}
+
+impl<'a> Cursor<'a> {
+    fn tree(&mut self, depth: usize) -> Tree<'a> {
+        let first = self.peek();
+        let mut tree = Tree { at: self.at, ..Tree::default() };
+        match first {
+            _ if depth == DEPTH_MAX => self.skip_value(),
+            b'{' => {
+                tree.properties = self.children(true, depth);
+                // The order of a hashtable's keys is arbitrary.
+                tree.properties.sort_by(|one, other| one.name.cmp(&other.name));
+            }
+            b'[' => tree.members = self.children(false, depth),
+            b'"' => tree.text = self.string(),
+            b'n' => self.at += "null".len(),
+            _ => {
+                tree.text = self.take_while(|byte| byte > b' ' && !matches!(byte, b',' | b']' | b'}')).into()
+            }
         }
-        Some(b'[') => {
-            let members: Vec<&RawValue> = serde_json::from_str(raw).unwrap_or_default();
-            value.members.reserve_exact(members.len().min(CELLS_MAX));
-            value.members.extend(members.into_iter().map_while(|raw| inner(String::new(), raw)));
-        }
-        Some(b'"') => value.text = serde_json::from_str(raw).unwrap_or_default(),
-        Some(b'n') | None => {}
-        Some(_) => value.text = raw.to_owned(),
+        tree
     }
-    value
+
+    fn children(&mut self, are_named: bool, depth: usize) -> Vec<Tree<'a>> {
+        let mut children = Vec::new();
+        self.at += 1;
+        while self.room > 0 {
+            if matches!(self.peek(), b']' | b'}') {
+                self.at += 1;
+                break;
+            }
+            let name = if are_named { self.string() } else { Cow::default() };
+            if name == "Events" {
+                self.skip_value();
+            } else {
+                self.room -= 1;
+                children.push(Tree { name, ..self.tree(depth + 1) });
+            }
+        }
+        children.shrink_to_fit();
+        children
+    }
+
+    fn string(&mut self) -> Cow<'a, str> {
+        let rest = &self.text[self.at..];
+        match memchr::memchr2(b'"', b'\\', &rest.as_bytes()[1..]) {
+            Some(length) if rest.as_bytes()[length + 1] == b'"' => {
+                self.at += length + 2;
+                rest[1..=length].into()
+            }
+            _ => {
+                let start = self.at;
+                self.skip_value();
+                Cow::Owned(serde_json::from_str(&self.text[start..self.at]).unwrap_or_default())
+            }
+        }
+    }
+
+    fn skip_value(&mut self) {
+        self.peek();
+        let raw = first_value(&self.text[self.at..]).and_then(Result::ok);
+        self.at += raw.expect("a part of valid JSON is valid").get().len();
+    }
+
+    /// Moves to the next value or closing bracket.
+    fn peek(&mut self) -> u8 {
+        self.take_while(|byte| byte <= b' ' || matches!(byte, b',' | b':'));
+        self.text.as_bytes()[self.at]
+    }
+
+    fn take_while(&mut self, fits: impl Fn(u8) -> bool) -> &'a str {
+        let start = self.at;
+        self.at += self.text.as_bytes()[start..].iter().take_while(|byte| fits(**byte)).count();
+        &self.text[start..self.at]
+    }
+}
+
+fn first_value(text: &str) -> Option<serde_json::Result<&RawValue>> {
+    serde_json::Deserializer::from_str(text).into_iter().next()
 }

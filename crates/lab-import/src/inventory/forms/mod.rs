@@ -16,7 +16,7 @@ mod tests;
 mod tree;
 pub(super) mod validation;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::record::{Cell, Record};
 
@@ -31,14 +31,16 @@ const ENDS_EARLY: &str = "the file ends in the middle of its data; copy or expor
 #[derive(Default)]
 pub(super) struct ParsedFile {
     pub(super) form: &'static str,
+    /// The text holds nothing but JSON.
+    pub(super) is_json: bool,
     pub(super) separator: Option<char>,
     pub(super) records: Vec<Record>,
     /// Objects that were found inside the records, such as their owners.
     pub(super) nested: Vec<Record>,
     /// The hint, name and number of cells of each nested object.
     seen: BTreeSet<(String, String, usize)>,
-    /// Empty cells by their titles as written, which thousands of objects repeat.
-    titles: BTreeMap<String, Cell>,
+    /// Empty cells with their titles as written, which thousands of objects repeat.
+    titles: Vec<(String, Cell)>,
     pub(super) follows: Vec<String>,
     /// Offsets in the text, and why something there was left out.
     pub(super) unread: Vec<(usize, String)>,
@@ -50,7 +52,11 @@ impl ParsedFile {
         if self.titles.len() > COLUMNS_MAX {
             self.titles.clear();
         }
-        self.titles.entry(title.to_owned()).or_insert_with(|| Cell::titled(title))
+        let place = self.titles.iter().rposition(|known| known.0 == title).unwrap_or_else(|| {
+            self.titles.push((title.to_owned(), Cell::titled(title)));
+            self.titles.len() - 1
+        });
+        &self.titles[place].1
     }
 
     fn add(&mut self, form: &'static str, mut record: Record) {
@@ -111,7 +117,8 @@ pub(super) fn read(text: &str) -> ParsedFile {
 
 fn read_plain(text: &str) -> ParsedFile {
     let mut parsed = ParsedFile::default();
-    if !json::read(text, &mut parsed) {
+    parsed.is_json = json::read(text, &mut parsed);
+    if !parsed.is_json {
         separated::read(text, &mut parsed);
         console::read(text, &mut parsed);
     }

@@ -202,3 +202,16 @@ fn one_paste_may_hold_a_table_and_lines_of_a_log() {
     assert_eq!(found["inventory"]["nodes"], json!([{"name": "N1", "state": "Down"}]));
     assert_eq!(found["events"][0]["says"], "quorum-lost-here");
 }
+
+#[test]
+fn json_is_read_past_escapes_events_and_deep_values() {
+    let deep = format!("{}1, \"]\"{}", "[".repeat(12), "]".repeat(12));
+    let text = r#"{"Events": [{"Utc" : "2026-03-14T10:00:00Z", "Id": 1177}], "Deep": DEEP, "": {}, "Nodes": [
+        {"N\u0061me": "ä\"}\\", "Site": null, "Tags": [], "NodeWeight":1}, {"Name": "N2", "NodeWeight": 0.0 }]}"#;
+    let found = answer(&[&text.replace("DEEP", &deep)]);
+    assert_eq!(
+        found["inventory"]["nodes"],
+        json!([{"name": "ä\"}\\", "vote": 1}, {"name": "N2", "vote": 0}])
+    );
+    assert_eq!(found["events"][0]["says"], "quorum-lost-here");
+}

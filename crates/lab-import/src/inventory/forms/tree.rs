@@ -1,5 +1,7 @@
 //! Nested objects, from JSON or Clixml, as flat records.
 
+use std::borrow::Cow;
+
 use super::{ParsedFile, inline, nested};
 use crate::inventory::record::{Cell, Record, is_one_of, key};
 use crate::inventory::{kinds, networking};
@@ -9,17 +11,17 @@ pub(super) const DEPTH_MAX: usize = 12;
 
 /// A value, a list or an object.
 #[derive(Clone, Default)]
-pub(super) struct Tree {
+pub(super) struct Tree<'a> {
     /// The name of the property that holds it.
-    pub(super) name: String,
+    pub(super) name: Cow<'a, str>,
     pub(super) type_hint: String,
-    pub(super) text: String,
-    pub(super) members: Vec<Tree>,
-    pub(super) properties: Vec<Tree>,
+    pub(super) text: Cow<'a, str>,
+    pub(super) members: Vec<Self>,
+    pub(super) properties: Vec<Self>,
     pub(super) at: usize,
 }
 
-impl Tree {
+impl Tree<'_> {
     /// Frees each part once it is read, so that a large file is not held twice.
     pub(super) fn flatten(mut self, form: &'static str, hint: &str, parsed: &mut ParsedFile) {
         if self.is_foreign() {
@@ -63,9 +65,12 @@ impl Tree {
         if networking::is_class(&self.type_hint) && networking::kind(&record).is_none() {
             return;
         }
-        let is_known = has_identity && kinds::kind(&record).is_some();
+        self.properties
+            .retain(|property| property.name != "value" && (!has_identity || property.may_hold_parts()));
+        let is_known =
+            has_identity && !self.properties.iter().all(Self::is_flat) && kinds::kind(&record).is_some();
         parsed.add(form, record);
-        for property in self.properties.into_iter().filter(|property| property.name != "value") {
+        for property in self.properties {
             let name = key(&property.name);
             if !has_identity || holds_parts(&name) {
                 property.flatten(form, &name, parsed);
@@ -73,6 +78,18 @@ impl Tree {
                 property.add_as_nested(parsed);
             }
         }
+    }
+
+    /// PowerShell writes a list of one node as its bare name.
+    fn may_hold_parts(&self) -> bool {
+        !self.properties.is_empty()
+            || !self.members.is_empty()
+            || self.text.starts_with("@{")
+            || self.name.as_bytes().last_chunk::<5>().is_some_and(|end| end.eq_ignore_ascii_case(b"nodes"))
+    }
+
+    fn is_flat(&self) -> bool {
+        self.properties.is_empty() && self.members.iter().all(Self::is_flat)
     }
 
     fn add_as_nested(&self, parsed: &mut ParsedFile) {
@@ -96,7 +113,7 @@ impl Tree {
 
     /// What `Format-List | Export-Clixml` makes of an object. Microsoft's TSS saves the cluster's settings so.
     fn formatted_list(&self) -> Option<Vec<Cell>> {
-        let cell = |field: &Tree| {
+        let cell = |field: &Self| {
             let value = field.property("formatPropertyField")?.property("propertyValue")?;
             Some(Cell::titled(&field.property("propertyName")?.text).with(&value.text, value.at))
         };
@@ -104,21 +121,27 @@ impl Tree {
     }
 
     /// Its text when it is the value of another object's property.
-    pub(super) fn as_text(&self) -> String {
+    pub(super) fn as_text(&self) -> Cow<'_, str> {
         if let Some(ticks) = self.property("Ticks").and_then(|ticks| ticks.text.parse::<f64>().ok()) {
-            return format!("PT{}S", ticks / 1e7);
+            return format!("PT{}S", ticks / 1e7).into();
         }
         match ["Name", "Value", "value"].iter().find_map(|name| self.property(name)) {
             Some(inner) => inner.as_text(),
-            None if self.members.is_empty() => self.text.clone(),
-            None => self.members.iter().map(Self::as_text).collect::<Vec<_>>().join(", "),
+            None if self.members.is_empty() => Cow::Borrowed(&self.text),
+            None => self.members.iter().map(Self::as_text).collect::<Vec<_>>().join(", ").into(),
         }
     }
 
     fn cells(&self, cells: &mut Vec<Cell>, parsed: &mut ParsedFile) {
         cells.reserve_exact(self.properties.len());
         for property in &self.properties {
-            let members = property.list().iter().map(Self::as_text).filter(|name| !name.is_empty()).collect();
+            let members = property
+                .list()
+                .iter()
+                .map(Self::as_text)
+                .filter(|name| !name.is_empty())
+                .map(Cow::into_owned)
+                .collect();
             cells.push(Cell {
                 members,
                 ..parsed.titled(&property.name).with(&property.as_text(), property.at)
@@ -139,25 +162,25 @@ impl Tree {
 
     /// A whole VM holds its drives as objects.
     fn disk_paths(&self) -> Option<Cell> {
-        let paths: Vec<&Tree> =
+        let paths: Vec<&Self> =
             self.property("HardDrives")?.list().iter().filter_map(|drive| drive.property("Path")).collect();
         let members: Vec<String> =
-            paths.iter().map(|path| path.text.clone()).filter(|path| !path.is_empty()).collect();
+            paths.iter().map(|path| path.text.to_string()).filter(|path| !path.is_empty()).collect();
         let cell = Cell::titled("DiskPaths").with(&members.join(", "), paths.first()?.at);
         Some(Cell { members, ..cell })
     }
 
     /// Windows PowerShell may wrap a list as `{"value": […], "Count": 3}`.
-    fn list(&self) -> &[Tree] {
+    fn list(&self) -> &[Self] {
         &self.property("value").unwrap_or(self).members
     }
 
-    fn take_list(&mut self) -> Vec<Tree> {
+    fn take_list(&mut self) -> Vec<Self> {
         let wrapped = self.properties.iter_mut().find(|property| property.name == "value");
         std::mem::take(wrapped.map_or(&mut self.members, |list| &mut list.members))
     }
 
-    fn property(&self, name: &str) -> Option<&Tree> {
+    fn property(&self, name: &str) -> Option<&Self> {
         self.properties.iter().find(|property| property.name == name)
     }
 }

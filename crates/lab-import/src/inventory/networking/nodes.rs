@@ -11,7 +11,11 @@ pub(in crate::inventory) struct Context {
 }
 
 impl Context {
-    pub(in crate::inventory) fn of(path: &str, text: &str, records: &[Record]) -> Self {
+    pub(in crate::inventory) fn of<'a>(
+        path: &'a str,
+        text: &str,
+        records: impl Iterator<Item = &'a Record>,
+    ) -> Self {
         let offset = |line: &str| line.as_ptr().addr() - text.as_ptr().addr();
         let prompts = text.lines().filter(|line| command(line).is_some());
         let is_local = !prompts.clone().any(is_remote);
@@ -37,8 +41,8 @@ fn own_host(record: &Record) -> Option<&str> {
 }
 
 /// Output from one console is about one host, even if only some of its commands print the name.
-fn only_host(records: &[Record]) -> Option<&str> {
-    let mut hosts = records.iter().filter(|it| super::kind(it).is_some()).filter_map(own_host);
+fn only_host<'a>(records: impl Iterator<Item = &'a Record>) -> Option<&'a str> {
+    let mut hosts = records.filter(|it| super::kind(it).is_some()).filter_map(own_host);
     hosts.next().filter(|first| hosts.all(|other| other.eq_ignore_ascii_case(first)))
 }
 
