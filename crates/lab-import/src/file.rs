@@ -133,7 +133,7 @@ impl OpenFile {
             Some(why) if why == UNKNOWN && !reading.unread.is_empty() => Some(reading.unread.remove(0)),
             problem => problem,
         };
-        if !has_rows {
+        if problem.is_some() || !has_rows && !reading.is_broken {
             reading.unread.clear();
         }
         reading.rows.extend(evidence.rows);

@@ -21,6 +21,8 @@ pub(crate) struct Reading {
     pub(super) is_validation: bool,
     /// The text holds nothing but JSON.
     pub(crate) is_json: bool,
+    /// It is JSON with an error, which stops the reader of events too.
+    pub(crate) is_broken: bool,
     pub(super) follows: Vec<String>,
     pub(crate) reads: Vec<(&'static str, String)>,
     /// The skipped parts, each as its line and a reason.
@@ -33,7 +35,12 @@ impl Reading {
         let text = page.as_deref().unwrap_or(text);
         let parsed = forms::read(text);
         let region = region(&parsed);
-        let mut reading = Self { follows: parsed.follows, is_json: parsed.is_json, ..Self::default() };
+        let mut reading = Self {
+            follows: parsed.follows,
+            is_json: parsed.is_json,
+            is_broken: parsed.is_json && parsed.is_broken,
+            ..Self::default()
+        };
         reading.reads.push(("form", parsed.form.to_owned()));
         reading.is_validation = parsed.form == forms::validation::FORM;
         reading.reads.extend(page.is_some().then(|| ("lines", "counted in the decoded page".to_owned())));

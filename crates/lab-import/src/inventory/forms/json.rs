@@ -30,6 +30,7 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) -> bool {
                         error.column()
                     );
                     parsed.leave_out(offset(text, line), if error.is_eof() { ENDS_EARLY } else { &why });
+                    parsed.is_broken = true;
                     break;
                 }
                 None => break,

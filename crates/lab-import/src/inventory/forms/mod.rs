@@ -33,6 +33,8 @@ pub(super) struct ParsedFile {
     pub(super) form: &'static str,
     /// The text holds nothing but JSON.
     pub(super) is_json: bool,
+    /// Reading stopped at an error in the JSON.
+    pub(super) is_broken: bool,
     pub(super) separator: Option<char>,
     pub(super) records: Vec<Record>,
     /// Objects that were found inside the records, such as their owners.

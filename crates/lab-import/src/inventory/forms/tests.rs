@@ -215,3 +215,12 @@ fn json_is_read_past_escapes_events_and_deep_values() {
     );
     assert_eq!(found["events"][0]["says"], "quorum-lost-here");
 }
+
+#[test]
+fn events_in_broken_json_come_with_a_warning() {
+    let event =
+        r#"{"TimeCreated": "2026-03-14T10:00:00Z", "Id": 1177, "Message": "because quorum was lost"}"#;
+    for text in [format!("{event}\n{{\"Id\":,}}\n{event}"), format!("[{event},\n]")] {
+        assert!(answer(&[&text])["unread"][0].as_str().unwrap().contains("Line 2: the JSON is broken"));
+    }
+}
