@@ -95,7 +95,7 @@ impl<'a> Draft<'a> {
     pub(super) fn add_nodes_of_drives(&mut self, names: &mut Vec<String>) {
         for number in 1..=self.node_numbers().len().min(16).saturating_sub(names.len()) {
             self.leave_out("The files have no list of nodes, so the lab counts them by the drives' numbers; add the output of Get-ClusterNode.".into());
-            names.push(format!("ASSUMED-{number}"));
+            names.push(format!("{}{number}", super::ASSUMED_NODE));
         }
     }
 

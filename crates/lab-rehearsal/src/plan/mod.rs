@@ -24,8 +24,8 @@ pub(crate) use values::{BUILDS, abridged_list, is_same_host, size_text};
 
 /// The name that is used if the files name no network.
 pub(crate) const ASSUMED_NETWORK: &str = "Assumed network";
-/// The names of nodes that the lab needs and the files do not name.
-pub(crate) const ASSUMED_NODES: [&str; 2] = ["ASSUMED-1", "ASSUMED-2"];
+/// With a number, the name of a node that the lab needs and the files do not name.
+pub(crate) const ASSUMED_NODE: &str = "ASSUMED-";
 /// The array that stands in for Storage Spaces Direct where the lab cannot build it. The report never lets it fail.
 pub(crate) const SPACES_STAND_IN: &str = "S2D-STAND-IN";
 pub(crate) const ASSUMED_CLUSTER: &str = "The files describe no failover cluster. The lab assumes one, to show how these hosts and VMs would fare in it.";
@@ -90,6 +90,9 @@ impl Plan {
     pub fn correct(&mut self, entry: usize, value: &str) -> Result<(), String> {
         let old = self.entries.get(entry).ok_or("This value is no longer in the plan.")?;
         let value = values::validate(old, &self.choices(old), value)?;
+        if matches!(old.label, "Preferred owners" | "Possible owners") {
+            self.check_nodes(&value)?;
+        }
         let entry = &mut self.entries[entry];
         entry.value = value;
         entry.origin = Origin::Corrected;
@@ -110,6 +113,14 @@ impl Plan {
         let mut names: Vec<&str> = entries.map(|entry| entry.thing.as_str()).collect();
         names.dedup();
         names
+    }
+
+    fn check_nodes(&self, list: &str) -> Result<(), String> {
+        let nodes = self.things(NODES);
+        match values::split_list(list).find(|name| !nodes.iter().any(|node| is_same_host(node, name))) {
+            Some(name) => Err(format!("There is no node {name}; the nodes are {}.", abridged_list(nodes))),
+            None => Ok(()),
+        }
     }
 
     fn choices<'a>(&'a self, entry: &'a Entry) -> Vec<&'a str> {

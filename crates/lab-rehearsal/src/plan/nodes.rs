@@ -5,7 +5,7 @@ use lab_units::Bytes;
 
 use super::draft::{Draft, first_of, read_size, read_text, read_with, text};
 use super::values::{self, is_same_host, short_name, size_text};
-use super::{ASSUMED_NODES, NODES};
+use super::{ASSUMED_NODE, NODES};
 
 /// The lab's limit for hosts.
 const MOST_HOSTS: usize = 64;
@@ -55,11 +55,12 @@ impl Draft<'_> {
         if !is_listed {
             self.add_nodes_of_drives(&mut names);
         }
-        for spare in ASSUMED_NODES {
-            if names.len() < 2 - usize::from(is_listed) && !names.iter().any(|name| is_same_host(name, spare))
+        for spare in [1, 2].map(|number| format!("{ASSUMED_NODE}{number}")) {
+            if names.len() < 2 - usize::from(is_listed)
+                && !names.iter().any(|name| is_same_host(name, &spare))
             {
                 self.leave_out(format!("The files have no list of nodes, so the lab assumes the node {spare}; add the output of Get-ClusterNode."));
-                names.push(spare.into());
+                names.push(spare);
             }
         }
         if !is_listed {

@@ -11,7 +11,7 @@ use super::Section;
 use super::premises::Premises;
 use super::sections::prose;
 use crate::plan::{
-    ASSUMED_CLUSTER, ASSUMED_NODES, Entry, NO_CLUSTER, NODES, Origin, Plan, SPACES_STAND_IN, abridged_list,
+    ASSUMED_CLUSTER, ASSUMED_NODE, Entry, NO_CLUSTER, NODES, Origin, Plan, SPACES_STAND_IN, abridged_list,
 };
 
 const MOST_UNREAD: usize = 10;
@@ -39,12 +39,14 @@ impl Imported {
         plan: &Plan,
         refused: &[String],
     ) -> Result<Self, String> {
-        if plan.things(NODES).iter().all(|node| ASSUMED_NODES.contains(node)) {
+        let assumed = assumed_nodes(plan).len();
+        // More than two were counted by their drives.
+        if assumed == plan.things(NODES).len() && assumed <= 2 {
             return Err(
                 "The files name no node, so there is no report; add the output of Get-ClusterNode.".into()
             );
         }
-        if !findings.describes_cluster() && plan.things(NODES).contains(&ASSUMED_NODES[0]) {
+        if !findings.describes_cluster() && assumed > 0 {
             return Err(NO_CLUSTER.into());
         }
         let is_nameless =
@@ -101,10 +103,16 @@ fn caveats(world: &World, findings: &Findings, plan: &Plan) -> Vec<String> {
         let names = abridged_list([&name.value].into_iter().chain(name.others.iter().map(|other| &other.0)));
         format!("The files name several clusters ({names}), which the lab treats as one. Import them one at a time.")
     }));
-    let assumed = plan.things(NODES).into_iter().find(|node| ASSUMED_NODES.contains(node));
-    sentences.extend(
-        assumed.map(|node| format!("The files name only one host, so the lab assumes a second, {node}.")),
-    );
+    sentences.extend(match &assumed_nodes(plan)[..] {
+        [] => None,
+        [node] if plan.things(NODES).len() == 2 => {
+            Some(format!("The files name only one host, so the lab assumes a second, {node}."))
+        }
+        nodes => Some(format!(
+            "The drives' numbers show nodes that the files do not name, so the lab adds {}.",
+            abridged_list(nodes)
+        )),
+    });
     sentences.extend(findings.inventory.has_only_owners().then(|| {
         "The files name only the nodes that own something, and the lab assumes that there are no others."
             .into()
@@ -123,6 +131,10 @@ fn caveats(world: &World, findings: &Findings, plan: &Plan) -> Vec<String> {
     sentences
 }
 
+fn assumed_nodes(plan: &Plan) -> Vec<&str> {
+    plan.things(NODES).into_iter().filter(|node| node.starts_with(ASSUMED_NODE)).collect()
+}
+
 fn differing_votes<'a>(world: &World, plan: &'a Plan) -> Vec<&'a str> {
     let Some(database) = world.database().filter(|it| !it.disk_only) else { return Vec::new() };
     let votes: Vec<_> = plan.entries.iter().filter(|entry| entry.label == "Current vote").collect();
@@ -138,7 +150,7 @@ fn assumptions(plan: &Plan, refused: &[String]) -> Section {
     let mut sentences = plan.left_out.clone();
     sentences
         .push("Timeouts and other settings that the files do not give have the defaults of Windows.".into());
-    sentences.extend(refused.iter().map(|why| format!("The lab could not apply a setting: {why}")));
+    sentences.extend(refused.iter().map(|why| format!("Not built as planned: {why}")));
     let assumed =
         plan.assumptions().into_iter().map(|it| vec![it.label.into(), it.things, it.values, it.why]);
     let corrected = plan.entries.iter().filter(|entry| entry.origin == Origin::Corrected);

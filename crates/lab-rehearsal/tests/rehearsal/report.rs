@@ -132,3 +132,25 @@ fn one_host_outside_a_cluster_gets_no_report() {
 fn the_summary_says_that_the_storage_network_was_not_judged() {
     assert_summary(&report_with(&[]), "The storage network was assumed and not judged");
 }
+
+#[test]
+fn nodes_that_only_their_drives_show_are_all_named_as_assumed() {
+    let drives = "DeviceId,CanPool,MediaType\n1001,False,SSD\n2001,False,SSD\n3001,False,SSD\n";
+    let findings = read(&[("drives", drives)]);
+    let lab =
+        lab_session::Session::new(lab_session::Start { preset: lab_world::preset::Preset::Empty, seed: 1 });
+    let mut reporting = Reporting::of_import(&lab, &findings, &Plan::of(&findings), &[]).unwrap();
+    let summary = &run_to_end(|| reporting.advance()).sections[1].sentences[0];
+    assert!(summary.ends_with("adds ASSUMED-1, ASSUMED-2 and ASSUMED-3."), "{summary}");
+}
+
+#[test]
+fn a_mistyped_owner_is_refused_instead_of_allowing_every_node() {
+    let mut plan = Plan::of(&read(&[("farm", SOUND.replace("OAK ELM", "OAK"))]));
+    let entry = plan.entries.iter().position(|it| it.label == "Possible owners").unwrap();
+    assert_eq!(
+        plan.correct(entry, "oak, ASH").unwrap_err(),
+        "There is no node ASH; the nodes are OAK and ELM."
+    );
+    assert_eq!(plan.correct(entry, "oak, elm"), Ok(()));
+}
