@@ -110,7 +110,7 @@ impl Fact {
         let members = listed(&self.members.iter().map(name).collect::<Vec<_>>(), "nobody");
         match self.says {
             "node-removed" => format!("removed {node} from the members of the cluster"),
-            "node-isolated" => format!("marked {node} as isolated: its machines may run on, unwatched"),
+            "node-isolated" => format!("marked {node} as isolated: its VMs may keep running, unmonitored"),
             "node-quarantined" => {
                 format!(
                     "reported {} in quarantine{}",
@@ -137,7 +137,7 @@ impl Fact {
             "route-down" => format!("lost a route to {node}"),
             "connection-lost" => format!("lost its connection to {node}"),
             "view" => format!("saw a cluster of {members}"),
-            "shutdown-in-order" => format!("noted that {node} was leaving in order"),
+            "shutdown-in-order" => format!("noted that {node} was leaving gracefully"),
             "restart-asked" => "was asked to shut down or restart".into(),
             "restarted-unexpectedly" => "started again without having shut down".into(),
             "service-crashed" => "reported that its cluster service ended unexpectedly".into(),
@@ -177,7 +177,9 @@ impl Fact {
             "address-lost" => format!("lost its own address {}", about("")),
             "all-routes-down" => format!("had no route left to {node}"),
             "connection-dropped" => format!("lost its connection to {node}, and got it back"),
-            "heartbeat-limit" => format!("gives a route up{} missed heartbeats", part("after", &self.code)),
+            "heartbeat-limit" => {
+                format!("marks a route as down{} missed heartbeats", part("after", &self.code))
+            }
             "interface-unreachable" => {
                 format!("reported that not all nodes reached {node}{}", part("on", &self.detail))
             }

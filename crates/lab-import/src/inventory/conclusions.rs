@@ -14,7 +14,7 @@ const MEANINGS: [(Kind, &str, &str, &str); 13] = [
         Kind::Cluster,
         "ResiliencyDefaultPeriod",
         "0",
-        "starts the machines of a silent node elsewhere at once: ResiliencyDefaultPeriod 0",
+        "starts the VMs of a silent node elsewhere at once: ResiliencyDefaultPeriod 0",
     ),
     (Kind::Cluster, "WitnessDynamicWeight", "1", "has a witness that votes now"),
     (Kind::Node, "status", "DrainCompleted", "is in maintenance: its drain is done"),
@@ -24,7 +24,7 @@ const MEANINGS: [(Kind, &str, &str, &str); 13] = [
     (Kind::Network, "role", "None", "is not used by the cluster: role None"),
     (Kind::Resource, "type", "File Share Witness", "shows that the witness is a file share"),
     (Kind::Resource, "type", "Cloud Witness", "shows that the witness is in the cloud"),
-    (Kind::Vm, "clustered", "no", "is no role of the cluster: it stays on its host when that fails"),
+    (Kind::Vm, "clustered", "no", "is not a clustered role: it does not fail over"),
 ];
 const BUILDS: [(&str, &str); 5] =
     [("9600", "2012 R2"), ("14393", "2016"), ("17763", "2019"), ("20348", "2022"), ("26100", "2025")];
@@ -42,7 +42,7 @@ const NEEDED_FIELDS: [(Kind, &str, &str); 13] = [
     (Kind::Network, "subnet", "subnets"),
     (Kind::Volume, "name", "shared volumes"),
     (Kind::Volume, "sizeBytes", "sizes of the volumes"),
-    (Kind::Vm, "startupBytes", "startup memory of the machines"),
+    (Kind::Vm, "startupBytes", "startup memory of the VMs"),
 ];
 
 pub(super) fn follows(inventory: &Inventory) -> Vec<String> {
@@ -86,7 +86,7 @@ pub(super) fn not_said(inventory: &Inventory) -> Vec<String> {
         && inventory.of(Kind::Vm).any(|vm| vm.field("clustered").is_none());
     let gaps = [
         (!has_witness && inventory.of(Kind::Quorum).count() == 0, "witness"),
-        (is_loose, "whether the machines are roles of a cluster"),
+        (is_loose, "whether the VMs are roles of a cluster"),
         (fields().any(|field| field.is_cut), "the full text of the values that the console cut short"),
         (
             inventory.rows.iter().any(|row| row.text("name").contains('?')),
@@ -124,7 +124,7 @@ fn from_references(inventory: &Inventory) -> Vec<String> {
     };
     let lists = [
         ("Nodes, since they own something", unlisted(values(inventory.rows.iter(), "owner"), Kind::Node)),
-        ("Hosts, since machines are on them", unlisted(values(inventory.of(Kind::Vm), "host"), Kind::Node)),
+        ("Hosts, since VMs are on them", unlisted(values(inventory.of(Kind::Vm), "host"), Kind::Node)),
         (
             "Virtual machines, by their resources",
             values(inventory.of(Kind::Resource).filter(is_machine), "group"),

@@ -140,8 +140,7 @@ impl RowBuilder<'_> {
         }
         let Some(kind) = kind else {
             if let Some(name) = record.get("name").filter(|_| record.has("state")) {
-                let why =
-                    "is not recognisable as a node, role, network or machine; export more of its properties";
+                let why = "is not recognisable as a node, role, network or VM; export more of its properties";
                 self.leave_out_value(name, why);
             }
             return;

@@ -80,7 +80,7 @@ impl Absence {
             Exit::Crashed => ": it stopped without a shutdown",
             Exit::ServiceEnded => ": its cluster service ended",
             Exit::QuorumLost => ": it lost the quorum",
-            Exit::InOrder => ": it left in order",
+            Exit::InOrder => ": it left gracefully",
         };
         words.to_owned()
     }

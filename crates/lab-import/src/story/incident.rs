@@ -181,7 +181,7 @@ impl<'a> Group<'a> {
         Incident { title, harm: self.harm(&story), from, until, facts, is_chronic: self.is_chronic, unlisted }
     }
 
-    /// The story knows better than single facts whether a node left in order, and whether others kept the quorum.
+    /// The story knows better than single facts whether a node left gracefully, and whether others kept the quorum.
     fn harm(&self, story: &Story) -> Harm {
         let is_orderly = !story.left.is_empty() && story.left.iter().all(|it| it.exit == Exit::InOrder);
         let weighed = self.harms().map(|harm| match harm {

@@ -89,9 +89,9 @@ fn each_stop_is_told_with_its_return() {
     let start =
         "600 INFO  ---+ LOG BEGIN +---\n603 INFO  [NETWORK] Full mesh connectivity with nodes OAK, ELM\n";
     let findings = read(&[("OAK", &(stop(0) + start + &stop(5400)))]);
-    assert_tells(&findings, &["back at 2026-03-02 00:10:03", "01:30:00: it left in order", "Who stopped"]);
+    assert_tells(&findings, &["back at 2026-03-02 00:10:03", "01:30:00: it left gracefully", "Who stopped"]);
     let forced = format!("0 ERR   lost quorum (status = 5925)\n{}", stop(1));
-    assert_tells(&read(&[("OAK", &forced)]), &["lost the quorum", "-in order"]);
+    assert_tells(&read(&[("OAK", &forced)]), &["lost the quorum", "-gracefully"]);
 }
 
 #[test]

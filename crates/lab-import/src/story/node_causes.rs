@@ -171,7 +171,7 @@ impl Diagnosis<'_> {
             Some(step) if step.says == "stop-asked" => " was told to stop its cluster service, and",
             _ => "",
         };
-        let sentence = format!("{node}{first} left the cluster in order.");
+        let sentence = format!("{node}{first} left the cluster gracefully.");
         let cause = self.new_cause(RootCause::Planned, Confidence::Shown, sentence, &steps);
         Cause { until: refilled.map(|entry| entry.at).or(cause.until), ..cause }
     }
@@ -202,7 +202,8 @@ impl Diagnosis<'_> {
         });
         let end =
             self.timeline.around(self.noticed, 0, 3).find(|entry| entry.is_from(node, &["service-crashed"]));
-        let sentence = format!("The cluster service of {node} ended unexpectedly while the host ran on.");
+        let sentence =
+            format!("The cluster service of {node} ended unexpectedly while the host kept running.");
         self.new_cause(
             RootCause::ServiceEnded,
             Confidence::shown_if(end.is_some() && !had_trouble),
@@ -224,7 +225,8 @@ impl Diagnosis<'_> {
             return None;
         }
         let adapters = listed(&distinct(links.iter().flat_map(|link| &link.about)), "an adapter");
-        let sentence = format!("{node} ran on, but was cut off: it lost the network link of {adapters}.");
+        let sentence =
+            format!("{node} kept running, but was cut off: it lost the network link of {adapters}.");
         let sure = Confidence::shown_if(self.absence.exit != Exit::Crashed);
         let recovery = self.timeline.since(last.at).find(|entry| entry.is_from(node, &["link-up"]));
         Some(Cause {
@@ -267,7 +269,7 @@ impl Diagnosis<'_> {
             let cause = self.new_cause(RootCause::NetworkDown, sure, sentence, locked.as_slice());
             Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
         } else {
-            let sentence = format!("{node} ran on, but was cut off from {others}.");
+            let sentence = format!("{node} kept running, but was cut off from {others}.");
             self.new_cause(RootCause::NodeCutOff, Confidence::Likely, sentence, &[])
         };
         let recovery =

@@ -200,7 +200,7 @@ fn without_loss(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool, Clai
     let why = if left.is_empty() {
         "No event says that a node left or that the quorum was lost."
     } else if left.iter().all(|absence| absence.exit == Exit::InOrder) {
-        "The quorum held: a node that leaves in order gives its vote back first."
+        "The quorum held: a node that leaves gracefully gives its vote back first."
     } else {
         "The quorum held: no node reports losing it."
     };

@@ -76,7 +76,11 @@ fn detect_special_form(text: &str, parsed: &mut ParsedFile) {
             .lines()
             .take(20)
             .find_map(|line| line.split_once(" (Microsoft Windows")?.0.rsplit(' ').next());
-        parsed.follows.extend(host.map(|host| format!("The transcript was made on {host}, so Get-VM without -ComputerName lists the machines of {host}.")));
+        parsed.follows.extend(host.map(|host| {
+            format!(
+                "The transcript was made on {host}, so Get-VM without -ComputerName lists the VMs of {host}."
+            )
+        }));
     } else if text.contains("Listing status for") {
         parsed.form = "cluster.exe";
         parsed.follows.push(
