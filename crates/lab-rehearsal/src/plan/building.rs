@@ -120,8 +120,10 @@ impl Building {
                 && self.session.admit(command).is_ok()
             {
                 watch(&self.session, command);
-            }
-            if let Some(result) = self.advance() {
+                // `submit` would check it again.
+                self.session.replay(command.clone());
+                self.steps.pop_front();
+            } else if let Some(result) = self.advance() {
                 return result;
             }
         }
