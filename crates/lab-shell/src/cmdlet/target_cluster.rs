@@ -34,7 +34,7 @@ pub(super) fn resolve(run: &Invocation<'_>, body: &Run) -> Result<Option<Focus>,
         return Ok(match run.handle() {
             Some(Handle::At(focus, _)) => Some(focus),
             Some(_) => None,
-            None => focus_on(run.entered().and_then(|host| world.cluster_of(host))),
+            None => focus_on(cluster_of_available_disk(run).or_else(|| world.cluster_of(run.entered()?))),
         });
     };
     if let Some(cluster) = world.find_cluster(&|cluster| cluster.name.is(world.short_name(given))) {
@@ -46,6 +46,14 @@ pub(super) fn resolve(run: &Invocation<'_>, body: &Run) -> Result<Option<Focus>,
     let node = computer(world, run.entered(), given).ok().filter(|host| world.cluster_of(*host).is_some());
     let host = node.ok_or_else(|| unknown_cluster(world, given))?;
     focus_through_node(&world.about(world.cluster_of(host)), host)
+}
+
+/// Such a disk has no handle, because it is not part of its cluster yet.
+fn cluster_of_available_disk(run: &Invocation<'_>) -> Option<ClusterId> {
+    let given = run.takes("InputObject").then(|| run.items("InputObject"))?;
+    let name =
+        given.iter().find(|it| it.type_name() == "ClusterAvailableDisk")?.member("Cluster").to_string();
+    run.world().find_cluster(&|cluster| cluster.name.is(&name))
 }
 
 fn unknown_cluster(world: &World, given: &str) -> ErrorRecord {

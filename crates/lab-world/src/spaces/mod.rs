@@ -111,8 +111,11 @@ impl World {
         self.wiring.as_ref().is_some_and(|wiring| wiring.array == Some(array))
     }
 
+    /// True for a volume of the pool, but not for a file on it that guests share.
     pub fn is_virtual_disk(&self, lun: LunId) -> bool {
-        self.wiring.is_some() && self.luns.get(lun).is_some_and(|lun| self.is_pool(lun.array))
+        self.wiring.is_some()
+            && self.luns.get(lun).is_some_and(|lun| self.is_pool(lun.array))
+            && self.vhd_of(lun).is_none()
     }
 
     pub fn lun_of_virtual_disk(&self, name: &Name) -> Option<LunId> {
@@ -129,9 +132,10 @@ impl World {
         let domains =
             &machine.service().and_then(|it| it.database()).or_else(|| machine.stored_database())?.domains;
         let node = machine.membership.as_ref()?.node;
-        let own = domains.all.iter().find(|domain| domain.nodes.contains(node));
-        let mut outwards = std::iter::successors(own, |domain| domains.parent(domain));
-        outwards.find(|domain| domain.kind == lab_cluster::DomainKind::Rack).map(|rack| &rack.name)
+        domains
+            .around(node)
+            .find(|domain| domain.kind == lab_cluster::DomainKind::Rack)
+            .map(|rack| &rack.name)
     }
 
     /// What Storage Spaces Direct has against a command that is admitted otherwise.
