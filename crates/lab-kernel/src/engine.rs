@@ -202,9 +202,7 @@ impl<M: Model> Engine<M> {
     /// The model's refusal; nothing has changed then.
     pub fn submit(&mut self, command: M::Command) -> Result<(), M::Refusal> {
         self.model.admit(self.now, &command)?;
-        let (model, mut cx) = self.parts(None);
-        model.on_command(command, &mut cx);
-        self.mark_disturbed();
+        self.carry_out(command);
         Ok(())
     }
 
@@ -213,12 +211,15 @@ impl<M: Model> Engine<M> {
     /// # Errors
     /// The model's refusal, if the rules have changed since then; the run goes on without the command.
     pub fn replay(&mut self, command: M::Command) -> Result<(), M::Refusal> {
-        let refused = self.model.admit(self.now, &command);
-        if refused.is_err() {
-            self.model.on_refused(&command);
-            return refused;
-        }
-        self.submit(command)
+        self.model.admit(self.now, &command).inspect_err(|_| self.model.on_refused(&command))?;
+        self.carry_out(command);
+        Ok(())
+    }
+
+    fn carry_out(&mut self, command: M::Command) {
+        let (model, mut cx) = self.parts(None);
+        model.on_command(command, &mut cx);
+        self.mark_disturbed();
     }
 
     /// Handles what is due up to and including `time`, at most about `budget` entries, and moves the clock there.
