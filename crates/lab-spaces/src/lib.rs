@@ -11,6 +11,7 @@ mod cache;
 mod capacity;
 mod creation;
 mod drive;
+mod eligibility;
 mod event;
 mod layout;
 mod order;

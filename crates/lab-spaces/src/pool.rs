@@ -10,7 +10,6 @@ use crate::{
 };
 
 const HISTORY_SIZE: Bytes = Bytes::gib(16);
-const CACHE_SIZE_MIN: Bytes = Bytes::gib(32);
 const TEMPLATES_MAX: usize = 64;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -68,7 +67,8 @@ impl Spaces {
         self.check_node_count(self.nodes.len())?;
         self.config = Some(config.clone());
         let drives: Vec<_> = self.claimable().map(|drive| drive.id).collect();
-        self.nodes.iter().try_for_each(|node| self.check_node(node, config, self.cache_media(&drives)))?;
+        let cache_media = self.cache_media(self.claimable());
+        self.nodes.iter().try_for_each(|node| self.check_node(node, config, cache_media))?;
         self.events.push(Event::Enabled(true));
         let Some(name) = pool else { return Ok(()) };
         self.add_pool(name, &drives)?;
@@ -98,24 +98,13 @@ impl Spaces {
         let usable = self.drives_of(node.host).filter(|drive| drive.can_pool());
         let (cache, capacity): (Vec<_>, Vec<_>) =
             usable.partition(|drive| self.is_for_cache(drive, cache_media));
-        let needed = if config.skips_checks {
-            1
-        } else if node.is_virtual {
-            2
-        } else {
-            4
-        };
+        let needed = if config.skips_checks { 1 } else { Self::capacity_drives_needed(node.is_virtual) };
         if capacity.len() < needed {
             return refusal::DRIVES
                 .with(format!("{name} needs {needed} empty capacity drives, and has {}.", capacity.len()));
         }
         let has_cache = !config.is_cache_off && (cache_media.is_some() || config.cache_model.is_some());
-        let count = cache.iter().filter(|drive| drive.spec.size >= CACHE_SIZE_MIN).count();
-        if has_cache && count < 2 && !config.skips_checks {
-            return refusal::DRIVES
-                .with(format!("{name} needs 2 cache drives of 32 GB or more, and has {count}."));
-        }
-        Ok(())
+        if has_cache && !config.skips_checks { Self::check_cache_drives(name, &cache) } else { Ok(()) }
     }
 
     pub(crate) fn check_raw_limits(&self) -> Result<(), Refusal> {
@@ -142,17 +131,6 @@ impl Spaces {
             .filter(move |drive| drive.can_pool() && self.node(drive.host).is_some_and(is_ready))
     }
 
-    fn cache_media(&self, drives: &[DriveId]) -> Option<Media> {
-        distinct(drives.iter().map(|id| self.drive(*id).spec.media)).into_iter().skip(1).next_back()
-    }
-
-    fn is_for_cache(&self, drive: &Drive, cache_media: Option<Media>) -> bool {
-        self.config.as_ref().filter(|it| !it.is_cache_off).is_some_and(|config| match &config.cache_model {
-            Some(model) => drive.spec.model.is(model.as_str()),
-            None => Some(drive.spec.media) == cache_media,
-        })
-    }
-
     pub(crate) fn add_pool(&mut self, name: &Name, drives: &[DriveId]) -> Result<(), Refusal> {
         if self.pool.is_some() {
             return refusal::ONE_POOL.with("The cluster has a pool already.".into());
@@ -168,7 +146,7 @@ impl Spaces {
             templates: Vec::new(),
             voters: Vec::new(),
             is_cache_flushed: false,
-            cache_media: self.cache_media(drives),
+            cache_media: self.cache_media(drives.iter().map(|id| self.drive(*id))),
             rebalance: None,
             reported: (PoolState::Ok, false),
         });

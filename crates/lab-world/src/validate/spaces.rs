@@ -3,8 +3,8 @@
 //! Assumed: what keeps `Enable-ClusterS2D` from working fails a test, and what is only unsupported is a warning.
 
 use lab_cluster::Witness;
-use lab_spaces::{Config, Contents, Drive, DriveFault, Media, Refusal, Rules, Spaces, Usage};
-use lab_units::{BitsPerSec, Bytes, HostId};
+use lab_spaces::{Contents, Drive, DriveFault, Media, Refusal, Rules, Spaces};
+use lab_units::{BitsPerSec, HostId};
 
 use super::{Test, Verdict};
 use crate::command::Edition;
@@ -84,7 +84,9 @@ fn drives(world: &World, hosts: &[HostId]) -> Verdict {
     let is_listed = |it: &&Drive| it.is_pooled() || !it.has(DriveFault::Pulled);
     let usable: Vec<Vec<_>> =
         hosts.iter().map(|host| model.drives_of(*host).filter(is_usable).collect()).collect();
-    let cache = cache_drives(&usable.concat(), model.config.as_ref());
+    let mut cache = usable.concat();
+    let cache_media = model.cache_media(cache.iter().copied());
+    cache.retain(|drive| model.is_for_cache(drive, cache_media));
     let mut found = Problems::default();
     for (&host, own) in hosts.iter().zip(&usable) {
         check_counts(world, host, own, &cache, &mut found);
@@ -111,33 +113,20 @@ fn drives(world: &World, hosts: &[HostId]) -> Verdict {
     found.verdict(&format!("Every node has {}.", kinds.first().map_or("none", String::as_str)))
 }
 
-/// Those that are the cache, or would be (facts: s2d D5).
-fn cache_drives<'d>(all: &[&'d Drive], config: Option<&Config>) -> Vec<&'d Drive> {
-    let media = || all.iter().map(|drive| drive.spec.media);
-    let fastest = media().max().filter(|it| Some(*it) != media().min());
-    let is_cache = |drive: &&Drive| match config {
-        _ if drive.is_pooled() => drive.usage == Usage::Cache,
-        Some(Config { is_cache_off: true, .. }) => false,
-        Some(Config { cache_model: Some(model), .. }) => drive.spec.model.is(model.as_str()),
-        Some(_) | None => Some(drive.spec.media) == fastest,
-    };
-    all.iter().copied().filter(is_cache).collect()
-}
-
 fn check_counts(world: &World, host: HostId, own: &[&Drive], cache: &[&Drive], found: &mut Problems) {
     let (name, is_virtual) = (world.host_name(host), world.hosts[host].guest.is_some());
-    let own_cache = || cache.iter().filter(|it| it.host == host);
-    let (capacity, needed) = (own.len() - own_cache().count(), if is_virtual { 2 } else { 4 });
+    let own_cache: Vec<_> = cache.iter().copied().filter(|it| it.host == host).collect();
+    let (capacity, needed) = (own.len() - own_cache.len(), Spaces::capacity_drives_needed(is_virtual));
     if capacity < needed {
         // The servers of the classroom stand for VMs.
-        let is_enough_for_course = capacity >= 2 && own.iter().all(|it| it.spec.model.is(PLAIN_MODEL));
+        let is_enough_for_course = capacity >= Spaces::capacity_drives_needed(true)
+            && own.iter().all(|it| it.spec.model.is(PLAIN_MODEL));
         let list = if is_enough_for_course { &mut found.warnings } else { &mut found.failures };
         list.push(format!("{name} needs {needed} capacity drives, and has {capacity}."));
     }
-    let large = own_cache().filter(|it| it.spec.size >= Bytes::gib(32)).count();
-    if !cache.is_empty() && large < 2 {
-        found.failures.push(format!("{name} needs 2 cache drives of 32 GB or more, and has {large}."));
-    } else if cache.is_empty() && !is_virtual && own.iter().any(|it| it.spec.media == Media::Hdd) {
+    if !cache.is_empty() {
+        found.failures.extend(Spaces::check_cache_drives(&name, &own_cache).err().map(|it| it.to_string()));
+    } else if !is_virtual && own.iter().any(|it| it.spec.media == Media::Hdd) {
         found.warnings.push(format!("The HDDs of {name} need a cache of SSD or NVMe drives."));
     }
 }

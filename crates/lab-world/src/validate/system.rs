@@ -10,20 +10,19 @@ use crate::processor::vendor;
 use crate::state::Outcome;
 use crate::world::World;
 
+/// A cluster need not run VMs, but if one node has the role, all should (facts: validation §5).
 pub(super) fn hyper_v(world: &World, hosts: &[HostId]) -> Verdict {
-    let missing = hosts
-        .iter()
-        .map(|host| &world.hosts[*host])
-        .filter(|host| host.guest.is_none() && !host.features.contains(&Feature::HyperV))
+    let physical = || hosts.iter().map(|host| &world.hosts[*host]).filter(|host| host.guest.is_none());
+    if !physical()
+        .any(|host| host.features.contains(&Feature::HyperV) || host.pending.contains(&Feature::HyperV))
+    {
+        return Verdict::success("No node has the Hyper-V role, which only a cluster for VMs needs.");
+    }
+    let missing = physical()
+        .filter(|host| !host.features.contains(&Feature::HyperV))
         .map(|host| format!("The Hyper-V role is not installed on {}, or waits for a restart.", host.name))
         .collect();
-    let are_guests = hosts.iter().all(|host| world.vm_of(*host).is_some());
-    let fine = if are_guests {
-        "The nodes are guests and need no Hyper-V role."
-    } else {
-        "The Hyper-V role is installed on every node."
-    };
-    Verdict::unless(missing, Outcome::Warning, fine)
+    Verdict::unless(missing, Outcome::Warning, "The Hyper-V role is installed on every node.")
 }
 
 /// S1-33: live migration needs the same virtual network name on every node.
