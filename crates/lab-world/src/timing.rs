@@ -48,8 +48,6 @@ pub const DISK_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 pub(crate) const REQUEST_HOLD: SimDuration = SimDuration::from_secs(60);
 /// The same for each path with MPIO: LinkDownTime (facts: storage §1).
 pub(crate) const LINK_DOWN: SimDuration = SimDuration::from_secs(15);
-/// How long MPIO keeps a disk without a path: PDORemovePeriod (facts: storage §1). Assumed for all of Fibre Channel.
-pub(crate) const DISK_REMOVAL: SimDuration = SimDuration::from_secs(20);
 /// How often a held request is tried again. Assumed.
 pub(crate) const REQUEST_RETRY: SimDuration = SimDuration::from_secs(1);
 /// A node's CSV access mode is logged this long after a change. Assumed.

@@ -148,7 +148,7 @@ stored! {
     // The timers of MPIO have the names of the parameters of Set-MPIOSetting.
     PATH_VERIFICATION = choice(Host, "NewPathVerificationState", &["Disabled", "Enabled"], "Disabled").stored_only();
     PATH_VERIFICATION_PERIOD = number(Host, "NewPathVerificationPeriod", Ws2008, (0, i32::MAX as u32), |_, _| 30).stored_only();
-    PDO_REMOVE_PERIOD = number(Host, "NewPDORemovePeriod", Ws2008, (0, i32::MAX as u32), |_, _| 20).stored_only();
+    PDO_REMOVE_PERIOD = number(Host, "NewPDORemovePeriod", Ws2008, (0, i32::MAX as u32), |_, _| 20);
     PATH_RETRY_COUNT = number(Host, "NewRetryCount", Ws2008, (0, i32::MAX as u32), |_, _| 3).stored_only();
     PATH_RETRY_INTERVAL = number(Host, "NewRetryInterval", Ws2008, (0, i32::MAX as u32), |_, _| 1).stored_only();
     CUSTOM_PATH_RECOVERY = choice(Host, "CustomPathRecovery", &["Disabled", "Enabled"], "Disabled").stored_only();

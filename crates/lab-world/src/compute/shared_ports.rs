@@ -110,7 +110,10 @@ impl World {
 
     /// True if every path to the files drops the frames of a write, although small commands pass (facts: networks A7).
     pub(crate) fn drops_writes(&self, host: HostId, home: VmHome) -> bool {
-        self.has_jumbo_frames() && self.paths_to_home(host, home, Direction::Out).is_empty()
+        // The lab does not follow the traffic of guests to their disks.
+        self.has_jumbo_frames()
+            && self.vm_of(host).is_none()
+            && self.paths_to_home(host, home, Direction::Out).is_empty()
     }
 
     /// Adds the limits and the test traffic.

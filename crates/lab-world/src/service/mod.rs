@@ -24,7 +24,7 @@ crate::parts::part!(service_part -> ServicePart);
 
 /// Members of a load-balanced tier (facts: guest-clusters §7).
 const MAX_MEMBERS: usize = 32;
-/// A slower resource would run into its PendingTimeout (facts: roles §2), which the lab does not model.
+/// A slower resource would run into the default PendingTimeout (facts: roles §2).
 const SLOWEST_START: SimDuration = SimDuration::from_secs(180);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -4,6 +4,7 @@
 //! Only the cluster's periodic read of a reservation is held, because that is how it notices a lost disk. A read can be
 //! answered late without harm.
 
+use lab_cluster::settings::table::PDO_REMOVE_PERIOD;
 use lab_cluster::{DiskCommand, DiskReply};
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::{HostId, LunId};
@@ -11,6 +12,7 @@ use lab_units::{HostId, LunId};
 use crate::command::{ArrayKind, Feature};
 use crate::due::Due;
 use crate::timing;
+use crate::upkeep::edit::Owner;
 use crate::world::{Cx, World};
 
 impl World {
@@ -35,16 +37,23 @@ impl World {
 
     /// Simplified: nothing is held while another node reaches the array, so the disk fails over at once.
     fn hold_time(&self, host: HostId, lun: LunId) -> Option<SimDuration> {
+        if let Some(vhd) = self.vhd_of(lun) {
+            // A guest's request for a shared virtual disk waits in its host.
+            let under = self.host_under(host);
+            return self.about(self.cluster_of(under)).hold_time(under, self.lun_at(vhd.home)?);
+        }
         let array = self.luns.get(lun)?.array;
-        let is_on_array = self.vhd_of(lun).is_none() && !self.is_virtual_disk(lun);
-        if !is_on_array || self.node_hosts().any(|node| self.reaches_array(node, array)) {
+        if self.node_hosts().any(|node| self.reaches_array(node, array)) {
             return None;
         }
         let has_mpio = self.hosts.get(host)?.features.contains(&Feature::MultipathIo);
+        let removal = self.setting(Owner::Host(host), "", &PDO_REMOVE_PERIOD).number();
+        let removal = SimDuration::from_secs(removal.expect("the row is a number").into());
         match self.arrays[array].kind {
-            ArrayKind::Iscsi if has_mpio => Some(timing::LINK_DOWN + timing::DISK_REMOVAL),
+            ArrayKind::Iscsi if has_mpio => Some(timing::LINK_DOWN + removal),
             ArrayKind::Iscsi => Some(timing::REQUEST_HOLD),
-            ArrayKind::FibreChannel => Some(timing::DISK_REMOVAL),
+            // Assumed: also without MPIO, and for drives that are cabled directly.
+            ArrayKind::FibreChannel => Some(removal),
             ArrayKind::Smb => None,
         }
     }

@@ -91,6 +91,7 @@ impl World {
         let pauses = |csv: CsvId| {
             self.csvs.get(csv).is_some_and(|volume| {
                 volume.coordinator.is_none()
+                    && self.group(volume.group).is_none_or(|disk| disk.wanted == Wanted::Online)
                     && self.hosts.ids().any(|host| self.reaches_lun(host, volume.lun))
             })
         };

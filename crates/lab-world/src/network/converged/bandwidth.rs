@@ -185,7 +185,7 @@ impl World {
         all.filter(|end| self.switch_at(end) == Some(switch)).collect()
     }
 
-    /// The minimums on a switch, added up, with that of the default flow. An adapter is sure of its own part of this.
+    /// The minimums on a switch, added up, with that of the default flow. An adapter is guaranteed its own part of this.
     pub fn sum_of_minimums(&self, host: HostId, switch: &Switch) -> u64 {
         let mode = self.reservation_of(host, &switch.name);
         let own =
