@@ -278,7 +278,7 @@ impl Running {
         }
     }
 
-    fn set_state(&mut self, id: GroupId, state: GroupState, out: &mut Vec<Output>) {
+    pub(crate) fn set_state(&mut self, id: GroupId, state: GroupState, out: &mut Vec<Output>) {
         if self.state_of(id) != Some(state) {
             self.change(Change::State(id, state), out);
         }

@@ -93,6 +93,9 @@ impl Running {
         let group = self.db.groups.get(&id)?;
         if is_conflict {
             self.keep_offline(id, out);
+        } else if group.wanted == Wanted::Offline {
+            // A group that was stopped needs no node, so nothing has failed.
+            self.set_state(id, GroupState::Offline, out);
         } else if group.state != GroupState::Failed {
             let possible = self.members().iter().any(|node| may_own(group, node));
             log_event(
