@@ -181,10 +181,18 @@ impl Running {
             .map(|(node, _)| *node)
             .collect();
         for node in draining {
-            if !self.evacuate_node(node, EvacuationCause::Drain, out) {
+            if !self.evacuate_node(node, EvacuationCause::Drain, out) && !self.is_starting_drained(node) {
                 self.end_drain(node, out);
             }
         }
+    }
+
+    /// True while a group that was drained off this node is still coming online, which is the last step of its move.
+    fn is_starting_drained(&self, node: NodeId) -> bool {
+        self.db
+            .groups
+            .values()
+            .any(|it| it.drained_from == Some(node) && it.state == GroupState::OnlinePending)
     }
 
     pub(crate) fn is_draining(&self, node: NodeId) -> bool {
