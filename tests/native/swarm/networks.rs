@@ -40,10 +40,3 @@ fn runs_that_once_failed_recover() {
         assert_eq!(run(seed).err().map(|stuck| stuck.scenario()), None, "{what}");
     }
 }
-
-// WRONG: a node that was evicted while it was cut off, and is then started with forced quorum, runs a second cluster of
-// the same name. The lab keeps one record for both.
-#[test]
-fn an_evicted_node_with_forced_quorum_stays_in_the_records() {
-    assert_eq!(run(785).err().unwrap().failure.what, "the database lists the nodes that exist");
-}
