@@ -63,9 +63,9 @@ impl ClusterLog {
     /// From the first 64 kB.
     pub(crate) fn recognise(file: usize, name: &str, head: &str) -> Option<ClusterLog> {
         let lines = || head.lines().map(|line| LogLine::of(line.trim()));
-        let is_log = Self::has_sections(head) || lines().any(|line| line.is_of_cluster())
-// The message of an event may quote the log of another program.
-|| lines().any(|line| line.is_of_log()) && !super::is_export(head);
+        // The message of an event may quote the log of another program.
+        let is_loose_log = || lines().any(|line| line.is_of_log()) && !super::is_export(head);
+        let is_log = Self::has_sections(head) || lines().any(|line| line.is_of_cluster()) || is_loose_log();
         is_log.then(|| ClusterLog::new(file, name))
     }
 
