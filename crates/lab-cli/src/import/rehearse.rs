@@ -10,8 +10,10 @@ use crate::output::Error;
 
 pub(super) fn script(findings: Findings) -> Result<String, Error> {
     // The plan and findings of a large cluster are dropped here, before the lab grows.
-    let mut building = announced_plan(&findings).begin();
+    let plan = announced_plan(&findings);
     drop(findings);
+    let mut building = plan.begin();
+    drop(plan);
     let mut recorder = Recorder::default();
     let lab = building.finish_watched(|lab, command| recorder.record(lab, command));
     building.refused().iter().for_each(|why| warn(why));
