@@ -63,7 +63,7 @@ impl Quantity {
                 "An address is four numbers from 0 to 255, separated by dots. A subnet adds its prefix length: 10.0.1.0/24."
             }
             Self::Count => {
-                "The lab has no room for more of these. The model card in the manual lists its limits."
+                "The lab has no room for more of these. It holds 64 hosts, 64 networks, 256 LUNs and 8,192 VMs; the model card lists its other limits."
             }
         };
         words.into()

@@ -82,7 +82,11 @@ impl World {
     }
 
     /// An empty value restores the default.
-    pub(crate) fn store(&mut self, place: Place, new: Stored) {
+    pub(crate) fn store(&mut self, place: Place, mut new: Stored) {
+        // A link may spell the name in any case, but its exported script gives it the table's.
+        if let Some(row) = find_row(&new.key, &|_| true).filter(|row| row.name != new.key.as_str()) {
+            new.key = row.name.into();
+        }
         let mut near = self.entries_near(&place);
         let settings = &mut self.upkeep_part().settings;
         for at in near.clone().rev() {
