@@ -188,6 +188,11 @@ impl<'i> Invocation<'i> {
         self.errors.push(error);
     }
 
+    /// Whether it has reported an error under `-ErrorAction Stop`, and so must leave its other targets alone.
+    pub fn is_stopping(&self) -> bool {
+        !self.errors.is_empty() && self.bound.common.action(Stream::Error, self.machine) == Action::Stop
+    }
+
     /// Reports a gap of the lab that is no error, and goes on. `what` and `hint` are sentences.
     pub fn gap(&mut self, what: impl Into<String>, hint: &str) {
         self.machine.gap(what.into(), hint, self.stage.span);

@@ -192,14 +192,24 @@ impl<'i> Invocation<'i> {
         }
     }
 
+    /// Reports the error of one target, so that the cmdlet goes on to the next. A terminating error is returned.
+    pub(crate) fn continue_after(&mut self, result: Result<(), ErrorRecord>) -> Result<(), ErrorRecord> {
+        match result {
+            Err(error) if error.ends == Ends::Nothing => self.write_error(error),
+            other => other?,
+        }
+        Ok(())
+    }
+
     pub fn warn(&mut self, text: impl Into<String>) {
         self.script.warn(text);
     }
 
-    /// With `-WhatIf`, prints what would be done to the target and returns false.
+    /// With `-WhatIf`, prints what would be done to the target and returns false. It is also false after an error
+    /// under `-ErrorAction Stop`.
     pub fn should_process(&mut self, target: &str) -> bool {
         self.progress = Progress::Asking;
-        self.script.should_process(target)
+        !self.is_stopping() && self.script.should_process(target)
     }
 
     /// Charges for steps of work in the lab.

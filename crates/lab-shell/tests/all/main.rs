@@ -24,5 +24,6 @@ mod prompts;
 mod shipped;
 mod spaces;
 mod start_up;
+mod targets;
 mod windows;
 mod wmi;

@@ -8,7 +8,7 @@ use lab_world::{Command, Refusal, World};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::target_cluster::focused_world;
-use crate::error::{Category, Ends, ErrorRecord, error_of};
+use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Names;
 use crate::ops::Case;
@@ -56,10 +56,8 @@ fn visit_hosts(run: &mut Invocation<'_>, param: &str, act: &HostAction<'_>) -> R
     let asked = run.world().cluster_id();
     for host in known_hosts(run, param)? {
         run.set_target_cluster(run.world().cluster_of(host).or(Some(asked)));
-        match act(run, host) {
-            Err(error) if error.ends == Ends::Nothing => run.write_error(error),
-            other => other?,
-        }
+        let result = act(run, host);
+        run.continue_after(result)?;
     }
     Ok(())
 }
@@ -73,10 +71,8 @@ pub(in crate::cmdlet) async fn wait_on_each_host(
     let asked = run.world().cluster_id();
     for host in known_hosts(run, param)? {
         run.set_target_cluster(run.world().cluster_of(host).or(Some(asked)));
-        match act(run, host).await {
-            Err(error) if error.ends == Ends::Nothing => run.write_error(error),
-            other => other?,
-        }
+        let result = act(run, host).await;
+        run.continue_after(result)?;
     }
     Ok(())
 }
@@ -211,6 +207,11 @@ fn places_by_name(
         if found.len() == before && !pattern.contains(['*', '?', '[']) {
             run.write_error(find::unknown(what, &pattern, names, ""));
         }
+    }
+    if run.cmdlet.changes {
+        // What two patterns match is changed once: the second time it may be gone.
+        let mut is_seen = vec![false; names.len()];
+        found.retain(|at| !std::mem::replace(&mut is_seen[*at], true));
     }
     Ok(found)
 }

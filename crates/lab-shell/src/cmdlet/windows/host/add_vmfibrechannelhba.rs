@@ -4,7 +4,7 @@ use lab_world::Command;
 use lab_world::command::GuestSan;
 
 use super::add_vmharddiskdrive::VM;
-use super::vm::{VM_OBJECT, selected_vms};
+use super::vm::{VM_OBJECT, on_each_vm};
 use crate::bind::signature::Param;
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -33,9 +33,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let fabric = find::network(run.world(), &run.word("SanName"))?;
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let name = run.world().vms[vm].name.to_string();
         run.carry_out(&name, Command::SetGuestSan { vm, change: GuestSan::Hba(fabric) })?;
-    }
-    Ok(())
+        Ok(())
+    })
 }

@@ -9,7 +9,7 @@ use lab_world::upkeep::edit::{Edit, VmEdit};
 use super::drive::{self, IOPS, LOCATION, MAXIMUM_IOPS, MINIMUM_IOPS, NUMBER, UNVERIFIED};
 use super::edit::{PASSTHRU, invalid_argument};
 use super::set_disk::disk_number;
-use super::vm::{VM_OBJECT, selected_vms};
+use super::vm::{VM_OBJECT, on_each_vm};
 use super::vm_drives::{Place, slots};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::VM_HOST;
@@ -74,7 +74,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         return Err(invalid_argument("SharedOnIde", fact, "Give -ControllerType SCSI."));
     }
     let numbers = (run.count("ControllerNumber"), run.count("ControllerLocation"));
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let world = run.world();
         // IDE takes no file while the VM runs, so the default is SCSI then.
         let has_room = world.vm_drives(vm).iter().filter(|drive| drive.ide).count() < 2;
@@ -88,9 +88,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             (None, None) => None,
             _ => Some(drive::free_place(world, vm, ide, numbers, None)?),
         };
-        add(run, vm, command, place)?;
-    }
-    Ok(())
+        add(run, vm, command, place)
+    })
 }
 
 pub(super) fn attachment(vm: VmId, path: Name, ide: bool, is_shared: bool) -> Command {

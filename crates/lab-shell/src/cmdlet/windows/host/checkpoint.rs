@@ -6,7 +6,7 @@ use lab_world::upkeep::{Upkeep, UpkeepEvent, VmChange};
 use lab_world::{Event, World};
 
 use super::edit::{PASSTHRU, piped_parts};
-use super::vm::{OF_VM, VM_NAME, VM_OBJECT, selected_vms, vm_part_object};
+use super::vm::{OF_VM, VM_NAME, VM_OBJECT, on_each_vm, selected_vms, vm_part_object};
 use super::vm_drives::slots;
 use super::vm_files::{layer_path, tidy};
 use crate::bind::signature::{Kind, Param};
@@ -84,7 +84,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 
 fn take(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let now = lab_view::text::clock(run.session().now());
-    for vm in selected_vms(run, "Name")? {
+    on_each_vm(run, "Name", &|run, vm| {
         let (target, before) =
             (run.world().vms[vm].name.clone(), run.world().vms[vm].files.checkpoints.len());
         let name = run.text("SnapshotName").map_or_else(|| format!("{target} - ({now})").into(), Name::from);
@@ -93,8 +93,8 @@ fn take(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             let all = objects(run.session(), vm);
             run.emit_all(all.into_iter().skip(before));
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
@@ -148,7 +148,7 @@ fn frozen_drives(world: &World, vm: VmId, checkpoint: usize) -> Vec<Object> {
 
 fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = piped_parts(run, "VMSnapshot");
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let machine = &run.world().vms[vm];
         let names: Vec<Name> = machine.files.checkpoints.iter().map(|(name, _)| name.clone()).collect();
         let is_given = |name: &Name| {
@@ -165,6 +165,6 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         for name in chosen.into_iter().map(|at| &names[at]) {
             submit_upkeep(run, name.as_str(), Upkeep::Vm(vm, VmChange::Merge(name.clone())))?;
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }

@@ -6,7 +6,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, FileEdit};
 
 use super::edit::PASSTHRU;
-use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, selected_vms};
+use super::vm::{VM_NAME, VM_OBJECT, on_each_vm, pass_thru_vm};
 use super::vm_files::tidy;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
@@ -30,14 +30,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nEnter-PSSession N1\nNew-VM APP | Export-VM -Path C:\\Backup -WhatIf",
         output: "What if: Performing operation \"Export-VM\" on Target \"APP\".",
     }],
-    run: Run::Now(|run| {
-        for vm in selected_vms(run, "Name")? {
-            if let Err(error) = export(run, vm) {
-                run.write_error(error);
-            }
-        }
-        Ok(())
-    }),
+    run: Run::Now(|run| on_each_vm(run, "Name", &export)),
 };
 
 fn export(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {

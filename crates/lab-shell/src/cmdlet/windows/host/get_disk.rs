@@ -55,9 +55,13 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn list(run: &mut Invocation<'_>, host: HostId, wanted: &[i64]) -> Result<(), ErrorRecord> {
+    check_reachable(run.world(), host)?;
+    for &number in wanted {
+        if spaces::numbered(run.world(), host, number).is_none() {
+            run.continue_after(check_disks_exist(run.world(), host, &[number]))?;
+        }
+    }
     let world = run.world();
-    let others = wanted.iter().copied().filter(|it| spaces::numbered(world, host, *it).is_none());
-    check_disks_exist(world, host, &others.collect::<Vec<_>>())?;
     let disks = &world.hosts[host].disks;
     let target = run.value("IscsiSession").map(|session| session.member("TargetNodeAddress").to_string());
     let is_of_session = |disk: &Disk| {

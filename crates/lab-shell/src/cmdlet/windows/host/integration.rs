@@ -6,7 +6,7 @@ use lab_world::World;
 use lab_world::upkeep::edit::{Owner, VmEdit};
 
 use super::edit::{PASSTHRU, edit_vm, invalid_argument, piped_parts, setting};
-use super::vm::{OF_VM, VM_OBJECT, selected_vms};
+use super::vm::{OF_VM, VM_OBJECT, on_each_vm, selected_vms};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{VM_HOST, emit_named, select_by_name};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -76,13 +76,13 @@ fn set_enabled(run: &mut Invocation<'_>, enabled: &str) -> Result<(), ErrorRecor
     all.retain(|(name, _)| {
         parts.is_empty() || parts.iter().any(|it| name.is(&it.member("Name").to_string()))
     });
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         for service in select_by_name(run, "Name", "integration service", &all)? {
             edit_vm(run, vm, VmEdit::Store(setting("", service.name, enabled)))?;
             run.emit_all(run.flag("Passthru").then(|| object(run.world(), vm, service)));
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 fn rows() -> impl Iterator<Item = &'static Definition> {

@@ -4,7 +4,7 @@ use lab_units::Name;
 use lab_world::Command;
 
 use super::move_vmstorage::LIMIT;
-use super::vm::{VM_NAME, VM_OBJECT, selected_vms};
+use super::vm::{VM_NAME, VM_OBJECT, wait_on_each_vm};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{VM_HOST, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -49,7 +49,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let host = find::host(run.world(), run.text("DestinationHost").unwrap_or_default())?;
     let default = run.world().hosts[host].vm_path.clone();
     let path = run.text("DestinationStoragePath").map_or(default, Name::from);
-    for vm in selected_vms(run, "Name")? {
+    wait_on_each_vm(run, "Name", async |run, vm| {
         let name = run.world().vms[vm].name.to_string();
         if run.should_process(&name) {
             match run.submit(Command::MoveStorage { vm, to: Some(host), path: path.clone() }) {
@@ -62,6 +62,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             super::move_vmstorage::check_arrival(run, vm, |world| world.vm_place(vm) == host)?;
             super::vm::pass_thru_vm(run, vm);
         }
-    }
-    Ok(())
+        Ok(())
+    })
+    .await
 }

@@ -5,7 +5,7 @@ use lab_units::Name;
 use lab_world::Command;
 
 use super::edit::invalid_argument;
-use super::vm::{VM_NAME, VM_OBJECT, selected_vms};
+use super::vm::{VM_NAME, VM_OBJECT, wait_on_each_vm};
 use super::vm_files::tidy;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{VM_HOST, wait};
@@ -50,7 +50,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let path = destination(run)?;
-    for vm in selected_vms(run, "Name")? {
+    wait_on_each_vm(run, "Name", async |run, vm| {
         let name = run.world().vms[vm].name.to_string();
         if run.should_process(&name) {
             if run.world().vms[vm].path == path && !path.is(&super::VmFolders::of(run.session()).path(vm)) {
@@ -64,8 +64,9 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 .await?;
             check_arrival(run, vm, |world| world.vms[vm].path.is(path.as_str()))?;
         }
-    }
-    Ok(())
+        Ok(())
+    })
+    .await
 }
 
 /// The one folder for all files. If the script spreads them over several, that is a gap.

@@ -17,7 +17,7 @@ use crate::cmdlet::windows::guid::{GuidKind, named_guid};
 use crate::cmdlet::windows::hardware::adapter_id;
 use crate::cmdlet::windows::system::cim::schema::Sources;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Ends, ErrorRecord};
+use crate::error::ErrorRecord;
 use crate::find;
 use crate::lab::Names;
 use crate::value::{Object, Value};
@@ -368,10 +368,8 @@ pub(super) fn on_each_driver(run: &mut Invocation<'_>, act: &DriverAction<'_>) -
             all = select_by_name(run, DESCRIPTIONS.name, "adapter description", &described)?;
         }
         for adapter in &all {
-            match act(run, adapter) {
-                Err(error) if error.ends == Ends::Nothing => run.write_error(error),
-                other => other?,
-            }
+            let result = act(run, adapter);
+            run.continue_after(result)?;
         }
         Ok(())
     })

@@ -8,7 +8,7 @@ use lab_world::upkeep::edit::{Edit, VmEdit};
 
 use super::add_vmharddiskdrive::{DISK, PATH, VM, path};
 use super::drive::{LOCATION, NUMBER, TYPE, chosen, no_drive, pin_those_behind};
-use super::vm::{VM_OBJECT, selected_vms};
+use super::vm::{VM_OBJECT, on_each_vm};
 use super::vm_drives::{Medium, Slot};
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -39,7 +39,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let has_drives = run.input().iter().chain(&run.items("VM")).any(|it| it.type_name() == "HardDiskDrive");
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let drives = chosen(run, vm, false);
         if !has_drives && run.value("ControllerLocation").is_none() {
             remove_named(run, vm)?;
@@ -48,8 +48,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         } else {
             drives.iter().rev().try_for_each(|slot| remove(run, vm, slot))?;
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 /// Exported scripts name a disk this way, so it submits exactly one command.

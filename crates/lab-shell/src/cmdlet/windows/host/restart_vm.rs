@@ -5,7 +5,7 @@ use lab_world::command::VmAction;
 use super::edit::PASSTHRU;
 use super::start_vm::start;
 use super::stop_vm::stop;
-use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, selected_vms};
+use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, wait_on_each_vm};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{FORCE, VM_HOST};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -28,13 +28,14 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 const WAIT: Param = Param::new("Wait", Kind::Switch, "Waits until they run, as the lab always does.");
 
 async fn restart(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "Name")? {
+    wait_on_each_vm(run, "Name", async |run, vm| {
         let name = run.world().vms[vm].name.to_string();
         if run.should_process(&name) {
             stop(run, vm, VmAction::TurnOff).await?;
             start(run, vm).await?;
             pass_thru_vm(run, vm);
         }
-    }
-    Ok(())
+        Ok(())
+    })
+    .await
 }

@@ -6,7 +6,7 @@ use lab_world::upkeep::edit::VmEdit;
 
 use super::edit::{PASSTHRU, Settings, edit_vm, invalid_argument, settings};
 use super::set_vmprocessor::{COUNT, set_count};
-use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, selected_vms};
+use super::vm::{VM_NAME, VM_OBJECT, on_each_vm, pass_thru_vm};
 use super::vm_settings::memory_change;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{VM_HOST, submit_upkeep};
@@ -84,7 +84,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let dynamic = run.truth("DynamicMemory").or(run.truth("StaticMemory").map(|is| !is));
     let sizes =
         ["MemoryStartupBytes", "MemoryMinimumBytes", "MemoryMaximumBytes"].map(|name| run.bytes(name));
-    for vm in selected_vms(run, "Name")? {
+    on_each_vm(run, "Name", &|run, vm| {
         let machine = &run.world().vms[vm];
         let (name, memory) = (machine.name.clone(), memory_change(run.world(), machine, dynamic, sizes)?);
         // The processors come first: a running VM refuses them, and must not be left with only its memory changed.
@@ -97,14 +97,14 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             edit_vm(run, vm, VmEdit::Rename(name.into()))?;
         }
         pass_thru_vm(run, vm);
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 fn rename(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "Name")? {
+    on_each_vm(run, "Name", &|run, vm| {
         edit_vm(run, vm, VmEdit::Rename(run.word("NewName").into()))?;
         pass_thru_vm(run, vm);
-    }
-    Ok(())
+        Ok(())
+    })
 }

@@ -8,7 +8,7 @@ use lab_world::upkeep::edit::{DVD_DRIVE, VmEdit, is_shared_medium};
 use super::add_vmharddiskdrive::VM;
 use super::drive::{self, LOCATION, NUMBER, UNVERIFIED};
 use super::edit::{PASSTHRU, edit_vm, setting};
-use super::vm::{VM_OBJECT, check_off, selected_vms};
+use super::vm::{VM_OBJECT, check_off, on_each_vm};
 use super::vm_drives::{ANY_ISO, EMPTY, Medium, Place, REMOVED, slots};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
@@ -72,12 +72,12 @@ pub(super) const ADD: Cmdlet = Cmdlet {
         output: "ISO",
     }],
     run: Run::Now(|run| {
-        for vm in selected_vms(run, "VMName")? {
+        on_each_vm(run, "VMName", &|run, vm| {
             let place =
                 add(run, vm, (run.count("ControllerNumber"), run.count("ControllerLocation")), &medium(run))?;
             drive::pass_thru(run, vm, place);
-        }
-        Ok(())
+            Ok(())
+        })
     }),
 };
 
@@ -109,7 +109,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let (medium, is_placed) =
         (medium(run), run.value("ControllerNumber").or(run.value("ControllerLocation")).is_some());
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let mut places: Vec<Place> = drive::chosen(run, vm, true).iter().map(|slot| slot.place).collect();
         let is_only = !is_placed && places.len() <= 1;
         if places.is_empty() && is_placed {
@@ -128,8 +128,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             load(run, vm, place, &medium, is_only)?;
             drive::pass_thru(run, vm, place);
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 pub(super) fn add(
@@ -145,15 +145,15 @@ pub(super) fn add(
 }
 
 fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let drives = drive::chosen(run, vm, true);
         drives.first().ok_or_else(drive::no_drive).and_then(|first| check_pluggable(run, vm, first.place))?;
         for slot in drives {
             drive::pin_those_behind(run, vm, slot.place)?;
             load(run, vm, slot.place, REMOVED, false)?;
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 /// The lab goes on where Windows stops, because no preset has an ISO. Lessons, exported scripts (which do not wait) and

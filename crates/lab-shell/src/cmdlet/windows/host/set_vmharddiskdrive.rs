@@ -7,7 +7,7 @@ use super::add_vmharddiskdrive::{PATH, VM, add, attachment};
 use super::drive::{self, IOPS, LOCATION, MAXIMUM_IOPS, MINIMUM_IOPS, NUMBER, TYPE, UNVERIFIED};
 use super::edit::{PASSTHRU, edit_vm, invalid_argument, setting};
 use super::remove_vmharddiskdrive::remove;
-use super::vm::{VM_OBJECT, check_off, selected_vms, vm_part_object};
+use super::vm::{VM_OBJECT, check_off, on_each_vm, selected_vms, vm_part_object};
 use super::vm_drives::{CONTROLLERS, Medium, Slot, scsi_controllers, slots};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
@@ -82,11 +82,10 @@ pub(super) const ADD_CONTROLLER: Cmdlet = Cmdlet {
 
 /// Changes the first disk unless the caller says which.
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let slot = drive::chosen(run, vm, false).into_iter().next().ok_or_else(drive::no_drive)?;
-        change(run, vm, &slot)?;
-    }
-    Ok(())
+        change(run, vm, &slot)
+    })
 }
 
 fn change(run: &mut Invocation<'_>, vm: VmId, slot: &Slot) -> Result<(), ErrorRecord> {
@@ -120,7 +119,7 @@ fn change(run: &mut Invocation<'_>, vm: VmId, slot: &Slot) -> Result<(), ErrorRe
 }
 
 fn add_controller(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         check_off(run.world(), vm)?;
         let count = scsi_controllers(run.world(), vm);
         if count >= 4 {
@@ -134,8 +133,8 @@ fn add_controller(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if run.flag("Passthru") {
             show_controller(run, vm, count);
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 fn show_controller(run: &mut Invocation<'_>, vm: VmId, number: u32) {

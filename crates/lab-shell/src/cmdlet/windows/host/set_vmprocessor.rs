@@ -6,7 +6,7 @@ use lab_world::upkeep::edit::{Owner, VmEdit};
 use lab_world::{Command, World};
 
 use super::edit::{PASSTHRU, Settings, edit_vm, kind_of, setting, settings};
-use super::vm::{OF_VM, VM_OBJECT, selected_vms};
+use super::vm::{OF_VM, VM_OBJECT, on_each_vm, selected_vms};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -64,7 +64,7 @@ pub(super) const GET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         if let Some(compatible) = run.truth("CompatibilityForMigrationEnabled") {
             let name = run.world().vms[vm].name.to_string();
             run.carry_out(&name, Command::SetCompatible { vm, compatible })?;
@@ -72,8 +72,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         set_count(run, vm, "Count")?;
         SETTINGS.store(run, vm, "")?;
         run.emit_all(run.flag("Passthru").then(|| object(run.world(), vm)));
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 pub(super) fn set_count(run: &mut Invocation<'_>, vm: VmId, param: &str) -> Result<(), ErrorRecord> {

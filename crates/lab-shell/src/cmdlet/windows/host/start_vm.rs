@@ -7,7 +7,7 @@ use lab_world::Command;
 use lab_world::command::VmAction;
 
 use super::edit::PASSTHRU;
-use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, selected_vms, warn_if_in_state};
+use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, wait_on_each_vm, warn_if_in_state};
 use crate::cmdlet::windows::cluster::bring_online;
 use crate::cmdlet::windows::common::{VM_HOST, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -31,14 +31,15 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "Name")? {
+    wait_on_each_vm(run, "Name", async |run, vm| {
         let name = run.world().vms[vm].name.to_string();
         if !warn_if_in_state(run, vm, is_up) && run.should_process(&name) {
             start(run, vm).await?;
         }
         pass_thru_vm(run, vm);
-    }
-    Ok(())
+        Ok(())
+    })
+    .await
 }
 
 /// Starts a VM and waits until it runs.

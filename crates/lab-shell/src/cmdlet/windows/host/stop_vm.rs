@@ -9,7 +9,7 @@ use lab_world::{Command, World};
 
 use super::edit::PASSTHRU;
 use super::start_vm::LIMIT;
-use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, selected_vms, warn_if_in_state};
+use super::vm::{VM_NAME, VM_OBJECT, pass_thru_vm, wait_on_each_vm, warn_if_in_state};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{VM_HOST, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -68,15 +68,16 @@ async fn save(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 async fn stop_each(run: &mut Invocation<'_>, action: VmAction) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "Name")? {
+    wait_on_each_vm(run, "Name", async |run, vm| {
         let name = run.world().vms[vm].name.to_string();
         let is_down = |state| matches!(state, VmState::Off | VmState::Failed);
         if !warn_if_in_state(run, vm, is_down) && run.should_process(&name) {
             stop(run, vm, action).await?;
         }
         pass_thru_vm(run, vm);
-    }
-    Ok(())
+        Ok(())
+    })
+    .await
 }
 
 /// Stops a VM and waits until its cluster knows.

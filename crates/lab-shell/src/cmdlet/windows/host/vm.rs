@@ -47,6 +47,34 @@ pub(super) fn selected_vms(run: &mut Invocation<'_>, param: &str) -> Result<Vec<
     selected_or_all_vms(run, param)
 }
 
+type VmAction<'a> = dyn Fn(&mut Invocation<'_>, VmId) -> Result<(), ErrorRecord> + 'a;
+
+/// Runs an action on each of the [`selected_vms`]. An error on one VM does not stop the others.
+pub(super) fn on_each_vm(
+    run: &mut Invocation<'_>,
+    param: &str,
+    act: &VmAction<'_>,
+) -> Result<(), ErrorRecord> {
+    for vm in selected_vms(run, param)? {
+        let result = act(run, vm);
+        run.continue_after(result)?;
+    }
+    Ok(())
+}
+
+/// Like [`on_each_vm`], for an action that waits.
+pub(super) async fn wait_on_each_vm(
+    run: &mut Invocation<'_>,
+    param: &str,
+    act: impl AsyncFn(&mut Invocation<'_>, VmId) -> Result<(), ErrorRecord>,
+) -> Result<(), ErrorRecord> {
+    for vm in selected_vms(run, param)? {
+        let result = act(run, vm).await;
+        run.continue_after(result)?;
+    }
+    Ok(())
+}
+
 /// The VMs behind `-VM`, on whatever host they are.
 fn given_vms(run: &Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
     let mut vms = Vec::new();
@@ -92,8 +120,15 @@ pub(super) fn selected_or_all_vms(run: &mut Invocation<'_>, param: &str) -> Resu
     let views = lab_view::vm::vms(run.world());
     let own: Vec<(Name, VmId)> =
         views.into_iter().filter(|vm| hosts.contains(&vm.host)).map(|vm| (vm.name, vm.id)).collect();
-    if let Some(error) = on_other_host(run, param, &hosts, &own) {
-        return Err(error);
+    let mut names = run.names(param)?;
+    let count = names.len();
+    names
+        .retain(|name| check_host(run.world(), name, &hosts).map_err(|error| run.write_error(error)).is_ok());
+    if names.len() < count {
+        if names.is_empty() {
+            return Ok(Vec::new());
+        }
+        run.replace(param, names.into());
     }
     select_by_name(run, param, "virtual machine on this host", &own)
 }
@@ -127,22 +162,15 @@ pub(super) fn vms_of_role(run: &Invocation<'_>, given: &Value) -> Result<Vec<VmI
     Ok(vms)
 }
 
-/// The error for a VM that is on another host: Hyper-V of this one does not know it.
-fn on_other_host(
-    run: &Invocation<'_>,
-    param: &str,
-    hosts: &[HostId],
-    own: &[(Name, VmId)],
-) -> Option<ErrorRecord> {
-    let missing = run.texts(param).into_iter().find(|wanted| !own.iter().any(|(name, _)| name.is(wanted)))?;
-    let there = lab_view::vm::vms(run.world()).into_iter().find(|vm| vm.name.is(&missing))?;
-    let asked: Vec<Name> = hosts.iter().map(|host| run.world().host_name(*host)).collect();
-    let message = format!(
-        "Hyper-V of {} has no virtual machine with the name '{missing}'.",
-        crate::find::join_names(&asked)
-    );
-    let hint = format!("{} is on {}.", there.name, run.world().host_name(there.host));
-    Some(ErrorRecord::refusal(Category::ObjectNotFound, "VirtualMachineNotFound", message).hint(hint))
+/// Refuses a VM that is on another host: Hyper-V of these hosts does not know it.
+fn check_host(world: &World, name: &str, hosts: &[HostId]) -> Result<(), ErrorRecord> {
+    let found = find::newest_vm(world, name).and_then(|vm| lab_view::vm::vm(world, vm));
+    let Some(vm) = found.filter(|vm| !hosts.contains(&vm.host)) else { return Ok(()) };
+    let asked: Vec<Name> = hosts.iter().map(|host| world.host_name(*host)).collect();
+    let message =
+        format!("Hyper-V of {} has no virtual machine with the name '{name}'.", find::join_names(&asked));
+    let hint = format!("{} is on {}.", vm.name, world.host_name(vm.host));
+    Err(ErrorRecord::refusal(Category::ObjectNotFound, "VirtualMachineNotFound", message).hint(hint))
 }
 
 /// Adds the VM's host to the error about a missing host name.
@@ -340,11 +368,10 @@ pub(super) fn change_each_vm(
     param: &str,
     change: &dyn Fn(&Invocation<'_>, &Vm) -> VmChange,
 ) -> Result<(), ErrorRecord> {
-    for id in selected_vms(run, param)? {
+    on_each_vm(run, param, &|run, id| {
         let vm = &run.world().vms[id];
-        submit_upkeep(run, vm.name.clone().as_str(), Upkeep::Vm(id, change(run, vm)))?;
-    }
-    Ok(())
+        submit_upkeep(run, vm.name.clone().as_str(), Upkeep::Vm(id, change(run, vm)))
+    })
 }
 
 /// An object for a part of a VM, with the properties by which the next cmdlet finds that VM.

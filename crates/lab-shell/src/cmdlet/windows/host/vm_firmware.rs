@@ -6,7 +6,7 @@ use lab_world::World;
 use lab_world::upkeep::edit::{Owner, VmEdit};
 
 use super::edit::{PASSTHRU, Settings, edit_vm, invalid_argument, not_found, setting, settings};
-use super::vm::{OF_VM, VM_OBJECT, check_off, selected_vms, vm_part_object};
+use super::vm::{OF_VM, VM_OBJECT, check_off, on_each_vm, vm_part_object};
 use super::vm_drives::{EMPTY, slots};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
@@ -115,20 +115,19 @@ fn each(
     of_generation_2: bool,
     change: fn(&mut Invocation<'_>, VmId) -> Result<(), ErrorRecord>,
 ) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let machine = &run.world().vms[vm];
         if machine.config.is_generation_2 != of_generation_2 {
             let fact = format!("{} is of generation {}.", machine.name, if of_generation_2 { 1 } else { 2 });
             let remedy = "Generation 1 has Get-VMBios and Set-VMBios; generation 2 has Get-VMFirmware and Set-VMFirmware.";
-            run.write_error(invalid_argument("WrongGeneration", &fact, remedy));
-            continue;
+            return Err(invalid_argument("WrongGeneration", &fact, remedy));
         }
         change(run, vm)?;
         if !run.cmdlet.changes || run.flag("Passthru") {
             run.emit(if of_generation_2 { firmware(run.world(), vm) } else { bios(run.world(), vm) });
         }
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 fn store(run: &mut Invocation<'_>, vm: VmId, key: &str, value: &str) -> Result<(), ErrorRecord> {

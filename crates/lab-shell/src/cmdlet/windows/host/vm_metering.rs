@@ -5,7 +5,7 @@ use lab_world::World;
 use lab_world::upkeep::edit::{Owner, VmEdit};
 
 use super::edit::{edit_vm, setting};
-use super::vm::{OF_VM, VM_OBJECT, selected_vms};
+use super::vm::{OF_VM, VM_OBJECT, on_each_vm, selected_vms};
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
@@ -45,8 +45,7 @@ pub(super) fn is_metered(world: &World, vm: VmId) -> bool {
 }
 
 fn set(run: &mut Invocation<'_>, is_on: bool) -> Result<(), ErrorRecord> {
-    for vm in selected_vms(run, "VMName")? {
-        edit_vm(run, vm, VmEdit::Store(setting("", METERING, if is_on { "True" } else { "False" })))?;
-    }
-    Ok(())
+    on_each_vm(run, "VMName", &|run, vm| {
+        edit_vm(run, vm, VmEdit::Store(setting("", METERING, if is_on { "True" } else { "False" })))
+    })
 }

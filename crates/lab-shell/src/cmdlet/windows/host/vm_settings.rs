@@ -11,7 +11,7 @@ use lab_world::upkeep::edit::Owner;
 use lab_world::upkeep::{Upkeep, VmChange};
 
 use super::edit::{PASSTHRU, Settings, invalid_argument, settings};
-use super::vm::{OF_VM, VM_NAME, VM_OBJECT, change_each_vm, selected_vms};
+use super::vm::{OF_VM, VM_NAME, VM_OBJECT, change_each_vm, on_each_vm, selected_vms};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{FORCE, VM_HOST, check_reachable, on_each_host, submit_upkeep};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -117,7 +117,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
         output: "0",
     }],
     run: Run::Now(|run| {
-        selected_vms(run, "Name")?.into_iter().try_for_each(|vm| {
+        on_each_vm(run, "Name", &|run, vm| {
             submit_upkeep(run, &struck(run.world(), FaultTarget::Vm(vm)), Upkeep::RemoveVm(vm)).map_err(
                 |error| {
                     // Windows deletes the VM and leaves its role behind.
@@ -161,14 +161,15 @@ pub(super) fn memory_change(
 
 fn set_memory(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let sizes = ["StartupBytes", "MinimumBytes", "MaximumBytes"].map(|name| run.bytes(name));
-    for id in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, id| {
         let vm = &run.world().vms[id];
         if let Some(change) = memory_change(run.world(), vm, run.truth("DynamicMemoryEnabled"), sizes)? {
             submit_upkeep(run, vm.name.clone().as_str(), Upkeep::Vm(id, change))?;
         }
         MEMORY.store(run, id, "")?;
-    }
-    if run.flag("Passthru") { show_memory(run) } else { Ok(()) }
+        run.emit_all(run.flag("Passthru").then(|| memory_object(run.world(), id)));
+        Ok(())
+    })
 }
 
 fn show_memory(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {

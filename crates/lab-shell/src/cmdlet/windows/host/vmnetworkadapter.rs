@@ -9,7 +9,7 @@ use lab_world::{Command, World};
 
 use super::edit::{PASSTHRU, edit_vm, piped_parts};
 use super::hostadapter::{self, MANAGEMENT_OS};
-use super::vm::{OF_VM, VM_OBJECT, selected_vms};
+use super::vm::{OF_VM, VM_OBJECT, on_each_vm, selected_vms};
 use super::vmadapter_settings::{DYNAMIC_MAC, SETTINGS, check_mac, vlan_object};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{VM_HOST, select_by_name};
@@ -145,7 +145,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 
 fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     check_mac(run)?;
-    for vm in selected_vms(run, "VMName")? {
+    on_each_vm(run, "VMName", &|run, vm| {
         let (world, switch) = (run.world(), run.text("SwitchName").map(Name::from));
         let name = run.text("Name").map_or_else(
             || free_name(world, vm, run.text("SwitchName").unwrap_or("Network Adapter")),
@@ -162,8 +162,8 @@ fn add(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             SETTINGS.store(run, vm, name.as_str())?;
         }
         pass_thru_adapter(run, vm, &name);
-    }
-    Ok(())
+        Ok(())
+    })
 }
 
 /// Windows lets adapters share a name; the lab tells them apart by it.

@@ -9,7 +9,7 @@ use super::edit::{PASSTHRU, edit_host, invalid_argument, not_found};
 use super::format_volume::{UNIT, format_command};
 use super::new_partition::drive_letter;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{CIM, check_reachable, host_name, select_by_name, submit_if_changed};
+use crate::cmdlet::windows::common::{CIM, answering_hosts, host_name, select_by_name, submit_if_changed};
 use crate::cmdlet::windows::guid::{GuidKind, guid};
 use crate::cmdlet::windows::spaces::{disk, new_volume};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -203,8 +203,7 @@ pub(super) fn given_disks(run: &Invocation<'_>) -> Result<Vec<(HostId, u32)>, Er
 fn selected(run: &mut Invocation<'_>, by: &[&str]) -> Result<Vec<(HostId, u32)>, ErrorRecord> {
     let mut disks = given_disks(run)?;
     if run.value("InputObject").is_none() {
-        for host in run.hosts_or_entered("CimSession")? {
-            check_reachable(run.world(), host)?;
+        for host in answering_hosts(run, "CimSession")? {
             disks.extend(run.world().hosts[host].disks.keys().map(|number| (host, *number)));
         }
         disks.retain(|(host, number)| disk::belongs_to_input(run, *host, *number));
