@@ -132,9 +132,11 @@ fn status(world: &World, service: Option<&ClusterService>, node: NodeId, host: H
             let is_in = |nodes: fn(&Database) -> NodeSet| {
                 service.database().is_some_and(|db| nodes(db).contains(node))
             };
+            let hears = |here| world.cluster_networks().any(|network| world.path(host, here, network));
             match own {
                 _ if is_in(Database::quarantined) => NodeStatus::Quarantined,
                 _ if is_in(Database::isolated) => NodeStatus::Isolated,
+                _ if !world.answering().is_some_and(hears) => NodeStatus::Down,
                 NodeStatus::Joining | NodeStatus::Isolated => NodeStatus::Joining,
                 NodeStatus::Up | NodeStatus::Paused | NodeStatus::Quarantined | NodeStatus::Down => {
                     NodeStatus::Down

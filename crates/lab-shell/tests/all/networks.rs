@@ -145,3 +145,23 @@ fn check_unchanged(start: &str, lines: &[(&str, &str)]) {
         assert!(said.contains(part) && session.journal().len() == before, "{line}\n{said}");
     }
 }
+
+#[test]
+fn a_host_without_a_link_is_down_and_answers_only_at_its_console() {
+    let lab = &mut lab(&format!("{USUAL}; $s = New-PSSession N3; Disable-LabNic N3 NIC1, NIC2; Wait-Lab 6m"));
+    check(lab, "(Get-ClusterNode).State", "Up Up Down");
+    for query in [
+        "icm N3 { 1 }",
+        "icm -Session $s { 1 }",
+        "Test-WSMan N3",
+        "Get-NetAdapter -CimSession N3",
+        "Get-VM -ComputerName N3",
+        "gcim Win32_BIOS -ComputerName N3",
+    ] {
+        check(lab, query, "ERROR: N3 cannot be reached, because none of its adapters has a link.…");
+    }
+    check(lab, "Enter-PSSession N3 3>$null; (Get-NetAdapter NIC1).Status", "Disabled");
+    check(lab, "icm N1 { 1 }", "ERROR: N1 cannot be reached from N3 on any network.…");
+    check(lab, "Exit-PSSession; Enable-NetAdapter NIC1 -CimSession N3", "WARNING: N3 cannot be reached…");
+    check(lab, "Wait-Lab 1m; icm N3 { hostname }", "N3");
+}

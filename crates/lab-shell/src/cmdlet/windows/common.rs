@@ -5,6 +5,7 @@ use lab_units::{HostId, Name};
 use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal, World};
 
+use super::reach::check_network;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::cmdlet::target_cluster::focused_world;
@@ -83,7 +84,10 @@ pub(super) fn known_hosts(run: &mut Invocation<'_>, param: &str) -> Result<Vec<H
     if names.is_empty() {
         return run.hosts_or_entered(param);
     }
-    let known = |name: &String| find::host(run.world(), name).map_err(|error| run.write_error(error)).ok();
+    let known = |name: &String| {
+        let found = find::host(run.world(), name).and_then(|host| check_network(run, host).map(|()| host));
+        found.map_err(|error| run.write_error(error)).ok()
+    };
     Ok(names.iter().filter_map(known).collect())
 }
 
@@ -91,7 +95,7 @@ pub(super) fn known_hosts(run: &mut Invocation<'_>, param: &str) -> Result<Vec<H
 pub(super) fn answering_hosts(run: &mut Invocation<'_>, param: &str) -> Result<Vec<HostId>, ErrorRecord> {
     if run.names(param)?.len() < 2 {
         let hosts = run.hosts_or_entered(param)?;
-        return hosts.iter().try_for_each(|host| check_reachable(run.world(), *host)).map(|()| hosts);
+        return hosts.iter().try_for_each(|host| check_connection(run, *host)).map(|()| hosts);
     }
     let mut hosts = known_hosts(run, param)?;
     hosts.retain(|host| check_reachable(run.world(), *host).map_err(|error| run.write_error(error)).is_ok());
@@ -107,6 +111,11 @@ pub(in crate::cmdlet) fn no_host_entered(hint: impl Into<String>) -> ErrorRecord
 pub(super) fn check_reachable(world: &World, host: HostId) -> Result<(), ErrorRecord> {
     let answer = world.admit_running(host).and_then(|_| world.admit_remote(host));
     answer.map_err(|refusal| error_of(&refusal))
+}
+
+/// Like [`check_reachable`], and the network must lead there.
+pub(super) fn check_connection(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    check_reachable(run.world(), host).and_then(|()| check_network(run, host))
 }
 
 pub(super) fn host_name(run: &Invocation<'_>, host: HostId) -> String {

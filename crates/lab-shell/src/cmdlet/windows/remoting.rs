@@ -3,13 +3,12 @@
 use lab_script::cmdlet::{Results, Runspace};
 use lab_script::eval::Code;
 use lab_units::HostId;
-use lab_world::converged::Endpoint;
 
 use super::common::{FORCE, check_reachable, on_each_host};
+use super::reach::{let_in, lost_to_vlan};
 use super::sessions;
 use super::system::arguments::missing_argument;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::computer_names::look_up;
 use crate::cmdlet::invocation::block_output;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, Ends, ErrorRecord};
@@ -123,26 +122,10 @@ async fn run_on_host(
     Ok((name, results))
 }
 
-/// Says so if a VLAN keeps the console's machine from the address behind a host's name (facts: networks A3).
-fn lost_to_vlan(run: &Invocation<'_>, host: HostId) -> Option<String> {
-    let (world, here) = (run.world(), run.entered());
-    if !world.is_converged() || here == Some(host) {
-        return None;
-    }
-    let found = look_up(world, here, world.host_name(host).as_str())?;
-    let end = |host| world.nic_on(host, found.network).map(Endpoint::Adapter);
-    let (target, own) = (end(host)?, here.and_then(end));
-    let is_dropped = |end: &Endpoint| world.missing_vlan(end).is_some();
-    let is_lost = is_dropped(&target)
-        || own.is_some_and(|own| is_dropped(&own) || world.vlan_of(&own) != world.vlan_of(&target));
-    let has_path = here.is_some_and(|here| world.path(here, host, found.network));
-    (is_lost && !has_path).then(|| format!("{} does not answer at {}.", found.name, found.address))
-}
-
 /// The console gets in all the same, or nobody could correct the VLAN.
 fn go_to(run: &mut Invocation<'_>, host: HostId) {
     if let Some(fact) = lost_to_vlan(run, host) {
-        run.warn(format!("{fact} The lab lets you in, as the machine's own console would."));
+        let_in(run, &fact);
     }
     run.enter(Some(host));
 }

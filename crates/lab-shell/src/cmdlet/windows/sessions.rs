@@ -4,6 +4,7 @@ use lab_script::cmdlet::Runspace;
 use lab_units::HostId;
 
 use super::common::{check_reachable, host_name, is_like, on_each_host};
+use super::reach::check_network;
 use super::remoting::{AUTHENTICATION, HOSTS, OPTIONS, unreachable};
 use super::system::arguments::missing_argument;
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -99,10 +100,11 @@ pub(super) fn given(run: &Invocation<'_>) -> Result<Vec<Value>, ErrorRecord> {
 
 /// The host of a session or name, with what the session has kept.
 pub(super) fn connect(
-    run: &Invocation<'_>,
+    run: &mut Invocation<'_>,
     target: &Value,
 ) -> Result<(HostId, Option<Runspace>), ErrorRecord> {
     let host = find::host(run.world(), &target.to_string())?;
+    check_network(run, host)?;
     check_for_break(run, target);
     let Some(connection) = connection(target) else {
         return check_reachable(run.world(), host).map(|()| (host, None));

@@ -11,7 +11,7 @@ use super::updating_options::{
     CREDENTIAL, OF, PLUGIN, PLUGIN_ARGUMENTS, REPAIR, number, options, with_run_options,
 };
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::{FORCE, check_reachable, submit_upkeep, wait};
+use crate::cmdlet::windows::common::{FORCE, check_connection, submit_upkeep, wait};
 use crate::cmdlet::windows::system::cim::UPDATE;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::{Category, ErrorRecord};
@@ -206,10 +206,11 @@ fn report(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn scan(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     database(run)?;
     for host in cluster_info(run.world())?.nodes.values().copied().collect::<Vec<_>>() {
+        let answer = check_connection(run, host);
         let machine = &run.world().hosts[host];
         let update =
             Object::new("CauUpdateInfo").with("NodeName", machine.name.as_str()).with("UpdateTitle", UPDATE);
-        match check_reachable(run.world(), host) {
+        match answer {
             Ok(()) if machine.features.contains(&Feature::Hotfixes) => (),
             Ok(()) => run.emit(update),
             Err(error) => run.write_error(error),

@@ -6,7 +6,7 @@ use lab_units::VmId;
 use super::edit::not_found;
 use super::vm::{selected_vms, vm_objects, vm_with_id, vms_of_role};
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::VM_HOST;
+use crate::cmdlet::windows::common::{VM_HOST, check_connection};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
@@ -36,7 +36,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let vms = match run.value("ClusterObject") {
+    let mut vms = match run.value("ClusterObject") {
         Some(given) => vms_of_role(run, given)?,
         None if run.value("Id").is_some() => vec![with_id(run, &run.word("Id"))?],
         None if let [id] = &run.texts("Name")[..]
@@ -46,6 +46,11 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
         None => by_name(run)?,
     };
+    if run.value("ClusterObject").or(run.value("Id")).is_some() && !run.lab().is_for_lesson {
+        vms.retain(|vm| {
+            check_connection(run, run.world().vm_place(*vm)).map_err(|error| run.write_error(error)).is_ok()
+        });
+    }
     let objects = vm_objects(run.session(), &vms);
     run.emit_all(objects);
     Ok(())

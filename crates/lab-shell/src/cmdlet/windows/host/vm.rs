@@ -16,7 +16,7 @@ use crate::bind::signature::{Kind, Param, Pipe};
 use crate::calendar::date;
 use crate::cmdlet::Invocation;
 use crate::cmdlet::windows::common::{
-    answering_hosts, check_reachable, select_by_name, submit_upkeep, time_span,
+    answering_hosts, check_connection, select_by_name, submit_upkeep, time_span,
 };
 use crate::cmdlet::windows::guid::{GuidKind, guid_bits};
 use crate::error::{Category, ErrorRecord, error_of};
@@ -76,12 +76,12 @@ pub(super) async fn wait_on_each_vm(
 }
 
 /// The VMs behind `-VM`, on whatever host they are.
-fn given_vms(run: &Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
+fn given_vms(run: &mut Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
     let mut vms = Vec::new();
     for given in run.items("VM") {
         let name = given.as_str().map_or_else(|| given.member("VMName").to_string(), str::to_owned);
         let vm = followed_vm(run, &given).map_or_else(|| find::vm(run.world(), &name), Ok)?;
-        check_reachable(run.world(), run.world().vm_place(vm))?;
+        check_connection(run, run.world().vm_place(vm))?;
         if !vms.contains(&vm) {
             vms.push(vm);
         }

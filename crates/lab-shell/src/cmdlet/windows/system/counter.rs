@@ -7,7 +7,7 @@ use super::arguments::not_modelled;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::calendar::date;
 use crate::cmdlet::computer_names::computer;
-use crate::cmdlet::windows::common::{COMPUTER, check_reachable, on_each_host};
+use crate::cmdlet::windows::common::{COMPUTER, check_connection, check_reachable, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::{Object, same_name};
@@ -65,9 +65,8 @@ fn get(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             sample(run, host, name).map(|it| samples.borrow_mut().push(it))
         };
         let result = match path.strip_prefix(r"\\").and_then(|rest| Some(rest.split_at(rest.find('\\')?))) {
-            Some((machine, name)) => {
-                computer(run.world(), run.entered(), machine).and_then(|host| take(run, host, name))
-            }
+            Some((machine, name)) => computer(run.world(), run.entered(), machine)
+                .and_then(|host| check_connection(run, host).and_then(|()| take(run, host, name))),
             None => on_each_host(run, "ComputerName", |run, host| take(run, host, path)),
         };
         result.unwrap_or_else(|error| run.write_error(error));

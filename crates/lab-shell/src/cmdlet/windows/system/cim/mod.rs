@@ -18,7 +18,7 @@ use lab_units::HostId;
 
 use super::arguments::missing_argument;
 use crate::bind::signature::{Kind, Param, Pipe};
-use crate::cmdlet::windows::common::{COMPUTER, is_like, on_each_host};
+use crate::cmdlet::windows::common::{COMPUTER, check_connection, is_like, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::find;
@@ -182,6 +182,7 @@ fn ask_again(
     question: &dyn Fn(&Connection<'_>, &mut Meter) -> Answer,
 ) -> Result<(), ErrorRecord> {
     let host = find::host(run.world(), instance.server.as_str())?;
+    check_connection(run, host)?;
     let found = ask(run, host, (instance.namespace, Dialect::Cim), question)?;
     emit(run, host, &found, &[]);
     Ok(())

@@ -1,0 +1,83 @@
+//! Whether the network leads from the console's machine to a host. The management station is on every network.
+
+use lab_units::{HostId, NetworkId};
+use lab_world::World;
+use lab_world::converged::Endpoint;
+
+use crate::cmdlet::computer_names::look_up;
+use crate::cmdlet::{Invocation, module_of};
+use crate::error::{Category, ErrorRecord};
+
+/// Refuses a query or a remote block for a host that is cut off.
+pub(super) fn check_network(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    // Exported scripts, which do not wait, and the checks of lessons stand outside the lab.
+    let is_outside = || !run.waits() || run.lab().is_for_lesson || module_of(run.cmdlet.name) == "Wolfpack";
+    let Some(fact) = why_cut_off(run, host).filter(|_| !is_outside()) else { return Ok(()) };
+    if may_use_console(run, host) {
+        let_in(run, &fact);
+        return Ok(());
+    }
+    let hint = format!("Enter-PSSession {} takes you to its own console.", run.world().host_name(host));
+    Err(ErrorRecord::refusal(Category::InvalidOperation, "HostUnreachable", fact).hint(hint))
+}
+
+pub(super) fn let_in(run: &mut Invocation<'_>, fact: &str) {
+    run.warn(format!("{fact} The lab lets you in, as the machine's own console would."));
+}
+
+/// A change gets through, or the line that repairs the network would not. So does what a lesson asks its learner to type.
+fn may_use_console(run: &Invocation<'_>, host: HostId) -> bool {
+    match run.cmdlet.name {
+        "Enter-PSSession" => true,
+        "Test-WSMan" => false,
+        // PowerShell Direct needs no network, and the lab does not tell -VMName from -ComputerName.
+        "Invoke-Command" | "New-PSSession" if run.world().vm_of(host).is_some() => true,
+        _ => run.cmdlet.changes || run.lab().session.is_frozen(),
+    }
+}
+
+/// `None` also for a host that is off, which has its own error.
+fn why_cut_off(run: &Invocation<'_>, host: HostId) -> Option<String> {
+    let world = run.world();
+    let runs = |host: &HostId| world.admit_running(*host).is_ok();
+    let here = run.entered().filter(runs);
+    if here == Some(host) || !runs(&host) {
+        return None;
+    }
+    let (name, links) = (world.host_name(host), links(world, host));
+    // A new host is set up before it has an adapter.
+    if !links.is_empty() && links.iter().all(|(_, is_up)| !is_up) {
+        return Some(format!("{name} cannot be reached, because none of its adapters has a link."));
+    }
+    let here = here.filter(|_| lost_to_vlan(run, host).is_none())?;
+    let mut shared = self::links(world, here);
+    shared.retain(|(own, _)| links.iter().any(|(network, _)| network == own));
+    let connects = |network| world.path(here, host, network) && world.path(host, here, network);
+    (!shared.is_empty() && !shared.iter().any(|(network, _)| connects(*network)))
+        .then(|| format!("{name} cannot be reached from {} on any network.", world.host_name(here)))
+}
+
+/// The network of each adapter with an IP address, and whether the adapter has a link.
+fn links(world: &World, host: HostId) -> Vec<(NetworkId, bool)> {
+    let adapters = world.nics.ids_of(host).filter(|nic| world.nics[*nic].has_address());
+    adapters
+        .map(|nic| (world.nics[nic].network, world.has_link(nic)))
+        .filter(|(network, _)| world.networks[*network].fabric.is_none())
+        .collect()
+}
+
+/// Says so if a VLAN keeps the console's machine from the address behind a host's name (facts: networks A3).
+pub(super) fn lost_to_vlan(run: &Invocation<'_>, host: HostId) -> Option<String> {
+    let (world, here) = (run.world(), run.entered());
+    if !world.is_converged() || here == Some(host) {
+        return None;
+    }
+    let found = look_up(world, here, world.host_name(host).as_str())?;
+    let end = |host| world.nic_on(host, found.network).map(Endpoint::Adapter);
+    let (target, own) = (end(host)?, here.and_then(end));
+    let is_dropped = |end: &Endpoint| world.missing_vlan(end).is_some();
+    let is_lost = is_dropped(&target)
+        || own.is_some_and(|own| is_dropped(&own) || world.vlan_of(&own) != world.vlan_of(&target));
+    let has_path = here.is_some_and(|here| world.path(here, host, found.network));
+    (is_lost && !has_path).then(|| format!("{} does not answer at {}.", found.name, found.address))
+}
