@@ -239,3 +239,19 @@ fn the_resource_of_the_pool_leads_to_its_hidden_group() {
         $group.State; $group.Name -eq $pool.OwnerGroup.Name";
     check(&mut lab("Use-LabPreset s2d -Nodes 2"), script, "Online True");
 }
+
+#[test]
+fn s7_adapters_and_the_witness_have_health_faults() {
+    let lab =
+        &mut lab("Use-LabPreset s2d -Nodes 2; Invoke-LabFault NetworkDown Switch1; Disable-LabNic N2 NIC1");
+    check(
+        lab,
+        "(Get-HealthFault).Reason",
+        "The network adapter NIC1 of N1 is disconnected. The network adapter NIC1 of N2 is disabled.",
+    );
+    check(
+        lab,
+        "Invoke-LabFault WitnessLost Witness; (Get-HealthFault)[-1].Reason",
+        "The cluster CLUSTER1 cannot use its witness.",
+    );
+}

@@ -1,5 +1,7 @@
 //! The faults that the Health Service reports (facts: s2d S7). Their types are those of Windows, their words the lab's.
 
+use lab_cluster::WitnessHealth;
+use lab_units::NicId;
 use lab_world::spaces::{Drive, DriveState, Health, Node, Volume, VolumeState};
 
 use super::scope::Scope;
@@ -70,7 +72,14 @@ fn debug(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn emit(run: &mut Invocation<'_>, scope: &Scope) -> Result<(), ErrorRecord> {
     scope.check_enabled()?;
-    for Fault { kind, is_critical, subject: (what, name), location, reason, remedy } in faults(scope) {
+    let mut all = faults(scope);
+    // Assumed: these leave the health of the storage subsystem as it is.
+    let up = scope.spaces.nodes.iter().filter(|node| node.is_up);
+    all.extend(
+        up.flat_map(|node| scope.world.nics.ids_of(node.host)).filter_map(|nic| of_adapter(scope, nic)),
+    );
+    all.extend(of_witness(scope));
+    for Fault { kind, is_critical, subject: (what, name), location, reason, remedy } in all {
         run.emit(
             Object::new("StorageDiagnoseResult")
                 .with("FaultId", scope.unique_id(kind, &name))
@@ -135,6 +144,33 @@ fn of_node(scope: &Scope, node: &Node) -> Option<Fault> {
     let remedy = "Keep the other servers running until the resync has finished.";
     (is_behind && scope.has_newer_tools())
         .then(|| warning("Server.Storage.Degraded", subject, "has copies that are out of date", remedy))
+}
+
+/// A virtual adapter without a link only shows the fault of a physical one.
+fn of_adapter(scope: &Scope, id: NicId) -> Option<Fault> {
+    let (world, nic) = (&scope.world, &scope.world.nics[id]);
+    let has_cable = world.is_physical(id) || world.vm_of(nic.host).is_some();
+    let (kind, reason, remedy) = match world.networks[nic.network].fabric {
+        None if !nic.enabled => ("NetworkAdapter.Disabled", "is disabled", "Enable the adapter."),
+        None if has_cable && !world.has_link(id) => {
+            ("NetworkAdapter.Disconnected", "is disconnected", "Check its cable and its switch.")
+        }
+        Some(_) | None => return None,
+    };
+    Some(warning(
+        kind,
+        ("network adapter", format!("{} of {}", nic.name, world.host_name(nic.host))),
+        reason,
+        remedy,
+    ))
+}
+
+fn of_witness(scope: &Scope) -> Option<Fault> {
+    let has_failed = scope.world.witness_health(scope.world.database()?) == WitnessHealth::Failed;
+    let subject = ("cluster", scope.cluster_name()?.to_owned());
+    let fault =
+        warning("ClusterQuorumWitness.Error", subject, "cannot use its witness", "Bring the witness online.");
+    has_failed.then_some(Fault { is_critical: true, ..fault })
 }
 
 /// A lost node is one fault, not one for each of its drives.

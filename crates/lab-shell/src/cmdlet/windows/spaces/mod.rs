@@ -39,6 +39,7 @@ pub(in crate::cmdlet) const STORAGE: &[&Cmdlet] = &[
     &pool::OPTIMIZE,
     &pool::REMOVE,
     &pool::SET,
+    &pool::UPDATE,
     &subsystem::GET,
     &subsystem::GET_SETTING,
     &subsystem::SET,

@@ -113,6 +113,20 @@ pub(super) const OPTIMIZE: Cmdlet = Cmdlet {
     run: Run::Waits(|run| Box::pin(optimize(run))),
 };
 
+pub(super) const UPDATE: Cmdlet = Cmdlet {
+    name: "Update-StoragePool",
+    aliases: &[],
+    synopsis: "Only finds the pool. In the lab it gets the features of a new version with Update-ClusterFunctionalLevel.",
+    signature: &[NAME, ID, INPUT, SESSION],
+    input: Input::Each,
+    changes: true,
+    examples: &[Example {
+        script: "Use-LabPreset s2d\nUpdate-StoragePool S2D* -Confirm:$false; $?",
+        output: "True",
+    }],
+    run: Run::Now(update),
+};
+
 pub(super) const REMOVE: Cmdlet = Cmdlet {
     name: "Remove-StoragePool",
     aliases: &[],
@@ -157,6 +171,22 @@ async fn optimize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let soon = run.session().now() + lab_kernel::SimDuration::from_secs(1);
         run.advance_to(soon).await?;
         wait_for_jobs(run, None).await?;
+    }
+    Ok(())
+}
+
+/// Facts: upgrade §6.
+fn update(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let (scope, found) = targets(run, &REAL_POOLS)?;
+    let world = &scope.world;
+    let is_newer = |host| world.database().is_some_and(|it| world.hosts[host].era != it.era);
+    if !found.is_empty()
+        && run.should_process(scope.pool()?.name.as_str())
+        && world.node_hosts().any(is_newer)
+    {
+        run.warn(
+            "The pool keeps its version. Upgrade every node and run Update-ClusterFunctionalLevel first.",
+        );
     }
     Ok(())
 }
