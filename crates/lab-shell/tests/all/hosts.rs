@@ -336,3 +336,30 @@ fn objects_of_an_earlier_lab_keep_their_values() {
 fn the_path_of_a_new_vm_ends_with_its_name() {
     check(r"(Get-VM OFF).Path; Test-Path $csv\OFF", r"C:\ClusterStorage\Volume1\OFF|True");
 }
+
+#[test]
+fn odd_cases_get_true_answers() {
+    use crate::spaces::{check, lab};
+    let lab =
+        &mut lab(r"Use-LabPreset two-node-csv -Era 2022; Enter-PSSession HV1; New-NetLbfoTeam T Management
+New-VHD C:\A.vhdx 1GB; New-VM A -Path C:\VMs -VHDPath C:\A.vhdx; New-LabHost NEW -Workgroup");
+    for (script, expected) in [
+        (
+            "Set-VMHardDiskDrive A -SupportPersistentReservations $true -EA 0; (Get-VM A).HardDrives.Count",
+            "1",
+        ),
+        (
+            "New-VM B -VHDPath (Get-VMHardDiskDrive SQL1).Path -EA 0; $Error[0].FullyQualifiedErrorId",
+            "VhdAttached…",
+        ),
+        ("Get-VHD -VMId 1", "ERROR: No virtual machine has the identifier '1'.…"),
+        ("(gcim Win32_NetworkAdapterConfiguration -Filter 'IPEnabled = FALSE').Description", "Management"),
+        ("New-NetIPAddress ten -InterfaceAlias Public", "ERROR: 'ten' is not an IP address.…"),
+        ("Remove-SmbShare 'C$'", "WARNING: Gap in the lab…"),
+        ("cluster node TYPO /pause 2>$null; $LASTEXITCODE; hostname; $LASTEXITCODE", "1 HV1 0"),
+        (r"(cluster HV2 node)[-1]; (sc.exe \\localhost query clussvc)[0]", "HV2 2 Up SERVICE_NAME: ClusSvc"),
+        ("icm NEW { Add-Computer -DomainName LAB }; (Get-ADComputer NEW).Name", "NEW"),
+    ] {
+        check(lab, script, expected);
+    }
+}

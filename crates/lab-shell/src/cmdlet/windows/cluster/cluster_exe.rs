@@ -19,10 +19,11 @@ use super::order::order_and_wait;
 use super::resource::{find_resource, resource_object, with_volumes};
 use super::resource_parameters::{Parameter, resource_parameters};
 use super::test_clusterresourcefailure::resource_vm;
+use crate::cmdlet::computer_names::computer;
 use crate::cmdlet::windows::common::{submit_if_changed, submit_upkeep, wait};
 use crate::cmdlet::windows::host::VmFolders;
 use crate::cmdlet::windows::system::arguments::{ARGUMENTS, missing_argument, not_modelled};
-use crate::cmdlet::windows::system::{start_cluster_service, start_mode, stop_cluster_service};
+use crate::cmdlet::windows::system::{exit_code, start_cluster_service, start_mode, stop_cluster_service};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -44,7 +45,12 @@ pub(super) const CLUSTER_EXE: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2016 -Seed 1\ncluster group 'Cluster Group' /moveto:N2",
         output: "Group          Node  Status\n-------------  ----  ------\nCluster Group  N2    Online",
     }],
-    run: Run::Waits(|run| Box::pin(self::run(run))),
+    run: Run::Waits(|run| {
+        Box::pin(async {
+            let result = self::run(run).await;
+            exit_code(run, result)
+        })
+    }),
 };
 
 #[derive(Clone, Copy, PartialEq)]
@@ -153,9 +159,15 @@ fn parse(words: Vec<String>) -> Result<CommandLine, ErrorRecord> {
 fn target_cluster(run: &Invocation<'_>, given: Option<&str>) -> Result<Option<ClusterId>, ErrorRecord> {
     let world = run.world();
     match given.filter(|given| *given != ".") {
+        Some(given)
+            if let Some(cluster) =
+                computer(world, run.entered(), given).ok().and_then(|host| world.cluster_of(host)) =>
+        {
+            Ok(Some(cluster))
+        }
         Some(given) => find::pick(
             "cluster",
-            given,
+            world.short_name(given),
             world.clusters.iter().map(|(id, it)| (Some(id), it.name.clone())),
             "New-Cluster makes one.",
         ),

@@ -4,17 +4,19 @@ use lab_world::Command;
 use lab_world::command::HostAccess;
 
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::windows::common::{host_name, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
-use crate::find;
 use crate::lab::Names;
 
-pub(super) const COMPUTERS: Param =
-    Param::new("ComputerName", Kind::List(&Names::Computer.kind()), "The hosts.")
-        .at(0)
-        .required()
-        .alias(&["PSComputerName"])
-        .from_pipe(Pipe::Either);
+pub(super) const COMPUTERS: Param = Param::new(
+    "ComputerName",
+    Kind::List(&Names::Computer.kind()),
+    "The hosts; without it the host entered with Enter-PSSession.",
+)
+.at(0)
+.alias(&["PSComputerName"])
+.from_pipe(Pipe::Either);
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Add-Computer",
@@ -42,14 +44,13 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let domain = run.word("DomainName");
     let own = run.world().domain_name();
-    if !domain.eq_ignore_ascii_case(own) {
+    if ![own].into_iter().chain(own.split('.').next()).any(|name| domain.eq_ignore_ascii_case(name)) {
         let message = format!("The domain '{domain}' could not be contacted.");
         return Err(ErrorRecord::refusal(Category::ObjectNotFound, "NoSuchDomain", message)
             .hint(format!("The lab has one domain: {own}.")));
     }
-    for name in run.texts("ComputerName") {
-        let host = find::host(run.world(), &name)?;
-        run.carry_out(&name, Command::SetAccess { host, change: HostAccess::Domain })?;
-    }
-    Ok(())
+    on_each_host(run, "ComputerName", |run, host| {
+        run.carry_out(&host_name(run, host), Command::SetAccess { host, change: HostAccess::Domain })
+            .map(drop)
+    })
 }

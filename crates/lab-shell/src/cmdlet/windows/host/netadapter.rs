@@ -429,6 +429,13 @@ fn set_address(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> 
         ));
     }
     let (address, (base, bits)) = (run.word("IPAddress"), subnet(run.world(), nic));
+    if address.parse::<std::net::IpAddr>().is_err() {
+        return Err(invalid_argument(
+            "AddressUnfit",
+            &format!("'{address}' is not an IP address."),
+            "Write it as 10.0.1.77.",
+        ));
+    }
     let prefix =
         |text: &str| text.parse().ok().map(|it: std::net::Ipv4Addr| u64::from(it.to_bits()) >> (32 - bits));
     let asked = run.count("PrefixLength").unwrap_or(bits);
@@ -544,13 +551,15 @@ fn adapter_object(world: &World, id: NicId) -> Object {
 pub(crate) fn wmi_adapters(session: &lab_session::Session, host: HostId) -> Sources {
     let world = session.world();
     let described = host_adapters(world, host).into_iter().map(|(_, nic)| {
+        let has_address = world.nics[nic].has_address();
         let mask = std::net::Ipv4Addr::from(u32::MAX.checked_shl(32 - subnet(world, nic).1).unwrap_or(0));
         adapter_object(world, nic)
             .with("Index", index(world, nic) - 1)
             .with("IsUp", world.has_link(nic))
             .with("MacAddress", mac(world, nic).map(|byte| format!("{byte:02X}")).join(":"))
-            .with("Address", world.nics[nic].address.as_str())
-            .with("Mask", mask.to_string())
+            .with("IPEnabled", has_address && world.has_link(nic))
+            .with("Address", has_address.then(|| world.nics[nic].address.as_str()))
+            .with("Mask", has_address.then(|| mask.to_string()))
     });
     Ok(described.collect())
 }

@@ -7,14 +7,14 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::VmEdit;
 
 use super::edit::{edit_vm, invalid_argument};
-use super::vhd::{old_disk, warn_of};
+use super::vhd::{check_free, old_disk, warn_of};
 use super::vm::vm_object;
 use super::vm_files::tidy;
 use super::vm_firmware::{BOOT_DEVICE, check_boot_device, set_boot_device};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{FORCE, VM_HOST, host_name, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{Category, ErrorRecord, error_of};
+use crate::error::{Category, ErrorRecord};
 use crate::lab::Names;
 
 /// Hyper-V's default memory for a VM (facts: powershell §1; the figure is assumed).
@@ -154,7 +154,7 @@ fn existing_disk(run: &Invocation<'_>, host: HostId) -> Result<Option<Name>, Err
             "Give -VHDPath, -NewVHDPath or -NoVHD.",
         ));
     }
-    run.world().find_vhd(host, &path).map_err(|refusal| error_of(&refusal))?;
+    check_free(run.world(), host, &path)?;
     Ok(Some(path))
 }
 

@@ -5,9 +5,9 @@ use lab_world::command::HostAccess;
 
 use super::add_computer::COMPUTERS;
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::common::{host_name, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
-use crate::find;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Remove-Computer",
@@ -24,9 +24,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    for name in run.texts("ComputerName") {
-        let host = find::host(run.world(), &name)?;
-        run.carry_out(&name, Command::SetAccess { host, change: HostAccess::Workgroup })?;
-    }
-    Ok(())
+    on_each_host(run, "ComputerName", |run, host| {
+        run.carry_out(&host_name(run, host), Command::SetAccess { host, change: HostAccess::Workgroup })
+            .map(drop)
+    })
 }

@@ -5,14 +5,14 @@ use lab_world::upkeep::edit::VmEdit;
 
 use super::add_vmharddiskdrive::{PATH, VM, add, attachment};
 use super::drive::{self, IOPS, LOCATION, MAXIMUM_IOPS, MINIMUM_IOPS, NUMBER, TYPE, UNVERIFIED};
-use super::edit::{PASSTHRU, edit_vm, invalid_argument, setting};
+use super::edit::{PASSTHRU, all_or_nothing, edit_vm, invalid_argument, setting};
 use super::remove_vmharddiskdrive::remove;
 use super::vm::{VM_OBJECT, check_off, on_each_vm, selected_vms, vm_part_object};
 use super::vm_drives::{CONTROLLERS, Medium, Slot, scsi_controllers, slots};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::{ErrorRecord, error_of};
+use crate::error::ErrorRecord;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-VMHardDiskDrive",
@@ -103,12 +103,14 @@ fn change(run: &mut Invocation<'_>, vm: VmId, slot: &Slot) -> Result<(), ErrorRe
     let is_old = |path: &String| old.as_ref().is_some_and(|old| old.is(path));
     let new = run.text("Path").map(|path| run.full_path(path)).filter(|path| !is_old(path)).map(Into::into);
     if let Some(new) = &new {
-        run.world().find_vhd(run.world().vm_place(vm), new).map_err(|refusal| error_of(&refusal))?;
+        super::vhd::check_free(run.world(), run.world().vm_place(vm), new)?;
     }
     if new.is_some() || ide != slot.place.ide || is_shared != was_shared {
         let path = new.or(old).ok_or_else(drive::no_drive)?;
-        remove(run, vm, slot)?;
-        return add(run, vm, attachment(vm, path, ide, is_shared), Some(place));
+        return all_or_nothing(run, &|run| {
+            remove(run, vm, slot)?;
+            add(run, vm, attachment(vm, path.clone(), ide, is_shared), Some(place))
+        });
     }
     if !stays {
         drive::pin(run, vm, &slot.part, place)?;

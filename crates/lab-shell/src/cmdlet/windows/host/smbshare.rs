@@ -129,6 +129,10 @@ impl Share {
         server.map_or("*", |it| it.spec.name.as_str())
     }
 
+    fn is_administrative(&self) -> bool {
+        matches!(self.keeper, Keeper::Host(_)) && ADMINISTRATIVE.iter().any(|(name, _)| self.name.is(name))
+    }
+
     /// An empty path ends the share.
     fn store(&self, run: &mut Invocation<'_>, path: &str) -> Result<(), ErrorRecord> {
         match self.keeper {
@@ -313,7 +317,14 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 }
 
 fn remove(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    selected(run, host, "Name")?.iter().try_for_each(|share| share.store(run, ""))
+    for share in selected(run, host, "Name")? {
+        if share.is_administrative() {
+            run.gap("The lab cannot remove ADMIN$, C$ or IPC$.", "The share stays.");
+        } else {
+            share.store(run, "")?;
+        }
+    }
+    Ok(())
 }
 
 fn object(world: &World, host: HostId, share: &Share) -> Object {
@@ -327,7 +338,7 @@ fn object(world: &World, host: HostId, share: &Share) -> Object {
         .with("Name", share.name.as_str())
         .with("ScopeName", scope)
         .with("Path", share.path.as_str())
-        .with("Special", ADMINISTRATIVE.iter().any(|(name, _)| share.name.is(name)))
+        .with("Special", share.is_administrative())
         .with("AvailabilityType", availability)
         .with("ContinuouslyAvailable", scope != "*")
         .with("PSComputerName", world.host_name(host).as_str())

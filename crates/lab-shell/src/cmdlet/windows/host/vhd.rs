@@ -150,6 +150,18 @@ pub(super) fn old_disk(world: &World, host: HostId, path: &str) -> Option<DiskFi
     world.disk_files().into_iter().find(is_there)
 }
 
+/// Refuses a path without a disk, or with one that a VM has to itself.
+pub(super) fn check_free(world: &World, host: HostId, path: &Name) -> Result<(), ErrorRecord> {
+    world.find_vhd(host, path).map(drop).map_err(|refusal| {
+        let user = old_disk(world, host, path.as_str()).and_then(|disk| disk.vm);
+        error_of(
+            &user.map_or(refusal, |vm| {
+                GuestRefusal::VhdAttached(path.clone(), world.vms[vm].name.clone()).into()
+            }),
+        )
+    })
+}
+
 /// The lab goes on where Windows stops, because exported scripts of stored runs use a path twice.
 pub(super) fn warn_of(run: &mut Invocation<'_>, old: Option<DiskFile>) {
     if let Some(DiskFile { vhd, .. }) = old {
@@ -235,7 +247,8 @@ fn resize(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
 /// A piped drive has both a path and a VM, and means the file; a piped VM means all its disks.
 fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let is_drive = run.input().iter().any(|piped| piped.type_name() == "HardDiskDrive");
-    let given = run.texts(if is_drive || run.value("VMId").is_none() { "Path" } else { "VMId" });
+    let is_by_id = !is_drive && run.value("VMId").is_some();
+    let given = run.texts(if is_by_id { "VMId" } else { "Path" });
     if given.is_empty() {
         return Err(invalid_argument(
             "MissingMandatoryParameter",
@@ -244,7 +257,13 @@ fn list(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
         ));
     }
     for given in given {
-        let vm = (!given.contains('.')).then(|| super::vm::vm_with_id(run.world(), &given).ok()).flatten();
+        let vm = match super::vm::vm_with_id(run.world(), &given) {
+            Err(error) if is_by_id && !run.is_piped() => {
+                run.write_error(error);
+                continue;
+            }
+            found => found.ok(),
+        };
         let paths = vm.map_or_else(|| vec![run.full_path(&given)], |vm| disks_of(run.world(), vm));
         paths.iter().for_each(|path| _ = show(run, host, path).map_err(|error| run.write_error(error)));
     }

@@ -175,7 +175,7 @@ async fn optimize(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-/// Facts: upgrade §6.
+/// Facts: upgrade §5.
 fn update(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (scope, found) = targets(run, &REAL_POOLS)?;
     let world = &scope.world;

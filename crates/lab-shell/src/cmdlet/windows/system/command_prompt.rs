@@ -64,7 +64,7 @@ fn whoami(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
     };
     run.emit(name);
-    Ok(())
+    exit_code(run, Ok(()))
 }
 
 pub(super) const CMD: Cmdlet = Cmdlet {

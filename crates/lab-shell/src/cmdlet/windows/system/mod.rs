@@ -17,7 +17,7 @@ mod program;
 pub(super) mod registry;
 mod service;
 
-pub(super) use program::start_mode;
+pub(super) use program::{exit_code, start_mode};
 pub(super) use service::{start_cluster_service, stop_cluster_service};
 
 use crate::cmdlet::Cmdlet;

@@ -5,11 +5,11 @@ use lab_units::HostId;
 
 use super::arguments::{ARGUMENTS, not_modelled};
 use super::service::{WindowsService, find_service, installed_services, set_start_type, start, stop};
-use crate::cmdlet::windows::common::host_name;
+use crate::cmdlet::computer_names::computer;
 use crate::cmdlet::windows::common::no_host_entered;
+use crate::cmdlet::windows::common::{check_connection, host_name};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
-use crate::find;
 use crate::host::STATION;
 use crate::value::same_name;
 
@@ -67,11 +67,11 @@ pub(super) const SC: Cmdlet = Cmdlet {
 
 fn hostname(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     run.emit(run.entered().map_or_else(|| STATION.to_owned(), |host| host_name(run, host)));
-    Ok(())
+    exit_code(run, Ok(()))
 }
 
 /// Sets `$LASTEXITCODE`, by which scripts tell whether a program has succeeded.
-pub(super) fn exit_code(
+pub(crate) fn exit_code(
     run: &mut Invocation<'_>,
     result: Result<(), ErrorRecord>,
 ) -> Result<(), ErrorRecord> {
@@ -165,9 +165,10 @@ async fn start_or_stop(
 async fn sc(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut words = run.texts("Arguments").into_iter().peekable();
     let host = match words.next_if(|word| word.starts_with(r"\\")) {
-        Some(server) => find::host(run.world(), &server[2..])?,
+        Some(server) => computer(run.world(), run.entered(), &server[2..])?,
         None => entered_host(run)?,
     };
+    check_connection(run, host)?;
     let verb = words.next().unwrap_or_default().to_lowercase();
     let service = words.next().map(|name| find_service(run.world(), host, &name)).transpose()?;
     let rest: Vec<String> = words.collect();

@@ -77,7 +77,7 @@ const CLASSES: &[Class] = &[
         keys: "Index",
         sources: wmi_adapters,
         properties: "Index, InterfaceIndex, Description=InterfaceDescription, SettingID=InterfaceGuid, MACAddress,
-            IPEnabled=IsUp, IPAddress=Address as list, IPSubnet=Mask as list, DHCPEnabled=$false,
+            IPEnabled, IPAddress=Address as list, IPSubnet=Mask as list, DHCPEnabled=$false,
             DNSHostName=PSComputerName",
     },
     Class {
