@@ -112,11 +112,16 @@ const SERVICES: &str = "AppIDSvc BFE BITS CertPropSvc COMSysApp CryptSvc DcomLau
 const RESOURCE_TYPES: &str = "DFS* DHCP* Distributed* Generic*Application Generic*Script Health* IPv6* iSCSI* \
     Scale*Server Storage* Task* Virtual*Broker Virtual*WMI Volume* WINS*";
 
+/// The same for the resources that Windows adds by itself from 2016 on.
+const RESOURCES: &str = "Health SDDC*Management Storage*Qos*Resource Virtual*Cluster*WMI";
+
 /// Whether Windows may have a thing of this kind that the lab has not. The name may have stars.
 pub(crate) fn is_in_windows(kind: &str, name: &str) -> bool {
     let lacking = match kind {
         "service" => SERVICES,
         "resource type" => RESOURCE_TYPES,
+        // A list of resources is no gap, or nearly every script would meet it.
+        "resource" if !name.contains('*') => RESOURCES,
         // The lab has all features of clustering and Hyper-V.
         "role or feature" => return !any_fits(&["*clus*", "*hyper-v*"], name),
         _ => return false,

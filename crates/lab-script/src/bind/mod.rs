@@ -340,6 +340,11 @@ fn bind_by_position(cmdlet: &Cmdlet, bound: &mut Bound, loose: Vec<RawArgument>)
         .filter_map(|(at, param)| Some((param.position?, at)))
         .collect();
     crate::ops::sort_by_key(&mut places, |place| *place);
+    // A switch chooses a parameter set: after -ManagementOS, the first value is not -VMName.
+    let is_open = |(_, at): &(u8, usize)| !is_excluded_by_switch(cmdlet, bound, cmdlet.signature[*at].name);
+    if places.iter().filter(|place| is_open(place)).count() >= loose.len() {
+        places.retain(is_open);
+    }
     let mut places = places.into_iter();
     let mut loose = loose.into_iter();
     while let Some(raw) = loose.next() {
@@ -357,6 +362,14 @@ fn bind_by_position(cmdlet: &Cmdlet, bound: &mut Bound, loose: Vec<RawArgument>)
         set(cmdlet, bound, param, &raw)?;
     }
     Ok(())
+}
+
+fn is_excluded_by_switch(cmdlet: &Cmdlet, bound: &Bound, name: &str) -> bool {
+    cmdlet.signature.iter().zip(&bound.values).any(|(param, value)| {
+        value.as_ref().is_some_and(Value::is_true)
+            && param.kind == Kind::Switch
+            && param.excludes.contains(&name)
+    })
 }
 
 /// An object in the place of `-ThingName` goes to `-Thing`, if that is for its type. So does one in the place of a

@@ -20,6 +20,8 @@ pub(crate) static ALL: &[&Words] = &[
     &BLOCK_REASON,
     &VM_STATE,
     &SWITCH_TYPE,
+    &SWITCH_ALGORITHM,
+    &SWITCH_BANDWIDTH_MODE,
     &CONTROLLER_TYPE,
     &REPLICATION_STATE,
     &REPLICATION_HEALTH,
@@ -212,6 +214,17 @@ pub(crate) static CONTROLLER_TYPE: Words =
 static START_ACTION: Words = Words {
     name: "Microsoft.HyperV.PowerShell.StartAction",
     words: &[("Nothing", 2), ("StartIfRunning", 3), ("Start", 4)],
+};
+
+/// The numbers of this and the next are assumed.
+static SWITCH_ALGORITHM: Words = Words {
+    name: "Microsoft.HyperV.PowerShell.VMSwitchLoadBalancingAlgorithm",
+    words: &[("HyperVPort", 4), ("Dynamic", 5)],
+};
+
+static SWITCH_BANDWIDTH_MODE: Words = Words {
+    name: "Microsoft.HyperV.PowerShell.VMSwitchBandwidthMode",
+    words: &[("Default", 0), ("Weight", 1), ("Absolute", 2), ("None", 3)],
 };
 
 static STOP_ACTION: Words = Words {

@@ -342,7 +342,8 @@ fn odd_cases_get_true_answers() {
     use crate::spaces::{check, lab};
     let lab =
         &mut lab(r"Use-LabPreset two-node-csv -Era 2022; Enter-PSSession HV1; New-NetLbfoTeam T Management
-New-VHD C:\A.vhdx 1GB; New-VM A -Path C:\VMs -VHDPath C:\A.vhdx; New-LabHost NEW -Workgroup");
+New-VHD C:\A.vhdx 1GB; New-VM A -Path C:\VMs -VHDPath C:\A.vhdx; New-LabHost NEW -Workgroup
+Set-LabHost NEW -RemoteAccess Allowed");
     for (script, expected) in [
         (
             "Set-VMHardDiskDrive A -SupportPersistentReservations $true -EA 0; (Get-VM A).HardDrives.Count",
@@ -352,6 +353,8 @@ New-VHD C:\A.vhdx 1GB; New-VM A -Path C:\VMs -VHDPath C:\A.vhdx; New-LabHost NEW
             "New-VM B -VHDPath (Get-VMHardDiskDrive SQL1).Path -EA 0; $Error[0].FullyQualifiedErrorId",
             "VhdAttached…",
         ),
+        ("Get-ClusterResource 'Storage Qos Resource' -EA 0", "WARNING: Gap in the lab…"),
+        ("[Microsoft.HyperV.PowerShell.VMSwitchLoadBalancingAlgorithm]'dynamic'", "Dynamic"),
         ("Get-VHD -VMId 1", "ERROR: No virtual machine has the identifier '1'.…"),
         ("(gcim Win32_NetworkAdapterConfiguration -Filter 'IPEnabled = FALSE').Description", "Management"),
         ("New-NetIPAddress ten -InterfaceAlias Public", "ERROR: 'ten' is not an IP address.…"),

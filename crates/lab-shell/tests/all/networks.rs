@@ -158,10 +158,20 @@ fn a_host_without_a_link_is_down_and_answers_only_at_its_console() {
         "Get-VM -ComputerName N3",
         "gcim Win32_BIOS -ComputerName N3",
     ] {
-        check(lab, query, "ERROR: N3 cannot be reached, because none of its adapters has a link.…");
+        check(lab, query, "ERROR: N3 cannot be reached, because it has no working network connection.…");
     }
     check(lab, "Enter-PSSession N3 3>$null; (Get-NetAdapter NIC1).Status", "Disabled");
     check(lab, "icm N1 { 1 }", "ERROR: N1 cannot be reached from N3 on any network.…");
     check(lab, "Exit-PSSession; Enable-NetAdapter NIC1 -CimSession N3", "WARNING: N3 cannot be reached…");
     check(lab, "Wait-Lab 1m; icm N3 { hostname }", "N3");
+}
+
+#[test]
+fn the_first_value_after_management_os_names_the_adapter() {
+    let lab = &mut lab(USUAL);
+    check(
+        lab,
+        "Rename-VMNetworkAdapter -ManagementOS SMB1 A; (Get-VMNetworkAdapter -ManagementOS A).Name",
+        "A",
+    );
 }

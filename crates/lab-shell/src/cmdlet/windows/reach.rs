@@ -47,7 +47,7 @@ fn why_cut_off(run: &Invocation<'_>, host: HostId) -> Option<String> {
     let (name, links) = (world.host_name(host), links(world, host));
     // A new host is set up before it has an adapter.
     if !links.is_empty() && links.iter().all(|(_, is_up)| !is_up) {
-        return Some(format!("{name} cannot be reached, because none of its adapters has a link."));
+        return Some(format!("{name} cannot be reached, because it has no working network connection."));
     }
     let here = here.filter(|_| lost_to_vlan(run, host).is_none())?;
     let mut shared = self::links(world, here);

@@ -103,7 +103,7 @@ fn xml(world: &World, host: HostId, entry: &Entry, values: &[Option<String>]) ->
 
 pub(super) const OWN_WORDS: (&str, &str) = (
     "The Message of an event is in the lab's own words.",
-    "A pattern for Windows' wording may not match it. Id and Properties are as in Windows.",
+    "A pattern for Windows' wording may not match it. Its Id is as in Windows.",
 );
 
 /// The gap that a script meets when it reads this property.
