@@ -255,3 +255,12 @@ fn s7_adapters_and_the_witness_have_health_faults() {
         "The cluster CLUSTER1 cannot use its witness.",
     );
 }
+
+#[test]
+fn a_drive_of_the_default_size_beside_larger_ones_brings_a_warning() {
+    check(
+        &mut lab("Use-LabPreset s2d -Nodes 2"),
+        "Add-LabDrive N2",
+        "WARNING: Without -Size a new drive has only 127 GB.…",
+    );
+}

@@ -39,6 +39,9 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let size = run.bytes("Size").unwrap_or(Bytes::gib(127));
+    if run.value("Size").is_none() && !run.flag("Dvd") {
+        warn_if_small(run, size);
+    }
     if let Some(media) = Media::ALL.into_iter().find(|it| run.text("Media") == Some(it.name())) {
         return add_for_pool(run, media, size);
     }
@@ -51,6 +54,15 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let add = || Upkeep::Edit(Edit::Host(host, edit.clone()));
         (0..run.count("Count").unwrap_or(1)).try_for_each(|_| submit_upkeep(run, name.as_str(), add()))
     })
+}
+
+/// A replacement drive of the default size would leave a repair suspended, with nothing to say why.
+fn warn_if_small(run: &mut Invocation<'_>, size: Bytes) {
+    let (world, hosts) = (run.world(), run.hosts_or_entered("Host").unwrap_or_default());
+    let pooled = world.drives().filter(|it| it.is_pooled() && hosts.contains(&it.host));
+    if let Some(usual) = pooled.map(|it| it.spec.size).max().filter(|it| *it > size) {
+        run.warn(format!("Without -Size a new drive has only {size}. The pool has drives of {usual}."));
+    }
 }
 
 fn add_for_pool(run: &mut Invocation<'_>, media: Media, size: Bytes) -> Result<(), ErrorRecord> {
