@@ -28,7 +28,7 @@ fn a_converged_network_is_built_by_mouse_and_outlives_a_switch() {
         press("Cut power of Switch1");
         tab.css("#link-net-3").click();
         tab.css("#link-cable-6").click();
-        tab.wait_for_text("SMB1, weight 50, sure of 316 Mbps");
+        tab.wait_for_text("SMB1, weight 50, 316 Mbps guaranteed");
         tab.assert_accessible();
     });
 }

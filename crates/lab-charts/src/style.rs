@@ -13,7 +13,7 @@ macro_rules! styles {
             $($(#[$doc])* $name,)*
         }
 
-        const ALL: &[Style] = &[$(Style::$name),*];
+        pub(crate) const ALL: &[Style] = &[$(Style::$name),*];
 
         impl Style {
             /// The class name in the SVG.

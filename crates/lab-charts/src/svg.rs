@@ -69,7 +69,8 @@ const STANDALONE: &str = "\
     .cause-brownout{fill:#b07d10}.cause-blackout{fill:#c0392b}.cause-detection{fill:#8a5cc2}\
     .cause-restart{fill:#1a7f93}.cause-quorum{fill:#1c232d}.cause-storage{fill:#7a4a2b}\
     .cause-ordered{fill:#9aa5b4}.cause-planned{fill:#2f6ea8}.cause-absent{fill:#5a6472}\
-    .ch-wanted{fill:#d9dde3}.ch-mine{fill:#0b6bcb}polygon.ch-mine{opacity:.5}rect.ch-other{fill:#8a5cc2;stroke:none}";
+    .cause-boot{fill:#6aa9b6}.cause-unreachable{fill:#b8447a}\
+.ch-wanted{fill:#d9dde3}.ch-mine{fill:#0b6bcb}polygon.ch-mine{opacity:.5}rect.ch-other{fill:#8a5cc2;stroke:none}";
 
 impl DrawingBackend for Svg<'_> {
     type ErrorType = Infallible;
@@ -187,6 +188,13 @@ impl DrawingBackend for Svg<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_exported_chart_has_a_colour_for_every_style() {
+        for style in crate::style::ALL.iter().filter(|style| **style != Style::Note) {
+            assert!(STANDALONE.contains(style.class()), "{style:?}");
+        }
+    }
 
     #[test]
     fn names_cannot_become_markup() {

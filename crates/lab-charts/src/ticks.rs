@@ -5,6 +5,9 @@ use std::ops::Range;
 use plotters::coord::ranged1d::{KeyPointHint, NoDefaultFormatting, Ranged, ValueFormatter};
 
 const SECOND: u64 = 1_000_000_000;
+/// An axis that ends at these times or later is labelled in minutes, and in hours.
+const IN_MINUTES: u64 = 120 * SECOND;
+const IN_HOURS: u64 = 7_200 * SECOND;
 
 /// An axis from zero: its end, its ticks and their unit.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,8 +80,16 @@ pub(crate) fn time(span: u64, most: u64) -> Axis {
 /// The ticks between two times, at round values of the simulated clock.
 pub(crate) fn clock_marks(from: u64, to: u64, most: u64) -> Vec<(u64, String)> {
     let step = time(to.saturating_sub(from), most).marks[1];
+    // From two minutes on, labels have no fractions of a second.
+    let step = if to < IN_MINUTES { step } else { step.max(SECOND) };
+    let text = |at: u64| match at / SECOND {
+        seconds if to >= IN_HOURS && step < 60 * SECOND => {
+            format!("{}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
+        }
+        _ => time_text(at, to),
+    };
     let marks = (from.div_ceil(step)..=to / step).map(|count| count * step);
-    marks.map(|at| (at, time_text(at, to))).collect()
+    marks.map(|at| (at, text(at))).collect()
 }
 
 /// An axis of bytes covering `max` with at most `most` steps; steps are powers of two.
@@ -96,10 +107,10 @@ fn axis(reach: u64, step: u64, unit: Unit) -> Axis {
 /// Text of a mark on a time axis whose end is `end`.
 fn time_text(at: u64, end: u64) -> String {
     let seconds = at / SECOND;
-    if end < 120 * SECOND {
+    if end < IN_MINUTES {
         return if at == 0 { "0 s".into() } else { lab_text::duration(at) };
     }
-    if end < 2 * 3_600 * SECOND {
+    if end < IN_HOURS {
         return format!("{}:{:02} min", seconds / 60, seconds % 60);
     }
     format!("{}:{:02} h", seconds / 3_600, seconds / 60 % 60)
@@ -143,6 +154,15 @@ mod tests {
         let marks = clock_marks(32 * SECOND, 95 * SECOND, 5);
         let texts: Vec<&str> = marks.iter().map(|(_, text)| text.as_str()).collect();
         assert_eq!(texts, ["45 s", "60 s", "75 s", "90 s"]);
+    }
+
+    #[test]
+    fn a_short_stretch_of_a_long_run_repeats_no_label() {
+        let texts = |from, to| {
+            clock_marks(from * SECOND, to * SECOND, 3).into_iter().map(|it| it.1).collect::<Vec<_>>()
+        };
+        assert_eq!(texts(7_200, 7_220), ["2:00:00", "2:00:10", "2:00:20"]);
+        assert_eq!(texts(188, 189), ["3:08 min", "3:09 min"]);
     }
 
     #[test]

@@ -595,7 +595,7 @@ pub const ALL: &[Rule] = &[
     ),
     rule(
         "networks B2",
-        "Weights run from 1 to 100. On a full port, each adapter is sure of its weight divided by the sum of all. Adapters without one share the default flow.",
+        "Weights run from 1 to 100. On a full port, each adapter is guaranteed its weight divided by the sum of all. Adapters without one share the default flow.",
         POWERSHELL,
     ),
     rule(

@@ -140,7 +140,11 @@ impl Availability {
             None => "No VM lost any time".to_owned(),
             Some((worst, strip)) => {
                 let count = self.rows.iter().filter(|row| self.lost(row.own.as_ref()) > 0).count();
-                let of = if count > 1 { format!(", most of {count} that lost time") } else { String::new() };
+                let of = if count > 1 {
+                    format!(", the worst of {count} VMs that lost time")
+                } else {
+                    String::new()
+                };
                 format!("{} lost {}{of}", worst.name, strip.describe_loss(&self.causes))
             }
         };
@@ -151,7 +155,7 @@ impl Availability {
                 (None, Some((worst, strip))) => {
                     format!("; in {name} {} lost {}", worst.name, strip.describe_loss(&self.causes))
                 }
-                (None, None) => format!("; in {name} neither"),
+                (None, None) => format!("; in {name} no VM lost any"),
             };
         }
         if let Some(cluster) = self.cluster.as_ref().filter(|row| self.lost(row.own.as_ref()) > 0) {

@@ -130,17 +130,11 @@ impl Client {
         match own.worst() {
             None => out += ": the VM always answered",
             Some(worst) => {
-                let window = lab_text::duration(self.window_ns);
                 out += &format!(
                     "; the VM did not answer for {}; its TCP session ",
                     lab_text::duration(worst.lasted())
                 );
-                out += &if own.broke() {
-                    format!("broke, because it waits {window} at most")
-                } else {
-                    let stalled = lab_text::duration(worst.stalled());
-                    format!("waited {stalled} of {window} at most, and continued")
-                };
+                out += &self.session_outcome(worst);
             }
         }
         if let Some(other) = &self.other {
@@ -172,6 +166,18 @@ impl Client {
             block.draw(area, self.other.as_ref().map(|_| style))?;
         }
         Ok(())
+    }
+
+    fn session_outcome(&self, worst: &Outage) -> String {
+        let (stalled, window) = (lab_text::duration(worst.stalled()), lab_text::duration(self.window_ns));
+        match self.own.outages.iter().filter(|it| it.broke).map(Outage::stalled).max() {
+            Some(waited) if waited < self.window_ns => "broke, because the VM restarted".to_owned(),
+            Some(_) => format!("broke, because it waits {window} at most"),
+            None if worst.stalled_to_ns >= self.own.end_ns => {
+                format!("is still waiting, for {window} at most")
+            }
+            None => format!("waited {stalled} of {window} at most, and continued"),
+        }
     }
 
     fn runs(&self) -> impl Iterator<Item = &Run> {

@@ -11,7 +11,7 @@ use crate::style::Style;
 use crate::table::Table;
 
 pub const TITLE: &str = "Read and written over time";
-pub const ABOUT: &str = "One row per LUN, all to the same scale; the number is the most it carried.";
+pub const ABOUT: &str = "One row per disk, all to the same scale; the number is the most it carried.";
 
 /// Row height, and the height of the highest rate within it.
 const ROW: i32 = 40;
@@ -46,7 +46,7 @@ pub struct Row {
 impl Io {
     /// Every rate change, for each branch.
     pub fn table(&self) -> Table {
-        let mut table = Table::new(&["LUN", "From (simulated s)", "Carried (Mbps)"]);
+        let mut table = Table::new(&["Disk", "From (simulated s)", "Carried (Mbps)"]);
         if self.other.is_some() {
             table.header.push("Branch".into());
         }

@@ -68,7 +68,7 @@ impl Rate {
 impl Loads {
     /// Every LUN, for each branch.
     pub fn table(&self) -> Table {
-        let mut table = Table::new(&["LUN", "Wanted (Mbps)", "Carried (Mbps)"]);
+        let mut table = Table::new(&["Disk", "Wanted (Mbps)", "Carried (Mbps)"]);
         let cells = |row: &Row, rate: Rate| {
             vec![row.name.clone(), lab_text::megabits(rate.wanted), lab_text::megabits(rate.carried)]
         };
@@ -95,16 +95,17 @@ impl Loads {
             };
             format!("{} carries {}{of}", worst.name, worst.own.label())
         } else {
-            let all = self.rows.iter().map(|row| row.own.carried).sum();
-            format!("Every VM gets what it asks for: {}", lab_text::rate(all))
+            let all = self.total(|row| row.own);
+            // Less than one per cent is only rounding.
+            if all.carried < all.wanted / 100 * 99 {
+                format!("The VMs get nearly what they ask for: {}", all.label())
+            } else {
+                format!("Every VM gets what it asks for: {}", lab_text::rate(all.carried))
+            }
         };
         if let Some((name, at_ns)) = &self.other {
-            let there = if worst.own.is_short() {
-                worst.other.label()
-            } else {
-                let sum = |of: fn(Rate) -> u64| self.rows.iter().map(|row| of(row.other)).sum();
-                Rate { wanted: sum(|rate| rate.wanted), carried: sum(|rate| rate.carried) }.label()
-            };
+            let there =
+                if worst.own.is_short() { worst.other.label() } else { self.total(|row| row.other).label() };
             out += &format!("; in {name} at {} {there}", lab_text::clock(*at_ns));
         }
         out + "."
@@ -136,6 +137,11 @@ impl Loads {
             }
         }
         Ok(())
+    }
+
+    fn total(&self, branch: fn(&Row) -> Rate) -> Rate {
+        let rates = || self.rows.iter().map(branch);
+        Rate { wanted: rates().map(|it| it.wanted).sum(), carried: rates().map(|it| it.carried).sum() }
     }
 
     fn row_height(&self) -> i32 {

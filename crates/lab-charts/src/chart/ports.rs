@@ -1,4 +1,4 @@
-//! Physical ports that virtual adapters share. Each adapter has a bar, with a mark at the rate that it is sure of.
+//! Physical ports that virtual adapters share. Each adapter has a bar, with a mark at its guaranteed rate.
 
 use lab_text::{counted, megabits, rate};
 use plotters::prelude::DrawingBackend;
@@ -10,7 +10,7 @@ use crate::style::Style;
 use crate::table::Table;
 
 pub const TITLE: &str = super::share::TITLE;
-pub const ABOUT: &str = "Each bar is the capacity of a physical port. The mark shows what a virtual adapter is sure of when all are sending.";
+pub const ABOUT: &str = "Each bar is the capacity of a physical port. The mark shows what a virtual adapter is guaranteed when all are sending.";
 
 /// Above the first line; an exported drawing says "simulated" there.
 const HEAD: i32 = 24;
@@ -54,7 +54,7 @@ impl Ports {
         for port in &self.ports {
             for lane in &port.lanes {
                 lane.senders.iter().for_each(|it| add(&port.name, &lane.adapter, who(it), it.rate));
-                lane.sure.into_iter().for_each(|it| add(&port.name, &lane.adapter, "sure of".into(), it));
+                lane.sure.into_iter().for_each(|it| add(&port.name, &lane.adapter, "guaranteed".into(), it));
             }
             add(&port.name, "", "free".into(), port.free());
         }
@@ -113,16 +113,14 @@ impl Ports {
 }
 
 impl Port {
-    /// Shares are rounded down, so a remainder below 1 kbit/s counts as none.
     fn free(&self) -> u64 {
-        let sent = self.lanes.iter().flat_map(|lane| &lane.senders).map(|it| it.rate).sum();
-        Some(self.capacity.saturating_sub(sent)).filter(|free| *free >= 1_000).unwrap_or(0)
+        super::share::unused(self.capacity, self.lanes.iter().flat_map(|lane| &lane.senders))
     }
 }
 
 impl Lane {
     fn legend(&self) -> Vec<LegendEntry> {
-        let sure = self.sure.map(|it| format!(", sure of {}", rate(it))).unwrap_or_default();
+        let sure = self.sure.map(|it| format!(", {} guaranteed", rate(it))).unwrap_or_default();
         let adapter =
             (!self.adapter.is_empty()).then(|| (format!("{}{sure}", self.adapter), Style::Note, None));
         let (named, rest) = self.senders.split_at(self.senders.len().min(MAX_NAMED));

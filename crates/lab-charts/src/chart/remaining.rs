@@ -234,7 +234,7 @@ impl Remaining {
             self.limit_bytes.map(|limit| (limit, Style::Limit, format!("pause below {}", unit.text(limit))));
         let other = self.other.as_ref().and_then(|other| {
             let limit = other.limit_bytes.filter(|limit| Some(*limit) != self.limit_bytes)?;
-            Some((limit, Style::Other, format!("there below {}", unit.text(limit))))
+            Some((limit, Style::Other, format!("other branch: {}", unit.text(limit))))
         });
         let mut lines = lines.to_vec();
         for (limit, style, name) in own.into_iter().chain(other) {

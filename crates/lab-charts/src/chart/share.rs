@@ -170,8 +170,12 @@ impl Share {
     }
 
     fn free(&self) -> u64 {
-        let sent: u64 = self.senders.iter().map(|sender| sender.rate).sum();
-        // Shares are rounded down, so treat a remainder below 1 kbit/s as zero.
-        Some(self.capacity.saturating_sub(sent)).filter(|free| *free >= 1_000).unwrap_or(0)
+        unused(self.capacity, self.senders.iter())
     }
+}
+
+/// Shares are rounded down, so a remainder below 1 kbit/s counts as none.
+pub(super) fn unused<'a>(capacity: u64, senders: impl Iterator<Item = &'a Sender>) -> u64 {
+    let sent = senders.map(|sender| sender.rate).sum();
+    Some(capacity.saturating_sub(sent)).filter(|free| *free >= 1_000).unwrap_or(0)
 }

@@ -80,7 +80,7 @@ fn nothing_has_run_yet() {
 #[test]
 fn summary_names_the_numbers_that_decide() {
     let summary = |spec: Availability| Spec::Availability(spec).summary();
-    let lost = "SQL1 lost 41.2 s (detection 14.5 s, restart 26.7 s), most of 2 that lost time";
+    let lost = "SQL1 lost 41.2 s (detection 14.5 s, restart 26.7 s), the worst of 2 VMs that lost time";
     assert_eq!(summary(host_lost()), format!("{lost}."));
     assert_eq!(summary(compared()), format!("{lost}; in branch-2 90 s (quorum lost)."));
     assert_eq!(summary(Availability::default()), "No VM lost any time.");

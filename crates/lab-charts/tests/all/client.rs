@@ -112,3 +112,17 @@ fn pings_of_an_hour_are_bars_and_the_lost_ones_stay_in_sight() {
     // Two bars of answered pings around the lost ones; the other two are the session and the VM.
     assert_eq!((count("ch-good"), count("ch-lost")), (2 + 2, 1));
 }
+
+#[test]
+fn a_session_that_still_waits_has_not_continued() {
+    let mut spec = short();
+    spec.own.end_ns = spec.own.outages[0].stalled_to_ns;
+    assert!(spec.summary().ends_with("is still waiting, for 18.9 s at most."));
+}
+
+#[test]
+fn a_session_that_breaks_early_has_not_timed_out() {
+    let mut spec = short();
+    spec.own.outages[0].broke = true;
+    assert!(spec.summary().ends_with("broke, because the VM restarted."));
+}

@@ -107,6 +107,10 @@ fn summary_of_loads_names_the_lun_that_gets_too_little() {
         summary(swapped),
         "Every VM gets what it asks for: 1.2 Gbps; in two paths at 00:01:35.000 740 Mbps of 1.5 Gbps."
     );
+    let mut nearly = redirected();
+    nearly.rows.truncate(1);
+    nearly.rows[0].own.carried = 1_100_000_000;
+    assert_eq!(summary(nearly), "The VMs get nearly what they ask for: 1.1 Gbps of 1.2 Gbps.");
     assert_eq!(summary(Loads::default()), "Nothing is read or written.");
 }
 
@@ -128,7 +132,7 @@ fn summary_of_loads_looks_among_the_short_ones_first() {
 fn table_of_loads_has_both_branches_in_one_unit() {
     assert_eq!(Spec::Loads(redirected()).table().rows[0], ["Data1", "1,200", "440"]);
     let table = Spec::Loads(loads_compared()).table();
-    assert_eq!(table.header, ["LUN", "Wanted (Mbps)", "Carried (Mbps)", "Branch"]);
+    assert_eq!(table.header, ["Disk", "Wanted (Mbps)", "Carried (Mbps)", "Branch"]);
     assert_eq!(table.rows[2], ["Data1", "1,200", "1,200", "two paths"]);
     assert_eq!(table.rows[3], ["Data2 & logs", "0", "0", "two paths"]);
 }
@@ -195,7 +199,7 @@ fn summary_over_time_weighs_each_rate_by_how_long_it_held() {
 #[test]
 fn table_over_time_has_a_row_per_change() {
     let table = Spec::Io(over_time_compared()).table();
-    assert_eq!(table.header, ["LUN", "From (simulated s)", "Carried (Mbps)", "Branch"]);
+    assert_eq!(table.header, ["Disk", "From (simulated s)", "Carried (Mbps)", "Branch"]);
     assert_eq!(table.rows[2], ["Data1", "90", "440", "main"]);
     assert_eq!(table.rows.len(), 5 + 3 + 3);
 }
