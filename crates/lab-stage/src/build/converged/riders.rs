@@ -79,7 +79,6 @@ fn faulty_adapter(world: &World, nic: NicId) -> Option<Block> {
     let words = match CableFault::of(world, nic) {
         _ if world.is_physical(nic) => return None,
         _ if !world.nics[nic].enabled => "disabled",
-        Some(CableFault::Unplugged) => CableFault::StorageLost.words(),
         fault => fault?.words(),
     };
     let (end, host) = (Endpoint::Adapter(nic), world.nics[nic].host);
