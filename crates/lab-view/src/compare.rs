@@ -38,8 +38,9 @@ pub fn differences(here: &MigrationView, there: &MigrationView) -> Vec<Differenc
 
 /// The difference in one sentence; the first run is the one shown.
 pub fn sentence(here: &MigrationView, there: &MigrationView, name: &str) -> String {
-    if here.stage.is_running() {
-        return format!("{} is still on its way; in {name} it took {}.", here.name, span(there.took));
+    // Times can be compared only with those of a migration that has arrived.
+    if here.stage.is_running() || there.stage != Stage::Completed {
+        return format!("{} {}; in {name} it {}.", here.name, outcome(here), outcome(there));
     }
     let total = match here.took.cmp(&there.took) {
         std::cmp::Ordering::Less => {
@@ -57,8 +58,15 @@ pub fn sentence(here: &MigrationView, there: &MigrationView, name: &str) -> Stri
         (Some(mine), None) => format!("; its blackout was {}", span(mine)),
         (None, _) => String::new(),
     };
-    let verb = if here.stage == Stage::Completed { "took" } else { "failed after" };
-    format!("{} {verb} {}, {total}{still}.", here.name, span(here.took))
+    format!("{} {}, {total}{still}.", here.name, outcome(here))
+}
+
+fn outcome(run: &MigrationView) -> String {
+    match run.stage {
+        Stage::Completed => format!("took {}", span(run.took)),
+        Stage::Failed(_) => format!("failed after {}", span(run.took)),
+        Stage::Setup | Stage::Copying | Stage::Blackout => "is still on its way".to_owned(),
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -200,6 +208,16 @@ mod tests {
             (why.there.as_str(), "the rest fits the downtime limit")
         );
         assert!(sentence(&run(&capped), &run(&main), "main").starts_with("WEB1 took 1.8 min, "));
+    }
+
+    #[test]
+    fn a_failed_move_in_the_other_branch_is_not_a_faster_one() {
+        let (main, capped) = branches();
+        let failed = MigrationView { stage: Stage::Failed(lab_cluster::VmFailure::PeerLost), ..run(&main) };
+        assert_eq!(
+            sentence(&run(&capped), &failed, "main"),
+            "WEB1 took 1.8 min; in main it failed after 20.5 s."
+        );
     }
 
     const SLOW: &str = "1.8 min";

@@ -101,7 +101,8 @@ impl<'a> Description<'a> {
         let mut parts = template.split('{');
         let mut text = parts.next().unwrap_or_default().to_owned();
         for (key, rest) in parts.filter_map(|part| part.split_once('}')) {
-            text.push_str(self.value_of(key));
+            let value = self.value_of(key);
+            text.push_str(if value == "?" { "(deleted)" } else { value });
             text.push_str(rest);
         }
         text

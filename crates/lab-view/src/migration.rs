@@ -115,7 +115,7 @@ pub fn refused(world: &World, log: &Log<Record<Event>>, vm: Option<VmId>) -> Opt
         |group: GroupId| vm.is_none_or(|vm| world.vms.get(vm).and_then(|vm| vm.group) == Some(group));
     let refused = |event: &Event| match event {
         Event::Cluster { note: ClusterEvent::MoveFailed { group, to, failure }, .. } if is_asked(*group) => {
-            Some(move_failed(world, *group, *to, *failure))
+            Some(move_failed(&world.about(world.cluster_of_group(*group)), *group, *to, *failure))
         }
         _ => None,
     };
@@ -247,7 +247,7 @@ fn sentence(world: &World, migration: &Migration, stage: Stage, live: Option<&Li
             "{vm} went down with {from}. The memory that had already reached {to} is discarded. The cluster restarts {vm} \
              when it notices the loss."
         ),
-        Stage::Failed(failure) => format!("{vm} still runs on {from}: {}", failure_sentence(failure)),
+        Stage::Failed(failure) => format!("{vm} stayed on {from}: {}", failure_sentence(failure)),
     }
 }
 

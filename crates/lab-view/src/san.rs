@@ -278,10 +278,17 @@ fn disk_row(world: &World, host: HostId, number: u32, disk: &Disk) -> DiskRow {
     let style = lun.table.as_ref().map(|table| if table.gpt { "GPT" } else { "MBR" });
     let content = match (style, lun.volume(), lun.letter()) {
         (None, ..) => "RAW".to_owned(),
-        (Some(style), None, _) => format!("{style}, {} partitions", lun.partitions()),
+        (Some(style), None, _) => {
+            format!("{style}, {}", lab_text::counted(lun.partitions() as usize, "partition"))
+        }
         (Some(style), Some(volume), letter) => {
             let letter = letter.map(|letter| format!("{letter}: ")).unwrap_or_default();
-            format!("{style}, {letter}NTFS {}{}", volume.label, if volume.damaged { ", damaged" } else { "" })
+            let system = if volume.is_refs { "ReFS" } else { "NTFS" };
+            format!(
+                "{style}, {letter}{system} {}{}",
+                volume.label,
+                if volume.damaged { ", damaged" } else { "" }
+            )
         }
     };
     let path = device_path(world.arrays[lun.array].name.as_str(), lun.name.as_str());

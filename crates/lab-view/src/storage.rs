@@ -232,16 +232,16 @@ pub const fn mode_words(mode: CsvMode) -> &'static str {
         }
         CsvMode::Block => "through the coordinator node, block by block: its own path is lost",
         CsvMode::Paused => "as soon as the volume has a coordinator node again",
-        CsvMode::NoAccess => "not at all: its own path and the network to the coordinator node are lost",
+        CsvMode::NoAccess => "not at all: neither directly nor through the coordinator node",
     }
 }
 
 /// How a host reaches a volume, as a sentence.
 pub fn mode_sentence(host: &str, volume: &str, mode: CsvMode) -> String {
     match mode {
-        CsvMode::NoAccess => format!(
-            "{host} cannot reach {volume}: its own path and the network to the coordinator node are lost."
-        ),
+        CsvMode::NoAccess => {
+            format!("{host} cannot reach {volume}, either directly or through the coordinator node.")
+        }
         CsvMode::Direct | CsvMode::FileSystem(_) | CsvMode::Block | CsvMode::Paused => {
             format!("{host} reaches {volume} {}.", mode_words(mode))
         }

@@ -118,12 +118,13 @@ pub(super) fn describe<'a>(world: &'a World, event: &ClusterEvent) -> Descriptio
         ClusterEvent::VotesAdjusted { nodes, witness } => new("VotesAdjusted")
             .field("nodes", nodes)
             .field("witness", witness)
+            .detail("names", &listed(nodes.iter().map(|node| node.text(world)).collect()))
             .detail("have", &if nodes.len() == 1 { "has a vote" } else { "have a vote each" })
             .detail("its", &if *witness == 0 { "no vote" } else { "a vote" })
             .text_either(
                 *witness > 0 || world.configured_witness().is_some(),
-                "The votes were adjusted: {nodes} {have}; the witness has {its}.",
-                "The votes were adjusted: {nodes} {have}.",
+                "The votes were adjusted: {names} {have}; the witness has {its}.",
+                "The votes were adjusted: {names} {have}.",
             )
             .rule(
                 "facts: quorum §3",

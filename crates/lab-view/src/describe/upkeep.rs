@@ -22,7 +22,11 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
         UpkeepEvent::Team(event) => (crate::converged::hooks().team_event)(world, event),
         UpkeepEvent::Edited(change) => {
             let (key, name) = edit::subject(world, change);
-            new("Edited").field(key, &name).verbatim(&format!("{name} {}.", edit::predicate(world, change)))
+            new("Edited")
+                .field(key, &name)
+                .detail("name", &name)
+                .detail("predicate", &edit::predicate(world, change))
+                .text("{name} {predicate}.")
         }
         UpkeepEvent::VmRemoved(name) => {
             new("VmRemoved").field("vm", name).text("{vm} was deleted. Its virtual disk stays.")

@@ -1,4 +1,5 @@
 //! The values of fields and templates. An id is shown as the name of its object, or as `?` if the object is gone.
+//! A sentence has `(deleted)` in its place.
 
 use lab_kernel::SimDuration;
 use lab_units::{
