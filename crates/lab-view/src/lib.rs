@@ -10,7 +10,6 @@ pub mod compare;
 pub mod converged;
 mod deprecated;
 mod describe;
-pub mod drain;
 pub mod explain;
 pub mod hosts;
 pub mod link;

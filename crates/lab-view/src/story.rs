@@ -6,6 +6,7 @@
 mod cause;
 pub(crate) mod copies;
 mod disk_io;
+mod drain;
 mod impact;
 mod live_migration;
 mod outage;

@@ -449,7 +449,7 @@ fn why_does_not_blame_the_restart_that_installed_hyper_v() {
 }
 
 #[test]
-fn why_leads_with_what_made_a_drain_fail_even_after_the_repair() {
+fn why_says_what_made_a_drain_fail_even_after_the_repair() {
     let owners = "Set-ClusterOwnerNode -Resource 'Virtual Machine SQL1' -Owners HV1";
     for (obstacle, words) in [
         (owners, "SQL1 could not be moved off HV1: HV2 is not among its possible owners."),
@@ -458,8 +458,20 @@ fn why_leads_with_what_made_a_drain_fail_even_after_the_repair() {
         let mut session = two_nodes();
         run(&mut session, &format!("{obstacle}; Suspend-ClusterNode HV1 -Drain -Wait; {owners},HV2"));
         let lines = run(&mut session, "Show-LabWhy HV1").lines();
-        assert!(lines[0].starts_with(words), "{lines:?}");
+        assert!(lines[0].contains(&format!("a drain of HV1. The drain failed because {words}")), "{lines:?}");
     }
+}
+
+#[test]
+fn the_storage_panel_names_the_file_system_that_a_disk_was_given() {
+    let mut session = two_nodes();
+    let script = "New-LabLun ARRAY1 -Name Data -Size 100GB; Grant-LabLun Data -To N1; Enter-PSSession N1
+        Update-HostStorageCache; $n = (Get-Disk | Where-Object SerialNumber -eq Data).Number
+        Set-Disk $n -IsOffline $false; Initialize-Disk $n
+        New-Partition $n -UseMaximumSize -DriveLetter R | Format-Volume -FileSystem ReFS";
+    run(&mut session, &format!("Use-LabPreset cluster -Nodes 2 -Era 2022; {script}"));
+    let disks = lab_view::san::hosts(session.world()).remove(0).disks;
+    assert!(disks.iter().any(|disk| disk.content.contains("R: ReFS")), "{disks:?}");
 }
 
 #[test]

@@ -11,6 +11,7 @@ use lab_world::state::VmHome;
 use super::{Impact, Service, State};
 use crate::availability::Reason;
 use crate::service::{MIN_REPORTED, down_sentence, runs_on};
+use crate::storage::{LunState, lun_state};
 use crate::text::{listed, span};
 
 /// More VMs than this are counted, not named.
@@ -247,7 +248,13 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
 
 pub(super) fn why_offline(world: &World, vm: VmId) -> Option<String> {
     let VmHome::Csv(csv) = world.vms[vm].home else { return None };
-    (crate::spaces::hooks_for(world)?.why_offline)(world, world.csvs.get(csv)?.lun)
+    let volume = world.csvs.get(csv)?;
+    let failed = || {
+        let (folder, disk) = (&volume.folder, world.group_name(volume.group));
+        (lun_state(world, volume.lun) == LunState::Failed)
+            .then(|| format!("{folder} has failed. Once a node reaches it, bring {disk} online."))
+    };
+    crate::spaces::hooks_for(world).and_then(|it| (it.why_offline)(world, volume.lun)).or_else(failed)
 }
 
 /// As [`phase_times`], for a sentence that has just given the total.

@@ -208,3 +208,16 @@ fn every_step_of_a_failover_lights_something() {
         assert_ne!(objects_of(session.world(), &record.event), [], "{}", step.event.sentence);
     }
 }
+
+#[test]
+fn a_volume_that_stays_failed_after_the_repair_is_part_of_the_answer() {
+    let mut session = two_nodes();
+    let network = session.world().nics[adapter(&session, "iSCSI")].network;
+    give(&mut session, Command::CutNetwork { network, between: None });
+    session.advance_by(SimDuration::from_secs(300));
+    give(&mut session, Command::MendNetwork(network));
+    let event = after(&mut session, 10).event.expect("the VMs are down");
+    let answer = why(&session, event).expect("it is in the log");
+    assert!(answer.now.is_some_and(|now| now.ends_with("bring Cluster Disk 2 online.")));
+    assert!(answer.steps.iter().any(|step| step.event.name == "CsvFailed"));
+}

@@ -7,6 +7,7 @@ use lab_units::map::Map;
 use lab_world::event::{Level, VmStop};
 use lab_world::fault::FaultTarget;
 use lab_world::service::ServiceEvent;
+use lab_world::state::VmHome;
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
@@ -30,7 +31,7 @@ pub struct Explanation {
     pub felt: String,
     /// False if every VM and service stayed up.
     pub has_impact: bool,
-    /// The cause, in one sentence. What was wrong with teams, VLANs or shared ports follows it.
+    /// The cause, in one sentence. What was wrong with the networks, or held up a drain, follows it.
     pub cause: String,
     /// The causes that this sentence names, in time order.
     pub causes: Vec<Cause>,
@@ -85,6 +86,7 @@ pub fn why(session: &Session, event: EventId) -> Option<Explanation> {
     if let Some(hooks) = crate::converged::hooks_for(world) {
         (hooks.explain)(session, record, &mut answer);
     }
+    super::drain::explain(session, &mut answer);
     Some(answer)
 }
 
@@ -207,7 +209,7 @@ fn impacts_around(
     felt
 }
 
-/// The events with which the phases of an outage began, and the one that ended it.
+/// The events with which the phases of an outage began, and those that prolonged or ended it.
 fn turning_points(session: &Session, outage: &Impact) -> Vec<EventId> {
     let count = outage.phases.len();
     let shown =
@@ -227,7 +229,16 @@ fn turning_points(session: &Session, outage: &Impact) -> Vec<EventId> {
     let from = points.last().map_or(0, |last| last.0 as usize);
     let rest = session.log().iter_from(from).take_while(|record| record.time <= outage.until());
     points.extend(rest.filter(|it| it.time == outage.until() && is_recovery(&it.event)).map(|it| it.id));
+    points.extend(volume_failure(session, outage));
     points
+}
+
+/// A VM pauses or stops on its own timeout, so no chain of causes leads to the failed volume that keeps it down.
+fn volume_failure(session: &Session, outage: &Impact) -> Option<EventId> {
+    let Service::Vm(vm) = outage.who else { return None };
+    let VmHome::Csv(csv) = session.world().vms.get(vm)?.home else { return None };
+    let mut since = session.log().iter().rev().take_while(|it| it.time >= outage.from());
+    since.find(|it| it.time <= outage.until() && it.event == Event::CsvFailed(csv)).map(|it| it.id)
 }
 
 /// The chains behind these events, merged. A step that also happens in the run without the causes explains nothing.

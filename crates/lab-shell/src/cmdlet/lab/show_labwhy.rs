@@ -38,9 +38,6 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let id = find_event(run, &given)?;
     let answer = why(run.session(), id).expect("the event was found in this log");
     run.charge(answer.steps.len() * 8)?;
-    for obstacle in lab_view::drain::obstacles(run.session(), &answer) {
-        run.host(obstacle);
-    }
     run.host(format!("{} {}", answer.felt, answer.cause));
     if let Some(now) = answer.now {
         run.host(now);

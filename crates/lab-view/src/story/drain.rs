@@ -1,4 +1,4 @@
-//! Why a drain left roles on its node. This is apart from the story, so that the page loads it with the console.
+//! Why a drain left roles on its node.
 
 use lab_cluster::{CORE_GROUP, ClusterEvent, Criterion, Drain, Occasion, Verdict};
 use lab_kernel::{Engine, Record, SimDuration};
@@ -14,8 +14,23 @@ use crate::text::listed;
 /// The longest wait for another node to take the lead.
 const NEW_LEADER: SimDuration = SimDuration::from_secs(30);
 
-/// If the explanation is about a failed drain, a sentence for each role that could not move.
-pub fn obstacles(session: &Session, answer: &Explanation) -> Vec<String> {
+/// Further roles are only counted.
+const MAX_EXPLAINED: usize = 5;
+
+/// If the explanation is about a failed drain, adds what held its roles back.
+pub(super) fn explain(session: &Session, answer: &mut Explanation) {
+    let mut all = obstacles(session, answer);
+    if all.len() > MAX_EXPLAINED {
+        let others = all.split_off(MAX_EXPLAINED).len();
+        all.push(format!("{} could not be moved either.", lab_text::counted(others, "more role")));
+    }
+    if !all.is_empty() {
+        answer.cause += &format!(" The drain failed because {}", all.join(" "));
+    }
+}
+
+/// A sentence for each role that could not move.
+fn obstacles(session: &Session, answer: &Explanation) -> Vec<String> {
     let steps = answer.steps.iter().rev().filter(|_| answer.outage.is_none());
     let failure =
         steps.filter_map(|step| session.event(step.event.id)).find_map(|record| match note(record)? {
