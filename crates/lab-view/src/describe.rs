@@ -12,7 +12,7 @@ mod guest;
 pub(crate) mod networks;
 pub(crate) mod spaces;
 mod upkeep;
-mod value;
+pub(crate) mod value;
 
 use lab_units::Name;
 use lab_world::{Event, World};

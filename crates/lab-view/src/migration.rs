@@ -8,6 +8,7 @@ use lab_world::precopy::{Cell, Live, Phase, Reason};
 use lab_world::state::{Migration, MigrationState};
 use lab_world::{Event, World};
 
+use crate::describe::value::Value;
 use crate::text::{count, span};
 
 /// Limits the search for a refusal. A long run has hundreds of thousands of events, and old refusals do not matter.
@@ -143,7 +144,7 @@ fn view(world: &World, id: MigrationId, migration: &Migration, now: SimTime) -> 
     MigrationView {
         id,
         vm: migration.vm,
-        name: world.vms.get(migration.vm).map_or_else(|| "?".into(), |vm| vm.name.clone()),
+        name: migration.vm.text(world).into(),
         from: world.host_name(migration.from),
         to: world.host_name(migration.to),
         network: world.networks[migration.network].name.clone(),

@@ -8,6 +8,7 @@ use lab_units::{ClusterId, HostId, Name, NetworkId, NodeId};
 use lab_world::fault::FaultTarget;
 use lab_world::{Event, World};
 
+use crate::describe::value::Value;
 use crate::describe::{Description, describe};
 
 /// One event in its stable form.
@@ -51,21 +52,17 @@ pub fn struck(world: &World, struck: FaultTarget) -> String {
         FaultTarget::Witness(id) => {
             format!("{}/Witness", world.clusters.get(id).map_or("?", |cluster| cluster.name.as_str()))
         }
-        FaultTarget::Array(id) => {
-            world.arrays.get(id).map_or_else(|| "?".to_owned(), |array| array.name.to_string())
-        }
+        FaultTarget::Array(id) => id.text(world),
         FaultTarget::Cluster(id) => {
             world.clusters.get(id).map_or("?", |cluster| cluster.name.as_str()).to_owned()
         }
         FaultTarget::Host(id) => world.host_name(id).to_string(),
-        FaultTarget::Network(id) => {
-            world.networks.get(id).map_or_else(|| "?".to_owned(), |network| network.name.to_string())
-        }
+        FaultTarget::Network(id) => id.text(world),
         FaultTarget::Nic(id) => world
             .nics
             .get(id)
             .map_or_else(|| "?".to_owned(), |nic| format!("{}/{}", world.host_name(nic.host), nic.name)),
-        FaultTarget::Vm(id) => world.vms.get(id).map_or_else(|| "?".to_owned(), |vm| vm.name.to_string()),
+        FaultTarget::Vm(id) => id.text(world),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The values of fields and templates. An id is shown as the name of its object, or as `?` if the object is gone.
+//! The values of fields and templates. An id is shown as the name of its object, or as `?` if that name is lost.
 //! A sentence has `(deleted)` in its place.
 
 use lab_kernel::SimDuration;
@@ -38,7 +38,7 @@ macro_rules! named {
 }
 named!(
     ArrayId: arrays.name, HostId: hosts.name, NetworkId: networks.name,
-    NicId: nics.name, ServiceId: services.spec.name, TargetId: targets.iqn, VmId: vms.name
+    NicId: nics.name, ServiceId: services.spec.name, TargetId: targets.iqn
 );
 
 macro_rules! looked_up {
@@ -54,6 +54,7 @@ looked_up!(
     FaultTarget: struck,
     CsvId: |world: &World, id| or_former(world.csvs.get(id).map(|it| &it.folder), &world.former_csvs, id),
     LunId: |world: &World, id| or_former(world.luns.get(id).map(|it| &it.name), &world.former_luns, id),
+    VmId: |world: &World, id| or_former(world.vms.get(id).map(|it| &it.name), &world.former_vms, id),
     NodeId: node_name,
     NodeSet: node_names,
     GroupId: |world: &World, group| world.group_name(group).to_string(),

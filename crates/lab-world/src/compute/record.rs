@@ -79,6 +79,7 @@ impl World {
     /// Takes a VM off the list of VMs, and off the list of every LUN.
     pub(crate) fn drop_vm(&mut self, id: VmId) -> Option<Vm> {
         let vm = self.compute_part().vms.remove(id)?;
+        self.compute_part().former_vms.push((id, vm.name.clone()));
         self.mask_for_vm(id);
         Some(vm)
     }

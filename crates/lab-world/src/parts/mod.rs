@@ -139,7 +139,7 @@ state! {
         pub luns: Arena<LunId, Lun>,
         pub targets: Arena<TargetId, Target>,
         pub csvs: Arena<CsvId, Csv>,
-        /// The names that a pool's deleted disks and volumes have in old events. No rule reads them.
+        /// The names that deleted disks and volumes have in old events. No rule reads them.
         pub former_luns: Vec<(LunId, Name)>,
         pub former_csvs: Vec<(CsvId, Name)>,
         /// Virtual disks for guests to share.
@@ -166,6 +166,8 @@ state! {
     /// VMs and their moves, and the hypervisor of each host.
     compute: ComputePart, hypervisors: Hypervisors {
         pub vms: crate::Vms,
+        /// The names that deleted VMs have in old events. No rule reads them.
+        pub former_vms: Vec<(VmId, Name)>,
         /// The VMs that are domain controllers. Without any, the domain has one outside the lab.
         pub controllers: Vec<VmId>,
         /// The users of each VM that has run with an external switch.
@@ -276,6 +278,7 @@ impl World {
             targets: Arena::default(),
             vms: crate::Vms::default(),
             csvs: Arena::default(),
+            former_vms: Vec::new(),
             former_luns: Vec::new(),
             former_csvs: Vec::new(),
             migrations: Arena::default(),

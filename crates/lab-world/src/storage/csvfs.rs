@@ -182,8 +182,7 @@ impl World {
     }
 
     fn forget_csv(&mut self, csv: CsvId) {
-        let removed = self.storage_part().csvs.remove(csv);
-        if let Some(volume) = removed.filter(|it| self.is_virtual_disk(it.lun)) {
+        if let Some(volume) = self.storage_part().csvs.remove(csv) {
             self.storage_part().former_csvs.push((csv, volume.folder));
         }
     }

@@ -150,10 +150,8 @@ impl World {
         for host in self.machines_with_disk(lun) {
             self.initiator_mut(host).disks.retain(|_, disk| disk.lun != lun);
         }
-        if self.is_virtual_disk(lun) {
-            let name = self.luns[lun].name.clone();
-            self.storage_part().former_luns.push((lun, name));
-        }
+        let name = self.luns[lun].name.clone();
+        self.storage_part().former_luns.push((lun, name));
         self.storage_part().luns.remove(lun).expect("the LUN was admitted")
     }
 
