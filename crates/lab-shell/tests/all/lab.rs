@@ -475,6 +475,16 @@ fn the_storage_panel_names_the_file_system_that_a_disk_was_given() {
 }
 
 #[test]
+fn why_blames_an_updating_run_and_not_an_earlier_move() {
+    let mut session = two_nodes();
+    let script = "Use-LabPreset two-node-csv -Era 2012; (Get-ClusterGroup SQL1).Priority = 1000
+        Move-ClusterVirtualMachineRole SQL1 -Node HV2; Wait-Lab 1m; Invoke-CauRun -Force";
+    run(&mut session, script);
+    let lines = run(&mut session, "Show-LabWhy SQL1").lines();
+    assert!(lines[0].ends_with("The cause: an administrator started an updating run."), "{lines:?}");
+}
+
+#[test]
 fn the_search_for_weak_points_names_what_is_down_already() {
     check_two(
         "$null = Stop-ClusterGroup SQL1; $null = Find-LabWeakPoint -For 1s",

@@ -55,6 +55,9 @@ pub(super) fn suspect(command: &Command) -> Option<Suspect> {
         | Command::MaintainCsv { on: true, .. }
         | Command::StopService(_)
         | Command::StopCluster
+        | Command::Upkeep(
+            Upkeep::Update(true) | Upkeep::UpdateWith(_) | Upkeep::UpdateWithRepairTimeout(..),
+        )
         | Command::Upkeep(Upkeep::Edit(Edit::Vm(_, VmEdit::Connect(_, None) | VmEdit::RemoveAdapter(_)))) => {
             Some(Suspect::Failure)
         }
@@ -129,6 +132,9 @@ pub(super) fn command_sentence(world: &World, command: &Command) -> Option<Strin
         Command::Spaces(order) if matches!(**order, SpacesOrder::Maintain(_, true)) => {
             format!("put the drives of {} into maintenance mode", hosts(order.hosts()))
         }
+        Command::Upkeep(
+            Upkeep::Update(true) | Upkeep::UpdateWith(_) | Upkeep::UpdateWithRepairTimeout(..),
+        ) => "started an updating run".to_owned(),
         Command::StopCluster => "stopped the cluster".to_owned(),
         Command::MoveCsv { csv, .. } => format!("moved {}", world.csvs.get(*csv)?.folder),
         Command::Vm { vm, action } => {

@@ -6,6 +6,7 @@ use lab_session::Session;
 use lab_units::map::Map;
 use lab_world::event::{Level, VmStop};
 use lab_world::fault::FaultTarget;
+use lab_world::service::OutageCause;
 use lab_world::service::ServiceEvent;
 use lab_world::state::VmHome;
 use lab_world::upkeep::UpkeepEvent;
@@ -94,9 +95,10 @@ pub fn why(session: &Session, event: EventId) -> Option<Explanation> {
 /// that made the repair or the move necessary.
 fn is_harm(effect: &Effect<'_>, root: Option<Suspect>) -> bool {
     match effect {
-        Effect::Outage(outage) => {
-            outage.phases.iter().any(|phase| phase.state != State::Vm(Reason::LastCopy))
-        }
+        Effect::Outage(outage) => outage.phases.iter().any(|phase| match phase.state {
+            State::Vm(reason) => reason != Reason::LastCopy,
+            State::Service(cause) => cause != OutageCause::Paused || root == Some(Suspect::Failure),
+        }),
         Effect::Event(record) => {
             record.event.filing().level > Level::Information || root == Some(Suspect::Failure)
         }
