@@ -6,6 +6,7 @@ use lab_kernel::SimDuration;
 use lab_units::HostId;
 use lab_view::mark::Mark;
 use lab_world::fault::FaultTarget;
+use lab_world::upkeep::Stage;
 
 use super::Lab;
 use super::history::Condition;
@@ -16,7 +17,11 @@ use crate::scene::Remark;
 pub(super) fn of_cluster(lab: &Lab<'_>, host: HostId) -> Vec<Remark> {
     let beliefs = beliefs(lab, host).into_iter().flatten().flatten();
     let beliefs = beliefs.map(|(mark, what)| Remark { mark, who: "Cluster sees", what });
-    service_trouble(lab, host).into_iter().chain(beliefs).chain(maintenance(lab, host)).collect()
+    service_trouble(lab, host)
+        .into_iter()
+        .chain(beliefs)
+        .chain(updating(lab, host).or_else(|| maintenance(lab, host)))
+        .collect()
 }
 
 fn beliefs(lab: &Lab<'_>, host: HostId) -> Option<[Option<(Mark, String)>; 3]> {
@@ -44,6 +49,22 @@ fn beliefs(lab: &Lab<'_>, host: HostId) -> Option<[Option<(Mark, String)>; 3]> {
         _ => None,
     };
     Some([quarantined, isolated, membership.map(|(mark, what)| (mark, what.to_owned()))])
+}
+
+/// For the node whose turn it is in an updating run.
+fn updating(lab: &Lab<'_>, host: HostId) -> Option<Remark> {
+    let run = lab.quorum_of(host)?.world.cluster()?.updating.as_ref()?;
+    let word = match run.current().filter(|turn| turn.0 == host)?.1 {
+        Stage::Waiting => "waiting",
+        Stage::Suspending => "draining",
+        Stage::Installing => "installing",
+        Stage::Restarting => "restarting",
+        Stage::Resuming => "resuming",
+        Stage::Succeeded | Stage::Failed | Stage::Canceled => return None,
+    };
+    let number = 1 + run.nodes.iter().position(|node| node.0 == host)?;
+    let what = format!("{word}, node {number} of {}", run.nodes.len());
+    Some(Remark { mark: Mark::Moving, who: "Updating run", what })
 }
 
 fn maintenance(lab: &Lab<'_>, host: HostId) -> Option<Remark> {

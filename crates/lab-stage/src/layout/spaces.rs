@@ -22,7 +22,7 @@ type News = (Mark, [String; 2]);
 
 pub(crate) struct Hooks {
     pool_height: fn(&Storage, (i32, i32)) -> i32,
-    bay_height: fn(&Storage, Rect) -> i32,
+    bay_height: fn(&Scene, &Storage, Rect) -> i32,
     tile_line: fn(&Plan<'_>, &Storage, &HostPlace<'_>) -> Option<News>,
     draw_bay: fn(&mut Canvas, &Plan<'_>, &Storage, &HostPlace<'_>),
     draw: fn(&mut Canvas, &Plan<'_>, &Storage),
@@ -49,7 +49,7 @@ pub(super) fn pool_height(scene: &Scene, frame: (i32, i32)) -> i32 {
 
 /// How much of a host's height its drives take.
 pub(super) fn bay_height(scene: &Scene, host: Rect) -> i32 {
-    hooked(scene).map_or(0, |(storage, hooks)| (hooks.bay_height)(storage, host))
+    hooked(scene).map_or(0, |(storage, hooks)| (hooks.bay_height)(scene, storage, host))
 }
 
 /// What is wrong with a tile's drives, if they have no caption to say it.

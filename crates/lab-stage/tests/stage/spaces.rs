@@ -184,3 +184,25 @@ fn the_storage_layer_hides_drives_and_volumes() {
     let focus = Focus { selected: None, hidden: &[Layer::Storage] };
     assert_eq!(scene(&preset(2, ""), &mut Default::default(), &focus).spaces, None);
 }
+
+#[test]
+fn an_updating_run_says_whose_turn_it_is() {
+    let session = preset(2, "Invoke-CauRun -Force -AsJob; Wait-Lab 2m");
+    let scene = scene(&session, &mut lab_view::availability::Ledger::default(), &Focus::default());
+    let remarks = scene.groups[0].hosts.iter().flat_map(|host| &host.remarks);
+    assert_eq!(remarks.map(|it| &it.what).collect::<Vec<_>>(), ["installing, node 1 of 2"]);
+}
+
+#[test]
+fn in_a_low_frame_drives_give_way_to_guests() {
+    let mut scene = scene(&preset(3, ""), &mut lab_view::availability::Ledger::default(), &Focus::default());
+    let lowest_with_vms = |scene: &Scene| {
+        (250..600).step_by(10).find(|height| draw(scene, (900, *height)).item("vm-0").is_some()).unwrap()
+    };
+    let without_guests = lowest_with_vms(&scene);
+    let boundary = scene.groups[0].boundary.clone().unwrap();
+    scene.guest_groups.push(lab_stage::scene::GuestGroup { boundary });
+    let with_guests = lowest_with_vms(&scene);
+    assert!(with_guests < without_guests, "{with_guests} {without_guests}");
+    assert_eq!(collision(&draw(&scene, (900, with_guests))), None);
+}

@@ -8,6 +8,8 @@ use crate::drawing::{Font, Item, Rect};
 use crate::layout::canvas::{Canvas, Depth, fill, ink, note_font};
 use crate::layout::host::{PAD, WIDE};
 use crate::layout::plan::{HostPlace, Plan};
+use crate::layout::remarks;
+use crate::scene::Scene;
 use crate::scene::spaces::{Badge, Bay, Drive, Space, Storage};
 
 /// What a host keeps for its heading, a row of VMs and a remark, and what a tile keeps for its two lines.
@@ -15,6 +17,8 @@ const ABOVE_IN_HOST: i32 = 86;
 const ABOVE_IN_TILE: i32 = 36;
 /// A host that would leave its drives less becomes a tile.
 const LOWEST_IN_HOST: i32 = 56;
+/// Where guests run matters more than the cells of drives, so these shrink to a row of symbols first.
+const LOWEST_UNDER_GUESTS: i32 = 20;
 const HIGHEST: i32 = 136;
 const LINE: i32 = 15;
 const GAP: i32 = 4;
@@ -25,7 +29,7 @@ const BOXED: (i32, i32) = (24, 24);
 const CAPTIONED: (i32, i32) = (96, 66);
 const WIDEST: i32 = 96;
 
-pub(super) fn height(storage: &Storage, host: Rect) -> i32 {
+pub(super) fn height(scene: &Scene, storage: &Storage, host: Rect) -> i32 {
     let second_line = if host.width < WIDE { LINE + 1 } else { 0 };
     match host.height - ABOVE_IN_HOST - second_line {
         _ if storage.bays.is_empty() => 0,
@@ -34,6 +38,9 @@ pub(super) fn height(storage: &Storage, host: Rect) -> i32 {
             spare.min(HIGHEST).min(host.height / 2)
         }
         spare if spare >= LOWEST_IN_HOST => spare.min(HIGHEST).min(host.height * 3 / 5),
+        spare if !scene.guest_groups.is_empty() && spare + remarks::LOWEST >= LOWEST_UNDER_GUESTS => {
+            spare.max(LOWEST_UNDER_GUESTS)
+        }
         _ => host.height - ABOVE_IN_TILE,
     }
 }
