@@ -1,7 +1,8 @@
 //! What a limit on time meant under the first edition of the rules.
 //!
 //! A lesson from that time may set a limit that a correct solution no longer meets. From 2019 on, a cluster now
-//! takes longer to notice a lost node, and more causes count as lost time.
+//! takes longer to notice a lost node, and more causes count as lost time. A VM that users cannot reach no longer
+//! counts as having survived.
 
 use lab_kernel::SimDuration;
 use lab_view::availability::Cause;
@@ -36,7 +37,7 @@ const COUNTED: [Cause; 8] = [
 
 /// Whether the allowance can change the outcome of a clause.
 pub(crate) fn applies_to(clause: &Clause) -> bool {
-    matches!(clause, Clause::LostAtMost(..) | Clause::Lose(_))
+    matches!(clause, Clause::LostAtMost(..) | Clause::Lose(_) | Clause::Survives(..))
         || matches!(clause, Clause::Console(script) if script.contains("Get-LabAvailability"))
 }
 

@@ -109,7 +109,7 @@ impl<'a> Checker<'a> {
             Clause::Reached(name) => check_reached(copy, name),
             Clause::Movable(name, host) => self.check_movable(line, name, host, copy)?,
             Clause::Drainable(host) => self.check_drainable(line, host, copy)?,
-            Clause::Survives(name, target) => check_survives(copy, name, target),
+            Clause::Survives(name, target) => check_survives(copy, name, target, !self.has_allowance),
             Clause::LostAtMost(name, most) => match self.worst_loss(copy, name.as_deref()) {
                 Some((lost, who)) if lost > *most => Err(format!("{who} was down for {}.", span(lost))),
                 loss => met_if(loss.is_some() || name.is_none()),
@@ -327,7 +327,7 @@ fn failure_commands(world: &World, target: &Target) -> Result<Vec<(String, Comma
     })
 }
 
-fn check_survives(lab: &Session, name: &str, target: &Target) -> Verdict {
+fn check_survives(lab: &Session, name: &str, target: &Target, needs_users: bool) -> Verdict {
     check_online(lab.world(), name, None)?;
     for (what, loss) in failure_commands(lab.world(), target)? {
         let mut copy = lab.clone();
@@ -336,6 +336,11 @@ fn check_survives(lab: &Session, name: &str, target: &Target) -> Verdict {
         check_online(copy.world(), name, None).map_err(|_| {
             format!("In a test, {name} was still down {} after {what} had failed.", span(WATCHED))
         })?;
+        if needs_users && check_reached(&copy, name).is_err() {
+            return Err(format!(
+                "In a test, {name} ran after {what} had failed, but users could not reach it."
+            ));
+        }
     }
     Ok(())
 }
