@@ -29,6 +29,7 @@ struct Claim<'a> {
     points: [u32; SolutionCost::NAMES.len()],
     /// The most that the goals of its open step may add.
     open_points: u32,
+    has_used_solution: bool,
 }
 
 impl<'a> Claim<'a> {
@@ -39,7 +40,14 @@ impl<'a> Claim<'a> {
         });
         let open = saved.steps.iter().zip(&lesson.steps).next_back();
         let open = open.filter(|(work, step)| work.passed.is_none() && step.checks.len() > 1);
-        Self { saved, order, points, open_points: open.map_or(0, |(_, step)| step.check_points()) }
+        let has_used_solution = saved.standing(&lesson).has_used_solution;
+        Self {
+            saved,
+            order,
+            points,
+            has_used_solution,
+            open_points: open.map_or(0, |(_, step)| step.check_points()),
+        }
     }
 
     /// `all` are the attempts at its lesson, the oldest first.
@@ -49,13 +57,16 @@ impl<'a> Claim<'a> {
                 best.order == self.order || self.points[cost] + self.open_points > best.points[cost]
             })
         };
-        all.last().is_some_and(|last| last.order == self.order) || (0..self.points.len()).any(could_be_best)
+        let always = [all.last(), all.iter().find(|it| it.has_used_solution)];
+        always.into_iter().flatten().any(|it| it.order == self.order)
+            || (0..self.points.len()).any(could_be_best)
     }
 }
 
 impl Saved {
     /// Of a learner's attempts, latest first, those that could count under any rules of a trainer: for each lesson the
-    /// best at each cost of a solution, and the latest. Lessons and their attempts come oldest first.
+    /// best at each cost of a solution, and the latest. The first that used a solution goes along, so that starting over
+    /// does not hide it. Lessons and their attempts come oldest first.
     pub fn worth_marking(attempts: &[Self]) -> Vec<Vec<Self>> {
         let names = course::names_by_fingerprint();
         let mut by_lesson: BTreeMap<String, Vec<Claim<'_>>> = BTreeMap::new();

@@ -60,7 +60,10 @@ impl Class {
             row.notes.retain(|note| !first.notes.contains(note));
             first.notes.append(&mut row.notes);
         } else {
-            row.notes.extend(self.twin_of(&row).map(|twin| format!("{} has the same run.", twin.learner)));
+            let note = |twin: &Row| {
+                format!("{} has the same run. In a short task that can be chance.", twin.learner)
+            };
+            row.notes.extend(self.twin_of(&row).map(note));
             self.rows.push(row);
         }
     }

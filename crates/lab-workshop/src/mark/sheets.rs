@@ -67,7 +67,11 @@ impl ClassTable<'_> {
         for row in &self.unread {
             rows.push((
                 arrival(row),
-                details(&row.learner, "", &Cell { row, tally: None, others: Vec::new() }),
+                details(
+                    &row.learner,
+                    "",
+                    &Cell { row, tally: None, others: Vec::new(), follows_solution: false },
+                ),
             ));
         }
         rows.sort_by_key(|(arrival, _)| *arrival);
@@ -98,7 +102,7 @@ pub(super) fn first_cells(name: &str, row: &Row, points: u32, notes: &[String]) 
 }
 
 fn details(name: &str, title: &str, cell: &Cell<'_>) -> Vec<String> {
-    let Cell { row, tally, others } = cell;
+    let Cell { row, tally, others, .. } = cell;
     // The title of an exam holds its seed, which its column leaves out.
     let exam = row.lesson.as_ref().filter(|_| row.column.as_ref().is_some_and(|it| it.kind == Kind::Exam));
     let title = exam.map_or(title, |exam| &exam.title).to_owned();

@@ -65,6 +65,8 @@ pub struct Cell<'a> {
     pub tally: Option<Tally>,
     /// The attempts that do not count, the earliest first.
     pub others: Vec<&'a Row>,
+    /// An earlier attempt used more solutions than the one that counts.
+    pub(super) follows_solution: bool,
 }
 
 /// Something for the trainer to look at.
@@ -213,14 +215,17 @@ impl<'a> Cell<'a> {
         // Of equal attempts, this takes the last.
         let counted = (0..rows.len()).max_by_key(rank)?;
         let row = rows.remove(counted);
-        Some(Self { row, tally: row.tally(solution_cost), others: rows })
+        let solutions = |row: &Row| row.steps.iter().filter(|step| step.is_solution_shown).count();
+        let follows_solution = rows[..counted].iter().any(|earlier| solutions(earlier) > solutions(row));
+        Some(Self { row, tally: row.tally(solution_cost), others: rows, follows_solution })
     }
 
     /// Those of the attempt that counts, and of any other that could not be marked and so might have been better.
     pub fn notes(&self) -> Vec<String> {
         let unmarked = self.others.iter().filter(|other| other.lesson.is_none()).flat_map(|it| &it.notes);
         let unmarked = unmarked.map(|why| format!("Another attempt has no mark. {why}"));
-        self.row.notes.iter().cloned().chain(unmarked).collect()
+        let seen = self.follows_solution.then(|| "A solution was shown in an earlier attempt.".to_owned());
+        self.row.notes.iter().cloned().chain(seen).chain(unmarked).collect()
     }
 }
 

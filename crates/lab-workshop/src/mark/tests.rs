@@ -370,3 +370,14 @@ fn a_folder_keeps_its_accents_in_a_zip_that_does_not_declare_utf_8() {
     }
     assert!(opened(bytes)[0].starts_with("in.zip/Müller/a.txt "));
 }
+
+#[test]
+fn starting_over_does_not_hide_that_the_solution_was_seen() {
+    let [helped, unaided] = [Work { hints: 2, ..PERFECT }, PERFECT].map(|work| attempt(&lesson(2), work));
+    let notes = |latest_first: &[Saved]| {
+        let line = course_line("P1", &Saved::worth_marking(latest_first).concat(), 1);
+        class_of(&[lesson(2)], &line).table(Rules::default()).notes().pop().map(|note| note.text)
+    };
+    assert_eq!(notes(&[helped.clone(), unaided.clone()]), None);
+    assert_eq!(notes(&[unaided, helped]).unwrap(), "A solution was shown in an earlier attempt.");
+}
