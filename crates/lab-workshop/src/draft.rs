@@ -5,7 +5,7 @@ use lab_shell::scenario;
 
 use crate::one_line;
 
-/// Goals are offered for this many VMs and services. Others can be written into the file.
+/// Goals are offered for this many VMs and services, and as many volumes. Others can be written into the file.
 const MOST_OFFERED: usize = 8;
 
 /// A goal that the author can choose.
@@ -37,30 +37,14 @@ pub struct Draft {
 impl Draft {
     /// The start ends at the moment that the run shows.
     pub fn of(session: &Session) -> Self {
-        let world = session.world();
-        let services = world.services.values().map(|it| &it.spec.name);
-        let names = services.chain(world.vms.values().map(|it| &it.name)).take(MOST_OFFERED);
-        let goals = names.flat_map(|name| {
-            [
-                (
-                    format!("{name} survives the loss of its host"),
-                    format!("{name} survives the loss of host-of {name}"),
-                ),
-                (format!("{name} runs"), format!("{name} online")),
-            ]
-        });
-        let general = [
-            ("The cluster never stops", "quorum kept"),
-            ("Nothing is down for more than 5 seconds", "at most 5 seconds lost"),
-        ];
-        let goals = goals.chain(general.map(|(title, check)| (title.into(), check.into())));
         Self {
             title: "My exercise".into(),
             task: String::new(),
             hints: String::new(),
             help: "always".into(),
             variants: "1".into(),
-            goals: goals
+            goals: offered_goals(session)
+                .into_iter()
                 .enumerate()
                 .map(|(at, (title, check))| Goal { title, check, is_chosen: at == 0 })
                 .collect(),
@@ -72,19 +56,18 @@ impl Draft {
     /// The lesson file.
     pub fn text(&self) -> String {
         let block = |kind: &str, body: &str| format!("\n```{kind}\n{body}\n```\n");
-        let script = |commands: &[String]| format!("{}\n{}", scenario::NO_WAITS, commands.join("\n"));
         let (start, solution) = self.commands.split_at(self.commands.len().min(self.start_ends + 1));
         let Self { variants, help, .. } = self;
         let title = one_line(&self.title).replace(" # ", " #");
         let mut text = format!(
             "---\nwolfpack: lesson 1\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n---\n"
         );
-        text += &block("start", &self.with_variant_seed(script(start)));
+        text += &block("start", &self.with_variant_seed(timed_script(start)));
         text += &format!("\n{}\n", self.task.trim());
         let chosen = self.goals.iter().filter(|goal| goal.is_chosen);
         text.extend(chosen.map(|goal| block(&format!("check 1 point: {}", goal.title), &goal.check)));
         text.extend(self.hints.lines().filter(|it| !it.trim().is_empty()).map(|hint| block("hint", hint)));
-        text.extend((!solution.is_empty()).then(|| block("solution", &script(solution))));
+        text.extend((!solution.is_empty()).then(|| block("solution", &solution_script(solution))));
         text
     }
 
@@ -97,4 +80,44 @@ impl Draft {
             None => start,
         }
     }
+}
+
+/// The title and the check of each.
+fn offered_goals(session: &Session) -> Vec<(String, String)> {
+    let (world, mut goals) = (session.world(), Vec::new());
+    let services = world.services.values().map(|it| &it.spec.name);
+    for name in services.chain(world.vms.values().map(|it| &it.name)).take(MOST_OFFERED) {
+        goals.extend([
+            (
+                format!("{name} survives the loss of its host"),
+                format!("{name} survives the loss of host-of {name}"),
+            ),
+            (format!("{name} runs"), format!("{name} online")),
+            (format!("Users reach {name}"), format!("users reach {name}")),
+        ]);
+    }
+    let volumes = world.spaces().into_iter().flat_map(|spaces| &spaces.volumes).filter(|it| !it.is_history());
+    for name in volumes.map(|it| it.name.as_str()).take(MOST_OFFERED) {
+        let check = format!("(Get-VirtualDisk '{}').HealthStatus -eq 'Healthy'", name.replace('\'', "''"));
+        goals.push((format!("{name} is healthy"), check));
+    }
+    let general = [
+        ("The cluster never stops", "quorum kept"),
+        ("Nothing is down for more than 5 seconds", "at most 5 seconds lost"),
+    ];
+    goals.extend(general.map(|(title, check)| (title.into(), check.into())));
+    goals
+}
+
+/// The commands at their recorded times.
+fn timed_script(commands: &[String]) -> String {
+    format!("{}\n{}", scenario::NO_WAITS, commands.join("\n"))
+}
+
+/// Learners read this one, and a single command needs no timing.
+fn solution_script(commands: &[String]) -> String {
+    let [only] = commands else { return timed_script(commands) };
+    let is_instant =
+        |line: &str| line.starts_with("Wait-Lab ") && (line.ends_with("us") || line.ends_with("ms"));
+    only.lines().filter(|line| !is_instant(line)).collect::<Vec<_>>().join("\n")
 }

@@ -114,3 +114,29 @@ fn a_title_stays_text_in_every_file_and_the_handout_keeps_the_trap_to_itself() {
     assert_eq!(variants, [Ok(1), Ok(2), Ok(3)]);
     assert!(pack.file(Output::OneFile, "Sign in").is_err());
 }
+
+#[test]
+fn a_repair_of_storage_becomes_an_exercise_with_a_solution_of_one_line() {
+    let mut session =
+        lab_session::Session::new(Attempt::begin(lesson(EXAMPLE), 1).expect("it starts").1.start());
+    Shell::new().run(
+        "Use-LabPreset s2d -Nodes 2; Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 1m; Resume-ClusterNode N2",
+        &mut session,
+    );
+    let mut draft = crate::draft::Draft { start_ends: 1, ..crate::draft::Draft::of(&session) };
+    draft.goals.iter_mut().for_each(|goal| goal.is_chosen = goal.title == "Volume1 is healthy");
+    let text = draft.text();
+    assert!(text.ends_with("```solution\nResume-ClusterNode N2\n```\n"), "{text}");
+    assert_eq!(selftest::test(&lesson(&text), 1).err(), None);
+}
+
+#[test]
+fn the_one_file_of_a_set_offers_the_variants_of_a_trainers_lesson() {
+    let mut set = lab_lessons::LessonSet::default();
+    set.add(lab_lessons::Member::own(lesson(EXAMPLE))).expect("it is the first");
+    let pack = Pack::of_set(&set, "").expect("it has a link");
+    let file = pack.file(Output::OneFile, "<nav id=\"packed\" hidden=\"\"></nav>").expect("it has the slot");
+    set.variant = 2;
+    let button = format!("{}\">Variant 2<", set.link().expect("it is small"));
+    assert!(String::from_utf8_lossy(&file).contains(&button));
+}

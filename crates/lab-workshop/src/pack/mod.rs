@@ -247,12 +247,19 @@ impl Pack {
         Ok(Table { rows, ..Table::new(&["Variant", "Link"]) })
     }
 
+    /// A set offers the variants of the trainer's own lessons. One with only lessons of the course opens at once.
+    fn start_links(&self) -> Result<Vec<String>, String> {
+        let own = self.lessons.iter().filter(|it| it.member.name.is_none());
+        let variants = own.map(|it| it.member.lesson.variants).max().unwrap_or(1);
+        (1..=variants).map(|variant| self.full_link(variant)).collect()
+    }
+
     fn one_file(&self, lab: &str) -> Result<String, String> {
         let parts =
             lab.split_once(SLOT).and_then(|(before, rest)| Some((before, rest.split_once("</nav>")?.1)));
         let (before, after) =
             parts.ok_or("The file that should hold the lab is not the wolfpack.html of the site.")?;
-        let links = if self.set.is_some() { &vec![self.full_link(1)?] } else { &self.lessons[0].links };
+        let links = if self.set.is_some() { &self.start_links()? } else { &self.lessons[0].links };
         let button = |(variant, link): (u32, &String)| {
             let label = if links.len() == 1 { "Start".to_owned() } else { format!("Variant {variant}") };
             format!("<a class=\"button primary\" href=\"{link}\">{label}</a>")
