@@ -116,12 +116,15 @@ impl<'a> Checker<'a> {
             },
             Clause::QuorumKept => self.quorum_kept(copy),
             Clause::QuorumLost => met_if(world.database().is_none()),
-            Clause::Used(text, wanted) => met_if(
-                self.commands
-                    .iter()
-                    .any(|it| contains_ignoring_case(&mirror::line(world, &it.command), text))
-                    == *wanted,
-            ),
+            Clause::Used(text, wanted) => {
+                let mut lines = self.commands.iter().map(|it| mirror::line(world, &it.command));
+                match lines.find(|line| contains_ignoring_case(line, text)) {
+                    Some(line) if !wanted => {
+                        Err(format!("This goal does not allow “{line}”. Undo that command."))
+                    }
+                    found => met_if(found.is_some() == *wanted),
+                }
+            }
             Clause::UsedInOrder(first, second) => {
                 let mut lines = self.commands.iter().map(|it| mirror::line(world, &it.command));
                 met_if(

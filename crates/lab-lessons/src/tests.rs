@@ -247,3 +247,11 @@ fn any_name_in_a_check_may_be_quoted() {
         assert_eq!(read(check), read(&check.replace('\'', quote)));
     }
 }
+
+#[test]
+fn a_goal_names_the_command_that_rules_it_out() {
+    let (mut attempt, mut session) = begin(&EXAMPLE.replace(CHECK, "not used Suspend-"));
+    Shell::new().run("Suspend-ClusterNode N2", &mut session);
+    let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
+    assert!(why.starts_with("This goal does not allow “Suspend-ClusterNode N2"), "{why}");
+}

@@ -39,7 +39,8 @@ impl Exam {
             }
         }
         let count = MOST_QUESTIONS.min(QUESTIONS_PER_CHAPTER * self.chapters.len());
-        let chosen = spread(shuffled(all, &mut rng), count, |it| [it.skill, it.name]);
+        let chosen =
+            spread(shuffled(all, &mut rng), count, |it| [it.skill, it.lesson.chapter.as_str(), it.name]);
         shuffled(chosen, &mut rng)
     }
 
@@ -51,7 +52,8 @@ impl Exam {
             all.extend(Task::of(name, lesson, 1 + rng.below(lesson.variants)));
         }
         let count = MOST_TASKS.min(self.chapters.len());
-        let mut chosen = spread(shuffled(all, &mut rng), count, |it| [it.lesson.chapter.as_str(), it.skill]);
+        let mut chosen =
+            spread(shuffled(all, &mut rng), count, |it| [it.lesson.chapter.as_str(), it.skill, it.name]);
         chosen.sort_by_key(|task| course.iter().position(|(name, _)| *name == task.name));
         chosen
     }
@@ -75,16 +77,16 @@ impl<'a> Task<'a> {
     }
 }
 
-/// Takes `count` items, each time the first whose two traits are the rarest among those taken. The first trait counts more.
+/// Takes `count` items, each time the first whose traits are the rarest among those taken. An earlier trait counts more.
 fn spread<'a, T>(
     mut pool: Vec<Drawn<'a, T>>,
     count: usize,
-    traits: fn(&Drawn<'a, T>) -> [&'a str; 2],
+    traits: fn(&Drawn<'a, T>) -> [&'a str; 3],
 ) -> Vec<Drawn<'a, T>> {
     let mut taken: Vec<Drawn<'a, T>> = Vec::new();
     while taken.len() < count {
         let alike = |one, at: usize| taken.iter().filter(|it| traits(it)[at] == traits(one)[at]).count();
-        let rarest = (0..pool.len()).min_by_key(|at| [0, 1].map(|which| alike(&pool[*at], which)));
+        let rarest = (0..pool.len()).min_by_key(|at| [0, 1, 2].map(|which| alike(&pool[*at], which)));
         let Some(rarest) = rarest else { break };
         taken.push(pool.remove(rarest));
     }

@@ -160,3 +160,18 @@ fn every_task_that_can_be_drawn_has_the_lab_of_its_lesson_and_is_solved() {
         }
     }
 }
+
+#[test]
+fn the_final_exam_asks_about_every_chapter() {
+    let course: Vec<_> = course::lessons().collect();
+    for seed in (0..20).chain([8_183]) {
+        let questions = Exam::whole(seed).questions(&course);
+        for chapter in chapters::ALL {
+            assert!(
+                questions.iter().any(|it| it.lesson.chapter == chapter.title),
+                "{seed}: {}",
+                chapter.title
+            );
+        }
+    }
+}
