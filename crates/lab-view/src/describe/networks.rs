@@ -122,7 +122,7 @@ pub(crate) fn predicate(world: &World, edit: &NetworkEdit) -> String {
         NetworkEdit::ChangeAdapter(_, nic, change) => of_adapter(world, &adapter(world, *nic), change),
         NetworkEdit::VmBandwidth(_, name, change) => format!("gave {name} {}", bandwidth(*change)),
         NetworkEdit::SmbLimit(_, category, Some(limit)) => {
-            format!("limited SMB for {} to {limit}", category.name())
+            format!("limited SMB for {} to {}", category.name(), lab_text::rate(limit.0))
         }
         NetworkEdit::SmbLimit(_, category, None) => format!("removed its SMB limit for {}", category.name()),
         NetworkEdit::StartStream(stream) => format!("started the test traffic {}", stream.name),
@@ -162,7 +162,7 @@ fn bandwidth(change: BandwidthChange) -> String {
         (BandwidthChange::Maximum(_), 0) => "no maximum".to_owned(),
         (_, 0) => "no minimum".to_owned(),
         (BandwidthChange::Weight(weight), _) => format!("the weight {weight}"),
-        (BandwidthChange::Absolute(rate), _) => format!("a minimum of {rate}"),
-        (BandwidthChange::Maximum(rate), _) => format!("a maximum of {rate}"),
+        (BandwidthChange::Absolute(rate), _) => format!("a minimum of {}", lab_text::rate(rate.0)),
+        (BandwidthChange::Maximum(rate), _) => format!("a maximum of {}", lab_text::rate(rate.0)),
     }
 }

@@ -249,6 +249,9 @@ impl Copies<'_> {
             1 => format!("the drive {}", drive_name(self.world, first.id)),
             some => format!("{some} drives of {}", self.world.host_name(first.host)),
         };
-        listed(firsts.map(name).collect())
+        // "The drive WP0001 of N1 and N2" would read as one drive in two nodes.
+        let (nodes, parts): (Vec<_>, Vec<_>) =
+            firsts.partition(|(_, it)| count(drives, it.host) == count(&all, it.host));
+        listed(nodes.into_iter().chain(parts).map(name).collect())
     }
 }
