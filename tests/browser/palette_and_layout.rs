@@ -236,3 +236,19 @@ fn the_code_of_a_link_is_read_as_the_link() {
         }
     });
 }
+
+#[test]
+fn a_list_follows_the_page_after_the_user_has_chosen_in_it() {
+    in_browser(|tab| {
+        broken(tab);
+        tab.find("button", "Arrange the page").click();
+        let list = tab.find("combobox", "Where Events stands").as_argument();
+        let choose = "for (const place of ['centre', 'dock', 'away']) { arguments[0].value = place; \
+                      arguments[0].dispatchEvent(new Event('change', { bubbles: true })); await new Promise(requestAnimationFrame) }";
+        tab.script(choose, std::slice::from_ref(&list));
+        tab.find("button", "Reset the layout").click();
+        tab.wait_until("the list says so", |tab| {
+            tab.script("return arguments[0].value", std::slice::from_ref(&list)) == "dock"
+        });
+    });
+}

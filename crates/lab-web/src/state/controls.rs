@@ -1,7 +1,6 @@
 //! Controls that several features show, and that only change the shared state.
 
 use lab_units::ClusterId;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::lab::{Lab, use_lab_cached};
@@ -10,7 +9,7 @@ use super::store::Store;
 use super::ui::{Dialog, PauseOn, UiState};
 use super::wizards::WizardRequest;
 use crate::widget::button::Button;
-use crate::widget::form::value;
+use crate::widget::form::{option, value};
 
 fn labels(lab: &Lab, (): &()) -> Vec<(ClusterId, String)> {
     let world = lab.session.world();
@@ -28,20 +27,10 @@ pub(crate) fn use_cluster_picker() -> (ClusterId, Option<Html>) {
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
     let cluster = use_cluster();
     let all = use_lab_cached((), labels);
-    let field = use_node_ref();
-    // Once a user has chosen, a list no longer follows the attribute `selected`.
-    use_effect_with((field.clone(), cluster, all.len()), |(field, cluster, _)| {
-        if let Some(list) = field.cast::<HtmlSelectElement>() {
-            list.set_value(&ObjectRef::Cluster(*cluster).key());
-        }
-    });
-    let onchange = Callback::from(move |event: Event| {
-        let key = event.target_dyn_into::<HtmlSelectElement>().map(|list| list.value().into());
-        ui.write(|ui| ui.selected = key);
-    });
+    let onchange = ui.callback(|ui, event: Event| ui.selected = Some(value(&event).into()));
     let field = html! {
-        <label class="which">{ "Cluster" }<select ref={field} class="field" {onchange}>
-            { for all.iter().map(|(id, label)| html! { <option value={ObjectRef::Cluster(*id).key()} selected={*id == cluster}>{ label }</option> }) }
+        <label class="which">{ "Cluster" }<select class="field" {onchange}>
+            { for all.iter().map(|(id, label)| option(&ObjectRef::Cluster(*id).key(), label, *id == cluster)) }
         </select></label>
     };
     (cluster, (all.len() > 1).then_some(field))
@@ -65,9 +54,7 @@ pub(crate) fn pause_choice(ui: &Store<UiState>, lab: &Store<Lab>, pause_on: Paus
         <label class="pause-choice">
             { "Time stops by itself " }
             <select class="field" {onchange}>
-                { for PauseOn::ALL.iter().map(|one| html! {
-                    <option value={one.name()} selected={*one == pause_on}>{ one.words() }</option>
-                }) }
+                { for PauseOn::ALL.iter().map(|one| option(one.name(), one.words(), *one == pause_on)) }
             </select>
         </label>
     }

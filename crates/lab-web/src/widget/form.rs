@@ -1,4 +1,4 @@
-//! Helpers for the forms of pages without a lab.
+//! Helpers for forms.
 
 use yew::prelude::*;
 
@@ -7,6 +7,17 @@ use crate::platform::files;
 /// The text of the input, textarea or select in which something happened.
 pub(crate) fn value(event: &Event) -> String {
     event.target_unchecked_into::<web_sys::HtmlInputElement>().value()
+}
+
+/// An option of a select. Browsers ignore `selected` on an option that the user has once chosen, so the key makes Yew
+/// replace the element whenever its selection changes.
+pub(crate) fn option(value: &str, label: &str, is_selected: bool) -> Html {
+    let value = value.to_owned();
+    if is_selected {
+        html! { <option key="selected" {value} selected=true>{ label }</option> }
+    } else {
+        html! { <option {value}>{ label }</option> }
+    }
 }
 
 /// Shows the result of the last action.

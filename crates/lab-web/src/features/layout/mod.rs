@@ -10,7 +10,7 @@ use crate::state::shortcuts;
 use crate::state::store::{Store, use_store};
 use crate::state::ui::{Dialog, PanelPlace, UiState};
 use crate::widget::button::Button;
-use crate::widget::form::value;
+use crate::widget::form::{option, value};
 use crate::widget::icon::Icon;
 
 const PLACES: [(Option<Place>, &str, &str); 3] = [
@@ -81,6 +81,9 @@ fn row(ui: &Store<UiState>, panel_places: &[PanelPlace], at: usize, (name, place
                 let is_empty = |place| !ui.panel_places.iter().any(|(_, placed)| *placed == Some(place));
                 if is_empty(Place::Centre) || is_empty(Place::Dock) {
                     ui.panel_places[at].1 = old;
+                    event
+                        .target_unchecked_into::<web_sys::HtmlSelectElement>()
+                        .set_value(old.map_or("away", Place::name));
                     ui.toast(
                         crate::widget::status::Mark::Warn,
                         "Each part keeps at least one panel.",
@@ -101,7 +104,7 @@ fn row(ui: &Store<UiState>, panel_places: &[PanelPlace], at: usize, (name, place
             <th scope="row">{ tab.title }</th>
             <td>
                 <select class="field" {onchange} aria-label={format!("Where {} stands", tab.title)}>
-                    { for PLACES.iter().map(|(one, word, words)| html! { <option value={*word} selected={one == place}>{ *words }</option> }) }
+                    { for PLACES.iter().map(|(one, word, words)| option(word, words, one == place)) }
                 </select>
             </td>
             <td><span class="row-tools">

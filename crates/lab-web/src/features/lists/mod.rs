@@ -7,8 +7,6 @@ use lab_units::{HostId, ServiceId};
 use lab_view::cluster;
 use lab_view::roles::{self, RoleView};
 use lab_world::World;
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::platform::pump::throttle;
@@ -17,6 +15,7 @@ use crate::state::object::{ObjectRef, use_selected};
 use crate::state::store::Store;
 use crate::state::ui::UiState;
 use crate::state::view_model::{current_vote, member_mark, vm_mark_of};
+use crate::widget::form::{option, value};
 use crate::widget::status::{Mark, dot};
 use crate::widget::windowed::Windowed;
 
@@ -150,26 +149,19 @@ pub(crate) fn Lists() -> Html {
     let columns: &'static [&'static str] = if *nodes { &NODES } else { &ROLES };
     let onwords = {
         let words = words.clone();
-        Callback::from(move |event: InputEvent| {
-            let input = event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok());
-            words.set(input.map(|input| input.value()).unwrap_or_default());
-        })
+        Callback::from(move |event: InputEvent| words.set(value(&event)))
     };
-    let picked = |event: &Event| {
-        event.target().and_then(|t| t.dyn_into::<HtmlSelectElement>().ok()).map(|s| s.value())
-    };
+
     let onlist = {
         let (nodes, column) = (nodes.clone(), column.clone());
         Callback::from(move |event: Event| {
-            nodes.set(picked(&event).as_deref() == Some("nodes"));
+            nodes.set(value(&event) == "nodes");
             column.set(0);
         })
     };
     let oncolumn = {
         let column = column.clone();
-        Callback::from(move |event: Event| {
-            column.set(picked(&event).and_then(|text| text.parse().ok()).unwrap_or(0))
-        })
+        Callback::from(move |event: Event| column.set(value(&event).parse().unwrap_or(0)))
     };
     let row_id = {
         let shown = shown.clone();
@@ -195,7 +187,7 @@ pub(crate) fn Lists() -> Html {
                 </select></label>
                 <label>{ "Filter by words" }<input class="field" type="search" value={(*words).clone()} oninput={onwords} /></label>
                 <label>{ "Sorted by" }<select class="field" onchange={oncolumn}>
-                    { for columns.iter().enumerate().map(|(i, name)| html! { <option value={i.to_string()} selected={i == *column}>{ *name }</option> }) }
+                    { for columns.iter().enumerate().map(|(i, name)| option(&i.to_string(), name, i == *column)) }
                 </select></label>
                 <p class="quiet" role="status">{ count_text(shown.len(), is_known_last) }</p>
             </div>

@@ -2,13 +2,14 @@
 
 use lab_units::MigrationId;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::setting::{Setting, branch_name, command, settings};
 use crate::state::lab::{Lab, use_lab};
 use crate::state::store::Store;
 use crate::widget::button::Reason;
+use crate::widget::form::{self, option};
 use crate::widget::status::{Mark, dot};
 
 #[derive(Properties, Clone, PartialEq)]
@@ -75,7 +76,7 @@ pub(crate) fn RetryForm(props: &RetryFormProps) -> Html {
     let onname = {
         let typed = typed.clone();
         Callback::from(move |event: InputEvent| {
-            typed.set(Typed { name: text_of(&event), refused: None, ..(*typed).clone() });
+            typed.set(Typed { name: Some(form::value(&event)), refused: None, ..(*typed).clone() });
         })
     };
     let onsubmit = {
@@ -102,7 +103,7 @@ pub(crate) fn RetryForm(props: &RetryFormProps) -> Html {
             <form class="form-row" {onsubmit}>
                 <label>{ "Change" }
                     <select class="field" onchange={onsetting}>
-                        { for all.iter().map(|other| html! { <option selected={other.kind == setting.kind}>{ other.label }</option> }) }
+                        { for all.iter().map(|other| option(other.label, other.label, other.kind == setting.kind)) }
                     </select>
                 </label>
                 { value_field(setting, &value, &onvalue, problem.is_some()) }
@@ -122,10 +123,8 @@ fn used_value(setting: &Setting) -> String {
 }
 
 fn value_field(setting: &Setting, value: &str, onvalue: &Callback<String>, is_wrong: bool) -> Html {
-    let onvalue = onvalue.clone();
     if setting.choices.is_empty() {
-        let oninput =
-            Callback::from(move |event: InputEvent| onvalue.emit(text_of(&event).unwrap_or_default()));
+        let oninput = onvalue.reform(|event: InputEvent| form::value(&event));
         return html! {
             <label>{ format!("{} ({})", setting.label, setting.unit) }
                 <input class="field number-field" inputmode="numeric" value={value.to_owned()} {oninput}
@@ -133,14 +132,11 @@ fn value_field(setting: &Setting, value: &str, onvalue: &Callback<String>, is_wr
             </label>
         };
     }
-    let onchange = Callback::from(move |event: Event| {
-        let select = event.target().and_then(|t| t.dyn_into::<HtmlSelectElement>().ok());
-        onvalue.emit(select.map(|select| select.value()).unwrap_or_default());
-    });
+    let onchange = onvalue.reform(|event: Event| form::value(&event));
     html! {
         <label>{ setting.label }
             <select class="field" {onchange} aria-describedby="another-way-note">
-                { for setting.choices.iter().map(|choice| html! { <option value={*choice} selected={*choice == value}>{ *choice }</option> }) }
+                { for setting.choices.iter().map(|choice| option(choice, choice, *choice == value)) }
             </select>
         </label>
     }
@@ -152,8 +148,4 @@ fn free_name(store: &Store<Lab>, name: &str) -> String {
     let is_free = |name: &String| taken.iter().all(|branch| branch.name != *name);
     let numbered = (2..).map(|number| format!("{name} ({number})"));
     std::iter::once(name.to_owned()).chain(numbered).find(is_free).unwrap_or_default()
-}
-
-fn text_of(event: &InputEvent) -> Option<String> {
-    event.target().and_then(|t| t.dyn_into::<HtmlInputElement>().ok()).map(|input| input.value())
 }

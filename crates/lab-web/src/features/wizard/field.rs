@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::dry_run::Problem;
 use super::{Choice, Field, FieldKind};
 use crate::platform::dom;
+use crate::widget::form::option;
 use crate::widget::status::{Mark, dot};
 
 /// The id of a field's first control.
@@ -57,9 +58,7 @@ pub(super) fn field_html(
                     <select id={id} class="field" {onchange} {onkeydown} autofocus={is_first} aria-invalid={invalid} aria-describedby={note.clone()}>
                         if choices.is_empty() { <option value="">{ "There is none" }</option> }
                         if field.is_open { <option value="?" selected=true disabled=true>{ "Choose…" }</option> }
-                        { for choices.iter().map(|(value, label)| html! {
-                            <option value={value.clone()} selected={!field.is_open && value == answer}>{ label }</option>
-                        }) }
+                        { for choices.iter().map(|(value, label)| option(value, label, !field.is_open && value == answer)) }
                     </select>
                 </label>
             }

@@ -158,6 +158,8 @@ fn list(others: &[String], edit: &Callback<Edit>) -> Html {
 fn other_texts(before: &str, edit: &Callback<Edit>) -> Html {
     let onchange = edit.reform(|event: Event| {
         let file = course::FILES.iter().find(|(file, _)| course::name_of(file) == value(&event));
+        // So that the same lesson can be copied again.
+        event.target_unchecked_into::<web_sys::HtmlSelectElement>().set_selected_index(0);
         Edit::Replace(file.map(|(_, text)| (*text).to_owned()).ok_or_else(String::new))
     });
     let back = (!before.is_empty() && before != EXAMPLE).then(|| before.to_owned());

@@ -3,7 +3,7 @@
 use lab_workshop::draft::Draft;
 use yew::prelude::*;
 
-use crate::widget::form::value;
+use crate::widget::form::{option, value};
 
 const HELP: [&str; 4] = ["always", "after 5 min", "after 10 min", "never"];
 
@@ -21,9 +21,7 @@ pub(super) fn form(draft: &Draft, onchange: &Callback<(Setter, String)>) -> Html
             <label>{ "Task" }<textarea class="field" rows="3" value={draft.task.clone()} oninput={on(|it, text| it.task = text)} /></label>
             <label>{ "The start ends after this command. Later commands are the solution." }
                 <select class="field" oninput={on(|it, at| it.start_ends = at.parse().unwrap_or_default())}>
-                    { for draft.commands.iter().enumerate().map(|(at, command)| html! {
-                        <option value={at.to_string()} selected={at == draft.start_ends}>{ for command.lines().next() }</option>
-                    }) }
+                    { for draft.commands.iter().enumerate().map(|(at, command)| option(&at.to_string(), command.lines().next().unwrap_or_default(), at == draft.start_ends)) }
                 </select>
             </label>
             <fieldset>
@@ -35,7 +33,7 @@ pub(super) fn form(draft: &Draft, onchange: &Callback<(Setter, String)>) -> Html
             <label>{ "Hints, one on each line" }<textarea class="field" rows="2" value={draft.hints.clone()} oninput={on(|it, text| it.hints = text)} /></label>
             <label>{ "Offer hints and the solution" }
                 <select class="field" oninput={on(|it, text| it.help = text)}>
-                    { for HELP.map(|when| html! { <option selected={when == draft.help}>{ when }</option> }) }
+                    { for HELP.map(|when| option(when, when, when == draft.help)) }
                 </select>
             </label>
             <label>{ "Variants. They differ in their random timing; use $Variant in the file to vary more." }

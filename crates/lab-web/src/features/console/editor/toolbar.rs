@@ -9,7 +9,7 @@ use super::scripts::{self, Scripts};
 use crate::state::lab::{use_lab, use_lab_cached};
 use crate::state::store::use_whenever;
 use crate::widget::button::Button;
-use crate::widget::form::value;
+use crate::widget::form::{option, value};
 use crate::widget::icon::Icon;
 use crate::widget::upload::{self, Files};
 
@@ -32,6 +32,10 @@ pub(super) fn toolbar(runner: &Runner, scripts: &Scripts, node: &NodeRef, onread
             scripts.shown = usize::try_from(at).unwrap_or(0).min(scripts.open.len() - 1)
         });
     });
+    let entry = |(at, script): (usize, &scripts::Script)| {
+        let label = [script.name.as_str(), if script.is_edited { " *" } else { "" }].concat();
+        option(&label, &label, at == scripts.shown)
+    };
     html! {
         <div class="editor-tools">
             <div>
@@ -41,9 +45,7 @@ pub(super) fn toolbar(runner: &Runner, scripts: &Scripts, node: &NodeRef, onread
             </div>
             <div>
                 <select class="field" aria-label="Open scripts" {onchange}>
-                    { for scripts.open.iter().enumerate().map(|(at, script)| html! {
-                        <option key={script.id} selected={at == scripts.shown}>{ &script.name }{ if script.is_edited { " *" } else { "" } }</option>
-                    }) }
+                    { for scripts.open.iter().enumerate().map(entry) }
                 </select>
                 { button("New", None, new).html() }
                 { upload::button("Open…", true, onread) }
