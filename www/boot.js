@@ -154,7 +154,7 @@
     element("crash-clean").onclick = () => loadAgain("");
     // An open dialog would block clicks on the crash page.
     document.querySelector("dialog[open]")?.close();
-    for (const id of ["lab", "front", "sheet", "work"]) element(id).hidden = true;
+    for (const id of ["lab", "front", "sheet", "own", "work"]) element(id).hidden = true;
     element("crash").hidden = false;
     element("crash").focus();
   }

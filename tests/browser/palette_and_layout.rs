@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{broken, escape};
+use super::helpers::{broken, escape, show_panel};
 
 #[test]
 fn the_palette_finds_a_command_by_its_words_and_does_it() {
@@ -249,6 +249,22 @@ fn a_list_follows_the_page_after_the_user_has_chosen_in_it() {
         tab.find("button", "Reset the layout").click();
         tab.wait_until("the list says so", |tab| {
             tab.script("return arguments[0].value", std::slice::from_ref(&list)) == "dock"
+        });
+    });
+}
+
+#[test]
+fn a_dialog_of_the_editor_does_not_block_the_next_page() {
+    in_browser(|tab| {
+        broken(tab);
+        show_panel(tab, "editor");
+        tab.css("#editor-text").click();
+        tab.type_text("1");
+        tab.find("button", "Close this script").click();
+        tab.find("button", "Save and close");
+        tab.script("location.hash = ''", &[]);
+        tab.wait_until("it is closed", |tab| {
+            tab.script("return !document.querySelector(':modal')", &[]) == true
         });
     });
 }

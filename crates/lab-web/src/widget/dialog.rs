@@ -1,5 +1,6 @@
 //! A native dialog: the browser keeps the focus inside and gives it back.
 
+use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
@@ -45,6 +46,15 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
             (false, true) => dialog.close(),
             (true, true) | (false, false) => (),
         }
+    });
+    // Back hides the page that holds the dialog, and a hidden dialog would still block the next page.
+    use_memo((), |()| {
+        let node = node.clone();
+        EventListener::new(&gloo::utils::window(), "hashchange", move |_| {
+            if let Some(dialog) = node.cast::<HtmlDialogElement>() {
+                dialog.close();
+            }
+        })
     });
     let close = {
         let onclose = props.onclose.clone();

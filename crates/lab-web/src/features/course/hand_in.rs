@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use gloo::events::EventListener;
 use lab_lessons::Saved;
 use yew::prelude::*;
 
@@ -23,12 +22,6 @@ pub(super) struct HandInProps {
 pub(super) fn HandIn(HandInProps { label, title, attempts }: &HandInProps) -> Html {
     let is_open = use_state_eq(|| false);
     let show = use_callback(is_open.setter(), |open, is_open| is_open.set(open));
-    // Back hides this page, and a hidden dialog would still block the next one.
-    use_effect_with(show.clone(), |show| {
-        let show = show.clone();
-        let listener = EventListener::new(&gloo::utils::window(), "hashchange", move |_| show.emit(false));
-        move || drop(listener)
-    });
     html! {
         <div>
             { Button::text(label.clone(), show.reform(|()| true)).html() }

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use gloo::events::EventListener;
 use lab_charts::Table;
 use lab_lessons::SolutionCost;
 use lab_text::counted;
@@ -47,12 +46,6 @@ pub(super) fn Results(ResultsProps { marked }: &ResultsProps) -> Html {
         (use_state(Counts::default), use_state(|| None), use_state(Separator::default));
     let (current, opened) = (use_state_eq(|| (0, 0)), use_state_eq(|| None::<Position>));
     let saved = use_state(|| Ok(String::new()));
-    // Back hides this page, and a hidden dialog would still block the next one.
-    use_effect_with(opened.setter(), |opened| {
-        let opened = opened.clone();
-        let listener = EventListener::new(&gloo::utils::window(), "hashchange", move |_| opened.set(None));
-        move || drop(listener)
-    });
     let Some(marked) = marked else { return Html::default() };
     let rules = Rules { counts: *counts, solution_cost: *cost };
     let table = marked.class.table(rules);
