@@ -6,7 +6,7 @@ use lab_world::command::{ArrayKind, ArraySpec, LunSpec, TargetSpec};
 use lab_world::state::Lun;
 use lab_world::{Command, Refusal, World};
 
-use super::entries::{choices, host_choices, network_choices};
+use super::entries::{choices, host_choices, network_choices, none_to_choose};
 use super::rack::numeric_choice;
 use super::{Choice, Entries, Field, Step, Todo, Wizard};
 use crate::state::object::free_name;
@@ -114,7 +114,7 @@ pub(super) static LUN: Wizard = Wizard {
         steps
     },
     next: |world, entries, done| {
-        let (array, kind) = array_of(world, entries).ok_or_else(|| entries.invalid("array", "an array"))?;
+        let (array, kind) = array_of(world, entries).ok_or_else(|| none_to_choose("array", "array"))?;
         let name = entries.name("name");
         if done.is_empty() {
             let spec = LunSpec {
@@ -165,7 +165,7 @@ pub(super) static GRANT: Wizard = Wizard {
         ]
     },
     next: |world, entries, done| {
-        let (lun, unit) = lun_of(world, entries).ok_or_else(|| entries.invalid("lun", "a LUN"))?;
+        let (lun, unit) = lun_of(world, entries).ok_or_else(|| none_to_choose("lun", "LUN"))?;
         let ticked = entries.hosts();
         let new: Vec<HostId> = ticked.iter().copied().filter(|host| !unit.granted.contains(host)).collect();
         let old: Vec<HostId> = unit.granted.iter().copied().filter(|host| !ticked.contains(host)).collect();

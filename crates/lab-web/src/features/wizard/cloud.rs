@@ -5,7 +5,7 @@ use lab_units::{HostId, Name, NetworkId};
 use lab_world::cloud::CloudCommand;
 use lab_world::{Command, Refusal, World};
 
-use super::entries::{host_choices, network_choices};
+use super::entries::{host_choices, network_choices, none_to_choose};
 use super::{Choice, Entries, Field, Next, Step, Todo, Wizard};
 use crate::state::object::free_name;
 
@@ -224,7 +224,7 @@ fn set_up(_: &World, entries: &Entries, done: &[Command]) -> Next {
         .into_iter()
         .find(|it| it.name() == entries.text("version"))
         .unwrap_or(Version::Clustering);
-    let network = entries.number("network").ok_or_else(|| entries.invalid("network", "a network"))?;
+    let network = entries.number("network").ok_or_else(|| none_to_choose("network", "network"))?;
     let [zone, pod, cluster, store]: [Name; 4] =
         ["zone", "pod", "cluster", "store"].map(|it| entries.name(it));
     let mut plan = vec![

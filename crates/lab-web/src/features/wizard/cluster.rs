@@ -7,9 +7,10 @@ use lab_world::state::{Outcome, ValidationReport};
 use lab_world::{Command, Refusal, World};
 
 use super::arrays::{lun_choices, lun_of};
+use super::entries::none_to_choose;
 use super::quorum::QUORUM;
 use super::rack::{hosts_field, numeric_choice};
-use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard, address, report, role, upkeep};
+use super::{Entries, Field, Next, Problem, Step, Todo, Wizard, address, report, role, upkeep};
 use crate::state::object::free_name;
 
 /// The wizards that change an existing cluster.
@@ -223,7 +224,7 @@ pub(super) static FILE_SERVER: Wizard = Wizard {
         if !done.is_empty() {
             return Ok(Todo::Done);
         }
-        let (lun, _) = lun_of(world, entries).ok_or_else(|| entries.invalid("lun", "a disk"))?;
+        let (lun, _) = lun_of(world, entries).ok_or_else(|| none_to_choose("lun", "disk"))?;
         Ok(Todo::Do("name", Command::AddFileServer { lun, name: entries.name("name") }))
     },
     reports: false,
@@ -239,9 +240,14 @@ pub(super) static MIGRATION: Wizard = Wizard {
             cluster.is_some_and(|its| its.networks.contains_key(id))
                 && !crate::state::hardware::is_only_switch(world, *id)
         });
-        let networks: Vec<Choice> =
-            used.map(|(id, network)| numeric_choice(id, network.name.as_str())).collect();
         let now = cluster.map(|its| &its.migration_networks).filter(|ticked| !ticked.is_empty());
+        // The list gives the order of preference, so it begins with the present one.
+        let mut used: Vec<_> = used.collect();
+        used.sort_by_key(|(id, _)| {
+            now.and_then(|now| now.iter().position(|it| it == id)).unwrap_or(usize::MAX)
+        });
+        let networks =
+            used.into_iter().map(|(id, network)| numeric_choice(id, network.name.as_str())).collect();
         let now = now.map(|ticked| ticked.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join("\n"));
         let words = if world.is_converged() {
             "SMB uses all the fastest networks at once. Without SMB, the first one that works is used. None ticked: the cluster chooses."
@@ -287,7 +293,7 @@ fn rename(world: &World, entries: &Entries, done: &[Command]) -> Next {
     if !done.is_empty() {
         return Ok(Todo::Done);
     }
-    let (lun, _) = lun_of(world, entries).ok_or_else(|| entries.invalid("lun", "a disk"))?;
+    let (lun, _) = lun_of(world, entries).ok_or_else(|| none_to_choose("lun", "disk"))?;
     let name: Name = entries.name("name");
     Ok(Todo::Do("name", Command::RenameDisk { lun, name }))
 }

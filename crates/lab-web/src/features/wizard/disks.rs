@@ -5,10 +5,10 @@ use lab_units::{ArrayId, HostId, LunId, TargetId};
 use lab_world::command::ArrayKind;
 use lab_world::state::{Disk, Host};
 use lab_world::upkeep::Upkeep;
-use lab_world::{Command, Refusal, World};
+use lab_world::{Command, World};
 
 use super::arrays::about_array;
-use super::entries::{choices, host_choices};
+use super::entries::{choices, host_choices, none_to_choose};
 use super::rack::{hosts_field, numeric_choice};
 use super::{Choice, Entries, Field, Problem, Step, Todo, Wizard, missing_luns};
 
@@ -51,12 +51,8 @@ pub(super) static CONNECT: Wizard = Wizard {
         ]
     },
     next: |world, entries, done| {
-        let array =
-            entries.number("array").map(ArrayId).ok_or_else(|| entries.invalid("array", "an array"))?;
-        let hosts = entries.hosts();
-        if hosts.is_empty() {
-            return Err(Todo::Wrong("hosts", (&Refusal::NoHosts).into()));
-        }
+        let array = entries.number("array").map(ArrayId).ok_or_else(|| none_to_choose("array", "array"))?;
+        let hosts = entries.some_hosts()?;
         let targets = entries.numbers("targets").into_iter().map(TargetId);
         let pairs = hosts.iter().flat_map(|host| targets.clone().map(move |target| (*host, target)));
         let knows = |host: &HostId| world.hosts.get(*host).is_none_or(|its| its.portals.contains(&array));
@@ -135,7 +131,7 @@ pub(super) static DISK: Wizard = Wizard {
         ]
     },
     next: |world, entries, done| {
-        let (host, _) = host_of(world, entries).ok_or_else(|| entries.invalid("host", "a host"))?;
+        let (host, _) = host_of(world, entries).ok_or_else(|| none_to_choose("host", "host"))?;
         if let Some(lun) = unseen_lun(world, entries) {
             if let Some(problem) = missing_luns::obstacle(world, host, lun) {
                 return Err(Todo::Wrong("disk", problem));
@@ -145,7 +141,7 @@ pub(super) static DISK: Wizard = Wizard {
                 return Ok(Todo::Do("disk", rescan));
             }
         }
-        let (disk, seen) = disk_of(world, entries).ok_or_else(|| entries.invalid("disk", "a disk"))?;
+        let (disk, seen) = disk_of(world, entries).ok_or_else(|| none_to_choose("disk", "disk"))?;
         let letter = letter(entries)?;
         let lun = &world.luns[seen.lun];
         if done.iter().any(|command| matches!(command, Command::FormatVolume { .. } | Command::Upkeep(_))) {

@@ -104,6 +104,13 @@ impl Entries {
         self.numbers("hosts").into_iter().map(HostId).collect()
     }
 
+    /// The same, for a wizard that needs at least one.
+    pub(crate) fn some_hosts(&self) -> Result<Vec<HostId>, Todo> {
+        Some(self.hosts())
+            .filter(|it| !it.is_empty())
+            .ok_or_else(|| Todo::Wrong("hosts", (&lab_world::Refusal::NoHosts).into()))
+    }
+
     /// Parses a size such as `500GB`.
     pub(crate) fn size(&self, name: &'static str) -> Result<Bytes, Todo> {
         parse_bytes(self.text(name)).ok_or_else(|| self.invalid(name, "a size such as 500GB"))
@@ -121,8 +128,17 @@ impl Entries {
 
     /// The words are those of the console for a parameter that cannot be converted.
     pub(crate) fn invalid(&self, name: &'static str, wanted: &str) -> Todo {
-        Todo::Wrong(name, Problem::new(format!("'{}' is not {wanted}.", self.text(name).trim()), ""))
+        let words = match self.text(name).trim() {
+            "" => format!("Enter {wanted}."),
+            text => format!("'{text}' is not {wanted}."),
+        };
+        Todo::Wrong(name, Problem::new(words, ""))
     }
+}
+
+/// For a list without options.
+pub(super) fn none_to_choose(field: &'static str, what: &str) -> Todo {
+    Todo::Wrong(field, Problem::new(format!("There is no {what} to choose."), "Add one first."))
 }
 
 /// Objects as choices: number and name.

@@ -192,7 +192,7 @@ impl Wizard {
     }
 
     /// Why the wizard cannot succeed with any entries: the cluster's version lacks its subject, a required
-    /// choice has no options, or its first command needs a cluster.
+    /// choice has no options, or its first command needs a cluster or a cloud.
     pub(crate) fn obstacle(&self, session: &Session) -> Option<Problem> {
         let world = session.world();
         if let Some(era) = wizards::version_without(self.name, world) {
@@ -205,7 +205,9 @@ impl Wizard {
         match self.todo(world, &entries, &[]) {
             Todo::Do(_, command) => {
                 let refusal = session.admit(&command).err()?;
-                matches!(refusal, Refusal::NoCluster | Refusal::NoHosts).then(|| Problem::from(&refusal))
+                [Refusal::NoCluster, Refusal::NoHosts, lab_cloud::Denial::NoServer.into()]
+                    .contains(&refusal)
+                    .then(|| Problem::from(&refusal))
             }
             Todo::Wrong(name, problem) => {
                 let field = steps.iter().flat_map(|step| &step.fields).find(|field| field.name == name);

@@ -6,8 +6,8 @@ use lab_world::command::{Edition, HbaSpec, HostSpec, NetworkSpec, NicSpec, ZoneM
 use lab_world::state::Host;
 use lab_world::{Command, World};
 
-use super::entries::{host_choices, network_choices, switch_choices};
-use super::{Choice, Entries, Field, Next, Step, Todo, Wizard};
+use super::entries::{host_choices, network_choices, none_to_choose, switch_choices};
+use super::{Choice, Entries, Field, Step, Todo, Wizard};
 use crate::state::hardware::members_on;
 use crate::state::object::free_name;
 
@@ -23,7 +23,9 @@ pub(super) static NETWORK: Wizard = Wizard {
         let names = || world.networks.values().map(|network| &network.name);
         let usual = USUAL.into_iter().find(|name| names().all(|other| !other.is(name)));
         let name = usual.map_or_else(|| free_name("Network", names()), str::to_owned);
-        let subnet = format!("10.0.{}.0/24", world.networks.len() + 1);
+        let mut subnets = (world.networks.len() + 1..).map(|third| format!("10.0.{third}.0/24"));
+        let subnet =
+            subnets.find(|it| world.networks.values().all(|other| !other.subnet.is(it))).unwrap_or_default();
         let adapters = Field::many("hosts", "Hosts with an adapter on it", host_choices(world), None);
         vec![
             Step::new(
@@ -175,8 +177,8 @@ pub(super) static NIC: Wizard = Wizard {
         if !done.is_empty() {
             return Ok(Todo::Done);
         }
-        let host = entries.number("host").ok_or_else(|| entries.invalid("host", "a host"))?;
-        let network = entries.number("network").ok_or_else(|| entries.invalid("network", "a network"))?;
+        let host = entries.number("host").ok_or_else(|| none_to_choose("host", "host"))?;
+        let network = entries.number("network").ok_or_else(|| none_to_choose("network", "network"))?;
         let spec = NicSpec {
             host: HostId(host),
             network: NetworkId(network),
@@ -231,6 +233,7 @@ pub(super) static ZONE: Wizard = Wizard {
     verb: "Make zone",
     steps: |world, entries| {
         let fabric = entries.number("fabric").map(NetworkId);
+        let zones = world.networks.values().flat_map(|network| network.fabric.iter().flatten());
         let adapters = world.nics.iter().filter(|(_, nic)| Some(nic.network) == fabric);
         let adapters = adapters
             .map(|(id, nic)| numeric_choice(id, format!("{} of {}", nic.name, world.host_name(nic.host))));
@@ -248,7 +251,7 @@ pub(super) static ZONE: Wizard = Wizard {
                         network_choices(world, true),
                         entries.subject_id("net"),
                     ),
-                    Field::text("name", "Name", "Zone1"),
+                    Field::text("name", "Name", free_name("Zone", zones.map(|zone| &zone.name))),
                 ],
             ),
             Step::new(
@@ -265,7 +268,7 @@ pub(super) static ZONE: Wizard = Wizard {
         if !done.is_empty() {
             return Ok(Todo::Done);
         }
-        let fabric = entries.number("fabric").ok_or_else(|| entries.invalid("fabric", "a fabric"))?;
+        let fabric = entries.number("fabric").ok_or_else(|| none_to_choose("fabric", "fabric"))?;
         let members = ZoneMembers {
             ports: entries.numbers("ports").into_iter().map(NicId).collect(),
             guests: Vec::new(),
@@ -303,17 +306,4 @@ pub(super) fn hosts_field(world: &World, entries: &Entries, label: &'static str)
 /// An option with a numeric value.
 pub(crate) fn numeric_choice(value: impl Into<u32>, label: impl Into<String>) -> Choice {
     (value.into().to_string(), label.into())
-}
-
-/// `Next` for a list of commands, one for each ticked host.
-pub(super) fn for_each_host(
-    entries: &Entries,
-    done: &[Command],
-    command: impl Fn(HostId) -> Command,
-) -> Next {
-    let hosts = entries.hosts();
-    if hosts.is_empty() {
-        return Err(Todo::Wrong("hosts", (&lab_world::Refusal::NoHosts).into()));
-    }
-    Ok(hosts.get(done.len()).map_or(Todo::Done, |host| Todo::Do("hosts", command(*host))))
 }

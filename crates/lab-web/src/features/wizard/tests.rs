@@ -476,3 +476,33 @@ fn the_s2d_wizards_say_what_each_design_survives_and_build_it() {
         assert!(problem_text(&session, "volume", &[("size", "900TB")]).is_some());
     }
 }
+
+#[test]
+fn a_wizard_names_what_the_rack_lacks() {
+    let obstacle = |wizard: &Wizard| wizard.obstacle(&empty()).map(|it| it.sentence());
+    assert!(ALL.into_iter().filter_map(obstacle).all(|words| !words.contains("''")));
+    assert_eq!(
+        named("lun").and_then(obstacle).as_deref(),
+        Some("There is no array to choose. Add one first.")
+    );
+    assert!(named("cloud-offering").and_then(obstacle).is_some());
+    let blank = problem_text(&empty(), "host", &[("memory", " ")]);
+    assert_eq!(blank, Some(("memory", "Enter a size such as 500GB.".into())));
+}
+
+#[test]
+fn a_new_network_is_offered_a_free_subnet() {
+    let mut session = empty();
+    play(&mut session, "network", None, &[("subnet", "10.0.2.0/24")]);
+    play(&mut session, "network", None, &[]);
+    assert!(session.world().networks.values().any(|it| it.subnet.is("10.0.3.0/24")));
+}
+
+#[test]
+fn the_networks_for_live_migration_are_listed_in_their_order_of_preference() {
+    let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2022), seed: 1 });
+    play(&mut session, "migration", None, &[("networks", "2\n0")]);
+    let (steps, _) = apply_defaults(&super::cluster::MIGRATION, session.world(), &Entries::default());
+    let FieldKind::Many(choices) = &steps[0].fields[0].kind else { panic!("it is a list of boxes") };
+    assert_eq!([&choices[0].0, &choices[1].0], ["2", "0"]);
+}

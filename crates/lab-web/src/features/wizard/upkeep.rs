@@ -5,7 +5,7 @@ use lab_units::{HostId, LunId, WindowsVersion};
 use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal, World};
 
-use super::entries::choices;
+use super::entries::{choices, none_to_choose};
 use super::rack::numeric_choice;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
 use crate::state::view_model::{BALANCER_LEVELS, BALANCER_MODES};
@@ -113,9 +113,7 @@ fn enlarge_steps(world: &World, entries: &Entries) -> Vec<Step> {
 }
 
 fn enlarge_next(_: &World, entries: &Entries, done: &[Command]) -> Next {
-    let lun = entries
-        .number("lun")
-        .ok_or_else(|| Todo::Wrong("lun", Problem::new("There is no LUN.", "Create one first.")))?;
+    let lun = entries.number("lun").ok_or_else(|| none_to_choose("lun", "LUN"))?;
     let command = Command::Upkeep(Upkeep::ExtendLun(LunId(lun), entries.size("size")?));
     Ok(if done.is_empty() { Todo::Do("size", command) } else { Todo::Done })
 }

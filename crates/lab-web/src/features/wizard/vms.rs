@@ -6,11 +6,11 @@ use lab_world::command::{Feature, SwitchKind, SwitchSpec, VmAction, VmSpec};
 use lab_world::converged::{ExternalSwitch, NetworkEdit};
 use lab_world::state::{Host, InstanceState, Power, Vm};
 use lab_world::upkeep::Upkeep;
-use lab_world::{Command, Refusal, World};
+use lab_world::{Command, World};
 
 use super::disks::disk_words;
-use super::entries::{choices, host_choices, switch_choices};
-use super::rack::{for_each_host, hosts_field, numeric_choice};
+use super::entries::{choices, host_choices, none_to_choose, switch_choices};
+use super::rack::{hosts_field, numeric_choice};
 use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
 use crate::state::object::free_name;
 
@@ -44,7 +44,7 @@ pub(super) static FEATURES: Wizard = Wizard {
         ]
     },
     next: |world, entries, done| {
-        let hosts = entries.hosts();
+        let hosts = entries.some_hosts()?;
         let wanted = || {
             FEATURE_FIELDS.into_iter().filter(|(name, ..)| entries.is(name)).map(|(_, feature, ..)| feature)
         };
@@ -54,9 +54,6 @@ pub(super) static FEATURES: Wizard = Wizard {
         let mut missing = pairs.clone().flat_map(|(id, host)| {
             wanted().filter(move |feature| lacks(host, *feature)).map(move |feature| (id, feature))
         });
-        if hosts.is_empty() {
-            return Err(Todo::Wrong("hosts", (&Refusal::NoHosts).into()));
-        }
         if let Some((host, feature)) = missing.next() {
             return Ok(Todo::Do("hosts", Command::InstallFeature { host, feature }));
         }
@@ -102,10 +99,7 @@ pub(super) static SWITCH: Wizard = Wizard {
         )]
     },
     next: |world, entries, done| {
-        let hosts = entries.hosts();
-        let Some(host) = hosts.get(done.len()).copied() else {
-            return for_each_host(entries, done, Command::Rescan);
-        };
+        let Some(&host) = entries.some_hosts()?.get(done.len()) else { return Ok(Todo::Done) };
         let kind = match entries.text("kind") {
             "internal" => SwitchKind::Internal,
             "private" => SwitchKind::Private,
@@ -157,11 +151,9 @@ pub(super) static FOLDERS: Wizard = Wizard {
         )]
     },
     next: |_, entries, done| {
-        for_each_host(entries, done, |host| Command::SetVmDefaults {
-            host,
-            vm_path: Some(entries.name("vm_path")),
-            vhd_path: Some(entries.name("vhd_path")),
-        })
+        let Some(&host) = entries.some_hosts()?.get(done.len()) else { return Ok(Todo::Done) };
+        let [vm_path, vhd_path] = ["vm_path", "vhd_path"].map(|field| Some(entries.name(field)));
+        Ok(Todo::Do("hosts", Command::SetVmDefaults { host, vm_path, vhd_path }))
     },
     reports: false,
 };
@@ -220,7 +212,7 @@ pub(super) static VM: Wizard = Wizard {
     next: |world, entries, done| {
         let name = entries.name("name");
         if done.is_empty() {
-            let host = entries.number("host").ok_or_else(|| entries.invalid("host", "a host"))?;
+            let host = entries.number("host").ok_or_else(|| none_to_choose("host", "host"))?;
             let vhd = if entries.is("vhd") { Some(entries.size("size")?) } else { None };
             let spec = VmSpec {
                 host: HostId(host),
@@ -273,7 +265,7 @@ pub(super) static ROLE: Wizard = Wizard {
         )]
     },
     next: |world, entries, done| {
-        let id = entries.number("vm").map(VmId).ok_or_else(|| entries.invalid("vm", "a virtual machine"))?;
+        let id = entries.number("vm").map(VmId).ok_or_else(|| none_to_choose("vm", "virtual machine"))?;
         let Some(vm) = world.vms.get(id) else { return Ok(Todo::Done) };
         if done.is_empty() {
             return Ok(Todo::Do("vm", Command::AddVmRole(id)));
@@ -361,8 +353,8 @@ pub(super) static ATTACH: Wizard = Wizard {
         if !done.is_empty() {
             return Ok(Todo::Done);
         }
-        let vm = entries.number("vm").map(VmId).ok_or_else(|| entries.invalid("vm", "a virtual machine"))?;
-        let disk = entries.number("disk").ok_or_else(|| entries.invalid("disk", "a disk"))?;
+        let vm = entries.number("vm").map(VmId).ok_or_else(|| none_to_choose("vm", "virtual machine"))?;
+        let disk = entries.number("disk").ok_or_else(|| none_to_choose("disk", "disk"))?;
         let ide = entries.text("controller") == "IDE";
         Ok(Todo::Do("disk", Command::AddPassThrough { vm, disk, ide }))
     },

@@ -9,7 +9,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Stored};
 use lab_world::{Command, World};
 
-use super::{Entries, Field, Forecast, Step, Todo, Wizard, chosen_hosts, is_none, layout, until_same};
+use super::{Entries, Field, Forecast, Step, Todo, Wizard, is_none, layout, until_same};
 use crate::features::wizard::entries::host_choices;
 
 const CATEGORY: SmbCategory = SmbCategory::LiveMigration;
@@ -70,7 +70,7 @@ fn effect(world: &World, entries: &Entries) -> String {
 
 /// The next setting that a chosen host lacks.
 pub(super) fn next(world: &World, entries: &Entries) -> Result<Option<Todo>, Todo> {
-    let (hosts, limit, is_smb) = (chosen_hosts(entries)?, limit(entries)?, entries.is("smb"));
+    let (hosts, limit, is_smb) = (entries.some_hosts()?, limit(entries)?, entries.is("smb"));
     Ok(hosts.into_iter().find_map(|host| {
         if (world.hosts.get(host)?.transport == Transport::Smb) != is_smb {
             let transport = if is_smb { Transport::Smb } else { Transport::Compression };

@@ -13,7 +13,7 @@ use lab_units::HostId;
 use lab_world::converged::{Layout, NetworkEdit};
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::Edit;
-use lab_world::{Command, Refusal, World};
+use lab_world::{Command, World};
 
 pub(super) use self::adapter::ADAPTER;
 pub(crate) use self::forecast::Forecast;
@@ -63,7 +63,7 @@ fn next(world: &World, entries: &Entries, done: &[Command]) -> Next {
             "Add a host first.",
         ));
     }
-    let hosts = chosen_hosts(entries)?;
+    let hosts = entries.some_hosts()?;
     if let Some(todo) = members::next(world, entries)? {
         return Ok(todo);
     }
@@ -97,12 +97,6 @@ fn next_of_layout(
 pub(super) fn teamed_host(command: &Command) -> Option<HostId> {
     let Command::Upkeep(Upkeep::Edit(Edit::Network(edit))) = command.inner() else { return None };
     edit.host().filter(|_| matches!(**edit, NetworkEdit::AddSwitch(_)))
-}
-
-fn chosen_hosts(entries: &Entries) -> Result<Vec<HostId>, Todo> {
-    Some(entries.hosts())
-        .filter(|it| !it.is_empty())
-        .ok_or_else(|| Todo::Wrong("hosts", (&Refusal::NoHosts).into()))
 }
 
 fn wrong(field: &'static str, fact: impl Into<String>, remedy: &str) -> Todo {
