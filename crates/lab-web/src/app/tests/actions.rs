@@ -170,3 +170,12 @@ fn nothing_is_offered_for_what_undo_took_away() {
         assert!(crate::features::details::model::details(&session, object).is_none(), "{object:?}");
     }
 }
+
+#[test]
+fn the_fix_for_a_running_vm_shuts_it_down_and_does_not_save_it() {
+    let vm = VmId(0);
+    let shut_down = Command::Vm { vm, action: lab_world::command::VmAction::ShutDown };
+    let refusal = Refusal::VmNotOff("SQL1".into());
+    let found = fix(two_nodes().world(), &refusal, &shut_down, ObjectRef::Vm(vm));
+    assert!(matches!(found, Some(Fix::Do(action)) if action.command == shut_down));
+}

@@ -1,7 +1,7 @@
 //! Buttons that remove the cause of a refusal.
 
 use lab_cluster::{Order, StartMode};
-use lab_units::{HostId, LunId, VmId};
+use lab_units::{HostId, LunId};
 use lab_world::command::VmAction;
 use lab_world::{Command, Refusal, World};
 
@@ -37,7 +37,11 @@ fn action(world: &World, refusal: &Refusal, command: &Command, object: ObjectRef
         ));
     }
     if let Refusal::VmNotOff(name) = refusal {
-        return Some(safe_action(format!("Shut {name} down"), shut_down(world, vm?)));
+        // Taking its role offline would only save it.
+        return Some(safe_action(
+            format!("Shut {name} down"),
+            Command::Vm { vm: vm?, action: VmAction::ShutDown },
+        ));
     }
     if let Refusal::VmHasLocalMedia(name) = refusal {
         return Some(safe_action(
@@ -61,13 +65,6 @@ fn action(world: &World, refusal: &Refusal, command: &Command, object: ObjectRef
     let Refusal::HostNotRunning(name) = refusal else { return None };
     let host = host_named(world, name.as_str())?;
     Some(safe_action(format!("Switch {name} on"), Command::PowerOn(vec![host])))
-}
-
-fn shut_down(world: &World, vm: VmId) -> Command {
-    match world.vms.get(vm).and_then(|guest| guest.group) {
-        Some(group) => Command::Cluster(Order::Offline(group)),
-        None => Command::Vm { vm, action: VmAction::ShutDown },
-    }
 }
 
 fn lun_of(command: &Command) -> Option<LunId> {

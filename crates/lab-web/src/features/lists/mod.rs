@@ -97,7 +97,7 @@ fn rows(world: &World, nodes: bool) -> Vec<Row> {
     all.iter().map(row).collect()
 }
 
-/// Filters the rows and sorts them by a column, in natural order.
+/// Filters the rows and sorts them by a column, in natural order. Priorities go from high to low.
 fn filter_and_sort(mut rows: Vec<Row>, words: &str, column: usize) -> Vec<Row> {
     let words: Vec<String> = words.split_whitespace().map(str::to_lowercase).collect();
     rows.retain(|row| {
@@ -110,17 +110,18 @@ fn filter_and_sort(mut rows: Vec<Row>, words: &str, column: usize) -> Vec<Row> {
             1 => row.state.1,
             other => row.more[other - 2].as_str(),
         };
-        (natural_sort_key(first), natural_sort_key(&row.name))
+        let priority = [3_000, 2_000, 1_000, 0].iter().position(|it| roles::priority_word(*it) == first);
+        (priority, natural_sort_key(first), natural_sort_key(&row.name))
     });
     rows
 }
 
-/// `VM12` comes after `VM9`.
-fn natural_sort_key(name: &str) -> (String, u64, String) {
-    let digits = name.find(|letter: char| letter.is_ascii_digit()).unwrap_or(name.len());
-    let (before, rest) = name.split_at(digits);
-    let end = rest.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(rest.len());
-    (before.to_lowercase(), rest[..end].parse().unwrap_or(0), rest[end..].to_lowercase())
+/// `VM12` comes after `VM9`, and `S1-VM12` after `S1-VM9`.
+fn natural_sort_key(name: &str) -> Vec<(usize, Vec<u8>)> {
+    let runs = name.as_bytes().chunk_by(|a, b| a.is_ascii_digit() == b.is_ascii_digit());
+    // Of two numbers, the one with more digits is the larger.
+    runs.map(|run| (if run[0].is_ascii_digit() { run.len() } else { usize::MAX }, run.to_ascii_lowercase()))
+        .collect()
 }
 
 #[component]
@@ -238,6 +239,19 @@ mod tests {
     fn names_are_in_the_order_of_their_numbers() {
         assert_eq!(names("", 0)[8..11], ["VM9", "VM10", "VM11"]);
         assert_eq!(names("", 2)[..2], ["VM1", "VM17"], "all of N1 first");
+    }
+
+    #[test]
+    fn priorities_go_from_high_to_low_and_every_number_in_a_name_counts() {
+        let row = |(name, priority): (&str, &str)| Row {
+            object: ObjectRef::FIRST_CLUSTER,
+            name: name.into(),
+            state: (Mark::Ok, ""),
+            more: [String::new(), priority.into()],
+        };
+        let rows = [("A", "Low"), ("S1-VM10", "Medium"), ("S1-VM2", "Medium"), ("Z", "High")].map(row);
+        let sorted: Vec<_> = filter_and_sort(rows.into(), "", 3).into_iter().map(|row| row.name).collect();
+        assert_eq!(sorted, ["Z", "S1-VM2", "S1-VM10", "A"]);
     }
 
     #[test]

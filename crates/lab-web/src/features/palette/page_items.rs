@@ -7,12 +7,13 @@ use lab_view::text::clock;
 use super::items::{Effect, MenuItem};
 use crate::platform::pump::{SPEEDS, speed_text};
 use crate::state::lab::Lab;
+use crate::state::page::{NOTHING_TO_REDO, NOTHING_TO_UNDO};
 use crate::state::ui::{PauseOn, SIZES, Theme};
 use crate::state::{panels, shortcuts};
 use crate::widget::button::Reason;
 
 /// The presets: label and URL fragment.
-const WORLDS: [(&str, &str); 14] = [
+const WORLDS: [(&str, &str); 15] = [
     ("Open: watch a VM move", "watch"),
     ("Open: an empty rack to build in", "build"),
     ("Open: a healthy cluster to break", "break"),
@@ -22,6 +23,7 @@ const WORLDS: [(&str, &str); 14] = [
     ("Open: a guest cluster to break", "guests"),
     ("Open: host HA, guest cluster and load balancing compared", "designs"),
     ("Open: Storage Spaces Direct (S2D) on three nodes", "s2d"),
+    ("Open: CloudStack on Hyper-V", "cloud"),
     ("Open: 16 hosts, 64 LUNs, 200 VMs", "hosts-16"),
     ("Open: 64 hosts, 64 LUNs, 8,000 VMs", "hosts-64"),
     ("Your cluster: import its files and logs", "import"),
@@ -34,20 +36,15 @@ pub(super) fn page_items(lab: &Lab) -> Vec<MenuItem> {
     let keys = shortcuts::ALL.iter().filter(|(_, action, _)| *action != shortcuts::Shortcut::Palette).map(
         |(key, action, words)| {
             let words = if *action == shortcuts::Shortcut::Help { "Help: keys and glossary" } else { words };
-            let nothing = match action {
-                shortcuts::Shortcut::Undo => lab.session.to_undo().is_none(),
-                shortcuts::Shortcut::Redo => lab.session.to_redo().is_none(),
-                shortcuts::Shortcut::RunPause
-                | shortcuts::Shortcut::Step
-                | shortcuts::Shortcut::StepBack
-                | shortcuts::Shortcut::Slower
-                | shortcuts::Shortcut::Faster
-                | shortcuts::Shortcut::NextEvent
-                | shortcuts::Shortcut::Present
-                | shortcuts::Shortcut::Help
-                | shortcuts::Shortcut::Palette => false,
+            let refused = match action {
+                shortcuts::Shortcut::Undo if lab.session.to_undo().is_none() => {
+                    Some(refusal(NOTHING_TO_UNDO))
+                }
+                shortcuts::Shortcut::Redo if lab.session.to_redo().is_none() => {
+                    Some(refusal(NOTHING_TO_REDO))
+                }
+                _ => None,
             };
-            let refused = nothing.then(|| refusal("There is nothing to undo or redo."));
             MenuItem { refused, ..MenuItem::new(words, shortcuts::key_label(key), Effect::Key(*action)) }
         },
     );
@@ -96,7 +93,8 @@ fn settings() -> Vec<MenuItem> {
     let speeds =
         SPEEDS.iter().map(|it| MenuItem::new(format!("Speed: {}", speed_text(*it)), "", Effect::Speed(*it)));
     let folds = SIZES.iter().map(|(part, _)| {
-        MenuItem::new(format!("Show or hide: {}", part.name()), "part of the page", Effect::Fold(*part))
+        let name = if *part == crate::state::ui::Part::Side { "details" } else { part.name() };
+        MenuItem::new(format!("Show or hide: {name}"), "part of the page", Effect::Fold(*part))
     });
     let pauses = PauseOn::ALL.iter().map(|it| {
         MenuItem::new(format!("Time stops by itself {}", it.words()), "setting", Effect::Pause(*it))

@@ -116,10 +116,12 @@ fn by_voter(world: &World, shown: &Matrix, most_bits: usize) -> (Vec<HeadRow>, V
 fn by_count(shown: &Matrix, most_columns: usize) -> (Vec<HeadRow>, Vec<GridRow>) {
     let counts = shown.nodes.len() as usize + 1;
     let columns = counts.min(most_columns + 1);
+    // In a table that wraps, a column adds to the first number of its row.
+    let sign = if counts > columns { "+" } else { "" };
     let head = HeadRow {
         name: "Nodes lost".into(),
         edges: (0..columns)
-            .map(|count| Edge { name: count.to_string().into(), lost: None, span: 1 })
+            .map(|count| Edge { name: format!("{sign}{count}").into(), lost: None, span: 1 })
             .collect(),
         left: Vec::new(),
         left_rows: 1,
@@ -131,8 +133,12 @@ fn by_count(shown: &Matrix, most_columns: usize) -> (Vec<HeadRow>, Vec<GridRow>)
             (true, false) => "witness up",
             (true, true) => "witness lost",
         };
-        let label = if counts > columns { format!("{first} and more, {state}") } else { state.to_owned() };
         let places = first..(first + columns).min(counts);
+        let label = match places.end - 1 {
+            _ if counts <= columns => state.to_owned(),
+            last if last == first => format!("{first}, {state}"),
+            last => format!("{first} to {last}, {state}"),
+        };
         GridRow {
             edges: Vec::new(),
             label: Some(label.into()),

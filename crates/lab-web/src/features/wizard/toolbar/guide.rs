@@ -50,7 +50,7 @@ enum Hint {
 
 /// The step after the last wizard; `None` unless the lab began as an empty rack.
 pub(super) fn current_guidance(lab: &Lab) -> Option<Guidance> {
-    if lab.session.start().preset != Preset::Empty || lab.lesson.is_some() {
+    if lab.session.start().preset != Preset::Empty || !super::is_guided(lab) {
         return None;
     }
     let world = lab.session.world();

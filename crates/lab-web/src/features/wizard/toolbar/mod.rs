@@ -13,6 +13,7 @@ use yew::prelude::*;
 use self::guide::Tip;
 use crate::state::lab::{Lab, use_lab, use_lab_cached};
 use crate::state::object::{ObjectRef, use_selected};
+use crate::state::route::Route;
 use crate::state::store::{Store, use_store};
 use crate::state::ui::{Dialog, UiState};
 use crate::state::wizards;
@@ -92,9 +93,14 @@ fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
     ]
 }
 
+/// A lesson has its own steps, and an imported cluster is complete as it is.
+fn is_guided(lab: &Lab) -> bool {
+    lab.lesson.is_none() && lab.route != Route::Imported
+}
+
 /// The number of finished steps, and all titles; `None` unless the lab began as an empty rack.
 fn checklist(lab: &Lab, (): &()) -> Option<(usize, Vec<&'static str>)> {
-    let begun_empty = lab.session.start().preset == Preset::Empty && lab.lesson.is_none();
+    let begun_empty = lab.session.start().preset == Preset::Empty && is_guided(lab);
     let steps = steps(lab.session.world());
     let done = steps.iter().position(|(is_next, ..)| *is_next).unwrap_or(steps.len());
     let titles =
@@ -125,7 +131,7 @@ fn wizard_subject(world: &World, name: &str, selected: Option<ObjectRef>) -> Opt
 /// The next step, with its progress if it must be repeated.
 fn step(lab: &Lab, (): &()) -> Option<(&'static str, String)> {
     let world = lab.session.world();
-    let (name, why) = next_step(world).filter(|_| lab.lesson.is_none())?;
+    let (name, why) = next_step(world).filter(|_| is_guided(lab))?;
     if name == "array" && matches!(lab.session.start().preset, Preset::Spaces { .. }) {
         return Some(("s2d", "Give the nodes drives, and make one pool of them.".to_owned()));
     }
@@ -204,7 +210,12 @@ fn primary(ui: &Store<UiState>, request: crate::state::wizards::WizardRequest) -
 mod tests {
     use super::*;
     use crate::features::wizard::tests::{empty, play};
-    use crate::state::route::Route;
+
+    #[test]
+    fn an_imported_cluster_gets_no_steps_of_a_build() {
+        let lab = Lab::with_session(empty(), &Route::Imported);
+        assert_eq!((checklist(&lab, &()), step(&lab, &())), (None, None));
+    }
 
     #[test]
     fn the_bar_leads_from_an_empty_rack_to_a_machine() {
