@@ -118,7 +118,7 @@ fn panels_are_moved_put_away_and_remembered_and_come_back() {
     in_browser(|tab| {
         broken(tab);
         tab.find("button", "Arrange the page").click();
-        let where_ = tab.find("combobox", "Where Events stands");
+        let where_ = tab.find("combobox", "Place of Events");
         tab.script(
             "const s = arguments[0]; s.value = 'centre'; s.dispatchEvent(new Event('change', { bubbles: true }))",
             &[where_.as_argument()],
@@ -242,7 +242,7 @@ fn a_list_follows_the_page_after_the_user_has_chosen_in_it() {
     in_browser(|tab| {
         broken(tab);
         tab.find("button", "Arrange the page").click();
-        let list = tab.find("combobox", "Where Events stands").as_argument();
+        let list = tab.find("combobox", "Place of Events").as_argument();
         let choose = "for (const place of ['centre', 'dock', 'away']) { arguments[0].value = place; \
                       arguments[0].dispatchEvent(new Event('change', { bubbles: true })); await new Promise(requestAnimationFrame) }";
         tab.script(choose, std::slice::from_ref(&list));

@@ -49,7 +49,7 @@ fn a_cell_of_the_matrix_is_looked_at_played_and_taken_back() {
         assert_eq!(tab.focused().name(), "Play the loss of N3: alive");
         tab.press(&[Key::Enter]);
         tab.wait_until("the loss was played", |tab| {
-            tab.text().contains("Played: N3 lost: the cluster lives.")
+            tab.text().contains("Played: N3 lost: the cluster survives.")
         });
         assert!(tab.text().contains("Stop-LabHost N3 -TurnOff"), "the console has its line");
         tab.screenshot("quorum-played");

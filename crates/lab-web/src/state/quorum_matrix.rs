@@ -162,7 +162,7 @@ impl Lab {
         let commands = self.played().map_or(0, |played| played.commands.len());
         for _ in 0..commands {
             if let Some(entry) = self.session.undo() {
-                self.note_command("Taken back", &entry.command);
+                self.note_command("Undone", &entry.command);
             }
         }
         if commands > 0 {
@@ -241,7 +241,7 @@ mod tests {
         let now = lab.matrix_now(ClusterId::FIRST);
         assert!(now.is_stale && now.played.is_some() && !now.is_due(false), "it stays in sight");
         lab.undo_played_run();
-        let taken = console_lines(&lab).iter().filter(|line| line.starts_with("Taken back: ")).count();
+        let taken = console_lines(&lab).iter().filter(|line| line.starts_with("Undone: ")).count();
         assert_eq!(taken, 2, "the console says that its lines no longer count");
         assert_eq!(lab.session.digest(), before);
         assert!(!lab.matrix_now(ClusterId::FIRST).is_stale);

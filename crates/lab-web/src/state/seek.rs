@@ -249,14 +249,14 @@ impl Lab {
         let mut session = self.session.clone();
         let entry = session.begin_undo()?;
         let goal = entry.time;
-        Some(seek_with_note("Undoing the last command", session, goal, "Taken back", entry))
+        Some(seek_with_note("Undoing the last command", session, goal, "Undone", entry))
     }
 
     /// Redoes the last undone command and logs a note; `None` if there is none.
     pub fn redo(&self) -> Option<Seek> {
         let mut session = self.session.clone();
         let (entry, goal) = session.begin_redo()?;
-        Some(seek_with_note("Redoing the command", session, goal, "Given again", entry))
+        Some(seek_with_note("Redoing the command", session, goal, "Redone", entry))
     }
 }
 
@@ -326,7 +326,7 @@ mod tests {
         assert_eq!(lab.console.lines().len(), lines, "it has not arrived");
         in_slices(seek, &mut lab);
         let note = lab.console.lines().last().map(|line| line.text.to_string());
-        assert_eq!(note.as_deref(), Some("Taken back: Start-LabHost HV2. Time is paused."));
+        assert_eq!(note.as_deref(), Some("Undone: Start-LabHost HV2. Time is paused."));
         let seek = lab.redo().expect("one was taken back");
         in_slices(seek, &mut lab);
         assert_eq!(lab.session.digest(), before);

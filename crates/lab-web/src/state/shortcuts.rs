@@ -32,7 +32,7 @@ pub const ALL: &[(&str, Shortcut, &str)] = &[
     ("p", Shortcut::Present, "Present on a projector, or stop"),
     ("Ctrl+z", Shortcut::Undo, "Undo the last command"),
     ("Ctrl+y", Shortcut::Redo, "Redo"),
-    ("Ctrl+k", Shortcut::Palette, "Find any command or thing"),
+    ("Ctrl+k", Shortcut::Palette, "Find any command or object"),
     ("?", Shortcut::Help, "This list"),
 ];
 

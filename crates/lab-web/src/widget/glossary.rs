@@ -101,10 +101,10 @@ pub(crate) fn of_property(name: &str) -> Option<&'static str> {
             "The VLANs that its port on the physical switch carries. Untagged frames always pass."
         }
         "Member" => "The physical adapter of the team on which it receives now.",
-        "Weight" => "Its part of a full port is its weight divided by the weights of all that send there.",
+        "Weight" => "Its share of a saturated port is its weight divided by the sum of all senders' weights.",
         "Default flow" => "All adapters without a minimum of their own, which are usually the VMs.",
         "Pool" => "The capacity of the array.",
-        "Taken" => "How much of the pool is in use or reserved.",
+        "Allocated" => "How much of the pool is in use or reserved.",
         "LUNs" => "Disks that the array presents to hosts.",
         "Use" => "What the cluster does with the disk.",
         "Used for" => "The traffic that this network carries.",

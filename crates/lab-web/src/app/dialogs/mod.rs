@@ -64,7 +64,7 @@ fn appearance(dialog: &Dialog) -> (&'static str, &'static str, Option<(i32, i32)
         Dialog::Help => ("Help", "", None),
         Dialog::Share(..) => ("Share this run", "", None),
         Dialog::Why(_) => ("Why?", "", None),
-        Dialog::Palette => ("Find a command or a thing", "palette", None),
+        Dialog::Palette => ("Find a command or an object", "palette", None),
         Dialog::Menu(_, at) => ("Available actions", "menu", Some(*at)),
         Dialog::Export => ("Save this run", "", None),
         Dialog::File(..) => ("Copy the file", "", None),

@@ -22,7 +22,7 @@ use crate::widget::chart::Chart;
 use crate::widget::term::term;
 use crate::widget::windowed::{ROW_PX, Windowed};
 
-const COLUMNS: &[&str] = &["VM", "To what", "Available", "Lost"];
+const COLUMNS: &[&str] = &["VM", "Causes", "Available", "Lost"];
 /// Width of a strip in its own units; it is stretched to the column.
 const WIDTH: u64 = 1_000;
 /// The minimum width, which keeps short outages visible.

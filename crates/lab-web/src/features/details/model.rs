@@ -248,7 +248,7 @@ fn of_array(world: &World, id: ArrayId) -> Details {
     let luns = Links::new("Disks", luns);
     let properties = vec![
         ("Pool", size(array.pool)),
-        ("Taken", size(world.allocated(id))),
+        ("Allocated", size(world.allocated(id))),
         ("LUNs", luns.rows.len().to_string()),
     ];
     Details { properties, lists: vec![luns], ..Details::new("Storage array", &array.name, array_mark(array)) }

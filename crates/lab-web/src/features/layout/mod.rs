@@ -16,7 +16,7 @@ use crate::widget::icon::Icon;
 const PLACES: [(Option<Place>, &str, &str); 3] = [
     (Some(Place::Centre), "centre", "in the middle"),
     (Some(Place::Dock), "dock", "in the dock"),
-    (None, "away", "put away"),
+    (None, "away", "hidden"),
 ];
 
 #[component]
@@ -103,7 +103,7 @@ fn row(ui: &Store<UiState>, panel_places: &[PanelPlace], at: usize, (name, place
         <tr key={*name}>
             <th scope="row">{ tab.title }</th>
             <td>
-                <select class="field" {onchange} aria-label={format!("Where {} stands", tab.title)}>
+                <select class="field" {onchange} aria-label={format!("Place of {}", tab.title)}>
                     { for PLACES.iter().map(|(one, word, words)| option(word, words, one == place)) }
                 </select>
             </td>

@@ -86,7 +86,7 @@ pub(super) fn settings(world: &World, id: MigrationId) -> Vec<Setting> {
         StopRule::Vmware { max_passes, .. } => (3, Some(max_passes)),
     };
     if let Some(passes) = passes {
-        all.push(number(MigrationSetting::MaxPasses, "Most passes", "passes", passes.into()));
+        all.push(number(MigrationSetting::MaxPasses, "Pass limit", "passes", passes.into()));
     }
     all.push(Setting {
         kind: MigrationSetting::StopRule,
@@ -118,7 +118,7 @@ pub(super) fn settings(world: &World, id: MigrationId) -> Vec<Setting> {
     {
         all.push(Setting {
             kind: MigrationSetting::Transport,
-            label: "Sent by",
+            label: "Transport",
             unit: "",
             choices: &["TCPIP", "Compression", "SMB"],
             now: migration.transport.name().to_owned(),

@@ -72,7 +72,7 @@ pub(crate) fn Palette(props: &PaletteProps) -> Html {
             <input ref={field} class="field" role="combobox" autofocus=true aria-expanded="true" aria-controls="found" aria-activedescendant={active}
                 aria-autocomplete="list" aria-label="Name of a command or an object" placeholder="Move, cut, quorum, VM12 …" autocomplete="off" spellcheck="false"
                 value={(*typed).clone()} {oninput} {onkeydown} />
-            <ul id="found" role="listbox" aria-label="What fits">{ for found.iter().enumerate().map(line) }</ul>
+            <ul id="found" role="listbox" aria-label="Matches">{ for found.iter().enumerate().map(line) }</ul>
             <p class="quiet small" role="status">{ status_text(found.len(), more) }</p>
         </>
     }

@@ -28,7 +28,7 @@ impl Timing {
     /// Word on the switch.
     pub(crate) fn word(self) -> &'static str {
         match self {
-            Self::Any => "Any way",
+            Self::Any => "Either way",
             Self::AtOnce => "All at once",
             Self::InTurn => "One after another",
         }
@@ -211,15 +211,15 @@ pub(crate) fn ending_text(world: &World, run: &Run) -> String {
     let fatal = run.iter().find(|step| !step.alive);
     let words = matrix::sequence(world, run);
     match fatal {
-        None => format!("{words} lost: the cluster lives."),
+        None => format!("{words} lost: the cluster survives."),
         Some(step) if step.layer() == Layer::Pool => {
-            format!("{words} lost: the cluster lives, but its pool has no quorum.")
+            format!("{words} lost: the cluster survives, but its pool has no quorum.")
         }
         Some(step) if step.layer() == Layer::Volumes => {
-            format!("{words} lost: the cluster lives, but a volume is offline.")
+            format!("{words} lost: the cluster survives, but a volume is offline.")
         }
         Some(step) if run.len() > 1 && step.lost != Lost::default() => {
-            format!("{words}: the loss of {} ended the cluster.", matrix::lost_names(world, step.lost))
+            format!("{words}: the loss of {} stopped the cluster.", matrix::lost_names(world, step.lost))
         }
         Some(_) => format!("{words} lost: the cluster is down."),
     }

@@ -30,14 +30,14 @@ pub(super) fn section(array: &ArrayRow, selection: &Selection) -> Html {
             <p class="sub">{ portals.join("; ") }</p>
             <p class="pool">
                 <meter class="wide" min="0" max="1000" value={(array.taken.0 / (array.pool.0 / 1_000).max(1)).to_string()} high="900" aria-label={format!("Pool of {}", array.name)}></meter>
-                { format!("{} of {} taken, {} free", size(array.taken), size(array.pool), size(free)) }
-                if array.promised > array.pool { { format!("; {} promised", size(array.promised)) } }
+                { format!("{} of {} allocated, {} free", size(array.taken), size(array.pool), size(free)) }
+                if array.promised > array.pool { { format!("; {} provisioned", size(array.promised)) } }
             </p>
             if !array.luns.is_empty() {
                 <div class="wide-table" tabindex="0" role="group" aria-label={format!("LUNs of {}", array.name)}>
                     <table class="table">
                         <thead><tr>
-                            <th scope="col">{ head("LUN", LUN) }</th><th scope="col" class="number">{ "Size" }</th><th scope="col" class="number">{ "Taken" }</th>
+                            <th scope="col">{ head("LUN", LUN) }</th><th scope="col" class="number">{ "Size" }</th><th scope="col" class="number">{ "Allocated" }</th>
                             <th scope="col">{ "Kind" }</th><th scope="col">{ "Granted to" }</th><th scope="col">{ head("Reservation", RESERVATION) }</th><th scope="col">{ head("Keys", KEY) }</th>
                         </tr></thead>
                         <tbody>{ for array.luns.iter().map(|lun| row(lun, selection)) }</tbody>

@@ -44,7 +44,7 @@ fn section(host: &HostRow, selection: &Selection) -> Html {
                     <table class="table">
                         <thead><tr>
                             <th scope="col" class="number">{ "Disk" }</th><th scope="col">{ "LUN" }</th><th scope="col">{ "State" }</th>
-                            <th scope="col">{ "Holds" }</th><th scope="col">{ "Path of the device" }</th>
+                            <th scope="col">{ "Contents" }</th><th scope="col">{ "Device path" }</th>
                         </tr></thead>
                         <tbody>{ for host.disks.iter().map(|disk| row(disk, selection)) }</tbody>
                     </table>

@@ -35,7 +35,7 @@ pub(super) fn modes(all: &[(Name, CsvMode)]) -> Html {
     let named = all.iter().filter(|(_, mode)| !is_counted(*mode));
     html! {
         <>
-            if counted > 0 { { mode(&format!("{counted} hosts"), CsvMode::Direct) } }
+            if counted > 0 { { mode(&lab_text::counted(counted, "host"), CsvMode::Direct) } }
             { for named.map(|(host, one)| mode(host.as_str(), *one)) }
         </>
     }

@@ -36,7 +36,7 @@ pub(super) fn Branches() -> Html {
                     <caption class="unseen">{ "Branches of this run" }</caption>
                     <thead><tr>
                         <th scope="col">{ "Branch" }</th><th scope="col" class="number">{ "Commands" }</th>
-                        <th scope="col" class="number">{ "Reaches" }</th><th scope="col"><span class="unseen">{ "Actions" }</span></th>
+                        <th scope="col" class="number">{ "Ends at" }</th><th scope="col"><span class="unseen">{ "Actions" }</span></th>
                     </tr></thead>
                     <tbody>{ for branches.iter().rev().map(row) }</tbody>
                 </table>

@@ -15,7 +15,7 @@ use crate::state::store::Store;
 use crate::widget::icon::{Icon, icon};
 use crate::widget::windowed::Windowed;
 
-const COLUMNS: &[&str] = &["Time", "Where", "What happened", "There at"];
+const COLUMNS: &[&str] = &["Time", "Where", "What happened", "Other branch"];
 
 /// The key that triggers a new comparison. It changes twice a second while the simulation runs.
 fn redraw_key(lab: &Lab, (): &()) -> (String, Option<String>, usize, u64, bool) {

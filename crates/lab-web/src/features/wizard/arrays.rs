@@ -156,7 +156,11 @@ pub(super) static GRANT: Wizard = Wizard {
         let granted = lun_of(world, entries)
             .map(|(_, lun)| lun.granted.iter().map(|host| host.0.to_string()).collect::<Vec<_>>().join("\n"));
         vec![
-            Step::new("The LUN", "Whose masking changes.", vec![Field::choice("lun", "LUN", luns, about)]),
+            Step::new(
+                "The LUN",
+                "Choose the LUN whose masking you want to change.",
+                vec![Field::choice("lun", "LUN", luns, about)],
+            ),
             Step::new(
                 "Masking",
                 "The selected hosts see the disk. If you remove a host that is using it, the host loses the disk at once.",

@@ -87,7 +87,8 @@ fn own_lessons(set: &LessonSet) -> Vec<Member> {
 fn lesson_box(member: &Member, set: &LessonSet, edit: &Callback<Edit>) -> Html {
     let title = &member.lesson.title;
     let is_other_text = |other: &Member| other.lesson.title == *title && other != member;
-    let note = if set.members().iter().any(is_other_text) { " (the set has another text of it)" } else { "" };
+    let note =
+        if set.members().iter().any(is_other_text) { " (the set has another version of it)" } else { "" };
     tick_box(&format!("{title}{note}"), "", std::slice::from_ref(member), set, edit)
 }
 

@@ -202,7 +202,7 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
     if host.features.contains(&Feature::MultipathIo) {
         actions.extend(POLICIES.into_iter().filter(|policy| *policy != host.path_policy).map(|policy| {
             rare(
-                format!("Use several paths: {}", policy_words(policy)),
+                format!("Set the MPIO policy: {}", policy_words(policy)),
                 Command::SetPathPolicy { host: id, policy },
             )
         }));
@@ -299,7 +299,7 @@ fn of_lun(world: &World, id: LunId) -> Vec<Action> {
             );
             let (verb, on) = if volume.maintenance { ("End", false) } else { ("Begin", true) };
             actions.push(
-                safe_action(format!("{verb} maintenance of it"), Command::MaintainCsv { csv, on })
+                safe_action(format!("{verb} maintenance mode"), Command::MaintainCsv { csv, on })
                     .folded_if(on),
             );
             actions.push(safe_action("Take it out of the shared volumes", Command::RemoveCsv(csv)));

@@ -1,4 +1,4 @@
-//! What each virtual adapter would be sure of, with all members and after the loss of a physical switch.
+//! The bandwidth guaranteed to each virtual adapter, with all members and after the loss of a physical switch.
 
 use lab_world::World;
 use lab_world::converged::Layout;
@@ -62,7 +62,7 @@ impl Forecast {
             <div class="forecast" hidden={!is_shown}>
                 <p role="status">{ &self.note }</p>
                 if !self.rows.is_empty() {
-                    { table("What each is sure of", &["On a full port", "Is sure of", "With one switch lost"], self.rows.iter().map(row).collect()) }
+                    { table("Guaranteed bandwidth", &["On a full port", "Guaranteed", "With one switch lost"], self.rows.iter().map(row).collect()) }
                 }
             </div>
         }

@@ -19,8 +19,8 @@ const COUNTS: [(&str, Counts); 2] = [("The best", Counts::Best), ("The last", Co
 const COSTS: [(&str, Option<SolutionCost>); 4] = [
     ("What the lesson or set says", None),
     ("Nothing", Some(SolutionCost::None)),
-    ("Half of its step's points", Some(SolutionCost::Half)),
-    ("All of its step's points", Some(SolutionCost::All)),
+    ("Half the points of its goals", Some(SolutionCost::Half)),
+    ("All the points of its goals", Some(SolutionCost::All)),
 ];
 const SEPARATORS: [(&str, Separator); 2] =
     [("Commas", Separator::Comma), ("Semicolons, for Excel with decimal commas", Separator::Semicolon)];
