@@ -136,12 +136,7 @@ fn TopBar(props: &AppProps) -> Html {
     let onspeed = page.lab.callback(move |lab, permille| lab.speed_permille = permille);
     let onfold = {
         let ui = page.ui.clone();
-        Callback::from(move |part: Part| {
-            ui.write(|ui| {
-                ui.fold(part);
-                ui.save();
-            });
-        })
+        Callback::from(move |part: Part| ui.write_and_save(|ui| ui.fold(part)))
     };
     let onrefused = page.ui.callback(move |ui, reason: Reason| ui.refuse(&reason));
     let bar = Bar {

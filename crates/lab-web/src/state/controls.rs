@@ -1,6 +1,7 @@
 //! Controls that several features show, and that only change the shared state.
 
 use lab_units::ClusterId;
+use lab_world::Command;
 use yew::prelude::*;
 
 use super::lab::{Lab, use_lab_cached};
@@ -34,6 +35,19 @@ pub(crate) fn use_cluster_picker() -> (ClusterId, Option<Html>) {
         </select></label>
     };
     (cluster, (all.len() > 1).then_some(field))
+}
+
+/// A button that gives a command and lets time run.
+pub(crate) fn command_button(
+    lab: &Store<Lab>,
+    ui: &Store<UiState>,
+    label: String,
+    command: Command,
+) -> Button {
+    let refused = lab.read(|lab| lab.refusal(&command));
+    let onrefused = ui.callback(|ui, reason| ui.refuse(&reason));
+    let onpress = lab.callback(move |lab, ()| lab.is_running |= lab.submit(command.clone()).is_ok());
+    Button { refused, onrefused, once: true, ..Button::text(label, onpress) }
 }
 
 /// A button that opens a wizard.

@@ -170,10 +170,7 @@ impl Page {
     }
 
     pub fn next_theme(&self) {
-        self.ui.write(|ui| {
-            ui.theme = ui.theme.next();
-            ui.save();
-        });
+        self.ui.write_and_save(|ui| ui.theme = ui.theme.next());
     }
 }
 

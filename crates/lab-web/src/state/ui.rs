@@ -107,20 +107,7 @@ pub enum Dialog {
 impl Dialog {
     /// The event it explains, by serial number.
     pub fn explained_event(&self) -> Option<u64> {
-        match self {
-            Self::Why(serial) => Some(*serial),
-            Self::Help
-            | Self::Share(..)
-            | Self::Wizard(_)
-            | Self::Palette
-            | Self::Menu(..)
-            | Self::Export
-            | Self::Version
-            | Self::File(..)
-            | Self::Arrange
-            | Self::HandIn
-            | Self::Invariants => None,
-        }
+        if let Self::Why(serial) = self { Some(*serial) } else { None }
     }
 }
 

@@ -7,11 +7,11 @@ use lab_kernel::EventId;
 use lab_world::Command;
 use yew::prelude::*;
 
-use crate::state::controls::wizard_buttons;
+use crate::state::controls::{command_button, wizard_buttons};
 use crate::state::lab::{Lab, use_lab};
 use crate::state::store::Store;
 use crate::state::ui::{Dialog, UiState};
-use crate::widget::button::{Button, Reason};
+use crate::widget::button::Button;
 
 /// The inputs for drawing the cards.
 struct Draw<'a> {
@@ -60,15 +60,8 @@ fn table(label: &'static str, columns: &[&'static str], rows: Html) -> Html {
 }
 
 impl Draw<'_> {
-    /// Gives a command and lets time run.
     fn button(&self, label: String, command: Command) -> Button {
-        let (store, ui) = (self.store.clone(), self.ui.clone());
-        let refused = self.lab.session.admit(&command).err().map(|it| crate::state::lab::reason(&it));
-        let onrefused = Callback::from(move |reason: Reason| ui.write(|ui| ui.refuse(&reason)));
-        let onpress = Callback::from(move |()| {
-            store.write(|lab| lab.is_running |= lab.submit(command.clone()).is_ok())
-        });
-        Button { refused, onrefused, once: true, ..Button::text(label, onpress) }
+        command_button(self.store, self.ui, label, command)
     }
 
     fn why(&self, event: EventId) -> Html {

@@ -10,12 +10,7 @@ use crate::widget::vmware;
 
 pub(crate) fn help(ui: &Store<UiState>, letters: bool) -> Html {
     let ui = ui.clone();
-    let onchange = Callback::from(move |_: Event| {
-        ui.write(|ui| {
-            ui.letters = !ui.letters;
-            ui.save();
-        });
-    });
+    let onchange = Callback::from(move |_: Event| ui.write_and_save(|ui| ui.letters = !ui.letters));
     html! {
         <div class="stack">
             <h3>{ "Keys" }</h3>

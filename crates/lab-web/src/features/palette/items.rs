@@ -97,12 +97,7 @@ pub(super) fn run_item(item: &MenuItem) {
         return page.ui.write(|ui| ui.refuse(reason));
     }
     page.ui.write(|ui| ui.dialog = None);
-    let saved = |change: &dyn Fn(&mut UiState)| {
-        page.ui.write(|ui| {
-            change(ui);
-            ui.save();
-        });
-    };
+    let saved = |change: &dyn Fn(&mut UiState)| page.ui.write_and_save(change);
     match &item.effect {
         Effect::Do(command) => {
             if let Err(reason) = page.lab.write(|lab| lab.submit(command.clone())) {

@@ -40,13 +40,7 @@ pub(crate) fn Palette(props: &PaletteProps) -> Html {
         move |()| dom::focus(&field)
     });
     let picked = (*at).min(found.len().saturating_sub(1));
-    use_effect_with(picked, |picked| {
-        if let Some(line) = gloo::utils::document().get_element_by_id(&format!("found-{picked}")) {
-            let options = web_sys::ScrollIntoViewOptions::new();
-            options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-            line.scroll_into_view_with_scroll_into_view_options(&options);
-        }
-    });
+    use_effect_with(picked, |picked| dom::scroll_into_row(&format!("found-{picked}")));
     let oninput = {
         let (typed, at, field) = (typed.clone(), at.clone(), field.clone());
         Callback::from(move |_: InputEvent| {

@@ -8,12 +8,11 @@ use lab_world::World;
 use yew::prelude::*;
 
 use crate::state::actions::Action;
-use crate::state::controls::wizard_buttons;
+use crate::state::controls::{command_button, wizard_buttons};
 use crate::state::lab::{Lab, use_lab};
 use crate::state::object::{ObjectRef, use_selected};
 use crate::state::store::Store;
 use crate::state::ui::UiState;
-use crate::widget::button::{Button, Reason};
 
 /// Redraws per second while the simulation runs.
 const REDRAWS_PER_SECOND: f64 = 4.0;
@@ -73,15 +72,8 @@ fn card(title: &str, tools: Html, body: Html) -> Html {
 }
 
 impl Draw<'_> {
-    /// Gives a command and lets time run.
     fn button(&self, action: Action) -> Html {
-        let (store, ui, command) = (self.store.clone(), self.ui.clone(), self.world.address(action.command));
-        let refused = self.lab.refusal(&command);
-        let onrefused = Callback::from(move |reason: Reason| ui.write(|ui| ui.refuse(&reason)));
-        let onpress = Callback::from(move |()| {
-            store.write(|lab| lab.is_running |= lab.submit(command.clone()).is_ok())
-        });
-        Button { refused, onrefused, once: true, ..Button::text(action.label, onpress) }.html()
+        command_button(self.store, self.ui, action.label, self.world.address(action.command)).html()
     }
 
     /// Opens a wizard on an object, or else on the cluster.

@@ -1,6 +1,5 @@
 //! A run as a report to read, and as series of numbers for other programs.
 
-use lab_kernel::SimTime;
 use lab_text::csv;
 use lab_text::markdown::{code_cell, escape};
 use lab_view::availability::{AvailabilityView, Cause, Ledger};
@@ -222,7 +221,7 @@ pub(super) fn markdown(lab: &Lab) -> String {
         lost.iter()
             .map(|view| vec![escape(view.name.as_str()), view.percent(), lab_view::text::span(view.lost)]),
     );
-    out += &format!("\nWritten at the simulated time {}.\n", clock(session.now().max(SimTime::ZERO)));
+    out += &format!("\nWritten at the simulated time {}.\n", clock(session.now()));
     out
 }
 
