@@ -41,7 +41,17 @@ pub(crate) fn cover(set: &LessonSet, variant: &str, address: &str) -> String {
     )
 }
 
+/// How to open the lab. An address without a site, or with a Windows path, stands for the lab in one file.
 pub(crate) fn link(address: &str) -> String {
+    let site = address.split('#').next().unwrap_or_default();
+    if site.is_empty() || site.contains('\\') {
+        let path = html::escape(&site.trim_end_matches('/').replace("%20", " "));
+        let place =
+            if path.is_empty() { "from your trainer".to_owned() } else { format!("at <code>{path}</code>") };
+        return format!(
+            "<h2>Open the lab</h2>\n<p>Double-click <b>wolfpack.html</b>, which you get {place}.</p>\n"
+        );
+    }
     let code = match qr::path(address) {
         Some((side, path)) => format!(
             "<svg viewBox=\"0 0 {side} {side}\" role=\"img\" aria-label=\"QR code of the link\" shape-rendering=\"crispEdges\"><path d=\"{path}\"/></svg>"

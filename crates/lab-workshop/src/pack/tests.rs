@@ -95,3 +95,10 @@ fn the_whole_course_is_the_course_page_and_any_choice_from_it_fits_a_qr_code() {
     assert!(address(&set).len() <= 1_000, "{}", address(&set).len());
     assert_eq!(LessonSet::read(&address(&set)), Ok(set));
 }
+
+#[test]
+fn paper_for_the_one_file_says_where_it_is_and_has_no_link() {
+    assert!(crate::paper::link("#x1.abc").contains("<b>wolfpack.html</b>, which you get from your trainer."));
+    let on_a_share = crate::paper::link(&(site::tidy(r"S:\my class") + "#x1.abc"));
+    assert!(on_a_share.contains(r"<code>S:\my class</code>") && !on_a_share.contains("x1"), "{on_a_share}");
+}

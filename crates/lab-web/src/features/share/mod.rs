@@ -17,6 +17,7 @@ use crate::widget::status::{Mark, dot};
 const MAX_SCANNED: usize = 2_000;
 /// Many programs truncate longer links.
 const MAX_SENT: usize = 8_000;
+const LOCAL: &str = "This lab is a file, so the link works only where that file has the same path. Others can open their own copy and add the part from # on to its address.";
 
 pub(crate) fn share(link: &str, branches: Branches) -> Html {
     if link.len() > MAX_SENT {
@@ -30,14 +31,15 @@ pub(crate) fn share(link: &str, branches: Branches) -> Html {
             </div>
         };
     }
+    let is_local = link.starts_with("file:");
     html! {
         <div class="stack">
-            <p>{ "The link holds the start, every command with its time, and this moment. Everyone who opens it sees the same run." }</p>
+            <p>{ "The link holds the start, every command with its time, and this moment. " }{ if is_local { LOCAL } else { "Everyone who opens it sees the same run." } }</p>
             { for_trainers() }
             { for choice(branches) }
             <CopyField key={link} label="Link to this run" text={link.to_owned()} />
-            <p class="quiet">{ length_note(link.len()) }</p>
-            if link.len() <= MAX_SCANNED {
+            if !is_local { <p class="quiet">{ length_note(link.len()) }</p> }
+            if link.len() <= MAX_SCANNED && !is_local {
                 { for qr(link, "Scan it with a camera to open the same run there.") }
             } else {
                 <div class="card-tools">{ export::script_button() }{ export::link_button(branches) }</div>

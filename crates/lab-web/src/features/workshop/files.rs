@@ -38,6 +38,11 @@ struct Order {
 }
 
 impl Order {
+    /// Whether the class gets the lab on a stick or in a network folder.
+    fn is_for_one_file(&self) -> bool {
+        self.site.trim().is_empty() || self.site.contains('\\')
+    }
+
     fn pack(&self) -> Result<Pack, String> {
         let mut pack = match &self.subject {
             Subject::Lesson(lesson) => Pack::new(lesson.clone(), &self.site),
@@ -109,6 +114,9 @@ fn offers(order: &Order, address: &str, file: &(String, String), set_status: &Se
             if !order.short_name.is_empty() {
                 <p>{ format!("Press {source}, and put {} beside the lab’s index.html. Only then does the address work.", file.0) }</p>
             }
+            if order.is_for_one_file() {
+                <p>{ "Without a web address, give your class the Lab in one file. The handout and the worksheet tell them to double-click it." }</p>
+            }
             <div class="lesson-tools">
                 { for FILES.map(|(label, output)| button(label, onfile(output))) }
                 { button(source, onsource) }
@@ -127,7 +135,10 @@ async fn write(output: Output, order: Order, set_status: SetStatus) {
             lab.ok_or("The site did not send wolfpack.html. Check the connection and try again.")
         }
         false if order.site.contains("://") => Ok(String::new()),
-        false => Err("Enter the whole address at which participants open the lab."),
+        false if order.is_for_one_file() && output != Output::Links => Ok(String::new()),
+        false => Err(
+            "Enter the whole address at which participants open the lab, such as https://example.org/lab/.",
+        ),
     };
     match lab.map_err(str::to_owned).and_then(|lab| Ok((lab, order.pack()?))) {
         Ok((lab, pack)) => run_batch(
