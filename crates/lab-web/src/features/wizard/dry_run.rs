@@ -43,7 +43,7 @@ impl From<&Refusal> for Problem {
 /// How a rehearsal went.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub(crate) struct DryRun {
-    /// The console lines of the commands that were accepted.
+    /// The console line of each accepted command, below that of the wait that it needs.
     pub(crate) lines: Vec<String>,
     /// The field and what is wrong with it.
     pub(crate) problem: Option<(&'static str, Problem)>,
@@ -54,6 +54,7 @@ pub(crate) fn run_dry(session: &Session, wizard: &Wizard, entries: &Entries, to_
     let mut copy = session.fork();
     let mut done = Vec::new();
     let mut out = DryRun::default();
+    let mut last_command = copy.now();
     while done.len() < MAX_COMMANDS {
         match wizard.todo(copy.model(), entries, &done) {
             Todo::Do(field, command) => {
@@ -63,7 +64,8 @@ pub(crate) fn run_dry(session: &Session, wizard: &Wizard, entries: &Entries, to_
                     out.problem = Some((field, Problem::from(&refusal)));
                     break;
                 }
-                out.lines.push(line);
+                let waited = copy.now().since(std::mem::replace(&mut last_command, copy.now()));
+                out.lines.push(after_wait(waited, line));
                 done.push(command);
             }
             Todo::Wrong(field, problem) => {
@@ -83,6 +85,14 @@ pub(crate) fn run_dry(session: &Session, wizard: &Wizard, entries: &Entries, to_
         }
     }
     out
+}
+
+/// The console covers a shorter wait by itself.
+fn after_wait(waited: SimDuration, line: String) -> String {
+    match waited.as_millis() / 1_000 {
+        0 => line,
+        seconds => format!("{}\n{line}", mirror::wait(SimDuration::from_secs(seconds + 1))),
+    }
 }
 
 /// Advances time until the wizard stops waiting.

@@ -506,3 +506,13 @@ fn the_networks_for_live_migration_are_listed_in_their_order_of_preference() {
     let FieldKind::Many(choices) = &steps[0].fields[0].kind else { panic!("it is a list of boxes") };
     assert_eq!([&choices[0].0, &choices[1].0], ["2", "0"]);
 }
+
+#[test]
+fn the_summary_of_a_guest_cluster_runs_in_the_console() {
+    let (mut session, wizard) = (hosts(WindowsVersion::Ws2012R2), &super::guests::CLUSTER);
+    let (_, entries) = apply_defaults(wizard, session.world(), &Entries::default());
+    let script = run_dry(&session, wizard, &entries, true).lines.join("\n");
+    let outcome =
+        lab_shell::Shell::new().run(&format!("$ErrorActionPreference = 'Stop'\n{script}"), &mut session);
+    assert_eq!(session.world().services.len(), 1, "{script}\n{:#?}", outcome.lines());
+}
