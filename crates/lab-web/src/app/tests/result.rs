@@ -115,3 +115,11 @@ fn each_suggestion_has_a_repair_until_it_is_repaired() {
         assert_eq!(offer(&lab), None);
     }
 }
+
+#[test]
+fn an_updating_run_tells_its_progress_and_its_end() {
+    let start = [Command::Upkeep(lab_world::upkeep::Upkeep::Update(true))];
+    let (during, afterwards) = (after(&start, 120), after(&start, 7_200));
+    assert!(during.contains(", node 1 of 2."), "{during}");
+    assert!(afterwards.starts_with("The updating run has finished."), "{afterwards}");
+}

@@ -18,7 +18,29 @@ use crate::widget::status::Mark;
 
 /// The story so far. Before the first command, it is the present state.
 pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
-    of_last_command(lab, ledger).with_networks(&lab.session)
+    with_updating(of_last_command(lab, ledger).with_networks(&lab.session), &lab.session)
+}
+
+/// Adds the progress of an updating run. It takes the headline while users are served and no command has followed.
+fn with_updating(summary: Summary, session: &Session) -> Summary {
+    let world = session.world();
+    let runs = world.clusters.values().filter_map(|it| it.updating.as_ref());
+    let Some(run) = runs.max_by_key(|run| run.began) else { return summary };
+    let is_latest = session.journal()[..session.played()].last().is_some_and(|last| last.time <= run.began);
+    let (mark, headline) = match run.current() {
+        Some((host, ..)) if run.is_running() => {
+            let turn = run.nodes.iter().take_while(|it| it.0 != host).count() + 1;
+            (Mark::Moving, format!("Updating {}, node {turn} of {}.", world.host_name(host), run.nodes.len()))
+        }
+        _ if !is_latest => return summary,
+        None if run.failed().next().is_none() => (Mark::Ok, "The updating run has finished.".to_owned()),
+        _ => (Mark::Warn, "The updating run has ended without updating every node.".to_owned()),
+    };
+    if is_latest && summary.mark == Mark::Ok {
+        Summary { mark, headline, detail: format!("{} {}", summary.headline, summary.detail), ..summary }
+    } else {
+        summary.followed_by([headline])
+    }
 }
 
 fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
@@ -173,11 +195,11 @@ fn cluster_state(session: &Session, command: &Command) -> Vec<String> {
     let world = &*session.world().about(session.world().cluster_named_by(command));
     let Some(view) = cluster::cluster(world) else { return Vec::new() };
     let (up, nodes) = count_nodes(world);
+    let name = if world.clusters.len() > 1 { view.name.as_str() } else { "The cluster" };
     if view.votes.is_none() && up == 0 {
-        return vec!["The cluster is not running.".to_owned()];
+        return vec![format!("{name} is not running.")];
     }
-    let mut sentences =
-        vec![format!("The cluster is running on {up} of {}.", lab_text::counted(nodes, "node"))];
+    let mut sentences = vec![format!("{name} is running on {up} of {}.", lab_text::counted(nodes, "node"))];
     if up == nodes && events_since_command(session).any(|it| matches!(it.event, Event::RouteDown { .. })) {
         sentences.push("Heartbeats use every cluster network, and one is enough.".to_owned());
     }
