@@ -96,10 +96,14 @@ impl Console {
         self.entered.as_ref().map_or_else(|| "PS>".to_owned(), |host| format!("[{host}]: PS>"))
     }
 
+    pub(crate) fn clear(&mut self) {
+        Rc::make_mut(&mut self.lines).clear();
+    }
+
     /// Queues a typed line.
     pub(crate) fn queue(&mut self, request: Request) {
         if CLEARING.iter().any(|word| request.text.trim().eq_ignore_ascii_case(word)) {
-            return Rc::make_mut(&mut self.lines).clear();
+            return self.clear();
         }
         if self.shell.is_none() {
             self.announce(LineKind::Note, if self.running.is_some() { BUSY } else { LOADING });

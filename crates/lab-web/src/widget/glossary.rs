@@ -27,7 +27,13 @@ terms! {
     HOST = "Host", "A physical server that runs VMs.";
     NODE = "Node", "A host that is a member of the cluster.";
     ROLE = "Role", "A VM or service that the cluster keeps running, together with the disks and addresses it needs.";
-    ISCSI = "iSCSI", "A way to use the disks of an array over an ordinary network.";
+    POOL = "Pool", "Many drives that are used as one store, from which disks and volumes take their space.";
+    MIRROR = "Mirror", "Keeps two or three whole copies of the data on different drives.";
+    PARITY = "Parity", "Extra data from which lost data can be computed. It takes less space than a copy, but writing is slower.";
+    TEAM = "Team", "Several network adapters of a host that work as one. If one fails, the others carry its traffic.";
+    VLAN = "VLAN", "A numbered network that shares cables and switches with others, but is kept apart from them.";
+    SMB = "SMB", "The protocol of Windows for file shares. Nodes also use it for storage traffic and live migration.";
+    ISCSI =  "iSCSI", "A way to use the disks of an array over an ordinary network.";
     MASKING = "Masking", "The list on the array that says which hosts may see a LUN.";
     CHAP = "CHAP", "A password check when a host connects to an iSCSI target.";
     STEPPING = "Stepping", "The revision of a processor model.";

@@ -179,3 +179,13 @@ fn the_fix_for_a_running_vm_shuts_it_down_and_does_not_save_it() {
     let found = fix(two_nodes().world(), &refusal, &shut_down, ObjectRef::Vm(vm));
     assert!(matches!(found, Some(Fix::Do(action)) if action.command == shut_down));
 }
+
+#[test]
+fn the_repair_of_a_slow_drive_is_to_retire_it() {
+    let mut session =
+        crate::state::lab::Lab::open(&crate::state::route::Route::Spaces).expect("it is a lab").session;
+    lab_shell::Shell::new().run("Invoke-LabFault DriveSlow WP0002", &mut session);
+    let host = ObjectRef::Host(HostId(0));
+    press(&mut session, host, "Retire the slow drive WP0002");
+    assert!(actions::actions(session.world(), host).iter().all(|it| !it.label.contains("WP0002")));
+}

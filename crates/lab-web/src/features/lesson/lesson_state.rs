@@ -247,6 +247,10 @@ impl CardSource for LessonState {
                 self.begin_step(lab);
             }
         }
+        // Each task of an exam has another lab, of which the old output would be false.
+        if attempt.lesson.is_exam && matches!(what, Request::Advance | Request::Skip) {
+            lab.console.clear();
+        }
         Ok(())
     }
 

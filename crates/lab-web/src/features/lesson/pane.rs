@@ -298,6 +298,9 @@ impl Draw<'_> {
                 if let Some((question, picked)) = card.question.as_ref().zip(card.picked) {
                     <p class="quiet">{ self.prose.line(&question.asks) }</p>
                     { self.verdict(question, picked) }
+                    if picked != question.right {
+                        <p><strong>{ "Right answer: " }</strong>{ &question.choices[question.right].0 }</p>
+                    }
                     { aside(score::of_question(&attempt)) }
                 }
                 { self.prose.text(&card.text) }

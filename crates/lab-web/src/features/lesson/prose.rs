@@ -66,8 +66,9 @@ impl Prose {
 
 /// The first whole-word occurrence of a term, including a plural s.
 fn place_of(term: &Term, words: &str) -> Option<(usize, usize)> {
-    // These are everyday words too.
-    if [glossary::PASS.word, glossary::PARTITION.word].contains(&term.word) {
+    // These are everyday words too, and a network team is people.
+    let is_people = *term == glossary::TEAM && words.contains("network team");
+    if is_people || [glossary::PASS.word, glossary::PARTITION.word].contains(&term.word) {
         return None;
     }
     let lower = words.to_ascii_lowercase();

@@ -55,7 +55,7 @@ fn repair(broken: ObjectRef, label: impl Into<String>, command: Command) -> Repa
 /// The repairs that an object offers. Causes come before their effects, which also come and go by themselves.
 /// Each is addressed to the cluster of what it repairs: a guest cluster also offers those of the hosts under it.
 pub(super) fn repairs(world: &World, object: ObjectRef) -> Vec<Repair> {
-    let mut all: Vec<Repair> = world.faults.iter().map(|fault| clear(world, *fault)).collect();
+    let mut all: Vec<Repair> = world.faults.iter().filter_map(|fault| of_fault(world, *fault)).collect();
     all.extend(world.armed.iter().flat_map(|armed| &armed.faults).map(|fault| disarm(world, *fault)));
     all.extend(world.networks.ids().filter_map(|network| mend(world, network)));
     all.extend(world.nics.iter().filter(|(_, nic)| !nic.enabled).map(|(nic, _)| {
@@ -161,6 +161,16 @@ fn struck_by(world: &World, fault: Fault) -> (ObjectRef, String) {
         other => of_fault_target(world, other),
     };
     (object, object.name(world).map(ToString::to_string).unwrap_or_default())
+}
+
+/// Nothing makes a real drive fast again, so its repair is to retire it. The drive's own row can still clear the fault.
+fn of_fault(world: &World, fault: Fault) -> Option<Repair> {
+    let Fault { name: "DriveSlow", struck: FaultTarget::Drive(id) } = fault else {
+        return Some(clear(world, fault));
+    };
+    let drive = world.drives().find(|it| it.id == id && it.retired.is_none())?;
+    let retire = Command::Spaces(Box::new(lab_world::spaces::Order::Retire(id, true)));
+    Some(repair(ObjectRef::Host(drive.host), format!("Retire the slow drive {}", id.serial_number()), retire))
 }
 
 pub(super) fn clear(world: &World, fault: Fault) -> Repair {
