@@ -117,6 +117,11 @@ impl<'i> Invocation<'i> {
         self.stage.has_input
     }
 
+    /// Whether such a cmdlet comes later in the pipeline.
+    pub fn is_piped_to(&self, fits: fn(&Cmdlet) -> bool) -> bool {
+        self.stage.out.leads_to(fits)
+    }
+
     pub fn input(&self) -> &[Value] {
         &self.input
     }

@@ -37,6 +37,22 @@ pub(crate) struct Stage {
     pub(crate) memory: Cell<Option<Box<dyn Any>>>,
 }
 
+impl Sink {
+    pub(crate) fn leads_to(&self, fits: fn(&Cmdlet) -> bool) -> bool {
+        let mut sink = self;
+        loop {
+            sink = match sink {
+                Sink::Stage(stage) if matches!(stage.callee, Callee::Cmdlet(it, _) if fits(it)) => {
+                    return true;
+                }
+                Sink::Stage(stage) => &stage.out,
+                Sink::Tee(_, next) | Sink::Name(.., next) => next,
+                Sink::Console | Sink::Nowhere | Sink::Collect(_) | Sink::Method(_) => return false,
+            };
+        }
+    }
+}
+
 /// Output on its way to a file.
 struct ToFile {
     path: String,

@@ -175,3 +175,21 @@ fn the_first_value_after_management_os_names_the_adapter() {
         "A",
     );
 }
+
+#[test]
+fn a_pipeline_or_remote_block_repairs_a_host_that_is_cut_off() {
+    let lab = &mut lab("New-LabHost A; New-LabNetwork LAN -Subnet 10.0.1.0/24");
+    check(lab, "icm A { hostname }; $null = Add-LabNic A LAN", "A");
+    for repair in
+        ["icm A { Enable-NetAdapter LAN }", "Get-NetAdapter -CimSession A | ? Name | Enable-NetAdapter"]
+    {
+        check(
+            lab,
+            "Disable-LabNic A LAN; icm A { Start-Sleep 1; Get-NetAdapter }",
+            "ERROR: A cannot be reached…",
+        );
+        check(lab, "Get-NetAdapter -CimSession A | Export-Csv a.csv", "ERROR: A cannot be reached…");
+        check(lab, repair, "WARNING: A cannot be reached…");
+        check(lab, "(Get-NetAdapter -CimSession A).Status", "Up");
+    }
+}

@@ -1,19 +1,20 @@
 //! Whether the network leads from the console's machine to a host. The management station is on every network.
 
+use lab_script::cmdlet::{Cmdlet, built_in_module, find};
 use lab_units::{HostId, NetworkId};
 use lab_world::World;
 use lab_world::converged::Endpoint;
 
 use crate::cmdlet::computer_names::look_up;
-use crate::cmdlet::{Invocation, module_of};
+use crate::cmdlet::{Invocation, all, module_of};
 use crate::error::{Category, ErrorRecord};
 
-/// Refuses a query or a remote block for a host that is cut off.
+/// Refuses a query for a host that is cut off.
 pub(super) fn check_network(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     // Exported scripts, which do not wait, and the checks of lessons stand outside the lab.
     let is_outside = || !run.waits() || run.lab().is_for_lesson || module_of(run.cmdlet.name) == "Wolfpack";
     let Some(fact) = why_cut_off(run, host).filter(|_| !is_outside()) else { return Ok(()) };
-    if may_use_console(run, host) {
+    if may_use_console(run, host) || sends_change(run)? {
         let_in(run, &fact);
         return Ok(());
     }
@@ -32,8 +33,26 @@ fn may_use_console(run: &Invocation<'_>, host: HostId) -> bool {
         "Test-WSMan" => false,
         // PowerShell Direct needs no network, and the lab does not tell -VMName from -ComputerName.
         "Invoke-Command" | "New-PSSession" if run.world().vm_of(host).is_some() => true,
-        _ => run.cmdlet.changes || run.lab().session.is_frozen(),
+        _ => run.cmdlet.changes || run.is_piped_to(changes_host) || run.lab().session.is_frozen(),
     }
+}
+
+/// Whether this is `Invoke-Command` with a block that names a change.
+fn sends_change(run: &mut Invocation<'_>) -> Result<bool, ErrorRecord> {
+    if run.cmdlet.name != "Invoke-Command" {
+        return Ok(false);
+    }
+    let block = run.block_or_file()?;
+    run.charge(block.text().len())?;
+    let mut words = block.text().split(|it: char| !it.is_alphanumeric() && it != '-');
+    Ok(words.any(|word| word.contains('-') && find(all(), word).is_some_and(changes_host)))
+}
+
+/// Waiting, or writing a report with `Export-Csv` or the like, is no change to the host.
+fn changes_host(cmdlet: &Cmdlet) -> bool {
+    cmdlet.changes
+        && cmdlet.name != "Start-Sleep"
+        && (built_in_module(cmdlet.name).is_none() || cmdlet.noun().starts_with("Item"))
 }
 
 /// `None` also for a host that is off, which has its own error.
