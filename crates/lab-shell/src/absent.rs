@@ -59,7 +59,7 @@ const COMMANDS: &[Absent] = &[
     ),
     (
         &["*-Clixml", "*-Xml", "Format-Custom", "Format-Hex"],
-        "The console reads and writes text, CSV and JSON; use ConvertTo-Json or Export-Csv.",
+        "The console lacks this format; use ConvertTo-Json or Export-Csv.",
     ),
     (
         &["Export-Counter", "Import-Counter"],

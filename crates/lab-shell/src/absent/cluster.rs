@@ -23,7 +23,7 @@ const COMMANDS: &[Absent] = &[
     ),
     (
         &["*-ClusterCheckpoint"],
-        "Nodes of the lab have no registry to copy; Set-ClusterParameter stores settings with a resource.",
+        "The lab copies no registry keys between nodes; Set-ClusterParameter stores settings with a resource.",
     ),
     (
         &["*-ClusterExcludedAdapter"],
@@ -31,7 +31,7 @@ const COMMANDS: &[Absent] = &[
     ),
     (
         &["*-ClusterFaultDomainXML"],
-        "The lab reads and writes no XML; Get-ClusterFaultDomain and Set-ClusterFaultDomain do the same.",
+        "The lab has no XML form of fault domains; Get-ClusterFaultDomain and Set-ClusterFaultDomain do the same.",
     ),
     (
         &[
@@ -117,7 +117,7 @@ const PARAMETERS: &[AbsentParameters] = &[
     (
         "Add-ClusterGenericServiceRole",
         &["CheckpointKey"],
-        "Nodes of the lab have no registry to copy; leave it out.",
+        "The lab copies no registry keys between nodes; leave it out.",
     ),
     (
         "New-ClusterAvailabilitySet",
@@ -170,7 +170,7 @@ const PARAMETERS: &[AbsentParameters] = &[
         &["Disk"],
         "The lab lists every disk that can be added; choose with Where-Object.",
     ),
-    ("Get-ClusterLog", &["Health"], "The lab has no Health Service; leave it out."),
+    ("Get-ClusterLog", &["Health"], "The Health Service of the lab keeps no log; use Get-HealthFault."),
     ("Get-ClusterResourceDependency", &["Guid"], "The lab writes dependencies with names; leave it out."),
     (
         "*-ClusterFaultDomain",

@@ -8,6 +8,7 @@ pub(crate) static ALL: &[&Words] = &[
     &DRAIN_STATUS,
     &NODE_INFORMATION,
     &NODE_TYPE,
+    &RESILIENCY_LEVEL,
     &GROUP_STATE,
     &GROUP_TYPE,
     &RESOURCE_STATE,
