@@ -70,11 +70,15 @@ impl Line {
         self
     }
 
-    /// Adds `-Cluster` to the line.
+    /// Adds `-Cluster` to the line, or to the `(Get-…)` that it begins with.
     pub(crate) fn on_cluster(self, node: impl AsRef<str>) -> Line {
         let said = format!(" -Cluster {}", word(node.as_ref()));
-        let target = self.0.split(" = '").next().unwrap_or_default();
-        match target.rfind(").").filter(|_| self.0.starts_with('(')) {
+        let mut is_quoted = false;
+        let end_of_get = self.0.bytes().position(|byte| {
+            is_quoted ^= byte == b'\'';
+            byte == b')' && !is_quoted
+        });
+        match end_of_get.filter(|_| self.0.starts_with('(')) {
             Some(at) => Line(format!("{}{said}{}", &self.0[..at], &self.0[at..])),
             None => Line(self.0 + &said),
         }

@@ -1,4 +1,4 @@
-//! Cmdlets with several targets, of which one fails.
+//! Which targets a cmdlet acts on, also when one of them fails.
 
 use crate::spaces::{check, lab};
 
@@ -35,4 +35,32 @@ fn error_action_stop_leaves_the_other_targets_alone() {
 fn what_two_patterns_match_is_removed_once() {
     let lab = &mut lab(&format!("{TWO_NODES}; New-NetLbfoTeam T Management; New-VM A"));
     check(lab, "Remove-NetLbfoTeam T, T*; Remove-VM A, A; @(Get-NetLbfoTeam; Get-VM A*).Count", "0");
+}
+
+#[test]
+fn lab_cmdlets_act_only_on_what_is_named() {
+    let lab = &mut lab(&format!("{TWO_NODES}; Invoke-LabFault StoragePathLost HV1, HV2"));
+    check(lab, "Clear-LabFault -Target @()", "ERROR: Clear-LabFault -Target cannot take an empty list.…");
+    check(lab, "Clear-LabFault -Target hv1; (Get-LabFault StoragePathLost).Active", "HV2");
+    check(
+        lab,
+        "Disable-LabNetwork Public -Between @() -And @()",
+        "ERROR: Disable-LabNetwork -Between cannot…",
+    );
+    check(lab, "Get-Disk 1 | why", "ERROR: Show-LabWhy needs an event…");
+    check(lab, "(Get-LabEvent)[1] | select Number | why", "Users noticed nothing.…");
+    check(
+        lab,
+        "Set-LabArray ARRAY1 -HomeMade; (Connect-LabArray ARRAY1 -Address localhost -User root -Password starwind).Console",
+        "localhost:3261",
+    );
+}
+
+#[test]
+fn the_line_of_a_command_names_its_cluster_outside_of_quotes() {
+    check(
+        &mut lab("Use-LabPreset guest-cluster; $role = Get-ClusterGroup APP1 -Cluster GUEST1"),
+        "$role.AntiAffinityClassNames = '(a).b'; (Undo-Lab).Command",
+        "(Get-ClusterGroup APP1 -Cluster GUEST1).AntiAffinityClassNames = @('(a).b')",
+    );
 }

@@ -1,7 +1,7 @@
 //! `Clear-LabFault`: clears faults.
 
 use lab_world::fault::{self, Fault};
-use lab_world::{Command, Refusal};
+use lab_world::{Command, Refusal, World};
 
 use super::invoke_labfault::find_faults;
 use crate::bind::signature::{Kind, Param};
@@ -33,14 +33,15 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let targets = run.texts("Target");
+    let targets = run.names("Target")?;
     let waiting = run.world().armed.iter().flat_map(|armed| armed.faults.iter().copied());
     let mut active = run.world().faults.clone();
     for fault in waiting {
         active.insert(fault);
     }
     let faults: Vec<Fault> = match run.text("Name").map(str::to_string) {
-        None => active.into_iter().collect(),
+        None if targets.is_empty() => active.into_iter().collect(),
+        None => active.into_iter().filter(|fault| strikes_any(run.world(), *fault, &targets)).collect(),
         Some(name) if !targets.is_empty() => find_faults(run.world(), &name, &targets)?,
         Some(name) => {
             let kind = find::pick(
@@ -60,4 +61,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.carry_out(&target, Command::Clear(fault))?;
     }
     Ok(())
+}
+
+fn strikes_any(world: &World, fault: Fault, targets: &[String]) -> bool {
+    targets.chunks(1).any(|target| find_faults(world, fault.name, target).is_ok_and(|it| it == [fault]))
 }

@@ -40,8 +40,9 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let array = find::array(world, &run.word("Array"))?;
     let address = run.text("Address").unwrap_or(HERE).to_string();
     let login = (run.word("User"), run.word("Password"));
+    let is_remote = address != HERE && !address.eq_ignore_ascii_case("localhost");
     world
-        .admit_console(array, address != HERE, (login.0.as_str(), login.1.as_str()))
+        .admit_console(array, is_remote, (login.0.as_str(), login.1.as_str()))
         .map_err(|refusal| error_of(&refusal))?;
     let software = world.arrays[array].software.clone().unwrap_or_default();
     let licence = match software.licence {

@@ -33,7 +33,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("Name");
     let network = find::network(run.world(), &name)?;
-    let between = match (run.texts("Between"), run.texts("And")) {
+    let between = match (run.names("Between")?, run.names("And")?) {
         (these, those) if these.is_empty() && those.is_empty() => None,
         (these, those) if these.is_empty() || those.is_empty() => {
             let message = "A cut between two groups of hosts needs both of them.";

@@ -61,7 +61,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// Finds an event by number, or the newest one about an object.
 fn find_event(run: &mut Invocation<'_>, given: &Value) -> Result<EventId, ErrorRecord> {
+    let is_event = given.type_name() == "LabEvent" || given.type_name() == "LabCause";
     let number = match given {
+        // A disk has a Number too.
+        Value::Object(object) if object.borrow().is_model && !is_event => None,
         Value::Object(object) => object.borrow().get("Number").and_then(to_int),
         Value::Int(number) => Some(*number),
         Value::Str(text) => text.trim().parse().ok(),
@@ -75,6 +78,9 @@ fn find_event(run: &mut Invocation<'_>, given: &Value) -> Result<EventId, ErrorR
         Value::Object(object) => object.borrow().get("Name").map(Value::to_string).unwrap_or_default(),
         other => other.to_string(),
     };
+    if name.is_empty() {
+        return Err(no_such_event("Show-LabWhy needs an event, or something that has a name."));
+    }
     let events = run.session().log().len();
     run.charge(events)?;
     let session = run.session();
