@@ -70,7 +70,7 @@ const STANDALONE: &str = "\
     .cause-restart{fill:#1a7f93}.cause-quorum{fill:#1c232d}.cause-storage{fill:#7a4a2b}\
     .cause-ordered{fill:#9aa5b4}.cause-planned{fill:#2f6ea8}.cause-absent{fill:#5a6472}\
     .cause-boot{fill:#6aa9b6}.cause-unreachable{fill:#b8447a}\
-.ch-wanted{fill:#d9dde3}.ch-mine{fill:#0b6bcb}polygon.ch-mine{opacity:.5}rect.ch-other{fill:#8a5cc2;stroke:none}";
+    .ch-wanted{fill:#d9dde3}.ch-mine{fill:#0b6bcb}polygon.ch-mine{opacity:.5}rect.ch-other{fill:#8a5cc2;stroke:none}";
 
 impl DrawingBackend for Svg<'_> {
     type ErrorType = Infallible;

@@ -33,7 +33,7 @@ terms! {
     TEAM = "Team", "Several network adapters of a host that work as one. If one fails, the others carry its traffic.";
     VLAN = "VLAN", "A numbered network that shares cables and switches with others, but is kept apart from them.";
     SMB = "SMB", "The protocol of Windows for file shares. Nodes also use it for storage traffic and live migration.";
-    ISCSI =  "iSCSI", "A way to use the disks of an array over an ordinary network.";
+    ISCSI = "iSCSI", "A way to use the disks of an array over an ordinary network.";
     MASKING = "Masking", "The list on the array that says which hosts may see a LUN.";
     CHAP = "CHAP", "A password check when a host connects to an iSCSI target.";
     STEPPING = "Stepping", "The revision of a processor model.";
