@@ -1,7 +1,9 @@
 //! `wolfpack sweep`: runs a script with each seed and prints one line per seed.
 
+use std::time::Duration;
+
 use lab_session::Session;
-use lab_shell::{ErrorRecord, Object, TimeSpan, Value};
+use lab_shell::{ErrorRecord, Object, Value};
 use lab_view::availability::availability;
 use lab_world::invariant;
 use serde::{Deserialize, Serialize};
@@ -25,7 +27,8 @@ pub(crate) struct Figures {
     digest: String,
     nanos: u64,
     vms: u64,
-    lost_nanos: u64,
+    /// The sum over all VMs, which can exceed 64 bits of nanoseconds.
+    lost: Duration,
     worst: Option<String>,
     worst_availability: Option<String>,
     broken: Vec<String>,
@@ -66,7 +69,7 @@ fn figures(session: &Session) -> Figures {
         digest: format!("{:016x}", session.digest()),
         nanos: session.now().as_nanos(),
         vms: ledgers.len() as u64,
-        lost_nanos: ledgers.iter().map(|ledger| ledger.lost.as_nanos()).sum(),
+        lost: ledgers.iter().map(|ledger| Duration::from_nanos(ledger.lost.as_nanos())).sum(),
         worst: worst.map(|ledger| ledger.name.to_string()),
         worst_availability: worst.map(|ledger| ledger.percent()),
         broken: invariant::broken(session.world()).into_iter().map(|broken| broken.name.to_owned()).collect(),
@@ -91,9 +94,9 @@ impl<'a> Rows<'a> {
             Ending::Error(error) => row.with("Error", format!("{}{error}", self.script)),
             Ending::Played(figures) => row
                 .with("Digest", figures.digest)
-                .with("Seconds", seconds(figures.nanos))
+                .with("Seconds", seconds(figures.nanos.into()))
                 .with("VMs", number(figures.vms))
-                .with("LostSeconds", seconds(figures.lost_nanos))
+                .with("LostSeconds", seconds(figures.lost.as_nanos()))
                 .with("Worst", figures.worst)
                 .with("WorstAvailability", figures.worst_availability)
                 .with("Broken", Value::from(figures.broken)),
@@ -116,8 +119,8 @@ fn line(row: &Object) -> String {
     cells.join("  ").lines().map(str::trim).collect::<Vec<_>>().join(" ") + "\n"
 }
 
-fn seconds(nanos: u64) -> f64 {
-    TimeSpan::from_nanos(i64::try_from(nanos).unwrap_or(i64::MAX)).seconds()
+fn seconds(nanos: u128) -> f64 {
+    nanos as f64 / 1e9
 }
 
 /// The seed as a number if the console's numbers can hold it, otherwise as text.
