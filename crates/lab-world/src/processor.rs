@@ -39,10 +39,11 @@ pub(crate) fn abilities(name: &str) -> Abilities {
     known.map_or(Abilities { wide: true, hyper_v: true }, |(_, abilities)| *abilities)
 }
 
-/// The vendor, judged by the processor's name: Xeon is Intel's, EPYC and Opteron are AMD's.
+/// The vendor, judged by the processor's name: Intel, unless it names AMD or one of its brands.
 pub(crate) fn vendor(processor: &str) -> &'static str {
     let name = processor.to_ascii_lowercase();
-    if ["epyc", "opteron", "amd"].iter().any(|word| name.contains(word)) { "AMD" } else { "Intel" }
+    let amd = ["amd", "athlon", "epyc", "opteron", "phenom", "ryzen", "threadripper"];
+    if amd.iter().any(|word| name.contains(word)) { "AMD" } else { "Intel" }
 }
 
 impl Host {
@@ -63,5 +64,14 @@ impl World {
         let same = seen.model == chip.model && stepping;
         let common = self.vms[vm].compatible && vendor(seen.model.as_str()) == vendor(chip.model.as_str());
         if same || common { Ok(()) } else { Err(VmFailure::Processor) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_brand_names_its_vendor() {
+        let names = ["Ryzen 9 5950X", "Athlon XP", "EPYC 7302", "Core i7"];
+        assert_eq!(names.map(super::vendor), ["AMD", "AMD", "AMD", "Intel"]);
     }
 }
