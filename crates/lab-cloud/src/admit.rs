@@ -123,7 +123,8 @@ impl Server {
             (Verb::Stop | Verb::ForceStop, State::Running)
             | (Verb::Destroy, State::Running | State::Stopped) => Ok(()),
             (Verb::Migrate(to), State::Running) => {
-                self.best_host_in_cluster(at, &|host| host == *to && host != instance.host).map(drop)
+                require(*to != instance.host, Denial::AlreadyThere(instance.name.clone()))?;
+                self.best_host_in_cluster(at, &|host| host == *to).map(drop)
             }
             (Verb::MigrateVolume(to), State::Running | State::Stopped) => {
                 self.require_version(Version::V44, "storage migration")?;

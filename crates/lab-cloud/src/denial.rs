@@ -28,6 +28,8 @@ pub enum Denial {
     /// The setting cannot have the value.
     Value(Setting),
     Full,
+    /// The instance is on the host that it should move to.
+    AlreadyThere(Name),
 }
 
 impl Denial {
@@ -55,6 +57,7 @@ impl Denial {
                 ("CloudNotNow", "Choose an action that fits this state, or wait for the next report.")
             }
             Self::Value(..) => ("CloudValue", "Choose another value."),
+            Self::AlreadyThere(..) => ("CloudNoHost", "Choose another host, or wait for the next report."),
             Self::Full => ("CloudFull", "Start a new lab."),
         }
     }
@@ -76,6 +79,7 @@ impl fmt::Display for Denial {
             Self::NoHost(what) => write!(f, "The server knows no suitable host {what}."),
             Self::NotNow(name, state) => write!(f, "The server has {name} as {state:?}."),
             Self::Value(setting) => write!(f, "{} takes {}.", setting.name(), setting.allowed().1),
+            Self::AlreadyThere(name) => write!(f, "The server lists {name} on that host already."),
             Self::Full => write!(f, "A cloud in the lab has at most 200 instances."),
         }
     }

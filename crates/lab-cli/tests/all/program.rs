@@ -233,6 +233,17 @@ fn sweep_prints_a_line_for_each_seed_and_goes_on_after_one_that_fails() {
 }
 
 #[test]
+fn a_refusal_names_the_real_obstacle() {
+    for (script, sentence) in [
+        ("Move-LabCloudInstance VM1 HV13", "The server lists VM1 on that host already."),
+        ("Set-LabMigrationPolicy -MaxBandwidth 4000000TB", "The bandwidth limit is too high."),
+    ] {
+        let said = text(&wolfpack(&["-c", script, "--preset", "cloud"]).stderr);
+        assert!(said.contains(sentence), "{said}");
+    }
+}
+
+#[test]
 fn the_largest_seeds_are_shown_as_they_are() {
     let file = script("large-seed.ps1", "Use-LabPreset two-node-csv\n");
     let last = u64::MAX.to_string();

@@ -44,7 +44,7 @@ impl World {
         policy.max_bandwidth = match change.max_bandwidth {
             None => self.policy.max_bandwidth,
             Some(0) => None,
-            Some(bytes) => Some(BitsPerSec(bytes.checked_mul(8).ok_or(Refusal::PolicyWithoutBandwidth)?)),
+            Some(bytes) => Some(BitsPerSec(bytes.checked_mul(8).ok_or(Refusal::BandwidthLimitTooHigh)?)),
         };
         let limit = change.downtime_limit_nanos.map(lab_kernel::SimDuration::from_nanos);
         match &mut policy.stop {

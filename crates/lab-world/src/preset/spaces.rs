@@ -28,7 +28,7 @@ pub(super) fn check(nodes: u32, witness: WitnessKind, era: WindowsVersion) -> Re
         }
         _ if !(2..=16).contains(&nodes) => Err("2 to 16 nodes; choose another number"),
         WitnessKind::Disk | WitnessKind::DiskOnly => {
-            Err("a witness that is no disk; choose FileShare or Cloud")
+            Err("a witness that is not a disk; choose FileShare or Cloud")
         }
         _ => Ok(()),
     }

@@ -23,7 +23,7 @@ refusals! {
             remedy "List them with Get-ClusterFaultDomain.", rule "facts: sites §1";
         FaultDomainNotEmpty(name: Name) => "The fault domain {name} is not empty.",
             remedy "Move its contents out with Set-ClusterFaultDomain.", rule "facts: sites §1";
-        FaultDomainTooSmall(inner: Name, outer: Name) => "{inner} cannot lie in {outer}.",
+        FaultDomainTooSmall(inner: Name, outer: Name) => "{inner} cannot be inside {outer}.",
             remedy "A site holds racks, a rack holds chassis, and each of them holds nodes.",
             rule "facts: sites §1";
         NotASite(name: Name) => "{name} is not a site.",

@@ -14,7 +14,7 @@ refusals! {
             remedy "Move it with Move-ClusterGroup; Set-ClusterQuorum changes the witness, Stop-Cluster stops it all.",
             rule "facts: roles §1, quorum R11; that it never goes offline is a simplification";
         AfterEviction(left: SimDuration)
-            => "A node was just evicted, and the next one is added in {} s."
+            => "A node was just evicted, and the next one can be added in {} s."
                 (left.as_nanos().div_ceil(1_000_000_000)),
             remedy "Wait until then; Add-ClusterNode waits by itself.",
             rule "facts: membership §6, AddEvictDelay";

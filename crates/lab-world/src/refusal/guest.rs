@@ -28,7 +28,7 @@ refusals! {
             rule "facts: guest-clusters §2";
         NoSuchVhd(path: Name) => "There is no virtual disk at '{path}'.",
             remedy "Create it with New-VHD.", rule "the lab";
-        VhdFormat(path: Name) => "'{path}' has the wrong ending.",
+        VhdFormat(path: Name) => "'{path}' has the wrong file extension.",
             remedy "A virtual disk ends in .vhdx, .vhds or .vhd; guests cannot share a .vhd.",
             rule "facts: guest-clusters §4";
         VhdNotShareable(path: Name) => "'{path}' is on storage that does not support shared virtual disks.",

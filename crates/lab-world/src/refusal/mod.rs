@@ -172,7 +172,7 @@ refusals! {
         HostsNotConnected { from: Name, to: Name } => "No network connects {from} and {to}.",
             remedy "Plug both into one network that works.", rule "facts: migration §7";
         ProcessorsDiffer { from: Name, to: Name } => "The processors of {from} and {to} differ.",
-            remedy "Switch processor compatibility on while the VM is off, if the maker is the same.",
+            remedy "Switch processor compatibility on while the VM is off, if the vendor is the same.",
             rule "facts: migration §2";
         WorkingSetNotResident { pages: u64, resident: u64 }
             => "The working set is {pages} pages, and {resident} pages are resident.",
@@ -180,6 +180,8 @@ refusals! {
             rule "the lab";
         PolicyWithoutBandwidth => "With these limits nothing could ever be sent.",
             remedy "Give a bandwidth and a limit above zero.", rule "the lab";
+        BandwidthLimitTooHigh as "PolicyWithoutBandwidth" => "The bandwidth limit is too high.",
+            remedy "Give a lower one, or use -NoBandwidthLimit.", rule "the lab";
         MigrationEnded => "The migration has ended.",
             remedy "Nothing needs to be done.", rule "the lab";
 
@@ -264,7 +266,7 @@ refusals! {
         NoWitness => "The cluster has no witness.",
             remedy "Configure one with Set-ClusterQuorum.", rule "facts: quorum §4";
         NoWitnessShare => "There is no such witness in the lab.",
-            remedy "Set one up first.", rule "facts: quorum §4";
+            remedy "Name one with Set-ClusterQuorum -FileShareWitness or -CloudWitness.", rule "facts: quorum §4";
 
         // Roles
         NoSuchRole => "There is no such role.",
@@ -291,7 +293,7 @@ refusals! {
         // Failures
         FaultActive => "This failure is already active.",
             remedy "Clear it first with Clear-LabFault.", rule "the lab";
-        InNoRack(host: Name) => "{host} is no running node in a rack.",
+        InNoRack(host: Name) => "{host} is not a running node in a rack.",
             remedy "Define racks with New-ClusterFaultDomain and Set-ClusterFaultDomain.", rule "facts: s2d V4";
         NoVirtualDisk => "The cluster has no volume on Storage Spaces Direct.",
             remedy "Run Enable-ClusterS2D and New-Volume.", rule "facts: s2d V2";

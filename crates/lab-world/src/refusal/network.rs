@@ -8,7 +8,7 @@ use super::table::refusals;
 refusals! {
     pub enum NetworkRefusal in Refusal::Network {
         MemberCount(most: u32) => "Such a team has 1 to {most} members.",
-            remedy "Name another number of adapters.", rule "facts: networks T1, T4";
+            remedy "Name more or fewer adapters.", rule "facts: networks T1, T4";
         NeedsOneAdapter => "A virtual switch without embedded teaming has one adapter.",
             remedy "Name one, or add -EnableEmbeddedTeaming $true.", rule "facts: networks T4";
         AdapterInTeam(adapter: Name, team: Name) => "The adapter {adapter} is a member of the team {team}.",
