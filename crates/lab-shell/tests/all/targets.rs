@@ -48,7 +48,7 @@ fn lab_cmdlets_act_only_on_what_is_named() {
         "ERROR: Disable-LabNetwork -Between cannot…",
     );
     check(lab, "Get-Disk 1 | why", "ERROR: Show-LabWhy needs an event…");
-    check(lab, "(Get-LabEvent)[1] | select Number | why", "Users noticed nothing.…");
+    check(lab, "(Get-LabEvent)[1] | select Number | why", "Users had no downtime.…");
     check(
         lab,
         "Set-LabArray ARRAY1 -HomeMade; (Connect-LabArray ARRAY1 -Address localhost -User root -Password starwind).Console",

@@ -158,7 +158,7 @@ fn t6_the_teams_carry_on_without_a_switch_or_a_member() {
         Warn: Switch1 is down, but the teams carry on.
         The team Public Virtual Network of N1 runs on NIC2, at 10 Gbps. No redundancy is left: if NIC2 or Switch2 fails, the team is down. 2 more teams are affected.
         Some("A team has lost a member.")
-        Users noticed nothing.
+        Users had no downtime.
         The cause: the switch Switch1 went down.
         Switch1 is down, but the team carries on. The team Public Virtual Network of N3 runs on NIC2, at 10 Gbps. No redundancy is left: if NIC2 or Switch2 fails, the team is down.
     "#]].assert_eq(&told(&lab));
@@ -169,7 +169,7 @@ fn t6_the_teams_carry_on_without_a_switch_or_a_member() {
         Warn: NIC2 of N2 has no link, but its team carries on.
         The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left: if NIC1 or Switch1 fails, the team is down.
         Some("A team has lost a member.")
-        Users noticed nothing.
+        Users had no downtime.
         The cause: the adapter NIC2 of N2 was unplugged.
         NIC2 of N2 has no link, but its team carries on. The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left: if NIC1 or Switch1 fails, the team is down.
     "#]].assert_eq(&told(&lab));
@@ -200,7 +200,7 @@ fn x2_a_storage_adapter_is_cut_off_by_its_port_or_its_own_vlan() {
         Warn: vEthernet (SMB1) of N2 is cut off, although Windows shows it as Up.
         It is in VLAN 711, which the switch port of NIC1 on N2 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. The cluster still reaches N2 over SMB2 and Management.
         Some("A network or an adapter is down.")
-        Users noticed nothing.
+        Users had no downtime.
         The cause: the switch port of NIC1 on N2 was set to carry only VLAN 712.
         vEthernet (SMB1) of N2 is cut off, although Windows shows it as Up. It is in VLAN 711, which the switch port of NIC1 on N2 does not carry. The port of NIC2 does, but a team does not choose its member by VLAN. The cluster still reaches N2 over SMB2 and Management.
     "#]].assert_eq(&told(&lab));
@@ -212,7 +212,7 @@ fn x2_a_storage_adapter_is_cut_off_by_its_port_or_its_own_vlan() {
         Warn: vEthernet (SMB2) of N2 is cut off, although Windows shows it as Up.
         It is in VLAN 721, but vEthernet (SMB2) of N1 is in VLAN 712. The cluster still reaches N2 over SMB1 and Management.
         Some("A network or an adapter is down.")
-        Users noticed nothing.
+        Users had no downtime.
         The cause: N2 put vEthernet (SMB2) in VLAN 721.
         vEthernet (SMB2) of N2 is cut off, although Windows shows it as Up. It is in VLAN 721, but vEthernet (SMB2) of N1 is in VLAN 712. The cluster still reaches N2 over SMB1 and Management.
     "#]].assert_eq(&told(&lab));
@@ -257,7 +257,7 @@ fn x4_a_migration_fails_on_jumbo_frames() {
         Warn: The live migration of WEB1 to N1 failed.
         vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass. Set the same frame size on every adapter along the way.
         None
-        Users noticed nothing.
+        Users had no downtime.
         The cause: vEthernet (SMB1) uses jumbo frames of 9014 bytes, but NIC1 of N2 takes only 1514. Pings and heartbeats are small enough to pass. Set the same frame size on every adapter along the way.
     "#]].assert_eq(&told(&lab));
 }

@@ -117,7 +117,7 @@ pub(super) fn impact_sentence(impacts: &[Impact]) -> String {
     };
     let Some(worst) = hit().max_by_key(|impact| (impact.state.is_some(), impact.lost())) else {
         return match impacts {
-            [] => "Users noticed nothing.".to_owned(),
+            [] => "Users had no downtime.".to_owned(),
             _ => {
                 let subject = Subject::of(impacts.iter().map(|impact| &impact.name));
                 format!(
