@@ -136,6 +136,16 @@ fn closed_and_open_teams_fit_and_every_member_can_be_pulled() {
 }
 
 #[test]
+fn a_subnet_of_two_linked_switches_is_named_once() {
+    let loose = "New-LabHost N3; Add-LabNic N3 Switch1 -Name A; Add-LabNic N3 Switch2 -Name B";
+    let scene = look(&preset(2, loose), None);
+    let names: Vec<_> =
+        scene.converged.as_ref().unwrap().lans[0].subnets.iter().map(|it| &it.label.name).collect();
+    assert_eq!(names, ["10.0.0.0/24", "Management", "SMB1", "SMB2"]);
+    assert!(FRAMES.iter().all(|frame| says(&draw(&scene, *frame), "Subnets:")));
+}
+
+#[test]
 fn a5_subnets_are_no_switches_and_virtual_adapters_have_no_cables() {
     let scene = look(&preset(2, ""), None);
     assert!(scene.networks.iter().map(|it| &it.label.name).eq(["Switch1", "Switch2"]));

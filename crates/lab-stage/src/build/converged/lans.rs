@@ -85,13 +85,13 @@ pub(super) fn lans(lab: &Lab<'_>, shown: &[Network]) -> Vec<Lan> {
             && world.networks_beside(first).count() == 1
             && adapters_in(world, first).all(|end| world.vlan_of(&end) == 0);
         let beside = || world.networks_beside(first);
+        let named = beside().filter(|_| !is_plain).filter_map(|id| subnet(world, id));
+        let mut subnets: Vec<Subnet> = named.chain(vm_subnet(first, &of_vms)).collect();
+        // Linked switches may have the same untagged subnet.
+        subnets.dedup_by(|one, other| one.wordings == other.wordings);
         (has_team || !is_plain).then(|| Lan {
             switches: beside().filter(|id| !world.is_carried(*id)).map(ObjectRef::Network).collect(),
-            subnets: beside()
-                .filter(|_| !is_plain)
-                .filter_map(|id| subnet(world, id))
-                .chain(vm_subnet(first, &of_vms))
-                .collect(),
+            subnets,
         })
     };
     let is_shown = |id: &NetworkId| shown.iter().any(|it| it.label.object == ObjectRef::Network(*id));

@@ -9,9 +9,11 @@ use crate::layout::plan::{CAPTION, EDGE, Plan, Rail, Side};
 use crate::layout::{cables, cards};
 use crate::scene::converged::{Converged, Lan, Subnet};
 
+const TITLE: &str = "Subnets:";
 const CHIP: i32 = 16;
+const BASELINE: i32 = 12;
+const RADIUS: i32 = 5;
 const PAD: i32 = 4;
-const GAP: i32 = 4;
 /// From the cable of a card to the nearest of a host.
 const APART: i32 = 24;
 
@@ -59,9 +61,11 @@ fn extend_cards(canvas: &mut Canvas, plan: &Plan<'_>, lan: &Lan, rails: &[Rail<'
     }
 }
 
-/// All subnets in the fullest wording that fits between the cables, or else as many as fit, those in trouble first.
+/// All subnets in the fullest wording that fits, or else as many as fit, those in trouble first.
+///
+/// They share one titled strip, behind which the cables pass. A name of its own beside a cable would seem to label it.
 pub(super) fn draw_subnets(canvas: &mut Canvas, plan: &Plan<'_>, lan: &Lan) {
-    let Some(rail) = plan.rail(lan.switches[0]) else { return };
+    let Some(rail) = plan.rail(lan.switches[0]).filter(|_| !lan.subnets.is_empty()) else { return };
     let (troubled, well): (Vec<&Subnet>, _) = lan.subnets.iter().partition(|it| it.label.mark != Mark::Ok);
     let (subnets, count) = ([troubled, well].concat(), lan.subnets.len());
     let mut tries = [(0, count), (1, count)].into_iter().chain((0..=count).rev().map(|shown| (2, shown)));
@@ -69,13 +73,15 @@ pub(super) fn draw_subnets(canvas: &mut Canvas, plan: &Plan<'_>, lan: &Lan) {
         let named = subnets[..shown].iter().map(|it| (it.wordings[form].clone(), it.label.mark));
         let texts: Vec<_> =
             named.chain((shown < count).then(|| (format!("{} more", count - shown), Mark::Ok))).collect();
-        Some((places(canvas, plan, &texts, rail.y - CAPTION - 7)?, texts, shown))
+        Some((place_strip(canvas, plan, &texts, rail.y - CAPTION - 7)?, texts, shown))
     });
-    let Some((places, texts, shown)) = found else { return };
-    for (at, (place, (text, mark))) in places.into_iter().zip(texts).enumerate() {
-        let label = &subnets[at].label;
-        let mut item = Item::boxed(label, "d-chip", place, 5);
-        item.text((PAD, 12), text, note_font(mark), ink(mark));
+    let Some((strip, texts, shown)) = found else { return };
+    let mut left = draw_strip(canvas, strip);
+    for (at, (text, mark)) in texts.into_iter().enumerate() {
+        let (label, place) = (&subnets[at].label, Rect::new(left, strip.y, chip_width(&text, mark), CHIP));
+        left = place.right();
+        let mut item = Item::boxed(label, "d-chip", place, RADIUS);
+        item.text((PAD, BASELINE), text, note_font(mark), ink(mark));
         if at == shown {
             item.spoken =
                 subnets[shown..].iter().map(|it| it.label.spoken.as_str()).collect::<Vec<_>>().join("; ");
@@ -87,14 +93,23 @@ pub(super) fn draw_subnets(canvas: &mut Canvas, plan: &Plan<'_>, lan: &Lan) {
     }
 }
 
-fn places(canvas: &Canvas, plan: &Plan<'_>, texts: &[(String, Mark)], y: i32) -> Option<Vec<Rect>> {
-    let mut left = EDGE + GAP;
-    let place = |(text, mark): &(String, Mark)| {
-        let width = note_font(*mark).width(text) + 2 * PAD;
-        let mut tries = (left..=plan.size.0 - EDGE - width).step_by(2).map(|x| Rect::new(x, y, width, CHIP));
-        let found = tries.find(|rect| !canvas.has_wire(*rect) && canvas.is_clear(*rect))?;
-        left = found.right() + GAP;
-        Some(found)
-    };
-    texts.iter().map(place).collect()
+fn chip_width(text: &str, mark: Mark) -> i32 {
+    note_font(mark).width(text) + 2 * PAD
+}
+
+fn place_strip(canvas: &Canvas, plan: &Plan<'_>, texts: &[(String, Mark)], y: i32) -> Option<Rect> {
+    let chips: i32 = texts.iter().map(|(text, mark)| chip_width(text, *mark)).sum();
+    let width = chip_width(TITLE, Mark::Ok) + chips;
+    let mut tries =
+        (EDGE + PAD..=plan.size.0 - EDGE - width).step_by(2).map(|x| Rect::new(x, y, width, CHIP));
+    tries.find(|rect| canvas.is_clear(*rect))
+}
+
+/// Returns where the title ends.
+fn draw_strip(canvas: &mut Canvas, strip: Rect) -> i32 {
+    let mut item = Item::decoration("d-chip").prefixed("subnets").with_class(Mark::Ok.class(), true);
+    item.solid(strip, RADIUS, "d-body");
+    item.text((strip.x + PAD, strip.y + BASELINE), TITLE, note_font(Mark::Ok), ink(Mark::Ok));
+    canvas.add(Depth::Front, item);
+    strip.x + chip_width(TITLE, Mark::Ok)
 }
