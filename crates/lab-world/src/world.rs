@@ -15,9 +15,10 @@ pub use crate::parts::{Defect, State, World};
 pub type Cx<'a> = lab_kernel::Cx<'a, World>;
 
 impl World {
-    /// The host's name, for refusals.
+    /// The host's name, even after it was removed.
     pub fn host_name(&self, host: HostId) -> Name {
-        self.hosts.get(host).map_or_else(|| "?".into(), |host| host.name.clone())
+        let former = || self.former_hosts.iter().find(|(id, _)| *id == host).map(|(_, name)| name);
+        self.hosts.get(host).map(|host| &host.name).or_else(former).map_or_else(|| "?".into(), Name::clone)
     }
 }
 

@@ -37,8 +37,8 @@ macro_rules! named {
     )*};
 }
 named!(
-    ArrayId: arrays.name, HostId: hosts.name, NetworkId: networks.name,
-    NicId: nics.name, ServiceId: services.spec.name, TargetId: targets.iqn
+    ArrayId: arrays.name, NetworkId: networks.name, NicId: nics.name,
+    ServiceId: services.spec.name, TargetId: targets.iqn
 );
 
 macro_rules! looked_up {
@@ -58,6 +58,7 @@ looked_up!(
     NodeId: node_name,
     NodeSet: node_names,
     GroupId: |world: &World, group| world.group_name(group).to_string(),
+    HostId: |world: &World, host| world.host_name(host).to_string(),
     MigrationId: |world: &World, id| world.migrations.get(id).map(|it| it.vm).text(world),
     SimDuration: |_, time| span(time)
 );

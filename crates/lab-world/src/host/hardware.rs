@@ -88,6 +88,8 @@ impl World {
 
     /// Takes a host out of the rack. Nothing may refer to it any more.
     pub(crate) fn drop_host(&mut self, host: HostId) {
+        let name = self.host_name(host);
+        self.host_part().former_hosts.push((host, name));
         self.host_part().hosts.edit().remove(host);
     }
 

@@ -159,6 +159,8 @@ state! {
     /// The machines that run Windows.
     host: HostPart {
         pub hosts: Machines,
+        /// The names that removed hosts have in old events. No rule reads them.
+        pub(crate) former_hosts: Vec<(HostId, Name)>,
         /// The name of the domain, if it is not the default.
         pub(crate) domain: Option<Name>,
     }
@@ -253,6 +255,7 @@ impl World {
         let state = State {
             seed,
             hosts: Machines::default(),
+            former_hosts: Vec::new(),
             vhds: Shared::default(),
             domain: None,
             switching: Shared::default(),
