@@ -180,6 +180,7 @@ mod tests {
     fn what_does_not_fit_says_why() {
         let out = convert(&word("9"), Kind::IntIn(1, 8));
         assert_eq!(out.unwrap_err(), ConversionError::OutOfRange { value: 9, least: 1, most: 8 });
+        assert!(convert(&word("200000d"), Kind::Duration).is_err());
         let out = convert(&word("soon"), Kind::Duration);
         assert_eq!(out.unwrap_err(), ConversionError::Type { shown: "soon".into(), kind: Kind::Duration });
         assert_eq!(

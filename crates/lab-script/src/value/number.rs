@@ -184,6 +184,8 @@ pub fn to_time_span(value: &Value) -> Option<TimeSpan> {
         Value::Duration(span) => Some(*span),
         Value::Int(seconds) => seconds.checked_mul(1_000_000_000).map(TimeSpan::from_nanos),
         Value::Float(seconds) => TimeSpan::from_seconds(*seconds),
+        // Too many days must not be read as a decimal number of seconds.
+        Value::Str(text) if text.trim_end().ends_with(['d', 'D']) => TimeSpan::parse(text),
         Value::Str(text) => TimeSpan::parse(text).or_else(|| to_time_span(&parse_number(text.trim())?)),
         other if other.is_number() => to_time_span(&to_number(other)?),
         _ => None,
