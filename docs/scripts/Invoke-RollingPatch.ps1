@@ -45,5 +45,8 @@ foreach ($name in $nodes.Name) {
 
     Resume-ClusterNode -Name $name -Failback Immediate | Out-Null
     Wait-Until 'the failback' { -not (Get-VM -ComputerName $nodes.Name | Where-Object Status -like '*Migrat*') }
+    if ((Get-Cluster).S2DEnabled) {
+        Wait-Until 'the storage repair' { -not (Get-VirtualDisk -CimSession $name | Where-Object HealthStatus -ne 'Healthy') }
+    }
     Write-Host ('{0} is back after {1:mm\:ss}' -f $name, $watch.Elapsed) -ForegroundColor Green
 }

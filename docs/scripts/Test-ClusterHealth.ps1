@@ -34,9 +34,19 @@ foreach ($item in @(Get-ClusterNode) + @(Get-ClusterNetwork)) {
     Add-Result $item.Name $health $item.State
 }
 foreach ($volume in Get-ClusterSharedVolume) {
+    if ($volume.State -ne 'Online') {
+        Add-Result $volume.Name Critical $volume.State
+        continue
+    }
     $free = $volume.SharedVolumeInfo.Partition.PercentFree
     $health = if ($free -lt $CriticalPercent) { 'Critical' } elseif ($free -lt $WarningPercent) { 'Warning' } else { 'OK' }
     Add-Result $volume.Name $health ('{0:N0}% free' -f $free)
+}
+if ((Get-Cluster).S2DEnabled) {
+    foreach ($disk in Get-VirtualDisk -CimSession (Get-Cluster).Name | Where-Object HealthStatus -ne 'Healthy') {
+        $health = if ($disk.HealthStatus -eq 'Warning') { 'Warning' } else { 'Critical' }
+        Add-Result $disk.FriendlyName $health ($disk.OperationalStatus -join ', ')
+    }
 }
 Get-ClusterResource | Where-Object State -eq 'Failed' | ForEach-Object { Add-Result $_.Name Critical Failed }
 

@@ -108,6 +108,7 @@ fn patching_restarts_every_node_and_no_vm() {
             ("(Get-VM SQL1 -ComputerName HV1).Uptime -gt (Get-Date) - $start", "True"),
             ("Suspend-ClusterNode HV2; & $it", "ERROR: Every node must be up first. Check HV2."),
             ("Restart-Computer HV2 -Wait -Timeout 1", "ERROR: The restart of HV2"),
+            ("Use-LabPreset s2d; & $it", "N3 is back after"),
         ],
     );
 }
@@ -121,6 +122,9 @@ fn the_health_check_exits_with_the_worst_finding() {
             ("Suspend-ClusterNode HV2; & $it; $LASTEXITCODE", "Overall: Warning 1"),
             ("Stop-LabHost HV2 -TurnOff; Wait-Lab 5m; & $it; $LASTEXITCODE", "Overall: Critical 2"),
             ("& $it", "1135"),
+            ("Use-LabPreset s2d; & $it", "Overall: OK"),
+            ("Invoke-LabFault DriveLost WP0001, WP0005; Wait-Lab 1m; & $it", "Volume1 Warning Degraded"),
+            ("Get-ClusterSharedVolume | Stop-ClusterResource; & $it", "Critical Offline"),
         ],
     );
 }
