@@ -193,3 +193,11 @@ fn a_pipeline_or_remote_block_repairs_a_host_that_is_cut_off() {
         check(lab, "(Get-NetAdapter -CimSession A).Status", "Up");
     }
 }
+
+#[test]
+fn a_taken_address_is_refused_with_its_holder() {
+    let lab = &mut lab(
+        "New-LabHost A; New-LabHost B; New-LabNetwork LAN -Subnet 10.0.1.0/24; Add-LabNic A LAN -IPAddress 10.0.1.5",
+    );
+    check(lab, "Add-LabNic B LAN -IPAddress 10.0.1.5", "ERROR: A has the address 10.0.1.5.…");
+}

@@ -67,7 +67,16 @@ impl World {
         self.admit_physical(host)?;
         self.hosts.get(host).ok_or(Refusal::Gone)?;
         admit_name(name, self.nics.values().filter(|nic| nic.host == host).map(|nic| &nic.name))?;
-        address.map_or(Ok(()), |address| admit_name(address, self.nics.values().map(|nic| &nic.address)))
+        address.map_or(Ok(()), |address| self.admit_unused_address(address))
+    }
+
+    /// Simplified: a host that is off keeps its addresses to itself, because the lab knows no address conflict.
+    pub(crate) fn admit_unused_address(&self, address: &Name) -> Result<(), Refusal> {
+        admit_name(address, std::iter::empty())?;
+        match self.nics.values().find(|nic| nic.address.is(address.as_str().trim_ascii())) {
+            Some(nic) => Err(Refusal::AddressTaken(address.clone(), self.host_name(nic.host))),
+            None => Ok(()),
+        }
     }
 
     pub(crate) fn add_nic(&mut self, spec: NicSpec, cx: &mut Cx<'_>) {

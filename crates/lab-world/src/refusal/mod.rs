@@ -55,6 +55,8 @@ refusals! {
     /// A refused command. Nothing has changed.
     pub enum Refusal {
         // Any command
+        AddressTaken(address: Name, holder: Name) as "NameTaken" => "{holder} has the address {address}.",
+            remedy "Choose another one. In the lab, even a host that is off keeps its addresses.", rule "the lab";
         NameTaken(name: Name) => "The name '{name}' is taken.",
             remedy "Choose another name.", rule "the lab";
         NameUnusable => "The name cannot be used.",

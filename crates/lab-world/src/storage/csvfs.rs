@@ -64,23 +64,32 @@ impl World {
     pub(crate) fn log_csv_modes(&mut self, cx: &mut Cx<'_>) {
         self.fail_cut_off_backups(cx);
         *self.storage_part().modes_due = false;
-        let hosts: Vec<HostId> = self.hosts.with_guests().ids().collect();
-        let volumes: Vec<CsvId> = self.csvs.ids().collect();
-        for csv in volumes {
-            for &host in &hosts {
-                // A pause is logged once for the volume, not for each node.
-                let Some(mode) = self.csv_mode(host, csv).filter(|mode| *mode != CsvMode::Paused) else {
-                    continue;
-                };
-                // A write would copy the volume away from the checkpoints that share it.
-                if self.csvs[csv].modes.get(&host) == Some(&mode) {
-                    continue;
-                }
-                let before =
-                    self.storage_part().csvs[csv].modes.insert(host, mode).unwrap_or(CsvMode::Direct);
-                if before != mode {
-                    cx.emit(Event::CsvModeChanged { csv, host, mode });
-                }
+        for csv in self.csvs.ids().collect::<Vec<_>>() {
+            self.log_modes_of(csv, Self::holds_requests, cx);
+        }
+    }
+
+    /// A node that `waits` for the disk has not noticed yet that it is out of reach.
+    pub(super) fn log_modes_of(
+        &mut self,
+        csv: CsvId,
+        waits: fn(&Self, HostId, LunId) -> bool,
+        cx: &mut Cx<'_>,
+    ) {
+        for host in self.hosts.with_guests().ids().collect::<Vec<_>>() {
+            // A pause is logged once for the volume, not for each node.
+            let Some(mode) = self.csv_mode(host, csv).filter(|mode| *mode != CsvMode::Paused) else {
+                continue;
+            };
+            // A write would copy the volume away from the checkpoints that share it.
+            if self.csvs[csv].modes.get(&host) == Some(&mode)
+                || mode == CsvMode::NoAccess && waits(self, host, self.csvs[csv].lun)
+            {
+                continue;
+            }
+            let before = self.storage_part().csvs[csv].modes.insert(host, mode).unwrap_or(CsvMode::Direct);
+            if before != mode {
+                cx.emit(Event::CsvModeChanged { csv, host, mode });
             }
         }
     }

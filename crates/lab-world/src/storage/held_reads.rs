@@ -27,12 +27,27 @@ impl World {
     ) {
         let reply = self.disk_reply(host, lun, &command, cx);
         let is_unanswered = matches!((&command, &reply), (DiskCommand::ReadReservation, DiskReply::NoPath));
-        if is_unanswered && self.hold_time(host, lun).is_some_and(|hold| cx.now() < since + hold) {
-            cx.after(timing::REQUEST_RETRY, Due::HeldRead { host, run, lun, since });
-        } else {
-            let (command, reply) = (Box::new(command), Box::new(reply));
-            cx.after(timing::STORAGE_ANSWER, Due::DiskReply { host, run, lun, command, reply });
+        if is_unanswered && let Some(hold) = self.hold_time(host, lun) {
+            if cx.now() < since + hold {
+                cx.after(timing::REQUEST_RETRY, Due::HeldRead { host, run, lun, since });
+                return;
+            }
+            self.log_end_of_hold(lun, cx);
         }
+        let (command, reply) = (Box::new(command), Box::new(reply));
+        cx.after(timing::STORAGE_ANSWER, Due::DiskReply { host, run, lun, command, reply });
+    }
+
+    /// The other nodes have waited as long as the coordinator (5142).
+    fn log_end_of_hold(&mut self, lun: LunId, cx: &mut Cx<'_>) {
+        let volume = self.csvs.ids().find(|csv| self.csvs[*csv].lun == lun);
+        if let Some(csv) = volume {
+            self.log_modes_of(csv, |_, _, _| false, cx);
+        }
+    }
+
+    pub(super) fn holds_requests(&self, host: HostId, lun: LunId) -> bool {
+        self.hold_time(host, lun).is_some()
     }
 
     /// Simplified: nothing is held while another node reaches the array, so the disk fails over at once.

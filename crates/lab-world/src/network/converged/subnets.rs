@@ -8,7 +8,7 @@ use lab_units::{Name, NetworkId, NicId};
 
 use super::Team;
 use super::vlans::UNTAGGED;
-use crate::limits::{MAX_NETWORKS, admit_count, admit_name};
+use crate::limits::{MAX_NETWORKS, admit_count};
 use crate::network::Subnet;
 use crate::network::connectivity::admit_address;
 use crate::refusal::{Quantity, Refusal};
@@ -110,7 +110,7 @@ impl World {
         admit_address(&format!("{address}/{bits}"), true)?;
         address.as_str().parse::<Ipv4Addr>().map_err(|_| Refusal::QuantityOutOfRange(Quantity::Address))?;
         admit_count(self.networks.len(), MAX_NETWORKS)?;
-        admit_name(address, self.nics.values().map(|nic| &nic.address))
+        self.admit_unused_address(address)
     }
 
     /// Gives an adapter on a team or a virtual switch an address in any subnet.

@@ -94,7 +94,7 @@ impl World {
                     (hooks().admit_free_adapter)(self, *nic)?;
                 }
                 admit_address(address.as_str(), false)?;
-                admit_name(address, self.nics.values().map(|nic| &nic.address))
+                self.admit_unused_address(address)
             }
             HostEdit::RemovePortal(array) if host.portals.contains(array) => Ok(()),
             HostEdit::RemovePortal(_) => Err(Refusal::Gone),

@@ -9,6 +9,7 @@ use lab_units::event_log as source;
 use lab_units::{ClusterId, GroupId, HostId, NodeId};
 use lab_view::explain::{cluster_of, is_hidden};
 use lab_world::event::Level;
+use lab_world::guest_os::GuestEvent;
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
@@ -92,6 +93,10 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
     let mut is_off = false;
     for record in log.iter().filter(|record| !is_hidden(log, record)) {
         is_off = is_off_after(&record.event, host).unwrap_or(is_off);
+        has_crashed |= crashes(&record.event, host);
+        if is_off && record.event != Event::HostOff(host) {
+            continue;
+        }
         let mut add = |id, level, log, provider| {
             let count = &mut counts[LOGS.iter().position(|known| *known == log).unwrap_or_default()];
             *count += 1;
@@ -110,7 +115,6 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
             add(7_036, Level::Information, SYSTEM, SERVICES);
         }
         match record.event {
-            Event::PowerCut(it) | Event::StopError(it) if it == host => has_crashed = true,
             Event::HostStarted(it) if it == host => {
                 if std::mem::take(&mut has_crashed) {
                     add(41, Level::Critical, SYSTEM, POWER);
@@ -121,7 +125,7 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
             Event::HostShuttingDown(it) if it == host => add(1_074, Level::Information, SYSTEM, "User32"),
             Event::HostOff(it) if it == host => add(6_006, Level::Information, SYSTEM, EVENT_LOG),
             // Assumed: every node that runs logs them (facts: s2d L1, L2).
-            Event::Spaces(_) if !is_off && cluster.is_some() && cluster == world.spaces_cluster() => {
+            Event::Spaces(_) if cluster.is_some() && cluster == world.spaces_cluster() => {
                 let filing = record.event.filing();
                 filing.id.into_iter().for_each(|id| add(id, filing.level, SPACES_LOG, SPACES));
                 if filing.id == Some(POOL_FAILED) {
@@ -149,11 +153,15 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
     all
 }
 
+fn crashes(event: &Event, host: HostId) -> bool {
+    matches!(*event, Event::PowerCut(it) | Event::StopError(it) | Event::Guest(it, GuestEvent::Halted) if it == host)
+}
+
 fn is_off_after(event: &Event, host: HostId) -> Option<bool> {
     match *event {
-        Event::PowerCut(it) | Event::StopError(it) | Event::HostOff(it) if it == host => Some(true),
+        Event::HostOff(it) if it == host => Some(true),
         Event::HostStarted(it) if it == host => Some(false),
-        _ => None,
+        _ => crashes(event, host).then_some(true),
     }
 }
 
