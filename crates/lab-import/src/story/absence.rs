@@ -89,11 +89,25 @@ impl Absence {
         self.facts.iter().map(|fact| &timeline.all[*fact]).find(|entry| entry.is(BOOT))
     }
 
+    /// The next start of a service that was stopped on purpose. The System log shows no more of a return than this.
+    fn restart<'a>(&self, timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
+        let last = &timeline.all[*self.facts.last()?];
+        let is_stop =
+            self.exit == Exit::InOrder || self.exit == Exit::Unexplained && last.says == "service-stopped";
+        if !is_stop || last.is(&["join-failed", "form-failed"]) {
+            return None;
+        }
+        timeline.all[last.index..].iter().take(5000).find(|it| it.is_from(&self.node, &["service-running"]))
+    }
+
     pub(super) fn claim(&self, timeline: &Timeline<'_>) -> Claim {
         let (node, at, boot) = (&self.node, self.at.clause(), self.boot(timeline));
         let back = match self.back {
             Some(back) if boot.is_some_and(|it| it.at == back) => {
                 format!("The host was running again{}", back.clause())
+            }
+            Some(back) if self.restart(timeline).is_some_and(|it| it.at == back) => {
+                format!("Its cluster service started again{}", back.clause())
             }
             Some(back) => format!("It was back{}", back.clause()),
             None => "The files do not show its return".to_owned(),
@@ -123,6 +137,10 @@ pub(super) fn all(timeline: &Timeline<'_>, losses: &[Loss]) -> Vec<Absence> {
     }
     for absence in &mut tracker.left {
         absence.back = absence.back.or(absence.boot(timeline).map(|boot| boot.at));
+        if let Some(start) = absence.restart(timeline).filter(|_| absence.back.is_none()) {
+            absence.back = Some(start.at);
+            absence.facts.push(start.index);
+        }
     }
     tracker.left.sort_by_key(|absence| absence.at);
     tracker.left
@@ -178,7 +196,11 @@ impl Tracker<'_> {
         let has = |kinds| {
             self.history(stop).take_while(|old| old.says != "service-running").any(|old| old.is(kinds))
         };
-        has(&["restart-asked"]) || has(&["stop-asked"]) && !has(&["quorum-lost-here", "service-error"])
+        // Events with the same time come in any order.
+        let mut beside = self.timeline.around(stop.at, 0, 0).take(200);
+        beside.any(|it| it.is_from(&stop.writer, &["restart-asked"]))
+            || has(&["restart-asked"])
+            || has(&["stop-asked"]) && !has(&["quorum-lost-here", "service-error"])
     }
 
     /// Whether the writer is out after an orderly stop, and its service has started since.
@@ -224,7 +246,13 @@ impl Tracker<'_> {
                 && !is_within(old.at, entry.at, 15)
         };
         let has_run = node == entry.writer && exit == Exit::InOrder && self.has_started_again(entry);
-        let is_again = |absence: &Absence| has_run || absence.facts.iter().any(|fact| repeats(&all[*fact]));
+        let is_lost_anew = |absence: &Absence| {
+            (exit == Exit::Crashed || entry.is(&["node-removed", "node-isolated"]))
+                && absence.restart(self.timeline).is_some_and(|start| start.at.plus(30) < entry.at)
+        };
+        let is_again = |absence: &Absence| {
+            has_run || is_lost_anew(absence) || absence.facts.iter().any(|fact| repeats(&all[*fact]))
+        };
         let is_late_report =
             |back| entry.at == back || exit == Exit::Crashed && is_within(back, entry.at, 30);
         let last = self.left.iter_mut().rfind(|absence| absence.node == node);

@@ -49,7 +49,8 @@ fn sort(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
     let harms = timeline.of_kinds(&["role-given-up", "csv-lost", "drain-failed"]).map(|entry| entry.at);
     let harm = harms.chain(loss).min();
     causes.sort_by_key(|cause| {
-        let is_over = cause.until.zip(harm).is_some_and(|(until, harm)| until.plus(QUIET) < harm);
+        let margin = if cause.trouble == RootCause::Planned { EPISODE } else { QUIET };
+        let is_over = cause.until.zip(harm).is_some_and(|(until, harm)| until.plus(margin) < harm);
         // A resource that hangs for 20 minutes does: the cluster then stops the host.
         let is_hung = cause.claim.facts.iter().any(|fact| timeline.all[*fact].says == "resource-hung");
         let is_aside = cause.trouble == RootCause::RoleFailed

@@ -163,6 +163,22 @@ impl<'a> Group<'a> {
         self.entries.iter().filter_map(|entry| harm_of(entry))
     }
 
+    /// The facts that are neither routine nor the exit of a node that was asked to leave.
+    fn troubles(&self) -> Vec<&'a Entry<'a>> {
+        let (mut asked, mut troubles) = (BTreeSet::new(), Vec::new());
+        for &entry in &self.entries {
+            match entry.says {
+                "restart-asked" => _ = asked.insert(&entry.writer),
+                "shutdown-in-order" => asked.extend(&entry.about),
+                "service-running" => _ = asked.remove(&entry.writer),
+                "service-stopped" => (),
+                _ if !entry.gone.is_empty() && entry.gone.iter().all(|node| asked.contains(node)) => (),
+                _ => troubles.extend((harm_of(entry) > Some(Harm::Planned)).then_some(entry)),
+            }
+        }
+        troubles
+    }
+
     fn incident(&self, findings: &Findings, nodes: &Nodes, unlisted: usize) -> Incident {
         let facts: Vec<_> = self.entries.iter().map(|entry| entry.index).collect();
         let story = tell(findings, nodes, &facts);
@@ -260,12 +276,18 @@ fn joined(bursts: Vec<Group<'_>>) -> Vec<Group<'_>> {
     let mut groups: Vec<Group<'_>> = Vec::new();
     // The group in which each thing was last in trouble, and the one since which a node or the witness is away.
     let (mut troubled, mut away) = (BTreeMap::<&str, usize>::new(), BTreeMap::<&str, usize>::new());
+    // The group that last named each thing, if only in routine work.
+    let mut named = BTreeMap::<&str, usize>::new();
     for burst in bursts {
+        let troubles = burst.troubles();
         let (at, things) =
             (burst.first().at, BTreeSet::from_iter(burst.entries.iter().flat_map(|it| things(it))));
+        // New trouble does not continue what is over merely because a role moves between the same nodes.
         let again = things
             .iter()
-            .filter_map(|it| troubled.get(it))
+            .filter_map(|it| named.get(it))
+            .filter(|it| troubles.is_empty() || away.values().any(|open| open == *it))
+            .chain(victims(&troubles).into_iter().filter_map(|it| troubled.get(it)))
             .filter(|it| is_within(groups[**it].first().at, at, NIGHT));
         let returned =
             burst.entries.iter().take_while(|it| leavers(it).is_empty()).flat_map(|it| returners(it));
@@ -275,8 +297,12 @@ fn joined(bursts: Vec<Group<'_>>) -> Vec<Group<'_>> {
             away.values().filter(|it| lacks_votes && is_within(groups[**it].last().at, at, NIGHT));
         let awaited = awaited.chain(still_out).filter(|it| is_within(groups[**it].last().at, at, AWAY_MAX));
         let place = again.chain(awaited).min().copied().unwrap_or(groups.len());
-        troubled.extend(things.into_iter().map(|thing| (thing, place)));
+        named.extend(things.into_iter().map(|thing| (thing, place)));
+        troubled.extend(troubles.iter().flat_map(|it| self::things(it)).map(|thing| (thing, place)));
         for entry in &burst.entries {
+            if troubles.is_empty() && entry.says == "service-running" {
+                away.remove(entry.writer.as_str());
+            }
             returners(entry).into_iter().for_each(|node| _ = away.remove(node));
             away.extend(leavers(entry).into_iter().map(|node| (node, place)));
         }
@@ -297,6 +323,16 @@ fn joined(bursts: Vec<Group<'_>>) -> Vec<Group<'_>> {
 }
 
 const WITNESS: &str = "the witness";
+
+/// The nodes that were lost, or else all that is in trouble: the loss of any node troubles the same volumes and roles.
+fn victims<'a>(troubles: &[&'a Entry<'a>]) -> Vec<&'a str> {
+    let lost: Vec<_> = troubles.iter().flat_map(|it| leavers(it)).collect();
+    if lost.iter().all(|it| *it == WITNESS) {
+        troubles.iter().flat_map(|it| things(it)).collect()
+    } else {
+        lost
+    }
+}
 
 /// What a fact is about.
 fn things<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {

@@ -134,12 +134,24 @@ fn tell(findings: &Findings, nodes: &Nodes, facts: &[usize]) -> Story {
     let mut story = Story { causes, quorum_kept, claims, missing: Vec::new(), left, quorum, roles };
     story.claims.extend(remarks::all(&timeline, &story));
     story.claims.sort_by_key(|claim| claim.facts.first().copied().unwrap_or(usize::MAX));
+    story.mark_earlier_claims(&timeline);
     story.missing = missing::all(&timeline, &story);
     story.citations().for_each(|place| *place = facts[*place]);
     story
 }
 
 impl Story {
+    /// What came before the cause must not pass for its consequence. It stays, because a move may uncover a fault.
+    fn mark_earlier_claims(&mut self, timeline: &Timeline<'_>) {
+        let Some(cause) = self.causes.first().filter(|_| !timeline.has_two_clocks()) else { return };
+        let is_earlier = |at: Time| at.has_date() && at.plus(5) < cause.from;
+        for claim in &mut self.claims {
+            if claim.facts.iter().map(|fact| timeline.all[*fact].at).max().is_some_and(is_earlier) {
+                claim.sentence += " This was before the first sign of the cause.";
+            }
+        }
+    }
+
     fn citations(&mut self) -> impl Iterator<Item = &mut usize> {
         let causes = self.causes.iter_mut().map(|cause| &mut cause.claim);
         let claims = causes.chain(&mut self.claims).chain(self.roles.iter_mut().map(|role| &mut role.claim));

@@ -164,7 +164,12 @@ impl Diagnosis<'_> {
             })
             .collect();
         let refilled = self.absence.back.and_then(|back| {
-            self.timeline.around(back, 0, HOUR).rfind(|entry| is_move(entry) && is_node(&entry.to))
+            // Roles that arrive after the loss of another node are failing over.
+            let calm = self
+                .timeline
+                .around(back, 0, HOUR)
+                .take_while(|it| !it.is(&["node-removed", "node-isolated"]));
+            calm.filter(|entry| is_move(entry) && is_node(&entry.to)).last()
         });
         let first = match steps.first() {
             _ if steps.iter().any(|step| is_move(step)) => " handed over roles and",

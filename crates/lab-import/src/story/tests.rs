@@ -2,10 +2,10 @@ use super::*;
 use crate::events::Fact;
 
 /// Facts as "second writer word name", with commas between them.
-fn story(facts: &'static str) -> Story {
+fn findings(facts: &'static str, start: i64) -> Findings {
     let events = facts.split(',').map(|fact| {
         let words: Vec<_> = fact.split_whitespace().collect();
-        let at = Time::default().plus(1000 + words[0].parse::<i64>().unwrap());
+        let at = Time::default().plus(start + words[0].parse::<i64>().unwrap());
         Fact {
             at,
             on: Some(words[1].into()),
@@ -14,7 +14,16 @@ fn story(facts: &'static str) -> Story {
             ..Fact::default()
         }
     });
-    explain(&Findings { events: events.collect(), ..Findings::default() })
+    Findings { events: events.collect(), ..Findings::default() }
+}
+
+fn story(facts: &'static str) -> Story {
+    explain(&findings(facts, 1000))
+}
+
+/// Facts without a date are always one incident.
+fn dated(facts: &'static str) -> Findings {
+    findings(facts, 1_800_000_000)
 }
 
 fn check(facts: &'static str, expected: &str) {
@@ -92,4 +101,34 @@ fn trouble_that_was_long_over_is_not_the_first_cause() {
         "0 A link-down, 5 A link-up, 9000 A node-removed B",
         "Likely NodeLost B, Likely NodeCutOff A; kept",
     );
+}
+
+#[test]
+fn what_is_over_is_no_part_of_a_later_failure() {
+    let harms = |facts| Vec::from_iter(incidents(&dated(facts)).iter().map(|it| it.harm));
+    let restart = "0 B service-stopped, 0 B restart-asked, 70 B service-running, 9000 A node-removed B";
+    assert_eq!(harms(restart), [Harm::NodeLost, Harm::Planned]);
+    assert_eq!(harms("0 A role-moving R, 9000 A resource-failed R"), [Harm::RoleFailed, Harm::Planned]);
+    let two =
+        "0 A node-removed B, 1 A csv-paused V, 99 B joined-here, 9000 A node-removed C, 9001 A csv-paused V";
+    assert_eq!(harms(two), [Harm::NodeLost; 2]);
+    assert_eq!(harms("0 A node-removed B, 99 B joined-here, 9000 A node-removed B").len(), 1);
+    let still_out = "0 B restart-asked, 9 B service-stopped, 9000 A node-removed C, 9005 A quorum-lost-here";
+    assert_eq!(harms(still_out).len(), 1);
+}
+
+#[test]
+fn a_finished_restart_is_not_blamed_for_a_loss_minutes_later() {
+    let other = "0 B restart-asked, 9 B service-stopped, 70 B service-running, 900 A node-removed C";
+    check(other, "Likely NodeLost C, Shown Planned B; kept");
+    assert!(story(other).claims.iter().any(|it| it.sentence.contains("service started again")));
+    let same = "0 B restart-asked, 9 B service-stopped, 70 B service-running, 900 A node-removed B";
+    check(same, "Likely NodeLost B, Shown Planned B; kept");
+}
+
+#[test]
+fn a_move_before_the_cause_is_marked() {
+    let story = explain(&dated("0 A role-moving R, 140 A node-removed B, 150 A role-moving S"));
+    let earlier = story.claims.iter().filter(|it| it.sentence.contains("before the first sign"));
+    assert_eq!(Vec::from_iter(earlier.map(|it| it.facts[0])), [0]);
 }
