@@ -1,6 +1,6 @@
 # Describes a failover cluster in one JSON file, which Wolfpack turns into a lab.
 #
-# It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, resources and shared volumes;
+# It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, affinity rules, resources and shared volumes;
 #            with Storage Spaces Direct, its pool, drives, virtual disks, tiers and racks;
 #            from each node that is up, its memory, storage paths, VMs and recent events,
 #            and its network adapters, teams, virtual switches, VLANs and bandwidth limits.
@@ -83,7 +83,7 @@ function Copy-Event($Entry) {
     foreach ($name in 'ProviderName', 'MachineName', 'Message') { $row[$name] = [string]$Entry.$name }
     # Translations change the order of the names in a message. That of the properties is fixed.
     $properties = $Entry.PSObject.Properties['Properties'].Value
-    $row['Properties'] = @(foreach ($property in $properties) { [string]$property.Value })
+    $row['Properties'] = @(foreach ($property in $properties) { [string]$property.PSObject.Properties['Value'].Value })
     $row
 }
 
@@ -175,6 +175,23 @@ $found['Groups'] = @(Read-Part 'the roles' {
         $row
     }
 })
+
+# Affinity rules exist from Windows Server 2022 on. Each role lists the rules that bind it. The count of all
+# members shows whether there are more, such as volumes or the members of soft rules.
+if ($found['Cluster']['ClusterFunctionalLevel'] -ge 11) {
+    $found['Cluster']['AffinityRuleMembers'] = Read-Part 'the affinity rules' {
+        $count = 0
+        foreach ($rule in (Get-ClusterAffinityRule -ErrorAction Stop | Where-Object { $_.Enabled })) {
+            $members = @(foreach ($member in $rule.Groups) { [string]$member })
+            $count += $members.Count
+            if ($rule.PSObject.Properties['SoftAntiAffinity'].Value) { continue }
+            foreach ($row in $found['Groups']) {
+                if ($members -contains $row['Name']) { $row['AffinityRules'] += @("$($rule.Name) ($($rule.RuleType))") }
+            }
+        }
+        $count
+    }
+}
 
 $found['Resources'] = @(Read-Part 'the resources' {
     foreach ($resource in (Get-ClusterResource -ErrorAction Stop)) {

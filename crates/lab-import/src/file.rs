@@ -103,6 +103,7 @@ impl OpenFile {
         let refused = |why: &str| Evidence { problem: Some(why.to_owned()), ..Evidence::default() };
         let mut reading = Reading::default();
         let is_doubtful_log = matches!(&self.content, Content::Log(log, ..) if log.is_doubtful());
+        let caveat = if let Content::Log(log, ..) = &self.content { log.caveat() } else { None };
         let evidence = match self.content {
             Content::Evtx(bytes) => events::from_evtx(self.index, &bytes),
             Content::Log(log, _, output) => {
@@ -136,6 +137,7 @@ impl OpenFile {
         if problem.is_some() || !has_rows && !reading.is_broken {
             reading.unread.clear();
         }
+        reading.unread.extend(caveat);
         reading.rows.extend(evidence.rows);
         let report = FileReport { name: self.name, reads, problem };
         ClosedFile { report, reading, facts: evidence.facts, lines: evidence.lines, is_doubtful_log }

@@ -30,6 +30,8 @@ const ECHOED: [&str; 11] = [
     "heartbeat-limit",
 ];
 
+const FROM_LAB: &str = "The lab wrote this cluster.log in its own words, which the import cannot explain; run Get-ClusterInventory.ps1 in the lab and bring its file.";
+
 /// Reads a cluster.log line by line.
 #[derive(Default)]
 pub(crate) struct ClusterLog {
@@ -39,6 +41,8 @@ pub(crate) struct ClusterLog {
     has_head: bool,
     /// At least one line can only be the cluster's.
     is_certain: bool,
+    /// Whether all lines so far have the form of the lab's Get-ClusterLog.
+    is_from_lab: Option<bool>,
     /// The ids with which lines are signed, and the latest one as a name. A paste can mix the lines of several nodes.
     signers: BTreeMap<u32, Source>,
     signer: Option<String>,
@@ -76,6 +80,11 @@ impl ClusterLog {
     /// Whether another program may have written it.
     pub(crate) fn is_doubtful(&self) -> bool {
         !self.has_head && !self.is_certain
+    }
+
+    /// Why its lines can be viewed, but give no story.
+    pub(crate) fn caveat(&self) -> Option<String> {
+        self.is_from_lab?.then(|| FROM_LAB.to_owned())
     }
 
     /// Messages that were pasted without any frame, if one of them is known or has an error code.
@@ -140,6 +149,11 @@ impl ClusterLog {
     }
 
     fn read_line(&mut self, number: u32, text: &str, line: &LogLine<'_>) {
+        self.is_from_lab = Some(
+            self.is_from_lab != Some(false)
+                && text.starts_with("00000000.00000000::")
+                && line.message.starts_with("[System]"),
+        );
         self.now = line.at.map(|at| self.with_date(at)).or(self.now);
         if let Some(id) = line.writer_id().filter(|id| !self.has_head && *id <= 256) {
             self.signers.entry(id).or_insert_with(|| source(self.file, number, text));

@@ -1,7 +1,7 @@
 //! Which property gives which field, and how its value is read.
 
 use super::enums::{self, Enumeration};
-use super::record::{Cell, Record, is_cut};
+use super::record::{Cell, Record, is_cut, is_one_of};
 use super::{Datum, Kind, dates, kinds, networking, numbers, spaces};
 
 /// The properties that decide how a cluster reacts to a failure.
@@ -17,6 +17,8 @@ pub(super) enum FieldType {
     Host,
     Number,
     Property,
+    /// A number that is read only if it is none of these defaults.
+    Changed(&'static str),
     Priority,
     Hour,
     Bytes,
@@ -85,6 +87,7 @@ const CLUSTER: &[Rule] = &[
     ("description", "description", FieldType::Text),
     ("failedTests", "failedtests", FieldType::Text),
     ("warnedTests", "warnedtests", FieldType::Text),
+    ("ruleMembers", "affinityrulemembers", FieldType::Number),
     (SKIPPED, "skipped", FieldType::Texts),
 ];
 const QUORUM: &[Rule] = &[
@@ -133,6 +136,9 @@ const GROUP: &[Rule] = &[
     ("failback", "autofailbacktype", FieldType::Truth),
     ("failbackFrom", "failbackwindowstart", FieldType::Hour),
     ("failbackTo", "failbackwindowend", FieldType::Hour),
+    ("affinityRules", "affinityrules", FieldType::Texts),
+    ("failoverThreshold", "failoverthreshold", FieldType::Changed("4294967295 -1")),
+    ("failoverPeriod", "failoverperiod", FieldType::Changed("6")),
     ("core", "iscoregroup", FieldType::Truth),
     (OWNER_LIST, "clusterobject", FieldType::Text),
 ];
@@ -179,6 +185,7 @@ const VM: &[Rule] = &[
     ("processors", "processorcount cpu", FieldType::Number),
     ("startupBytes", "memorystartup startupmemory startup memory", FieldType::Bytes),
     ("assignedBytes", "memoryassigned assignedmemory assigned", FieldType::Bytes),
+    ("dynamicMemory", "dynamicmemoryenabled", FieldType::Truth),
     ("uptimeSeconds", "uptime", FieldType::Span),
     ("clustered", "isclustered ishighlyavailable clustered", FieldType::Truth),
     ("created", CREATED, FieldType::Date),
@@ -233,7 +240,8 @@ pub(super) fn value(
         FieldType::Property => {
             numbers::parse_integer(text).map_or_else(|_| Datum::Text(text.to_owned()), Datum::Number)
         }
-        FieldType::Number => Datum::Number(numbers::parse_integer(text)?),
+        FieldType::Changed(defaults) if is_one_of(text, defaults) => return Ok(None),
+        FieldType::Number | FieldType::Changed(_) => Datum::Number(numbers::parse_integer(text)?),
         FieldType::Rate => Datum::Number(numbers::rate(text)?),
         FieldType::Priority => {
             Datum::Number(numbers::parse_integer(enums::canonical(enums::PRIORITY, text).unwrap_or(text))?)

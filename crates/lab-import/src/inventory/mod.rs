@@ -36,7 +36,8 @@ use crate::Source;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// `name`, `domain`, `description`, `failedTests`, `warnedTests`, and properties by their PowerShell names.
+    /// `name`, `domain`, `description`, `failedTests`, `warnedTests`, `ruleMembers` (of all enabled affinity rules),
+    /// and properties by their PowerShell names.
     Cluster,
     /// `type`, `resource`, `resourceType`, `sharePath`, `state`, `hasWitness`.
     Quorum,
@@ -45,7 +46,8 @@ pub enum Kind {
     /// `name`, `memoryBytes`, `processors`, `migrations`, `maintenance`, `multipath`, `storagePaths`,
     /// `migrationOption`, `smbLimitFeature`.
     Host,
-    /// `name`, `owner`, `state`, `type`, `priority`, `memoryBytes`, `antiAffinity`, `preferredOwners`, `failback`, `failbackFrom`, `failbackTo`, `core`.
+    /// `name`, `owner`, `state`, `type`, `priority`, `memoryBytes`, `antiAffinity`, `preferredOwners`, `failback`, `failbackFrom`, `failbackTo`, `core`,
+    /// `affinityRules`, `failoverThreshold`, `failoverPeriod`.
     Group,
     /// `name`, `state`, `group`, `type`, `vmId`, `possibleOwners`, `anyOwner`.
     Resource,
@@ -57,7 +59,7 @@ pub enum Kind {
     /// `name`, `node`, `network`, `address`, `state`.
     Interface,
     /// `name`, `host`, `state`, `processors`, `startupBytes`, `assignedBytes`, `uptimeSeconds`, `clustered`, `created`, `path`,
-    /// `vmId`, `disks`.
+    /// `vmId`, `disks`, `dynamicMemory`.
     Vm,
     /// `name`, `number`, `model`, `node`, `media`, `bus`, `usage`, `canPool`, `sizeBytes`, `health`, `status`.
     Drive,
@@ -85,7 +87,8 @@ pub enum Kind {
 impl Kind {
     /// Whether the JSON lists this field under `details` rather than `inventory`.
     pub fn is_detail(self, field: &str) -> bool {
-        let details = "preferredOwners possibleOwners anyOwner core vmId disks directOn redirectedOn unavailableOn redirectReasons failedTests warnedTests";
+        let details = "preferredOwners possibleOwners anyOwner core vmId disks directOn redirectedOn unavailableOn redirectReasons failedTests warnedTests \
+            ruleMembers affinityRules failoverThreshold failoverPeriod dynamicMemory";
         matches!((self, field), (Self::Quorum | Self::Host | Self::Interface, _) | (Self::Vm, "path"))
             || self.is_networking()
             || record::is_one_of(field, details)

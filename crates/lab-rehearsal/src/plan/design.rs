@@ -1,6 +1,6 @@
 //! A plan in the lab's own types. Nodes and volumes are identified by index.
 
-use lab_cluster::Property;
+use lab_cluster::{Property, RuleType};
 use lab_units::{Bytes, HostId, Name, WindowsVersion};
 use lab_world::Command;
 use lab_world::preset::WitnessKind;
@@ -11,7 +11,7 @@ use lab_world::transport::Transport;
 use super::drives::{self, Batch};
 use super::resiliency::LAYOUTS;
 use super::teams::{Cabling, VmNetwork, cluster_limits, host_limits};
-use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_size, split_list};
+use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_rule, parse_size, split_list};
 use super::{CLUSTER, Entry, LOCAL_DISK, NETWORKS, NODES, Plan, SPACES_DIRECT, VMS, VOLUMES};
 
 pub(crate) struct Design {
@@ -56,6 +56,7 @@ pub(crate) struct Node {
     pub(crate) has_no_vote: bool,
     pub(crate) has_no_vote_now: bool,
     pub(crate) is_paused: bool,
+    pub(crate) has_drives_in_maintenance: bool,
     pub(crate) is_down: bool,
 }
 
@@ -86,6 +87,7 @@ pub(crate) struct Vm {
     /// `None`: medium.
     pub(crate) priority: Option<u32>,
     pub(crate) classes: Vec<Name>,
+    pub(crate) rules: Vec<(Name, RuleType)>,
     pub(crate) preferred: Vec<u32>,
     /// Empty: all nodes.
     pub(crate) possible: Vec<u32>,
@@ -195,6 +197,7 @@ fn node(entries: Entries<'_>) -> Node {
         has_no_vote: entries.get("Vote") == "0",
         has_no_vote_now: entries.get("Current vote") == "0",
         is_paused: entries.get("State") == "Paused",
+        has_drives_in_maintenance: entries.get("Drives in maintenance") == "Yes",
         is_down: entries.get("State") == "Down",
     }
 }
@@ -247,6 +250,7 @@ fn vm(entries: Entries<'_>, nodes: &[Node], volumes: &[Volume]) -> Vm {
         volume: volumes.iter().position(|it| it.name == volume).unwrap_or(0) as u32,
         priority: priority.map(|(_, number)| *number),
         classes: split_list(entries.get("Anti-affinity")).map(Name::from).collect(),
+        rules: split_list(entries.get("Affinity rules")).filter_map(parse_rule).collect(),
         preferred: split_list(entries.get("Preferred owners")).filter_map(index).collect(),
         possible: split_list(entries.get("Possible owners")).filter_map(index).collect(),
         role_name: entries.named("Role name"),

@@ -9,7 +9,9 @@ use lab_units::{Bytes, Name, WindowsVersion};
 use lab_world::state::NetworkRole;
 
 use super::values::{self, BUILDS, short_name, size_text};
-use super::{ASSUMED_CLUSTER, CLUSTER, Entry, NETWORKS, NO_CLUSTER, Origin, Plan, SPACES_DIRECT, VOLUMES};
+use super::{
+    ASSUMED_CLUSTER, CLUSTER, Entry, NETWORKS, NO_CLUSTER, Origin, Plan, SPACES_DIRECT, VOLUMES, differences,
+};
 
 const MOST_NETWORKS: usize = 64;
 /// The lab's limit for LUNs, less one for a witness.
@@ -307,15 +309,18 @@ impl<'a> Draft<'a> {
             .iter()
             .any(|state| state == "Failed" || state == "Unreachable")
         {
-            self.leave_out(match self.has_teams() { true => "In the lab a network interface fails only if the plan gives a reason, such as a wrong VLAN.", false => "In the lab every network interface works, unlike in the files."}.into());
+            self.leave_out(
+                match self.has_teams() {
+                    true => differences::FAILED_TEAM_INTERFACE,
+                    false => differences::FAILED_INTERFACE,
+                }
+                .into(),
+            );
         }
         let carried = self.column(Kind::Interface, "network");
         let adapters = |name: &String| carried.iter().filter(|network| *network == name).count();
         if names.iter().any(|name| adapters(name) != adapters(&names[0])) {
-            self.leave_out(
-                "The files do not show every node on every network; in the lab each is connected to all."
-                    .into(),
-            );
+            self.leave_out(differences::MISSING_INTERFACE.into());
         }
         // Without one, no service would be up, and there would be nothing to rehearse.
         let has_client_network = self
@@ -345,8 +350,9 @@ impl<'a> Draft<'a> {
                 "Down" if has_client_network => {
                     self.add_if_known("State", read_text(row, "state"), &["Up", "Down"])
                 }
-                state => self
-                    .leave_out(format!("The network {name} is {state} in the files; in the lab it works.")),
+                state => {
+                    self.leave_out(format!("The network {name} is {state} {}", differences::IMPAIRED_NETWORK))
+                }
             }
         }
     }
@@ -381,10 +387,7 @@ impl<'a> Draft<'a> {
                 || row.field("redirectedOn").filter(|_| !has_spaces).or(row.field("unavailableOn")).is_some()
         };
         if self.rows(Kind::Volume).iter().any(is_impaired) {
-            self.leave_out(
-                "In the lab every volume is online and every node reaches it directly, unlike in the files."
-                    .into(),
-            );
+            self.leave_out(differences::IMPAIRED_VOLUME.into());
         }
         if !has_spaces {
             self.leave_out(

@@ -6,9 +6,9 @@ use lab_import::inventory::{Kind, Row};
 use lab_units::Bytes;
 use lab_world::spaces::Media;
 
-use super::VOLUMES;
 use super::draft::{Draft, read_with, text};
 use super::values::{is_same_host, parse_size, size_text, split_list};
+use super::{VOLUMES, differences};
 
 /// So many drives of one kind.
 pub(super) type Batch = (u32, Bytes, Media);
@@ -75,7 +75,7 @@ impl<'a> Draft<'a> {
 
     fn say_how_the_pool_differs(&mut self) {
         if self.rows(Kind::Pool).len() > 1 {
-            self.leave_out("The files list several pools. The lab builds one over all nodes, without Storage Replica, so its volumes may not survive the same failures.".into());
+            self.leave_out(differences::SEVERAL_POOLS.into());
         }
         if self.rows(Kind::Drive).iter().any(|it| it.text("usage") == "Retired") {
             self.leave_out("The lab leaves out retired drives.".into());
@@ -84,7 +84,7 @@ impl<'a> Draft<'a> {
             self.leave_out("The lab treats drives without a Usage as capacity, not as cache.".into());
         }
         if self.findings.inventory.rows.iter().any(|row| !matches!(row.text("health"), "" | "Healthy")) {
-            self.leave_out("In the lab the drives of running nodes work and their copies are current, so it may survive more than the real cluster does now.".into());
+            self.leave_out(differences::UNHEALTHY_POOL.into());
         }
         if self.pooled_drives().iter().any(|it| !matches!(it.text("media"), "HDD" | "SSD" | "SCM")) {
             self.leave_out("The lab treats drives without a media type as HDDs.".into());
@@ -130,6 +130,19 @@ impl<'a> Draft<'a> {
             } else {
                 self.add_if_known(label, read, &[]);
             }
+        }
+    }
+
+    /// The lab has maintenance mode only for all drives of a node.
+    pub(super) fn add_maintenance(&mut self, node: &str) {
+        let mut own = self.pooled_drives();
+        own.retain(|it| is_same_host(it.text("node"), node) && it.field("status").is_some());
+        if own.is_empty() && self.row(Kind::Node, node).is_some_and(|it| it.text("state") == "Paused") {
+            self.leave_out(differences::UNKNOWN_MAINTENANCE.into());
+        }
+        if own.iter().all(|it| text(it, "status").contains("In Maintenance Mode")) {
+            let read = read_with(own.first().copied(), "status", &|_| Some("Yes".into()));
+            self.add_if_known("Drives in maintenance", read, &["Yes", "No"]);
         }
     }
 

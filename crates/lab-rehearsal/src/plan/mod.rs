@@ -3,6 +3,7 @@
 mod assumptions;
 mod building;
 pub(crate) mod design;
+mod differences;
 mod draft;
 mod drives;
 mod nodes;

@@ -118,6 +118,7 @@ impl Draft<'_> {
             if has_spaces {
                 self.add_if_known("Rack", read_text(node, "rack"), &[]);
                 self.add_drives(name, nodes);
+                self.add_maintenance(name);
             }
         }
     }

@@ -65,6 +65,16 @@ impl Design {
         steps
     }
 
+    pub(super) fn start_maintenance(&self) -> Vec<Step> {
+        let nodes = (0..).map(HostId).zip(&self.nodes);
+        nodes
+            .filter(|(_, it)| it.has_drives_in_maintenance && self.builds_pool())
+            .flat_map(|(host, _)| {
+                [Step::wait(30), May(Command::Spaces(Box::new(Order::Maintain(host, true)))), Step::wait(30)]
+            })
+            .collect()
+    }
+
     fn assign_racks(&self) -> Vec<Step> {
         let mut changes = Vec::new();
         for (index, node) in self.nodes.iter().enumerate() {

@@ -7,7 +7,7 @@ use lab_units::Name;
 
 use super::draft::{Draft, Readings, first_of, read_host, read_size, read_text, read_with, text};
 use super::values::{PRIORITIES, abridged_list, short_name};
-use super::{LOCAL_DISK, VMS};
+use super::{LOCAL_DISK, VMS, differences};
 
 const MOST_VMS: usize = 8_000;
 /// Each entry has its own copy of its choices. With more names than this in all, owners and volumes are typed.
@@ -18,7 +18,7 @@ type Named<'a> = (String, Workload<'a>);
 type Doubt = (fn(&Named<'_>) -> bool, &'static str);
 
 /// Where the lab's VMs may differ from what is there. The names follow each sentence.
-const DOUBTS: [Doubt; 5] = [
+const DOUBTS: [Doubt; 8] = [
     (
         |(_, it)| !it.is_vm && role_type(it).is_empty(),
         "The files do not give the type of these roles, so the lab assumes that they are VMs",
@@ -38,6 +38,19 @@ const DOUBTS: [Doubt; 5] = [
     (
         |(_, it)| it.role.is_some() && is_all_local(it),
         "The lab cannot make a role of a VM on a local disk, so these keep running there when the cluster stops",
+    ),
+    (
+        |(_, it)| {
+            it.role.is_some_and(|role| {
+                role.field("failoverThreshold").or(role.field("failoverPeriod")).is_some()
+            })
+        },
+        differences::FAILOVER_LIMITS,
+    ),
+    (|(_, it)| it.vm.is_some_and(|vm| text(vm, "dynamicMemory") == "1"), differences::DYNAMIC_MEMORY),
+    (
+        |(_, it)| it.vm.is_some_and(|vm| !matches!(text(vm, "processors").as_str(), "" | "1")),
+        "These VMs have several processors, but the lab gives them one",
     ),
 ];
 
@@ -182,6 +195,7 @@ impl<'a> Draft<'a> {
             "Medium is the default",
         );
         self.add_if_known("Anti-affinity", read_text(group, "antiAffinity"), &[]);
+        self.add_if_known("Affinity rules", read_text(group, "affinityRules"), &[]);
         self.add_if_known("Preferred owners", read_text(group, "preferredOwners"), &[]);
         if group.is_some_and(|row| !matches!(text(row, "failback").as_str(), "" | "0")) {
             self.leave_out("Failback settings are not imported.".into());

@@ -1,6 +1,10 @@
 //! The commands that lead from the empty rack to a design. Ids follow the order of the design's lists.
 
-use lab_cluster::{CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Witness, host_rules, rules};
+use std::collections::BTreeSet;
+
+use lab_cluster::{
+    CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, RuleChange, Witness, host_rules, rules,
+};
 use lab_session::{Session, Start};
 use lab_units::{ArrayId, BitsPerSec, Bytes, CsvId, HostId, LunId, NetworkId, NicId, NodeId, VmId};
 use lab_world::admin::Admin;
@@ -334,7 +338,27 @@ impl Design {
             );
         }
         let settings = paced(settings.into_iter().map(|it| [order(it)]));
-        paced(starts).chain([Step::wait(90)]).chain(settings).chain(names).collect()
+        paced(starts)
+            .chain([Step::wait(90)])
+            .chain(settings)
+            .chain(self.add_rules(world))
+            .chain(names)
+            .collect()
+    }
+
+    fn add_rules(&self, world: &World) -> Vec<Step> {
+        let (mut steps, mut created) = (Vec::new(), BTreeSet::new());
+        for (vm, it) in (0..).map(VmId).zip(&self.vms) {
+            let Some(group) = world.vms[vm].group else { continue };
+            for (name, kind) in &it.rules {
+                let create =
+                    created.insert(name.as_str().to_lowercase()).then_some(RuleChange::Create(*kind));
+                for change in create.into_iter().chain([RuleChange::Add(group)]) {
+                    steps.extend([order(Order::SetRule(name.clone(), change)), Step::wait(1)]);
+                }
+            }
+        }
+        steps
     }
 
     /// The witness goes before the nodes, because the last node does not survive its loss.
@@ -360,13 +384,19 @@ impl Design {
     /// Shuts nodes down one by one, so that dynamic quorum adjusts after each.
     fn pause_and_shut_down(&self) -> Vec<Step> {
         let nodes = || (0..).zip(&self.nodes);
+        // After a drain, resuming the node ends maintenance mode too. A pool allows only one drain at a time.
+        let is_drained = |index: u32| {
+            self.nodes[index as usize].has_drives_in_maintenance
+                && self.vms.iter().all(|vm| vm.owner != index)
+                && nodes().all(|(other, it)| other == index || !it.is_paused)
+        };
         let pauses = nodes()
             .filter(|(_, it)| it.is_paused)
-            .map(|(index, _)| order(Order::Pause { node: node(index), drain: false }));
+            .map(|(index, _)| order(Order::Pause { node: node(index), drain: is_drained(index) }));
         let downs = nodes()
             .filter(|(_, it)| it.is_down)
             .flat_map(|(index, _)| [May(Command::ShutDown(vec![HostId(index)])), Step::wait(180)]);
-        pauses.chain(downs).collect()
+        pauses.chain(self.start_maintenance()).chain(downs).collect()
     }
 
     /// Which node gave up its vote to avoid a tie depends on earlier events, which the files do not record.

@@ -2,7 +2,7 @@
 
 use std::net::Ipv4Addr;
 
-use lab_cluster::Property;
+use lab_cluster::{Property, RuleType};
 use lab_units::{Bytes, Name, WindowsVersion};
 
 use super::{Entry, VMS};
@@ -66,6 +66,19 @@ pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
     text.split(',').map(str::trim).filter(|name| !name.is_empty())
 }
 
+/// Reads `Apart (DifferentNode)`.
+pub(super) fn parse_rule(text: &str) -> Option<(Name, RuleType)> {
+    let (name, kind) = text.strip_suffix(')')?.rsplit_once('(')?;
+    let kind = match kind.to_ascii_lowercase().as_str() {
+        "samenode" => RuleType::SameNode,
+        "differentnode" => RuleType::DifferentNode,
+        "samefaultdomain" => RuleType::SameFaultDomain,
+        "differentfaultdomain" => RuleType::DifferentFaultDomain,
+        _ => return None,
+    };
+    Some((Name::from(name.trim()), kind)).filter(|rule| rule.0.is_usable())
+}
+
 /// The value in its usual spelling, or a sentence that says which values are valid.
 pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<String, String> {
     let value = value.trim();
@@ -94,6 +107,10 @@ pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<S
         "Drives" | "Cache drives" => (
             as_typed(super::drives::parse(value).is_some_and(|it| !it.is_empty() || entry.label != "Drives")),
             "a list such as 4 x 2 TB SSD, 8 x 6 TB HDD, with up to 64 drives of 4 GB to 256 TB".into(),
+        ),
+        "Affinity rules" => (
+            as_typed(split_list(value).all(|rule| parse_rule(rule).is_some())),
+            "a list such as Apart (DifferentNode), Together (SameNode)".into(),
         ),
         "Subnet" => (as_typed(is_subnet(value)), "an IPv4 subnet such as 10.0.1.0/24".into()),
         "Name" | "Role name" | "Site" | "Rack" | "Preferred site" | "Witness path" => {

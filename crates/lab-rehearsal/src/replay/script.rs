@@ -43,7 +43,13 @@ pub(super) fn preparation(facts: &[Fact], window: Window) -> Vec<Step> {
         let resumes = hosts
             .iter()
             .filter_map(|host| Some(Step::May(Command::Cluster(Order::Resume(world.node_of(*host)?)))));
-        starts.chain([Step::wait(240)]).chain(resumes).collect()
+        let drives = hosts
+            .iter()
+            .filter(|host| world.drives().any(|it| it.host == **host && it.is_in_maintenance))
+            .map(|host| {
+                Step::May(Command::Spaces(Box::new(lab_world::spaces::Order::Maintain(*host, false))))
+            });
+        starts.chain(drives).chain([Step::wait(240)]).chain(resumes).collect()
     };
     vec![Step::then(revive), Step::wait(30), Step::then(move |world| moves_to_origins(world, &origins))]
 }

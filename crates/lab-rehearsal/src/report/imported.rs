@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lab_import::inventory::Problem;
+use lab_import::inventory::{Datum, Kind, Problem};
 use lab_import::{Findings, Source};
 use lab_units::NodeId;
 use lab_world::World;
@@ -21,6 +21,11 @@ const ASSUMED_SWITCHES: &str = "No file shows the physical switches or the VLANs
 const ASSUMED_STORAGE_NETWORK: &str = "The storage network was assumed and not judged: the lab connects every node to \
     the shared storage by Fibre Channel. If the real paths share one switch, such as a single iSCSI switch, that is a \
     single point of failure.";
+const UNKNOWN_RULES: &str = "No affinity rules were read. If the cluster has any, a VM that comes back here may \
+    stay down. The current Get-ClusterInventory.ps1 collects them.";
+const DIFFERENT_RULES: &str = "The lab's affinity rules differ from the cluster's, so VMs may fail over differently. \
+    It leaves out soft rules, and members that are not clustered VMs.";
+const NOT_AS_PLANNED: &str = "Parts of the lab were not built as planned; see “What the lab assumed”.";
 
 pub(super) struct Imported {
     /// What the title calls a cluster whose name the files do not give.
@@ -51,6 +56,10 @@ impl Imported {
         }
         let is_nameless =
             plan.entries.iter().any(|it| it.label == "Name" && matches!(it.origin, Origin::Assumed(_)));
+        let rules = missing_rules(world, findings).map(|note| (note, "affinity rules"));
+        let (notes, differences): (Vec<_>, Vec<_>) = plan.differences().chain(rules).unzip();
+        let mut caveats = caveats(world, findings, plan);
+        caveats.extend(notes.into_iter().chain(refused.first().map(|_| NOT_AS_PLANNED)).map(String::from));
         Ok(Self {
             stand_in_name: if findings.describes_cluster() {
                 is_nameless.then_some("your cluster")
@@ -58,8 +67,8 @@ impl Imported {
                 Some("an assumed cluster")
             },
             wrong_now: wrong_now(findings),
-            caveats: caveats(world, findings, plan),
-            premises: Premises::new(findings, plan),
+            caveats,
+            premises: Premises::new(findings, plan, differences),
             assumptions: assumptions(plan, refused),
         })
     }
@@ -122,13 +131,24 @@ fn caveats(world: &World, findings: &Findings, plan: &Plan) -> Vec<String> {
     }));
     let is_assumed = |it: &Entry| it.label == "Physical switch" && matches!(it.origin, Origin::Assumed(_));
     sentences.extend(plan.entries.iter().any(is_assumed).then(|| ASSUMED_SWITCHES.into()));
-    let has_san = world.arrays.values().any(|array| !array.name.is(SPACES_STAND_IN));
+    let has_san = world.spaces_cluster().is_none()
+        && world.arrays.values().any(|array| !array.name.is(SPACES_STAND_IN));
     sentences.extend(has_san.then(|| ASSUMED_STORAGE_NETWORK.into()));
     let differing = differing_votes(world, plan);
     sentences.extend((!differing.is_empty()).then(|| {
         format!("The lab could not reproduce the current vote of {}, so the real cluster may lose quorum in other cases.", abridged_list(differing))
     }));
     sentences
+}
+
+fn missing_rules(world: &World, findings: &Findings) -> Option<&'static str> {
+    let built: usize = world.database()?.affinity.rules.iter().map(|rule| rule.groups.len()).sum();
+    if let Some(read) = findings.inventory.of(Kind::Cluster).find_map(|row| row.field("ruleMembers")) {
+        return (read.value != Datum::Number(i64::try_from(built).ok()?)).then_some(DIFFERENT_RULES);
+    }
+    let may_have_rules = findings.describes_cluster()
+        && world.hosts.values().all(|host| lab_cluster::rules(host.era).affinity_rules);
+    (may_have_rules && world.vms.ids().nth(1).is_some()).then_some(UNKNOWN_RULES)
 }
 
 fn assumed_nodes(plan: &Plan) -> Vec<&str> {

@@ -56,17 +56,19 @@ pub(super) struct Premises {
     /// By section and label: the objects for which that value is assumed.
     assumed: BTreeMap<(&'static str, &'static str), BTreeSet<String>>,
     has_timeouts: bool,
+    /// Where the lab is not like the cluster. Any finding may depend on these.
+    differences: Vec<Premise>,
 }
 
 impl Premises {
-    pub(super) fn new(findings: &Findings, plan: &Plan) -> Self {
+    pub(super) fn new(findings: &Findings, plan: &Plan, differences: Vec<Premise>) -> Self {
         let mut assumed = BTreeMap::<_, BTreeSet<_>>::new();
         for entry in plan.entries.iter().filter(|entry| matches!(entry.origin, Origin::Assumed(_))) {
             assumed.entry((entry.section, entry.label)).or_default().insert(entry.thing.clone());
         }
         let has_timeouts =
             findings.inventory.of(Kind::Cluster).any(|row| row.field("SameSubnetThreshold").is_some());
-        Self { assumed, has_timeouts }
+        Self { assumed, has_timeouts, differences }
     }
 
     /// For a finding about the whole cluster.
@@ -103,8 +105,11 @@ impl Premises {
         let values = VALUES.into_iter().filter(|(section, label, scope, _)| {
             self.assumed.get(&(*section, *label)).is_some_and(|things| applies(*scope, things))
         });
-        let mut premises: Vec<Premise> = values.map(|(.., premise)| premise).collect();
-        premises.dedup();
-        premises
+        let mut seen = BTreeSet::new();
+        values
+            .map(|(.., premise)| premise)
+            .chain(self.differences.iter().copied())
+            .filter(|it| seen.insert(*it))
+            .collect()
     }
 }

@@ -92,6 +92,7 @@ fn a_network_that_is_down_is_down_in_the_lab() {
 fn storage_spaces_direct_has_no_array_to_lose() {
     let report = report_with(&[(r#""S2DEnabled": 0"#, r#""S2DEnabled": 1"#)]);
     assert_summary(&report, "the pool and the volumes' resiliency");
+    assert!(!report.markdown().contains("Fibre Channel"));
     assert!(report.markdown().contains("OAK + one SSD of ELM"), "{}", report.markdown());
     assert!(report.sections[2].rows.iter().all(|row| !row[0].contains("storage")));
 }
@@ -153,4 +154,24 @@ fn a_mistyped_owner_is_refused_instead_of_allowing_every_node() {
         "There is no node ASH; the nodes are OAK and ELM."
     );
     assert_eq!(plan.correct(entry, "oak, elm"), Ok(()));
+}
+
+#[test]
+fn what_the_lab_does_not_carry_over_stands_beside_the_verdict() {
+    let report = report_with(&[
+        (r#""S2DEnabled""#, r#""AffinityRuleMembers": 2, "S2DEnabled""#),
+        (r#""GroupType""#, r#""FailoverThreshold": 0, "GroupType""#),
+        (r#""DiskPaths""#, r#""ProcessorCount": 4, "DynamicMemoryEnabled": true, "DiskPaths""#),
+    ]);
+    for words in ["affinity rules differ", "FailoverThreshold", "dynamic memory"] {
+        assert_summary(&report, words);
+    }
+    assert_eq!(loss_of(&report, "OAK")[4], "failover limits, memory, affinity rules");
+    assert!(report.markdown().contains("several processors, but the lab gives them one: shop."));
+}
+
+#[test]
+fn files_that_are_silent_on_affinity_rules_do_not_pass_for_having_none() {
+    let report = report_on(&["Name,OwnerNode,State\nshop,OAK,Online\nmail,ELM,Online\n"]).unwrap();
+    assert_summary(&report, "No affinity rules were read");
 }

@@ -1,6 +1,6 @@
 //! The collector runs in a lab, and its file gives the same lab back. `WOLFPACK_ROUND_TRIPS=200` tries more clusters.
 
-use lab_cluster::{CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Property};
+use lab_cluster::{CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Property, RuleType};
 use lab_import::Findings;
 use lab_kernel::{Rng, SimDuration};
 use lab_rehearsal::plan::Plan;
@@ -201,4 +201,39 @@ fn a_failed_migration_is_collected() {
     let script = r"Set-VMDvdDrive SQL1 -Path C:\a.iso -ComputerName HV1; Move-ClusterVirtualMachineRole SQL1 -Node HV2";
     Shell::new().run(script, &mut lab);
     assert!(collected(&mut lab).events.iter().any(|fact| fact.id == Some(21502)));
+}
+
+fn lab_after(script: &str) -> Session {
+    let mut lab = Session::new(Start { preset: Preset::Empty, seed: 1 });
+    Shell::new().run(script, &mut lab);
+    lab
+}
+
+#[test]
+fn enabled_affinity_rules_and_drives_in_maintenance_come_back() {
+    let mut copy = imported(&mut lab_after(
+        "Use-LabPreset s2d; Suspend-ClusterNode N3 -Drain -Wait; Wait-Lab 2m
+        'Apart','Off' | % { New-ClusterAffinityRule $_ -RuleType DifferentNode; Add-ClusterGroupToAffinityRule $_ -Groups SQL1,WEB1 }
+        Set-ClusterAffinityRule Off -Enabled 0",
+    ));
+    let [rule] = &copy.world().database().unwrap().affinity.rules[..] else { panic!("one is enabled") };
+    assert_eq!((rule.name.as_str(), rule.kind, rule.groups.len()), ("Apart", RuleType::DifferentNode, 2));
+    assert!(copy.world().drives().all(|it| it.is_in_maintenance == (it.host == HostId(2))));
+    Shell::new().run("Resume-ClusterNode N3; Wait-Lab 30s", &mut copy);
+    assert!(copy.world().drives().all(|it| !it.is_in_maintenance));
+}
+
+#[test]
+fn a_failed_volume_is_collected_without_an_error() {
+    let mut lab =
+        lab_after("Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 90s");
+    assert!(collected(&mut lab).events.iter().any(|fact| fact.says == "csv-paused"));
+}
+
+#[test]
+fn a_cluster_log_of_the_lab_points_to_the_collector() {
+    let mut shell = Shell::new();
+    shell.run("Get-ClusterLog -Destination .", &mut lab_after("Use-LabPreset two-node-csv"));
+    let [Offer::File { path, text }, ..] = &shell.take_offers()[..] else { panic!("it writes files") };
+    assert!(read(&[(path, text)]).inventory.unread[0].contains("Get-ClusterInventory.ps1"));
 }
