@@ -31,7 +31,7 @@ pub(super) fn contributing_causes(past: &Lookback<'_>, reason: Option<EventId>) 
         Kind::VmStarts(vm) => past.csv_online_event(vm, reason),
         Kind::VmStalled(vm) => past.storage_failures_of_nodes(past.volume_under(vm).map(|csv| csv.lun)),
         Kind::RouteDown(host, peer, network) => past.other_route_losses(host, peer, network),
-        Kind::MigrationStarts(_, _, network) => past.choice_of_network(network),
+        Kind::MigrationStarts(_, from, network) => past.choice_of_network(from, network),
         Kind::Lifecycle(_)
         | Kind::RouteUp(..)
         | Kind::Vm(_)
@@ -68,8 +68,25 @@ impl Lookback<'_> {
     }
 
     /// Why a VM moves over this network: the choice of migration networks, and others that are closed to the cluster or
-    /// cut.
-    fn choice_of_network(&self, taken: NetworkId) -> Vec<EventId> {
+    /// cut. Only those count that it might have taken instead.
+    fn choice_of_network(&self, from: HostId, taken: NetworkId) -> Vec<EventId> {
+        let world = self.world;
+        let order = self.all_before().find_map(|record| match &record.event {
+            Event::MigrationNetworksSet(networks) => Some(networks),
+            _ => None,
+        });
+        let is_for_guests = |network| {
+            world.nics.iter().any(|(_, nic)| nic.network == network && world.vm_of(nic.host).is_some())
+        };
+        let is_alternative = |network| match order {
+            Some(order) if order.contains(&taken) || order.contains(&network) => {
+                order.iter().take_while(|it| **it != taken).any(|it| *it == network)
+            }
+            _ => {
+                world.nics.iter().any(|(_, nic)| nic.host == from && nic.network == network)
+                    && !is_for_guests(network)
+            }
+        };
         let (mut all, mut seen, mut ticked) = (Vec::new(), Set::new(), false);
         for record in self.all_before() {
             let (network, kept_out) = match &record.event {
@@ -82,7 +99,7 @@ impl Lookback<'_> {
                 Event::NetworkMended(network) => (*network, false),
                 _ => continue,
             };
-            if network != taken && seen.insert(network) && kept_out {
+            if network != taken && seen.insert(network) && kept_out && is_alternative(network) {
                 all.push(record.id);
             }
         }

@@ -52,6 +52,15 @@ pub(crate) fn why_offline(world: &World, lun: LunId) -> Option<String> {
     Copies { world, spaces: world.spaces()?, volume: world.virtual_disk(lun)? }.why_offline()
 }
 
+/// `None` unless it is a virtual disk that is online but lacks copies.
+pub(crate) fn why_degraded(world: &World, lun: LunId) -> Option<String> {
+    let (spaces, volume) = (world.spaces()?, world.virtual_disk(lun)?);
+    matches!(spaces.volume_state(volume), VolumeState::Reduced { .. }).then(|| {
+        let Summary { headline, detail, .. } = Copies { world, spaces, volume }.while_online();
+        format!("{headline} {detail}")
+    })
+}
+
 pub(crate) fn trouble(world: &World) -> Option<&'static str> {
     let own = world.spaces().filter(|_| world.spaces_cluster() == Some(world.cluster_id()))?;
     worst(own).map(|_| "A volume is not healthy.")
@@ -215,9 +224,16 @@ impl Copies<'_> {
             "The pool waits 15 minutes for a missing drive, and then retires it."
         } else if has(DriveState::InMaintenance) {
             "Drives in maintenance mode miss all writes, and catch up afterwards."
+        } else if absent.iter().any(|drive| self.is_evicted(drive.host)) {
+            "The pool still waits for the drives of an evicted node. Retire them with Set-PhysicalDisk -Usage Retired."
         } else {
             "The copies of a lost node are not rebuilt elsewhere; they catch up when it is back."
         }
+    }
+
+    fn is_evicted(&self, host: HostId) -> bool {
+        let cluster = self.world.spaces_cluster().and_then(|id| self.world.clusters.get(id));
+        cluster.is_some_and(|it| it.nodes.values().all(|node| *node != host))
     }
 
     fn absent(&self) -> Vec<&Drive> {

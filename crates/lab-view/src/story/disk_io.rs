@@ -5,6 +5,7 @@ use lab_cluster::rules::timing::DEFEND;
 use lab_kernel::{EventId, Record, SimTime};
 use lab_session::Session;
 use lab_units::{CsvId, HostId, Name};
+use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::{CsvMode, RedirectCause, VmHome};
 use lab_world::{Event, World};
 
@@ -71,12 +72,21 @@ pub(super) fn pause_sentence(session: &Session, causes: &[Cause]) -> Option<Stri
             .any(|root| causes.iter().any(|it| it.event == Some(root.id)))
     };
     let is_used = |csv| world.hosts.ids().any(|host| vms_on(world, csv, host).next().is_some());
-    log.iter_from(first.0 as usize).find_map(|record| match record.event {
-        Event::CsvPaused(csv) if is_used(csv) && is_caused(record) => {
-            Some(format!("No VM went down, but the disk I/O to {} was paused.", world.csvs.get(csv)?.folder))
+    let volume = log.iter_from(first.0 as usize).find_map(|record| match record.event {
+        Event::CsvPaused(csv) if is_used(csv) && is_caused(record) => world.csvs.get(csv),
+        // The I/O waits even if the array is back before the cluster notices.
+        Event::FaultInjected(Fault { name: "ArrayDown", struck: FaultTarget::Array(array) })
+            if is_caused(record) =>
+        {
+            world
+                .csvs
+                .iter()
+                .find(|(csv, it)| world.luns[it.lun].array == array && is_used(*csv))
+                .map(|it| it.1)
         }
         _ => None,
-    })
+    })?;
+    Some(format!("No VM went down, but the disk I/O to {} was paused.", volume.folder))
 }
 
 /// ReFS is always redirected, which is no news.

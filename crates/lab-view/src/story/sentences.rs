@@ -1,7 +1,7 @@
 use std::cmp::Reverse;
 
 use lab_cluster::Phase as ServicePhase;
-use lab_cluster::Wanted;
+use lab_cluster::{GroupState, Wanted};
 use lab_kernel::SimDuration;
 use lab_units::{Name, VmId};
 use lab_world::World;
@@ -147,7 +147,13 @@ pub(super) fn impact_sentence(impacts: &[Impact]) -> String {
 pub(super) fn ongoing_sentence(world: &World, impact: &Impact) -> Option<String> {
     Some(match (impact.who, impact.state?) {
         (Service::Vm(vm), State::Vm(reason)) => {
-            state_sentence(world, exact_reason(world, vm, reason), &[impact])
+            let state = state_sentence(world, exact_reason(world, vm, reason), &[impact]);
+            match failed_with_storage(world, vm).filter(|_| reason == Reason::NoDisk) {
+                Some(role) => format!(
+                    "{state} Its host reaches its files now. To try at once, run Start-ClusterGroup '{role}'."
+                ),
+                None => state,
+            }
         }
         _ => service_sentence(world, impact),
     })
@@ -159,8 +165,23 @@ pub(super) fn stalled(names: &[Name]) -> Option<String> {
     (!names.is_empty()).then(|| format!("{} {rest} answer.", subject.names))
 }
 
-/// While the cluster stops a VM, the log does not show its purpose yet, so this asks the cluster's database.
+/// The name of a VM's role, if that is failed although its host reaches its files.
+fn failed_with_storage(world: &World, vm: VmId) -> Option<Name> {
+    let world = world.about(world.cluster_of_vm(vm));
+    let (group, host) = (world.vms[vm].group?, world.vm_place(vm));
+    let has_storage = match world.vms[vm].home {
+        // The disk of a failed role is not mounted.
+        VmHome::Lun(lun) => world.reaches_lun(host, lun),
+        home => world.reaches_home(host, home),
+    };
+    (has_storage && world.group(group)?.state == GroupState::Failed).then(|| world.group_name(group))
+}
+
+/// The log does not show yet why the cluster stops a VM, nor that the storage of a failed VM is back.
 pub(super) fn exact_reason(world: &World, vm: VmId, reason: Reason) -> Reason {
+    if reason == Reason::NoDisk && failed_with_storage(world, vm).is_some() {
+        return Reason::Failed;
+    }
     if !matches!(reason, Reason::SavedToMove | Reason::StoppedToMove) {
         return reason;
     }

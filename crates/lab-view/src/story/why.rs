@@ -15,7 +15,7 @@ use lab_world::{Event, World};
 use super::cause::{AT_ONCE, Suspect, suspect};
 use super::impact::drop_members;
 use super::replay::{Effect, Trials};
-use super::{Cause, Impact, Service, State, disk_io, impact_of, impacts, sentences};
+use super::{Cause, Impact, Service, State, Story, disk_io, impact_of, impacts, sentences};
 use crate::availability::{Ledger, Reason};
 use crate::explain::{Further, Step, chain, group_in, is_hidden, sentence, vm_in};
 use crate::text::listed;
@@ -48,11 +48,17 @@ pub struct Explanation {
 
 /// Explains an event. If it is part of an outage, the whole outage is explained. `None` if there is no such event.
 pub fn why(session: &Session, event: EventId) -> Option<Explanation> {
+    explain(session, event, None)
+}
+
+/// As [`why`], with the steps that lead to a later event too, such as the repair.
+pub(super) fn explain(session: &Session, event: EventId, sequel: Option<EventId>) -> Option<Explanation> {
     let (world, record) = (session.world(), session.event(event)?);
     let outage = outage_of(world, session.log(), record, session.now());
     let effect = outage.as_ref().map_or(Effect::Event(record), Effect::Outage);
     let mut trials = Trials::new(session);
-    let traced = trace_root(session, record, outage.as_ref());
+    let mut traced = trace_root(session, record, outage.as_ref());
+    let set_up = traced.take_if(|cause| cause.event.is_some_and(|id| is_set_up(session, id)));
     let command = traced.as_ref().and_then(|cause| Some(&*session.journal()[cause.command?].command));
     let needs_replay = is_harm(&effect, command.and_then(suspect));
     let confirmed = if needs_replay { trials.causes(&effect).unwrap_or_default() } else { Vec::new() };
@@ -72,12 +78,21 @@ pub fn why(session: &Session, event: EventId) -> Option<Explanation> {
         None => impacts_around(session, record, &causes, without_causes.as_ref()),
     };
     let mut anchors = outage.as_ref().map_or_else(Vec::new, |outage| turning_points(session, outage));
-    anchors.extend(causes.iter().filter_map(|cause| cause.event).chain([event]));
-    let pause = if felt.is_empty() { disk_io::pause_sentence(session, &causes) } else { None };
+    anchors.extend(causes.iter().filter_map(|cause| cause.event).chain([event]).chain(sequel));
     let mut answer = Explanation {
-        felt: pause.unwrap_or_else(|| sentences::impact_sentence(&felt)),
+        felt: if felt.is_empty() {
+            no_outage_sentence(session, &causes)
+        } else {
+            sentences::impact_sentence(&felt)
+        },
         has_impact: !felt.is_empty(),
-        cause: cause_sentence(&causes, effect.start()),
+        cause: match set_up {
+            Some(_) if is_set_up(session, event) && causes.is_empty() => {
+                "This is part of the lab's set-up.".to_owned()
+            }
+            Some(_) if causes.is_empty() => "The log shows no cause since the lab was set up.".to_owned(),
+            _ => cause_sentence(&causes, effect.start()),
+        },
         is_confirmed: !confirmed.is_empty(),
         steps: steps(session, &anchors, without_causes.as_ref().filter(|_| !confirmed.is_empty())),
         now: outage.as_ref().and_then(|outage| sentences::ongoing_sentence(world, outage)),
@@ -89,6 +104,25 @@ pub fn why(session: &Session, event: EventId) -> Option<Explanation> {
     }
     super::drain::explain(session, &mut answer);
     Some(answer)
+}
+
+/// True if the event belongs to the building of the preset.
+pub(super) fn is_set_up(session: &Session, event: EventId) -> bool {
+    (event.0 as usize) < session.events_at_origin()
+}
+
+/// "Users had no downtime" reads as a verdict on the whole run, so it is said only if it is one.
+fn no_outage_sentence(session: &Session, causes: &[Cause]) -> String {
+    if let Some(pause) = disk_io::pause_sentence(session, causes) {
+        return pause;
+    }
+    let mut others = Story::since(session, &mut Ledger::default(), session.origin()).impacts;
+    others.retain(|it| !it.lost().is_zero() || it.state.is_some_and(State::is_lost));
+    if others.is_empty() {
+        return sentences::impact_sentence(&[]);
+    }
+    let names = sentences::Subject::of(others.iter().map(|it| &it.name)).names;
+    format!("{names} had downtime in this run, but none began with this event.")
 }
 
 /// Good news and the blackout of a live migration are traced in the log. A replay would blame them on the earlier failure
@@ -254,7 +288,11 @@ fn steps(session: &Session, anchors: &[EventId], without_causes: Option<&Engine<
             let later = run.log().iter().rev().take_while(|other| other.time >= record.time);
             later.filter(|other| other.time == record.time).any(|other| other.event == record.event)
         };
-        let matters = is_setting(&record.event) || !without_causes.is_some_and(happens_anyway);
+        let matters = if is_setting(&record.event) {
+            !is_set_up(session, record.id)
+        } else {
+            !without_causes.is_some_and(happens_anyway)
+        };
         anchors.contains(&record.id) || matters && !is_detail(&record.event)
     };
     let mut shown: Vec<Step> = Vec::new();

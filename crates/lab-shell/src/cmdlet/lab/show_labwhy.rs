@@ -1,9 +1,8 @@
 //! `Show-LabWhy`: the cause behind an event or the state of an object.
 
 use lab_kernel::EventId;
-use lab_view::explain::newest_about;
 use lab_view::rules::anchor;
-use lab_view::story::why;
+use lab_view::story::{Explanation, why, why_named};
 
 use super::time_of;
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -15,7 +14,7 @@ use crate::value::{Object, Value};
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Show-LabWhy",
     aliases: &["why"],
-    synopsis: "Explains an event, or the newest event about a thing: what users felt, the cause, and the steps in time order.",
+    synopsis: "Explains an event, or what last happened to a thing: what users felt, the cause, and the steps in time order.",
     signature: &[Param::new(
         "InputObject",
         Kind::Any,
@@ -35,8 +34,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.value("InputObject").cloned().unwrap_or_default();
-    let id = find_event(run, &given)?;
-    let answer = why(run.session(), id).expect("the event was found in this log");
+    let answer = explain(run, &given)?;
     run.charge(answer.steps.len() * 8)?;
     run.host(format!("{} {}", answer.felt, answer.cause));
     if let Some(now) = answer.now {
@@ -59,8 +57,8 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-/// Finds an event by number, or the newest one about an object.
-fn find_event(run: &mut Invocation<'_>, given: &Value) -> Result<EventId, ErrorRecord> {
+/// Explains an event that is given by its number, or an object.
+fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<Explanation, ErrorRecord> {
     let is_event = given.type_name() == "LabEvent" || given.type_name() == "LabCause";
     let number = match given {
         // A disk has a Number too.
@@ -71,8 +69,8 @@ fn find_event(run: &mut Invocation<'_>, given: &Value) -> Result<EventId, ErrorR
         _ => None,
     };
     if let Some(number) = number {
-        let id = u32::try_from(number).ok().map(EventId).filter(|id| run.session().event(*id).is_some());
-        return id.ok_or_else(|| no_such_event(&format!("There is no event with the number {number}.")));
+        let answer = u32::try_from(number).ok().and_then(|id| why(run.session(), EventId(id)));
+        return answer.ok_or_else(|| no_such_event(&format!("There is no event with the number {number}.")));
     }
     let name = match given {
         Value::Object(object) => object.borrow().get("Name").map(Value::to_string).unwrap_or_default(),
@@ -83,9 +81,8 @@ fn find_event(run: &mut Invocation<'_>, given: &Value) -> Result<EventId, ErrorR
     }
     let events = run.session().log().len();
     run.charge(events)?;
-    let session = run.session();
-    let about = newest_about(session.world(), session.log(), &name);
-    about.map(|record| record.id).ok_or_else(|| no_such_event(&format!("Nothing has happened to '{name}'.")))
+    why_named(run.session(), &name)
+        .ok_or_else(|| no_such_event(&format!("Nothing has happened to '{name}'.")))
 }
 
 fn no_such_event(message: &str) -> ErrorRecord {

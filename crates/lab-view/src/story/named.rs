@@ -1,0 +1,144 @@
+//! "Why?" for a thing that is given by its name. Its newest event is often only a repair, or a part of the set-up.
+
+use lab_cluster::{ClusterEvent, InterfaceState};
+use lab_kernel::Record;
+use lab_session::Session;
+use lab_units::{ClusterId, LunId};
+use lab_world::event::Level;
+use lab_world::spaces::Event as Spaces;
+use lab_world::state::VmHome;
+use lab_world::upkeep::UpkeepEvent;
+use lab_world::{Event, World};
+
+use super::why::{Explanation, explain, is_set_up, outage_of, subject};
+use crate::explain::copies::spaces_event;
+use crate::explain::{cluster_of, is_hidden, newest_about, objects_of, root_cause};
+use crate::object::ObjectRef;
+
+/// Explains what last happened to a thing. `None` if the log has nothing about it.
+pub fn why_named(session: &Session, name: &str) -> Option<Explanation> {
+    if let Some(answer) = why_degraded(session, name) {
+        return Some(answer);
+    }
+    let own = newest_about(session.world(), session.log(), name);
+    let cluster = session.world().clusters.iter().find(|(_, it)| it.name.is(name));
+    let news = match cluster {
+        Some((id, _)) => own.into_iter().chain(news_of_cluster(session, id)).max_by_key(|it| it.id)?,
+        None => own?,
+    };
+    if !is_routine(session, news) {
+        return explain(session, news.id, None);
+    }
+    let (failure, sequel) = match failure_of_part(session, name).filter(|it| it.id > news.id) {
+        Some(failure) => (failure, run(session).rfind(|it| undoes(it, failure))),
+        None => (failure_behind(session, news).unwrap_or(news), Some(news)),
+    };
+    let mut answer = explain(session, failure.id, sequel.map(|it| it.id))?;
+    if is_set_up(session, failure.id) {
+        answer.cause = format!("The newest event about {name} is part of the lab's set-up.");
+    }
+    Some(answer)
+}
+
+/// The events since the set-up that the user may see, the newest first.
+fn run(session: &Session) -> impl DoubleEndedIterator<Item = &Record<Event>> {
+    let log = session.log();
+    (session.events_at_origin()..log.len())
+        .rev()
+        .filter_map(|at| log.get(at))
+        .filter(|it| !is_hidden(log, it))
+}
+
+fn is_warning(event: &Event) -> bool {
+    event.filing().level > Level::Information
+}
+
+fn is_routine(session: &Session, record: &Record<Event>) -> bool {
+    !is_warning(&record.event) && outage_of(session.world(), session.log(), record, session.now()).is_none()
+}
+
+/// A volume that lacks copies is explained by their loss, whatever has happened to it since.
+fn why_degraded(session: &Session, name: &str) -> Option<Explanation> {
+    let world = session.world();
+    let csv = world.csvs.values().find(|it| it.folder.is(name) || world.group_name(it.group).is(name))?;
+    let state = (crate::spaces::hooks_for(world)?.why_degraded)(world, csv.lun)?;
+    let volume = &world.virtual_disk(csv.lun)?.name;
+    let change = run(session)
+        .find(|it| matches!(spaces_event(&it.event), Some(Spaces::Volume(its, _)) if its == volume))?;
+    let failure = failure_behind(session, change).unwrap_or(change);
+    Some(Explanation { now: Some(state), ..explain(session, failure.id, Some(change.id))? })
+}
+
+/// The newest warning that is not about the state of a role, or else the newest event.
+fn news_of_cluster(session: &Session, cluster: ClusterId) -> Option<&Record<Event>> {
+    let (world, log) = (session.world(), session.log());
+    let is_own = |event: &Event| {
+        cluster_of(world, event).or_else(|| objects_of(world, event).first()?.cluster(world)) == Some(cluster)
+    };
+    run(session)
+        .find(|it| is_warning(&it.event) && subject(world, &it.event).is_none() && is_own(&it.event))
+        .or_else(|| log.iter().rev().find(|it| is_own(&it.event) && !is_hidden(log, it)))
+}
+
+/// The newest failure of a host's cables or drives, or of the storage under a VM or a volume.
+fn failure_of_part<'a>(session: &'a Session, name: &str) -> Option<&'a Record<Event>> {
+    let (world, parts) = (session.world(), parts_of(session.world(), name));
+    run(session)
+        .filter(|it| is_failure(&it.event))
+        .find(|it| objects_of(world, &it.event).iter().any(|object| parts.contains(object)))
+}
+
+fn parts_of(world: &World, name: &str) -> Vec<ObjectRef> {
+    let storage = |lun: LunId| {
+        world.luns.get(lun).into_iter().flat_map(move |it| [ObjectRef::Lun(lun), ObjectRef::Array(it.array)])
+    };
+    if let Some((host, _)) = world.hosts.iter().find(|(_, it)| it.name.is(name)) {
+        let cables = world.nics.ids_of(host).map(ObjectRef::Cable);
+        return cables.chain([ObjectRef::Host(host), ObjectRef::StorageCable(host)]).collect();
+    }
+    if let Some((id, vm)) = world.vms.iter().find(|(_, it)| it.name.is(name)) {
+        let lun = match vm.home {
+            VmHome::Csv(csv) => world.csvs.get(csv).map(|it| it.lun),
+            VmHome::Lun(lun) => Some(lun),
+            VmHome::Local(_) => None,
+        };
+        let cable = ObjectRef::StorageCable(world.vm_place(id));
+        return lun.into_iter().flat_map(|lun| storage(lun).chain([cable])).collect();
+    }
+    world.csvs.values().filter(|it| it.folder.is(name)).flat_map(|it| storage(it.lun)).collect()
+}
+
+fn is_failure(event: &Event) -> bool {
+    match event {
+        Event::FaultInjected(_) | Event::NicEnabled { enabled: false, .. } | Event::CsvPaused(_) => true,
+        Event::Upkeep(UpkeepEvent::Team(_)) => is_warning(event),
+        Event::Cluster { note: ClusterEvent::Interface { state, .. }, .. } => {
+            matches!(state, InterfaceState::Failed | InterfaceState::Unreachable)
+        }
+        _ => false,
+    }
+}
+
+/// If an event follows from a repair, the failure that was repaired.
+fn failure_behind<'a>(session: &'a Session, record: &Record<Event>) -> Option<&'a Record<Event>> {
+    let repair = root_cause(session.world(), session.log(), record.id)?;
+    run(session).find(|it| undoes(repair, it))
+}
+
+fn undoes(repair: &Record<Event>, failure: &Record<Event>) -> bool {
+    let is_pair = match (&repair.event, &failure.event) {
+        (Event::FaultCleared(fault), Event::FaultInjected(other)) => fault == other,
+        (Event::NetworkMended(network), Event::NetworkCut { network: other, .. }) => network == other,
+        (Event::NicEnabled { nic, enabled: true }, Event::NicEnabled { nic: other, enabled: false }) => {
+            nic == other
+        }
+        (Event::LunGranted { lun, host }, other) => *other == Event::LunRevoked { lun: *lun, host: *host },
+        (
+            Event::HostStarting(host),
+            Event::PowerCut(other) | Event::StopError(other) | Event::HostOff(other),
+        )
+        | (Event::ServiceStarted(host), Event::ServiceStopped { host: other, .. }) => host == other,
+        _ => false,
+    };
+    is_pair && failure.id < repair.id
+}
