@@ -34,7 +34,12 @@ fn steps(world: &World) -> [(bool, &'static str, &'static str); 14] {
         |feature| move |host: &Host| !host.features.contains(&feature) && !host.pending.contains(&feature);
     let iscsi =
         || world.targets.iter().filter(|(_, target)| world.arrays[target.array].kind == ArrayKind::Iscsi);
-    let unconnected = hosts().any(|host| iscsi().any(|(target, _)| !host.sessions.contains_key(&target)));
+    let unconnected = iscsi().any(|(target, _)| {
+        let is_connected = |machine: &Host| machine.sessions.contains_key(&target);
+        let is_for_guests =
+            !hosts().any(is_connected) && world.hosts.with_guests().values().any(is_connected);
+        !is_for_guests && !hosts().all(is_connected)
+    });
     let raw = world.luns.iter().any(|(id, lun)| lun.volume().is_none() && !world.clustered(id));
     let no_switch = world.hosts.ids().any(|host: HostId| world.hosts[host].switches.is_empty());
     let shared_volume = match world.spaces_cluster() {
@@ -209,7 +214,7 @@ fn primary(ui: &Store<UiState>, request: crate::state::wizards::WizardRequest) -
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::features::wizard::tests::{empty, play};
+    use crate::features::wizard::tests::{empty, play, with_spaces};
 
     #[test]
     fn an_imported_cluster_gets_no_steps_of_a_build() {
@@ -228,6 +233,14 @@ mod tests {
         }
         assert_eq!(names.len(), 19, "{names:?}");
         assert_eq!(session.world().vms.len(), 1);
+    }
+
+    #[test]
+    fn hosts_are_not_led_to_the_disks_of_a_guest_cluster() {
+        let mut session = with_spaces(3, lab_world::preset::WitnessKind::FileShare, false);
+        play(&mut session, "guest-cluster", None, &[("storage", "0")]);
+        assert!(!session.world().targets.is_empty());
+        assert_eq!(next_step(session.world()), None);
     }
 
     #[test]
