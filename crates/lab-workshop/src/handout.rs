@@ -7,8 +7,9 @@ use crate::{Pack, paper};
 pub(crate) fn write(pack: &Pack) -> Result<String, String> {
     let mut pages = String::new();
     if let Some(set) = &pack.set {
-        for variant in 1..=pack.variants() {
-            let named = format!("Variant {variant} of {} · ", pack.variants());
+        let count = pack.variants_on_paper();
+        for variant in 1..=count {
+            let named = format!("Variant {variant} of {count} · ");
             pages += &paper::cover(set, &named, &pack.printed_address(variant)?);
         }
     } else {

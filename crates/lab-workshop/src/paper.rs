@@ -41,10 +41,15 @@ pub(crate) fn cover(set: &LessonSet, variant: &str, address: &str) -> String {
     )
 }
 
-/// How to open the lab. An address without a site, or with a Windows path, stands for the lab in one file.
+/// No site, or a Windows path, stands for the lab in one file.
+pub(crate) fn means_one_file(site: &str) -> bool {
+    site.is_empty() || site.contains('\\')
+}
+
+/// How to open the lab.
 pub(crate) fn link(address: &str) -> String {
     let site = address.split('#').next().unwrap_or_default();
-    if site.is_empty() || site.contains('\\') {
+    if means_one_file(site) {
         let path = html::escape(&site.trim_end_matches('/').replace("%20", " "));
         let place =
             if path.is_empty() { "from your trainer".to_owned() } else { format!("at <code>{path}</code>") };

@@ -7,7 +7,7 @@ use crate::Pack;
 use crate::paper::{self, inline, prose};
 
 /// Shown on the screen only. The style sheet hides what is not ticked.
-const CONTROLS: &str = "<form><p>This file holds the answers, so give learners a print or a PDF of it. Print:</p>\
+const CONTROLS: &str = "<form><p>This file holds the answers. For learners, untick the answer key, and make a printout or a PDF. Print:</p>\
     <label><input id=\"sheets\" type=\"checkbox\" checked> the worksheet</label>\
     <label><input id=\"keys\" type=\"checkbox\" checked> the answer key</label></form>\n";
 

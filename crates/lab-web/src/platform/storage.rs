@@ -23,6 +23,11 @@ thread_local! {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NotSaved;
 
+/// False if the user or a policy blocks site data.
+pub(crate) fn is_allowed() -> bool {
+    site().is_some()
+}
+
 /// The value saved under `name`, if there is one and it may be read.
 pub fn load(name: &str) -> Option<String> {
     read(&site()?, name)

@@ -319,7 +319,8 @@ impl UiState {
     /// Reports a failure to save, once. The notice stays until it is closed.
     pub fn report_not_saved(&mut self, why: &str) {
         if !std::mem::replace(&mut self.has_reported_not_saved, true) {
-            self.toast(Mark::Bad, why.to_owned(), "The lab still works. Export saves your run as a file.");
+            let remedy = "The lab still works. Export saves a run as a file. In a lesson, press Hand in before you go on.";
+            self.toast(Mark::Bad, why.to_owned(), remedy);
         }
     }
 

@@ -248,10 +248,18 @@ impl Pack {
     }
 
     /// A set offers the variants of the trainer's own lessons. One with only lessons of the course opens at once.
-    fn start_links(&self) -> Result<Vec<String>, String> {
+    fn variants_in_one_file(&self) -> u32 {
         let own = self.lessons.iter().filter(|it| it.member.name.is_none());
-        let variants = own.map(|it| it.member.lesson.variants).max().unwrap_or(1);
-        (1..=variants).map(|variant| self.full_link(variant)).collect()
+        own.map(|it| it.member.lesson.variants).max().unwrap_or(1)
+    }
+
+    /// The variants of a set that a learner can open by its handout.
+    pub(crate) fn variants_on_paper(&self) -> u32 {
+        if crate::paper::means_one_file(&self.site) { self.variants_in_one_file() } else { self.variants() }
+    }
+
+    fn start_links(&self) -> Result<Vec<String>, String> {
+        (1..=self.variants_in_one_file()).map(|variant| self.full_link(variant)).collect()
     }
 
     fn one_file(&self, lab: &str) -> Result<String, String> {

@@ -102,3 +102,10 @@ fn paper_for_the_one_file_says_where_it_is_and_has_no_link() {
     let on_a_share = crate::paper::link(&(site::tidy(r"S:\my class") + "#x1.abc"));
     assert!(on_a_share.contains(r"<code>S:\my class</code>") && !on_a_share.contains("x1"), "{on_a_share}");
 }
+
+#[test]
+fn a_handout_for_the_one_file_has_only_the_variants_that_the_file_offers() {
+    let pages = |site| Pack::of_set(&LessonSet::whole_course(), site).expect("it packs").variants_on_paper();
+    assert_eq!(pages(""), 1);
+    assert!(pages(SITE) > 1);
+}

@@ -90,10 +90,14 @@ fn progress(stops: &[Stop]) -> Html {
     let results = stops.iter().filter_map(Stop::result).map(|best| best.points);
     let earned = results.reduce(|sum, one| (sum.0 + one.0, sum.1 + one.1));
     let earned = earned.map(|it| format!(", with {}", points(it))).unwrap_or_default();
+    let kept = match crate::platform::storage::is_allowed() {
+        true => "A lesson counts once you press Finish. This browser keeps your progress.",
+        false => "This browser cannot keep your progress, so press Hand in at the end of each lesson.",
+    };
     html! {
         <div class="course-progress">
             <progress max={stops.len().to_string()} value={done.to_string()} aria-label="Lessons done"></progress>
-            <p class="quiet">{ format!("{done} of {} done{earned}. This browser keeps your progress.", counted(stops.len(), "lesson")) }</p>
+            <p class="quiet">{ format!("{done} of {} done{earned}. {kept}", counted(stops.len(), "lesson")) }</p>
         </div>
     }
 }
