@@ -51,6 +51,8 @@ fn the_page_starts_and_works_in_every_state_of_the_browsers_storage() {
                 tab.before_scripts(before);
                 tab.goto("");
                 tab.wait_for_lab();
+                // A new tab scrolls smoothly, and each of the driver's attempts to click would start that anew.
+                tab.script("document.getElementById('free').scrollIntoView({ behavior: 'instant' })", &[]);
                 tab.css("#free").click();
                 cut_power(tab, 0);
                 assert!(tab.text().contains("Stop-LabHost HV1 -TurnOff"), "{state}");
