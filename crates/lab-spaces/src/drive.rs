@@ -127,7 +127,7 @@ impl DriveState {
 
 impl DriveId {
     pub fn serial_number(self) -> String {
-        format!("WP{:04}", self.0 + 1)
+        format!("WP{:04}", u64::from(self.0) + 1)
     }
 
     pub(crate) fn index(self) -> usize {
@@ -224,5 +224,13 @@ impl Spaces {
         }
         self.events.push(Event::DrivesAdded(host, count));
         self.check_raw_limits()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_highest_id_that_a_link_can_hold_has_a_serial_number() {
+        assert_eq!(super::DriveId(u32::MAX).serial_number(), "WP4294967296");
     }
 }
