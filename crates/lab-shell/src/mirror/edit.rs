@@ -157,10 +157,12 @@ fn drive_setting(world: &World, vm: VmId, stored: &Stored) -> Option<Line> {
     let is_of_disk = stored.key.is(PLACE) || stored.key.as_str().ends_with("IOPS");
     let now = drives.iter().find(|slot| is_of_disk && stored.part.is(&slot.part))?.place;
     let line = at(Line::new("Set-VMHardDiskDrive").raw("ControllerType", now.kind()), "", now);
-    Some(match Place::parse(now.ide, value) {
-        Some(place) => at(line, "To", place),
-        None => line.raw(stored.key.as_str(), value),
-    })
+    if let Some(place) = Place::parse(now.ide, value) {
+        return Some(at(line, "To", place));
+    }
+    // A forged link can hold any text here, which must not become code.
+    let key = ["MinimumIOPS", "MaximumIOPS"].into_iter().find(|key| stored.key.is(key))?;
+    Some(line.raw(key, value.parse::<i64>().ok()?))
 }
 
 fn vm_setting(stored: &Stored) -> Line {
