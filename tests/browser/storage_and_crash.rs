@@ -51,7 +51,7 @@ fn the_page_starts_and_works_in_every_state_of_the_browsers_storage() {
                 tab.before_scripts(before);
                 tab.goto("");
                 tab.wait_for_lab();
-                // A new tab scrolls smoothly, and each of the driver's attempts to click would start that anew.
+                // Jump to the link first: a new tab scrolls smoothly, and the driver's clicks keep missing it.
                 tab.script("document.getElementById('free').scrollIntoView({ behavior: 'instant' })", &[]);
                 tab.css("#free").click();
                 cut_power(tab, 0);

@@ -98,7 +98,8 @@ pub(crate) fn convert(raw: &RawArgument, kind: Kind) -> Result<Value, Conversion
     }
 }
 
-/// `-ErrorAction 0` or `Silent`. Of other enumerations the lab may lack words, so it cannot tell what is meant.
+/// Reads a number or an abbreviation, as in `-ErrorAction 0` or `Silent`. This is safe only for preferences and
+/// colours, because the lab may not list every value of other enumerations.
 fn abbreviated(words: &'static [&'static str], given: &str) -> Option<&'static &'static str> {
     if words != PREFERENCES && words != COLOURS {
         return None;
