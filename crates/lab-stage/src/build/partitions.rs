@@ -56,25 +56,26 @@ pub(super) fn partitions(world: &World, view: &ClusterView) -> Vec<Partition> {
 
 /// Where hearing is not transitive, the members of the running cluster are put together first.
 fn sides(world: &World) -> Vec<NodeSet> {
-    let carries_beats = |network: &NetworkId| world.networks[*network].loss_permille < 1_000;
-    let networks: Vec<NetworkId> = world.cluster_networks().filter(carries_beats).collect();
-    let hear_each_other = |a: HostId, b: HostId| {
-        let hears = |from, to| networks.iter().any(|network| world.path(from, to, *network));
-        hears(a, b) && hears(b, a)
-    };
     let members = answering(world).map_or(NodeSet::EMPTY, ClusterService::members);
     let mut powered: Vec<(NodeId, HostId)> =
         nodes(world).filter(|(_, host)| world.hosts[*host].power != Power::Off).collect();
     powered.sort_by_key(|(node, _)| !members.contains(*node));
 
-    let mut sides: Vec<Vec<(NodeId, HostId)>> = Vec::new();
-    for (node, host) in powered {
-        match sides.iter_mut().find(|side| side.iter().all(|(_, other)| hear_each_other(host, *other))) {
-            Some(side) => side.push((node, host)),
-            None => sides.push(vec![(node, host)]),
+    let hosts: Vec<HostId> = powered.iter().map(|(_, host)| *host).collect();
+    let carries_beats = |network: &NetworkId| world.networks[*network].loss_permille < 1_000;
+    let paths: Vec<_> =
+        world.cluster_networks().filter(carries_beats).map(|it| world.paths_among(&hosts, it)).collect();
+    let hears = |from, to| paths.iter().any(|path| path(from, to));
+
+    let mut sides: Vec<Vec<usize>> = Vec::new();
+    for one in 0..hosts.len() {
+        match sides.iter_mut().find(|side| side.iter().all(|other| hears(one, *other) && hears(*other, one)))
+        {
+            Some(side) => side.push(one),
+            None => sides.push(vec![one]),
         }
     }
-    sides.iter().map(|side| side.iter().map(|(node, _)| *node).collect()).collect()
+    sides.iter().map(|side| side.iter().map(|one| powered[*one].0).collect()).collect()
 }
 
 /// It has the count that every other panel shows.

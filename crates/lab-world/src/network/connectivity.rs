@@ -100,6 +100,17 @@ impl World {
         ports.is_some_and(|(from, to)| from.reaches(to, &self.networks[network]))
     }
 
+    /// Answers [`Self::path`] on one network for many pairs, by their places among the `machines`.
+    pub fn paths_among(
+        &self,
+        machines: &[HostId],
+        network: NetworkId,
+    ) -> impl Fn(usize, usize) -> bool + use<'_> {
+        let ports: Vec<_> = machines.iter().map(|machine| self.port(*machine, network)).collect();
+        let network = &self.networks[network];
+        move |from, to| ports[from].zip(ports[to]).is_some_and(|(from, to)| from.reaches(to, network))
+    }
+
     /// A link's rate after protocol overhead.
     pub fn payload_rate(&self, network: NetworkId) -> BitsPerSec {
         let (data, frame) = timing::LINK_PAYLOAD;
