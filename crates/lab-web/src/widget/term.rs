@@ -13,8 +13,9 @@ pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
         let _ = sentence(event).map(|(_, definition)| definition.show_popover());
     };
     let onfocusin = Callback::from(move |event: FocusEvent| show(&event));
-    let onmouseover = Callback::from(move |event: MouseEvent| show(&event));
-    let onclick = onmouseover.clone();
+    // `mouseover` also comes when new text appears under a resting pointer.
+    let onmousemove = Callback::from(move |event: MouseEvent| show(&event));
+    let onclick = onmousemove.clone();
     let onfocusout = Callback::from(|event: FocusEvent| hide(&event));
     let onmouseout = Callback::from(|event: MouseEvent| {
         let Some((whole, _)) = sentence(&event) else { return };
@@ -29,7 +30,7 @@ pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
         }
     });
     html! {
-        <span class="term" {onkeydown} {onfocusin} {onfocusout} {onmouseover} {onmouseout} {onclick}>
+        <span class="term" {onkeydown} {onfocusin} {onfocusout} {onmousemove} {onmouseout} {onclick}>
             <button type="button" class="term-word" aria-describedby={id.clone()}>{ shown }</button>
             <span {id} class="term-says" role="tooltip" popover="auto">{ definition }</span>
         </span>

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::state::lab::use_lab;
 
 /// A segment is one step wider for each of these seconds that it exceeds. Drawn to scale, a blackout would be invisible.
-const WIDER_FROM: [u64; 2] = [5, 90];
+const WIDER_FROM: [u64; 5] = [2, 5, 12, 30, 90];
 
 pub(super) fn bar(segments: &[Segment]) -> Html {
     html! {
