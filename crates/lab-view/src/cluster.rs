@@ -66,7 +66,7 @@ pub struct Arithmetic {
     pub needed: Votes,
     /// An administrator has forced quorum. Votes are ignored until a majority is back (facts: quorum §6).
     pub forced: bool,
-    /// `2 of 3 votes are present, 2 are needed: HV1 1, HV2 0, witness 1.`.
+    /// `2 of 3 votes are present, 2 are needed. Voting: HV1, the witness. Missing: HV2.`
     pub sentence: String,
 }
 
@@ -206,35 +206,7 @@ fn count_votes(world: &World, database: &Database, present: NodeSet, forced: boo
     let held = Votes(present.and(votes.nodes).len()) + witness_held;
     let total = Votes(votes.nodes.len()) + votes.witness;
     let needed = total.majority();
-    let mut parts: Vec<String> = database
-        .nodes
-        .keys()
-        // In a large cluster, list only the nodes that have no vote or are not members.
-        .filter(|node| {
-            let is_plain = votes.nodes.contains(**node) && present.contains(**node);
-            database.nodes.len() <= MAX_NAMED || !is_plain
-        })
-        .map(|node| {
-            let name =
-                world.host_of(*node).map_or_else(|| format!("{node}").into(), |host| world.host_name(host));
-            match (votes.nodes.contains(*node), present.contains(*node)) {
-                (true, false) => format!("{name}\u{a0}missing"),
-                (false, false) => format!("{name}\u{a0}0 (down)"),
-                (vote, true) => format!("{name}\u{a0}{}", u32::from(vote)),
-            }
-        })
-        .collect();
-    if database.witness.is_some() && (database.nodes.len() <= MAX_NAMED || witness_held == Votes(0)) {
-        parts.push(match (votes.witness, online) {
-            _ if database.witness_stopped => "witness\u{a0}offline".to_owned(),
-            (_, false) if world.witness_answers() => "witness\u{a0}not held".to_owned(),
-            (Votes(0), false) => "witness\u{a0}0 (lost)".to_owned(),
-            (_, false) => "witness\u{a0}missing".to_owned(),
-            (vote, true) => format!("witness\u{a0}{vote}"),
-        });
-    }
-    let colon = if parts.is_empty() { "" } else { ": " };
-    let counted = format!("{}{colon}{}.", tally(held, total), parts.join(", "));
+    let counted = format!("{}.{}", tally(held, total), roll_call(world, database, present, online));
     let sentence = if forced {
         format!(
             "The cluster was started by force and runs without enough votes until they are back. {counted}"
@@ -243,6 +215,41 @@ fn count_votes(world: &World, database: &Database, present: NodeSet, forced: boo
         counted
     };
     Arithmetic { held, total, needed, forced, sentence }
+}
+
+/// Who votes, whose vote is missing, and who has none.
+fn roll_call(world: &World, database: &Database, present: NodeSet, is_witness_online: bool) -> String {
+    let [mut voting, mut missing, mut without]: [Vec<String>; 3] = Default::default();
+    for node in database.nodes.keys() {
+        let name =
+            world.host_of(*node).map_or_else(|| node.to_string(), |host| world.host_name(host).to_string());
+        match (database.votes.nodes.contains(*node), present.contains(*node)) {
+            (true, true) => voting.push(name),
+            (true, false) => missing.push(name),
+            (false, true) => without.push(name),
+            (false, false) => without.push(name + "\u{a0}(down)"),
+        }
+    }
+    if database.witness.is_some() {
+        let (list, name) = match is_witness_online {
+            _ if database.witness_stopped => (&mut missing, "the witness (offline)"),
+            true => (&mut voting, "the witness"),
+            false if world.witness_answers() => (&mut missing, "the witness (not held)"),
+            false => (&mut missing, "the witness (lost)"),
+        };
+        let list = if database.votes.witness == Votes(0) { &mut without } else { list };
+        list.push(name.to_owned());
+    }
+    // In a large cluster, only the exceptions are named.
+    if database.nodes.len() > MAX_NAMED {
+        voting.clear();
+    }
+    let lists = [("Voting", voting), ("Missing", missing), ("No vote", without)];
+    lists
+        .iter()
+        .filter(|(_, names)| !names.is_empty())
+        .map(|(head, names)| format!(" {head}: {}.", names.join(", ")))
+        .collect()
 }
 
 fn tally(held: Votes, total: Votes) -> String {

@@ -500,7 +500,7 @@ fn a_forced_cluster_counts_the_same_votes_in_the_picture_and_in_words() {
     let votes = lab_view::cluster::cluster(session.world()).expect("there is a cluster").tally;
     assert_eq!(votes.brief(), "2 of 5 votes, quorum forced");
     assert!(boundaries(&plain(&session))[0].contains(&votes.brief()));
-    assert!(votes.sentence.ends_with("witness\u{a0}not held."), "{}", votes.sentence);
+    assert!(votes.sentence.ends_with("the witness (not held)."), "{}", votes.sentence);
 }
 
 #[test]
