@@ -321,7 +321,9 @@ fn quoted(name: &str) -> String {
 }
 
 fn not_found(name: &str) -> String {
-    format!("The lab has no {name}.")
+    let advice =
+        name.starts_with('$').then(|| format!(" For the value of a variable, write {{{{ {name} }}}}."));
+    format!("The lab has no {name}.{}", advice.unwrap_or_default())
 }
 
 /// The machines on which a VM or a service really runs.

@@ -125,13 +125,15 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
     let (world, mut goals) = (session.world(), Vec::new());
     let services = world.services.values().map(|it| it.spec.name.as_str());
     for name in last_named(services.chain(world.vms.values().map(|it| it.name.as_str())), commands) {
+        // A word in a name may also be a word of a check.
+        let it = if name.contains(' ') { format!("'{name}'") } else { name.to_owned() };
         goals.extend([
             (
                 format!("{name} survives the loss of its host"),
-                format!("{name} survives the loss of host-of {name}"),
+                format!("{it} survives the loss of host-of {it}"),
             ),
-            (format!("{name} runs"), format!("{name} online")),
-            (format!("Users reach {name}"), format!("users reach {name}")),
+            (format!("{name} runs"), format!("{it} online")),
+            (format!("Users reach {name}"), format!("users reach {it}")),
         ]);
     }
     let volumes = world.spaces().into_iter().flat_map(|spaces| &spaces.volumes).filter(|it| !it.is_history());

@@ -13,16 +13,25 @@ const CONTROLS: &str = "<form><p>This file holds the answers. For learners, unti
 
 const LIVE_VALUES: &str = "<p class=\"lead\"><small>Names and times are those of one right way. In a learner’s lab they may differ.</small></p>\n";
 
+const FIRST_VARIANT: &str = "<p class=\"lead\"><small>This sheet is for variant 1. In another variant, names and answers may differ.</small></p>\n";
+
 pub(crate) fn write(pack: &Pack) -> Result<String, String> {
     let (mut sheets, mut keys) = (String::new(), String::new());
     if let Some(set) = &pack.set {
-        sheets += &paper::cover(set, "", &pack.printed_address(1)?);
+        sheets += &paper::cover(
+            set,
+            if pack.variants_on_paper() > 1 { "Variant 1 · " } else { "" },
+            &pack.printed_address(1)?,
+        );
     }
     for (number, prepared) in (1..).zip(&pack.lessons) {
         let lesson = &prepared.member.lesson;
         for (variant, walked) in (1..).zip(&prepared.walkthroughs) {
             let (which, link) = match pack.set {
-                Some(_) => (format!("Lesson {number} of {}", pack.lessons.len()), String::new()),
+                Some(_) => (
+                    format!("Lesson {number} of {}", pack.lessons.len()),
+                    if lesson.variants > 1 { FIRST_VARIANT } else { "" }.to_owned(),
+                ),
                 None => (
                     format!("Variant {variant} of {}", lesson.variants),
                     paper::link(&pack.printed_address(variant)?),
