@@ -2,7 +2,7 @@
 
 use std::io::{Cursor, Write, read_to_string, stdout};
 
-use lab_lessons::{Lesson, LessonSet, Member, SolutionCost};
+use lab_lessons::{Lesson, LessonSet, Member, Saved, SolutionCost};
 use lab_tests::browser::{Response, Setup, Site, Tab, in_browser_with, scorm_run_time};
 use lab_workshop::{Output, Pack};
 use serde_json::{Value, json};
@@ -188,6 +188,8 @@ fn a_set_is_made_on_the_page_opened_by_a_short_address_and_not_left_by_next() {
         tab.type_text("2");
         tab.wait_for_script("document.activeElement.id === 'place-1'");
         fill(tab, "Title", "Monday");
+        press(tab, "Test your own lessons");
+        tab.wait_for_text("In every variant, doing nothing fails");
         assert_accessible_everywhere(tab);
         let link = tab.wait_for("the link has the title", |tab| {
             let link = tab
@@ -216,5 +218,36 @@ fn a_set_is_made_on_the_page_opened_by_a_short_address_and_not_left_by_next() {
         tab.wait_for_script("document.getElementById('crash').dataset.run");
         tab.find("link", "All lessons").click();
         tab.wait_for_text("1 of 3 lessons done");
+    });
+}
+
+#[test]
+fn without_storage_a_packed_set_keeps_its_cost_and_the_attempts_of_this_visit() {
+    in_browser_with(without_visit(), |tab| {
+        let mut set = set_of(&[EXERCISE]);
+        set.solution_cost = Some(SolutionCost::All);
+        let lab = std::fs::read_to_string(Site::folder().join("wolfpack.html")).expect("the site has it");
+        let page =
+            Pack::of_set(&set, "").and_then(|it| it.file(Output::OneFile, &lab)).expect("it is packed");
+        tab.site.behave(move |_, _| Some(Response::new("200 OK", "text/html", page.clone())));
+        tab.before_scripts(
+            "for (const name of ['localStorage', 'sessionStorage']) \
+            Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError') } })",
+        );
+        // The learner has not come by the set's page, and has looked at the course.
+        tab.goto("monday.html#learn");
+        tab.wait_for_text("lessons done");
+        set.variant = 2;
+        tab.goto(&format!("monday.html{}", set.address(&set.members()[0])));
+        press(tab, "Hint");
+        tab.wait_for_text("This browser cannot keep your work");
+
+        // This list is that of variant 1.
+        tab.find("link", "All lessons").click();
+        tab.find("link", "Continue lesson 1").click();
+        assert_eq!(Saved::read(&tab.address()).map(|it| it.variant).ok(), Some(2));
+        finish_lesson(tab);
+        tab.find("link", "All lessons").click();
+        tab.wait_for_text("1 of 1 lesson done, with 0 of");
     });
 }

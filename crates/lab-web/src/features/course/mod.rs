@@ -29,7 +29,15 @@ pub(crate) fn whole() -> Html {
 
 pub(crate) fn of_set(set: &LessonSet) -> Html {
     let lessons = set.members().iter().map(|it| (it.lesson.clone(), set.address(it), it.name));
-    let stops = stop::stops(lessons.collect());
+    let mut stops = stop::stops(lessons.collect());
+    for stop in stops.iter_mut().filter(|stop| !stop.is_done()) {
+        // The learner may have come back by the link of another variant.
+        if let Some(begun) =
+            stop.attempts.first().filter(|it| it.saved.variant != set.variant_of(&stop.lesson))
+        {
+            stop.address = format!("#{}", begun.link);
+        }
+    }
     let mut outdated = attempts::all();
     outdated.retain(|it| it.name.is_none() && set.members().iter().any(|own| own.has_other_text(&it.lesson)));
     let changed = stops.iter().filter(|stop| outdated.iter().any(|it| it.lesson.title == stop.lesson.title));

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use super::exercises;
 use super::files::{Files, Subject};
 use super::made_set::{Edit, MadeSet};
+use super::self_test::SelfTest;
 use crate::platform::dom;
 use crate::widget::button::Button;
 use crate::widget::form::{outcome, value};
@@ -129,7 +130,21 @@ fn arrangement(set: &LessonSet, edit: &Callback<Edit>) -> Html {
                 _ => format!("{}, about {minutes} minutes.", counted(count, "lesson")),
             } }</p>
             if count > 0 { <ol class="chosen">{ for set.members().iter().enumerate().map(|(at, it)| row(at, count, it, edit)) }</ol> }
+            { test_of_own_lessons(set) }
         </section>
+    }
+}
+
+/// What comes from the course has been tested.
+fn test_of_own_lessons(set: &LessonSet) -> Html {
+    let own = set.members().iter().filter(|it| it.name.is_none() && !it.lesson.is_exam);
+    let lessons: Vec<_> = own.map(|it| it.lesson.clone()).collect();
+    html! {
+        if !lessons.is_empty() {
+            <SelfTest label="Test your own lessons" {lessons}>
+                <p class="quiet">{ "Handing out does not check that a lesson can be solved." }</p>
+            </SelfTest>
+        }
     }
 }
 

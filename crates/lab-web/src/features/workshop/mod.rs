@@ -9,3 +9,4 @@ mod hand_out;
 mod made_set;
 pub(crate) mod make_set;
 pub(crate) mod mark;
+mod self_test;

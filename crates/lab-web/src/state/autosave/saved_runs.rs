@@ -4,6 +4,7 @@
 //! newest first. Each attempt has its own key, so that two tabs never write over each other's lesson. Earlier releases
 //! saved attempts among the runs, where they stay until they are continued.
 
+use std::cell::RefCell;
 use std::cmp::Reverse;
 
 use lab_session::stored::Kept;
@@ -25,6 +26,11 @@ pub(super) const MAX_RUNS: usize = 10;
 /// The endings of an attempt's title.
 const AT_STEP: &str = " · step ";
 const FINISHED: &str = " · finished";
+
+thread_local! {
+    /// The attempts that the storage has refused. While the page is open, they still count and are handed in.
+    static REFUSED: RefCell<Vec<Kept>> = const { RefCell::new(Vec::new()) };
+}
 
 /// An attempt at a lesson.
 pub(crate) struct SavedLesson {
@@ -99,7 +105,9 @@ fn without_duplicates(runs: impl Iterator<Item = Kept>) -> Vec<Kept> {
 /// All runs and attempts, the latest first.
 pub(crate) fn all_runs() -> Vec<Kept> {
     let attempts = storage::names(ATTEMPT).into_iter().filter_map(|name| Kept::read(&storage::load(&name)?));
-    let mut all = without_duplicates(attempts.chain(stored_runs()));
+    let mut all = without_duplicates(
+        REFUSED.with_borrow(Clone::clone).into_iter().chain(attempts).chain(stored_runs()),
+    );
     all.sort_by_key(|run| Reverse(run.saved_ms));
     all
 }
@@ -140,6 +148,12 @@ pub(super) fn store_run(title: String, link: &str, before: &str) -> SaveResult {
         // The new run does not fit anyway, so restore the deleted ones.
         let _ = write_runs(&dropped);
     }
+    REFUSED.with_borrow_mut(|refused| {
+        refused.retain(|old| old.number != number);
+        if saved.is_err() && is_lesson(&run) {
+            refused.push(run);
+        }
+    });
     let left = stored_runs();
     dropped.retain(|old| old.number != number && left.iter().all(|run| run.number != old.number));
     SaveResult { number: saved.map(|()| number), dropped, is_full }
@@ -181,6 +195,7 @@ pub(crate) fn remove(link: &str) {
     for run in all_runs().iter().filter(|run| run.link == link) {
         storage::remove(&format!("{ATTEMPT}{}", run.number));
     }
+    REFUSED.with_borrow_mut(|refused| refused.retain(|run| run.link != link));
     let mut rest = stored_runs();
     rest.retain(|run| run.link != link);
     // If storage is unavailable, there is nothing to remove.

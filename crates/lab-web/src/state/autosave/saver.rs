@@ -135,12 +135,13 @@ impl Saver {
         }
         browser::ask_to_persist();
         let result = saved_runs::store_run(title(lab), &run.link, &self.saved_link);
-        if let Ok(number) = result.number {
+        // An attempt that the storage has refused is kept in memory.
+        if result.number.is_ok() || lab.lesson.is_some() {
             tab::update_other_addresses(&lab.route, &self.saved_link, &run);
             self.saved_link = run.link;
-            if is_offered_again(&lab.route) {
-                saved_runs::note_begun(&lab.route, number);
-            }
+        }
+        if let (Ok(number), true) = (result.number, is_offered_again(&lab.route)) {
+            saved_runs::note_begun(&lab.route, number);
         }
         self.page.ui.write(|ui| {
             report_dropped(ui, &result);

@@ -7,6 +7,7 @@ mod job;
 pub(crate) mod opened_link;
 mod results;
 
+use lab_lessons::LessonSet;
 use lab_workshop::mark::Replays;
 use yew::prelude::*;
 
@@ -14,6 +15,7 @@ use self::input::{Change, Input};
 use self::job::Status;
 use self::results::Results;
 use super::made_set;
+use crate::state::lesson_set;
 use crate::widget::button::Button;
 use crate::widget::form::{outcome, value};
 use crate::widget::upload;
@@ -60,7 +62,7 @@ pub(crate) fn Marking(_: &MarkingProps) -> Html {
 
 /// It is only offered, because the hand-ins may be from another class.
 fn offer_of_own_set(change: &Callback<Change>) -> Option<Html> {
-    let set = made_set::load()?;
+    let set = made_set::load().or_else(|| LessonSet::read(&lesson_set::packed_link()?).ok())?;
     let link = set.link().ok()?;
     let onpress = change.reform(move |()| Change::Set(link.clone()));
     Some(Button { class: "own-set", ..Button::text(format!("Use my set “{}”", set.title), onpress) }.html())
