@@ -18,8 +18,8 @@ fn a_command_given_while_time_is_paused_waits_in_sight_and_begins_with_a_press()
         broken(tab);
         tab.css("#tree-vm-0").click();
         tab.find("button", "Move SQL1 to HV2, live").click();
-        tab.wait_until("it is said", |tab| tab.text().contains("waiting, time is paused"));
-        assert!(tab.css("#tree-vm-0").text().contains("queued"), "the tree says it, too");
+        tab.wait_until("it is said", |tab| tab.text().contains("· time is paused"));
+        assert!(tab.css("#tree-vm-0").text().contains("press Run"), "the tree says it, too");
         tab.assert_accessible();
         tab.screenshot("time-paused");
         tab.find("button", "Let time run").click();

@@ -239,7 +239,7 @@ impl Lab {
         Ok(())
     }
 
-    /// The objects whose commands are queued until the simulation runs, newest first. Empty while it runs.
+    /// The objects whose commands go on only when the simulation runs, newest first. Empty while it runs.
     pub fn waiting(&self) -> Vec<ObjectRef> {
         if self.is_running {
             return Vec::new();

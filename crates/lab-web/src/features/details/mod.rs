@@ -83,7 +83,7 @@ pub(crate) fn DetailsPanel(props: &DetailsPanelProps) -> Html {
             { draw(|group| matches!(group, Group::Break | Group::Trouble)) }
             <div>{ for view.member.map(|nic| props.traffic.emit(nic)) }</div>
             <>{ for below }</>
-            if !waiting.is_empty() { { paused_notice(&lab, waiting.contains(&object)) } }
+            if !waiting.is_empty() { { paused_notice(&lab) } }
         </>
     }
 }
@@ -107,7 +107,7 @@ fn head(view: &Details, is_waiting: bool, ui: &Store<UiState>) -> Html {
             <h2 id="selected" tabindex="-1">{ &view.name }</h2>
             <p>
                 { status(view.mark, &view.state) }
-                if is_waiting { <span class="quiet">{ " · waiting, time is paused" }</span> }
+                if is_waiting { <span class="quiet">{ " · time is paused" }</span> }
             </p>
         </>
     }
@@ -126,8 +126,8 @@ fn breakable(value: &str) -> Html {
     html! { <>{ for value.split_inclusive('\\').map(|part| html! { <>{ part.to_owned() }<wbr /></> }) }</> }
 }
 
-/// Says that a command is queued until the simulation runs. It sits at the bottom, so that nothing shifts.
-fn paused_notice(lab: &Store<Lab>, is_here: bool) -> Html {
+/// Says that no time has passed since a command. It sits at the bottom, so that nothing shifts.
+fn paused_notice(lab: &Store<Lab>) -> Html {
     let lab = lab.clone();
     let run = Callback::from(move |()| lab.write(|lab| lab.is_running = true));
     let run = Button {
@@ -138,7 +138,7 @@ fn paused_notice(lab: &Store<Lab>, is_here: bool) -> Html {
     };
     html! {
         <div class="time-paused" role="status">
-            <p>{ if is_here { "Queued. " } else { "A command is waiting. " } }{ "Time is paused. Press Run (Space)." }</p>
+            <p>{ "Time is paused. Press Run (Space) to see what follows." }</p>
             { run.html() }
         </div>
     }

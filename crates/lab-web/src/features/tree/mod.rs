@@ -53,7 +53,7 @@ pub(crate) fn ClusterTree() -> Html {
     let waiting = use_lab((), |lab, ()| lab.waiting());
     for row in &mut rows {
         if ObjectRef::parse(&row.selection_key()).is_some_and(|object| waiting.contains(&object)) {
-            row.note = "queued".into();
+            row.note = "press Run".into();
         }
     }
     // The row that gets the focus as soon as it is there.
