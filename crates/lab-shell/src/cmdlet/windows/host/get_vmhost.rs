@@ -2,12 +2,14 @@
 
 use lab_cluster::rules::host::host_rules;
 use lab_units::HostId;
+use lab_world::Refusal;
+use lab_world::command::Feature;
 use lab_world::upkeep::edit::Owner;
 
 use crate::bind::signature::Pipe;
 use crate::cmdlet::windows::common::{VM_HOST, check_reachable, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::error::{ErrorRecord, error_of};
 use crate::value::Object;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
@@ -32,6 +34,12 @@ pub(super) fn show(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRe
     check_reachable(run.world(), host)?;
     let world = run.world();
     let machine = &world.hosts[host];
+    if !machine.features.contains(&Feature::HyperV) {
+        return Err(error_of(&Refusal::FeatureMissing {
+            host: machine.name.clone(),
+            feature: Feature::HyperV,
+        }));
+    }
     let set =
         world.node_of(host).zip(world.database()).map(|(node, database)| database.migration_limit(node));
     let limit = set
