@@ -1,8 +1,8 @@
 # Describes a failover cluster in one JSON file, which Wolfpack turns into a lab.
 #
-# It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, affinity rules, resources and shared volumes;
+# It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, group sets, affinity rules, resources and volumes;
 #            with Storage Spaces Direct, its pool, drives, virtual disks, tiers and racks;
-#            from each node that is up, its memory, storage paths, VMs and recent events,
+#            from each node that answers, its memory, storage paths, VMs and recent events,
 #            and its network adapters, teams, virtual switches, VLANs and bandwidth limits.
 # It writes: the one file, and nothing else. It changes nothing in the cluster and sends nothing anywhere.
 #            The file holds names, addresses, paths, serial numbers and the texts of events, which may name user accounts.
@@ -54,6 +54,14 @@ function Add-PossibleOwner($Row, $Resource) {
     $owners = @(Read-Owner $Resource)
     if ($owners.Count -eq 0) { return }
     if ($owners.Count -eq $found['Nodes'].Count) { $Row['AnyOwner'] = $true } else { $Row['PossibleOwners'] = $owners }
+}
+
+function Add-Parameter($Row, $Of, [string[]]$Names) {
+    try {
+        foreach ($parameter in ($Of | Get-ClusterParameter -ErrorAction Stop)) {
+            if ($Names -contains $parameter.Name) { $Row[[string]$parameter.Name] = [string]$parameter.Value }
+        }
+    } catch { Skip-Part "the parameters of $($Of.Name)" $_.Exception.Message }
 }
 
 function Read-Event([string]$Computer, [hashtable]$Filter) {
@@ -108,6 +116,8 @@ $settings = @(
     'CrossSiteDelay', 'CrossSiteThreshold', 'QuarantineThreshold', 'QuarantineDuration'
     'ResiliencyLevel', 'ResiliencyDefaultPeriod', 'AutoBalancerMode', 'AutoBalancerLevel'
     'ClusterEnforcedAntiAffinity', 'S2DEnabled', 'DrainOnShutdown', 'SetSMBBandwidthLimit', 'SMBBandwidthLimitFactor'
+    'MaximumParallelMigrations', 'ShutdownTimeoutInMinutes', 'ClusterGroupWaitDelay', 'WitnessRestartInterval'
+    'MinimumPreemptorPriority', 'MinimumNeverPreemptPriority', 'GroupDependencyTimeout'
 )
 $found = [ordered]@{}
 $found['Cluster'] = Read-Part 'the cluster' {
@@ -157,6 +167,21 @@ $found['Networks'] = @(Read-Part 'the networks' {
     }
 })
 
+Read-Part 'the settings for live migration' {
+    $type = Get-ClusterResourceType -ErrorAction Stop | Where-Object { $_.Name -eq 'Virtual Machine' }
+    if (-not $type) { return }
+    Add-Parameter $found['Cluster'] $type 'MoveTypeThreshold'
+    $ids = @{}
+    Add-Parameter $ids $type @('MigrationNetworkOrder', 'MigrationExcludeNetworks')
+    if (-not $ids['MigrationNetworkOrder'] -and -not $ids['MigrationExcludeNetworks']) { return }
+    $order = $ids['MigrationNetworkOrder'] -split ';'
+    $excluded = $ids['MigrationExcludeNetworks'] -split ';'
+    $allowed = @(Get-ClusterNetwork -ErrorAction Stop | Where-Object { $excluded -notcontains $_.Id } | Sort-Object Metric)
+    $ranked = @(foreach ($id in $order) { $allowed | Where-Object { $_.Id -eq $id } })
+    $ranked += @($allowed | Where-Object { $order -notcontains $_.Id })
+    $found['Cluster']['MigrationNetworks'] = @(foreach ($network in $ranked) { [string]$network.Name })
+}
+
 $found['Interfaces'] = @(Read-Part 'the network interfaces' {
     foreach ($adapter in (Get-ClusterNetworkInterface -ErrorAction Stop)) {
         Copy-Property $adapter @('Name', 'Node', 'Network', 'Address', 'State')
@@ -166,15 +191,30 @@ $found['Interfaces'] = @(Read-Part 'the network interfaces' {
 $found['Groups'] = @(Read-Part 'the roles' {
     $policy = @(
         'IsCoreGroup', 'Priority', 'AutoFailbackType', 'FailbackWindowStart', 'FailbackWindowEnd'
-        'FailoverThreshold', 'FailoverPeriod'
+        'FailoverThreshold', 'FailoverPeriod', 'ColdStartSetting'
     )
     foreach ($group in (Get-ClusterGroup -ErrorAction Stop)) {
         $row = Copy-Property $group @('Name', 'GroupType', 'OwnerNode', 'State') $policy
+        if ($group.PreferredSite) { $row['RoleSite'] = [string]@($group.PreferredSite)[0] }
         $row['OwnerNodes'] = @(Read-Owner $group)
         $row['AntiAffinityClassNames'] = @(foreach ($name in $group.AntiAffinityClassNames) { [string]$name })
         $row
     }
 })
+
+# Group sets exist from Windows Server 2016 on. A role is in one at most, and lists its settings.
+if ($found['Cluster']['ClusterFunctionalLevel'] -ge 9) {
+    Read-Part 'the group sets' {
+        foreach ($set in (Get-ClusterGroupSet -ErrorAction Stop)) {
+            foreach ($row in $found['Groups']) {
+                if ($set.GroupNames -notcontains $row['Name']) { continue }
+                $row['GroupSet'] = [string]$set.Name
+                if ($set.ProviderNames) { $row['GroupSetProvider'] = [string]@($set.ProviderNames)[0] }
+                foreach ($name in 'StartupDelayTrigger', 'StartupCount', 'StartupDelay', 'IsGlobal') { $row[$name] = [string]$set.$name }
+            }
+        }
+    }
+}
 
 # Affinity rules exist from Windows Server 2022 on. Each role lists the rules that bind it. The count of all
 # members shows whether there are more, such as volumes or the members of soft rules.
@@ -194,15 +234,22 @@ if ($found['Cluster']['ClusterFunctionalLevel'] -ge 11) {
 }
 
 $found['Resources'] = @(Read-Part 'the resources' {
+    # These values are left out, to keep a large cluster's file small.
+    $unset = 4294967295
+    $usual = [ordered]@{
+        RestartAction = 2; RestartThreshold = 1; RestartPeriod = 900000; RestartDelay = 500; RetryPeriodOnFailure = 3600000
+        PendingTimeout = 180000; DeadlockTimeout = 300000; LooksAlivePollInterval = $unset; IsAlivePollInterval = $unset
+    }
     foreach ($resource in (Get-ClusterResource -ErrorAction Stop)) {
         $row = Copy-Property $resource @('Name', 'ResourceType', 'OwnerGroup', 'State')
         # ResourceType may print a translated name. Its own Name is the same in every language.
         if ($resource.ResourceType.Name) { $row['ResourceType'] = [string]$resource.ResourceType.Name }
         Add-PossibleOwner $row $resource
         if ($row['ResourceType'] -eq 'Virtual Machine') {
-            try {
-                $row['VmId'] = [string]($resource | Get-ClusterParameter -Name VmID -ErrorAction Stop).Value
-            } catch { Skip-Part "the VmId of $($resource.Name)" $_.Exception.Message }
+            foreach ($name in $usual.Keys) {
+                if ($resource.$name -ne $usual[$name]) { $row[$name] = $resource.$name }
+            }
+            Add-Parameter $row $resource @('VmId', 'CheckHeartbeat', 'OfflineAction', 'DefaultMoveType')
         }
         $row
     }
@@ -380,10 +427,12 @@ $lists = 'Hosts', 'Adapters', 'Addresses', 'JumboFrames', 'Teams', 'TeamAdapters
 foreach ($list in $lists) { $found[$list] = @() }
 foreach ($node in $found['Nodes']) {
     $computer = $node['Name']
-    # Asking a node that is down would only wait for a time-out.
+    # A host may run although its node is down, as in quarantine. One test saves a time-out for every part.
     if ($node['State'] -eq 'Down') {
-        Skip-Part "the adapters, VMs and events of $computer" 'It is down.'
-        continue
+        try { $null = Test-WSMan -ComputerName $computer -ErrorAction Stop } catch {
+            Skip-Part "the adapters, VMs and events of $computer" 'It is down, and does not answer.'
+            continue
+        }
     }
     $found['Hosts'] += @(Read-Part "memory and processors of $computer" {
         $machine = Get-VMHost -ComputerName $computer -ErrorAction Stop

@@ -13,11 +13,12 @@ pub(super) fn script(findings: Findings) -> Result<String, Error> {
     let plan = announced_plan(&findings);
     drop(findings);
     let mut building = plan.begin();
-    let notes: String = plan.left_out.iter().map(|note| comment(note)).collect();
+    let mut notes: String = plan.left_out.iter().map(|note| comment(note)).collect();
     drop(plan);
     let mut recorder = Recorder::default();
     let lab = building.finish_watched(|lab, command| recorder.record(lab, command));
     building.refused().iter().for_each(|why| warn(why));
+    notes.extend(building.refused().iter().map(|why| comment(&format!("Not built as planned: {why}"))));
     Ok(notes + &recorder.finish(&lab.map_err(Error::Other)?) + "\n")
 }
 

@@ -9,7 +9,10 @@ pub(super) const CLUSTER_PROPERTIES: &str = "AutoBalancerMode AutoBalancerLevel 
     ClusterFunctionalLevel CrossSiteDelay CrossSiteThreshold CrossSubnetDelay CrossSubnetThreshold \
     DrainOnShutdown DynamicQuorum LowerQuorumPriorityNodeId PreferredSite QuarantineDuration \
     QuarantineThreshold ResiliencyDefaultPeriod ResiliencyLevel S2DEnabled SameSubnetDelay \
-    SameSubnetThreshold SetSMBBandwidthLimit SMBBandwidthLimitFactor WitnessDynamicWeight WitnessRestartInterval";
+    SameSubnetThreshold SetSMBBandwidthLimit SMBBandwidthLimitFactor WitnessDynamicWeight WitnessRestartInterval \
+    ClusterGroupWaitDelay GroupDependencyTimeout MaximumParallelMigrations MinimumNeverPreemptPriority \
+    MinimumPreemptorPriority MoveTypeThreshold ShutdownTimeoutInMinutes";
+const UNSET: &str = "4294967295 -1";
 
 #[derive(Clone, Copy)]
 pub(super) enum FieldType {
@@ -88,6 +91,7 @@ const CLUSTER: &[Rule] = &[
     ("failedTests", "failedtests", FieldType::Text),
     ("warnedTests", "warnedtests", FieldType::Text),
     ("ruleMembers", "affinityrulemembers", FieldType::Number),
+    ("migrationNetworks", "migrationnetworks", FieldType::Texts),
     (SKIPPED, "skipped", FieldType::Texts),
 ];
 const QUORUM: &[Rule] = &[
@@ -137,8 +141,16 @@ const GROUP: &[Rule] = &[
     ("failbackFrom", "failbackwindowstart", FieldType::Hour),
     ("failbackTo", "failbackwindowend", FieldType::Hour),
     ("affinityRules", "affinityrules", FieldType::Texts),
-    ("failoverThreshold", "failoverthreshold", FieldType::Changed("4294967295 -1")),
+    ("failoverThreshold", "failoverthreshold", FieldType::Changed(UNSET)),
     ("failoverPeriod", "failoverperiod", FieldType::Changed("6")),
+    ("ColdStartSetting", "coldstartsetting", FieldType::Changed("0")),
+    ("preferredSite", "rolesite", FieldType::Text),
+    ("groupSet", "groupset", FieldType::Text),
+    ("provider", "groupsetprovider", FieldType::Text),
+    ("StartupDelayTrigger", "startupdelaytrigger", FieldType::Text),
+    ("StartupCount", "startupcount", FieldType::Changed(UNSET)),
+    ("StartupDelay", "startupdelay", FieldType::Number),
+    ("IsGlobal", "isglobal", FieldType::Truth),
     ("core", "iscoregroup", FieldType::Truth),
     (OWNER_LIST, "clusterobject", FieldType::Text),
 ];
@@ -150,6 +162,18 @@ const RESOURCE: &[Rule] = &[
     ("vmId", "vmid value", FieldType::Guid),
     POSSIBLE_OWNERS,
     ("anyOwner", "anyowner", FieldType::Truth),
+    ("RestartAction", "restartaction", FieldType::Changed("2")),
+    ("RestartThreshold", "restartthreshold", FieldType::Changed("1")),
+    ("RestartPeriod", "restartperiod", FieldType::Changed("900000")),
+    ("RestartDelay", "restartdelay", FieldType::Changed("500")),
+    ("RetryPeriodOnFailure", "retryperiodonfailure", FieldType::Changed("3600000")),
+    ("PendingTimeout", "pendingtimeout", FieldType::Changed("180000")),
+    ("DeadlockTimeout", "deadlocktimeout", FieldType::Changed("300000")),
+    ("LooksAlivePollInterval", "looksalivepollinterval", FieldType::Changed(UNSET)),
+    ("IsAlivePollInterval", "isalivepollinterval", FieldType::Changed(UNSET)),
+    ("CheckHeartbeat", "checkheartbeat", FieldType::Changed("1")),
+    ("OfflineAction", "offlineaction", FieldType::Changed("1")),
+    ("DefaultMoveType", "defaultmovetype", FieldType::Changed(UNSET)),
 ];
 const VOLUME: &[Rule] = &[
     ("name", "name volume csv volumefriendlyname", FieldType::Text),

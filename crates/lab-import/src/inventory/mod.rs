@@ -88,8 +88,12 @@ impl Kind {
     /// Whether the JSON lists this field under `details` rather than `inventory`.
     pub fn is_detail(self, field: &str) -> bool {
         let details = "preferredOwners possibleOwners anyOwner core vmId disks directOn redirectedOn unavailableOn redirectReasons failedTests warnedTests \
-            ruleMembers affinityRules failoverThreshold failoverPeriod dynamicMemory";
+            ruleMembers affinityRules failoverThreshold failoverPeriod dynamicMemory migrationNetworks preferredSite groupSet provider";
+        // The settings of a role have their names in Windows.
+        let is_setting =
+            matches!(self, Self::Group | Self::Resource) && field.starts_with(char::is_uppercase);
         matches!((self, field), (Self::Quorum | Self::Host | Self::Interface, _) | (Self::Vm, "path"))
+            || is_setting
             || self.is_networking()
             || record::is_one_of(field, details)
     }

@@ -12,6 +12,8 @@ use super::{Field, Inventory, Kind, Row};
 pub struct Workload<'a> {
     pub role: Option<&'a Row>,
     pub vm: Option<&'a Row>,
+    /// The role's first resource of the type Virtual Machine.
+    pub resource: Option<&'a Row>,
     /// Nothing joins the two except that both were left over on one node.
     pub is_guessed: bool,
     /// The files show that it is a VM.
@@ -60,6 +62,7 @@ impl<'a> Workload<'a> {
         let holds = |kind| resources.iter().any(|it| it.text("type") == kind);
         Self {
             role: Some(role),
+            resource: resources.iter().copied().find(|it| it.text("type") == "Virtual Machine"),
             is_vm: role.text("type") == "VirtualMachine" || holds("Virtual Machine"),
             has_own_disk: holds("Physical Disk"),
             possible_owners: possible_owners(resources),

@@ -9,9 +9,10 @@ use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
 
 use super::drives::{self, Batch};
+use super::policy::Policy;
 use super::resiliency::LAYOUTS;
 use super::teams::{Cabling, VmNetwork, cluster_limits, host_limits};
-use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_rule, parse_size, split_list};
+use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_rule, parse_size, parse_version, split_list};
 use super::{CLUSTER, Entry, LOCAL_DISK, NETWORKS, NODES, Plan, SPACES_DIRECT, VMS, VOLUMES};
 
 pub(crate) struct Design {
@@ -38,6 +39,8 @@ pub(crate) struct Settings {
     pub(crate) has_spaces_direct: bool,
     pub(crate) is_pool_by_racks: bool,
     pub(crate) down_networks: Vec<u32>,
+    /// Empty: the cluster chooses.
+    pub(crate) migration_networks: Vec<String>,
     pub(crate) cabling: Cabling,
     /// They set the migration options and the limits of SMB.
     pub(crate) limits: Vec<Command>,
@@ -47,6 +50,10 @@ pub(crate) struct Settings {
 pub(crate) struct Node {
     pub(crate) name: String,
     pub(crate) memory: Bytes,
+    /// `None`: that of the cluster.
+    pub(crate) era: Option<WindowsVersion>,
+    /// Its only virtual switch, in a cluster without teams.
+    pub(crate) switch: Option<Name>,
     pub(crate) cores: Option<u32>,
     pub(crate) migrations: Option<u32>,
     pub(crate) site: Option<Name>,
@@ -73,6 +80,8 @@ pub(crate) struct Volume {
     pub(crate) size: Bytes,
     pub(crate) used: Bytes,
     pub(crate) owner: u32,
+    /// Empty: all nodes.
+    pub(crate) possible: Vec<u32>,
     /// They count only in a pool.
     pub(crate) tiers: Vec<TierSpec>,
     pub(crate) has_mirror_size: bool,
@@ -97,6 +106,7 @@ pub(crate) struct Vm {
     pub(crate) is_local: bool,
     pub(crate) is_off: bool,
     pub(crate) is_unclustered: bool,
+    pub(crate) policy: Policy,
     pub(crate) network: VmNetwork,
 }
 
@@ -126,6 +136,11 @@ impl<'a> Entries<'a> {
         parse_size(self.get(label)).unwrap_or_default()
     }
 
+    fn owners(self, label: &str, nodes: &[Node]) -> Vec<u32> {
+        let index = |name| nodes.iter().position(|node| is_same_host(&node.name, name));
+        split_list(self.get(label)).filter_map(index).map(|index| index as u32).collect()
+    }
+
     /// The index of the value among its choices.
     pub(super) fn chosen(self, label: &str) -> Option<u32> {
         let entry = self.0.iter().find(|entry| entry.label == label)?;
@@ -138,13 +153,10 @@ impl Design {
         let groups = |section| Entries::of(plan, section);
         let cluster = groups(CLUSTER).next().unwrap_or_default();
         let nodes: Vec<Node> = groups(NODES).map(node).collect();
-        let volumes: Vec<Volume> = groups(VOLUMES).map(volume).collect();
+        let volumes: Vec<Volume> = groups(VOLUMES).map(|it| volume(it, &nodes)).collect();
         let down = (0..).zip(groups(NETWORKS)).filter(|(_, it)| it.get("State") == "Down");
         let witness = WITNESSES.iter().position(|word| *word == cluster.get("Witness"));
-        let era = WindowsVersion::ALL
-            .into_iter()
-            .find(|era| era.to_string() == cluster.get("Version"))
-            .unwrap_or(WindowsVersion::Ws2022);
+        let era = parse_version(cluster.get("Version")).unwrap_or(WindowsVersion::Ws2022);
         let limits = (0..)
             .map(HostId)
             .zip(groups(NODES))
@@ -181,6 +193,7 @@ fn settings(cluster: Entries<'_>, down_networks: Vec<u32>) -> Settings {
         has_spaces_direct: cluster.get("Storage") == SPACES_DIRECT,
         is_pool_by_racks: cluster.get("Fault domains") == "Racks",
         down_networks,
+        migration_networks: split_list(cluster.get("Migration networks")).map(String::from).collect(),
         ..Settings::default()
     }
 }
@@ -189,6 +202,8 @@ fn node(entries: Entries<'_>) -> Node {
     Node {
         name: entries.name(),
         memory: entries.size("Memory"),
+        era: parse_version(entries.get("Version")),
+        switch: entries.named("Virtual switch"),
         cores: entries.get("Processors").parse().ok(),
         migrations: entries.get("Live migrations").parse().ok(),
         site: entries.named("Site"),
@@ -212,12 +227,13 @@ fn network(entries: Entries<'_>) -> Network {
     }
 }
 
-fn volume(entries: Entries<'_>) -> Volume {
+fn volume(entries: Entries<'_>, nodes: &[Node]) -> Volume {
     Volume {
         name: entries.name(),
         size: entries.size("Size"),
         used: entries.size("Used space"),
         owner: entries.chosen("Owner").unwrap_or(0),
+        possible: entries.owners("Possible owners", nodes),
         tiers: tiers(entries),
         has_mirror_size: mirror_size(entries).is_some(),
         is_thin: entries.get("Provisioning") == "Thin",
@@ -243,7 +259,6 @@ fn tiers(entries: Entries<'_>) -> Vec<TierSpec> {
 
 fn vm(entries: Entries<'_>, nodes: &[Node], volumes: &[Volume]) -> Vm {
     let (owner, volume) = (entries.get("Owner"), entries.get("Volume"));
-    let index = |name| nodes.iter().position(|node| is_same_host(&node.name, name)).map(|index| index as u32);
     let priority = PRIORITIES.iter().find(|(word, _)| *word == entries.get("Priority") && *word != "Medium");
     Vm {
         name: entries.name(),
@@ -253,8 +268,9 @@ fn vm(entries: Entries<'_>, nodes: &[Node], volumes: &[Volume]) -> Vm {
         priority: priority.map(|(_, number)| *number),
         classes: split_list(entries.get("Anti-affinity")).map(Name::from).collect(),
         rules: split_list(entries.get("Affinity rules")).filter_map(parse_rule).collect(),
-        preferred: split_list(entries.get("Preferred owners")).filter_map(index).collect(),
-        possible: split_list(entries.get("Possible owners")).filter_map(index).collect(),
+        preferred: entries.owners("Preferred owners", nodes),
+        possible: entries.owners("Possible owners", nodes),
+        policy: Policy::of(entries),
         role_name: entries.named("Role name"),
         network: VmNetwork::of(entries),
         is_local: volume == LOCAL_DISK,

@@ -1,6 +1,37 @@
-//! The notes of a plan that can change a verdict. The report repeats them in its summary.
+//! The notes of a plan that can change a verdict. The report's summary repeats those that the files show to apply.
 
 use super::Plan;
+
+/// What can change a drain, move or failover, and never reaches the lab. Every plan says so, and a test holds
+/// docs/import.md to the same words.
+pub(super) const NOT_IMPORTED: [&str; 9] = [
+    "Not imported for hosts: processor models, editions, hotfixes, system drive letters, domain membership, a \
+    missing Hyper-V role, whether live migration is enabled and how it authenticates, and the startup type \
+    of the cluster service.",
+    "Not imported for nodes: quarantine, isolation, and the roles that would fail back after a drain. A node \
+    that is down is switched off, even if its host runs.",
+    "Not imported for the cluster: Cluster-Aware Updating, the state of its name in Active Directory and DNS, \
+    chassis, racks without a pool, soft affinity rules, and volumes in rules.",
+    "Not imported for roles: earlier failures, ResiliencyPeriod, further preferred sites and providers of a \
+    set, the settings of the core group, and the restart policy of resources other than VMs. VMs that share \
+    a role get one each.",
+    "Not imported for VMs: processor count and compatibility, dynamic memory, generation, configuration \
+    version, saved or paused states, boot times, AutomaticStartAction, AutomaticStartDelay, \
+    AutomaticStopAction, monitored services, and what the guests run, such as a domain controller or a guest \
+    cluster.",
+    "Not imported for the devices of VMs: virtual, shared and pass-through disks, checkpoints, virtual HBAs, \
+    further adapters and unprotected networks.",
+    "DVDs and ISO files are not checked, and the lab has none. One that only its host can reach blocks a live \
+    migration that succeeds here. Check the real VMs with Get-VMDvdDrive.",
+    "Not imported for networks: latency, packet loss, metrics, firewalls, SMB bindings, RDMA, DCB, internal \
+    and private switches, spaces around the name of a switch, and live migration over a network that the \
+    cluster does not use. Without teams, also speeds, VLANs, frame sizes, bandwidth limits, and all but one \
+    virtual switch of a node. A node without any gets one.",
+    "Not imported for storage: iSCSI sessions, zones, masking, paths, MPIO settings such as \
+    NewPDORemovePeriod, the room left on the array, file systems, cluster disks that are neither shared \
+    volumes nor the witness, the preferred owners of volumes, their maintenance mode and redirected access, \
+    and running backups and repairs.",
+];
 
 pub(super) const SEVERAL_POOLS: &str = "The files list several pools. The lab builds one over all nodes, without Storage Replica, so its volumes may not survive the same failures.";
 pub(super) const UNHEALTHY_POOL: &str = "The files show unhealthy storage. The lab reproduces only whole nodes that are down or in maintenance mode, so it may survive more than the real cluster does now.";
@@ -12,8 +43,7 @@ pub(super) const FAILED_TEAM_INTERFACE: &str =
 pub(super) const MISSING_INTERFACE: &str =
     "The files do not show every node on every network; in the lab each is connected to all.";
 pub(super) const IMPAIRED_NETWORK: &str = "in the files; in the lab it works.";
-pub(super) const FAILOVER_LIMITS: &str =
-    "These roles have their own FailoverThreshold or FailoverPeriod, but the lab uses the defaults";
+pub(super) const OTHER_SWITCH: &str = "The lab connects all VMs of a node to one virtual switch. In the files some use another or none, so their moves may end differently.";
 pub(super) const DYNAMIC_MEMORY: &str =
     "These VMs have dynamic memory, but the lab gives them a fixed amount";
 pub(super) const STAND_INS: &str =
@@ -29,7 +59,7 @@ const ALL: [(&str, &str); 11] = [
     (FAILED_TEAM_INTERFACE, "the networks"),
     (MISSING_INTERFACE, "the networks"),
     (IMPAIRED_NETWORK, "the networks"),
-    (FAILOVER_LIMITS, "failover limits"),
+    (OTHER_SWITCH, "the networks"),
     (DYNAMIC_MEMORY, "memory"),
     (STAND_INS, "roles that are not VMs"),
 ];

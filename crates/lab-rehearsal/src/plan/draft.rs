@@ -8,7 +8,7 @@ use lab_import::{Findings, Source};
 use lab_units::{Bytes, Name, WindowsVersion};
 use lab_world::state::NetworkRole;
 
-use super::values::{self, BUILDS, short_name, size_text};
+use super::values::{self, BUILDS, short_name, size_text, version_of_build};
 use super::{
     ASSUMED_CLUSTER, CLUSTER, Entry, NETWORKS, NO_CLUSTER, Origin, Plan, SPACES_DIRECT, VOLUMES, differences,
 };
@@ -114,6 +114,7 @@ pub(super) fn plan(findings: &Findings) -> Plan {
     let before_nodes = draft.plan.entries.len();
     draft.add_nodes(&nodes);
     draft.plan.entries[after_cluster..].rotate_left(before_nodes - after_cluster);
+    draft.plan.left_out.extend(differences::NOT_IMPORTED.map(String::from));
     draft.plan
 }
 
@@ -260,6 +261,7 @@ impl<'a> Draft<'a> {
             }
         }
         self.add_cluster_limits(row);
+        self.add_if_known("Migration networks", read_text(row, "migrationNetworks"), &[]);
         if row.is_some_and(|row| text(row, "DrainOnShutdown") == "0") {
             self.leave_out(ALWAYS_DRAINS.into());
         }
@@ -271,37 +273,32 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// The oldest node sets the rules.
+    /// The oldest node sets the rules, or the functional level if it was not raised after an upgrade.
     fn read_version(&self, cluster: Option<&Row>) -> Readings {
-        let of_build = |build: &str| {
-            let build: i64 = build.parse().ok()?;
-            Some(
-                BUILDS
-                    .iter()
-                    .rfind(|(_, first)| *first <= build)
-                    .map_or(WindowsVersion::Ws2008, |(era, _)| *era)
-                    .to_string(),
-            )
-        };
         let of_level =
             |level: &str| Some(BUILDS[2..].get(level.parse::<usize>().ok()?.checked_sub(8)?)?.0.to_string());
         let mut builds: Readings = self
             .rows(Kind::Node)
             .into_iter()
-            .flat_map(|row| read_with(Some(row), "build", &of_build))
+            .flat_map(|row| read_with(Some(row), "build", &version_of_build))
             .collect();
         // A cluster.log gives the build in its head.
         for (file, report) in self.findings.files.iter().enumerate() {
             let head = report.reads.iter().filter(|(key, _)| *key == "build");
             builds.extend(head.filter_map(|(_, build)| {
                 Some((
-                    of_build(build)?,
+                    version_of_build(build)?,
                     Source { file, line: 1, text: format!("[=== Cluster ===] … Build Number {build}") },
                 ))
             }));
         }
         builds.sort_by(|one, other| one.0.cmp(&other.0));
-        first_of([builds, read_with(cluster, "ClusterFunctionalLevel", &of_level)])
+        let level = read_with(cluster, "ClusterFunctionalLevel", &of_level);
+        let era = |readings: &Readings| values::parse_version(&readings.first()?.0);
+        let lags = era(&level)
+            .zip(era(&builds))
+            .is_some_and(|(old, new)| old < new && lab_cluster::may_be_mixed(old, new));
+        if lags { level } else { first_of([builds, level]) }
     }
 
     fn add_networks(&mut self) {
@@ -402,6 +399,8 @@ impl<'a> Draft<'a> {
             );
             self.add_if_known("Used space", read_used_space(row), &[]);
             self.add("Owner", read_host(row, "owner"), nodes, node, "volumes are spread over the nodes");
+            let some = |list: &str| (values::split_list(list).count() < nodes.len()).then(|| list.into());
+            self.add_if_known("Possible owners", read_with(row, "possibleOwners", &some), &[]);
             if has_spaces {
                 self.add_resiliency(disk, nodes.len());
             }

@@ -1,6 +1,6 @@
 //! The entries for nodes.
 
-use lab_import::inventory::Kind;
+use lab_import::inventory::{Kind, Row};
 use lab_units::Bytes;
 
 use super::draft::{Draft, first_of, read_size, read_text, read_with, text};
@@ -89,6 +89,7 @@ impl Draft<'_> {
             None => (size_text(self.ample_memory()), "it gets plenty, so a shortage will not show"),
         };
         let has_spaces = self.has_spaces();
+        let switches = if self.has_teams() { Vec::new() } else { self.ranked_switches() };
         for name in nodes {
             let (node, host) = (self.row(Kind::Node, name), self.row(Kind::Host, name));
             self.current = (NODES, name.to_string());
@@ -114,12 +115,24 @@ impl Draft<'_> {
             self.add_if_known("Processors", read_text(host, "processors"), &[]);
             self.add_if_known("Live migrations", read_text(host, "migrations"), &[]);
             self.add_host_limits(name, host);
+            self.add_own_version(node);
+            self.add_only_switch(name, &switches);
             self.add_if_known("Site", read_text(node, "site"), &[]);
             if has_spaces {
                 self.add_if_known("Rack", read_text(node, "rack"), &[]);
                 self.add_drives(name, nodes);
                 self.add_maintenance(name);
             }
+        }
+    }
+
+    /// Only a node that differs from its cluster has one, as during a rolling upgrade.
+    fn add_own_version(&mut self, node: Option<&Row>) {
+        let own = read_with(node, "build", &values::version_of_build);
+        let of_cluster = self.plan.entries.iter().find(|it| it.label == "Version").map(|it| &it.value);
+        if own.first().map(|it| &it.0) != of_cluster {
+            let versions = values::BUILDS.map(|(era, _)| era.to_string());
+            self.add_if_known("Version", own, &versions.each_ref().map(String::as_str));
         }
     }
 

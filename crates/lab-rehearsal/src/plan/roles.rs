@@ -12,8 +12,6 @@ use super::{LOCAL_DISK, VMS, differences};
 const MOST_VMS: usize = 8_000;
 /// Each entry has its own copy of its choices. With more names than this in all, owners and volumes are typed.
 const MOST_CHOICES: usize = 50_000;
-const NO_MEDIA: &str = "DVDs and ISO files are not checked, and the lab's VMs have none. One that only its host can \
-    reach blocks a live migration that succeeds here. Check the real VMs with Get-VMDvdDrive.";
 const NO_DISKS: &str = "The lab's VMs have no virtual disks or checkpoints, and are idle. So migrations and storage \
     repairs end sooner than real ones; add load with Set-LabVMDiskLoad and Set-LabVMWorkload. Fixed disks such as \
     Used1.vhdx take up a volume's used space, if the files give it. Otherwise the volume is empty.";
@@ -25,7 +23,7 @@ type Named<'a> = (String, Workload<'a>);
 type Doubt = (fn(&Named<'_>) -> bool, &'static str);
 
 /// Where the lab's VMs may differ from what is there. The names follow each sentence.
-const DOUBTS: [Doubt; 8] = [
+const DOUBTS: [Doubt; 7] = [
     (
         |(_, it)| !it.is_vm && role_type(it).is_empty(),
         "The files do not give the type of these roles, so the lab assumes that they are VMs",
@@ -42,14 +40,6 @@ const DOUBTS: [Doubt; 8] = [
     (
         |(_, it)| it.role.is_some() && is_all_local(it),
         "The lab cannot make a role of a VM on a local disk, so these keep running there when the cluster stops",
-    ),
-    (
-        |(_, it)| {
-            it.role.is_some_and(|role| {
-                role.field("failoverThreshold").or(role.field("failoverPeriod")).is_some()
-            })
-        },
-        differences::FAILOVER_LIMITS,
     ),
     (|(_, it)| it.vm.is_some_and(|vm| text(vm, "dynamicMemory") == "1"), differences::DYNAMIC_MEMORY),
     (
@@ -108,7 +98,7 @@ impl<'a> Draft<'a> {
                     false => self.add(label, readings, choices, default, why),
                 }
             }
-            self.add_vm_settings(workload.role, workload.vm);
+            self.add_vm_settings(workload);
             if let Some(adapters) = &adapters {
                 self.add_vm_network(workload, adapters);
             }
@@ -165,7 +155,6 @@ impl<'a> Draft<'a> {
             }
         }
         if workloads.iter().any(|(_, it)| !is_stand_in(it)) {
-            self.leave_out(NO_MEDIA.into());
             self.leave_out(NO_DISKS.into());
         }
         let sharing = with_shared_disks(workloads);
@@ -195,7 +184,8 @@ impl<'a> Draft<'a> {
         self.add_if_known("Possible owners", tied.or(listed).into_iter().collect(), &[]);
     }
 
-    fn add_vm_settings(&mut self, group: Option<&Row>, vm: Option<&Row>) {
+    fn add_vm_settings(&mut self, workload: &Workload<'_>) {
+        let (group, vm) = (workload.role, workload.vm);
         let states = [read_with(group, "state", &state), read_with(vm, "state", &state)].concat();
         self.add("State", states, &["Running", "Off"], "Running", "it is taken to run");
         let memory = first_of([
@@ -203,7 +193,11 @@ impl<'a> Draft<'a> {
             read_size(vm, "startupBytes"),
             read_size(group, "memoryBytes"),
         ]);
-        self.add("Memory", memory, &[], "4 GB", "4 GB is a common size");
+        let (size, why) = match is_stand_in(workload) {
+            true => ("32 MB", "it is no VM, so its stand-in must fit on any node"),
+            false => ("4 GB", "4 GB is a common size"),
+        };
+        self.add("Memory", memory, &[], size, why);
         self.add(
             "Priority",
             read_with(group, "priority", &priority),
@@ -214,9 +208,7 @@ impl<'a> Draft<'a> {
         self.add_if_known("Anti-affinity", read_text(group, "antiAffinity"), &[]);
         self.add_if_known("Affinity rules", read_text(group, "affinityRules"), &[]);
         self.add_if_known("Preferred owners", read_text(group, "preferredOwners"), &[]);
-        if group.is_some_and(|row| !matches!(text(row, "failback").as_str(), "" | "0")) {
-            self.leave_out("Failback settings are not imported.".into());
-        }
+        self.add_policy(workload);
     }
 
     /// For each role, the node that it first left in the events.

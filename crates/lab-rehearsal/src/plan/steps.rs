@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use lab_cluster::{
-    CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, RuleChange, Witness, host_rules, rules,
+    CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Property, RuleChange, Witness, host_rules, rules,
 };
 use lab_session::{Session, Start};
 use lab_units::{ArrayId, BitsPerSec, Bytes, CsvId, HostId, LunId, NetworkId, NicId, NodeId, VmId};
@@ -21,13 +21,15 @@ use lab_world::{Command, World};
 
 use super::Step::{self, May, Must};
 use super::design::{Design, Vm};
-use super::{Building, SPACES_STAND_IN};
+use super::{Building, SPACES_STAND_IN, abridged_list, policy};
 
 pub(super) const SWITCH: &str = "VM switch";
 /// Seconds in which a change is stored and the votes settle.
 const SETTLE: u64 = 30;
 /// Seconds in which the cluster notices that its witness has failed, and takes its vote.
 const WITNESS_NOTICED: u64 = 300;
+/// Seconds in which an upgraded node restarts and joins again.
+const UPGRADE: u64 = 300;
 /// The database stores changes one at a time, so the build waits after each batch of this size.
 const BATCH: usize = 64;
 
@@ -185,7 +187,7 @@ impl Design {
             let nic = NicId(host.0 * self.networks.len() as u32 + public);
             Must(Command::AddSwitch(SwitchSpec {
                 host,
-                name: SWITCH.into(),
+                name: self.nodes[host.0 as usize].switch.clone().unwrap_or_else(|| SWITCH.into()),
                 kind: SwitchKind::External(nic),
             }))
         };
@@ -235,11 +237,12 @@ impl Design {
 
     fn set_properties(&self, world: &World) -> Vec<Step> {
         let (settings, rules) = (&self.settings, rules(self.era));
-        let changed = settings.properties.iter().filter(|(property, value)| {
-            world.database().is_some_and(|it| it.properties.get(*property) != *value)
-        });
+        let changed =
+            settings.properties.iter().copied().chain(self.limit_of_hosts()).filter(|(property, value)| {
+                world.database().is_some_and(|it| it.properties.get(*property) != *value)
+            });
         let mut orders: Vec<Order> =
-            changed.map(|(property, value)| Order::SetProperty(*property, *value)).collect();
+            changed.map(|(property, value)| Order::SetProperty(property, value)).collect();
         orders.extend(
             (settings.has_fixed_votes && rules.dynamic_quorum).then_some(Order::SetDynamicQuorum(false)),
         );
@@ -248,11 +251,53 @@ impl Design {
             orders.extend(it.has_no_vote.then_some(Order::SetNodeWeight(id, 0)));
             orders.extend(
                 it.migrations
-                    .filter(|_| rules.queues_migrations)
+                    .filter(|_| {
+                        rules.queues_migrations && self.era < Property::MaximumParallelMigrations.since()
+                    })
                     .map(|limit| Order::SetMigrationLimit(id, limit)),
             );
         }
-        orders.into_iter().flat_map(|it| [order(it), Step::wait(2)]).collect()
+        let orders = orders.into_iter().flat_map(|it| [order(it), Step::wait(2)]);
+        self.upgrade_nodes().chain(orders).chain(self.choose_migration_networks(world)).collect()
+    }
+
+    /// The cluster's limit overrides those of its hosts, so theirs show it if the files do not.
+    fn limit_of_hosts(&self) -> Option<(Property, u32)> {
+        let property = Property::MaximumParallelMigrations;
+        let is_open =
+            self.era >= property.since() && self.settings.properties.iter().all(|it| it.0 != property);
+        is_open.then_some((property, self.nodes.iter().filter_map(|it| it.migrations).min()?))
+    }
+
+    /// A cluster cannot be created from mixed versions.
+    fn upgrade_nodes(&self) -> impl Iterator<Item = Step> {
+        let newer = (0..).zip(&self.nodes).filter_map(|(index, it)| Some((index, it.era?)));
+        newer.filter(|(_, era)| *era != self.era).flat_map(|(index, era)| {
+            [
+                order(Order::Pause { node: node(index), drain: false }),
+                Step::wait(SETTLE),
+                May(Command::Upkeep(Upkeep::Upgrade(HostId(index), era))),
+                Step::wait(UPGRADE),
+                order(Order::Resume(node(index))),
+                Step::wait(SETTLE),
+            ]
+        })
+    }
+
+    fn choose_migration_networks(&self, world: &World) -> Option<Step> {
+        let mut chosen = Vec::new();
+        for name in &self.settings.migration_networks {
+            let Some(index) = self.networks.iter().position(|it| it.name.eq_ignore_ascii_case(name)) else {
+                return Some(Step::Note(format!(
+                    "There is no network {name}, so the cluster chooses those for live migration."
+                )));
+            };
+            if self.networks[index].role != NetworkRole::None {
+                chosen.extend(world.switches_merged_with(self.network_id(world, index as u32)));
+            }
+        }
+        let is_usual = world.migration_networks() == chosen;
+        (!is_usual && !chosen.is_empty()).then_some(May(Command::SetMigrationNetworks(chosen)))
     }
 
     fn add_sites_and_pool(&self, _: &World) -> Vec<Step> {
@@ -335,15 +380,22 @@ impl Design {
             settings
                 .extend((!it.preferred.is_empty()).then(|| Order::SetPreferred(group, preferred.collect())));
             settings.extend((!it.possible.is_empty()).then(|| Order::SetPossible(group, possible.collect())));
+            settings.extend(it.policy.orders(group));
             names.extend(
                 it.role_name.clone().map(|name| May(Command::Admin(Admin::RenameGroup(group, name)))),
             );
         }
+        for (csv, it) in world.csvs.values().zip(&self.volumes).filter(|(_, it)| !it.possible.is_empty()) {
+            settings.push(Order::SetPossible(csv.group, it.possible.iter().copied().map(node).collect()));
+        }
+        let roles = world.vms.values().zip(&self.vms).filter_map(|(vm, it)| Some((vm.group?, &it.policy)));
+        let sets = policy::group_sets(roles).into_iter().flat_map(|it| [order(it), Step::wait(1)]);
         let settings = paced(settings.into_iter().map(|it| [order(it)]));
         paced(starts)
             .chain([Step::wait(90)])
             .chain(settings)
             .chain(self.add_rules(world))
+            .chain(sets)
             .chain(names)
             .chain(self.fill_volumes(world))
             .collect()
@@ -387,12 +439,27 @@ impl Design {
         steps
     }
 
+    /// An assumed size may keep a VM from starting, and a rule may move it.
+    fn note_misplaced_vms(&self, world: &World) -> Option<Step> {
+        let misplaced = (0..).map(VmId).zip(&self.vms).filter(|(vm, it)| {
+            !it.is_off && world.vm_instance(*vm).is_none_or(|(host, _)| host != HostId(it.owner))
+        });
+        let names: Vec<&String> = misplaced.map(|(_, it)| &it.name).collect();
+        (!names.is_empty()).then(|| {
+            Step::Note(format!(
+                "These VMs do not run on their planned nodes; check memory and rules: {}.",
+                abridged_list(names)
+            ))
+        })
+    }
+
     /// The witness goes before the nodes, because the last node does not survive its loss.
     fn break_what_is_broken(&self, world: &World) -> Vec<Step> {
         let networks = self.settings.down_networks.iter().map(|index| self.network_id(world, *index));
         let networks = networks.filter(|id| !is_silent(world, *id)).map(FaultTarget::Network);
         let mut steps: Vec<Step> =
             networks.flat_map(|it| [inject("NetworkDown", it), Step::wait(SETTLE)]).collect();
+        steps.extend(self.note_misplaced_vms(world));
         steps.extend(self.pull_cables(world));
         let has_witness = self.witness != WitnessKind::None;
         if has_witness && self.settings.is_witness_failed {

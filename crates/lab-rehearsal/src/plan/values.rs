@@ -2,7 +2,7 @@
 
 use std::net::Ipv4Addr;
 
-use lab_cluster::{Property, RuleType};
+use lab_cluster::{Property, RuleType, Setting};
 use lab_units::{Bytes, Name, WindowsVersion};
 
 use super::{Entry, VMS};
@@ -114,21 +114,36 @@ pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<S
             "a list such as Apart (DifferentNode), Together (SameNode)".into(),
         ),
         "Subnet" => (as_typed(is_subnet(value)), "an IPv4 subnet such as 10.0.1.0/24".into()),
-        "Name" | "Role name" | "Site" | "Rack" | "Preferred site" | "Witness path" => {
-            (as_typed(name.is_usable()), "1 to 64 characters long".into())
-        }
-        "Anti-affinity" | "Preferred owners" | "Possible owners" => (
+        "Name" | "Role name" | "Site" | "Rack" | "Preferred site" | "Witness path" | "Group set"
+        | "Starts after set" => (as_typed(name.is_usable()), "1 to 64 characters long".into()),
+        "Anti-affinity" | "Preferred owners" | "Possible owners" | "Migration networks" => (
             as_typed(split_list(value).all(|name| Name::from(name).is_usable())),
             "names of up to 64 characters, separated by commas".into(),
         ),
         label => {
-            let property = Property::ALL.into_iter().find(|property| property.name() == label);
-            let (low, high) = property.map_or((1, 2_048), Property::bounds);
+            let (low, high) = bounds(label);
             let fits = value.parse().is_ok_and(|number: u32| (low..=high).contains(&number));
             (as_typed(fits), format!("a number from {low} to {high}"))
         }
     };
     taken.ok_or_else(|| must_be(entry, &wanted))
+}
+
+fn bounds(label: &str) -> (u32, u32) {
+    let properties = Property::ALL.into_iter().map(|it| (it.name(), it.bounds()));
+    let settings = Setting::ALL.into_iter().map(|it| (it.name(), it.bounds()));
+    let of_sets = ["StartupCount", "StartupDelay"].map(|name| (name, (0, u32::MAX)));
+    properties.chain(settings).chain(of_sets).find(|it| it.0 == label).map_or((1, 2_048), |it| it.1)
+}
+
+pub(super) fn version_of_build(build: &str) -> Option<String> {
+    let build: i64 = build.parse().ok()?;
+    let era = BUILDS.iter().rfind(|(_, first)| *first <= build).map_or(WindowsVersion::Ws2008, |it| it.0);
+    Some(era.to_string())
+}
+
+pub(super) fn parse_version(text: &str) -> Option<WindowsVersion> {
+    WindowsVersion::ALL.into_iter().find(|era| era.to_string() == text)
 }
 
 fn must_be(entry: &Entry, wanted: &str) -> String {

@@ -6,6 +6,7 @@ mod noise;
 mod plan;
 mod report;
 mod round_trip;
+mod settings;
 mod spaces;
 mod teams;
 mod two_faults;

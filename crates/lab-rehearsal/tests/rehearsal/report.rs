@@ -160,13 +160,12 @@ fn a_mistyped_owner_is_refused_instead_of_allowing_every_node() {
 fn what_the_lab_does_not_carry_over_stands_beside_the_verdict() {
     let report = report_with(&[
         (r#""S2DEnabled""#, r#""AffinityRuleMembers": 2, "S2DEnabled""#),
-        (r#""GroupType""#, r#""FailoverThreshold": 0, "GroupType""#),
         (r#""DiskPaths""#, r#""ProcessorCount": 4, "DynamicMemoryEnabled": true, "DiskPaths""#),
     ]);
-    for words in ["affinity rules differ", "FailoverThreshold", "dynamic memory"] {
+    for words in ["affinity rules differ", "dynamic memory"] {
         assert_summary(&report, words);
     }
-    assert_eq!(loss_of(&report, "OAK")[4], "failover limits, memory, affinity rules");
+    assert_eq!(loss_of(&report, "OAK")[4], "memory, affinity rules");
     assert!(report.markdown().contains("several processors, but the lab gives them one: shop."));
 }
 

@@ -54,6 +54,7 @@ const CHECKS: &[Check] = &[
     quorum::nodes_without_vote,
     roles::local_files,
     roles::single_owners,
+    |it| it.compare_nodes(network::missing_switches),
     affinity::together,
     memory::shortage,
     network::single_network,

@@ -1,8 +1,8 @@
-//! Networks that have failed, and heartbeats with a single path.
+//! Networks that have failed, missing virtual switches, and heartbeats with a single path.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Cluster, Kind, Problem, Row};
+use super::{Cluster, Kind, Problem, Row, listed};
 
 const CABLES: &str = "Check the adapters, cables, switch ports and VLANs.";
 const SECOND_PATH: &str =
@@ -59,6 +59,31 @@ pub(super) fn nodes_on_one_network(cluster: &Cluster<'_>) -> Vec<Problem> {
         Some(Problem::new(sentence, SECOND_PATH, [only.field("network")]))
     };
     by_node.into_iter().filter_map(problem).collect()
+}
+
+/// A VM needs a switch of the very same name on its new node (S1-33).
+pub(super) fn missing_switches(cluster: &Cluster<'_>) -> Vec<Problem> {
+    let clustered = cluster.workloads.iter().filter(|it| it.is_clustered() == Some(true));
+    let clustered: BTreeSet<&str> = clustered.map(|it| it.name()).collect();
+    let adapters = cluster.inventory.of(Kind::VirtualAdapter).filter(|it| clustered.contains(it.text("vm")));
+    let used: BTreeMap<_, _> = adapters.filter_map(|it| Some((it.full_text("switch")?, it))).collect();
+    let problem = |(name, adapter): (String, &Row)| {
+        let lacking = cluster.wirings.iter().filter(|it| {
+            !it.node.is_empty() && it.of(Kind::Switch).all(|switch| switch.text("name") != name)
+        });
+        // A node without any switch may just not have been asked.
+        let (nodes, others): (Vec<String>, Vec<&Row>) =
+            lacking.filter_map(|it| Some((it.node.to_owned(), it.of(Kind::Switch).next()?))).unzip();
+        Some(Problem::new(
+            format!(
+                "The virtual switch {name} is missing on {}, so its VMs cannot move or fail over there.",
+                listed(&nodes)
+            ),
+            "Give the switch the same name on every node, with Rename-VMSwitch or New-VMSwitch.",
+            [adapter.field("switch"), others.first()?.field("name")],
+        ))
+    };
+    used.into_iter().filter_map(problem).collect()
 }
 
 /// A partitioned network still joins some nodes.
