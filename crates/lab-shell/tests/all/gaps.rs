@@ -122,6 +122,7 @@ fn a_silenced_gap_is_told_once() {
 fn a_difference_is_told_when_it_matters() {
     for (script, what) in [
         ("function f { foreach ($Host in 1, 2) { } }; f", "assign $Host"),
+        ("$job = Invoke-CauRun -Force -AsJob", "returns no job"),
         ("$HOME = 1", "assign $HOME"),
         ("function f($pid) { }; f 1", "assign $pid"),
         ("$n = 1; icm HV2 { $n + 1 }", "local variable $n"),

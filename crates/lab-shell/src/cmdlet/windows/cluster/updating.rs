@@ -145,6 +145,11 @@ async fn invoke(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         note_own_host(run, host);
     }
     if run.flag("AsJob") {
+        // Exported scripts use the bare switch, and expect nothing back.
+        if !run.is_printed() {
+            let what = "Invoke-CauRun -AsJob returns no job, and Windows has no such switch.";
+            run.gap(what, "Leave it out, or wait with Get-CauRun -WaitForCompletion.");
+        }
         return Ok(());
     }
     wait(run, LIMIT, "The updating run", |world| !is_running(world)).await?;
