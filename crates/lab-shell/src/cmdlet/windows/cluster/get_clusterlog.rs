@@ -15,7 +15,7 @@ use super::common::{CLUSTER_INPUT, cluster_info};
 use super::report_file::{REPORTS, file_object};
 use crate::bind::signature::{Kind, Param};
 use crate::calendar::date_time;
-use crate::cmdlet::event_log::{is_off_after, is_writer};
+use crate::cmdlet::event_log::{is_writer, power_watch};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -104,15 +104,8 @@ fn log(session: &Session, host: HostId, span: Option<SimDuration>) -> (Vec<Strin
         SimTime::from_nanos(session.now().as_nanos().saturating_sub(span.as_nanos()))
     });
     let name = world.host_name(host);
-    let mut is_off = false;
-    let cuts = session.log().iter().filter(|it| it.event == Event::PowerCut(host));
-    let cuts = std::collections::BTreeSet::from_iter(cuts.map(|it| it.time));
-    // A host that has crashed or lost its power writes nothing, not even of those that lose theirs with it.
-    let records = session.log().iter().filter(|record| {
-        is_off = is_off_after(&record.event, host).unwrap_or(is_off);
-        is_off |= matches!(record.event, Event::PowerCut(_)) && cuts.contains(&record.time);
-        !is_off && record.time >= since
-    });
+    let mut is_off_after = power_watch(session, host);
+    let records = session.log().iter().filter(|it| !is_off_after(&it.event, it.time) && it.time >= since);
     let own = records.filter_map(|record| {
         let mut view = view(world, record);
         // The usual sentence also covers a loss of power, so the import could conclude nothing from it.

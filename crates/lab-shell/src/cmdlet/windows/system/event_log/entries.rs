@@ -90,15 +90,10 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
     let cluster = world.cluster_of(host);
     let owners = Owners::of(session, cluster);
     let (mut all, mut counts, mut has_crashed) = (Vec::new(), [0; LOGS.len()], false);
-    let mut is_off = false;
-    let cuts: BTreeSet<_> =
-        log.iter().filter(|it| it.event == Event::PowerCut(host)).map(|it| it.time).collect();
+    let mut is_off_after = power_watch(session, host);
     for record in log.iter().filter(|record| !is_hidden(log, record)) {
-        is_off = is_off_after(&record.event, host).unwrap_or(is_off);
-        // Hosts that lose their power together are recorded one by one, but none sees another go.
-        is_off |= matches!(record.event, Event::PowerCut(_)) && cuts.contains(&record.time);
         has_crashed |= crashes(&record.event, host);
-        if is_off && record.event != Event::HostOff(host) {
+        if is_off_after(&record.event, record.time) && record.event != Event::HostOff(host) {
             continue;
         }
         let mut add = |id, level, log, provider| {
@@ -161,12 +156,16 @@ fn crashes(event: &Event, host: HostId) -> bool {
     matches!(*event, Event::PowerCut(it) | Event::StopError(it) | Event::Guest(it, GuestEvent::Halted) if it == host)
 }
 
-/// Whether Windows is down after this event, if the event decides that.
-pub(crate) fn is_off_after(event: &Event, host: HostId) -> Option<bool> {
-    match *event {
-        Event::HostOff(it) if it == host => Some(true),
-        Event::HostStarted(it) if it == host => Some(false),
-        _ => crashes(event, host).then_some(true),
+/// Given the events in order, it tells whether Windows is down after each.
+pub(crate) fn power_watch(session: &Session, host: HostId) -> impl FnMut(&Event, SimTime) -> bool {
+    let cuts = session.log().iter().filter(|it| it.event == Event::PowerCut(host));
+    let (cuts, mut is_off) = (BTreeSet::from_iter(cuts.map(|it| it.time)), false);
+    move |event, time| {
+        is_off &= *event != Event::HostStarted(host);
+        is_off |= *event == Event::HostOff(host) || crashes(event, host);
+        // Hosts that lose their power together are recorded one by one, but none sees another go.
+        is_off |= matches!(event, Event::PowerCut(_)) && cuts.contains(&time);
+        is_off
     }
 }
 
