@@ -32,6 +32,7 @@ const CHECKS: &[Check] = &[
     quorum::failed_witness,
     quorum::only_voter,
     quorum::absent_nodes,
+    spaces::maintenance,
     spaces::pools,
     spaces::virtual_disks,
     spaces::drives,

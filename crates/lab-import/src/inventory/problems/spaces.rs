@@ -1,11 +1,14 @@
 //! Pools, virtual disks and drives that are not healthy (facts: s2d §5).
 
+use std::collections::BTreeMap;
+
 use super::{Cluster, Kind, Problem, Row};
 
 /// A part of a status, and what to do about it. The first that fits counts, and the last fits all.
 type Advice = [(&'static str, &'static str)];
 
 const MISSING: &str = "Bring the missing nodes and drives back.";
+const END_MAINTENANCE: &str = "When the work is done, resume the node or run Disable-StorageMaintenanceMode.";
 const POOL: &Advice = &[
     ("policy)", "Somebody made it read-only. Set-StoragePool -IsReadOnly $false undoes that."),
     ("(majority", MISSING),
@@ -31,10 +34,7 @@ const VIRTUAL_DISK: &Advice = &[
     ("", "Bring back or replace the missing drives. Until it is healthy, do not restart a node."),
 ];
 const DRIVE: &Advice = &[
-    (
-        "maintenance",
-        "When the work on its node is done, resume the node or run Disable-StorageMaintenanceMode.",
-    ),
+    ("maintenance", END_MAINTENANCE),
     ("lostcomm", "Start its node if that is down. Otherwise reseat or replace the drive."),
     ("retired", "Wait for the repair, then remove and replace the drive."),
     ("metadata", "Once all virtual disks are healthy, Reset-PhysicalDisk erases it for reuse."),
@@ -54,19 +54,43 @@ fn lacks_copies(disk: &Row) -> bool {
         || has_status(disk, "Detached") && !disk.text("reason").contains("Policy")
 }
 
+fn has_only(row: &Row, statuses: &[&str]) -> bool {
+    let mut all = row.list("status").iter().filter(|it| *it != "OK").peekable();
+    row.text("health") != "Unhealthy" && all.peek().is_some() && all.all(|it| statuses.contains(&it.as_str()))
+}
+
+fn is_in_maintenance(drive: &Row) -> bool {
+    has_only(drive, &["In Maintenance Mode"]) && drive.text("usage") != "Retired"
+}
+
+/// Leaves out what is degraded only because drives are in maintenance mode.
+fn check(cluster: &Cluster<'_>, kind: Kind, judge: impl Fn(&Row) -> Option<Problem>) -> Vec<Problem> {
+    let mut out = cluster.inventory.of(Kind::Drive).filter(|it| unhealthy(it, "", DRIVE).is_some());
+    let is_work = out.next().is_some_and(is_in_maintenance) && out.all(is_in_maintenance);
+    let is_expected = |row: &Row| is_work && has_only(row, &["Degraded", "Incomplete"]);
+    cluster.check_each(kind, |row| judge(row).filter(|_| !is_expected(row)))
+}
+
 pub(super) fn pools(cluster: &Cluster<'_>) -> Vec<Problem> {
-    cluster.check_each(Kind::Pool, |row| unhealthy(row, "pool", POOL))
+    check(cluster, Kind::Pool, |row| unhealthy(row, "pool", POOL))
 }
 
 pub(super) fn virtual_disks(cluster: &Cluster<'_>) -> Vec<Problem> {
     let has_failed = cluster.inventory.of(Kind::Drive).any(|it| has_status(it, "Failed"));
-    cluster.check_each(Kind::VirtualDisk, |row| {
-        unhealthy(
-            row,
-            "virtual disk",
-            if has_failed && lacks_copies(row) { DATA_AT_RISK } else { VIRTUAL_DISK },
-        )
-    })
+    let advice = |row: &Row| if has_failed && lacks_copies(row) { DATA_AT_RISK } else { VIRTUAL_DISK };
+    check(cluster, Kind::VirtualDisk, |row| unhealthy(row, "virtual disk", advice(row)))
+}
+
+pub(super) fn maintenance(cluster: &Cluster<'_>) -> Vec<Problem> {
+    let drives = cluster.inventory.of(Kind::Drive).filter(|it| is_in_maintenance(it));
+    let problem = |(node, drive): (&str, &Row)| {
+        let node = if node.is_empty() { "A node" } else { node };
+        let sentence = format!(
+            "{node} has drives in maintenance mode, so virtual disks lack copies and no other node should restart."
+        );
+        Problem::new(sentence, END_MAINTENANCE, [drive.field("status")])
+    };
+    BTreeMap::from_iter(drives.map(|it| (it.text("node"), it))).into_iter().map(problem).collect()
 }
 
 pub(super) fn drives(cluster: &Cluster<'_>) -> Vec<Problem> {
@@ -76,6 +100,7 @@ pub(super) fn drives(cluster: &Cluster<'_>) -> Vec<Problem> {
     let is_given_up = |row: &Row| has_status(row, "Failed") || row.text("usage") == "Retired";
     cluster.check_each(Kind::Drive, |row| {
         unhealthy(row, "drive", if is_stuck && is_given_up(row) { KEEP } else { DRIVE })
+            .filter(|_| !is_in_maintenance(row))
     })
 }
 
