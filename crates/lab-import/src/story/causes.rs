@@ -58,7 +58,8 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     causes.iter_mut().for_each(|cause| reasons::add_of_hosts(timeline, cause));
     unseen::add_doubt(timeline, left, &mut causes);
     for cause in causes.iter_mut().filter(|it| it.trouble == RootCause::MoveFailed) {
-        targets::add_reason(timeline, left, cause);
+        let reason = targets::why_none(timeline, left, cause);
+        cause.claim.sentence.extend(reason.map(|it| format!(" There was no target: {it}.")));
     }
     causes.extend(pauses::all(timeline).iter().filter_map(|pause| pause.cause(left)));
     sort(timeline, left, losses, &mut causes);
@@ -101,7 +102,7 @@ fn sort(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss], causes: &mut
         let margin = if cause.trouble == RootCause::Planned { EPISODE } else { QUIET };
         let is_over = cause.until.zip(harm).is_some_and(|(until, harm)| until.plus(margin) < harm);
         // A resource that hangs for 20 minutes does: the cluster then stops the host.
-        let is_hung = cause.claim.facts.iter().any(|fact| timeline.all[*fact].says == "resource-hung");
+        let is_hung = timeline.cited(&cause.claim).any(|it| it.says == "resource-hung");
         let is_aside = cause.trouble == RootCause::RoleFailed
             && !is_hung
             && loss == harm

@@ -75,7 +75,7 @@ impl<'a> Overlap<'a> {
     }
 }
 
-fn is_loss(entry: &Entry<'_>) -> bool {
+pub(super) fn is_loss(entry: &Entry<'_>) -> bool {
     let is_virtual_disk = || entry.about.as_ref().is_some_and(|it| it.starts_with("Cluster Virtual Disk ("));
     entry.says == "storage-error" && matches!(entry.id, Some(102 | 302 | 303))
         || entry.is(&["csv-lost", "resource-failed"]) && is_virtual_disk()

@@ -9,11 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use lab_text::listed;
 
 use super::layers::ROLES;
-use super::node_causes::{GRACEFULLY, KEPT_OUT, ON_PURPOSE, UNNOTICED};
+use super::node_causes::{GRACEFULLY, KEPT_OUT, ON_PURPOSE};
 use super::timeline::{
     BACK, EPISODE, Entry, QUIET, Timeline, WITNESS_AWAY, distinct, is_of_drive, is_within,
 };
-use super::{Cause, Exit, Nodes, RootCause, Story, mixed, roles, tell};
+use super::{Absence, Cause, Exit, Nodes, RootCause, Story, copies, mixed, roles, tell};
 use crate::Findings;
 use crate::events::Time;
 
@@ -182,7 +182,7 @@ pub fn incidents(findings: &Findings) -> Vec<Incident> {
     groups.sort_by_cached_key(|group| Reverse((group.harms().max(), group.last().index)));
     let unlisted = groups.len().saturating_sub(INCIDENTS_MAX);
     let mut all: Vec<_> =
-        groups.iter().take(INCIDENTS_MAX).map(|it| it.incident(findings, &nodes, unlisted)).collect();
+        groups.iter().take(INCIDENTS_MAX).map(|it| it.incident(&timeline, &nodes, unlisted)).collect();
     all.sort_by_key(|it| {
         Reverse((it.harm > Harm::Warning && !it.is_chronic, it.harm, !it.is_chronic, it.from))
     });
@@ -210,12 +210,17 @@ impl<'a> Group<'a> {
 
     /// Whether the logs begin with it, and it is only one start of the cluster.
     fn is_first_start(&self) -> bool {
-        let mut started = BTreeSet::new();
-        (self.first().index, self.first().says) == (0, "service-running")
+        let mut started = BTreeMap::new();
+        self.first().index == 0
+            && self.first().is(&["service-running", "restart-asked"])
             && self.entries.iter().all(|it| match it.says {
-                "service-running" => started.insert(&it.writer),
+                // Installing the features restarts a host before it has a service to stop.
+                "restart-asked" => started.is_empty(),
+                // The events and the cluster.log both report a start.
+                "service-running" => is_within(*started.entry(&it.writer).or_insert(it.at), it.at, 2),
                 _ => harm_of(it).is_none() || it.is(&["connected", "node-joined", "witness-won"]),
             })
+            && !started.is_empty()
     }
 
     /// Planned work must not pass for work that nobody noticed.
@@ -242,9 +247,9 @@ impl<'a> Group<'a> {
         troubles
     }
 
-    fn incident(&self, findings: &Findings, nodes: &Nodes, unlisted: usize) -> Incident {
+    fn incident(&self, timeline: &Timeline<'_>, nodes: &Nodes, unlisted: usize) -> Incident {
         let facts: Vec<_> = self.entries.iter().map(|entry| entry.index).collect();
-        let story = tell(findings, nodes, &facts);
+        let story = tell(timeline.findings, nodes, &facts);
         let gravest = self
             .entries
             .iter()
@@ -255,8 +260,8 @@ impl<'a> Group<'a> {
             story.causes.first().map_or_else(|| gravest.sentence(), |it| it.claim.sentence.clone());
         let repeats =
             if self.is_chronic { format!(" It was logged {} times.", facts.len()) } else { String::new() };
-        let title = work_on_several(findings, &story).unwrap_or_else(|| headline(&sentence))
-            + &lost_together(&story).unwrap_or_default()
+        let title = work_on_several(timeline, &story).unwrap_or_else(|| headline(&sentence))
+            + &lost_together(timeline, &story).unwrap_or_default()
             + &failure_after_work(&story).or_else(|| lost_witness(&story)).unwrap_or_default()
             + &String::from_iter(
                 [later_roles(&story), quarantined(&story), self.outage(&story)].into_iter().flatten(),
@@ -331,26 +336,34 @@ impl<'a> Group<'a> {
     }
 }
 
+/// The shutdown or stop of a node that this cause stands for.
+fn orderly_exit<'a>(timeline: &Timeline<'_>, story: &'a Story, cause: &Cause) -> Option<&'a Absence> {
+    let next = story.left.iter().find(|it| cause.on.contains(&it.node) && cause.from <= it.at)?;
+    let is_stop = next.exit == Exit::InOrder && timeline.all[next.facts[0]].says != "node-evicted";
+    let is_during = cause.until.is_none_or(|until| next.at <= until);
+    // An exit that took a volume down has a headline of its own.
+    let is_blamed = timeline.cited(&cause.claim).any(copies::is_loss);
+    (cause.trouble == RootCause::Planned && is_stop && is_during && !is_blamed).then_some(next)
+}
+
 /// One title for the orderly exits with which a story begins, if they are of several nodes.
-fn work_on_several(findings: &Findings, story: &Story) -> Option<String> {
-    let says = |cause: &Cause, words| headline(&cause.claim.sentence).contains(words);
-    let work =
-        Vec::from_iter(story.causes.iter().take_while(|it| says(it, GRACEFULLY) || says(it, ON_PURPOSE)));
+fn work_on_several(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
+    let stops = Vec::from_iter(story.causes.iter().map_while(|it| orderly_exit(timeline, story, it)));
+    let work = &story.causes[..stops.len()];
     let mut seen = BTreeSet::new();
     let nodes = Vec::from_iter(work.iter().flat_map(|it| &it.on).filter(|it| seen.insert(*it)).cloned());
     let exits =
         Vec::from_iter(story.left.iter().filter(|it| it.exit == Exit::InOrder && nodes.contains(&it.node)));
     let is_in_turn = exits.windows(2).all(|pair| !pair[0].covers(pair[1].at));
     // A cluster.log shows only the service, not the host.
-    let is_restart = |cause: &&Cause| {
+    let is_restart = |cause: &Cause| {
         cause.until.is_some_and(|until| {
-            let during =
-                findings.events.iter().skip_while(|it| it.at < cause.from).take_while(|it| it.at <= until);
+            let during = timeline.since(cause.from).take_while(|it| it.at <= until);
             let mut hosts = during.filter(|it| it.says == "restart-asked").flat_map(|it| &it.on);
             hosts.any(|host| cause.on.iter().any(|node| node.eq_ignore_ascii_case(host)))
         })
     };
-    let how = if work.iter().all(|it| says(it, GRACEFULLY)) { GRACEFULLY } else { ON_PURPOSE };
+    let how = if stops.iter().any(|it| it.is_order_concluded(timeline)) { ON_PURPOSE } else { GRACEFULLY };
     let who = listed(&nodes, "");
     (nodes.len() > 1).then(|| match is_in_turn {
         true if work.iter().all(is_restart) => format!("{who} were restarted in turn."),
@@ -360,14 +373,14 @@ fn work_on_several(findings: &Findings, story: &Story) -> Option<String> {
 }
 
 /// The other nodes that stopped with the first, or that started with it if nobody saw them stop.
-fn lost_together(story: &Story) -> Option<String> {
+fn lost_together(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
     let is_stop = |it: &&Cause| {
         matches!(it.trouble, RootCause::NodeLost | RootCause::PowerLost | RootCause::ServiceEnded)
     };
     let first = story.causes.first().filter(|it| is_stop(it) && it.from.is_known())?;
     let together = story.causes.iter().filter(|it| is_stop(it) && is_within(it.from, first.from, 5));
     let others = distinct(together.flat_map(|it| &it.on).filter(|node| !first.on.contains(node)));
-    if first.claim.sentence.contains(UNNOTICED) {
+    if story.left.iter().any(|it| it.is_unnoticed(timeline) && first.claim.facts.contains(&it.facts[0])) {
         let also = (!others.is_empty()).then(|| format!(" So did {}.", listed(&others, "")));
         return Some(also.unwrap_or_default() + " The outage began some time before that start.");
     }
@@ -395,7 +408,7 @@ fn quarantined(story: &Story) -> Option<String> {
 }
 
 /// As many names as fit into a title.
-fn few<'a>(names: impl Iterator<Item = &'a String>) -> Option<String> {
+pub(super) fn few<'a>(names: impl Iterator<Item = &'a String>) -> Option<String> {
     let names = distinct(names);
     match names.len() {
         0 => None,
@@ -419,7 +432,8 @@ fn headline(sentences: &str) -> String {
 }
 
 fn harm_of(entry: &Entry<'_>) -> Option<Harm> {
-    Harm::of(entry.says).max((!entry.gone.is_empty() || entry.is_sudden_start).then_some(Harm::NodeLost))
+    let stated = Harm::of(entry.says).or(entry.is_stop.then_some(Harm::Planned));
+    stated.max((!entry.gone.is_empty() || entry.is_sudden_start).then_some(Harm::NodeLost))
 }
 
 /// Facts that are close in time, and the chronic errors.
@@ -498,7 +512,9 @@ fn joined(bursts: Vec<Group<'_>>) -> Vec<Group<'_>> {
         let unfinished =
             paused.values().filter(|it| is_loss && is_within(groups[**it].last().at, at, AWAY_MAX));
         let place = again.chain(awaited).chain(unfinished).min().copied().unwrap_or(groups.len());
-        named.extend(things.into_iter().map(|thing| (thing, place)));
+        if !burst.is_first_start() {
+            named.extend(things.into_iter().map(|thing| (thing, place)));
+        }
         troubled.extend(troubles.iter().flat_map(|it| self::things(it)).map(|thing| (thing, place)));
         if is_loss {
             paused.clear();
@@ -531,14 +547,14 @@ fn joined(bursts: Vec<Group<'_>>) -> Vec<Group<'_>> {
     groups
 }
 
-/// A failed role may come online long after its last error.
+/// A failed or stopped role may come online long after its last line.
 fn add_recoveries<'a>(timeline: &'a Timeline<'a>, groups: &mut [Group<'a>]) {
     let (mut places, mut failed) = (vec![None; timeline.all.len()], BTreeMap::new());
     for (place, group) in groups.iter().enumerate() {
         group.entries.iter().for_each(|entry| places[entry.index] = Some(place));
     }
     for entry in timeline.all.iter().filter(|it| it.about.is_some()) {
-        if entry.is(ROLES) {
+        if entry.is(ROLES) || entry.is_stop {
             failed.insert(&entry.about, (places[entry.index], entry.at));
         } else if entry.says == "resource-online"
             && let Some((Some(place), at)) = failed.remove(&entry.about)

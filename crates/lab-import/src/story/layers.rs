@@ -15,7 +15,6 @@ pub(super) const STORAGE: &[&str] =
 pub(super) const MOVES: &[&str] =
     &["drain-move-failed", "drain-failed", "move-failed", "migration-failed", "switch-missing"];
 pub(super) const ROLES: &[&str] = &["resource-failed", "resource-hung", "role-incomplete", "role-given-up"];
-pub(super) const ROUTINE: &str = "The known lines show only a move or a restart.";
 
 /// Errors that are close in time; never empty.
 pub(super) type Burst<'a> = [&'a Entry<'a>];
@@ -281,7 +280,7 @@ pub(super) fn diagnose_role(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
 /// If the error that explains the first failure was logged well before it, the trouble began then.
 pub(super) fn earlier_error(timeline: &Timeline<'_>, causes: &[Cause]) -> Option<Cause> {
     let failure = causes.iter().min_by_key(|it| it.from)?;
-    let cited = failure.claim.facts.iter().map(|fact| &timeline.all[*fact]);
+    let cited = timeline.cited(&failure.claim);
     let quotes = Vec::from_iter(
         cited.filter(|it| it.says == "resource-error" && it.has_meaning()).map(|it| it.quote()),
     );
@@ -343,14 +342,13 @@ pub(super) fn lost_heartbeats(timeline: &Timeline<'_>) -> Option<Cause> {
 
 /// For lines without any complaint.
 pub(super) fn routine(timeline: &Timeline<'_>) -> Option<Cause> {
-    let burst: Vec<_> = timeline
-        .all
-        .iter()
-        .filter(|entry| entry.is_move_by_hand() || entry.is(&["role-moving", "restart-asked"]))
-        .collect();
-    let first = burst.first()?;
+    let is_work = |it: &&Entry<'_>| it.is_move_by_hand() || it.is(&["role-moving", "restart-asked"]);
+    let burst = Vec::from_iter(timeline.all.iter().filter(|it| is_work(it) || it.is_stop));
+    let first = burst.iter().copied().find(is_work).or(burst.first().copied())?;
+    let what = if is_work(&first) { "a move or a restart" } else { "a stop" };
     let on =
         first.from.iter().chain((first.says == "restart-asked").then_some(&first.writer)).cloned().collect();
-    let cause = new_cause(&burst, RootCause::Planned, false, on, ROUTINE.to_owned());
+    let cause =
+        new_cause(&burst, RootCause::Planned, false, on, format!("The known lines show only {what}."));
     Some(Cause { until: burst.last().map(|entry| entry.at), ..cause })
 }

@@ -3,11 +3,10 @@
 use lab_text::listed;
 
 use super::copies::Overlap;
-use super::layers::{NETWORK, ROUTINE};
+use super::layers::NETWORK;
 use super::nodes::UNNAMED;
-use super::targets::NO_TARGET;
 use super::timeline::{BOOT, EPISODE, Timeline, WITNESS_AWAY, distinct, number};
-use super::{Cause, Exit, RootCause, STATEMENTS_MAX, Story, unseen};
+use super::{Cause, Exit, RootCause, STATEMENTS_MAX, Story, targets, unseen};
 use crate::FileReport;
 use crate::events::{LEFT_OUT, Time, Zone};
 use crate::inventory::Kind;
@@ -19,7 +18,7 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<String> {
         ];
     }
     let mut missing =
-        distinct(&story.causes.iter().filter_map(|it| open_question(timeline, it)).collect::<Vec<_>>());
+        distinct(&Vec::from_iter(story.causes.iter().filter_map(|it| open_question(timeline, story, it))));
     missing.extend(Overlap::find(timeline, &story.left).and_then(|it| it.open_question()));
     missing.extend(
         timeline.writers.iter().take(STATEMENTS_MAX).filter_map(|it| unknown_stop(timeline, story, it)),
@@ -122,8 +121,8 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
             "No known line points to a cause. If something failed, add the logs of the hours before.",
         ),
         (
-            story.causes.iter().any(|it| it.claim.sentence == ROUTINE),
-            "Whether the VMs and their applications worked. One that is slow, or paused by full storage, may leave no line here. Check the logs of Hyper-V, the guests and the array.",
+            is_cluster,
+            "Whether the VMs and their applications worked. One that is slow, suspended, turned off, unreachable or waiting for lost or full storage may leave no line here. Check the logs of Hyper-V, the guests and the array.",
         ),
         (
             may_be_forced(timeline, story),
@@ -165,9 +164,9 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
     gaps.into_iter().filter(|gap| gap.0).map(|gap| gap.1)
 }
 
-fn open_question(timeline: &Timeline<'_>, cause: &Cause) -> Option<String> {
+fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Option<String> {
     let on = listed(&cause.on, "it");
-    let cites = |kinds| cause.claim.facts.iter().any(|fact| timeline.all[*fact].is(kinds));
+    let cites = |kinds| timeline.cited(&cause.claim).any(|it| it.is(kinds));
     let may_have_stopped = !cause.on.is_empty()
         && !cause.on.iter().any(|it| timeline.writers.contains(it))
         && !cites(NETWORK)
@@ -180,6 +179,7 @@ fn open_question(timeline: &Timeline<'_>, cause: &Cause) -> Option<String> {
         RootCause::PowerLost if cites(&["stop-error"]) => format!("What caused the stop error of {on}. Its memory dump would tell."),
         RootCause::NodeCutOff if cites(&["address-lost"]) => format!("What removed the adapter of {on}. Look in its System log for drivers and updates."),
         RootCause::PowerLost if cites(&["service-running"]) && !cites(BOOT) => format!("Why {on} stopped. Look in its own System log for events 41, 6008 and 7031."),
+        RootCause::NodeLost if timeline.cited(&cause.claim).any(|it| it.id == Some(1006)) => format!("Why {on} was silent. If it is a VM, look in the logs of its host for a pause, a save, a backup or a migration."),
         RootCause::NodeLost => format!("Why {on} was lost. Look in its own System log for events 41, 6008 and 1074, and for lost links."),
         RootCause::PowerLost => format!("Whether {on} crashed or lost power. Look for a memory dump and in the log of its hardware."),
         RootCause::ServiceEnded if cites(&["join-failed", "form-failed"]) => return None,
@@ -191,7 +191,7 @@ fn open_question(timeline: &Timeline<'_>, cause: &Cause) -> Option<String> {
         RootCause::StoragePath | RootCause::StorageDown if timeline.findings.inventory.storage_spaces_direct().is_some() => "Whether drives, a virtual disk or the network between the nodes failed. Look in the log Microsoft-Windows-StorageSpaces-Driver/Operational of each node.".into(),
         RootCause::StoragePath | RootCause::StorageDown => "What broke on the way to the disks, and which VMs had to wait. Check the storage, its paths, and the network to the volume's owner.".into(),
         RootCause::RoleFailed => format!("Why {on} failed. Look in the cluster.log and the Application log of its node, and for a VM in the logs of Hyper-V."),
-        RootCause::MoveFailed if cause.claim.sentence.contains(NO_TARGET) => return None,
+        RootCause::MoveFailed if targets::why_none(timeline, &story.left, cause).is_some() => return None,
         RootCause::MoveFailed if !cites(&["migration-failed", "switch-missing"]) => format!("Whether any node could take {on}. Check the possible owners, anti-affinity, paused nodes and free memory."),
         RootCause::MoveFailed => "How the target differs from the source. Compare Get-VMSwitch and Get-VMHost of both.".into(),
     })

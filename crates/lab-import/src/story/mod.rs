@@ -140,6 +140,7 @@ fn tell(findings: &Findings, nodes: &Nodes, facts: &[usize]) -> Story {
     claims.extend(roles.iter().map(|outcome| outcome.claim.clone()));
     claims.extend(pauses::all(&timeline).iter().map(pauses::Pause::claim));
     claims.extend(roles::stops(timeline.all.iter()).iter().map(roles::Stop::claim));
+    claims.extend(roles::without_volume(&timeline));
     let mut story = Story { causes, quorum_kept, claims, missing: Vec::new(), left, quorum, roles };
     story.claims.extend(remarks::all(&timeline, &story));
     story.claims.sort_by_key(|claim| claim.facts.first().copied().unwrap_or(usize::MAX));
@@ -157,7 +158,7 @@ impl Story {
         let Some(cause) = self.causes.first() else { return };
         let has_one_clock = !timeline.has_two_clocks();
         let is_comparable = |claim: &Claim| {
-            has_one_clock || claim.facts.iter().all(|fact| timeline.all[*fact].at.is_utc == cause.from.is_utc)
+            has_one_clock || timeline.cited(claim).all(|it| it.at.is_utc == cause.from.is_utc)
         };
         if !is_comparable(&cause.claim) {
             return;
@@ -172,13 +173,7 @@ impl Story {
         };
         let is_earlier = |it: &Entry<'_>| it.at.has_date() && it.at.plus(lead(it)) < cause.from;
         for claim in self.claims.iter_mut().filter(|claim| is_comparable(claim)) {
-            if claim
-                .facts
-                .iter()
-                .map(|fact| &timeline.all[*fact])
-                .max_by_key(|it| it.at)
-                .is_some_and(is_earlier)
-            {
+            if timeline.cited(claim).max_by_key(|it| it.at).is_some_and(is_earlier) {
                 claim.sentence += " This was before the first sign of the cause.";
             }
         }

@@ -16,7 +16,6 @@ pub(super) const KEPT_OUT: &[&str] = &["form-failed", "join-failed"];
 /// The words for an orderly exit that a line states, and for one that is concluded.
 pub(super) const GRACEFULLY: &str = "left the cluster gracefully";
 pub(super) const ON_PURPOSE: &str = "left the cluster, probably on purpose";
-pub(super) const UNNOTICED: &str = " The time is that of the start; it may have stopped long before.";
 
 pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) -> Vec<Cause> {
     let mut causes: Vec<Cause> = Vec::new();
@@ -287,7 +286,7 @@ impl Diagnosis<'_> {
         let when = if is_undated {
             " It had stopped logging when the quorum was lost."
         } else if self.absence.is_unnoticed(self.timeline) && self.noticed.is_known() {
-            UNNOTICED
+            " The time is that of the start; it may have stopped long before."
         } else {
             ""
         };
@@ -454,42 +453,42 @@ impl Diagnosis<'_> {
             return self.new_cause(RootCause::Planned, Confidence::Likely, sentence, &[asked]);
         }
         let own = || self.timeline.around(self.noticed, 25, 30).filter(|entry| entry.writer == *node);
-        if let Some(alive) = own()
-            .find(|entry| !entry.gone.is_empty() || entry.is(&["join-failed", "cut-off"]))
-            .or_else(|| self.earlier_cut())
-        {
-            let sentence = format!("{node} ran, but got no answer from the others.");
-            return self.backdated(self.new_cause(
-                RootCause::NodeCutOff,
-                Confidence::Likely,
-                sentence,
-                &[alive],
-            ));
+        let guess = |trouble, what: &str, proof: Option<&Entry<'_>>| {
+            let sentence = format!("{node} {what}.");
+            self.backdated(self.new_cause(trouble, Confidence::Likely, sentence, proof.as_slice()))
+        };
+        if let Some(waking) = self.waking() {
+            let what = "fell silent. It shows no restart and noticed its removal only later, so it may have frozen, or its VM was paused or saved";
+            return guess(RootCause::NodeLost, what, Some(waking));
+        }
+        let complaint = own().find(|it| !it.gone.is_empty() || it.is(&["join-failed", "cut-off"]));
+        if let Some(alive) = complaint.or_else(|| self.earlier_cut()) {
+            return guess(RootCause::NodeCutOff, "ran, but got no answer from the others", Some(alive));
         }
         if let Some(stop) = own().find(|entry| entry.says == "service-stopped") {
             let sentence =
                 format!("The cluster service of {node} stopped, and the files show no request for it.");
             return self.new_cause(RootCause::ServiceEnded, Confidence::Likely, sentence, &[stop]);
         }
-        if let Some(start) = self.start_after_gap() {
-            let sentence = format!(
-                "{node} fell silent. Its own log goes on only with a new start, so the host or its cluster service had probably stopped."
-            );
-            return self.backdated(self.new_cause(
-                RootCause::PowerLost,
-                Confidence::Likely,
-                sentence,
-                &[start],
-            ));
-        }
-        let sentence = if self.is_reported_lost() {
-            format!("{node} fell silent. It may have crashed, lost power or lost its network.")
+        let start = self.start_after_gap();
+        let what = if start.is_some() {
+            "fell silent. Its own log goes on only with a new start, so the host or its cluster service had probably stopped"
+        } else if self.is_reported_lost() {
+            "fell silent. It may have crashed, frozen, lost power or lost its network"
         } else {
-            format!(
-                "{node} left the cluster. It may have been shut down, crashed, lost power or lost its network."
-            )
+            "left the cluster. It may have been shut down, crashed, lost power or lost its network"
         };
-        self.backdated(self.new_cause(RootCause::NodeLost, Confidence::Likely, sentence, &[]))
+        guess(if start.is_some() { RootCause::PowerLost } else { RootCause::NodeLost }, what, start)
+    }
+
+    /// A late event 1006 that ends the node's silence. One that ran on would have missed the others first.
+    fn waking(&self) -> Option<&Entry<'_>> {
+        let later = self.timeline.since(self.noticed.plus(-25)).take(5000);
+        let mut late = later
+            .filter(|it| it.writer == self.absence.node)
+            .take(2)
+            .take_while(|it| self.noticed.plus(5) < it.at && it.is(&["cut-off", "service-stopped"]));
+        late.find(|it| it.id == Some(1006) && self.earlier_cut().is_none())
     }
 }
 

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use super::layers::is_of_witness;
 use super::timeline::{EPISODE, Entry, Timeline, WITNESS_AWAY, is_of_drive, is_within};
-use super::{Claim, Confidence, RootCause, Story};
+use super::{Claim, Confidence, Exit, RootCause, Story};
 
 /// The beginnings of the kinds of fact that are told.
 const TOLD: &str = "csv- disk- storage-error interface- host- stop-error component-error service-error service-disabled form-failed \
@@ -38,9 +39,7 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<Claim> {
         .chain(errors)
         .take(REMARKS_MAX)
         .chain(pool_errors(timeline, story))
-        .chain(
-            recoveries(timeline).filter(|end| !story.claims.iter().any(|it| it.facts.contains(&end.index))),
-        )
+        .chain(recoveries(timeline, story))
         .map(remark)
         .collect()
 }
@@ -91,10 +90,19 @@ fn says(claim: &Claim, entry: &Entry<'_>) -> bool {
 }
 
 /// The end of each outage of a resource.
-fn recoveries<'a>(timeline: &'a Timeline<'a>) -> impl Iterator<Item = &'a Entry<'a>> {
-    let (mut failed, mut untold) = (BTreeSet::new(), BTreeSet::new());
+fn recoveries<'a>(timeline: &'a Timeline<'a>, story: &Story) -> impl Iterator<Item = &'a Entry<'a>> {
+    let (mut failed, mut untold, mut seen) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     let ends_outage = move |entry: &&'a Entry<'a>| {
         failed.extend(entry.is(&["resource-failed", "resource-hung", "role-moving"]).then_some(&entry.about));
+        // A role that starts again on its returning node has neither failed nor moved.
+        let mut returns = story.left.iter().filter(|it| it.exit != Exit::InOrder).flat_map(|it| it.back);
+        if entry.says == "resource-online"
+            && !is_of_witness(entry)
+            && returns.any(|back| is_within(back, entry.at, EPISODE))
+            && seen.insert(&entry.about)
+        {
+            failed.insert(&entry.about);
+        }
         // What moves live has no outage, and a stop is told with its own end.
         untold.extend(entry.is(&["migration-started", "resource-offline"]).then_some(&entry.about));
         if entry.says == "resource-failed" {
@@ -103,7 +111,8 @@ fn recoveries<'a>(timeline: &'a Timeline<'a>) -> impl Iterator<Item = &'a Entry<
         entry.is(&["resource-online", "role-arrived"])
             && (failed.remove(&entry.about), untold.remove(&entry.about)) == (true, false)
     };
-    timeline.all.iter().filter(ends_outage).take(REMARKS_MAX)
+    let ends = timeline.all.iter().filter(ends_outage).take(REMARKS_MAX);
+    ends.filter(|end| !story.claims.iter().any(|it| it.facts.contains(&end.index)))
 }
 
 fn remark(entry: &Entry<'_>) -> Claim {

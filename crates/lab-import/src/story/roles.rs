@@ -1,7 +1,9 @@
 //! The outcomes for roles and volumes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use super::incident::few;
+use super::layers::MOVES;
 use super::quorum::Loss;
 use super::timeline::{EPISODE, Entry, Timeline, WITNESS_AWAY, is_within, text};
 use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX, reasons};
@@ -22,7 +24,6 @@ const ROLE_KINDS: &[&str] = &[
 const NODE_LOST: &str = "failed over after its node was lost";
 /// Seconds. The VMs of an isolated node wait for 240 by default (facts: membership).
 const FAILOVER_MAX: i64 = 600;
-const STAYED: &str = "could not be moved and stayed where it was";
 
 /// A move or a failure of a role.
 #[derive(Clone, Debug, PartialEq)]
@@ -92,30 +93,42 @@ impl Stop<'_> {
     }
 }
 
-/// A new role is offline too, but was never seen running. One that stops for a move is never reported offline.
+/// A role that stops for a move is never reported offline.
 pub(super) fn stops<'a>(entries: impl Iterator<Item = &'a Entry<'a>>) -> Vec<Stop<'a>> {
-    let (mut running, mut open, mut stops) = (BTreeMap::new(), BTreeMap::new(), Vec::<Stop<'_>>::new());
+    let (mut stopping, mut open, mut stops) = (BTreeMap::new(), BTreeMap::new(), Vec::<Stop<'_>>::new());
     for entry in entries {
         let Some(name) = &entry.about else { continue };
-        let stopping = running.get(name).copied().filter(|it: &&Entry<'_>| it.says == "resource-stopping");
-        if entry.is(&["resource-online", "resource-stopping"]) {
-            running.insert(name, entry);
-        }
-        if entry.says == "resource-online" {
+        if entry.says == "resource-stopping" {
+            stopping.insert(name, entry);
+        } else if entry.says == "resource-online" {
+            stopping.remove(name);
             open.remove(name).into_iter().for_each(|place: usize| stops[place].end = Some(entry));
-        } else if (entry.says == "resource-offline" || stopping.is_some() && entry.is_end_of_move())
-            && running.remove(name).is_some()
+        } else if (entry.is_stop || stopping.contains_key(name) && entry.is_end_of_move())
             && *open.entry(name).or_insert(stops.len()) == stops.len()
         {
-            stops.push(Stop { name, start: stopping.unwrap_or(entry), sign: entry, end: None });
+            stops.push(Stop { name, start: stopping.remove(name).unwrap_or(entry), sign: entry, end: None });
         }
     }
     // A shared volume changes its owner within a second, and its VMs run on.
-    stops.retain(|it| {
-        it.sign.says == "resource-offline" || !is_within(it.start.at, it.end.unwrap_or(it.sign).at, 1)
-    });
+    stops.retain(|it| it.sign.is_stop || !is_within(it.start.at, it.end.unwrap_or(it.sign).at, 1));
     stops.truncate(STATEMENTS_MAX);
     stops
+}
+
+/// A VM that waits for its volume stays online, so no line names it.
+pub(super) fn without_volume(timeline: &Timeline<'_>) -> Vec<Claim> {
+    let workloads = std::cell::LazyCell::new(|| timeline.findings.inventory.workloads());
+    let mut seen = BTreeSet::new();
+    let losses = timeline.all.iter().filter(|it| it.says == "csv-lost" || it.is_stop);
+    let claims = losses.take(STATEMENTS_MAX).filter_map(|loss| {
+        let volume = Some(timeline.folder_of(loss.about.as_ref()?)).filter(|it| seen.insert(*it))?;
+        let is_on = |path: &str| path.split('\\').nth(2).is_some_and(|it| it.eq_ignore_ascii_case(volume));
+        let users = workloads.iter().filter(|vm| vm.paths().any(|it| is_on(it.0) && !vm.is_local(it.0)));
+        let who = few(Vec::from_iter(users.map(|it| it.name().to_owned())).iter())?;
+        let sentence = format!("VMs that were running without access to {volume} froze or failed. The inventory puts {who} on it.");
+        Some(Claim::new(Confidence::Likely, sentence, [loss.index]))
+    });
+    claims.collect()
 }
 
 /// Splits a burst of failures. Another role has a cause of its own if the last failure is over or minutes old.
@@ -225,7 +238,7 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>, losses: &[Loss], left: &[
         None if entry.says == "role-incomplete" => {
             format!("{role} could not be brought fully online or offline{at}.")
         }
-        None if how == STAYED => format!("{role} could not be moved{at}{}.", entry.code_clause()),
+        None if entry.is(MOVES) => format!("{role} could not be moved{at}{}.", entry.code_clause()),
         None => format!("{role}{at}: {how}{route}."),
     };
     let mut claim = Claim::new(Confidence::shown_if(!is_concluded), sentence, [entry.index]);
@@ -272,6 +285,6 @@ fn how(timeline: &Timeline<'_>, entry: &Entry<'_>) -> &'static str {
         ("resource-failed", _) => "a resource failed",
         ("role-incomplete", _) => "partly or not online",
         ("role-given-up", _) => "given up, failed until somebody starts it",
-        _ => STAYED,
+        _ => "could not be moved and stayed where it was",
     }
 }

@@ -5,21 +5,14 @@ use lab_text::listed;
 use super::timeline::{Timeline, distinct};
 use super::{Absence, Cause, pauses};
 
-pub(super) const NO_TARGET: &str = "There was no target";
-
-pub(super) fn add_reason(timeline: &Timeline<'_>, left: &[Absence], cause: &mut Cause) {
-    let cited = || cause.claim.facts.iter().map(|fact| &timeline.all[*fact]);
+pub(super) fn why_none(timeline: &Timeline<'_>, left: &[Absence], cause: &Cause) -> Option<String> {
     // A migration that was tried had a target.
-    if cited().any(|it| it.is(&["migration-failed", "switch-missing"])) {
-        return;
+    if timeline.cited(&cause.claim).any(|it| it.is(&["migration-failed", "switch-missing"])) {
+        return None;
     }
     let drain = timeline.since(cause.from).take(5000).find(|it| it.says == "drain-failed");
-    let Some(source) = drain.and_then(|it| it.about.as_deref()) else { return };
-    if let Some(reason) =
-        only_owner(timeline, cause, source).or_else(|| others_away(timeline, left, cause, source))
-    {
-        cause.claim.sentence += &format!(" {NO_TARGET}: {reason}.");
-    }
+    let source = drain?.about.as_deref()?;
+    only_owner(timeline, cause, source).or_else(|| others_away(timeline, left, cause, source))
 }
 
 fn only_owner(timeline: &Timeline<'_>, cause: &Cause, source: &str) -> Option<String> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Deref;
 
 use super::nodes::UNNAMED;
-use super::{Nodes, STATEMENTS_MAX};
+use super::{Claim, Nodes, STATEMENTS_MAX};
 use crate::Findings;
 use crate::events::{Fact, Time, node_with_id};
 use crate::inventory::{Datum, Kind, Row};
@@ -45,6 +45,8 @@ pub(super) struct Entry<'a> {
     pub(super) present: Vec<String>,
     /// A start of the service that is the only sign of its stop.
     pub(super) is_sudden_start: bool,
+    /// A role or disk that was running is offline.
+    pub(super) is_stop: bool,
 }
 
 impl Deref for Entry<'_> {
@@ -114,9 +116,10 @@ impl<'a> Timeline<'a> {
     ) -> Self {
         let entry = |(index, fact)| {
             let is_sudden_start = is_sudden_start(findings, nodes, fact);
+            let is_stop = is_stop(&findings.events[fact], &findings.events[..fact]);
             let fact = &findings.events[fact];
             let (gone, present) = gone_and_present(fact, nodes);
-            Entry { fact, index, writer: nodes.writer(fact), gone, present, is_sudden_start }
+            Entry { fact, index, writer: nodes.writer(fact), gone, present, is_sudden_start, is_stop }
         };
         let all = facts.into_iter().enumerate().map(entry).collect();
         let mut timeline = Timeline { findings, all, writers: &nodes.writers, nodes };
@@ -226,6 +229,10 @@ impl<'a> Timeline<'a> {
         self.all.iter().filter(move |entry| entry.is(kinds))
     }
 
+    pub(super) fn cited(&self, claim: &Claim) -> impl Iterator<Item = &Entry<'a>> {
+        claim.facts.iter().map(|fact| &self.all[*fact])
+    }
+
     pub(super) fn since(&self, at: Time) -> std::slice::Iter<'_, Entry<'a>> {
         self.all[self.all.partition_point(|entry| entry.at.millis < at.millis)..].iter()
     }
@@ -244,6 +251,15 @@ impl<'a> Timeline<'a> {
 /// Storage Spaces also logs these for each drive of a node that restarts (facts: s2d L2).
 pub(super) fn is_of_drive(fact: &Fact) -> bool {
     fact.says == "storage-error" && matches!(fact.id, Some(203 | 205))
+}
+
+/// A new role is offline too, but was never seen running.
+fn is_stop(fact: &Fact, earlier: &[Fact]) -> bool {
+    let mut own = earlier.iter().rev().take(5000).filter(|it| it.about == fact.about).map(|it| it.says);
+    fact.says == "resource-offline"
+        && own
+            .find(|it| matches!(*it, "resource-online" | "resource-stopping" | "resource-offline"))
+            .is_some_and(|it| it != fact.says)
 }
 
 /// If all nodes crash at once, each cluster.log shows only a second start, and then a join.

@@ -114,7 +114,7 @@ fn a_blackout_is_not_dated_by_the_next_start() {
 #[test]
 fn quiet_logs_do_not_vouch_for_the_vms() {
     let [all, ..] = findings("cluster", "Move-ClusterGroup APP -Node N2");
-    assert_tells(&all, &["paused by full storage"], &["no failure"]);
+    assert_tells(&all, &["waiting for lost or full storage"], &["no failure"]);
 }
 
 #[test]
@@ -269,4 +269,53 @@ fn a_node_that_is_added_again_has_not_crashed() {
 fn the_eviction_of_another_node_does_not_hide_a_blackout() {
     let script = "Remove-ClusterNode N3 -Force; Wait-Lab 3h; Stop-LabHost N1, N2 -TurnOff; Wait-Lab 5m; Start-LabHost N1, N2";
     check("cluster -Nodes 3", script, ["So did N2."; 3]);
+}
+
+#[test]
+fn a_stopped_vm_is_an_incident_and_the_build_of_the_cluster_is_none() {
+    for stop in
+        ["Stop-ClusterGroup SQL1", "icm N1 { Stop-VM SQL1 -TurnOff -Force }", "icm N1 { Save-VM SQL1 }"]
+    {
+        for files in &findings(S2D, &format!("{stop}; Wait-Lab 45m; Start-ClusterGroup SQL1"))[..2] {
+            let titles = Vec::from_iter(incidents(files).into_iter().map(|it| it.title));
+            assert_eq!(titles, ["The known lines show only a stop. SQL1 went offline."]);
+            assert_tells(files, &["It was online again"], &[]);
+        }
+    }
+    let [moved, ..] = findings(S2D, "Move-ClusterVirtualMachineRole SQL1 -Node N3");
+    assert!(incidents(&moved).iter().all(|it| it.facts[0] > 0));
+}
+
+#[test]
+fn a_vm_that_was_down_without_failing_or_moving_is_told() {
+    for (preset, script, said) in [
+        (S2D, "Suspend-ClusterNode N3 -Drain -Wait; Stop-LabHost N2 -TurnOff", "SQL1 and WEB1 on it"),
+        (VMS, "Get-ClusterSharedVolume | Stop-ClusterResource", "The inventory puts"),
+        (VMS, "Stop-LabHost N2 -TurnOff; Wait-Lab 1m; Start-LabHost N2", "VM2 online"),
+        (VMS, "Invoke-LabFault NetworkDown Public", "Whether the VMs"),
+    ] {
+        assert_tells(&findings(preset, script)[0], &[said], &[]);
+    }
+}
+
+#[test]
+fn drives_in_maintenance_are_not_missing() {
+    let (drain, told) = ("Suspend-ClusterNode N3 -Drain -Wait", "N3 has drives in maintenance mode");
+    assert_tells(&findings(S2D, drain)[0], &[told], &["missing drives", "not healthy"]);
+    let [all, ..] = findings("s2d -Nodes 4", &format!("{drain}; Invoke-LabFault DriveLost WP0002"));
+    assert_tells(&all, &[told, "missing drives", "WP0002 of N1 is not healthy"], &[]);
+}
+
+#[test]
+fn a_node_that_notices_its_removal_late_may_have_been_paused() {
+    let line = |time, text| format!("00000000.00000000::2026/01/05-{time}.000 ERR   [System] {text}\n");
+    let removal = "[1135] Cluster node 'G2' was removed from the active failover cluster membership.";
+    let waking = "[1006] The cluster service on G2 stopped: the other nodes removed it from the cluster.";
+    for time in ["01:00:15", "01:05:00"] {
+        let logs = [
+            ("G1_cluster.log".to_owned(), line("01:00:00", removal)),
+            ("G2_cluster.log".to_owned(), line(time, waking)),
+        ];
+        assert_tells(&crate::read(&logs), &["paused or saved", "logs of its host"], &["6008"]);
+    }
 }
