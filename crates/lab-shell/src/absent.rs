@@ -46,7 +46,7 @@ const COMMANDS: &[Absent] = &[
         "Nothing leaves the lab; Out-File writes a report that you can save.",
     ),
     (
-        &["*-Process", "powershell", "powershell.exe", "notepad", "notepad.exe"],
+        &["*-Process", "powershell", "powershell.exe"],
         "The lab runs no programs or compiled code; Get-Service shows what runs on a host.",
     ),
     (

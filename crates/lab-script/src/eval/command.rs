@@ -156,6 +156,9 @@ impl Machine {
         let outer = std::mem::replace(&mut self.frame.scope, inner);
         let binding = self.bind_function(name, &code.block, arguments, has_input).await;
         let scope = std::mem::replace(&mut self.frame.scope, outer);
+        if let (Ok(_), Value::Object(invocation)) = (&binding, scope.value("MyInvocation")) {
+            invocation.borrow_mut().set("ScriptLineNumber".into(), command.name.span.line.into());
+        }
         if command.is_dotted && binding.is_ok() {
             // Scripts test this to run their main part only when they are called.
             self.set_property(&scope.value("MyInvocation"), "InvocationName", ".".into())?;

@@ -343,7 +343,9 @@ impl Machine {
     }
 
     async fn run_all_blocks(&mut self, block: &ScriptBlock, sink: &Sink) -> Result<(), Stop> {
-        let (outer, mut result) = (std::mem::replace(&mut self.frame.source, block.source.clone()), Ok(()));
+        let (outer, mut result) = (self.frame.clone(), Ok(()));
+        self.frame.source = block.source.clone();
+        self.frame.begin_call(None);
         for body in
             [Some(&block.begin).filter(|begin| !begin.is_empty()), block.process.as_ref(), Some(&block.end)]
                 .into_iter()
@@ -353,7 +355,7 @@ impl Machine {
                 result = self.run_body(body, sink).await;
             }
         }
-        self.frame.source = outer;
+        self.frame = outer;
         result
     }
 

@@ -14,7 +14,7 @@ const BLANK: &str = "The script goes on with $null in its place.";
 const OF_ANY_OBJECT: &str = "Count Length PSComputerName PSIsContainer PSShowComputerName RunspaceId";
 
 /// Variables that have a value on every Windows Server, and may have none here.
-const AUTOMATIC: &str = "ExecutionContext OutputEncoding PID PROFILE PSSessionOption";
+const AUTOMATIC: &str = "ExecutionContext OutputEncoding PROFILE PSSessionOption";
 const OF_ENVIRONMENT: &str =
     "LOGONSERVER NUMBER_OF_PROCESSORS PROCESSOR_IDENTIFIER PROCESSOR_LEVEL PROCESSOR_REVISION SESSIONNAME";
 

@@ -3,6 +3,7 @@
 mod adapter;
 mod assign;
 mod attributes;
+pub(crate) mod call_stack;
 mod class;
 mod command;
 mod confirm;
@@ -158,6 +159,9 @@ pub(crate) struct Frame {
     pub(crate) source: Rc<Source>,
     /// Inside `try` or below a `trap`, an error ends more than its statement.
     pub(crate) is_caught: bool,
+    pub(crate) call: Option<Rc<call_stack::Call>>,
+    /// The line of the running command; 0 outside one.
+    line: u32,
 }
 
 impl Frame {
@@ -206,6 +210,8 @@ impl Machine {
             routes: Rc::default(),
             source: Rc::default(),
             is_caught: false,
+            call: None,
+            line: 0,
         };
         let meter = Meter::new(shared_state.borrow().step_limit);
         let (state, transcript) = (State::empty(), Transcript::default());
@@ -267,6 +273,7 @@ impl Machine {
             None if script.params.is_empty() => None,
             None => Some(self.bind_function("The script", script, Vec::new(), false).await?),
         };
+        self.frame.begin_call(None);
         self.block(&script.begin, &Sink::Console).await?;
         self.block(script.process.as_deref().unwrap_or_default(), &Sink::Console).await?;
         for (at, statement) in script.end.iter().enumerate() {

@@ -117,6 +117,7 @@ impl Machine {
             let (mut frame, out) =
                 self.redirect(&command.redirections, first_sink(&stages, sink), files).await?;
             let out = self.connect_variables(callee.common(), &mut frame, out);
+            frame.line = command.name.span.line;
             if let Callee::Function(function) = &callee {
                 frame.scope = function.scope.clone();
                 frame.source = function.code.block.source.clone();
@@ -369,12 +370,14 @@ impl Machine {
             }
             stage.waiting.borrow_mut().push(item.clone());
         }
-        let body = match (phase, &block.process) {
-            (Phase::Begin, _) => &block.begin,
-            (Phase::Process, Some(process)) => process,
+        let (body, suffix) = match (phase, &block.process) {
+            (Phase::Begin, _) => (&block.begin, "<Begin>"),
+            (Phase::Process, Some(process)) => (process, "<Process>"),
             (Phase::Process, None) => return Ok(()),
-            (Phase::End, _) => &block.end,
+            (Phase::End, None) if block.begin.is_empty() => (&block.end, ""),
+            (Phase::End, _) => (&block.end, "<End>"),
         };
+        self.frame.begin_call(Some(suffix));
         let _place = scope.enter_file(&block.source);
         let _item = item.map(|item| scope.shadow("_", item));
         let _input = scope.shadow("input", Value::list(stage.waiting.take()));

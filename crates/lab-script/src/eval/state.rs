@@ -98,6 +98,7 @@ pub(crate) struct SessionState {
     pub(crate) transcripts: Vec<String>,
     pub(crate) jobs: Vec<Value>,
     pub(crate) last_job_id: i64,
+    processes: i64,
     /// A job has taken simulated time, and the script has not waited for it yet.
     pub(crate) has_unawaited_job: bool,
     /// The execution policies that were set, by scope.
@@ -120,6 +121,16 @@ pub(crate) struct SessionState {
     pub(super) classes: BTreeMap<Key, Rc<DeclaredClass>>,
 }
 
+impl SessionState {
+    /// Gives the outermost scope of a process its `$PID`, unless it has one. The numbers are arbitrary, as on Windows.
+    pub(crate) fn give_process_id(&mut self, scope: &Scope) {
+        if scope.local(Key::of("PID"), |_| ()).is_none() {
+            self.processes += 1;
+            scope.put(Slot { is_read_only: true, ..Slot::new("PID", (4_000 + 4 * self.processes).into()) });
+        }
+    }
+}
+
 impl State {
     /// A placeholder while a running script holds the state.
     pub(super) fn empty() -> State {
@@ -140,8 +151,10 @@ impl State {
 
     pub(crate) fn new(host: Box<dyn Host>, cmdlets: &'static [&'static Cmdlet]) -> State {
         let console = super::console::host(version_table().member("PSVersion"));
-        let state = State { host, cmdlets, console, errors: array_list(Vec::new()), ..State::empty() };
-        State { global: state.new_global(), ..state }
+        let mut state = State { host, cmdlets, console, errors: array_list(Vec::new()), ..State::empty() };
+        state.global = state.new_global();
+        state.session.give_process_id(&state.global);
+        state
     }
 
     /// A global scope with only the automatic variables.

@@ -47,6 +47,7 @@ pub(super) const UTILITY: &[&Cmdlet] = &[
     &blocks::NEW_OBJECT,
     &blocks::WHERE,
     &commands::ALIASES,
+    &crate::eval::call_stack::GET,
     &notices::SEND,
     &prompts::HOST,
     &prompts::READ,

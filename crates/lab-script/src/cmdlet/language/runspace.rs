@@ -192,6 +192,7 @@ impl Invocation<'_> {
         sink: Sink,
     ) -> Result<Results, ErrorRecord> {
         self.charge(code.text().len() / 16)?;
+        self.machine.state.session.give_process_id(scope);
         for name in using_names(code.text()) {
             scope.define(name, self.variable(name));
         }
@@ -199,6 +200,7 @@ impl Invocation<'_> {
         let (args, began) = (self.items("ArgumentList"), self.now());
         self.meter().enter(DEPTH)?;
         let (outer, outer_job, mut aside) = (self.machine.frame.clone(), self.machine.job_start, 0);
+        self.machine.frame.call = None;
         if is_job {
             self.machine.frame.detach(&sink);
             self.machine.job_start = outer_job.or(Some((self.machine.sleeps, began)));

@@ -57,6 +57,7 @@ pub(in crate::cmdlet) const PROGRAMS: &[&Cmdlet] = &[
     &command_prompt::SHUTDOWN,
     &command_prompt::WHOAMI,
     &ping::PING,
+    &process::NOTEPAD,
     &program::HOSTNAME,
     &program::NET,
     &program::SC,

@@ -1,8 +1,8 @@
-//! Start-Process, for the console's own programs and for documents.
+//! Start-Process and Notepad, for the console's own programs and for documents.
 
 use lab_script::files::is_document;
 
-use super::arguments::not_modelled;
+use super::arguments::{ARGUMENTS, not_modelled};
 use super::command_prompt::find_program;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::invocation::block_output;
@@ -41,8 +41,10 @@ pub(super) const START: Cmdlet = Cmdlet {
 
 async fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let path = run.word("FilePath");
+    let arguments = run.texts("ArgumentList").join(" ");
     let (script, target) = match find_program(&path) {
-        Some(program) => (RUN, [program, " ", &run.texts("ArgumentList").join(" ")].concat()),
+        Some("notepad.exe") if !run.flag("PassThru") => (r"PS\notepad.exe $a", arguments),
+        Some(program) => (RUN, [program, " ", &arguments].concat()),
         None if is_document(&path) && !run.flag("PassThru") => (r"PS\Invoke-Item $a", path),
         None => {
             let hint = "It starts only programs such as net and ping, and offers documents.";
@@ -60,6 +62,33 @@ async fn start(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     if run.flag("PassThru") {
         run.emit(Object::new("Process").with("ExitCode", code).with("HasExited", true));
+    }
+    Ok(())
+}
+
+pub(super) const NOTEPAD: Cmdlet = Cmdlet {
+    name: "notepad.exe",
+    aliases: &["notepad"],
+    synopsis: "Offers a file to look at or save, as Invoke-Item does.",
+    signature: &[ARGUMENTS],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "Set-Content a.txt Up; notepad a.txt",
+        output: "WARNING: The lab starts no program to open a file.",
+    }],
+    run: Run::Waits(|run| Box::pin(notepad(run))),
+};
+
+async fn notepad(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let script =
+        r"if ($a -and (PS\Test-Path -LiteralPath $a -PathType Leaf)) { PS\Invoke-Item -LiteralPath $a; 1 }";
+    let path = run.texts("Arguments").join(" ").replace('"', "");
+    if block_output(run.run_as_method(script, &[path.into()]).await.map(Value::into_items))?.is_empty() {
+        return Err(not_modelled(
+            "The lab's Notepad only offers a file that exists.",
+            "Set-Content writes one.",
+        ));
     }
     Ok(())
 }
