@@ -97,7 +97,7 @@ impl Design {
             Self::move_to_owners,
             Self::add_vms,
             Self::start_roles,
-            Self::break_what_is_broken,
+            |it, world| it.fill_volumes(world).into_iter().chain(it.break_what_is_broken(world)).collect(),
             Self::match_current_votes,
         ];
         if !self.settings.cabling.is_empty() {
@@ -397,11 +397,11 @@ impl Design {
             .chain(self.add_rules(world))
             .chain(sets)
             .chain(names)
-            .chain(self.fill_volumes(world))
             .collect()
     }
 
-    /// Fixed disks stand in for the files on each volume. They come last, so that a full volume keeps no VM from starting.
+    /// Fixed disks stand in for the files on each volume. They come once the VMs run, so that a full volume keeps none
+    /// from starting, and the files for their memory are counted.
     fn fill_volumes(&self, world: &World) -> Vec<Step> {
         let rules = host_rules(self.era);
         let ending = if rules.vhdx { "vhdx" } else { "vhd" };

@@ -287,6 +287,7 @@ coded! { VmEdit {
     6 => Attach(path, ide);
     7 => Detach(path);
     8 => Resize(path, size);
+    9 => Export(folder);
 } }
 coded! { HostEdit {
     0 => Store(stored);

@@ -196,7 +196,7 @@ const PARAMETERS: &[AbsentParameters] = &[
         &["*Access", "Caching*", "Continuously*", "Description", "Encrypt*", "Special", "Temporary"],
         "A share of the lab has only a name and a path; leave it out.",
     ),
-    ("Export-VM", &["CaptureLiveState"], "The lab exports only VMs that are off or saved; leave it out."),
+    ("Export-VM", &["CaptureLiveState"], "The lab exports only the disks of a VM; leave it out."),
     (
         "Restart-VM",
         &["For", "Type", "Timeout", "Delay"],

@@ -309,7 +309,7 @@ fn the_file_cmdlets_agree_with_hyper_v_about_what_no_vm_uses() {
         $sum -eq (Get-ClusterSharedVolume).SharedVolumeInfo.Partition.UsedSpace; [int]($sum / 1GB)
         Rename-Item $csv\left.vhdx old.vhdx; Remove-Item $csv\base.vhdx; 'text' > $csv\Hyper-V\note.txt
         Invoke-Command N2 { $csv = $using:csv; (Get-ChildItem $csv -File).Name; Get-Content $csv\Hyper-V\note.txt; Test-Path $csv\None }"#,
-        "base.vhdx|left.vhdx|True|15|old.vhdx|text|False",
+        "base.vhdx|left.vhdx|True|19|old.vhdx|text|False",
     );
 }
 

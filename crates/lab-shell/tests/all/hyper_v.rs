@@ -71,9 +71,30 @@ fn only_a_missing_iso_gets_a_warning() {
 }
 
 #[test]
-fn a_vm_has_no_files_for_its_state() {
-    // WRONG: Windows also has a .VMRS and a .vmgs file.
-    check(r#"(Get-ChildItem "$csv\OFF" -Recurse -File).Extension"#, ".vmcx");
+fn a_vm_keeps_room_for_its_memory_if_it_may_be_saved() {
+    check(r#"(Get-ChildItem "$csv\OFF" -Recurse -File).Extension"#, ".vmcx|.vmgs|.VMRS");
+    check(
+        r#"function Size { [int]((Get-ChildItem "$csv\M" -Recurse -Filter *.vmrs).Length / 1GB) }
+        $vm = New-VM M 2GB -Path $csv; Size; Start-VM M; Size; Stop-VM M -TurnOff
+        Set-VM M -AutomaticStopAction ShutDown; Start-VM M; Size; Save-VM M; Size"#,
+        "0|2|0|2",
+    );
+}
+
+#[test]
+fn a_running_vm_is_not_exported_before_2012_r2() {
+    super::wmi::check(&[(
+        r"Use-LabPreset two-node-csv -Era 2012; Export-VM WEB1 C:\B -ComputerName HV1",
+        "ERROR: The lab cannot export WEB1 while it runs.",
+    )]);
+}
+
+#[test]
+fn move_vm_migrates_a_clustered_vm_live() {
+    super::wmi::check(&[
+        ("(Move-VM WEB1 HV2 -Passthru).ComputerName; (Get-ClusterGroup WEB1).OwnerNode.Name", "HV2|HV2"),
+        ("@(Get-LabMigration).Count; (Get-VM WEB1 -ComputerName HV2).State", "1|Running"),
+    ]);
 }
 
 #[test]

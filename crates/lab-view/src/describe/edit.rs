@@ -57,6 +57,7 @@ fn of_vm(edit: &VmEdit) -> String {
         VmEdit::RenameAdapter(name, to) => format!("renamed {name} to {to}"),
         VmEdit::RemoveAdapter(name) | VmEdit::Detach(name) => format!("no longer has {name}"),
         VmEdit::Attach(path, _) => format!("got the disk {path}"),
+        VmEdit::Export(folder) => format!("was exported to {folder}"),
         VmEdit::Resize(path, size) => format!("enlarged {path} to {size}"),
     }
 }

@@ -320,6 +320,7 @@ kinds! { |d|
     2, Upkeep(Upk::Edit(Edit::Vm(_, VmEdit::Attach(..)))) => vm_edit(d, |d| Some(VmEdit::Attach(d.vhd()?, d.flag())))?;
     2, Upkeep(Upk::Edit(Edit::Vm(_, VmEdit::Resize(..)))) => vm_edit(d, |d| Some(VmEdit::Resize(d.vhd()?, d.size())))?;
     4, Upkeep(Upk::Edit(Edit::Vm(_, VmEdit::Detach(_)))) => vm_edit(d, |d| Some(VmEdit::Detach(d.vhd()?)))?;
+    1, Upkeep(Upk::Edit(Edit::Vm(_, VmEdit::Export(_)))) => vm_edit(d, |d| Some(VmEdit::Export(d.new_vhd())))?;
     1, Upkeep(Upk::Edit(Edit::File(..))) => {
         let (old, new, fixed) = (d.vhd()?, d.new_vhd(), DiskFormat { is_fixed: true, ..DiskFormat::default() });
         let edits = [

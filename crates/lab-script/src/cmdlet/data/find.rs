@@ -295,9 +295,6 @@ fn emit_if_chosen(run: &mut Invocation<'_>, found: Value, relative: &str) -> Don
     run.charge(10)?;
     let other_kind = if is_folder(&found) { "File" } else { "Directory" };
     if !run.flag(other_kind) && is_chosen(run, path::split(relative).1)? {
-        if run.is_in_file() && relative.rsplit('.').next() == Some("vmcx") {
-            run.machine.tree().warn_once("The lab leaves out the .VMRS and .vmgs files of a VM.".into());
-        }
         run.emit(if run.flag("Name") { relative.into() } else { found });
     }
     Ok(())

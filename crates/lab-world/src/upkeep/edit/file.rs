@@ -1,5 +1,7 @@
 //! The files of virtual disks: their formats and lengths, and copying, moving and deleting them (facts: space §2).
 
+use lab_cluster::settings::SettingValue;
+use lab_cluster::settings::table::AUTOMATIC_STOP_ACTION;
 use lab_units::{Bytes, HostId, LunId, Name, VmId};
 
 use super::{Drive, Owner, mount_folder};
@@ -126,7 +128,21 @@ impl World {
         let unattached =
             self.vhds.iter().filter(|vhd| is_here(vhd.home)).map(|vhd| self.unattached_file(vhd));
         let disks = drives.map(|drive| self.file_of(&drive)).chain(unattached).flat_map(|file| file.lengths);
-        disks.chain(vms.iter().map(|_| DiskFile::CONFIGURATION)).sum()
+        disks.chain(vms.iter().flat_map(|vm| self.state_files(*vm)).map(|(_, length)| length)).sum()
+    }
+
+    /// The ending and length of each file of a VM in the folder `Virtual Machines`.
+    pub fn state_files(&self, id: VmId) -> Vec<(&'static str, Bytes)> {
+        let (vm, small) = (&self.vms[id], DiskFile::CONFIGURATION);
+        if vm.config.version <= 5 {
+            return vec![("xml", small)];
+        }
+        let saves =
+            matches!(self.setting(Owner::Vm(id), "", &AUTOMATIC_STOP_ACTION), SettingValue::Text("Save"));
+        let holds_memory = vm.saved.is_some() || saves && self.vm_instance(id).is_some();
+        let mut files = vec![("vmcx", small), ("VMRS", if holds_memory { vm.assigned } else { small })];
+        files.extend((vm.config.version > 8).then_some(("vmgs", DiskFile::HEADER)));
+        files
     }
 
     /// Whether a VM writes to a file that has its full size already.
@@ -276,6 +292,30 @@ impl World {
                 self.delete_file(host, &from);
             }
             FileEdit::Delete(path) => self.delete_file(host, &path),
+        }
+    }
+
+    fn exported_path(&self, drive: &Drive, folder: &Name) -> Name {
+        format!(r"{folder}\{}\Virtual Hard Disks\{}", self.vms[drive.vm].name, drive.file.file_name()).into()
+    }
+
+    pub(super) fn admit_export(&self, vm: VmId, folder: &Name) -> Result<(), Refusal> {
+        let (host, mut length, mut copies) = (self.vm_place(vm), Bytes::ZERO, Vec::<Name>::new());
+        for drive in self.vm_drives(vm) {
+            let to = self.exported_path(&drive, folder);
+            length.0 += self.disk_file(host, &drive.file.path)?.lengths[0].0;
+            self.admit_new_file(host, &to, length)?;
+            if copies.iter().any(|other| other.is(to.as_str())) {
+                return Err(Refusal::NameTaken(to));
+            }
+            copies.push(to);
+        }
+        Ok(())
+    }
+
+    pub(super) fn export(&mut self, vm: VmId, folder: &Name, cx: &mut Cx<'_>) {
+        for drive in self.vm_drives(vm) {
+            self.copy_file(self.vm_place(vm), &drive.file.path, self.exported_path(&drive, folder), cx);
         }
     }
 

@@ -41,6 +41,8 @@ pub enum VmEdit {
     Detach(Name),
     /// Enlarges a disk file.
     Resize(Name, Bytes),
+    /// Copies its disk files to a subfolder of this folder, even while it runs.
+    Export(Name),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -155,6 +157,7 @@ impl World {
             VmEdit::Attach(path, ide) => self.admit_attach(id, path, *ide),
             VmEdit::Detach(path) if self.changeable_drive(id, path)?.is_system => self.admit_compatible(id),
             VmEdit::Detach(_) => Ok(()),
+            VmEdit::Export(folder) => self.admit_export(id, folder),
             VmEdit::Resize(path, size) if *size < self.changeable_drive(id, path)?.file.size => {
                 Err(GuestRefusal::VhdShrinks(path.clone()).into())
             }
@@ -222,6 +225,7 @@ impl World {
             VmEdit::Rename(name) => return self.rename_vm(id, name),
             VmEdit::Attach(path, ide) => return self.attach_drive(id, &path, ide),
             VmEdit::Detach(path) => return self.detach_drive(id, &path),
+            VmEdit::Export(folder) => return self.export(id, &folder, cx),
             VmEdit::Resize(path, size) => return self.resize_drive(id, &path, size, cx),
             VmEdit::AddAdapter(name, switch) => adapters.push(VmAdapter { name, switch }),
             VmEdit::Connect(name, switch) => {

@@ -83,7 +83,7 @@ pub(super) async fn move_role(run: &mut Invocation<'_>, kind: MoveKind) -> Resul
 }
 
 /// Moves the groups of a role, and waits until they have arrived.
-pub(super) async fn move_groups(
+pub(in crate::cmdlet::windows) async fn move_groups(
     run: &mut Invocation<'_>,
     name: &str,
     groups: &[GroupId],

@@ -3,7 +3,7 @@
 use lab_units::VmId;
 use lab_world::Command;
 use lab_world::upkeep::Upkeep;
-use lab_world::upkeep::edit::{Edit, FileEdit};
+use lab_world::upkeep::edit::{Edit, VmEdit};
 
 use super::edit::PASSTHRU;
 use super::vm::{VM_NAME, VM_OBJECT, on_each_vm, pass_thru_vm};
@@ -16,7 +16,7 @@ use crate::error::ErrorRecord;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Export-VM",
     aliases: &[],
-    synopsis: "Copies the virtual disks of VMs that are off or saved. The rest of an export is reported as a gap.",
+    synopsis: "Copies the virtual disks of VMs, from 2012 R2 on even while they run. The rest of an export is reported as a gap.",
     signature: &[
         VM_NAME,
         Param::new("Path", Kind::Text, "The folder that gets a subfolder for each VM.").at(1).required(),
@@ -38,19 +38,17 @@ fn export(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
     if !run.should_process(name.as_str()) {
         return Ok(());
     }
-    let folder = tidy(&format!(r"{}\{name}\Virtual Hard Disks", run.full_path(&run.word("Path"))));
+    let folder = tidy(&run.full_path(&run.word("Path")));
     let gap = |why: &str| ErrorRecord::gap("NotModelled", format!("The lab cannot export {name} {why}."));
-    if run.world().vm_instance(vm).is_some() {
-        return Err(gap("while it runs").hint("Use Stop-VM or Save-VM first."));
+    if run.world().vm_instance(vm).is_some()
+        && !lab_cluster::tool_rules(run.world().hosts[host].era).live_export
+    {
+        return Err(gap("while it runs").hint("That needs 2012 R2. Use Stop-VM or Save-VM first."));
     }
-    if run.world().home_of(host, &folder.as_str().into()).is_err() {
+    if run.world().home_of(host, &format!(r"{folder}\{name}").into()).is_err() {
         return Err(gap("to this path").hint("Choose a volume or share that its host reaches."));
     }
-    for drive in run.world().vm_drives(vm) {
-        let to = format!(r"{folder}\{}", drive.file.file_name());
-        let copy = FileEdit::Copy(drive.file.path, to.into());
-        run.submit(Command::Upkeep(Upkeep::Edit(Edit::File(host, copy))))?;
-    }
+    run.submit(Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, VmEdit::Export(folder.into())))))?;
     run.gap(
         "The lab exports only a VM's own disks, without their parents, its configuration, checkpoints or saved state.",
         "New-VM -VHDPath makes a VM from such a disk.",

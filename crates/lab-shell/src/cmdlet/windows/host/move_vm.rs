@@ -1,11 +1,13 @@
-//! `Move-VM -IncludeStorage`: to a host that shares nothing with this one (facts: migration §6).
+//! `Move-VM`: to a host that shares nothing with this one (facts: migration §6), or within a cluster (hyper-v §4).
 
-use lab_units::Name;
+use lab_cluster::MoveKind;
+use lab_units::{GroupId, HostId, Name, NodeId, VmId};
 use lab_world::Command;
 
 use super::move_vmstorage::LIMIT;
 use super::vm::{VM_NAME, VM_OBJECT, wait_on_each_vm};
 use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::windows::cluster::move_groups;
 use crate::cmdlet::windows::common::{VM_HOST, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
@@ -15,7 +17,7 @@ use crate::lab::Names;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Move-VM",
     aliases: &[],
-    synopsis: "Moves running VMs that are not in a cluster to another host with all their files, and waits until it is done.",
+    synopsis: "Moves running VMs to another host with all their files, or clustered ones to another node, and waits until it is done.",
     signature: &[
         VM_NAME,
         Param::new("DestinationHost", Names::Host.kind(), "Where to.")
@@ -25,7 +27,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "IncludeStorage",
             Kind::Switch,
-            "The files go with it; the hosts of the lab share none otherwise.",
+            "The files go with it, as they always do for a VM outside a cluster.",
         ),
         Param::new(
             "DestinationStoragePath",
@@ -51,18 +53,39 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let path = run.text("DestinationStoragePath").map_or(default, Name::from);
     wait_on_each_vm(run, "Name", async |run, vm| {
         let name = run.world().vms[vm].name.to_string();
-        if run.should_process(&name) {
+        if !run.should_process(&name) {
+            return Ok(());
+        }
+        if let Some((group, node)) = within_cluster(run, vm, host) {
+            move_groups(run, &name, &[group], Some(node), MoveKind::Live).await?;
+        } else {
             match run.submit(Command::MoveStorage { vm, to: Some(host), path: path.clone() }) {
                 Err(error) if error.id == "VmClustered" && !run.flag("IncludeStorage") => {
-                    return Err(error.lacking("In the lab Move-VM does not move a clustered VM."));
+                    return Err(
+                        error.lacking("In the lab Move-VM moves a clustered VM only live, in its cluster.")
+                    );
                 }
                 other => other?,
             }
             wait(run, LIMIT, &format!("Moving {name}"), |world| world.vms[vm].moving.is_none()).await?;
             super::move_vmstorage::check_arrival(run, vm, |world| world.vm_place(vm) == host)?;
-            super::vm::pass_thru_vm(run, vm);
         }
+        super::vm::pass_thru_vm(run, vm);
         Ok(())
     })
     .await
+}
+
+/// The role and its destination, if this is a live migration in the VM's cluster. That cluster becomes the target.
+fn within_cluster(run: &mut Invocation<'_>, vm: VmId, to: HostId) -> Option<(GroupId, NodeId)> {
+    let world = run.world();
+    let (group, cluster) = (world.vms[vm].group?, world.cluster_of(world.vm_instance(vm)?.0));
+    if cluster != world.cluster_of(to)
+        || run.flag("IncludeStorage")
+        || run.text("DestinationStoragePath").is_some()
+    {
+        return None;
+    }
+    run.set_target_cluster(cluster);
+    Some((group, run.world().node_of(to)?))
 }

@@ -58,9 +58,10 @@ impl FileList {
         let folders = super::VmFolders::of(session);
         for (id, vm) in world.vms.iter() {
             let name = guid(world.seed, GuidKind::Vm, id.0).to_ascii_uppercase();
-            let ending = if vm.config.version > 5 { "vmcx" } else { "xml" };
-            let path = format!(r"{}\Virtual Machines\{name}.{ending}", folders.path(id));
-            list.add(new(&path, vm.home, Some(DiskFile::CONFIGURATION.0), Some(id)));
+            for (ending, length) in world.state_files(id) {
+                let path = format!(r"{}\Virtual Machines\{name}.{ending}", folders.path(id));
+                list.add(new(&path, vm.home, Some(length.0), Some(id)));
+            }
         }
         for disk in world.disk_files() {
             let mut parent = disk.format.parent.clone();
