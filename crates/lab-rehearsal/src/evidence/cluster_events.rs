@@ -90,7 +90,7 @@ impl LogWriter<'_> {
 
 fn message(world: &World, note: &ClusterEvent) -> Option<String> {
     let node = |id| node_name(world, id);
-    let share = world.witness_share().map_or("", |share| share.name.as_str());
+    let share = world.witness_path().unwrap_or_else(|| "".into());
     Some(match *note {
         ClusterEvent::NodeRemoved(id) => format!("Cluster node '{}' was removed from the active failover cluster membership.", node(id)),
         ClusterEvent::QuorumLost { .. } => "The Cluster service is shutting down because quorum was lost.".into(),

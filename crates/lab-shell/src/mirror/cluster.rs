@@ -189,22 +189,16 @@ fn possible(world: &World, group: GroupId, nodes: NodeSet) -> Line {
 
 fn quorum(world: &World, witness: Option<Witness>, disk_only: bool) -> Line {
     let line = Line::new("Set-ClusterQuorum");
-    let share = || world.witness_share().map_or("?", |share| share.name.as_str());
+    let share = world.witness_path().unwrap_or_else(|| "?".into());
     match witness {
         None => line.switch("NoWitness", true),
         Some(Witness::Disk(disk)) => {
             let param = if disk_only { "DiskOnly" } else { "DiskWitness" };
             line.name(param, find::disk_name(world, disk).as_str())
         }
-        Some(Witness::FileShare) if share().starts_with(r"\\") => line.name("FileShareWitness", share()),
-        Some(Witness::FileShare) => {
-            // This share is outside the lab, so its server must not be named like a VM.
-            let path = |number| format!(r"\\FS{number}\{}", share());
-            let outside = (1..=9).map(path).find(|it| world.is_witness_share(it));
-            line.name("FileShareWitness", outside.unwrap_or_else(|| path(1)))
-        }
+        Some(Witness::FileShare) => line.name("FileShareWitness", share.as_str()),
         Some(Witness::Cloud) => {
-            line.switch("CloudWitness", true).name("AccountName", share()).name("AccessKey", "any")
+            line.switch("CloudWitness", true).name("AccountName", share.as_str()).name("AccessKey", "any")
         }
     }
 }

@@ -38,11 +38,18 @@ impl World {
 
     /// True if this path means the share that is set up.
     pub fn is_witness_share(&self, path: &str) -> bool {
-        let last = |path: &str| path.rsplit('\\').find(|it| !it.is_empty()).map(str::to_lowercase);
-        self.witness_share().is_some_and(|share| {
-            let known = share.name.as_str();
-            last(known) == last(path) && self.vm_serving(known) == self.vm_serving(path)
-        })
+        self.witness_path().is_some_and(|known| known.is(path.trim_end_matches('\\')))
+    }
+
+    /// The path of the witness's share, or the account of its blob. A share that has only a name is outside the lab, so
+    /// its server is not named like a VM.
+    pub fn witness_path(&self) -> Option<Name> {
+        let share = self.witness_share()?;
+        if share.cloud || share.name.as_str().starts_with(r"\\") {
+            return Some(share.name.as_str().trim_end_matches('\\').into());
+        }
+        let mut paths = (1..u32::MAX).map(|number| format!(r"\\FS{number}\{}", share.name));
+        paths.find(|path| self.vm_serving(path).is_none()).map(|path| path.trim_end_matches('\\').into())
     }
 
     /// True if the witness's share, or its blob, answers the nodes that reach it.

@@ -149,10 +149,8 @@ fn account_now(world: &World) -> Option<&str> {
     world.witness_share().filter(|share| share.cloud).map(|share| share.name.as_str())
 }
 
-/// The share of a preset has only a name. The console prints it on the server FS1.
 fn path_now(world: &World) -> Option<String> {
-    let name = world.witness_share().filter(|share| !share.cloud)?.name.as_str();
-    Some(if name.starts_with(r"\\") { name.to_owned() } else { format!(r"\\FS1\{name}") })
+    world.witness_path().filter(|_| account_now(world).is_none()).map(|path| path.to_string())
 }
 
 /// A share on a server that is no host and no VM of the lab, so that it fails with none of them.

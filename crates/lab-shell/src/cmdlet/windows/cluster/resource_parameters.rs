@@ -129,7 +129,7 @@ pub(super) fn resource_parameters(
     resource: &Resource,
 ) -> Vec<Parameter> {
     let key = resource.key(world);
-    let share = || world.witness_share().map(|share| share.name.as_str());
+    let share = || world.witness_path().map(|path| path.to_string());
     let mut all = match (resource.kind, &key) {
         (_, Key::Disk(lun)) => disk_parameters(world, *lun, resource),
         ("Virtual Machine" | "Virtual Machine Configuration", _) => {

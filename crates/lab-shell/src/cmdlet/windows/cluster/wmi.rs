@@ -176,8 +176,8 @@ fn cluster(world: &World, database: &Database) -> Sources {
 
 fn quorum_path(world: &World, database: &Database) -> String {
     let Some(Witness::Disk(lun)) = database.witness else {
-        let share = world.witness_share().filter(|_| database.witness == Some(Witness::FileShare));
-        return share.map(|share| share.name.to_string()).unwrap_or_default();
+        let share = world.witness_path().filter(|_| database.witness == Some(Witness::FileShare));
+        return share.map(|share| share.to_string()).unwrap_or_default();
     };
     let volume = world.node_hosts().find_map(|host| disk_and_volume(world, host, lun)?.1);
     volume.and_then(|volume| Some(format!(r"{}Cluster\", volume.get("MountPoint")?))).unwrap_or_default()

@@ -83,7 +83,7 @@ impl Facts<'_> {
             "service" => "Cluster Service".into(),
             "service_state" => self.entry.service_state().into(),
             "domain" => world.domain_name().into(),
-            "share" => world.witness_share()?.name.to_string(),
+            "share" => world.witness_path()?.to_string(),
             "network" => network_name(world, find::network(world, self.field(key)?).ok()?).to_string(),
             "interface" => [self.value("node")?, self.value("network")?].join(" - "),
             "vm_id" => {
