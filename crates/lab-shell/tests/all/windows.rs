@@ -340,3 +340,37 @@ fn looking_is_not_changing() {
         assert!(shell.first_change(line).expect("it can be read").is_some(), "{line}");
     }
 }
+
+#[test]
+fn validation_tests_a_disk_in_use_only_if_it_is_named_or_stopped() {
+    for (before, options, skipped, tests) in [
+        ("", "", "Quorum, Volume1", 1),
+        ("", "-Disk (Get-ClusterSharedVolume).Name -Force", "Quorum", 4),
+        ("$null = Get-ClusterSharedVolume | Stop-ClusterResource", "", "Quorum", 4),
+        ("$null = Set-ClusterQuorum -NoWitness", "", "Volume1", 4),
+    ] {
+        check(
+            &format!(
+                "Use-LabPreset two-node-csv\n{before}\n@((Test-Cluster -Include Storage {options}).Results).Count"
+            ),
+            &format!("WARNING: The storage tests skip disks in use: {skipped}.\n{tests}"),
+        );
+    }
+    check("Use-LabPreset two-node-csv\n$null = Test-Cluster -Ignore Storage", "");
+}
+
+#[test]
+fn a_share_witness_has_the_path_that_was_last_given() {
+    let read = r"(Get-ClusterResource *Witness | Get-ClusterParameter SharePath).Value
+        (Get-CimInstance MSCluster_Cluster -Namespace root\MSCluster -ComputerName N1).QuorumPath";
+    for (change, path) in [
+        ("", r"\\FS1\Witness"),
+        ("$null = New-LabRole FS1 -Node N1", r"\\FS2\Witness"),
+        (r"$null = Set-ClusterQuorum -FileShareWitness \\DC\Witness", r"\\DC\Witness"),
+    ] {
+        check(
+            &format!("Use-LabPreset cluster -Witness FileShare\n{change}\n{read}"),
+            &format!("{path}\n{path}"),
+        );
+    }
+}

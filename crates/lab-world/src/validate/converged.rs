@@ -5,7 +5,7 @@
 
 use lab_units::{HostId, NicId};
 
-use super::{Test, Verdict, network};
+use super::{Run, Test, Verdict, network};
 use crate::converged::Endpoint;
 use crate::state::{Finding, Outcome, Switch};
 use crate::world::World;
@@ -27,7 +27,11 @@ pub(crate) fn refine(world: &World, hosts: &[HostId], findings: &mut Vec<Finding
         Verdict { outcome: finding.outcome, lines: finding.lines } = communication(world, hosts);
     }
     if adapters().filter_map(|nic| world.team_with(nic)).any(|team| team.is_embedded()) {
-        findings.push(world.finding(&Test { category: TEAMING.0, name: TEAMING.1, run: teaming }, hosts));
+        findings.extend(world.finding(
+            &Test { category: TEAMING.0, name: TEAMING.1, run: Run::Hosts(teaming) },
+            hosts,
+            &[],
+        ));
     }
 }
 

@@ -24,7 +24,14 @@ crate::parts::part!(validate_part -> ValidatePart);
 struct Test {
     category: &'static str,
     name: &'static str,
-    run: fn(&World, &[HostId]) -> Verdict,
+    run: Run,
+}
+
+enum Run {
+    Hosts(fn(&World, &[HostId]) -> Verdict),
+    ListDisks,
+    /// Gets the shared disks that are not skipped.
+    Disks(storage::DiskTest),
 }
 
 /// How a test ended, with what it found.
@@ -46,46 +53,66 @@ impl Verdict {
 
 /// Every test, in the order of the report.
 static TESTS: &[Test] = &[
-    Test { category: "Hyper-V Configuration", name: "Validate Hyper-V Role Installed", run: system::hyper_v },
+    Test {
+        category: "Hyper-V Configuration",
+        name: "Validate Hyper-V Role Installed",
+        run: Run::Hosts(system::hyper_v),
+    },
     Test {
         category: "Hyper-V Configuration",
         name: "Validate Hyper-V Virtual Machine Network Configuration",
-        run: system::switches,
+        run: Run::Hosts(system::switches),
     },
     Test {
         category: "Hyper-V Configuration",
         name: "Validate Matching Processor Manufacturers",
-        run: system::processors,
+        run: Run::Hosts(system::processors),
     },
-    Test { category: "Network", name: "Validate Cluster Network Configuration", run: network::configuration },
-    Test { category: "Network", name: "Validate IP Configuration", run: network::addresses },
-    Test { category: "Network", name: network::COMMUNICATION, run: network::communication },
-    Test { category: "Storage", name: "List Potential Cluster Disks", run: storage::potential_disks },
-    Test { category: "Storage", name: "Validate Disk Arbitration", run: storage::arbitration },
-    Test { category: "Storage", name: "Validate File System", run: storage::file_system },
+    Test {
+        category: "Network",
+        name: "Validate Cluster Network Configuration",
+        run: Run::Hosts(network::configuration),
+    },
+    Test { category: "Network", name: "Validate IP Configuration", run: Run::Hosts(network::addresses) },
+    Test { category: "Network", name: network::COMMUNICATION, run: Run::Hosts(network::communication) },
+    Test { category: "Storage", name: "List Potential Cluster Disks", run: Run::ListDisks },
+    Test { category: "Storage", name: "Validate Disk Arbitration", run: Run::Disks(storage::arbitration) },
+    Test { category: "Storage", name: "Validate File System", run: Run::Disks(storage::file_system) },
     Test {
         category: "Storage",
         name: "Validate SCSI-3 Persistent Reservation",
-        run: storage::persistent_reservation,
+        run: Run::Disks(storage::persistent_reservation),
     },
     Test {
         category: "System Configuration",
         name: "Validate Active Directory Configuration",
-        run: system::domain,
+        run: Run::Hosts(system::domain),
     },
     Test {
         category: "System Configuration",
         name: "Validate Operating System Edition",
-        run: system::edition,
+        run: Run::Hosts(system::edition),
     },
     Test {
         category: "System Configuration",
         name: "Validate Operating System Version",
-        run: system::version,
+        run: Run::Hosts(system::version),
     },
-    Test { category: "System Configuration", name: "Validate Required Services", run: system::services },
-    Test { category: "System Configuration", name: "Validate Software Update Levels", run: system::updates },
-    Test { category: "System Configuration", name: "Validate System Drive Variable", run: system::drives },
+    Test {
+        category: "System Configuration",
+        name: "Validate Required Services",
+        run: Run::Hosts(system::services),
+    },
+    Test {
+        category: "System Configuration",
+        name: "Validate Software Update Levels",
+        run: Run::Hosts(system::updates),
+    },
+    Test {
+        category: "System Configuration",
+        name: "Validate System Drive Variable",
+        run: Run::Hosts(system::drives),
+    },
 ];
 
 /// Every test by category and name, in the order of the report.
@@ -112,16 +139,25 @@ impl World {
 
     /// What the tests find on these hosts as they are now.
     pub fn findings(&self, hosts: &[HostId]) -> Vec<Finding> {
-        let mut findings = TESTS.iter().map(|test| self.finding(test, hosts)).collect();
+        self.findings_without(hosts, &self.disks_in_use(hosts))
+    }
+
+    /// The same, but the storage tests skip only these disks. A test that skips all disks has no finding.
+    pub fn findings_without(&self, hosts: &[HostId], skipped: &[LunId]) -> Vec<Finding> {
+        let mut findings = TESTS.iter().filter_map(|test| self.finding(test, hosts, skipped)).collect();
         if let Some(hooks) = self.converged() {
             (hooks.validate)(self, hosts, &mut findings);
         }
         findings
     }
 
-    fn finding(&self, test: &Test, hosts: &[HostId]) -> Finding {
-        let Verdict { outcome, lines } = (test.run)(self, hosts);
-        Finding { category: test.category, test: test.name, outcome, lines }
+    fn finding(&self, test: &Test, hosts: &[HostId], skipped: &[LunId]) -> Option<Finding> {
+        let Verdict { outcome, lines } = match test.run {
+            Run::Hosts(run) => run(self, hosts),
+            Run::ListDisks => storage::potential_disks(self, hosts, skipped),
+            Run::Disks(run) => storage::run(run, self, hosts, skipped)?,
+        };
+        Some(Finding { category: test.category, test: test.name, outcome, lines })
     }
 
     pub(crate) fn admit_disk_test(&self, lun: LunId) -> Result<(), Refusal> {

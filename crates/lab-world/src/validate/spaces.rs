@@ -6,7 +6,7 @@ use lab_cluster::Witness;
 use lab_spaces::{Contents, Drive, DriveFault, Media, Refusal, Rules, Spaces};
 use lab_units::{BitsPerSec, HostId};
 
-use super::{Test, Verdict};
+use super::{Run, Test, Verdict};
 use crate::command::Edition;
 use crate::spaces::local::PLAIN_MODEL;
 use crate::state::{Finding, Outcome};
@@ -15,8 +15,8 @@ use crate::world::World;
 pub const CATEGORY: &str = "Storage Spaces Direct";
 
 static TESTS: &[Test] = &[
-    Test { category: CATEGORY, name: "Validate Storage Spaces Direct Support", run: support },
-    Test { category: CATEGORY, name: "Verify Node and Disk Configuration", run: drives },
+    Test { category: CATEGORY, name: "Validate Storage Spaces Direct Support", run: Run::Hosts(support) },
+    Test { category: CATEGORY, name: "Verify Node and Disk Configuration", run: Run::Hosts(drives) },
 ];
 
 /// Every test by category and name.
@@ -27,7 +27,7 @@ pub fn tests() -> impl Iterator<Item = (&'static str, &'static str)> {
 /// What the tests find on these hosts as they are now.
 pub fn findings(world: &World, hosts: &[HostId]) -> Vec<Finding> {
     let world = world.about(hosts.iter().find_map(|host| world.cluster_of(*host)));
-    TESTS.iter().map(|test| world.finding(test, hosts)).collect()
+    TESTS.iter().filter_map(|test| world.finding(test, hosts, &[])).collect()
 }
 
 #[derive(Default)]

@@ -1,6 +1,6 @@
 //! Disks that all hosts see.
 
-use lab_cluster::host_rules;
+use lab_cluster::{GroupKind, GroupState, Witness, host_rules};
 use lab_units::{HostId, LunId};
 
 use super::Verdict;
@@ -23,13 +23,41 @@ fn shared(world: &World, hosts: &[HostId]) -> Vec<LunId> {
     disks(world, hosts).into_iter().filter(|(_, all)| *all).map(|(lun, _)| lun).collect()
 }
 
+impl World {
+    /// The shared disks that the storage tests skip unless they are named (facts: validation §3).
+    pub fn disks_in_use(&self, hosts: &[HostId]) -> Vec<LunId> {
+        shared(self, hosts).into_iter().filter(|lun| is_in_use(self, *lun)).collect()
+    }
+}
+
+fn is_in_use(world: &World, lun: LunId) -> bool {
+    let Some(database) = world.cluster_of_disk(lun).and_then(|it| world.database_of(it)) else {
+        return false;
+    };
+    let mut running =
+        database.groups.values().filter(|it| !matches!(it.state, GroupState::Offline | GroupState::Failed));
+    let is_witness = database.witness == Some(Witness::Disk(lun)) && world.luns[lun].up;
+    is_witness || running.any(|it| it.kind.holds(lun) && it.kind != GroupKind::Disk(lun))
+}
+
+pub(super) type DiskTest = fn(&World, &[HostId], Vec<LunId>) -> Verdict;
+
+pub(super) fn run(test: DiskTest, world: &World, hosts: &[HostId], skipped: &[LunId]) -> Option<Verdict> {
+    let mut disks = shared(world, hosts);
+    if disks.is_empty() {
+        return Some(canceled());
+    }
+    disks.retain(|lun| !skipped.contains(lun));
+    (!disks.is_empty()).then(|| test(world, hosts, disks))
+}
+
 /// The tests that depend on a disk every node sees do not run without one (facts: validation §1).
 fn canceled() -> Verdict {
     Verdict { outcome: Outcome::Canceled, lines: vec!["There is no disk that every node sees.".to_owned()] }
 }
 
 /// From 2012 on a disk that only some nodes see can be clustered, too (facts: validation §5).
-pub(super) fn potential_disks(world: &World, hosts: &[HostId]) -> Verdict {
+pub(super) fn potential_disks(world: &World, hosts: &[HostId], skipped: &[LunId]) -> Verdict {
     let disks = disks(world, hosts);
     let partly = hosts.iter().all(|host| host_rules(world.hosts[*host].era).takes_partly_shared_disks);
     let lines: Vec<String> = disks
@@ -37,6 +65,7 @@ pub(super) fn potential_disks(world: &World, hosts: &[HostId]) -> Verdict {
         .map(|(lun, all)| {
             let name = &world.luns[*lun].name;
             match (*all, partly) {
+                (true, _) if skipped.contains(lun) => format!("{name} is in use, so it is not tested."),
                 (true, _) => format!("{name} is seen by every node."),
                 (false, true) => {
                     format!("{name} is not seen by every node: only those that see it can own it.")
@@ -53,38 +82,26 @@ pub(super) fn potential_disks(world: &World, hosts: &[HostId]) -> Verdict {
 }
 
 /// S3-19: every clustered disk needs SCSI-3 persistent reservations.
-pub(super) fn persistent_reservation(world: &World, hosts: &[HostId]) -> Verdict {
-    let disks = shared(world, hosts);
-    if disks.is_empty() {
-        return canceled();
-    }
+pub(super) fn persistent_reservation(world: &World, _: &[HostId], disks: Vec<LunId>) -> Verdict {
     let wrong = disks
         .into_iter()
         .filter(|lun| !world.luns[*lun].unit.abilities().reservations)
         .map(|lun| format!("The disk {} does not support persistent reservations.", world.luns[lun].name))
         .collect();
-    Verdict::unless(wrong, Outcome::Failed, "Every shared disk supports persistent reservations.")
+    Verdict::unless(wrong, Outcome::Failed, "Every tested disk supports persistent reservations.")
 }
 
-pub(super) fn arbitration(world: &World, hosts: &[HostId]) -> Verdict {
-    let disks = shared(world, hosts);
-    if disks.is_empty() {
-        return canceled();
-    }
+pub(super) fn arbitration(world: &World, hosts: &[HostId], disks: Vec<LunId>) -> Verdict {
     let wrong = disks
         .into_iter()
         .flat_map(|lun| hosts.iter().map(move |host| (lun, *host)))
         .filter(|(lun, host)| !world.reaches_lun(*host, *lun))
         .map(|(lun, host)| format!("{} does not answer {}.", world.luns[lun].name, world.host_name(host)))
         .collect();
-    Verdict::unless(wrong, Outcome::Failed, "Every node can take every shared disk.")
+    Verdict::unless(wrong, Outcome::Failed, "Every node can take every tested disk.")
 }
 
-pub(super) fn file_system(world: &World, hosts: &[HostId]) -> Verdict {
-    let disks = shared(world, hosts);
-    if disks.is_empty() {
-        return canceled();
-    }
+pub(super) fn file_system(world: &World, _: &[HostId], disks: Vec<LunId>) -> Verdict {
     let wrong = disks
         .into_iter()
         .map(|lun| &world.luns[lun])
@@ -97,6 +114,6 @@ pub(super) fn file_system(world: &World, hosts: &[HostId]) -> Verdict {
     Verdict::unless(
         wrong,
         Outcome::Warning,
-        "Every shared disk is formatted with a file system for clusters.",
+        "Every tested disk is formatted with a file system for clusters.",
     )
 }

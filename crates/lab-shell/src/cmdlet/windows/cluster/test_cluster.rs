@@ -123,16 +123,14 @@ fn wanted_findings(run: &Invocation<'_>, report: &ValidationReport) -> Vec<Findi
     if is_chosen {
         all.extend(inventory::findings(world, &report.hosts));
     }
-    all.retain(|finding| is_wanted(run, finding));
+    all.retain(|finding| is_wanted(run, finding.category, finding.test));
     all
 }
 
 /// Whether `-Include` and `-Ignore` want a test, by its name or category.
-fn is_wanted(run: &Invocation<'_>, finding: &Finding) -> bool {
+fn is_wanted(run: &Invocation<'_>, category: &str, test: &str) -> bool {
     let among = |names: &[String]| {
-        names
-            .iter()
-            .any(|name| [finding.test, finding.category].iter().any(|own| own.eq_ignore_ascii_case(name)))
+        names.iter().any(|name| [test, category].iter().any(|own| own.eq_ignore_ascii_case(name)))
     };
     let include = run.texts("Include");
     (include.is_empty() || among(&include)) && !among(&run.texts("Ignore"))
@@ -203,13 +201,17 @@ fn report_text(written: &str, hosts: &[String], findings: &[Finding]) -> String 
 }
 
 fn validate(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<ValidationReport, ErrorRecord> {
+    let skipped = run.world().disks_in_use(&hosts);
     run.submit(Command::Validate(hosts))?;
-    if run.texts("Include").iter().any(|name| name.eq_ignore_ascii_case("Storage"))
-        && run.world().volumes().any(|(_, csv)| !run.world().is_virtual_disk(csv.lun))
-    {
-        run.warn("Disks in use stay online during these tests. -Disk with -Force takes them offline.");
-    }
+    warn_of_skipped(run, &skipped);
     Ok(run.world().validation.clone().expect("the wizard has just written its report"))
+}
+
+fn warn_of_skipped(run: &mut Invocation<'_>, skipped: &[LunId]) {
+    let names: Vec<_> = skipped.iter().map(|lun| run.world().luns[*lun].name.as_str()).collect();
+    if !names.is_empty() && validate::tests().any(|(of, test)| of == "Storage" && is_wanted(run, of, test)) {
+        run.warn(format!("The storage tests skip disks in use: {}.", names.join(", ")));
+    }
 }
 
 /// The tests take the named disks away from their users (facts: validation §3).
@@ -227,8 +229,11 @@ async fn test_disks(run: &mut Invocation<'_>, hosts: Vec<HostId>) -> Result<Vali
         );
         return Err(error.hint("Test a spare LUN, or add -Force.").rule("facts: validation §3"));
     }
-    let findings = run.world().findings(&hosts);
+    let mut skipped = run.world().disks_in_use(&hosts);
+    skipped.retain(|lun| !luns.contains(lun));
+    let findings = run.world().findings_without(&hosts, &skipped);
     luns.iter().try_for_each(|lun| run.submit(Command::Upkeep(Upkeep::TestDisk(*lun))))?;
+    warn_of_skipped(run, &skipped);
     run.wait_until(lab_world::timing::DISK_TEST, |_| false).await?;
     Ok(ValidationReport { time: run.session().now(), hosts, findings })
 }
