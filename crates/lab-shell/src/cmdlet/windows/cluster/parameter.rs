@@ -187,7 +187,7 @@ fn check_modelled(name: &str, known: &[Parameter]) -> Result<(), ErrorRecord> {
     let why = crate::absent::cluster::private_parameter(name)
         .filter(|_| !known.iter().any(|it| same_name(it.name, name)));
     why.map_or(Ok(()), |why| {
-        Err(not_modelled(format!("Windows has the parameter {name}, but the lab does not model it."), why))
+        Err(not_modelled(format!("The lab does not model a parameter named {name}."), why))
     })
 }
 
