@@ -415,3 +415,37 @@ fn a_subnet_with_a_leading_zero_is_a_cluster_network() {
         "True",
     );
 }
+
+#[test]
+fn some_stored_features_wait_for_a_restart() {
+    for name in ["BitLocker", "Storage-Replica"] {
+        let state = format!(
+            r"(Get-WindowsFeature {name}).InstallState
+            Test-Path 'HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\RebootPending'"
+        );
+        let install = format!("Install-WindowsFeature {name} -WarningAction Ignore");
+        check(&format!("({install}).ExitCode; {state}"), "SuccessRestartRequired|InstallPending|True");
+        check(&format!("({install} -Restart).ExitCode; {state}"), "Success|Installed|False");
+    }
+}
+
+#[test]
+fn a_host_tells_its_installation_type() {
+    check("(Get-ComputerInfo WindowsInstallationType).WindowsInstallationType", "Server");
+}
+
+#[test]
+fn a_partition_gets_one_letter_and_no_folder() {
+    let (_, said) = play(&format!(
+        r"{LAB}
+        $n = (Get-Disk -SerialNumber Data).Number; Set-Disk $n -IsOffline $false; Initialize-Disk $n
+        $p = New-Partition $n -UseMaximumSize
+        $p | Add-PartitionAccessPath -AccessPath C:\Data
+        $p | Add-PartitionAccessPath -AssignDriveLetter
+        Add-PartitionAccessPath $n 2 S:"
+    ));
+    assert!(
+        said.contains("mounts no partition in a folder") && said.contains("already has the letter"),
+        "{said}"
+    );
+}

@@ -78,6 +78,7 @@ impl World {
         machine.power = Power::On;
         machine.features.append(&mut machine.pending);
         let joins = machine.membership.is_some();
+        self.finish_stored_features(host);
         cx.emit_as_cause(Event::HostStarted(host));
         self.restore_sessions(host, cx);
         self.on_paths_of_hosts_changed(&[host], cx);

@@ -144,7 +144,10 @@ pub(super) const COMMANDS: &[Absent] = &[
         "Arrays of the lab have no management provider; use Get-LabArray, New-LabLun and Grant-LabLun.",
     ),
     (&["*-FileShare*"], "A share of the lab is a LUN of a file server; New-LabArray -Kind SMB creates one."),
-    (&["*-PartitionAccessPath"], "The lab has no mount points; Set-Partition -NewDriveLetter sets a letter."),
+    (
+        &["Remove-PartitionAccessPath"],
+        "The lab removes no drive letter; Set-Partition -NewDriveLetter changes one.",
+    ),
     (
         &[
             "Optimize-Volume",

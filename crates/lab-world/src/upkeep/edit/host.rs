@@ -71,7 +71,37 @@ pub enum HostEdit {
     AddressInSubnet(NicId, Name, u32),
 }
 
+/// The stored features that need a restart (facts: powershell §4).
+const NEED_RESTART: [&str; 2] = ["BitLocker", "Storage-Replica"];
+
+/// The part of a host's store that lists them until then.
+const PENDING: &str = "Features that wait for a restart";
+
 impl World {
+    /// True if a feature or an update waits for a restart of the host.
+    pub fn needs_restart(&self, host: HostId) -> bool {
+        !self.hosts[host].pending.is_empty()
+            || NEED_RESTART.iter().any(|it| self.is_install_pending(host, it))
+    }
+
+    /// The same for one of the features that are only stored.
+    pub fn is_install_pending(&self, host: HostId, feature: &str) -> bool {
+        self.stored(Owner::Host(host), PENDING, feature).is_some()
+    }
+
+    pub(crate) fn finish_stored_features(&mut self, host: HostId) {
+        self.move_stored(Owner::Host(host), PENDING, None);
+    }
+
+    fn store_on_host(&mut self, host: HostId, stored: Stored) {
+        let place = Place::Machine(Owner::Host(host));
+        if stored.key.is("Feature") && NEED_RESTART.iter().any(|it| stored.part.is(it)) {
+            let mark = Stored { part: PENDING.into(), key: stored.part.clone(), value: stored.value.clone() };
+            self.store(place.clone(), mark);
+        }
+        self.store(place, stored);
+    }
+
     pub(super) fn admit_host_edit(&self, id: HostId, edit: &HostEdit) -> Result<(), Refusal> {
         let host = self.admit_running(id)?;
         match edit {
@@ -147,7 +177,7 @@ impl World {
 
     pub(super) fn edit_host(&mut self, id: HostId, edit: HostEdit, cx: &mut Cx<'_>) {
         match edit {
-            HostEdit::Store(stored) => self.store(Place::Machine(Owner::Host(id)), stored),
+            HostEdit::Store(stored) => self.store_on_host(id, stored),
             HostEdit::RenameSwitch(..) | HostEdit::RemoveSwitch(_) if self.is_converged() => {
                 (hooks().edit)(self, Edit::Host(id, edit), cx)
             }

@@ -51,9 +51,9 @@ pub(super) fn install_state(world: &World, host: HostId, name: &str) -> &'static
     };
     let is_stored =
         WITHOUT_MODEL.iter().any(|(it, _)| brings(it, name) && has_stored_feature(world, host, it));
-    if is_stored || machine.features.iter().any(is_behind) {
+    if is_stored && !world.is_install_pending(host, name) || machine.features.iter().any(is_behind) {
         "Installed"
-    } else if machine.pending.iter().any(is_behind) {
+    } else if is_stored || machine.pending.iter().any(is_behind) {
         "InstallPending"
     } else {
         "Available"
@@ -149,7 +149,7 @@ fn enable_optional(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             None => edit_host(run, host, HostEdit::Store(setting(name, "Feature", "Installed")))?,
         }
     }
-    let is_pending = !run.world().hosts[host].pending.is_empty();
+    let is_pending = run.world().needs_restart(host);
     if is_pending && !run.flag("NoRestart") {
         run.warn("You must restart this server to finish the installation process.");
     }

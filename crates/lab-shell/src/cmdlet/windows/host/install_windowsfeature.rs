@@ -154,7 +154,7 @@ async fn install_with(
     if !run.should_process(&name) {
         return Ok(());
     }
-    let was_pending = !run.world().hosts[host].pending.is_empty();
+    let was_pending = run.world().needs_restart(host);
     let (mut added, stored) = (Vec::new(), missing_with(run, host, features, others));
     for &feature in features {
         match run.session().submit(Command::InstallFeature { host, feature }) {
@@ -171,11 +171,10 @@ async fn install_with(
         }
     }
     added.extend(stored);
-    let waits = |world: &World| !world.hosts[host].pending.is_empty();
-    if waits(run.world()) && run.flag("Restart") {
+    if run.world().needs_restart(host) && run.flag("Restart") {
         restart(run, host).await?;
     }
-    let restart_needed = waits(run.world());
+    let restart_needed = run.world().needs_restart(host);
     let exit = match (added.is_empty(), restart_needed) {
         (_, true) => "SuccessRestartRequired",
         (false, false) => "Success",

@@ -330,6 +330,7 @@ pub(in crate::cmdlet) const STORAGE: &[&Cmdlet] = &[
     &new_partition::CMDLET,
     &set_disk::CMDLET,
     &set_partition::CMDLET,
+    &set_partition::ADD_PATH,
     &update_hoststoragecache::CMDLET,
     &volume::CLEAR_DISK,
     &get_volume::CMDLET,

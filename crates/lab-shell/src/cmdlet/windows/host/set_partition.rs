@@ -2,12 +2,12 @@ use lab_units::HostId;
 use lab_world::upkeep::Upkeep;
 
 use super::format_volume::selected_disk;
-use super::volume::{has_reserved, took_data_for_reserved};
+use super::volume::{has_reserved, partition_object, took_data_for_reserved};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{CIM, host_name, on_each_host, submit_upkeep};
 use crate::cmdlet::windows::host::new_partition::drive_letter;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
-use crate::error::ErrorRecord;
+use crate::error::{Category, ErrorRecord};
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-Partition",
@@ -38,8 +38,51 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     run: Run::Now(|run| on_each_host(run, "CimSession", set)),
 };
 
+pub(super) const ADD_PATH: Cmdlet = Cmdlet {
+    name: "Add-PartitionAccessPath",
+    synopsis: "Gives a drive letter to a partition that has none.",
+    signature: &[
+        CMDLET.signature[0],
+        CMDLET.signature[1],
+        CMDLET.signature[2],
+        Param::new("AccessPath", Kind::Text, "The letter; a folder is reported as a gap.").at(2),
+        Param::new("AssignDriveLetter", Kind::Switch, "Takes the next free letter.")
+            .not_with(&["AccessPath"]),
+        Param::new("PassThru", Kind::Switch, "Yields the partition."),
+        CIM,
+    ],
+    examples: &[Example {
+        script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nGrant-LabLun Data -To N1\nEnter-PSSession N1\nUpdate-HostStorageCache\n$number = (Get-Disk -SerialNumber Data).Number\nSet-Disk $number -IsOffline $false\nInitialize-Disk $number\n(New-Partition $number -UseMaximumSize | Add-PartitionAccessPath -AccessPath S: -PassThru).DriveLetter",
+        output: "S",
+    }],
+    run: Run::Now(|run| on_each_host(run, "CimSession", add_path)),
+    ..CMDLET
+};
+
 fn set(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
-    let (disk, letter) = (selected_disk(run, host)?, drive_letter(&run.word("NewDriveLetter"))?);
+    set_letter(run, host, selected_disk(run, host)?, drive_letter(&run.word("NewDriveLetter"))?)
+}
+
+fn add_path(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
+    let (disk, path, world) = (selected_disk(run, host)?, run.word("AccessPath"), run.world());
+    if path.trim_end_matches('\\').contains('\\') {
+        return Err(ErrorRecord::gap("NotModelled", "The lab mounts no partition in a folder.")
+            .hint("Give a drive letter, such as F:."));
+    }
+    if let Some(letter) = world.hosts[host].disks.get(&disk).and_then(|it| world.luns[it.lun].letter()) {
+        let message = format!("The partition already has the letter {letter}.");
+        return Err(ErrorRecord::refusal(Category::InvalidOperation, "SecondDriveLetter", message)
+            .hint("Set-Partition -NewDriveLetter changes it."));
+    }
+    let free = ('D'..='Z').find(|it| run.flag("AssignDriveLetter") && !world.letters(host).contains(it));
+    set_letter(run, host, disk, free.map_or_else(|| drive_letter(&path), Ok)?)?;
+    if let Some(partition) = partition_object(run.world(), host, disk).filter(|_| run.flag("PassThru")) {
+        run.emit(partition);
+    }
+    Ok(())
+}
+
+fn set_letter(run: &mut Invocation<'_>, host: HostId, disk: u32, letter: char) -> Result<(), ErrorRecord> {
     let lun = run.world().hosts[host].disks.get(&disk).map(|it| &run.world().luns[it.lun]);
     if run.int("PartitionNumber") == Some(1) && lun.is_some_and(has_reserved) {
         took_data_for_reserved(run);

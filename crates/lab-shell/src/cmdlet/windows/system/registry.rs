@@ -3,7 +3,7 @@
 
 use lab_units::HostId;
 use lab_world::World;
-use lab_world::command::Feature;
+use lab_world::command::{Edition, Feature};
 
 use super::arguments::not_modelled;
 use crate::cmdlet::windows::cluster::nt_version;
@@ -63,7 +63,7 @@ pub(crate) fn registry_key(
         r"control\computername\computername" | r"control\computername\activecomputername" => {
             Some(key.with("ComputerName", machine.name.as_str()))
         }
-        r"component based servicing\rebootpending" => (!machine.pending.is_empty()).then_some(key),
+        r"component based servicing\rebootpending" => world.needs_restart(host).then_some(key),
         r"windowsupdate\auto update\rebootrequired" => {
             machine.pending.contains(&Feature::Hotfixes).then_some(key)
         }
@@ -109,9 +109,15 @@ fn version(world: &World, host: HostId, key: Object) -> Object {
         .with("CurrentVersion", if has_numbers { "6.3".to_owned() } else { format!("{major}.{minor}") })
         .with_if(has_numbers, "CurrentMajorVersionNumber", major)
         .with_if(has_numbers, "CurrentMinorVersionNumber", minor)
+        .with("InstallationType", installation_type(world, host))
         .with("CurrentBuild", build.to_string())
         .with("CurrentBuildNumber", build.to_string())
         .with_if(!release.is_empty(), "ReleaseId", release)
         .with_if(!shown.is_empty(), "DisplayVersion", shown)
         .with("SystemRoot", format!(r"{}:\Windows", machine.system_drive))
+}
+
+/// Facts: powershell §4.
+pub(super) fn installation_type(world: &World, host: HostId) -> &'static str {
+    if world.hosts[host].edition == Edition::HyperVServer { "Server Core" } else { "Server" }
 }

@@ -18,6 +18,7 @@ use crate::cmdlet::windows::host::wmi_adapters;
 use crate::cmdlet::windows::host::wmi_storage::{disk_drives, drives, mounted_volumes, partitions};
 use crate::cmdlet::windows::system::counter::available_bytes;
 use crate::cmdlet::windows::system::program::entered_host;
+use crate::cmdlet::windows::system::registry::installation_type;
 use crate::cmdlet::windows::system::service::installed_services;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
@@ -193,6 +194,7 @@ async fn computer_info(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
     }
     let product = info.get("OsName").map(|it| it.to_string().replace("Microsoft ", ""));
+    let info = info.with("WindowsInstallationType", installation_type(run.world(), host));
     let info = Value::from(info.with("WindowsProductName", product));
     crate::types::describe(&info, None);
     let args = [info, run.value("Property").cloned().unwrap_or_else(|| "*".into())];
