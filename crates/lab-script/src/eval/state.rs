@@ -252,7 +252,8 @@ impl State {
                 .exception("System.Management.Automation.CommandNotFoundException")
         };
         if let Some(why) = self.host.lacks_command(name) {
-            return error(format!("Windows has {name}, but the lab does not.")).hint(why).into_gap();
+            // The host matches patterns, so Windows may lack this name too.
+            return error(format!("The lab has no command named '{name}'.")).hint(why).into_gap();
         }
         let error = error(format!("The term '{name}' is not recognized as the name of a cmdlet or alias."));
         let error = error.lacking(format!("The lab has no command named '{name}'."));
