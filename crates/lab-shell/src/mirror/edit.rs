@@ -67,7 +67,7 @@ fn of_vm(world: &World, id: VmId, edit: &VmEdit) -> Line {
             .name("Path", path.as_str())
             .raw("ControllerType", if *ide { "IDE" } else { "SCSI" }),
         VmEdit::Detach(path) => line("Remove-VMHardDiskDrive").name("Path", path.as_str()),
-        VmEdit::Export(folder) => line("Export-VM").name("Path", &format!("{folder}\\")),
+        VmEdit::Export(folder) => line("Export-VM").name("Path", format!("{folder}\\")),
         VmEdit::Resize(path, bytes) => Line::new("Resize-VHD")
             .arg(path.as_str())
             .raw("SizeBytes", size(*bytes))
