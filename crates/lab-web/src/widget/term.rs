@@ -1,9 +1,16 @@
 //! A term whose definition appears on hover, focus or tap, and closes on Escape. It is a popover, so no panel
 //! clips it. The style sheet positions it.
 
+use std::cell::Cell;
+
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
+
+thread_local! {
+    /// `mouseover` also comes when new text appears under a resting pointer, so only the next move opens a definition.
+    static HAS_ENTERED: Cell<bool> = const { Cell::new(false) };
+}
 
 /// Draws `shown` with its definition. `place` must be unique on the page.
 pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
@@ -13,9 +20,13 @@ pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
         let _ = sentence(event).map(|(_, definition)| definition.show_popover());
     };
     let onfocusin = Callback::from(move |event: FocusEvent| show(&event));
-    // `mouseover` also comes when new text appears under a resting pointer.
-    let onmousemove = Callback::from(move |event: MouseEvent| show(&event));
-    let onclick = onmousemove.clone();
+    let onclick = Callback::from(move |event: MouseEvent| show(&event));
+    let onmouseover = Callback::from(|_: MouseEvent| HAS_ENTERED.set(true));
+    let onmousemove = Callback::from(move |event: MouseEvent| {
+        if HAS_ENTERED.take() {
+            show(&event);
+        }
+    });
     let onfocusout = Callback::from(|event: FocusEvent| hide(&event));
     let onmouseout = Callback::from(|event: MouseEvent| {
         let Some((whole, _)) = sentence(&event) else { return };
@@ -30,7 +41,7 @@ pub(crate) fn term(place: &str, shown: &str, definition: &'static str) -> Html {
         }
     });
     html! {
-        <span class="term" {onkeydown} {onfocusin} {onfocusout} {onmousemove} {onmouseout} {onclick}>
+        <span class="term" {onkeydown} {onfocusin} {onfocusout} {onmouseover} {onmousemove} {onmouseout} {onclick}>
             <button type="button" class="term-word" aria-describedby={id.clone()}>{ shown }</button>
             <span {id} class="term-says" role="tooltip" popover="auto">{ definition }</span>
         </span>
