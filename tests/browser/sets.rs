@@ -244,7 +244,7 @@ fn without_storage_a_packed_set_keeps_its_cost_and_the_attempts_of_this_visit() 
 
         // This list is that of variant 1.
         tab.find("link", "All lessons").click();
-        tab.find("link", "Continue lesson 1").click();
+        tab.find("link", "Continue variant 2").click();
         assert_eq!(Saved::read(&tab.address()).map(|it| it.variant).ok(), Some(2));
         finish_lesson(tab);
         tab.find("link", "All lessons").click();

@@ -1,7 +1,6 @@
 //! The trainer's set of lessons that the learner is in. Opening its link enters it, and opening the course leaves it.
 //!
 //! Its lessons keep their own addresses, so an attempt is still in the set when it is continued from the front page.
-//! Any attempt at them is handed in with the set, so its cost of solutions holds even after the learner has left.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -11,12 +10,14 @@ use lab_lessons::{Lesson, LessonSet, SolutionCost};
 use super::route::{self, Route};
 use crate::platform::{browser, dom, storage, switches};
 
-/// In the site's storage, the link that was opened last. In a tab's, that tab's link, or nothing once it has left.
+/// In the site's storage, the link that was opened last. In a tab's, that tab's link.
 const ENTERED: &str = "set";
+/// In a tab's storage while it has left its set.
+const LEFT: &str = "left-set";
 
 thread_local! {
     static LAST: RefCell<Option<Rc<Entered>>> = RefCell::new(stored());
-    static HAS_LEFT: Cell<bool> = Cell::new(storage::load_in_tab(ENTERED).is_some_and(|link| link.is_empty()));
+    static HAS_LEFT: Cell<bool> = Cell::new(storage::load_in_tab(LEFT).is_some());
 }
 
 struct Entered {
@@ -47,19 +48,15 @@ impl Place {
 
 /// `None` outside a set. A trainer's own lesson has no other home, so it stays in its set.
 pub(crate) fn place_of(lesson: &Lesson) -> Option<Place> {
-    place_in_last(lesson)
-        .filter(|it| !HAS_LEFT.get() || it.entered.set.members()[it.number - 1].name.is_none())
-}
-
-fn place_in_last(lesson: &Lesson) -> Option<Place> {
     let entered = LAST.with_borrow(Clone::clone)?;
-    Some(Place { number: entered.set.position(lesson)? + 1, entered })
+    let at = entered.set.position(lesson)?;
+    (!HAS_LEFT.get() || entered.set.members()[at].name.is_none()).then_some(Place { number: at + 1, entered })
 }
 
 /// What the solution costs in this lesson: as the address says, or else its set, or else its file.
 pub(crate) fn solution_cost(lesson: &Lesson) -> SolutionCost {
     let switched = SolutionCost::NAMES.into_iter().find(|(name, _)| switches::is_set("solution-cost", name));
-    let of_set = || place_in_last(lesson)?.entered.set.solution_cost;
+    let of_set = || place_of(lesson)?.entered.set.solution_cost;
     switched.map(|(_, cost)| cost).or_else(of_set).unwrap_or(lesson.solution_cost)
 }
 
@@ -69,12 +66,13 @@ pub(crate) fn follow_address() -> Result<Option<Rc<LessonSet>>, String> {
     let Route::Set(link) = route::current() else {
         if LAST.with_borrow(Option::is_some) {
             HAS_LEFT.set(true);
-            let _ = storage::save_in_tab(ENTERED, "");
+            let _ = storage::save_in_tab(LEFT, "");
         }
         return Ok(None);
     };
     let set = Rc::new(LessonSet::read(&link)?);
     let _ = (storage::save_in_tab(ENTERED, &link), storage::save(ENTERED, &link));
+    storage::remove_in_tab(LEFT);
     HAS_LEFT.set(false);
     LAST.set(Some(Rc::new(Entered { link, set: set.clone() })));
     Ok(Some(set))
@@ -83,7 +81,7 @@ pub(crate) fn follow_address() -> Result<Option<Rc<LessonSet>>, String> {
 /// A frame belongs to a course page, which has not asked for what the learner opened elsewhere.
 fn stored() -> Option<Rc<Entered>> {
     let of_site = || storage::load(ENTERED).or_else(packed_link).filter(|_| !browser::is_framed());
-    let link = storage::load_in_tab(ENTERED).filter(|link| !link.is_empty()).or_else(of_site)?;
+    let link = storage::load_in_tab(ENTERED).or_else(of_site)?;
     Some(Rc::new(Entered { set: LessonSet::read(&link).ok()?.into(), link }))
 }
 

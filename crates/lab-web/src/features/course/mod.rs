@@ -30,14 +30,8 @@ pub(crate) fn whole() -> Html {
 pub(crate) fn of_set(set: &LessonSet) -> Html {
     let lessons = set.members().iter().map(|it| (it.lesson.clone(), set.address(it), it.name));
     let mut stops = stop::stops(lessons.collect());
-    for stop in stops.iter_mut().filter(|stop| !stop.is_done()) {
-        // The learner may have come back by the link of another variant.
-        if let Some(begun) =
-            stop.attempts.first().filter(|it| it.saved.variant != set.variant_of(&stop.lesson))
-        {
-            stop.address = format!("#{}", begun.link);
-        }
-    }
+    let other_variants: Html =
+        stops.iter_mut().filter_map(|stop| set_other_variant_aside(stop, set)).collect();
     let mut outdated = attempts::all();
     outdated.retain(|it| it.name.is_none() && set.members().iter().any(|own| own.has_other_text(&it.lesson)));
     let changed = stops.iter().filter(|stop| outdated.iter().any(|it| it.lesson.title == stop.lesson.title));
@@ -49,7 +43,23 @@ pub(crate) fn of_set(set: &LessonSet) -> Html {
         html! { <p class="quiet">{ words }</p> }
     };
     let hand_in = hand_in("Hand in all lessons", &set.title, &stops, &outdated);
-    path(&stops, html! { <>{ for changed.map(notice) }{ hand_in }</> }, false)
+    path(&stops, html! { <>{ other_variants }{ for changed.map(notice) }{ hand_in }</> }, false)
+}
+
+/// A learner may come back by the link of another variant, which does not continue the begun attempt. Returns a way to it.
+fn set_other_variant_aside(stop: &mut Stop, set: &LessonSet) -> Option<Html> {
+    let variant = set.variant_of(&stop.lesson);
+    // An address without a variant continues any.
+    let is_opened = |it: &&StoredAttempt| it.saved.variant == variant || it.name.is_some() && variant == 1;
+    let begun = stop.attempts.first().filter(|it| !stop.is_done() && !is_opened(it))?;
+    stop.progress =
+        stop.attempts.iter().find(is_opened).map_or(Progress::New, |it| Progress::Begun(it.standing));
+    Some(html! {
+        <p class="quiet">
+            { format!("This list opens variant {variant} of “{}”, but you have begun another. ", stop.lesson.title) }
+            <a href={format!("#{}", begun.link)}>{ format!("Continue variant {}", begun.saved.variant) }</a>
+        </p>
+    })
 }
 
 fn path(stops: &[Stop], hand_in: Html, is_course: bool) -> Html {
