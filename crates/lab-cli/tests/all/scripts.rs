@@ -117,6 +117,6 @@ fn the_bare_program_prints_its_help_and_each_shell_gets_completions() {
 #[test]
 fn a_warning_of_the_script_is_shown_even_if_it_reads_like_a_gap() {
     let (_, said, _) =
-        Folder::new("own-warning").answer(&["-c", "$PID; Write-Warning 'Gap in the lab: mine'"], "");
+        Folder::new("own-warning").answer(&["-c", "$PROFILE; Write-Warning 'Gap in the lab: mine'"], "");
     assert!(said.starts_with("WARNING: Gap in the lab: mine\nThis run met 1 gap"), "{said}");
 }

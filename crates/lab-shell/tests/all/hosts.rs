@@ -220,7 +220,7 @@ fn what_cannot_be_done_is_refused() {
         (r"New-VM A -NewVHDPath C:\a.vhdx -NewVHDSizeBytes 1GB; New-VHD C:\a.vhdx 1GB", "NameTaken"),
         ("Checkpoint-VM APP; Get-VMHardDiskDrive APP | Resize-VHD -SizeBytes 1TB", "HasCheckpoints"),
         ("Get-VMHots", "Did you mean Get-VMHost?"),
-        ("enable-vmreplication", "Windows has"),
+        ("enable-vmreplication", "no Hyper-V Replica"),
         ("Get-VMFirmware OFF", "WrongGeneration"),
         ("New-VM G -Generation 2 -BootDevice Floppy", "WrongGeneration"),
         ("Set-VMBios OFF -StartupOrder CD, IDE", "StartupOrderUnfit"),
