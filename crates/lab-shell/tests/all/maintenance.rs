@@ -48,6 +48,13 @@ fn what_goes_wrong_during_maintenance_is_named() {
             "Stop-LabHost N3 -TurnOff; Wait-Lab 10m; Invoke-CauRun -Force -AsJob; Wait-Lab 1h; Get-CauRun",
             "The volume Volume1 is not healthy",
         ),
+        ("Invoke-CauRun -Force -StopAfter 00:03:00 -EA 0; Invoke-CauRun -Force; Get-CauReport", "the earlier ones too"),
+        (
+            r"New-Volume -FriendlyName Data -Size 50GB; New-VHD C:\ClusterStorage\Data\d.vhds -SizeBytes 1GB -ComputerName N1
+            Add-VMHardDiskDrive SQL1 -ComputerName N1 -Path C:\ClusterStorage\Data\d.vhds -SupportPersistentReservations
+            Set-LabVMDiskLoad SQL1 1Mbps",
+            r"goes to the volume with C:\ClusterStorage\Volume1",
+        ),
         ("Invoke-CauRun -Force -RebootTimeoutMinutes 1", "N2 has not come back from its restart"),
         ("Invoke-CauRun -Force -StopAfter 00:10:00", "The time that -StopAfter allows is over."),
         (

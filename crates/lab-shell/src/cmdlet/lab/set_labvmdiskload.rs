@@ -1,6 +1,6 @@
 //! `Set-LabVMDiskLoad`: what a guest reads and writes.
 
-use lab_units::BitsPerSec;
+use lab_units::{BitsPerSec, VmId};
 use lab_world::Command;
 
 use super::common::LAB_VM;
@@ -15,7 +15,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     synopsis: "Lets a guest read and write at a steady rate; it shares paths, LUN and array with all other I/O.",
     signature: &[
         LAB_VM,
-        Param::new("Rate", Kind::Rate, "Reads and writes combined; 0 for none.").at(1).required(),
+        Param::new("Rate", Kind::Rate, "Reads and writes combined; 0 for none. All go to the volume with the VM's folder, even if it has disks elsewhere.").at(1).required(),
     ],
     input: Input::Each,
     changes: true,
@@ -30,5 +30,20 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.word("VM");
     let vm = find::vm(run.world(), &name)?;
     let rate = BitsPerSec(run.int("Rate").and_then(|bits| u64::try_from(bits).ok()).unwrap_or(0));
-    run.carry_out(&name, Command::SetDiskLoad { vm, rate }).map(drop)
+    if run.carry_out(&name, Command::SetDiskLoad { vm, rate })? && rate.0 > 0 {
+        warn_of_idle_disks(run, vm);
+    }
+    Ok(())
+}
+
+fn warn_of_idle_disks(run: &mut Invocation<'_>, id: VmId) {
+    let (world, vm) = (run.world(), &run.world().vms[id]);
+    let is_spread =
+        world.vm_drives(id).iter().map(|it| &it.file).chain(world.vhds_of(id)).any(|it| it.home != vm.home);
+    if is_spread || !vm.pass_through.is_empty() || !vm.san.is_empty() {
+        run.warn(format!(
+            "All disk load of {} goes to the volume with {}. Its disks elsewhere stay idle.",
+            vm.name, vm.path
+        ));
+    }
 }

@@ -258,6 +258,12 @@ fn last_report(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         status(last) != "Succeeded" && last.nodes.iter().any(|it| it.1 == Stage::Succeeded)
     };
     let mixed = cluster_info(run.world())?.updating.as_ref().filter(is_mixed).map(status);
+    if !run.flag("Last") && has_earlier_run(run) {
+        run.gap(
+            "The lab keeps only the last updating run, where Windows lists the earlier ones too.",
+            "Use -Last after each run.",
+        );
+    }
     let is_detailed = run.flag("Detailed");
     if let Some(status) = mixed.filter(|_| !is_detailed) {
         run.gap(
@@ -267,6 +273,16 @@ fn last_report(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     // A script that asks for details may read only ClusterResult, which is as on Windows.
     marked_report(run, is_detailed && mixed.is_some())
+}
+
+fn has_earlier_run(run: &mut Invocation<'_>) -> bool {
+    let Some(last) = run.world().cluster().and_then(|it| it.updating.clone()) else { return false };
+    let is_node = |host| last.nodes.iter().any(|it| it.0 == host);
+    run.session()
+        .log()
+        .iter_from(0)
+        .take_while(|it| it.time < last.began)
+        .any(|it| matches!(it.event, Event::Upkeep(UpkeepEvent::Updating(host, _)) if is_node(host)))
 }
 
 /// The gap that a script meets when it takes the Status of a row for that of the run.
