@@ -12,10 +12,10 @@ use super::{LOCAL_DISK, VMS, differences};
 const MOST_VMS: usize = 8_000;
 /// Each entry has its own copy of its choices. With more names than this in all, owners and volumes are typed.
 const MOST_CHOICES: usize = 50_000;
-const NO_DISKS: &str = "The lab's VMs have no virtual disks or checkpoints, and are idle. So migrations and storage \
+const NO_DISKS: &str = "The lab's VMs are idle, so migrations and storage \
     repairs end sooner than real ones; add load with Set-LabVMDiskLoad and Set-LabVMWorkload. Fixed disks such as \
     Used1.vhdx take up a volume's used space, if the files give it. Otherwise the volume is empty.";
-const SHARED_DISKS: &str = "These VMs have shared disks, but not in the lab. It builds no guest cluster, and allows \
+const SHARED_DISKS: &str = "These VMs have shared disks, but not in the lab. It allows \
     what such a disk forbids, such as a checkpoint";
 
 /// A workload with its name in the lab.

@@ -53,7 +53,7 @@ impl Draft<'_> {
         self.plan.entries[start..]
             .sort_by_key(|it| [PORTS, TEAMS, SWITCHES, ADAPTERS].map(|section| section != it.section));
         self.note_own_cables(start);
-        self.leave_out("The lab links the physical switches under a team, and that link never fails. Each network outside the teams has a switch of its own. The lab leaves out RDMA, DCB, internal switches and the choice of networks for live migration.".into());
+        self.leave_out("The lab links the physical switches under a team, and that link never fails. Each network outside the teams has a switch of its own.".into());
     }
 
     fn mark_as_copied(&mut self, first: usize, model: &str) {

@@ -40,9 +40,6 @@ impl<'a> Draft<'a> {
 
     pub(in crate::plan) fn add_vm_network(&mut self, workload: &Workload<'_>, adapters: &Adapters<'_>) {
         let own = adapters.get(&workload.name().to_lowercase()).map_or(&[][..], Vec::as_slice);
-        if own.len() > 1 {
-            self.leave_out("In the lab a VM has only the first of its network adapters.".into());
-        }
         if own.first().is_none_or(|it| it.field("switch").is_none()) {
             self.leave_out(
                 "A VM for which the files show no virtual switch is connected to the first one of its node."
