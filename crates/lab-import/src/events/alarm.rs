@@ -18,7 +18,7 @@ const FAULTS: &str = "denied|timed out|timeout occurred|time-out|expired|not fou
     not registered|not installed|is disabled|not have|longer than|paged out|non-yielding|bad block|faulting";
 /// The cluster writes these in passing, or after a failure of any cause.
 const ASIDES: &str = "non-critical|wer report|gracefulclose|failed to query parameters|setresourcestatus|\
-    handlemonitorreply|transitiontostate|chasetheownerloop|not closing handle";
+    handlemonitorreply|transitiontostate|chasetheownerloop|not closing handle|is in mixed mode";
 const SUBJECTS: &str = "cluster|quorum|witness|availability group|availability replica|virtual machine|migration|\
     hyper-v|virtual disk|storage pool|iscsi|mpio|sql server|failover|.vhd|\
     [cs]|[rcm]|[rhs]|[core]|[dm]|[dcm]|[netft|クラスター|群集|кластер";

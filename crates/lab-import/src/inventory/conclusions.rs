@@ -26,7 +26,7 @@ const MEANINGS: [(Kind, &str, &str, &str); 13] = [
     (Kind::Resource, "type", "Cloud Witness", "shows that the witness is in the cloud"),
     (Kind::Vm, "clustered", "no", "is not a clustered role: it does not fail over"),
 ];
-const BUILDS: [(&str, &str); 5] =
+pub(super) const BUILDS: [(&str, &str); 5] =
     [("9600", "2012 R2"), ("14393", "2016"), ("17763", "2019"), ("20348", "2022"), ("26100", "2025")];
 /// The fields that a lab needs. For each kind, the name comes first.
 const NEEDED_FIELDS: [(Kind, &str, &str); 13] = [

@@ -163,7 +163,7 @@ impl Row {
         if let Datum::Truth(truth) = self.datum(name)? { Some(*truth) } else { None }
     }
 
-    fn list(&self, name: &str) -> &[String] {
+    pub(crate) fn list(&self, name: &str) -> &[String] {
         match self.datum(name) {
             Some(Datum::List(members)) => members,
             _ => &[],

@@ -38,7 +38,9 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
                 )
                 .take(STATEMENTS_MAX)
                 .filter(|burst| {
-                    !roles::is_retry(timeline, burst) && !layers::is_retry_of_volume(timeline, burst)
+                    !roles::is_retry(timeline, burst)
+                        && !layers::is_retry_of_volume(timeline, burst)
+                        && !layers::is_retry_of_witness(timeline, &open, burst)
                 })
                 .map(|burst| classify(timeline, &burst)),
         );
@@ -79,7 +81,10 @@ fn mark_later_work(timeline: &Timeline<'_>, causes: &mut [Cause]) {
     let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
     let Some(fault) = faults.map(|it| it.from).max() else { return };
     let harms = [MOVES, ROLES, &["csv-lost", "quorum-lost-here"]].concat();
-    let last = timeline.of_kinds(&harms).next_back().map_or(fault, |harm| harm.at.max(fault));
+    let last = timeline
+        .of_kinds(&harms)
+        .rfind(|it| !it.is(ROLES) || !is_of_witness(it))
+        .map_or(fault, |harm| harm.at.max(fault));
     for work in causes.iter_mut().filter(|it| last.is_known() && last < it.from) {
         work.claim.sentence += " This began after the failure and did not cause it.";
     }

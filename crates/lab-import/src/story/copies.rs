@@ -1,8 +1,10 @@
 //! Storage Spaces Direct survives the first node that leaves. The one to blame is the node that leaves while the copies
 //! of another are missing or stale (facts: s2d R11, M1).
 
-use super::timeline::{Entry, Timeline, is_within};
+use super::incident::few;
+use super::timeline::{Entry, Timeline, is_within, text};
 use super::{Absence, Cause, Confidence, RootCause};
+use crate::inventory::Kind;
 
 /// Seconds between the loss of a volume and the exit that caused it. Drives are missed before heartbeats are.
 const REACH: i64 = 35;
@@ -73,6 +75,19 @@ impl<'a> Overlap<'a> {
             self.last.node
         ))
     }
+}
+
+/// Without a drain, no known line dates the maintenance of drives. Only the inventory points to it.
+pub(super) fn undated_maintenance(timeline: &Timeline<'_>) -> Option<String> {
+    let (loss, pauses) = (timeline.all.iter().find(|it| is_loss(it))?, super::pauses::all(timeline));
+    let is_dated =
+        |node: &String| pauses.iter().any(|it| it.start.is_about(node) && it.is_drained_at(loss.at));
+    let drives = timeline.findings.inventory.of(Kind::Drive);
+    let out = drives.filter(|it| it.list("status").iter().any(|it| it == "In Maintenance Mode"));
+    let nodes = Vec::from_iter(out.map(|it| text(it, "node").unwrap_or("a node").to_owned()));
+    few(nodes.iter().filter(|it| !is_dated(it))).map(|who| format!(
+        "Whether drives of {who} were already in maintenance mode, as they are in the inventory. If so, their copies were missing too, which may explain the loss of the storage."
+    ))
 }
 
 pub(super) fn is_loss(entry: &Entry<'_>) -> bool {

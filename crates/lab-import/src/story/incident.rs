@@ -8,8 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lab_text::listed;
 
-use super::layers::ROLES;
+use super::layers::{ROLES, is_of_witness};
 use super::node_causes::{GRACEFULLY, KEPT_OUT, ON_PURPOSE};
+use super::pauses::STILL_PAUSED;
 use super::timeline::{
     BACK, EPISODE, Entry, QUIET, Timeline, WITNESS_AWAY, distinct, is_of_drive, is_within,
 };
@@ -270,11 +271,21 @@ impl<'a> Group<'a> {
             + &repeats;
         let (first, until) = (self.first().at, self.last().at);
         let trouble = self.entries.iter().find(|it| harm_of(it) > Some(Harm::Planned)).map(|it| it.at);
-        let from =
-            story.causes.iter().map(|it| it.from).chain(trouble).min().map_or(first, |it| it.max(first));
+        let harm = self.harm(&story);
+        // A cluster stops its roles before its nodes leave.
+        let stop = roles::stops(self.entries.iter().copied()).iter().map(|it| it.start.at).min();
+        let stop = stop.filter(|_| harm == Harm::Planned);
+        let from = story
+            .causes
+            .iter()
+            .map(|it| it.from)
+            .chain(trouble)
+            .chain(stop)
+            .min()
+            .map_or(first, |it| it.max(first));
         Incident {
             title,
-            harm: self.harm(&story),
+            harm,
             from,
             until,
             facts,
@@ -317,8 +328,10 @@ impl<'a> Group<'a> {
         let is_drain = |cause: &Cause| {
             cause.trouble == RootCause::Planned && story.left.iter().all(|it| !cause.on.contains(&it.node))
         };
-        let is_only_witness =
-            !story.causes.is_empty() && story.causes.iter().all(|it| it.trouble == RootCause::WitnessLost);
+        let is_witness = |it: &Cause| it.trouble == RootCause::WitnessLost;
+        let mut failures = self.entries.iter().filter(|it| harm_of(it) == Some(Harm::RoleFailed));
+        let is_only_witness = story.causes.iter().any(is_witness)
+            && (story.causes.iter().all(is_witness) || failures.all(|it| is_of_witness(it)));
         let weighed = self.harms().map(|harm| match harm {
             Harm::QuorumLost if story.quorum_kept == Some(true) => Harm::NodeLost,
             Harm::NodeLost | Harm::Degraded | Harm::Warning
@@ -341,8 +354,9 @@ fn orderly_exit<'a>(timeline: &Timeline<'_>, story: &'a Story, cause: &Cause) ->
     let next = story.left.iter().find(|it| cause.on.contains(&it.node) && cause.from <= it.at)?;
     let is_stop = next.exit == Exit::InOrder && timeline.all[next.facts[0]].says != "node-evicted";
     let is_during = cause.until.is_none_or(|until| next.at <= until);
-    // An exit that took a volume down has a headline of its own.
-    let is_blamed = timeline.cited(&cause.claim).any(copies::is_loss);
+    // An exit that took a volume down, or a drain that overlaps another exit, has a headline of its own.
+    let is_blamed =
+        timeline.cited(&cause.claim).any(copies::is_loss) || cause.claim.sentence.contains(STILL_PAUSED);
     (cause.trouble == RootCause::Planned && is_stop && is_during && !is_blamed).then_some(next)
 }
 

@@ -148,6 +148,21 @@ pub(super) fn is_retry_of_volume(timeline: &Timeline<'_>, burst: &Burst<'_>) -> 
     })
 }
 
+/// Each change of the votes tries a dead witness again.
+pub(super) fn is_retry_of_witness(
+    timeline: &Timeline<'_>,
+    earlier: &[&Entry<'_>],
+    burst: &Burst<'_>,
+) -> bool {
+    let first = burst[0];
+    let is_same = |it: &Entry<'_>| it.index < first.index && (it.says, &it.code) == (first.says, &first.code);
+    let is_back =
+        |it: &Entry<'_>| it.says == "witness-won" || it.says == "resource-online" && it.about == first.about;
+    first.is(WITNESS_AWAY)
+        && (earlier.iter().rfind(|it| is_same(it)))
+            .is_some_and(|last| !timeline.all[last.index..first.index].iter().any(is_back))
+}
+
 /// Whether the failure moved the disk to a node on which it came online.
 fn works_elsewhere(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
     let mut later = timeline.around(failure.at, 0, 2).take(500).filter(|it| it.index > failure.index);

@@ -2,7 +2,7 @@
 
 use lab_text::listed;
 
-use super::copies::Overlap;
+use super::copies::{Overlap, undated_maintenance};
 use super::layers::NETWORK;
 use super::nodes::UNNAMED;
 use super::timeline::{BOOT, EPISODE, Timeline, WITNESS_AWAY, distinct, number};
@@ -19,6 +19,7 @@ pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<String> {
     }
     let mut missing =
         distinct(&Vec::from_iter(story.causes.iter().filter_map(|it| open_question(timeline, story, it))));
+    missing.extend(undated_maintenance(timeline));
     missing.extend(Overlap::find(timeline, &story.left).and_then(|it| it.open_question()));
     missing.extend(
         timeline.writers.iter().take(STATEMENTS_MAX).filter_map(|it| unknown_stop(timeline, story, it)),

@@ -1,6 +1,8 @@
 //! Finds why a node left. Only its own log proves that, because from outside a dead node looks like one that is cut
 //! off.
 
+use std::collections::BTreeSet;
+
 use lab_text::listed;
 
 use super::quorum::Loss;
@@ -272,6 +274,12 @@ impl Diagnosis<'_> {
         } else {
             format!("{node}{first} {GRACEFULLY}.")
         };
+        let sentence =
+            match pauses::all(self.timeline).iter().find_map(|it| it.before(self.absence, self.left)) {
+                Some(drain) if is_concluded => format!("{drain} {sentence}"),
+                Some(drain) => format!("{drain} Later {node} {GRACEFULLY}."),
+                None => sentence,
+            };
         let cause = self.new_cause(RootCause::Planned, Confidence::shown_if(!is_concluded), sentence, &steps);
         Cause { until: refilled.map(|entry| entry.at).or(cause.until), ..cause }
     }
@@ -382,20 +390,21 @@ impl Diagnosis<'_> {
         let others = listed(&loss.unheard, "the others");
         // If two nodes both keep their links, neither can be singled out as cut off.
         let is_pair = loss.unheard.len() == 1 && self.timeline.nodes().count() <= 2;
-        let mut cause = if losers.len() > 1 || is_pair {
-            let witness = if locked.is_some() { " Both sides reached the witness." } else { "" };
-            let sentence = format!(
+        let mut cause =
+            if losers.len() > 1 || is_pair {
+                let witness = if locked.is_some() { " Both sides reached the witness." } else { "" };
+                let sentence = self.total_split(loss, &losers).unwrap_or_else(|| format!(
                 "The network was split: {node} could not reach {others}, though both sides ran.{witness}"
-            );
-            let network =
-                self.only_network().filter(|_| loss.unheard.len() + 1 >= self.timeline.nodes().count());
-            let sure = Confidence::shown_if(locked.is_some() && network.is_none());
-            let cause = self.new_cause(RootCause::NetworkDown, sure, sentence, locked.as_slice());
-            Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
-        } else {
-            let sentence = format!("{node} kept running, but was cut off from {others}.");
-            self.new_cause(RootCause::NodeCutOff, Confidence::Likely, sentence, &[])
-        };
+            ));
+                let network =
+                    self.only_network().filter(|_| loss.unheard.len() + 1 >= self.timeline.nodes().count());
+                let sure = Confidence::shown_if(locked.is_some() && network.is_none());
+                let cause = self.new_cause(RootCause::NetworkDown, sure, sentence, locked.as_slice());
+                Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
+            } else {
+                let sentence = format!("{node} kept running, but was cut off from {others}.");
+                self.new_cause(RootCause::NodeCutOff, Confidence::Likely, sentence, &[])
+            };
         let recovery =
             self.timeline.since(loss.at).find(|entry| entry.is_from(node, &["connected", "joined-here"]));
         cause.until = recovery.map(|entry| entry.at).or(cause.until);
@@ -406,6 +415,21 @@ impl Diagnosis<'_> {
             .find(|it| it.says == "witness-unhealthy" && losers.contains(&it.writer));
         cause.from = sign.map_or(cause.from, |it| it.at);
         Some(self.backdated(cause))
+    }
+
+    /// The node that gives up first is no more to blame than the others.
+    fn total_split(&self, loss: &Loss, losers: &[String]) -> Option<String> {
+        let silences = self.timeline.around(loss.at, 35, 35).filter(|it| it.is(UNHEARD)).take(5000);
+        let pairs = silences.filter_map(|it| Some(distinct([&it.writer, &self.timeline.unheard_node(it)?])));
+        let apart =
+            BTreeSet::from_iter(pairs.filter(|it| it.len() == 2 && it.iter().all(|it| losers.contains(it))));
+        let what = match losers.len() {
+            count if count < 3.max(self.timeline.nodes().count()) => return None,
+            count if apart.len() == count * (count - 1) / 2 => "any other",
+            _ if loss.unheard.is_empty() => "a majority",
+            _ => return None,
+        };
+        Some(format!("The network failed: all nodes ran, but none could reach {what}."))
     }
 
     /// When the last network fails, no cluster remains to log its name.

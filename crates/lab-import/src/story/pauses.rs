@@ -2,8 +2,10 @@
 //! takes its drives out of service (facts: s2d M2).
 
 use super::timeline::{Entry, QUIET, Timeline};
-use super::{Absence, Cause, Claim, Confidence, RootCause, STATEMENTS_MAX};
+use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, STATEMENTS_MAX};
 use crate::events::Time;
+
+pub(super) const STILL_PAUSED: &str = "was drained, and was still paused when";
 
 pub(super) struct Pause<'a> {
     pub(super) start: &'a Entry<'a>,
@@ -32,6 +34,10 @@ pub(super) fn all<'a>(timeline: &'a Timeline<'a>) -> Vec<Pause<'a>> {
 impl Pause<'_> {
     pub(super) fn lasts_at(&self, at: Time) -> bool {
         self.start.at <= at && self.resumed.is_none_or(|end| at <= end.at)
+    }
+
+    pub(super) fn is_drained_at(&self, at: Time) -> bool {
+        self.drained.is_some() && self.lasts_at(at)
     }
 
     pub(super) fn covers(&self, absence: &Absence) -> bool {
@@ -68,13 +74,22 @@ impl Pause<'_> {
         })
     }
 
+    /// If another node left before this one's own exit, the drain matters more than that exit.
+    pub(super) fn before(&self, own: &Absence, left: &[Absence]) -> Option<String> {
+        let other = left.iter().find(|it| self.lasts_at(it.at)).filter(|it| it.node != own.node)?;
+        // Nodes that are stopped together leave within seconds.
+        let margin = if other.exit == Exit::InOrder { 5 } else { 0 };
+        (self.drained.is_some() && self.covers(own) && other.at.plus(margin) < own.at)
+            .then(|| format!("{} {STILL_PAUSED} {} left.", self.node, other.node))
+    }
+
     /// A drain is a cause if another node left meanwhile. One that leads to its own node's exit is part of that cause.
     pub(super) fn cause(&self, left: &[Absence]) -> Option<Cause> {
         if self.drained.is_none() || left.iter().any(|it| self.covers(it)) {
             return None;
         }
         let other = left.iter().find(|it| self.lasts_at(it.at))?;
-        let sentence = format!("{} was drained, and was still paused when {} left.", self.node, other.node);
+        let sentence = format!("{} {STILL_PAUSED} {} left.", self.node, other.node);
         Some(Cause {
             trouble: RootCause::Planned,
             on: vec![self.node.to_owned()],

@@ -76,13 +76,19 @@ pub(super) fn outcomes(timeline: &Timeline<'_>, losses: &[Loss], left: &[Absence
 /// A time in which a role or disk was offline.
 pub(super) struct Stop<'a> {
     pub(super) name: &'a String,
-    start: &'a Entry<'a>,
+    pub(super) start: &'a Entry<'a>,
     /// The report that it is offline, or has moved.
     sign: &'a Entry<'a>,
     end: Option<&'a Entry<'a>>,
 }
 
 impl Stop<'_> {
+    fn covers(&self, name: &str, entry: &Entry<'_>) -> bool {
+        self.name == name
+            && self.sign.index < entry.index
+            && self.end.is_none_or(|end| entry.index < end.index)
+    }
+
     pub(super) fn claim(&self) -> Claim {
         let sentence = format!("{} went offline{}.", self.name, self.start.at.clause());
         let mut claim = Claim::new(Confidence::Shown, sentence, [self.start.index]);
@@ -118,13 +124,15 @@ pub(super) fn stops<'a>(entries: impl Iterator<Item = &'a Entry<'a>>) -> Vec<Sto
 /// A VM that waits for its volume stays online, so no line names it.
 pub(super) fn without_volume(timeline: &Timeline<'_>) -> Vec<Claim> {
     let workloads = std::cell::LazyCell::new(|| timeline.findings.inventory.workloads());
-    let mut seen = BTreeSet::new();
+    let (mut seen, stops) = (BTreeSet::new(), stops(timeline.all.iter()));
     let losses = timeline.all.iter().filter(|it| it.says == "csv-lost" || it.is_stop);
     let claims = losses.take(STATEMENTS_MAX).filter_map(|loss| {
-        let volume = Some(timeline.folder_of(loss.about.as_ref()?)).filter(|it| seen.insert(*it))?;
+        let volume = Some(timeline.folder_of(loss.about.as_ref()?)).filter(|it| !seen.contains(it))?;
         let is_on = |path: &str| path.split('\\').nth(2).is_some_and(|it| it.eq_ignore_ascii_case(volume));
         let users = workloads.iter().filter(|vm| vm.paths().any(|it| is_on(it.0) && !vm.is_local(it.0)));
+        let users = users.filter(|vm| !stops.iter().any(|it| it.covers(vm.name(), loss)));
         let who = few(Vec::from_iter(users.map(|it| it.name().to_owned())).iter())?;
+        seen.insert(volume);
         let sentence = format!("VMs that were running without access to {volume} froze or failed. The inventory puts {who} on it.");
         Some(Claim::new(Confidence::Likely, sentence, [loss.index]))
     });

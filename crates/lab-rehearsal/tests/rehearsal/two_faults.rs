@@ -1,7 +1,7 @@
 //! Two faults at once, and drains without a target: the story must agree with what the lab did.
 
 use lab_import::Findings;
-use lab_import::story::{Story, explain};
+use lab_import::story::{Harm, Story, explain, incidents};
 use lab_shell::{Offer, Shell};
 
 use crate::read;
@@ -111,4 +111,54 @@ fn a_drain_without_a_target_says_why_there_was_none() {
     );
     assert!(paused.contains("There was no target: N2 was paused."), "{paused}");
     assert!(!(all + &logs + &paused).contains("Get-VMSwitch"));
+}
+
+#[test]
+fn the_story_of_a_pool_names_what_took_it_down() {
+    for (script, words) in [
+        (
+            "Invoke-LabFault NetworkDown Switch1; Invoke-LabFault NetworkDown Switch2; Wait-Lab 10m; Clear-LabFault",
+            "none could reach any other",
+        ),
+        (
+            "Get-StorageScaleUnit N2 | Enable-StorageMaintenanceMode; Wait-Lab 1h; Restart-Computer N3 -Force",
+            "drives of N2 were already in maintenance mode",
+        ),
+        (
+            "Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 2m; Stop-LabHost N3 -TurnOff; Wait-Lab 10m
+            Restart-Computer N2 -Force; Wait-Lab 5m; Start-LabHost N3",
+            "N2 was drained, and was still paused when N3 left. Later N2 left",
+        ),
+    ] {
+        let told = text(&stories("s2d", script)[0]);
+        assert!(told.contains(words), "{told}");
+    }
+}
+
+#[test]
+fn a_clean_stop_begins_with_its_vms_and_freezes_none() {
+    let [all, ..] = findings("s2d", "Stop-Cluster -Force; Wait-Lab 20m; Start-Cluster");
+    let (told, from) = (text(&explain(&all)), incidents(&all)[0].from.spoken());
+    assert!(!told.contains("froze") && told.contains(&format!("SQL1 went offline at {from}")), "{told}");
+}
+
+#[test]
+fn a_dead_witness_is_one_cause_and_no_failed_role() {
+    let [all, ..] = findings("s2d", "Invoke-LabFault WitnessLost; Wait-Lab 1h; Invoke-CauRun -Force");
+    let told = text(&explain(&all));
+    assert_eq!(
+        ["(FS1) could not be used", "did not cause it"].map(|it| told.matches(it).count()),
+        [1, 3],
+        "{told}"
+    );
+    assert_eq!(incidents(&all)[0].harm, Harm::Degraded);
+}
+
+#[test]
+fn an_unfinished_upgrade_is_wrong_now() {
+    let [all, ..] =
+        findings("cluster -Nodes 3 -Era 2022", "Suspend-ClusterNode N2 -Drain -Wait; Update-LabHost N2 2025");
+    assert!(
+        all.wrong_now().iter().any(|it| it.sentence.ends_with("mixed mode: 2022 on N1 and N3; 2025 on N2."))
+    );
 }

@@ -53,6 +53,7 @@ const CHECKS: &[Check] = &[
     quorum::weak_model,
     quorum::single_node,
     quorum::nodes_without_vote,
+    |it| it.compare_nodes(quorum::mixed_versions),
     roles::local_files,
     roles::single_owners,
     |it| it.compare_nodes(network::missing_switches),
