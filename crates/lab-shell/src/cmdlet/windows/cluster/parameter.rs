@@ -162,7 +162,21 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             submit_if_changed(run, command)?;
         }
     }
+    changes.iter().for_each(|(name, value)| check_kept(run, name, value));
     Ok(())
+}
+
+/// The lab keeps what a text means, not the text, and a script may compare the two.
+fn check_kept(run: &mut Invocation<'_>, name: &str, given: &Value) {
+    let (_, all) = parameters(run).unwrap_or_default();
+    if let Some(kept) = all.iter().find(|it| same_name(it.name, name))
+        && kept.value.as_str().is_some_and(|text| !same_name(text, &given.to_string()))
+    {
+        run.gap(
+            format!("In the lab {} does not read back as it was set.", kept.name),
+            &format!("Get-ClusterParameter gives '{}'.", kept.value),
+        );
+    }
 }
 
 fn changes(run: &Invocation<'_>) -> Result<Vec<(String, Value)>, ErrorRecord> {

@@ -68,6 +68,8 @@ const PREFIX: Param = Param::new(
     Kind::IntIn(0, 128),
     "That of the adapter's network, unless the adapter is virtual.",
 );
+const TYPE: Param =
+    Param::new("Type", Kind::Choice(&["Unicast", "Anycast"]), "The lab has only unicast addresses.");
 const GATEWAY: Param = Param::new("DefaultGateway", Kind::Text, "Reported as a gap: the lab has no routers.");
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -171,7 +173,7 @@ pub(super) const NEW_ADDRESS: Cmdlet = Cmdlet {
     name: "New-NetIPAddress",
     aliases: &[],
     synopsis: "Gives an adapter an address, which in the lab replaces the old one. A physical adapter stays in its subnet.",
-    signature: &[ADDRESS, ALIASES, INDEXES, PREFIX, GATEWAY, FAMILY, CIM],
+    signature: &[ADDRESS, ALIASES, INDEXES, PREFIX, GATEWAY, FAMILY, TYPE, CIM],
     input: Input::Each,
     changes: true,
     examples: &[Example {
@@ -545,6 +547,9 @@ fn set_address(run: &mut Invocation<'_>, nic: NicId) -> Result<(), ErrorRecord> 
             &format!("'{address}' is not an IP address."),
             "Write it as 10.0.1.77.",
         ));
+    }
+    if run.word(TYPE.name).eq_ignore_ascii_case("Anycast") {
+        return Err(invalid_argument("NotModelled", "The lab has no anycast addresses.", "Leave out -Type."));
     }
     let holder = run.world().nic_with_address(&address);
     let Some(edit) = address_edit(run.world(), nic, &address, run.count("PrefixLength")) else {
