@@ -334,7 +334,7 @@ impl Files {
 
     pub(crate) fn not_found(&self, path: &str) -> ErrorRecord {
         let full = self.full(path);
-        if let Some(refusal) = self.refusal(&full) {
+        if let Some(refusal) = self.refusal(&full).or_else(|| unmodelled::session_drive(&full)) {
             return refusal;
         }
         if let Some(drive) = path::split_drive(&full).0.filter(|_| !self.has_root(&full)) {

@@ -47,6 +47,7 @@ impl Machine {
             return self.function("", code, command, has_input).await;
         }
         let name = self.state.session.aliases.get(&given).unwrap_or(&given).to_string();
+        let name = self.with_implied_get(&name)?.unwrap_or(name);
         if let Some(code) = self.frame.scope.function(&name) {
             self.check_function(&name, command.name.span);
             return self.function(&name, code, command, has_input).await;
@@ -86,6 +87,19 @@ impl Machine {
             self.report_list(name, command.name.span);
         }
         Ok(Callee::Cmdlet(cmdlet, bound))
+    }
+
+    /// `Get-Random` for `Random`: PowerShell tries this last, for a name without a verb.
+    fn with_implied_get(&mut self, name: &str) -> Result<Option<String>, ErrorRecord> {
+        let is_known = |name: &str| {
+            self.frame.scope.function(name).is_some() || cmdlet::find(self.state.cmdlets, name).is_some()
+        };
+        if name.contains(['-', '\\']) || is_known(name) || self.state.host.lacks_command(name).is_some() {
+            return Ok(None);
+        }
+        let longer = Value::from(format!("Get-{name}"));
+        let longer = self.state.session.aliases.get(&longer).unwrap_or(&longer).to_string();
+        Ok((is_known(&longer) && self.find_script(name)?.is_none()).then_some(longer))
     }
 
     /// `Invoke-Item`, if a command is the path of a document.

@@ -36,6 +36,15 @@ pub(super) const READ_ONLY: [&str; 11] = [
 /// Variables that a remote block has of its own, apart from the read-only ones and the preferences.
 const OF_ANY_SESSION: &str = "true false LASTEXITCODE PSDefaultParameterValues";
 
+/// Whether every Windows Server has this variable.
+pub(crate) fn is_on_windows(name: &str, is_of_environment: bool) -> bool {
+    if is_of_environment {
+        is_among(OF_ENVIRONMENT, name)
+    } else {
+        is_among(AUTOMATIC, name) || is_read_only(name)
+    }
+}
+
 fn is_read_only(name: &str) -> bool {
     READ_ONLY.iter().any(|known| known.eq_ignore_ascii_case(name))
 }

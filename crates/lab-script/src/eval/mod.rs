@@ -16,7 +16,7 @@ mod expression;
 mod fast_path;
 pub(crate) mod file;
 mod function;
-mod gaps;
+pub(crate) mod gaps;
 pub(crate) mod held;
 mod intrinsic;
 mod last_commands;

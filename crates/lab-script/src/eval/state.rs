@@ -52,7 +52,7 @@ const ENVIRONMENT: &[(&str, &str)] = &[
     ("windir", r"C:\Windows"),
 ];
 
-const VARIABLES: [(&str, &str); 10] = [
+const VARIABLES: [(&str, &str); 11] = [
     ("ConfirmPreference", "High"),
     ("DebugPreference", "SilentlyContinue"),
     ("ErrorActionPreference", "Continue"),
@@ -61,6 +61,7 @@ const VARIABLES: [(&str, &str); 10] = [
     ("ProgressPreference", "Continue"),
     ("PSCulture", "en-US"),
     ("PSScriptRoot", HOME),
+    ("PSUICulture", "en-US"),
     ("VerbosePreference", "SilentlyContinue"),
     ("WarningPreference", "Continue"),
 ];

@@ -7,7 +7,7 @@ use crate::error::ErrorRecord;
 use crate::value::same_name;
 
 /// Drives of PowerShell's providers and of Microsoft's modules.
-const PROVIDERS: &str = "AD Alias Cert HKCU HKLM IIS Registry WSMan";
+const PROVIDERS: &str = "AD Cert HKCU HKLM IIS Registry WSMan";
 /// Folders to which programs add their own. Those are missing on a plain server too.
 const OF_PROGRAMS: [&str; 3] = ["Program Files", "Program Files (x86)", "ProgramData"];
 
@@ -21,6 +21,16 @@ pub(crate) fn place(full: &str) -> Option<String> {
         _ => return None,
     };
     Some(format!("The lab does not model what '{place}' holds."))
+}
+
+/// The gap for a command that knows only files, if this full path is on a drive of the session.
+pub(crate) fn session_drive(full: &str) -> Option<ErrorRecord> {
+    let drive = path::split_drive(full).0.filter(|it| is_among("Alias Env Function Variable", it))?;
+    let gap = ErrorRecord::gap("NotModelled", format!("The lab cannot do this on the drive '{drive}:'."));
+    Some(
+        gap.hint("Use $env:Name, $function:Name, or the cmdlets for variables and aliases.")
+            .ending(crate::Ends::Nothing),
+    )
 }
 
 fn system_folder(full: &str) -> Option<String> {

@@ -1,6 +1,6 @@
 //! Statements: keywords, assignments, pipelines.
 
-use super::ast::{Accessor, Block, Expr, ExprKind, Label, Pipeline, Statement, StatementKind};
+use super::ast::{Accessor, Block, Expr, ExprKind, Label, Pipeline, Statement, StatementKind, Variable};
 use super::{Parsed, Parser, syntax};
 use crate::error::ErrorRecord;
 use crate::lex::{ends_word, is_name, is_name_start};
@@ -71,13 +71,14 @@ impl Parser<'_> {
             "filter" => self.function(true, self.scan.span_from(start)),
             "class" => self.class(),
             "enum" => self.enumeration(&attributes),
+            "data" => self.data_section(),
             "using" => self.using(),
             "break" => self.target_label().map(StatementKind::Break),
             "continue" => self.target_label().map(StatementKind::Continue),
             "return" => self.result().map(StatementKind::Return),
             "throw" => self.result().map(StatementKind::Throw),
             "exit" => self.result().map(StatementKind::Exit),
-            word @ ("configuration" | "data" | "dynamicparam" | "parallel" | "sequence" | "workflow") => {
+            word @ ("configuration" | "dynamicparam" | "parallel" | "sequence" | "workflow") => {
                 Err(ErrorRecord::unsupported(&format!("The keyword '{word}'"), self.scan.span_from(start))
                     .into())
             }
@@ -123,6 +124,24 @@ impl Parser<'_> {
     pub(super) fn required_statement(&mut self, message: &str) -> Parsed<Statement> {
         self.lines()?;
         if self.is_at_statement_end() { Err(self.missing(message)) } else { self.statement() }
+    }
+
+    /// `data Name { … }` assigns what its block yields; without a name it passes that on.
+    fn data_section(&mut self) -> Parsed<StatementKind> {
+        self.lines()?;
+        let start = self.scan.mark();
+        let name = self.scan.eat_while(is_name);
+        let target = self.expr(start, ExprKind::Variable(Variable::new(name, None)));
+        if self.take("-")? {
+            if !crate::bind::has_prefix("SupportedCommand", &self.name_after("data")?) {
+                return Err(self.missing("The only parameter of a Data section is SupportedCommand."));
+            }
+            self.scan.eat_while(|c| c != '{');
+        }
+        let value = Box::new(self.placed(|it| {
+            Ok(StatementKind::If { arms: Vec::new(), otherwise: it.braces("in the Data section")? })
+        })?);
+        Ok(if name.is_empty() { value.kind } else { StatementKind::Assign { target, op: None, value } })
     }
 
     fn using(&mut self) -> Parsed<StatementKind> {

@@ -352,3 +352,41 @@ fn the_exit_of_another_process_leaves_this_one_alone() {
         );
     }
 }
+
+#[test]
+fn a_parameter_that_reads_back_otherwise_is_a_gap() {
+    for (name, networks, same, gaps) in [
+        ("MigrationExcludeNetworks", "Public", "False", 1),
+        ("MigrationExcludeNetworks", "| ? Name -ne Heartbeat", "True", 0),
+        ("MigrationNetworkOrder", "Public", "False", 1),
+    ] {
+        let script = format!(
+            "$type = Get-ClusterResourceType 'Virtual Machine'; $ids = (Get-ClusterNetwork {networks}).Id -join ';'
+            $type | Set-ClusterParameter {name} $ids; ($type | Get-ClusterParameter {name}).Value -eq $ids"
+        );
+        check(&script, same, gaps);
+    }
+}
+
+#[test]
+fn an_address_can_only_be_unicast() {
+    let new = "New-NetIPAddress 10.0.1.77 -InterfaceAlias Public -Type";
+    check(&format!("({new} Unicast).IPAddress"), "10.0.1.77", 0);
+    check(&format!("try {{ {new} Anycast -ea Stop }} catch {{ 'refused' }}"), "refused", 1);
+}
+
+#[test]
+fn what_the_drives_of_the_session_cannot_do_is_a_gap() {
+    let commands = "Set-Content @a 1; Add-Content @a 1; Clear-Content @a; Clear-Content @a*; Clear-Item @a; \
+        New-Item @b -Value 1; New-Item @ -Name b -Type String -Force; Copy-Item @a @b; Move-Item @a @b; \
+        Rename-Item @a b; Invoke-Item @a; Resolve-Path @a; Set-Location @; Get-ItemProperty @a; gc @a -Head 1";
+    let all =
+        ["Env:", "Variable:", "Function:", "Alias:"].map(|drive| commands.replace('@', drive)).join(";");
+    let of_aliases =
+        ["gc Alias:ls", "gi Alias:l*", "dir Alias:", "Test-Path Alias:ls", "rm Alias:l*", "si Alias:a ls"];
+    for command in
+        all.split(';').chain(of_aliases).chain(["gc Env:LOGONSERVER", "Test-Path Variable:PROFILE"])
+    {
+        check(&format!("try {{ {command} -ea 0 }} catch {{ }}; 'on'"), "on", 1);
+    }
+}

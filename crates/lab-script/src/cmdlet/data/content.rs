@@ -1,6 +1,7 @@
 //! Reading and writing the text of files.
 
-use super::find::{each_entry, each_path};
+use super::drives::Drive;
+use super::find::{each_entry, each_path, entries_at};
 use super::{APPEND, COUNT, Done, ENCODING, FORCE, INPUT, NO_CLOBBER, PASS_THRU, PATH, save, settled_input};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
@@ -38,8 +39,18 @@ pub(super) const GET_CONTENT: Cmdlet<Run> = Cmdlet {
     input: Input::Each,
     changes: false,
     examples: &[Example { script: "1..3 | Set-Content a.txt; Get-Content a.txt -Tail 1", output: "3" }],
-    run: Run::Now(|run| each_entry(run, read)),
+    run: Run::Now(|run| {
+        each_path(run, &|run, full| match Drive::of(full) {
+            Some(drive) if is_plain_read(run, full) => drive.read(run, full),
+            _ => entries_at(run, full, read),
+        })
+    }),
 };
+
+fn is_plain_read(run: &Invocation<'_>, full: &str) -> bool {
+    !crate::files::path::is_root(full)
+        && ["Raw", "TotalCount", "Tail", "Encoding"].iter().all(|name| run.value(name).is_none())
+}
 
 fn read(run: &mut Invocation<'_>, entry: &Entry) -> Done {
     super::check_encoding(run)?;

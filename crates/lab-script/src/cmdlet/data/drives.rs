@@ -1,6 +1,7 @@
 //! The drives `Env:`, `Function:` and `Variable:`.
 
 use super::Done;
+use super::find::is_chosen;
 use crate::cmdlet::Invocation;
 use crate::error::{Category, ErrorRecord};
 use crate::eval::scope::Slot;
@@ -34,11 +35,7 @@ impl Drive {
     ) -> Result<Vec<(String, Value)>, ErrorRecord> {
         let (prefix, pattern) =
             path::split_drive(path::split_drive(full).1.trim_start_matches(path::SEPARATORS));
-        let scope = run.machine.frame.scope.named(match prefix.map(str::to_ascii_lowercase).as_deref() {
-            Some("global") => Some(Prefix::Global),
-            Some("script") => Some(Prefix::Script),
-            _ => None,
-        });
+        let scope = run.machine.frame.scope.named(scope_named(prefix));
         let pairs = |slots: Vec<Slot>| {
             slots.into_iter().map(|slot| (slot.name.to_string(), slot.value.unwrap_or_default())).collect()
         };
@@ -54,6 +51,12 @@ impl Drive {
                 found.push((name, value));
             }
         }
+        if found.is_empty()
+            && !matches!(self, Drive::Function)
+            && crate::eval::gaps::is_on_windows(pattern, matches!(self, Drive::Env))
+        {
+            run.gap(format!("The lab does not model {full}."), "On Windows it exists.");
+        }
         Ok(found)
     }
 
@@ -64,12 +67,33 @@ impl Drive {
             return Err(ErrorRecord::refusal(Category::ObjectNotFound, "PathNotFound", message)
                 .exception("System.Management.Automation.ItemNotFoundException"));
         }
-        Ok(found)
+        let mut chosen = Vec::new();
+        for item in found {
+            chosen.extend(is_chosen(run, &item.0)?.then_some(item));
+        }
+        Ok(chosen)
+    }
+
+    /// Of a list, PowerShell reads only the first item.
+    pub(super) fn read(self, run: &mut Invocation<'_>, full: &str) -> Done {
+        for (_, value) in self.existing(run, full)? {
+            value.into_items().into_iter().take(1).for_each(|first| run.emit(first));
+        }
+        Ok(())
     }
 
     pub(super) fn list(self, run: &mut Invocation<'_>, full: &str) -> Done {
+        if ["Filter", "Include", "Exclude"].iter().any(|it| run.takes(it) && run.value(it).is_some()) {
+            run.gap("On this drive PowerShell may not filter as the lab does.", "Use Where-Object.");
+        }
         for (name, value) in self.existing(run, full)? {
-            let item = Object::custom().with_hidden("Key", name.as_str()).with("Name", name);
+            if run.takes("Name") && run.flag("Name") {
+                run.emit(name);
+                continue;
+            }
+            // The next cmdlet of a pipeline finds the item by this path.
+            let item = Object::custom().with_hidden("LiteralPath", path::join(path::root(full), &name));
+            let item = item.with_hidden("Key", name.as_str()).with("Name", name);
             run.emit(match self {
                 Drive::Function => {
                     item.with_hidden("Definition", value.to_string()).with("ScriptBlock", value)
@@ -105,5 +129,13 @@ impl Drive {
             }
         }
         Ok(())
+    }
+}
+
+pub(super) fn scope_named(prefix: Option<&str>) -> Option<Prefix> {
+    match prefix.map(str::to_ascii_lowercase).as_deref() {
+        Some("global") => Some(Prefix::Global),
+        Some("script") => Some(Prefix::Script),
+        _ => None,
     }
 }

@@ -126,6 +126,7 @@ pub(crate) fn existing(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry
 /// The entry with this very path, or else those that its wildcards match.
 pub(super) fn matching(run: &mut Invocation<'_>, path: &str) -> Result<Vec<Entry>, ErrorRecord> {
     let full = run.files().full(path);
+    crate::files::unmodelled::session_drive(&full).map_or(Ok(()), Err)?;
     let mut found =
         if full.contains(['*', '?']) { Vec::new() } else { Vec::from_iter(run.machine.tree().find(&full)?) };
     let Some(at) = first_wildcard(run, &full).filter(|_| found.is_empty()) else { return Ok(found) };

@@ -49,8 +49,11 @@ pub(super) const MKDIR: Cmdlet<Run> = Cmdlet {
 };
 
 fn new(run: &mut Invocation<'_>) -> Done {
-    // The registry has only keys, whatever the type is.
-    if run.texts("Path").iter().any(|path| registry::key_path(&run.files().full(path)).is_some()) {
+    // Only the file system reads the type.
+    let is_untyped = |full: &str| {
+        registry::key_path(full).is_some() || crate::files::unmodelled::session_drive(full).is_some()
+    };
+    if run.texts("Path").iter().any(|path| is_untyped(&run.files().full(path))) {
         return each_path(run, &|run, full| make(run, full, true));
     }
     let kind = run.word("ItemType").to_lowercase();

@@ -8,6 +8,7 @@ pub(super) mod find;
 mod html;
 mod items;
 mod json;
+mod localized;
 mod loss;
 mod paths;
 mod registry;
@@ -66,6 +67,7 @@ pub(super) const UTILITY: &[&Cmdlet] = &[
     &csv::IMPORT_CSV,
     &clixml::EXPORT,
     &clixml::IMPORT,
+    &localized::IMPORT,
     &table::OUT_GRIDVIEW,
     &html::CONVERTTO_HTML,
     &content::OUT_FILE,

@@ -48,7 +48,11 @@ fn test(run: &mut Invocation<'_>) -> Done {
             _ if super::set_item::is_trusted_hosts(&full) => fits(false) && is_chosen(run, name)?,
             _ if let Some(drive) = Drive::of(&full) => {
                 let found = drive.matching(run, &full)?;
-                is_any_chosen(run, found.iter().map(|(name, _)| name.as_str()))?
+                if path::is_root(&full) {
+                    fits(true)
+                } else {
+                    fits(false) && is_any_chosen(run, found.iter().map(|(name, _)| name.as_str()))?
+                }
             }
             _ => match (mounted_item(run, &full), run.mounted(&full)) {
                 (Some(found), _) => fits(is_folder(&found)) && is_chosen(run, name)?,

@@ -308,6 +308,7 @@ fn remove_values(run: &mut Invocation<'_>, full: &str) -> Done {
 }
 
 fn get(run: &mut Invocation<'_>, full: &str) -> Done {
+    crate::files::unmodelled::session_drive(full).map_or(Ok(()), Err)?;
     let Some(path) = key_path(full) else { return super::find::get(run, full) };
     match path::split(&path) {
         (above, "*") if run.machine.state.host.registry_subkeys(above).is_some() => {

@@ -1,0 +1,73 @@
+//! The messages that a script keeps in a folder for each language.
+
+use super::TEXTS;
+use crate::bind::signature::{Kind, Param};
+use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
+use crate::error::{Category, ErrorRecord};
+use crate::eval::Stop;
+use crate::files::path;
+use crate::parse::ast::Variable;
+use crate::value::Value;
+
+pub(super) const IMPORT: Cmdlet<Run> = Cmdlet {
+    name: "Import-LocalizedData",
+    aliases: &[],
+    synopsis: "Reads a .psd1 file from the folder of a language, or from the folder above it.",
+    signature: &[
+        Param::new("BindingVariable", Kind::Text, "The variable that gets the data, without $.")
+            .at(0)
+            .alias(&["Variable"]),
+        Param::new("UICulture", Kind::Text, "The language; en-US by default.").at(1),
+        Param::new("BaseDirectory", Kind::Text, "Where to look; the script's folder by default."),
+        Param::new("FileName", Kind::Text, "The name of the file; that of the script by default."),
+        Param::new("SupportedCommand", TEXTS, "Accepted; the lab allows every command in the file."),
+    ],
+    input: Input::None,
+    changes: false,
+    examples: &[Example {
+        script: "Set-Content a.psd1 '@{ Votes = 3 }'; (Import-LocalizedData -FileName a).Votes",
+        output: "3",
+    }],
+    run: Run::Waits(|run| Box::pin(import(run))),
+};
+
+async fn import(run: &mut Invocation<'_>) -> Result<(), Stop> {
+    let file = find(run)?;
+    let text = run.files().read(&file)?;
+    let code = run.machine.compile_file(&file, &text)?;
+    let data = run.invoke(&code, &[]).await?;
+    match run.text("BindingVariable").map(variable) {
+        Some(target) => _ = run.machine.set_variable(&target, Some(Value::from_output(data)))?,
+        None => data.into_iter().for_each(|each| run.emit(each)),
+    }
+    Ok(())
+}
+
+fn variable(written: &str) -> Variable {
+    let (prefix, name) = path::split_drive(written);
+    Variable::new(name, super::drives::scope_named(prefix))
+}
+
+/// Looks in `en-US`, then in `en`, then in the base folder itself.
+fn find(run: &mut Invocation<'_>) -> Result<String, ErrorRecord> {
+    let given = |name, usual| run.text(name).map_or_else(|| run.variable(usual).to_string(), str::to_owned);
+    let (file, culture) = (given("FileName", "PSCommandPath"), given("UICulture", "PSUICulture"));
+    if file.is_empty() {
+        return Err(super::missing("FileName"));
+    }
+    let script = run.variable("PSCommandPath").to_string();
+    let base = run.text("BaseDirectory").unwrap_or(path::split(&script).0).to_owned();
+    let base = run.files().full(&base);
+    let name = format!("{}.psd1", path::split_extension(path::split(&file).1).0);
+    let folders =
+        [&culture, culture.split('-').next().unwrap_or_default(), ""].map(|it| path::join(&base, it));
+    folders.iter().map(|it| path::join(it, &name)).find(|it| run.files().find(it).is_some()).ok_or_else(
+        || {
+            let message = format!(
+                "Cannot find the data file '{name}' in directory '{}', or in any parent culture directories.",
+                folders[0]
+            );
+            ErrorRecord::refusal(Category::ObjectNotFound, "ImportLocalizedData", message)
+        },
+    )
+}
