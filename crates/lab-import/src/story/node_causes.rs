@@ -390,21 +390,21 @@ impl Diagnosis<'_> {
         let others = listed(&loss.unheard, "the others");
         // If two nodes both keep their links, neither can be singled out as cut off.
         let is_pair = loss.unheard.len() == 1 && self.timeline.nodes().count() <= 2;
-        let mut cause =
-            if losers.len() > 1 || is_pair {
-                let witness = if locked.is_some() { " Both sides reached the witness." } else { "" };
-                let sentence = self.total_split(loss, &losers).unwrap_or_else(|| format!(
+        let mut cause = if losers.len() > 1 || is_pair {
+            let witness = if locked.is_some() { " Both sides reached the witness." } else { "" };
+            let split = format!(
                 "The network was split: {node} could not reach {others}, though both sides ran.{witness}"
-            ));
-                let network =
-                    self.only_network().filter(|_| loss.unheard.len() + 1 >= self.timeline.nodes().count());
-                let sure = Confidence::shown_if(locked.is_some() && network.is_none());
-                let cause = self.new_cause(RootCause::NetworkDown, sure, sentence, locked.as_slice());
-                Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
-            } else {
-                let sentence = format!("{node} kept running, but was cut off from {others}.");
-                self.new_cause(RootCause::NodeCutOff, Confidence::Likely, sentence, &[])
-            };
+            );
+            let sentence = self.total_split(loss, &losers).unwrap_or(split);
+            let network =
+                self.only_network().filter(|_| loss.unheard.len() + 1 >= self.timeline.nodes().count());
+            let sure = Confidence::shown_if(locked.is_some() && network.is_none());
+            let cause = self.new_cause(RootCause::NetworkDown, sure, sentence, locked.as_slice());
+            Cause { on: network.unwrap_or_else(|| distinct(losers.iter().chain(&loss.unheard))), ..cause }
+        } else {
+            let sentence = format!("{node} kept running, but was cut off from {others}.");
+            self.new_cause(RootCause::NodeCutOff, Confidence::Likely, sentence, &[])
+        };
         let recovery =
             self.timeline.since(loss.at).find(|entry| entry.is_from(node, &["connected", "joined-here"]));
         cause.until = recovery.map(|entry| entry.at).or(cause.until);
