@@ -28,7 +28,7 @@ pub struct Step {
 /// How the memory in use on a node differs from the startup memory of its roles.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MemoryUse {
-    /// The memory of the VMs that are not clustered.
+    /// The memory of the VMs that are not clustered, and the host's own reserve.
     pub unclustered: Bytes,
     /// The bytes that dynamic memory has added to a clustered VM; negative if it has taken some away.
     pub growth: Vec<(VmId, i64)>,

@@ -310,6 +310,7 @@ coded! { HostEdit {
     28 => RenameAdapter(nic, name);
     29 => RemoveAdapter(nic);
     30 => AddressInSubnet(nic, address, bits);
+    31 => MemoryReserve(size);
 } }
 coded! { TargetEdit {
     0 => Create(name);

@@ -108,7 +108,7 @@ impl<'i> Invocation<'i> {
     /// Starts, moves, drains and failovers all end here (facts: hyper-v §6).
     fn warn_of_full_host(&mut self) {
         if self.tells_differences() && self.lab().session.world().hosts.values().any(lacks_own_memory) {
-            self.warn_once("VMs leave a host less than 2 GB of memory. Windows keeps a reserve, and might refuse to start or move them there.".into());
+            self.warn_once("VMs leave a host less than 2 GB of memory. Windows keeps a reserve, and might refuse to start or move them there. Set-LabHost -MemoryReserve gives the host one.".into());
         }
     }
 

@@ -449,3 +449,19 @@ fn a_partition_gets_one_letter_and_no_folder() {
         "{said}"
     );
 }
+
+#[test]
+fn hyper_v_6_vms_do_not_get_the_memory_reserve() {
+    let after = |reserve: &str, then: &str| {
+        let lab = "Use-LabPreset two-node-csv -Era 2022; New-VM B 42GB -ComputerName HV2 | Start-VM";
+        let (session, said) = play(&format!("{lab}; Set-LabHost HV2 -MemoryReserve {reserve}; {then}"));
+        assert_eq!(play(&scenario::write(&session)).0.digest(), session.digest());
+        said
+    };
+    for then in ["Suspend-ClusterNode HV1 -Drain -Wait", "Stop-LabHost HV1 -TurnOff; Wait-Lab 10m"] {
+        let count = format!("{then}; @(Get-VM -ComputerName HV2 | Where-Object State -eq Running).Count");
+        assert!(after("0", &count).ends_with("|3"), "{}", after("0", &count));
+        assert!(after("1GB", &count).ends_with("|2"), "{}", after("1GB", &count));
+    }
+    assert!(after("7GB", "").contains("HV2 has 6 GB of memory free, and 7 GB are needed."));
+}

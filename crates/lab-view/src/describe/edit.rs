@@ -84,6 +84,7 @@ fn of_host(edit: &HostEdit) -> String {
             format!("gave the partition of disk {disk} a size of {size}")
         }
         HostEdit::AddDrive(size) => format!("got a drive of {size}"),
+        HostEdit::MemoryReserve(size) => format!("keeps {size} of memory for itself"),
         HostEdit::InstallTargetServer => "installed the iSCSI Target Server".to_owned(),
         HostEdit::Persist(.., true) => "made an iSCSI session persistent".to_owned(),
         HostEdit::Persist(.., false) => "will not restore an iSCSI session after a restart".to_owned(),

@@ -67,12 +67,22 @@ impl World {
         if !host_rules(machine.era).resizes_running_memory || vm.config.version < FIRST_RESIZABLE_VERSION {
             return Err(Refusal::VmNotOff(vm.name.clone()));
         }
-        let (free, needed) = (machine.free_memory(), memory.saturating_sub(vm.assigned));
+        self.admit_free_memory(host, memory.saturating_sub(vm.assigned))
+    }
+
+    pub(crate) fn admit_free_memory(&self, host: HostId, needed: Bytes) -> Result<(), Refusal> {
+        let free = self.hosts[host].free_memory();
         if free < needed {
-            Err(Refusal::NotEnoughMemory { host: machine.name.clone(), free, needed })
+            Err(Refusal::NotEnoughMemory { host: self.host_name(host), free, needed })
         } else {
             Ok(())
         }
+    }
+
+    pub(crate) fn set_memory_reserve(&mut self, host: HostId, reserve: Bytes, cx: &mut Cx<'_>) {
+        *self.hypervisor_mut(host).memory_reserve = reserve;
+        self.report_memory(host, cx);
+        self.grow_starved_vms(host, cx);
     }
 
     pub(crate) fn set_memory(

@@ -82,10 +82,7 @@ impl World {
         if let Some(switch) = vm.switch.iter().chain(further).find(|name| !target.has_switch(name.as_str())) {
             return Err(Refusal::NoSuchSwitch { switch: switch.clone(), host: target.name.clone() });
         }
-        if target.free_memory() < vm.assigned {
-            let (host, free) = (target.name.clone(), target.free_memory());
-            return Err(Refusal::NotEnoughMemory { host, free, needed: vm.assigned });
-        }
+        self.admit_free_memory(to, vm.assigned)?;
         self.admit_processors_on(id, to)?;
         self.admit_second_hop(from, to)?;
         if !self.runs_version(to, vm.config.version) {

@@ -25,6 +25,7 @@ impl Host {
             stepping: spec.stepping,
             cores: spec.cores,
             memory: spec.memory,
+            memory_reserve: lab_units::Bytes::ZERO,
             power: Power::On,
             boot: 0,
             features: Set::new(),

@@ -24,9 +24,10 @@ impl Host {
         self.membership.as_ref()?.service.as_ref()
     }
 
-    /// Memory that no VM has.
+    /// Memory that another VM could get.
     pub fn free_memory(&self) -> lab_units::Bytes {
-        self.memory.saturating_sub(self.instances.values().map(|instance| instance.memory).sum())
+        let taken = self.instances.values().map(|instance| instance.memory).sum();
+        self.memory.saturating_sub(self.memory_reserve).saturating_sub(taken)
     }
 }
 

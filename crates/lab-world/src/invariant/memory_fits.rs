@@ -23,7 +23,8 @@ fn touched(world: &World, touched: &Touched) -> Result<(), String> {
 
 fn check_one(world: &World, host: HostId) -> Result<(), String> {
     let Some(host) = world.hosts.get(host) else { return Ok(()) };
-    let taken: Bytes = host.instances.values().map(|instance| instance.memory).sum();
+    let taken: Bytes =
+        host.instances.values().map(|instance| instance.memory).chain([host.memory_reserve]).sum();
     if taken > host.memory {
         return Err(format!("{} gives out {taken} of {}", host.name, host.memory));
     }

@@ -486,6 +486,9 @@ kinds! { |d|
     4, Upkeep(Upk::Edit(Edit::Host(_, HostEdit::MigrationLimit(_)))) => {
         host_edit(d, |d| Some(HostEdit::MigrationLimit(1 + d.below(4))))?
     };
+    1, Upkeep(Upk::Edit(Edit::Host(_, HostEdit::MemoryReserve(_)))) => {
+        host_edit(d, |d| Some(HostEdit::MemoryReserve(Bytes::gib(d.below(3).into()))))?
+    };
     1, Upkeep(Upk::Edit(Edit::Host(_, HostEdit::AddSwitch { .. }))) => {
         host_edit(d, |d| Some(HostEdit::AddSwitch { name: d.new_name(), members: vec![d.nic()?], is_team: true, is_shared: d.flag() }))?
     };

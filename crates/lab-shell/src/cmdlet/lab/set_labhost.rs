@@ -1,7 +1,8 @@
-//! `Set-LabHost`: a host's system drive, firewall, authentication and MPIO policy.
+//! `Set-LabHost`: a host's memory reserve, system drive, firewall, authentication and MPIO policy.
 
 use lab_world::Command;
 use lab_world::command::{HostAccess, PathPolicy};
+use lab_world::upkeep::edit::{Edit, HostEdit};
 use lab_world::upkeep::{TrustChange, Upkeep};
 
 use crate::bind::signature::{Kind, Param};
@@ -13,7 +14,7 @@ use crate::lab::Names;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-LabHost",
     aliases: &[],
-    synopsis: "Sets a host's system drive, firewall, clock, delegation or multipath policy.",
+    synopsis: "Sets a host's memory reserve, system drive, firewall, clock, delegation or multipath policy.",
     signature: &[
         Param::new("Host", Kind::List(&Names::Host.kind()), "Which hosts.")
             .at(0)
@@ -27,7 +28,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new("Clock", Kind::Text, "How far its clock is off, such as '+6m' or '-90s'; 0s corrects it."),
         Param::new("Delegation", Kind::Bool, "Whether it may pass credentials on with Kerberos."),
         Param::new("SignedIn", Kind::Bool, "Whether you are signed in on the host itself."),
-        Param::new("MigrationPort", Kind::Choice(&["Open", "Blocked"]), "TCP port 6600."),
+        // Released scripts may abbreviate it to -M.
+        Param::new("MigrationPort", Kind::Choice(&["Open", "Blocked"]), "TCP port 6600.").alias(&["M"]),
         Param::new(
             "RemoteAccess",
             Kind::Choice(&["Allowed", "Blocked"]),
@@ -42,6 +44,11 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             "LeastWeight",
             Names::Network.kind(),
             "With WeightedPaths: the path over this network is preferred.",
+        ),
+        Param::new(
+            "MemoryReserve",
+            Kind::Size,
+            "The memory that Windows keeps from the VMs; none by default.",
         ),
     ],
     input: Input::None,
@@ -105,24 +112,29 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         run.truth("Delegation").map(TrustChange::Delegation),
         run.truth("SignedIn").map(TrustChange::SignedIn),
     ];
-    if drive.is_none() && trust == [None; 3] && port.is_none() && policy.is_none() && remote.is_none() {
-        let message = "No setting was given.";
-        return Err(ErrorRecord::mistake(Category::InvalidArgument, "NothingToSet", message)
-            .hint("Get-Help Set-LabHost lists the settings."));
-    }
+    let reserve = run.bytes("MemoryReserve").map(HostEdit::MemoryReserve);
     for host in find::hosts(run.world(), &run.texts("Host"))? {
+        let mut commands = Vec::new();
+        commands.extend((drive.is_some() || port.is_some()).then_some(Command::SetHost {
+            host,
+            drive,
+            port,
+        }));
+        commands.extend(trust.iter().flatten().map(|change| Command::Upkeep(Upkeep::Trust(host, *change))));
+        commands.extend(remote.map(|on| Command::SetAccess { host, change: HostAccess::Remote(on) }));
+        commands.extend(policy.map(|policy| Command::SetPathPolicy { host, policy }));
+        commands.extend(reserve.clone().map(|edit| Command::Upkeep(Upkeep::Edit(Edit::Host(host, edit)))));
+        if commands.is_empty() {
+            return Err(ErrorRecord::mistake(
+                Category::InvalidArgument,
+                "NothingToSet",
+                "No setting was given.",
+            )
+            .hint("Get-Help Set-LabHost lists the settings."));
+        }
         let name = run.world().host_name(host);
-        if drive.is_some() || port.is_some() {
-            run.carry_out(name.as_str(), Command::SetHost { host, drive, port })?;
-        }
-        for change in trust.into_iter().flatten() {
-            run.carry_out(name.as_str(), Command::Upkeep(Upkeep::Trust(host, change)))?;
-        }
-        if let Some(on) = remote {
-            run.carry_out(name.as_str(), Command::SetAccess { host, change: HostAccess::Remote(on) })?;
-        }
-        if let Some(policy) = policy {
-            run.carry_out(name.as_str(), Command::SetPathPolicy { host, policy })?;
+        for command in commands {
+            run.carry_out(name.as_str(), command)?;
         }
     }
     Ok(())

@@ -201,6 +201,8 @@ fn of_host(world: &World, view: hosts::HostView) -> Details {
         ("Memory", size(view.memory)),
         ("Free", size(view.free)),
     ];
+    let reserve = world.hosts[view.id].memory_reserve;
+    properties.extend((reserve.0 > 0).then(|| ("Memory reserve", size(reserve))));
     if let Some(node) = view.node {
         let is_awaited = node.status != hosts::NodeStatus::Isolated
             && world

@@ -69,6 +69,8 @@ pub enum HostEdit {
     RemoveAdapter(NicId),
     /// Gives such an adapter an address with this prefix length, in any subnet.
     AddressInSubnet(NicId, Name, u32),
+    /// Sets the memory that the host keeps from its VMs.
+    MemoryReserve(Bytes),
 }
 
 /// The stored features that need a restart (facts: powershell §4).
@@ -143,6 +145,9 @@ impl World {
             HostEdit::InstallTargetServer => self.admit_target_server(id),
             HostEdit::Persist(target, network, on) => self.admit_persist(id, *target, *network, *on),
             HostEdit::MigrationLimit(limit) => self.admit_migration_limit(id, *limit),
+            HostEdit::MemoryReserve(reserve) => {
+                self.admit_free_memory(id, reserve.saturating_sub(host.memory_reserve))
+            }
             // `network/converged` checks these.
             HostEdit::AddSwitch { .. }
             | HostEdit::AddAdapter(..)
@@ -212,6 +217,7 @@ impl World {
             HostEdit::InstallTargetServer => self.install_target_server(id, cx),
             HostEdit::Persist(target, network, on) => self.persist(id, target, network, on),
             HostEdit::MigrationLimit(limit) => self.set_migration_limit(id, limit),
+            HostEdit::MemoryReserve(reserve) => self.set_memory_reserve(id, reserve, cx),
             HostEdit::AddSwitch { .. }
             | HostEdit::AddAdapter(..)
             | HostEdit::RenameAdapter(..)

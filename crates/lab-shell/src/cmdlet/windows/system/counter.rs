@@ -109,9 +109,9 @@ fn virtual_processors(world: &World, host: HostId) -> Instances {
     all
 }
 
-/// Windows is assumed to take 2 GB, or half of a smaller machine.
+/// What Windows takes of the free memory. Without a reserve that is assumed to be 2 GB, or half of a smaller machine.
 fn own_bytes(host: &Host) -> u64 {
-    (host.memory.0 / 2).min(2 << 30)
+    if host.memory_reserve.0 > 0 { 0 } else { (host.memory.0 / 2).min(2 << 30) }
 }
 
 /// Whether its VMs have memory that Windows would take.
