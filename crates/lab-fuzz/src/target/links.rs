@@ -103,11 +103,22 @@ fn check_script(script: &str, session: &Session, origin: Origin) -> bool {
     false
 }
 
+/// The command at which the runs part. Two commands can differ and still do the same, as the kinds of move do for a disk.
 /// Only the shortest finding of each message is kept, so without this name one fault would hide the others.
 fn first_other_command(session: &Session, again: &Session) -> String {
-    let same = session.journal().iter().zip(again.journal()).take_while(|(a, b)| a == b).count();
+    let same = digests(session).zip(digests(again)).take_while(|(a, b)| a == b).count();
     let Some(entry) = session.journal().get(same) else { return "its end".to_owned() };
     format!("{:?}", *entry.command).replace('(', " ")
+}
+
+/// The lab's digest after each command.
+fn digests(session: &Session) -> impl Iterator<Item = u64> {
+    let mut again = session.at_origin();
+    session.journal().iter().map(move |entry| {
+        again.advance_to(entry.time, u64::MAX);
+        again.replay((*entry.command).clone());
+        again.digest()
+    })
 }
 
 fn seeds() -> Vec<Vec<u8>> {
