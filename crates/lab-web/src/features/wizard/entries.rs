@@ -113,9 +113,8 @@ impl Entries {
 
     /// Parses a size such as `500GB`, or `2,000 GB` as the page prints it.
     pub(crate) fn size(&self, name: &'static str) -> Result<Bytes, Todo> {
-        let is_thousands = |group: &str| group.bytes().take_while(u8::is_ascii_digit).count() == 3;
         parse_bytes(&self.text(name).replace(',', ""))
-            .filter(|_| self.text(name).split(',').skip(1).all(is_thousands) && !self.lacks_unit(name))
+            .filter(|_| !has_decimal_comma(self.text(name)) && !self.lacks_unit(name))
             .ok_or_else(|| self.invalid(name, "a size such as 500GB"))
     }
 
@@ -144,6 +143,14 @@ impl Entries {
         };
         Todo::Wrong(name, Problem::new(words, ""))
     }
+}
+
+/// True if a comma cannot be one between thousands.
+fn has_decimal_comma(text: &str) -> bool {
+    let is_three_digits = |group: &str| group.bytes().take_while(u8::is_ascii_digit).count() == 3;
+    text.trim().split_once(',').is_some_and(|(first, rest)| {
+        !matches!(first.parse(), Ok(1..=999_u16)) || !rest.split(',').all(is_three_digits)
+    })
 }
 
 /// For a list without options.

@@ -164,10 +164,12 @@ fn the_quorum_wizard_opens_with_what_is_set_and_changes_nothing_by_itself() {
 fn bad_answers_are_said_beside_their_field_in_the_consoles_words() {
     let session = racked();
     type Answers = &'static [(&'static str, &'static str)];
-    let cases: [(&str, Answers, &str, &str); 13] = [
+    let cases: [(&str, Answers, &str, &str); 15] = [
         ("host", &[("name", "clusternode-1")], "name", "The name 'clusternode-1' is taken."),
         ("host", &[("name", "  ")], "name", "The name cannot be used."),
         ("host", &[("memory", "1,5 GB")], "memory", "'1,5 GB' is not a size such as 500GB."),
+        ("host", &[("memory", "0,500 GB")], "memory", "'0,500 GB' is not a size such as 500GB."),
+        ("lun", &[("size", "5,120 GB")], "size", "The pool has 3.5 TB free, and 5 TB are asked for."),
         ("host", &[("memory", "2,000")], "memory", "'2,000' is not a size such as 500GB."),
         ("host", &[("memory", "much")], "memory", "'much' is not a size such as 500GB."),
         (
