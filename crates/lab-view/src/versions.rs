@@ -73,7 +73,7 @@ fn cluster_facts(era: WindowsVersion) -> Vec<Fact> {
         fact(NODES, "Missed heartbeats on nodes without Hyper-V", beats(missed_beats_without_hyper_v)),
         fact(NODES, "Highest threshold of missed heartbeats", number(most_missed_beats)),
         fact(NODES, "Time for which an isolated node keeps its VMs", time(resiliency_period)),
-        fact(NODES, "A hung cluster service crashes Windows", yes_no(hang_stops_windows)),
+        fact(NODES, "A hung cluster service crashes Windows", yes_no(hang_stops_windows)).assumed_if(era == WindowsVersion::Ws2012R2),
         fact(NODES, "Time for which the cluster service may hang", time(hang_limit)).assumed_if(lacks_listing(era)),
         fact(NODES, "The cluster starts without a domain controller", yes_no(starts_without_directory)),
         fact(QUORUM, "Dynamic quorum: nodes that leave lose their vote", yes_no(dynamic_quorum)),

@@ -6,7 +6,7 @@ pub(super) const KIND: Kind = Kind {
     name: "NodeHung",
     title: "Let the cluster service hang",
     happened: "The cluster service of {it} began to hang.",
-    about: "Heartbeats come from the kernel, so the other nodes notice nothing. After ClusSvcHangTimeout its driver ends the service, or Windows.",
+    about: "Heartbeats come from the kernel, so the other nodes notice nothing. After ClusSvcHangTimeout the service is ended; before 2016, Windows crashes.",
     strikes: FaultTargetKind::Host,
     momentary: false,
     admit: |world, struck| world.admit_service_fault(struck),
