@@ -42,6 +42,11 @@ pub(crate) fn is_mistyped_command(given: &str, name: &str) -> bool {
     if !same_name(verb, known) && crate::dotnet::is_among(CLOSE_VERBS, verb) {
         return false;
     }
+    is_one_slip(given, name)
+}
+
+/// One letter is wrong, missing or extra, or two are swapped.
+pub(crate) fn is_one_slip(given: &str, name: &str) -> bool {
     let [mut given, name] = [given, name].map(|it| it.to_lowercase().chars().collect::<Vec<_>>());
     let is_one_off = distance(&given, &name) == 1;
     let at = given.iter().zip(&name).take_while(|(a, b)| a == b).count();

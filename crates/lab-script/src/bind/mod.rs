@@ -16,7 +16,7 @@ use crate::error::{Category, ErrorRecord};
 use crate::host::Host;
 use crate::lex::Span;
 use crate::meter::Meter;
-use crate::suggest::{is_typo_of, nearest};
+use crate::suggest::{is_one_slip, is_typo_of, nearest};
 use crate::value::Value;
 
 /// An argument of a command, evaluated.
@@ -161,7 +161,11 @@ fn unknown_param(cmdlet: &Cmdlet, name: &str) -> ErrorRecord {
 
     let own: Vec<&str> = cmdlet.signature.iter().map(|p| p.name).collect();
     match nearest(name, all_params(cmdlet).map(|p| p.name)) {
-        Some(near) => error.hint(format!("Did you mean -{near}?")).gap_if_hidden(),
+        Some(near) => {
+            let error = error.hint(format!("Did you mean -{near}?"));
+            // Anything further off may be a real parameter, as -Variable is beside -OutVariable.
+            if is_one_slip(name, near) { error.gap_if_hidden() } else { error }
+        }
         None if own.is_empty() => error.hint("It takes no parameters."),
         None => error.hint(format!("It takes -{}.", own.join(", -"))),
     }

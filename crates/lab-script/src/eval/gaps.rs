@@ -143,6 +143,12 @@ impl Machine {
         }
     }
 
+    pub(super) fn skip_null(&mut self, cmdlet: &str, span: Span) {
+        let what =
+            format!("The lab skips a $null that is piped to {cmdlet}, where Windows may report an error.");
+        self.gap(what, "Test the value first.", span);
+    }
+
     fn warn_of_difference(&mut self, object: &Object, name: &str) {
         if let Some((what, hint)) = self.state.host.difference(object, name) {
             self.tree().warn_once([what, hint].join(" "));

@@ -317,7 +317,10 @@ impl Machine {
                     }
                     (bound, vec![item])
                 }
-                Err(_) if item.is_null() => return Ok(()),
+                Err(_) if item.is_null() => {
+                    self.skip_null(cmdlet.name, stage.span);
+                    return Ok(());
+                }
                 // The next object may fit.
                 Err(error) => {
                     return Box::pin(

@@ -196,3 +196,16 @@ fn membership_1_a_hung_service_is_ended_after_the_timeout_of_its_version() {
         check(&script, "1", 0);
     }
 }
+
+#[test]
+fn what_only_the_lab_refuses_or_leaves_out_is_a_gap() {
+    for script in [
+        "Export-ModuleMember -Variable x",
+        r"Get-ChildItem C:\Windows\Cluster",
+        "$null | Start-VM",
+        "Get-VMSwitch | Rename-VMSwitch -NewName External",
+    ] {
+        assert_eq!(run(script).1.len(), 1, "{script}");
+    }
+    check("$none = Get-VM | Where-Object Name -eq X; $none | Start-VM; 'done'", "done", 0);
+}

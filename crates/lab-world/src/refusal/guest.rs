@@ -42,7 +42,7 @@ refusals! {
             remedy "Shut all of them down, or use a VHD Set (2016 and later).",
             rule "facts: guest-clusters §4";
         VhdShrinks(path: Name) => "'{path}' is larger than that, and the lab does not shrink disks.",
-            remedy "Give a larger size.", rule "the lab";
+            remedy "Give a larger size.", rule "this is a simplification";
         VhdStays(vm: Name) => "The storage of {vm} cannot be moved, because it has a shared virtual disk.",
             remedy "Remove the shared disk first. Live migration of the VM itself works.",
             rule "facts: guest-clusters §4";

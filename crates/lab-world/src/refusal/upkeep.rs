@@ -13,7 +13,7 @@ refusals! {
         NoIde(vm: Name) => "{vm} is of generation 2 and has no IDE controller.",
             remedy "Use the SCSI controller; generation 2 boots from it.", rule "facts: upgrade §6";
         SwitchInUse(vm: Name) => "The lab cannot change this switch while {vm} is connected to it.",
-            remedy "Move the VM away, or use Disconnect-VMNetworkAdapter.", rule "the lab";
+            remedy "Move the VM away, or use Disconnect-VMNetworkAdapter.", rule "this is a simplification";
         HasCheckpoints(vm: Name) => "The checkpoints of {vm} depend on this disk.",
             remedy "Delete them first with Remove-VMSnapshot.", rule "the lab";
         VhdIsShared(path: Name) => "{path} has been shared, so the lab can attach it only as a shared disk.",
@@ -24,7 +24,7 @@ refusals! {
             rule "facts: space §2; that a volume in use keeps its folder is a simplification";
         VmIsWired(vm: Name)
             => "The lab cannot change the name or this adapter of {vm}: a guest or a cloud relies on it.",
-            remedy "Use a VM without a guest, in a lab without a cloud.", rule "the lab";
+            remedy "Use a VM without a guest, in a lab without a cloud.", rule "this is a simplification";
         StartTooLong => "A VM of the lab takes at most a day to start.",
             remedy "Give a shorter time.", rule "facts: roles §2";
         MemoryOrder => "The startup memory must lie between the minimum and the maximum.",
@@ -112,7 +112,7 @@ refusals! {
         FilesOnClusterDisk(vm: Name) as "VmClustered"
             => "The lab cannot move the files of {vm} off a disk that belongs to its role.",
             remedy "Remove its role with Remove-ClusterGroup, move the files, and add the role again.",
-            rule "the lab";
+            rule "this is a simplification";
         RunInProgress => "An updating run is in progress.",
             remedy "Wait for it, or end it with Stop-CauRun.", rule "facts: updating §1";
         NoRun => "No updating run is in progress.",
@@ -136,7 +136,7 @@ refusals! {
         DiskNeeded(disk: Name) => "{disk} is the witness, a shared volume or part of a role.",
             remedy "Return it to Available Storage first.", rule "facts: roles §12";
         RoleUsesDisks(role: Name) => "The lab cannot take the disks of {role} away from a VM that runs.",
-            remedy "Stop the role first.", rule "facts: roles §12";
+            remedy "Stop the role first.", rule "this is a simplification";
         ClusterHasRoles(role: Name) => "The cluster still has roles, such as {role}.",
             remedy "Remove them first with Remove-ClusterGroup -RemoveResources.", rule "facts: roles §12";
         NodeNotCleaned(host: Name, cluster: Name)
@@ -146,6 +146,6 @@ refusals! {
             remedy "Remove the role first with Remove-ClusterGroup -RemoveResources.",
             rule "facts: roles §12";
         VmHasGuest(vm: Name) => "The lab cannot delete {vm}, because it simulates the Windows inside.",
-            remedy "Turn it off instead.", rule "facts: roles §12";
+            remedy "Turn it off instead.", rule "this is a simplification";
     }
 }

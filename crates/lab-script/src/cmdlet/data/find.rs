@@ -270,7 +270,7 @@ fn list(run: &mut Invocation<'_>, full: &str) -> Done {
         }
     };
     for folder in existing(run, folders)? {
-        if same_name(&folder.path, r"C:\Windows") {
+        if [r"C:\Windows", r"C:\Windows\Cluster"].iter().any(|it| same_name(&folder.path, it)) {
             run.gap(r"The lab does not model what 'C:\Windows' holds.", "On Windows the list is longer.");
         }
         check_system_folders(run, &folder.path, pattern, depth)?;
