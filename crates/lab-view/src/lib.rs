@@ -7,6 +7,7 @@ pub mod client;
 pub mod cloud;
 pub mod cluster;
 pub mod compare;
+pub mod contacts;
 pub mod converged;
 mod deprecated;
 mod describe;

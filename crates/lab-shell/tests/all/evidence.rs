@@ -130,11 +130,11 @@ fn a_query_that_would_find_more_on_windows_brings_a_warning() {
     let lost =
         "Use-LabPreset cluster -Nodes 3 -Witness None -Era 2016; Stop-LabHost N2, N3 -TurnOff; Wait-Lab 3m";
     for (filter, times) in
-        [("Id = 1135", 1), ("Id = 1146", 1), ("Level = 1", 1), ("Id = 1177", 0), ("StartTime = Get-Date", 0)]
+        [("Id = 1135", 0), ("Id = 1146", 1), ("Level = 1", 1), ("Id = 1177", 0), ("StartTime = Get-Date", 0)]
     {
         assert_told(
             &format!("{lost}; Get-WinEvent -ComputerName N1 -FilterHashtable @{{ {filter} }}"),
-            "also logs 1135",
+            "also logs 1146",
             times,
         );
     }
@@ -208,4 +208,19 @@ fn what_only_the_lab_refuses_or_leaves_out_is_a_gap() {
         assert_eq!(run(script).1.len(), 1, "{script}");
     }
     check("$none = Get-VM | Where-Object Name -eq X; $none | Start-VM; 'done'", "done", 0);
+}
+
+#[test]
+fn events_4_a_node_that_loses_quorum_first_logs_1135_for_each_lost_member() {
+    for (cause, ids) in [
+        ("Stop-LabHost N3, N4, N5 -TurnOff", "1177 1135 1135 1135"),
+        ("Stop-LabHost N5 -TurnOff", "1135"),
+        ("Stop-ClusterNode N5; Wait-Lab 1m; Stop-LabHost N2, N3, N4 -TurnOff", "1177 1135 1135 1135"),
+    ] {
+        let script = format!(
+            "Use-LabPreset cluster -Nodes 5 -Witness None -Era 2016; {cause}; Wait-Lab 3m
+            (Get-WinEvent -ComputerName N1 -FilterHashtable @{{ Id = 1135, 1177 }}).Id -join ' '"
+        );
+        check(&script, ids, 0);
+    }
 }

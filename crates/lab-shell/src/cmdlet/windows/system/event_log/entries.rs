@@ -1,12 +1,14 @@
 //! What one machine has logged: those events of the lab that have a number in Windows.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lab_cluster::{CORE_GROUP, ClusterEvent, Database, GroupState};
-use lab_kernel::{EventId, SimTime};
+use lab_kernel::{EventId, Record, SimTime};
 use lab_session::Session;
 use lab_units::event_log as source;
 use lab_units::{ClusterId, GroupId, HostId, NodeId, NodeSet};
+use lab_view::contacts::Contacts;
 use lab_view::explain::{cluster_of, is_hidden};
 use lab_world::event::Level;
 use lab_world::guest_os::GuestEvent;
@@ -86,12 +88,12 @@ impl Entry {
 
 /// The events of a machine, newest first.
 pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
-    let (world, log) = (session.world(), session.log());
+    let world = session.world();
     let cluster = world.cluster_of(host);
     let owners = Owners::of(session, cluster);
     let (mut all, mut counts, mut has_crashed) = (Vec::new(), [0; LOGS.len()], false);
     let mut is_off_after = power_watch(session, host);
-    for record in log.iter().filter(|record| !is_hidden(log, record)) {
+    for record in records(session) {
         has_crashed |= crashes(&record.event, host);
         if is_off_after(&record.event, record.time) && record.event != Event::HostOff(host) {
             continue;
@@ -152,6 +154,19 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
     }
     all.reverse();
     all
+}
+
+/// The events that the user may see, and before a loss of quorum the removals that only Windows logs.
+fn records(session: &Session) -> impl Iterator<Item = Cow<'_, Record<Event>>> {
+    let (log, mut contacts) = (session.log(), Contacts::default());
+    log.iter().flat_map(move |record| {
+        let removals = contacts.removed_at(session.world(), &record.event).iter().filter_map(|node| {
+            let Event::Cluster { host, .. } = record.event else { return None };
+            let event = Event::Cluster { host, note: ClusterEvent::NodeRemoved(node) };
+            Some(Cow::Owned(Record { event, ..*record }))
+        });
+        removals.chain([Cow::Borrowed(record)]).filter(|_| !is_hidden(log, record))
+    })
 }
 
 fn crashes(event: &Event, host: HostId) -> bool {

@@ -140,13 +140,9 @@ fn matching(
     Ok(found)
 }
 
-const QUORUM_LOST: &str =
-    "On Windows a node that loses quorum also logs 1135 and 1146. The lab logs only 1177.";
-
 /// An event of the lab, one of the same level that only Windows logs beside it, and the warning (facts: events §4).
-const LEFT_OUT: [(u32, u32, &str); 3] = [
-    (1_177, 1_135, QUORUM_LOST),
-    (1_177, 1_146, QUORUM_LOST),
+const LEFT_OUT: [(u32, u32, &str); 2] = [
+    (1_177, 1_146, "On Windows a node that loses quorum also logs 1146. The lab does not."),
     (
         1_069,
         1_205,
@@ -184,7 +180,7 @@ pub(super) fn select(
         for (_, id, what, is_asked) in left_out.into_iter().filter(|it| it.0 == entry.id) {
             let missing = |name: &str| if name == "EventID" { vec![id.into()] } else { fields(name) };
             // Any other query would hear of 1205 after each failed resource.
-            if (is_asked || id == 1_135)
+            if (is_asked || id == 1_146)
                 && run.tells_differences()
                 && condition.holds(&missing, run.meter())? != Some(false)
             {
