@@ -184,7 +184,7 @@ impl Policy {
     }
 
     /// How a drain moves the group's VMs, if an administrator has chosen that.
-    pub(crate) fn default_move(&self) -> Option<MoveKind> {
+    pub fn default_move(&self) -> Option<MoveKind> {
         self.chosen(Setting::DefaultMoveType).map(move_kind)
     }
 

@@ -197,3 +197,37 @@ fn the_wait_for_a_retry_is_not_time_without_storage() {
         "min waiting for the next attempt to start",
     );
 }
+
+#[test]
+fn a_failure_that_only_delays_a_move_is_not_its_cause() {
+    assert_says(
+        "(Get-ClusterGroup SQL1).Priority = 1000; Invoke-CauRun -Force -AsJob; Wait-Lab 330s
+        Stop-LabHost N2 -TurnOff; Wait-Lab 3m; Start-LabHost N2; Wait-Lab 1h; why SQL1",
+        "The cause: an administrator started an updating run.",
+    );
+    assert_says(
+        "Use-LabPreset guest-cluster; Invoke-CauRun GUEST1 -Force -AsJob; Wait-Lab 330s
+        Stop-LabHost N1 -TurnOff; Wait-Lab 30m; why APP1",
+        "The cause: an administrator started an updating run of GUEST1.",
+    );
+}
+
+#[test]
+fn a_later_command_with_the_same_effect_does_not_hide_the_cause() {
+    assert_says(
+        "Suspend-ClusterNode N1 -Drain -Wait
+        Get-StorageFaultDomain -Type StorageScaleUnit | ? FriendlyName -eq N1 | Enable-StorageMaintenanceMode
+        sleep 60; Resume-ClusterNode N1 -Failback Immediate; Wait-Lab 2m; Suspend-ClusterNode N3 -Drain -Wait
+        Invoke-CauRun -Force -WaitForStorageRepairTimeoutMinutes 10; why Volume1",
+        ": an administrator ordered a drain of N3.",
+    );
+}
+
+#[test]
+fn maintenance_d3_a_quick_move_in_a_drain_names_the_priority() {
+    assert_says(
+        "(Get-ClusterGroup SQL1).Priority = 1000; Suspend-ClusterNode N1 -Drain -Wait
+        (Get-ClusterGroup SQL1).Priority = 3000; why SQL1",
+        "SQL1 was not moved live, because its priority of 1000 is below the MoveTypeThreshold of 2000.",
+    );
+}

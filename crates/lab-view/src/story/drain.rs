@@ -1,6 +1,6 @@
-//! Why a drain left roles on its node.
+//! Why a drain left roles on its node, or did not move a VM live.
 
-use lab_cluster::{CORE_GROUP, ClusterEvent, Criterion, Drain, Occasion, Verdict};
+use lab_cluster::{CORE_GROUP, ClusterEvent, Criterion, Drain, Occasion, Property, Verdict};
 use lab_kernel::{Engine, Record, SimDuration};
 use lab_session::Session;
 use lab_units::{GroupId, NodeId};
@@ -25,6 +25,22 @@ pub(super) fn failure_sentence(session: &Session, steps: &[Step]) -> Option<Stri
         all.push(format!("{} could not be moved either.", lab_text::counted(others, "more role")));
     }
     (!all.is_empty()).then(|| format!("The drain failed because {}", all.join(" ")))
+}
+
+/// If a drain saved a VM because of its priority, names the two settings (facts: maintenance D3).
+pub(super) fn quick_move_sentence(session: &Session, steps: &[Step]) -> Option<String> {
+    let mut records = steps.iter().filter_map(|step| session.event(step.event.id));
+    let drain = records
+        .find(|it| matches!(note(it), Some(ClusterEvent::NodeDrain { drain: Drain::InProgress, .. })))?;
+    let vm = records.find_map(|it| if let Event::VmSaving(vm) = it.event { Some(vm) } else { None })?;
+    let past = lab_at(session, drain);
+    let world = past.model().about(past.model().cluster_of_vm(vm));
+    let (database, vm) = (world.database()?, world.vms.get(vm)?);
+    let role = database.groups.get(&vm.group?).filter(|it| it.policy.default_move().is_none())?;
+    let (priority, threshold) = (role.priority, database.properties.get(Property::MoveTypeThreshold));
+    (priority < threshold).then(|| {
+        format!("{} was not moved live, because its priority of {priority} is below the MoveTypeThreshold of {threshold}.", vm.name)
+    })
 }
 
 /// A sentence for each role that could not move.

@@ -86,6 +86,17 @@ impl Impact {
         })
     }
 
+    /// True if it began with a stop in order to move.
+    pub(super) fn is_move(&self) -> bool {
+        matches!(
+            self.phases.first().map(|it| it.state),
+            Some(
+                State::Vm(Reason::SavedToMove | Reason::StoppedToMove)
+                    | State::Service(OutageCause::Stopping)
+            )
+        )
+    }
+
     /// The lab with the cluster of this VM or service in focus.
     pub(super) fn about<'a>(&self, world: &'a World) -> impl Deref<Target = World> + use<'a> {
         world.about(match self.who {

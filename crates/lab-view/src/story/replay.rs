@@ -64,6 +64,21 @@ impl Effect<'_> {
         }
     }
 
+    /// True if this is the outage of a move, and by its end another run has had as many of those.
+    fn comes_sooner_in(&self, session: &Session, run: &Engine<World>) -> bool {
+        let Self::Outage(outage) = self else { return false };
+        let count = |world, log, now| {
+            let all = impact_of(world, log, outage.who, now);
+            let is_alike = |it: &Impact| {
+                it.is_move() && it.from() < outage.until() && it.lost() + SLACK >= outage.lost()
+            };
+            all.map_or(0, |all| all.outages().filter(is_alike).count())
+        };
+        outage.is_move()
+            && count(run.model(), run.log(), run.now())
+                >= count(session.world(), session.log(), session.now())
+    }
+
     /// True for an outage that began with a request to stop.
     fn is_requested(&self) -> bool {
         matches!(self, Self::Outage(outage) if outage.phases.first().is_some_and(|it| !it.state.is_lost()))
@@ -143,7 +158,9 @@ impl<'a> Trials<'a> {
             }
             // If the trigger is refused without this command, the replay proves nothing about it.
             let is_moot = trigger.is_some_and(|trigger| replay.refused.contains(&trigger));
-            if !is_moot && !effect.occurs_in(self.session, &replay.engine) {
+            let only_delays =
+                || kind == Suspect::Failure && effect.comes_sooner_in(self.session, &replay.engine);
+            if !is_moot && !effect.occurs_in(self.session, &replay.engine) && !only_delays() {
                 causes.push(index);
                 trigger = trigger.or(is_before.then_some(index));
                 self.proof = Some((index, replay.engine));
@@ -194,12 +211,13 @@ impl<'a> Trials<'a> {
             .collect()
     }
 
-    /// The replay in which to look for an effect. An event may come later there.
+    /// The replay in which to look for an effect. An event may come later there, but not from a later command.
     fn trial(&mut self, left_out: &[usize], effect: &Effect<'_>) -> Option<Replay> {
-        let mut replay = self.without(left_out, effect.end() + SLACK)?;
-        if matches!(effect, Effect::Event(_)) {
-            self.advance(&mut replay.engine, effect.end() + LATER)?;
+        if matches!(effect, Effect::Outage(_)) {
+            return self.without(left_out, effect.end() + SLACK);
         }
+        let mut replay = self.without(left_out, effect.end())?;
+        self.advance(&mut replay.engine, effect.end() + LATER)?;
         Some(replay)
     }
 

@@ -132,7 +132,12 @@ fn answer(
     if let Some(hooks) = crate::converged::hooks_for(world) {
         (hooks.explain)(session, record, &mut answer);
     }
-    let further = [placement_sentence(session, &answer), failed_drain, total_sentence(session, &felt)];
+    let further = [
+        placement_sentence(session, &answer),
+        failed_drain,
+        drain::quick_move_sentence(session, &answer.steps),
+        total_sentence(session, &felt),
+    ];
     answer.cause.extend(further.iter().flatten().map(|sentence| format!(" {sentence}")));
     answer
 }
