@@ -46,6 +46,7 @@ pub(crate) struct Progress {
     pub(crate) wrong_ways: Vec<usize>,
     /// What the goals earn while the step is not passed.
     pub(crate) partial_points: u32,
+    pub(crate) unmet_goals: Vec<String>,
     /// For each check, whether the start of the step meets it. Found when first needed.
     met_at_start: Option<Vec<bool>>,
     /// The number of hint rungs that the learner asked for.
@@ -328,6 +329,8 @@ impl Attempt {
                 Some(if goals.is_empty() { self.step_start.clone() } else { session.clone() });
         }
         self.progress_mut().partial_points = self.partial_points(&goals)?;
+        self.progress_mut().unmet_goals =
+            goals.iter().filter(|it| !it.is_met).map(|it| it.title.clone()).collect();
         let checker = self.checker(self.progress().passed.as_ref().unwrap_or(session), last_error);
         let card = Card { goals, points: self.points(), ..self.card_with_texts(&checker)? };
         if card.phase != Phase::Doing {

@@ -91,19 +91,14 @@ impl Saved {
         in_order.into_values().map(kept).collect()
     }
 
-    /// Of the `others` at its lesson, latest first, the first with each solution or wrong idea that this attempt lacks.
-    /// They come oldest first. An earlier state of this attempt has none, so it may be among the others.
-    pub fn hidden_by_starting_over(&self, others: &[Self]) -> Vec<Self> {
-        let slips = |saved: &Self| saved.text().map(|lesson| saved.slips(&lesson)).unwrap_or_default();
-        let (mut known, mut hidden) = (slips(self), Vec::new());
-        for other in others.iter().rev() {
-            let its = slips(other);
-            if its.iter().any(|slip| !known.contains(slip)) {
-                known.extend(its);
-                hidden.push(other.clone());
-            }
-        }
-        hidden
+    /// Of the `stored` attempts at its lesson, latest first, the others that are [worth marking](Self::worth_marking),
+    /// oldest first. The latest may be this attempt as it was last stored.
+    pub fn hidden_by_starting_over(&self, stored: &[Self]) -> Vec<Self> {
+        let is_stored = stored.first().is_some_and(|it| self.may_continue(it) && it.seconds <= self.seconds);
+        let all = [std::slice::from_ref(self), &stored[usize::from(is_stored)..]].concat();
+        let mut others = Self::worth_marking(&all).concat();
+        others.pop_if(|last| last.is_same_work(self));
+        others
     }
 
     fn text(&self) -> Option<Lesson> {

@@ -23,6 +23,8 @@ pub struct StepResult {
     pub question_points: u32,
     /// What the checks have earned, before the cost of the solution.
     pub check_points: u32,
+    /// The titles of the goals that keep it from being passed.
+    pub unmet_goals: Vec<String>,
 }
 
 impl StepResult {
@@ -38,6 +40,7 @@ impl StepResult {
             wrong_ways: progress.wrong_ways.clone(),
             question_points: if matches!(answer, Some((_, true))) { step.question_points } else { 0 },
             check_points: if is_passed { step.check_points() } else { progress.partial_points },
+            unmet_goals: progress.unmet_goals.iter().map(|title| plain_words(title)).collect(),
         }
     }
 

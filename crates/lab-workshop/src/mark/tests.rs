@@ -525,6 +525,25 @@ fn starting_over_hides_nothing_from_either_kind_of_hand_in() {
 }
 
 #[test]
+fn a_better_attempt_goes_along_with_a_later_one() {
+    let stored = [Work::default(), PERFECT].map(|work| attempt(&lesson(2), work));
+    for known in [&stored[..], &stored[1..]] {
+        let work = HandIn::with_earlier(stored[0].clone(), stored[0].hidden_by_starting_over(known));
+        let class = class_of(&[lesson(2)], &HandIn::new(work, "P1", "Lesson 2", 1, SITE).unwrap().line);
+        assert_eq!(Vec::from_iter(class.rows.iter().map(|it| it.points)), [3, 1]);
+        assert_eq!(notes_of(&class), "");
+    }
+}
+
+#[test]
+fn a_step_that_is_not_passed_names_its_unmet_goals() {
+    for (work, unmet) in [(Work::default(), &["Set"][..]), (PERFECT, &[])] {
+        let class = class_of(&[lesson(2)], &course_line("P1", &[attempt(&lesson(2), work)], 1));
+        assert_eq!(class.rows[0].steps[0].unmet_goals, unmet);
+    }
+}
+
+#[test]
 fn a_second_hand_in_does_not_make_a_later_solution_an_earlier_one() {
     let work = [PERFECT, Work { hints: 2, ..PERFECT }].map(|work| attempt(&lesson(2), work));
     let text = [1, 2].map(|time| course_line("P1", &work, time)).join("\n");

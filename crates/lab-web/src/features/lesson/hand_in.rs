@@ -53,7 +53,7 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
         <div class="stack wizard-field">
             if let Some(words) = so_far { <p>{ words }</p> }
             if is_in_task { <p>{ "A goal that was met from the start earns its points only when the whole step is done." }</p> }
-            if has_earlier { <p>{ "Earlier attempts with a solution or a mistake are handed in too." }</p> }
+            if has_earlier { <p>{ "Earlier attempts go along if they may have more points, or had a solution or a mistake." }</p> }
             <HandInForm {make} {onsave} />
         </div>
     }
