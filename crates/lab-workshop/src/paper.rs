@@ -37,7 +37,10 @@ pub(crate) fn cover(set: &LessonSet, variant: &str, address: &str) -> String {
     sheet(
         &about,
         &set.title,
-        &format!("{}<h2>Lessons</h2>\n<ol class=\"lessons\">{items}</ol>\n", link(address)),
+        &format!(
+            "{}<h2>Lessons</h2>\n<ol class=\"lessons\">{items}</ol>\n<p>At the end, choose <b>Hand in all lessons</b> on the page that lists them.</p>\n",
+            link(address)
+        ),
     )
 }
 
@@ -54,7 +57,7 @@ pub(crate) fn link(address: &str) -> String {
         let place =
             if path.is_empty() { "from your trainer".to_owned() } else { format!("at <code>{path}</code>") };
         return format!(
-            "<h2>Open the lab</h2>\n<p>Double-click <b>wolfpack.html</b>, which you get {place}.</p>\n"
+            "<h2>Open the lab</h2>\n<p>Double-click <b>wolfpack.html</b>, which you get {place}. If it asks for your variant, that is at the top of this sheet.</p>\n"
         );
     }
     let code = match qr::path(address) {
