@@ -40,7 +40,7 @@ impl StepResult {
             wrong_ways: progress.wrong_ways.clone(),
             question_points: if matches!(answer, Some((_, true))) { step.question_points } else { 0 },
             check_points: if is_passed { step.check_points() } else { progress.partial_points },
-            unmet_goals: progress.unmet_goals.iter().map(|title| plain_words(title)).collect(),
+            unmet_goals: if is_passed { Vec::new() } else { progress.unmet_goals.clone() },
         }
     }
 
