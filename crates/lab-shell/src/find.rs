@@ -110,6 +110,8 @@ pub(crate) fn cluster_disk(world: &World, given: &str) -> Result<LunId, ErrorRec
     pick("cluster disk", given, all, "Add-ClusterDisk adds one.").map_err(|error| {
         match world.clusters.values().find(|it| it.disks.values().any(|name| name.is(given))) {
             Some(other) => error.hint(format!("{0} has such a disk: add -Cluster {0}.", other.name)),
+            None if world.clusters.values().count() > 1 => error
+                .hint("The lab has several clusters. Get-ClusterResource -Cluster lists the disks of one."),
             None => error,
         }
     })

@@ -4,6 +4,7 @@ use lab_lessons::markup::{Block, Style, blocks, spans};
 use yew::prelude::*;
 
 use crate::state::object::ObjectRef;
+use crate::state::wizards::{self, WizardRequest};
 use crate::widget::command::command_text;
 use crate::widget::glossary::{self, Term};
 use crate::widget::term::term;
@@ -38,9 +39,11 @@ impl Prose {
         let span = |(style, words): (Style, &str)| match style {
             Style::Plain => self.with_terms(words),
             Style::Code => html! { <code>{ command_text(words) }</code> },
-            Style::Bold if words.ends_with('…') => {
-                let title = words.trim_end_matches('…').to_owned();
-                let onclick = Callback::from(move |_: MouseEvent| open_wizard(&title));
+            Style::Bold
+                if let Some(wizard) =
+                    wizards::all(None).find(|it| words.strip_suffix('…') == Some(it.title)) =>
+            {
+                let onclick = Callback::from(move |_: MouseEvent| open_wizard(wizard));
                 html! { <button type="button" class="as-link" {onclick}>{ words }</button> }
             }
             Style::Bold => html! { <strong>{ words }</strong> },
@@ -87,12 +90,9 @@ fn is_in_word(letter: char) -> bool {
 }
 
 /// Opens it on the selected object, as the menu of wizards does.
-fn open_wizard(title: &str) {
+fn open_wizard(wizard: WizardRequest) {
     let Some(page) = crate::state::page::current_page() else { return };
     let selected = page.ui.read(|ui| ui.selected.as_deref().and_then(ObjectRef::parse));
     let about = selected.filter(|object| page.lab.read(|lab| object.is_in(lab.session.world())));
-    page.ui.write(|ui| match crate::state::wizards::all(about).find(|it| it.title == title) {
-        Some(request) => ui.dialog = Some(crate::state::ui::Dialog::Wizard(request)),
-        None => ui.refuse(&super::to_reason(format!("There is no wizard '{title}'."))),
-    });
+    page.ui.write(|ui| ui.dialog = Some(crate::state::ui::Dialog::Wizard(WizardRequest { about, ..wizard })));
 }
