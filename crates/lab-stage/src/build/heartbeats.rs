@@ -18,10 +18,14 @@ pub(super) fn is_odd_beat(lab: &Lab<'_>) -> bool {
 }
 
 pub(super) fn beats_on(lab: &Lab<'_>, host: HostId, network: NetworkId) -> bool {
+    let nics = &lab.world.nics;
+    let is_peer = |other| {
+        other != host && nics.ids_of(other).any(|id| nics[id].network == network && nics[id].has_address())
+    };
     is_beating(lab, host)
-        && lab
-            .quorum_of(host)
-            .is_some_and(|quorum| quorum.world.cluster_networks().any(|used| used == network))
+        && lab.quorum_of(host).is_some_and(|Quorum { world, .. }| {
+            world.cluster_networks().any(|used| used == network) && world.node_hosts().any(is_peer)
+        })
 }
 
 fn is_beating(lab: &Lab<'_>, host: HostId) -> bool {

@@ -193,6 +193,10 @@ fn a_cable_says_what_still_passes() {
     let shared = format!("(Get-ClusterNetwork iSCSI).Role = 1; {pull}");
     assert_eq!(cable(&shared, "iSCSI"), ("cut off from storage".into(), true));
 
+    let alone = "New-LabNetwork Spare -Subnet 10.9.0.0/24; Add-LabNic HV1 Spare; Wait-Lab 1m";
+    assert!(!cable(alone, "Spare").1);
+    assert!(cable(&format!("{alone}; Add-LabNic HV2 Spare; Wait-Lab 1m"), "Spare").1);
+
     let deaf = "Invoke-LabFault NicReceiveLost -Target HV1/Heartbeat";
     assert_eq!(cable(deaf, "Heartbeat"), ("does not receive".into(), true));
     let both = format!("{deaf}; Invoke-LabFault NicSendLost -Target HV1/Heartbeat");
