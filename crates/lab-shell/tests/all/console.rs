@@ -146,7 +146,12 @@ fn the_pipeline_binds_by_value_and_by_property_name() {
     check("Get-Group | Move-Group", &["VM1", "VM2"]);
     check("Get-Group VM2 | Get-Group | Move-Group", &["VM2"]);
     check("Move-Group (Get-Group VM2) N1", &["VM2 Node=N1"]);
-    check("$_ | Move-Group", &[]);
+    check(
+        "$_ | Move-Group",
+        &[
+            "WARNING: Gap in the lab, line 1: The lab skips a $null that is piped to Move-Group, where Windows may report an error. Test the value first.",
+        ],
+    );
 }
 
 #[test]

@@ -460,8 +460,8 @@ fn hyper_v_6_vms_do_not_get_the_memory_reserve() {
     };
     for then in ["Suspend-ClusterNode HV1 -Drain -Wait", "Stop-LabHost HV1 -TurnOff; Wait-Lab 10m"] {
         let count = format!("{then}; @(Get-VM -ComputerName HV2 | Where-Object State -eq Running).Count");
-        assert!(after("0", &count).ends_with("|3"), "{}", after("0", &count));
-        assert!(after("1GB", &count).ends_with("|2"), "{}", after("1GB", &count));
+        assert_eq!(after("0", &count).rsplit('|').next(), Some("3"));
+        assert_eq!(after("1GB", &count).rsplit('|').next(), Some("2"));
     }
     assert!(after("7GB", "").contains("HV2 has 6 GB of memory free, and 7 GB are needed."));
 }
