@@ -206,3 +206,11 @@ fn a_drain_without_a_destination_has_failed_and_was_not_ignored() {
     let words = words_of(&after_script(script));
     assert!(words.starts_with("The node HV1 could not be drained"), "{words}");
 }
+
+#[test]
+fn a_change_on_several_hosts_names_them_all() {
+    let mut lab = Lab::open(&Route::Break).expect("it is a lab");
+    lab_shell::Shell::new()
+        .run("New-VMSwitch Test -SwitchType Private -ComputerName HV1, HV2", &mut lab.session);
+    assert_eq!(words_of(&lab), "A virtual switch was created on HV2. The same goes for HV1.");
+}

@@ -3,10 +3,13 @@
 use lab_cluster::{ClusterEvent, Drain, GroupState, Order};
 use lab_kernel::{EventId, Record, SimTime};
 use lab_session::Session;
+use lab_units::Name;
 use lab_view::availability::Ledger;
 use lab_view::cluster;
 use lab_view::explain::sentence;
+use lab_view::record::entry;
 use lab_view::story::{self, Story, Summary};
+use lab_view::text::listed;
 use lab_world::event::Level;
 use lab_world::spaces::{Event as Change, Volume};
 use lab_world::state::Outcome;
@@ -178,9 +181,21 @@ fn most_severe_event(session: &Session) -> Option<EventId> {
 /// The sentence that the last command has logged.
 fn own_event(session: &Session) -> Option<String> {
     let time = session.journal()[..session.played()].last()?.time;
-    let own = events_since_command(session)
-        .find(|record| record.time == time && is_result(record, session.now()))?;
-    Some(sentence(session.world(), &own.event))
+    let mut own = events_since_command(session)
+        .filter(|record| record.time == time && is_result(record, session.now()))
+        .map(|it| (entry(session.world(), &it.event).who, sentence(session.world(), &it.event)));
+    let (host, text) = own.next()?;
+    // A wizard gives one command for each host.
+    let is_same = |(other, its): &(Name, String)| {
+        *other != host && *its != text && its.replace(other.as_str(), host.as_str()) == text
+    };
+    let mut others: Vec<String> = own.take_while(is_same).map(|(other, _)| other.to_string()).collect();
+    others.reverse();
+    Some(match others.len() {
+        0 => text,
+        1..=3 => format!("{text} The same goes for {}.", listed(others)),
+        count => format!("{text} The same goes for {count} more computers."),
+    })
 }
 
 /// Whether an event says what a command was for. A pending state is soon untrue, and nobody asks for the history volume.
