@@ -6,7 +6,7 @@ use lab_units::HostId;
 use crate::event::Event;
 use crate::fault::FaultTarget;
 use crate::refusal::{GuestRefusal, Refusal};
-use crate::state::{Migration, Power, Vm};
+use crate::state::{Migration, Power, Vm, VmHome};
 use crate::world::{Cx, World};
 
 impl World {
@@ -46,6 +46,7 @@ impl World {
         for vm in vms {
             self.drop_vm(vm);
         }
+        self.delete_files_on(VmHome::Local(host));
         self.forget_ports();
         self.drop_host(host);
         cx.emit(Event::HostRemoved(host));

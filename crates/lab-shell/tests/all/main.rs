@@ -32,6 +32,7 @@ mod shipped;
 mod spaces;
 mod start_up;
 mod targets;
+mod together;
 mod under_way;
 mod why;
 mod windows;

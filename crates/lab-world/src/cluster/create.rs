@@ -416,6 +416,7 @@ impl World {
             None => self.add_own_role(vm, cx),
         }
         self.report_memory(self.vms[vm].registered, cx);
+        self.watch_hangs(vm, cx);
         // The wizard also refreshes the configuration. If a disk is not ready for the cluster, the user must
         // refresh later.
         if !self.vms[vm].pass_through.is_empty() && self.admit_refresh_vm(vm).is_ok() {

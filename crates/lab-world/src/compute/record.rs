@@ -41,14 +41,12 @@ impl World {
     }
 
     /// VMs whose files were on this volume before it was removed find them again.
-    pub(crate) fn reattach_files(&mut self, csv: CsvId) {
-        let root = format!(r"C:\ClusterStorage\{}\", self.csvs[csv].folder).to_ascii_lowercase();
+    pub(crate) fn reattach_vms(&mut self, old: CsvId, csv: CsvId) {
         let gone: Vec<_> = self
             .vms
             .iter()
-            .filter(|(_, vm)| matches!(vm.home, VmHome::Csv(old) if !self.csvs.contains(old)))
+            .filter(|(_, vm)| vm.home == VmHome::Csv(old))
             .filter(|(id, _)| self.cluster_of_vm(*id) == Some(self.csvs[csv].cluster))
-            .filter(|(_, vm)| format!(r"{}\", vm.path).to_ascii_lowercase().starts_with(&root))
             .map(|(id, _)| id)
             .collect();
         for vm in gone {
@@ -69,15 +67,15 @@ impl World {
 
     pub(crate) fn remove_vm(&mut self, id: VmId, cx: &mut Cx<'_>) {
         self.forget_faults(cx, &|struck| struck == FaultTarget::Vm(id));
-        self.release_drives(id);
         let Some(vm) = self.drop_vm(id) else { return };
-        self.compute_part().controllers.retain(|other| *other != id);
         self.forget_ports();
         log(UpkeepEvent::VmRemoved(vm.name), cx);
     }
 
-    /// Takes a VM off the list of VMs, and off the list of every LUN.
+    /// Takes a VM off every list. Its disk files stay.
     pub(crate) fn drop_vm(&mut self, id: VmId) -> Option<Vm> {
+        self.release_drives(id);
+        self.compute_part().controllers.retain(|other| *other != id);
         let vm = self.compute_part().vms.remove(id)?;
         self.compute_part().former_vms.push((id, vm.name.clone()));
         self.mask_for_vm(id);

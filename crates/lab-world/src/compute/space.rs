@@ -175,7 +175,10 @@ impl World {
 
     fn running_with_growing_disk(&self, lun: LunId) -> Vec<(VmId, HostId)> {
         let grows = |vm: &Vm| self.lun_of(vm) == Some(lun) && vm.vhd > Some(vm.files.open);
-        let checked = self.vms.iter().filter(|(_, vm)| grows(vm) && self.checks_free_space(vm));
+        let checked = self
+            .vms
+            .iter()
+            .filter(|(id, vm)| grows(vm) && self.checks_free_space(vm) && !self.writes_to_fixed_disk(*id));
         let running = |id| self.vm_instance(id).filter(|(_, state)| *state == InstanceState::Running);
         checked.filter_map(|(id, _)| Some((id, running(id)?.0))).collect()
     }

@@ -8,6 +8,7 @@
 //! ```
 //! The old files stay complete until the switch, so the VM keeps them if anything fails before then.
 
+use lab_cluster::VmFailure;
 use lab_units::{Bytes, HostId, Name, NetworkId, VmId};
 
 use crate::command::Feature;
@@ -51,6 +52,7 @@ impl World {
         }
         let home = self.home_of(to.unwrap_or(from), path)?;
         self.admit_space(vm, home)?;
+        self.admit_disks_in(id, to.unwrap_or(from), path)?;
         match to {
             Some(to) => self.admit_shared_nothing(id, from, to),
             None if home == vm.home && vm.path == *path => Err(Refusal::AlreadySo),
@@ -88,9 +90,15 @@ impl World {
         if !self.runs_version(to, vm.config.version) {
             return Err(UpkeepRefusal::VersionNotSupported(vm.name.clone(), target.name.clone()).into());
         }
-        if self.check_compatible(id, from, to).is_err() {
-            return Err(Refusal::ProcessorsDiffer { from: self.host_name(from), to: target.name.clone() });
+        if !target.migration_port {
+            return Err(UpkeepRefusal::MigrationsBlocked(target.name.clone()).into());
         }
+        self.check_compatible(id, from, to).and(self.guest_san_ready(id, to)).map_err(|why| match why {
+            VmFailure::Processor => {
+                Refusal::ProcessorsDiffer { from: self.host_name(from), to: target.name.clone() }
+            }
+            _ => UpkeepRefusal::DisksStay(vm.name.clone(), target.name.clone()).into(),
+        })?;
         match self.network_between(from, to) {
             Some(_) => Ok(()),
             None => Err(Refusal::HostsNotConnected {
@@ -117,7 +125,8 @@ impl World {
 
     /// The bytes of a VM's files: a virtual disk is copied whole.
     pub(crate) fn file_bytes(&self, vm: VmId) -> Bytes {
-        self.vms[vm].vhd.unwrap_or(Bytes::mib(1))
+        let data = self.attached_drives(vm).filter(|it| !it.is_system).map(|it| it.file.size);
+        data.chain([self.vms[vm].vhd.unwrap_or(Bytes::mib(1))]).sum()
     }
 
     /// All files have been copied; from now on both are kept the same until the VM changes over.

@@ -589,6 +589,7 @@ impl World {
         self.watch_low_volume(vm, cx);
         self.follow_vm(vm, cx);
         if restored {
+            self.watch_hangs(vm, cx);
             self.follow_demand(vm, cx);
         }
     }
@@ -614,7 +615,10 @@ impl World {
         }
         if why != VmStop::Saved && self.vm_instance(vm).is_none() {
             self.forget_hangs(vm);
-            self.reset_memory(vm, cx);
+            // A restore that is cut short leaves the saved state as it was.
+            if self.vms[vm].saved.is_none() {
+                self.reset_memory(vm, cx);
+            }
         }
         if self.vm_instance(vm).is_none() {
             self.compute_part().vms[vm].last_stop = Some(why);
@@ -632,8 +636,11 @@ impl World {
             VmStop::StorageLost => self.report_vm(vm, host, VmReport::Crashed(VmFailure::NoStorage), cx),
             VmStop::Terminated | VmStop::HostLost | VmStop::ServiceEnded | VmStop::MovedAway => (),
         }
-        // After a failure the VM is restarted, or its neighbours stop too.
-        if matches!(why, VmStop::TurnedOff | VmStop::ShutDown | VmStop::Saved | VmStop::MovedAway) {
+        // After any other failure the VM is restarted, or its neighbours stop too.
+        let stays_off = why == VmStop::GuestCrashed && self.vms[vm].group.is_none();
+        if stays_off
+            || matches!(why, VmStop::TurnedOff | VmStop::ShutDown | VmStop::Saved | VmStop::MovedAway)
+        {
             self.grow_starved_vms(host, cx);
         }
         cx.set_cause(outer);

@@ -180,7 +180,8 @@ impl World {
             return self.share_home(host, below)?.ok_or_else(unreachable);
         }
         if let Some(csv) = self.csv_at(host, path) {
-            return self.reaches_csv(host, csv).then_some(VmHome::Csv(csv)).ok_or_else(unreachable);
+            let is_open = self.reaches_csv(host, csv) && !self.csvs[csv].maintenance;
+            return is_open.then_some(VmHome::Csv(csv)).ok_or_else(unreachable);
         }
         let mut chars = text.chars();
         match (chars.next().map(|letter| letter.to_ascii_uppercase()), chars.next(), chars.next()) {

@@ -113,7 +113,11 @@ impl World {
         let role = database.groups.get(&group).ok_or(Refusal::NoSuchRole)?;
         let name = self.group_name(group);
 
-        if role.state == GroupState::Moving || self.cluster_services().any(|node| node.plans_move(group)) {
+        let moves_files = role.kind.vms().any(|vm| self.vms.get(vm).is_some_and(|it| it.moving.is_some()));
+        if role.state == GroupState::Moving
+            || moves_files
+            || self.cluster_services().any(|node| node.plans_move(group))
+        {
             return Err(Refusal::VmMoving(name));
         }
         // An offline or failed group changes its owner, too (MS-CMRP 3.1.4.2.53); only a running VM moves live.

@@ -142,6 +142,8 @@ state! {
         /// The names that deleted disks and volumes have in old events. No rule reads them.
         pub former_luns: Vec<(LunId, Name)>,
         pub former_csvs: Vec<(CsvId, Name)>,
+        /// The shared volumes that were removed, with their disks and folders. Their files are still there.
+        pub(crate) unshared_disks: Vec<(CsvId, LunId, Name)>,
         /// Virtual disks for guests to share.
         pub vhds: Shared<Vec<Vhd>>,
         /// The arrays that are the iSCSI Target Server of a Windows server.
@@ -284,6 +286,7 @@ impl World {
             former_vms: Vec::new(),
             former_luns: Vec::new(),
             former_csvs: Vec::new(),
+            unshared_disks: Vec::new(),
             migrations: Arena::default(),
             transfers: Map::new(),
             low_volumes: Vec::new(),

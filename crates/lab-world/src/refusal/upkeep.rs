@@ -107,6 +107,10 @@ refusals! {
         DiskNotMounted(disk: Name) => "{disk} cannot go into maintenance, because no node has it mounted.",
             remedy "Bring it online with Start-ClusterResource; a pass-through disk must leave its VM first.",
             rule "facts: storage §5";
+        MigrationsBlocked(host: Name) => "{host} does not accept live migrations.",
+            remedy "Run Enable-VMMigration there.", rule "facts: migration §2";
+        DisksStay(vm: Name, host: Name) => "{vm} has a pass-through disk or a path to the SAN that it cannot use on {host}.",
+            remedy "Detach that disk first.", rule "facts: migration §2";
         MovedByCluster(vm: Name) as "VmClustered" => "{}" (Refusal::VmClustered(vm.clone())),
             remedy "Move it with Move-ClusterVirtualMachineRole.", rule "S1-55";
         FilesOnClusterDisk(vm: Name) as "VmClustered"

@@ -154,8 +154,21 @@ impl World {
             return Err(GuestRefusal::StartTooSlow.into());
         }
         spec.machines.iter().try_for_each(|machine| self.admit_running(*machine).map(drop))?;
-        admit_name(&spec.name, self.services.values().map(|service| &service.spec.name))?;
+        if self.removed_role(&spec.name).is_none() {
+            admit_name(&spec.name, self.services.values().map(|service| &service.spec.name))?;
+        }
         self.admit_computer_name(&spec.name)
+    }
+
+    /// The service of this name, if its role was removed. A new one takes its place, and goes on with its history.
+    fn removed_role(&self, name: &Name) -> Option<ServiceId> {
+        let (id, service) = self.services.iter().find(|(_, it)| it.spec.name.is(name.as_str()))?;
+        (self.former_groups.contains_key(&service.group?) && service.processes.is_empty()).then_some(id)
+    }
+
+    /// The id that a new service of this name would get.
+    pub fn id_for_service(&self, name: &Name) -> ServiceId {
+        self.removed_role(name).unwrap_or(self.services.next_id())
     }
 
     fn admit_service_role(&self, spec: &ServiceSpec) -> Result<(), Refusal> {
@@ -184,7 +197,7 @@ impl World {
         let (name, machines) = (spec.name.clone(), spec.machines.clone());
         let disk = spec.storage.and_then(|lun| Some((lun, self.disk_group(lun)?)));
         let outage = Some(Outage::whole(OutageCause::Starting));
-        let id = self.service_part().services.insert(Service {
+        let new = Service {
             spec,
             group: None,
             processes: Map::new(),
@@ -192,7 +205,14 @@ impl World {
             failure: None,
             rotation: Map::new(),
             steps: 0,
-        });
+        };
+        let id = match self.removed_role(&name) {
+            Some(id) => {
+                self.service_part().services[id] = Service { steps: self.services[id].steps, ..new };
+                id
+            }
+            None => self.service_part().services.insert(new),
+        };
         cx.emit_as_cause(Event::Service(id, ServiceEvent::Added));
         if !machines.is_empty() {
             return machines.into_iter().for_each(|machine| self.start_process(id, machine, cx));

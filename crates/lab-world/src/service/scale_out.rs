@@ -90,6 +90,7 @@ impl World {
         let folder = path.as_str().split('\\').nth(2).unwrap_or_default();
         self.csvs.iter().any(|(id, csv)| {
             csv.folder.is(folder)
+                && !csv.maintenance
                 && self.cluster_of(host) == Some(csv.cluster)
                 && self
                     .group(csv.group)

@@ -127,6 +127,7 @@ impl World {
         for group in groups {
             self.send_order(Order::Offline(group), cx);
         }
+        self.on_storage_changed(cx);
     }
 
     /// The cluster no longer tries to bring a volume online (5150).
@@ -177,7 +178,7 @@ impl World {
             modes: Map::new(),
         };
         let csv = self.storage_part().csvs.insert(csv);
-        self.reattach_files(csv);
+        self.find_former_files(csv);
         cx.emit_as_cause(Event::CsvAdded(csv));
         self.send_wizard_order(Order::ChangeKind(group, GroupKind::Csv(csv, lun)), cx);
         self.on_storage_changed(cx);
@@ -185,8 +186,23 @@ impl World {
 
     pub(crate) fn remount(&mut self, csv: CsvId, folder: Name, cx: &mut Cx<'_>) {
         self.storage_part().csvs[csv].folder = folder;
-        self.reattach_files(csv);
+        self.find_former_files(csv);
         self.on_storage_changed(cx);
+    }
+
+    /// A disk that is shared again has the files that it had before. They wait for their old folder, which VMs rely on.
+    fn find_former_files(&mut self, csv: CsvId) {
+        let Csv { lun, folder, .. } = self.csvs[csv].clone();
+        for (old, disk, its) in self.unshared_disks.clone() {
+            if disk == lun && its.is(folder.as_str()) {
+                self.relocate_files(
+                    VmHome::Csv(old),
+                    VmHome::Csv(csv),
+                    &format!(r"C:\ClusterStorage\{folder}"),
+                );
+                self.reattach_vms(old, csv);
+            }
+        }
     }
 
     /// Removes the volumes of the cluster in focus, which is being destroyed.
@@ -198,6 +214,7 @@ impl World {
 
     fn forget_csv(&mut self, csv: CsvId) {
         if let Some(volume) = self.storage_part().csvs.remove(csv) {
+            self.storage_part().unshared_disks.push((csv, volume.lun, volume.folder.clone()));
             self.storage_part().former_csvs.push((csv, volume.folder));
         }
     }

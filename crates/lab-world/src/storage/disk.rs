@@ -8,7 +8,7 @@ use lab_units::{Bytes, HostId, LunId, Name};
 use crate::event::Event;
 use crate::refusal::{Refusal, StorageRefusal};
 use crate::scsi::Access;
-use crate::state::{Disk, Partition, PartitionTable, VmHome, Volume};
+use crate::state::{Disk, Partition, PartitionTable, Power, VmHome, Volume};
 use crate::upkeep::edit::Owner;
 use crate::world::{Cx, World};
 
@@ -72,12 +72,24 @@ impl World {
         if online {
             self.record_volume_write(host, lun, cx);
         }
+        self.on_lun_access_changed(lun, cx);
+    }
+
+    /// A host that starts mounts its volumes again, even if another host has taken one meanwhile.
+    pub(super) fn remount_volumes(&mut self, host: HostId, cx: &mut Cx<'_>) {
+        for disk in self.hosts[host].disks.clone().values() {
+            if disk.online && self.luns[disk.lun].volume().is_some_and(|it| it.writers.contains(&host)) {
+                self.record_volume_write(host, disk.lun, cx);
+            }
+        }
     }
 
     /// NTFS belongs to one host at a time: a second one that mounts it read-write damages it (S1-38).
     fn record_volume_write(&mut self, host: HostId, lun: LunId, cx: &mut Cx<'_>) {
         let others_online = self.hosts.with_guests().iter().any(|(other, machine)| {
-            other != host && machine.disks.values().any(|disk| disk.lun == lun && disk.online)
+            other != host
+                && machine.power != Power::Off
+                && machine.disks.values().any(|disk| disk.lun == lun && disk.online)
         });
         let Some(volume) = self.storage_part().luns[lun].volume_mut() else { return };
         volume.writers.insert(host);
@@ -178,19 +190,17 @@ impl World {
         partition.expect("the partition was admitted").size = Some(size);
     }
 
+    /// Windows refuses only while files are open, but the lab has no VM whose files are gone.
     pub(crate) fn admit_format(&self, host: HostId, number: u32) -> Result<(), Refusal> {
+        self.admit_no_vm_on(self.partitioned_disk(host, number)?, &|vm| self.vm_of(host) != Some(vm))
+    }
+
+    pub(super) fn partitioned_disk(&self, host: HostId, number: u32) -> Result<LunId, Refusal> {
         let id = self.writable_disk(host, number)?;
-        let lun = &self.luns[id];
-        match &lun.table {
-            None => return Err(Refusal::DiskRaw(number)),
-            Some(PartitionTable { partition: None, .. }) => return Err(Refusal::DiskUnpartitioned(number)),
-            Some(PartitionTable { partition: Some(_), .. }) => (),
-        }
-        // Windows does not format a volume that has open files.
-        let runs = self.hosts[host].instances.keys().filter_map(|vm| self.vms.get(*vm));
-        match runs.filter(|vm| vm.home == VmHome::Lun(id)).map(|vm| vm.name.clone()).next() {
-            Some(vm) => Err(StorageRefusal::DiskInUse { lun: lun.name.clone(), vm }.into()),
-            None => Ok(()),
+        match &self.luns[id].table {
+            None => Err(Refusal::DiskRaw(number)),
+            Some(PartitionTable { partition: None, .. }) => Err(Refusal::DiskUnpartitioned(number)),
+            Some(PartitionTable { partition: Some(_), .. }) => Ok(id),
         }
     }
 
@@ -207,6 +217,7 @@ impl World {
         let has_it =
             |machine: &crate::state::Host| machine.disks.values().any(|disk| disk.lun == id && disk.online);
         self.move_stored(Owner::Volume(id), "", None);
+        self.delete_files_on(VmHome::Lun(id));
         let formatted = self.luns[id].volume().is_some();
         let mounted = self
             .hosts
@@ -250,7 +261,7 @@ impl World {
 
     /// Deletes the partition with its files; if `whole`, the partition table too.
     pub(crate) fn wipe_disk(&mut self, lun: LunId, whole: bool) {
-        self.storage_part().vhds.retain(|file| file.home != VmHome::Lun(lun) || file.lun.is_some());
+        self.delete_files_on(VmHome::Lun(lun));
         match &mut self.storage_part().luns[lun].table {
             Some(table) if !whole => table.partition = None,
             table => *table = None,

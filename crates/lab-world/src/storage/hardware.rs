@@ -10,7 +10,7 @@ use crate::event::Event;
 use crate::limits::{MAX_LUNS, admit_count, admit_name, admit_once, admit_range};
 use crate::refusal::{Quantity, Refusal, StorageRefusal};
 use crate::scsi::{Abilities, LogicalUnit};
-use crate::state::{Array, Lun, Target};
+use crate::state::{Array, Lun, Target, VmHome};
 use crate::upkeep::{UpkeepEvent, log};
 use crate::world::{Cx, World};
 
@@ -132,11 +132,21 @@ impl World {
         let is_witness = self.configured_witness() == Some(Witness::Disk(id));
         let offered = self.targets.values().any(|target| target.luns.contains(&id));
         let seen = !unit.granted.is_empty() || !unit.guests.is_empty();
-        if seen || self.clustered(id) || is_witness || offered {
+        let serves = self.services.values().any(|it| it.spec.storage == Some(id));
+        if seen || self.clustered(id) || is_witness || offered || serves {
             return Err(StorageRefusal::LunInUse(lun).into());
         }
-        match self.vms.values().find(|vm| vm.needs(id)) {
-            Some(vm) => Err(StorageRefusal::DiskInUse { lun, vm: vm.name.clone() }.into()),
+        self.admit_no_vm_on(id, &|_| true)
+    }
+
+    /// Refuses if one of these VMs has files on the disk, or has it passed through.
+    pub(crate) fn admit_no_vm_on(&self, lun: LunId, counts: &dyn Fn(VmId) -> bool) -> Result<(), Refusal> {
+        let mut vms = self.vms.iter().filter(|(id, _)| counts(*id));
+        match vms.find(|(id, vm)| vm.needs(lun) || self.has_files_on(*id, VmHome::Lun(lun))) {
+            Some((_, vm)) => {
+                Err(StorageRefusal::DiskInUse { lun: self.luns[lun].name.clone(), vm: vm.name.clone() }
+                    .into())
+            }
             None => Ok(()),
         }
     }
@@ -150,6 +160,7 @@ impl World {
         for host in self.machines_with_disk(lun) {
             self.initiator_mut(host).disks.retain(|_, disk| disk.lun != lun);
         }
+        self.delete_files_on(VmHome::Lun(lun));
         let name = self.luns[lun].name.clone();
         self.storage_part().former_luns.push((lun, name));
         self.storage_part().luns.remove(lun).expect("the LUN was admitted")
@@ -265,8 +276,11 @@ impl World {
         self.storage_part().arrays[array].up = up;
     }
 
+    /// A former witness may be deleted before its fault is cleared.
     pub(crate) fn set_lun_up(&mut self, lun: LunId, up: bool) {
-        self.storage_part().luns[lun].up = up;
+        if let Some(lun) = self.storage_part().luns.get_mut(lun) {
+            lun.up = up;
+        }
     }
 
     pub(crate) fn skip_array_id(&mut self) {

@@ -159,6 +159,7 @@ impl World {
         }
         self.forget_disks(host);
         self.renumber_disks(host, cx);
+        self.remount_volumes(host, cx);
         self.merge_disks(host);
         self.rescan(host, cx);
     }

@@ -211,9 +211,7 @@ impl World {
             cx.emit_as_cause(Event::PathConnected { host, target, network });
         }
         self.rescan(host, cx);
-        if !is_first {
-            self.on_storage_changed(cx);
-        }
+        self.on_storage_changed(cx);
     }
 
     pub(crate) fn admit_path_policy(&self, host: HostId, policy: PathPolicy) -> Result<(), Refusal> {

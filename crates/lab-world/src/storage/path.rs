@@ -77,7 +77,11 @@ impl World {
         let has_access = match home {
             VmHome::Local(owner) => owner == host && self.hosts[host].power != Power::Off,
             VmHome::Lun(lun) => {
-                let has = !self.clustered(lun) || self.luns[lun].mounted.contains(&host);
+                let has = if self.clustered(lun) {
+                    self.luns[lun].mounted.contains(&host)
+                } else {
+                    self.is_share(lun) || self.hosts[host].disks.values().any(|it| it.lun == lun && it.online)
+                };
                 has && self.may_write(host, lun)
             }
             VmHome::Csv(csv) => self.reaches_csv(host, csv),
@@ -151,6 +155,7 @@ impl World {
         let ScsiSpec { lun, host, action, .. } = *spec;
         self.drop_conflicting_mounts(lun, cx);
         cx.emit(Event::ScsiAnswered { host, lun, action, status: reply.status });
+        self.on_lun_access_changed(lun, cx);
     }
 
     /// Makes every cluster service look at its disks and its witness the next time that it defends them.

@@ -5,7 +5,7 @@
 //! that is a simplification.
 
 use lab_cluster::host_rules;
-use lab_units::{Bytes, HostId, LunId, Name, VmId};
+use lab_units::{Bytes, HostId, LunId, Name, VmId, WindowsVersion};
 
 use crate::command::{Feature, LunSpec};
 use crate::event::Event;
@@ -46,6 +46,13 @@ impl Vhd {
 
 fn has_ending(path: &Name, ending: &str) -> bool {
     path.as_str().rsplit_once('.').is_some_and(|(_, its)| its.eq_ignore_ascii_case(ending))
+}
+
+fn admit_size(era: WindowsVersion, path: &Name, size: Bytes) -> Result<(), Refusal> {
+    if has_ending(path, "vhd") {
+        admit_range(size, Bytes::ZERO, Bytes::gib(2_040), Quantity::Vhd)?;
+    }
+    admit_range(size, Bytes::mib(3), host_rules(era).virtual_disk, Quantity::Disk)
 }
 
 fn file_name(path: &Name) -> Name {
@@ -99,12 +106,10 @@ impl World {
             })?;
         } else if has_ending(path, "vhdx") {
             admit_on_host(era, |rules| rules.vhdx)?;
-        } else if has_ending(path, "vhd") {
-            admit_range(size, Bytes::ZERO, Bytes::gib(2_040), Quantity::Vhd)?;
-        } else {
+        } else if !has_ending(path, "vhd") {
             return Err(GuestRefusal::VhdFormat(path.clone()).into());
         }
-        admit_range(size, Bytes::mib(3), host_rules(era).virtual_disk, Quantity::Disk)?;
+        admit_size(era, path, size)?;
         admit_range(self.vhds.len(), 0, MAX_LUNS - 1, Quantity::Count)?;
         let old = self.find_vhd(host, path).ok().filter(|at| !self.is_left(&self.vhds[*at]));
         old.map_or(Ok(()), |_| Err(Refusal::NameTaken(path.clone())))
@@ -148,10 +153,18 @@ impl World {
         if !vhd.is_set() && self.vms_sharing(vhd).any(|vm| self.vm_instance(vm).is_some()) {
             return Err(GuestRefusal::VhdxInUse(path.clone()).into());
         }
+        self.admit_growth(host, vhd, size)
+    }
+
+    pub(crate) fn admit_growth(&self, host: HostId, vhd: &Vhd, size: Bytes) -> Result<(), Refusal> {
         if size < vhd.size {
-            return Err(GuestRefusal::VhdShrinks(path.clone()).into());
+            return Err(GuestRefusal::VhdShrinks(vhd.path.clone()).into());
         }
-        admit_range(size, vhd.size, host_rules(self.hosts[host].era).virtual_disk, Quantity::Disk)
+        admit_size(self.hosts[host].era, &vhd.path, size)?;
+        self.admit_length(
+            vhd.home,
+            if self.is_fixed(vhd) { size.saturating_sub(vhd.size) } else { Bytes::ZERO },
+        )
     }
 
     pub(crate) fn resize_vhd(&mut self, host: HostId, path: Name, size: Bytes, cx: &mut Cx<'_>) {
@@ -232,6 +245,21 @@ impl World {
             self.rescan(machine, cx);
         }
         self.on_storage_changed(cx);
+    }
+
+    /// The disk files of a volume follow it to a new drive letter or mount point.
+    pub(super) fn relocate_files(&mut self, from: VmHome, home: VmHome, root: &str) {
+        for (at, old) in self.vhds.clone().iter().enumerate().filter(|(_, it)| it.home == from) {
+            let below = old
+                .path
+                .as_str()
+                .splitn(root.split('\\').count() + 1, ['\\', '/'])
+                .last()
+                .unwrap_or_default();
+            let new = Vhd { path: format!(r"{root}\{below}").into(), home, ..*old };
+            self.move_contents(old, &new);
+            self.storage_part().vhds[at] = new;
+        }
     }
 
     /// Takes a disk file off the list while one VM has it to itself.

@@ -68,6 +68,15 @@ impl World {
         self.hold_on(vm).map_or(Ok(()), |_| Err(refusal(self.vms[vm].name.clone()).into()))
     }
 
+    /// A VM can bring a hang with it, from a saved state or into a new role.
+    pub(crate) fn watch_hangs(&mut self, vm: VmId, cx: &mut Cx<'_>) {
+        for (fault, check) in [(GUEST_HUNG, Check::IsAlive), (DEADLOCK, Check::LooksAlive)] {
+            if self.has_fault(fault, FaultTarget::Vm(vm)) {
+                self.plan_check(vm, check, cx);
+            }
+        }
+    }
+
     /// Schedules a check of a clustered VM.
     pub(crate) fn plan_check(&mut self, id: VmId, check: Check, cx: &mut Cx<'_>) {
         let Some(vm) = self.vms.get(id).filter(|vm| vm.group.is_some()) else { return };

@@ -7,7 +7,7 @@ pub mod spaces;
 mod storage;
 mod system;
 
-use lab_cluster::{Order, Witness};
+use lab_cluster::{Order, Wanted, Witness};
 use lab_units::{HostId, LunId};
 
 use crate::command::Feature;
@@ -181,7 +181,10 @@ impl World {
             return;
         }
         self.with_focus(self.cluster_of_disk(lun), |world| {
-            world.group_of_disk(lun).into_iter().for_each(|group| world.send_order(Order::Online(group), cx))
+            let is_wanted = |id: &_| world.group(*id).is_some_and(|it| it.wanted == Wanted::Online);
+            if let Some(group) = world.group_of_disk(lun).filter(is_wanted) {
+                world.send_order(Order::Online(group), cx);
+            }
         });
     }
 }

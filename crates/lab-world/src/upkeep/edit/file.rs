@@ -113,9 +113,11 @@ impl World {
 
     /// The space that such disks take by the rules.
     pub(crate) fn space_of_loose_disks(&self, lun: LunId) -> Bytes {
-        let taken =
-            |vhd: &Vhd| self.contents(vhd).map(|it| if it.format.is_fixed { vhd.size } else { it.written });
-        self.loose_disks(lun).filter_map(taken).sum()
+        self.loose_disks(lun).map(|vhd| self.space_of(vhd)).sum()
+    }
+
+    fn space_of(&self, vhd: &Vhd) -> Bytes {
+        self.contents(vhd).map_or(Bytes::ZERO, |it| if it.format.is_fixed { vhd.size } else { it.written })
     }
 
     /// The lengths of all files on a volume.
@@ -147,9 +149,12 @@ impl World {
 
     /// Whether a VM writes to a file that has its full size already.
     pub(crate) fn writes_to_fixed_disk(&self, vm: VmId) -> bool {
-        let is_fixed = |drive: &Drive| self.contents(&drive.file).is_some_and(|it| it.format.is_fixed);
         self.vms[vm].files.checkpoints.is_empty()
-            && self.attached_drives(vm).any(|drive| drive.is_system && is_fixed(drive))
+            && self.attached_drives(vm).any(|drive| drive.is_system && self.is_fixed(&drive.file))
+    }
+
+    pub(crate) fn is_fixed(&self, vhd: &Vhd) -> bool {
+        self.contents(vhd).is_some_and(|it| it.format.is_fixed)
     }
 
     fn set_contents(&mut self, vhd: &Vhd, contents: Option<Contents>) {
@@ -266,12 +271,33 @@ impl World {
     }
 
     fn admit_new_file(&self, host: HostId, path: &Name, length: Bytes) -> Result<(), Refusal> {
-        let lun = self.lun_at(self.home_of(host, path)?);
+        let home = self.home_of(host, path)?;
         if self.disk_file(host, path).is_ok() {
             return Err(Refusal::NameTaken(path.clone()));
         }
         admit_range(self.vhds.len(), 0, MAX_LUNS - 1, Quantity::Count)?;
-        let full = lun.filter(|lun| self.free_space(*lun) < length);
+        self.admit_length(home, length)
+    }
+
+    /// A storage move puts all disks of a VM into one folder.
+    pub(crate) fn admit_disks_in(&self, vm: VmId, host: HostId, folder: &Name) -> Result<(), Refusal> {
+        let (home, drives, mut length) = (self.home_of(host, folder)?, self.vm_drives(vm), Bytes::ZERO);
+        for (at, Drive { file, .. }) in drives.iter().enumerate() {
+            let path = Name::from(format!(r"{folder}\{}", file.file_name()));
+            let is_repeated =
+                drives[..at].iter().any(|it| it.file.file_name().eq_ignore_ascii_case(file.file_name()));
+            if is_repeated || self.disk_file(host, &path).is_ok_and(|it| it.vm != Some(vm) && !it.is_left) {
+                return Err(Refusal::NameTaken(path));
+            }
+            if file.home != home {
+                length += self.space_of(file);
+            }
+        }
+        self.admit_length(home, length)
+    }
+
+    pub(crate) fn admit_length(&self, home: VmHome, length: Bytes) -> Result<(), Refusal> {
+        let full = self.lun_at(home).filter(|lun| self.free_space(*lun) < length);
         full.map_or(Ok(()), |lun| Err(UpkeepRefusal::VolumeFull(self.luns[lun].name.clone()).into()))
     }
 
@@ -328,8 +354,19 @@ impl World {
 
     fn delete_file(&mut self, host: HostId, path: &Name) {
         let file = admitted(self.disk_file(host, path)).vhd;
-        self.take_vhd(self.vhds.iter().position(|vhd| *vhd == file).expect("no VM has it"));
-        self.set_contents(&file, None);
+        self.delete_files(&|vhd| *vhd == file);
+    }
+
+    /// A file that guests have shared stays, because it is one of their disks.
+    pub(crate) fn delete_files_on(&mut self, home: VmHome) {
+        self.delete_files(&|vhd| vhd.home == home && vhd.lun.is_none());
+    }
+
+    fn delete_files(&mut self, is_deleted: &dyn Fn(&Vhd) -> bool) {
+        while let Some(at) = self.vhds.iter().position(is_deleted) {
+            let file = self.take_vhd(at);
+            self.set_contents(&file, None);
+        }
     }
 }
 

@@ -7,8 +7,7 @@ use super::{Edit, Owner, Stored};
 use crate::converged::hooks;
 use crate::limits::admit_name;
 use crate::network::connectivity::admit_address;
-use crate::refusal::{Refusal, StorageRefusal, UpkeepRefusal};
-use crate::state::VmHome;
+use crate::refusal::{Refusal, UpkeepRefusal};
 use crate::upkeep::store::{Place, host_row};
 use crate::world::{Cx, World};
 
@@ -173,11 +172,8 @@ impl World {
         if self.clustered(id) {
             return Err(Refusal::DiskClustered(lun));
         }
-        let has_file = |vm| self.attached_drives(vm).any(|drive| drive.file.home == VmHome::Lun(id));
-        match self.vms.iter().find(|(at, vm)| vm.needs(id) || has_file(*at)) {
-            Some((_, vm)) => Err(StorageRefusal::DiskInUse { lun, vm: vm.name.clone() }.into()),
-            None => self.luns[id].table.as_ref().map(drop).ok_or(Refusal::DiskRaw(disk)),
-        }
+        self.admit_no_vm_on(id, &|_| true)?;
+        self.luns[id].table.as_ref().map(drop).ok_or(Refusal::DiskRaw(disk))
     }
 
     pub(super) fn edit_host(&mut self, id: HostId, edit: HostEdit, cx: &mut Cx<'_>) {

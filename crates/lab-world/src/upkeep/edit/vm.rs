@@ -1,7 +1,7 @@
 //! The name, network adapters and disk files of a VM.
 
+use lab_cluster::VmFailure;
 use lab_cluster::settings::table::PROCESSOR_COUNT;
-use lab_cluster::{VmFailure, host_rules};
 use lab_units::{Bytes, HostId, Name, VmId};
 
 use super::{Owner, Stored};
@@ -158,12 +158,8 @@ impl World {
             VmEdit::Detach(path) if self.changeable_drive(id, path)?.is_system => self.admit_compatible(id),
             VmEdit::Detach(_) => Ok(()),
             VmEdit::Export(folder) => self.admit_export(id, folder),
-            VmEdit::Resize(path, size) if *size < self.changeable_drive(id, path)?.file.size => {
-                Err(GuestRefusal::VhdShrinks(path.clone()).into())
-            }
-            VmEdit::Resize(_, size) => {
-                let most = host_rules(self.hosts[self.vm_place(id)].era).virtual_disk;
-                admit_range(*size, Bytes::ZERO, most, Quantity::Vhd)
+            VmEdit::Resize(path, size) => {
+                self.admit_growth(self.vm_place(id), &self.changeable_drive(id, path)?.file, *size)
             }
             _ if vm.guest.is_some() || self.cloud.is_some() => {
                 Err(UpkeepRefusal::VmIsWired(vm.name.clone()).into())

@@ -66,7 +66,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let name = run.text("Name").map_or_else(|| run.word("ServiceName"), str::to_owned);
     let disk = run.text("Storage").map(|disk| find::cluster_disk(run.world(), disk)).transpose()?;
     let spec = ServiceSpec::clustered(name.as_str().into(), ServiceKind::Generic, disk);
-    let (id, service) = (run.world().services.next_id(), run.word("ServiceName"));
+    let (id, service) = (run.world().id_for_service(&spec.name), run.word("ServiceName"));
     add_service_role(run, &name, Command::AddService(spec)).await?;
     match run.world().services.get(id).and_then(|it| it.group).filter(|_| service != name) {
         Some(group) => run.submit(write_text(Key::Resource(group, "".into()), "ServiceName", &service)?),
@@ -89,7 +89,7 @@ pub(super) async fn create_service_role(
     name: &str,
     command: Command,
 ) -> Result<bool, ErrorRecord> {
-    let id = run.world().services.next_id();
+    let id = run.world().id_for_service(&name.into());
     let addresses = static_addresses(run, &run.world().node_hosts().collect::<Vec<_>>())?;
     if !addresses.is_empty() {
         check_free(run.world(), None, &addresses)?;

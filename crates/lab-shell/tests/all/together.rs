@@ -1,0 +1,194 @@
+//! Where two features meet: a change reaches everything that depends on it, and twin commands share their rules.
+
+use crate::gaps::run;
+
+const FORMAT: &str = "Set-Disk 3 -IsOffline $false; Initialize-Disk 3
+    New-Partition 3 -UseMaximumSize -DriveLetter E | Format-Volume";
+
+/// Each script runs on HV1 after `lab`. Its last line must be the words, or an error must have them.
+#[track_caller]
+fn check(lab: &str, cases: &[(&str, &str)]) {
+    let wrong = |(script, words): &(&str, &str)| {
+        let lines = run(&format!(r"$v = 'C:\ClusterStorage\Volume1'; $null = . {{ {lab} }}; {script}")).0;
+        let is_right = match lines.iter().find(|it| it.starts_with("ERROR")) {
+            Some(error) => words.contains(' ') && error.contains(words),
+            None => lines.last().is_some_and(|it| it == words),
+        };
+        (!is_right).then(|| format!("{script}\n{}\n", lines.join("\n")))
+    };
+    let all: String = cases.iter().filter_map(wrong).collect();
+    assert!(all.is_empty(), "{all}");
+}
+
+/// E: is the iSCSI disk D, which HV2 sees too.
+fn with_lun() -> String {
+    format!(
+        "New-LabLun ARRAY1 D 100GB; Grant-LabLun D HV1, HV2; New-LabIscsiTarget ARRAY1 D -AllowMultipleConnections
+        $t = 'iqn.2009-10.lab.wolfpack:array1-d'
+        'HV1', 'HV2' | % {{ Connect-IscsiTarget -NodeAddress $t -IsPersistent $true -CimSession $_ }}; {FORMAT}"
+    )
+}
+
+#[test]
+fn files_follow_their_volume() {
+    check(
+        &format!(r"{}; New-VHD E:\a.vhdx 10GB -Fixed", with_lun()),
+        &[
+            (r"Format-Volume E -Force; Test-Path E:\a.vhdx", "False"),
+            (r"Format-Volume E -Force; (New-VHD E:\a.vhdx 10GB).VhdType", "Dynamic"),
+            (
+                r"New-VM X; Add-VMHardDiskDrive X SCSI -Path E:\a.vhdx; Format-Volume E -Force",
+                "X uses the disk D",
+            ),
+            (r"Set-Partition -DriveLetter E -NewDriveLetter M; (Get-VHD M:\a.vhdx).VhdType", "Fixed"),
+            (
+                r"New-VHD $v\b\b.vhdx 1GB; Remove-ClusterSharedVolume 'Cluster Disk 2'
+        Add-ClusterSharedVolume 'Cluster Disk 2'; Wait-Lab 1m; Test-Path $v\b\b.vhdx",
+                "True",
+            ),
+            (
+                "Get-ClusterAvailableDisk | Add-ClusterDisk; Remove-ClusterSharedVolume 'Cluster Disk 2'
+        Add-ClusterSharedVolume 'Cluster Disk 3'; Wait-Lab 5m; (Get-VM SQL1).State",
+                "PausedCritical",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn a_vm_notices_each_change_of_its_disk() {
+    let state = "Wait-Lab 5m; (Get-VM X).State";
+    check(&format!(r"{}; New-VM X -Path E:\ | Start-VM", with_lun()), &[
+        (&format!("Set-Disk 3 -IsOffline $true; {state}"), "PausedCritical"),
+        (&format!("Set-Disk 3 -IsOffline $true; Disconnect-IscsiTarget -NodeAddress $t -Confirm:$false; Wait-Lab 2m
+        Connect-IscsiTarget -NodeAddress $t; Set-Disk 3 -IsOffline $false; {state}"), "Running"),
+        (&format!("1..2 | % {{ Invoke-LabScsi D HV2 RegisterAndIgnore -ServiceKey 5 }}
+        Invoke-LabScsi D HV2 Reserve -Key 5 -Type ExclusiveAccess; {state}"), "PausedCritical"),
+    ]);
+}
+
+#[test]
+fn s1_38_a_host_that_is_off_is_no_second_writer() {
+    let lab = format!(
+        "{}; Exit-PSSession; Stop-LabHost HV1; Wait-Lab 10m; Set-Disk 3 -IsOffline $false -CimSession HV2",
+        with_lun()
+    );
+    check(
+        &lab,
+        &[
+            ("(Get-LabLun D).Damaged", "False"),
+            ("Start-LabHost HV1; Wait-Lab 5m; (Get-LabLun D).Damaged", "True"),
+        ],
+    );
+}
+
+#[test]
+fn what_is_removed_leaves_nothing_dangling() {
+    check("", &[
+        ("Invoke-LabFault WitnessLost; Set-ClusterQuorum -NoWitness; Remove-ClusterResource 'Cluster Disk 1' -Force
+        Remove-IscsiVirtualDiskTargetMapping array1-quorum Quorum -ComputerName ARRAY1; Remove-LabLun Quorum
+        Clear-LabFault WitnessLost; @(Get-LabFault | ? Active).Count", "0"),
+        (r"New-VHD $v\d.vhdx 1GB; New-VM A -ComputerName HV2 -VHDPath $v\d.vhdx; Remove-ClusterNode HV2 -Force
+        Stop-LabHost HV2 -TurnOff; Remove-LabHost HV2; Get-Volume; Test-Path $v\d.vhdx", "True"),
+        ("Add-ClusterGenericServiceRole -Name S -ServiceName Spooler; Remove-ClusterGroup S -RemoveResources -Force
+        Add-ClusterGenericServiceRole -Name S -ServiceName Spooler; Wait-Lab 1m; (Get-LabService).State -join '+'", "Running"),
+    ]);
+}
+
+#[test]
+fn what_an_administrator_has_taken_offline_stays_so() {
+    check("", &[
+        ("Stop-ClusterResource 'Cluster Disk 2'; Test-Cluster -Disk 'Cluster Disk 2' -Force; Wait-Lab 5m
+        (Get-ClusterSharedVolume).State", "Offline"),
+        (r"New-VM X; Suspend-ClusterResource 'Cluster Disk 2' -Force; Move-VMStorage X $v\X", "not on storage this host can reach"),
+    ]);
+}
+
+#[test]
+fn a_disk_that_grows_or_moves_needs_room_and_a_free_name() {
+    let attach = r"New-VM A -NoVHD; Add-VMHardDiskDrive A SCSI -Path C:\d.vhdx";
+    check(
+        r"New-VHD $v\f.vhdx 400GB -Fixed; New-VHD C:\d.vhdx 200GB -Fixed",
+        &[
+            (r"New-VHD C:\a.vhd 1GB; Resize-VHD C:\a.vhd 10TB", "at most 2,040 GB"),
+            (r"Resize-VHD $v\f.vhdx 1TB", "Volume1 is full"),
+            (&format!(r"{attach}; Move-VMStorage A $v\A"), "Volume1 is full"),
+            (&format!(r"{attach}; New-VHD C:\n\d.vhdx 1GB; Move-VMStorage A C:\n"), "is taken"),
+            (
+                &format!(
+                    r"{attach}; New-VHD C:\b\d.vhdx 1GB; Add-VMHardDiskDrive A SCSI -Path C:\b\d.vhdx
+        Move-VMStorage A C:\n"
+                ),
+                "is taken",
+            ),
+            (&format!(r"{attach}; (Measure-Command {{ Move-VMStorage A C:\n }}).TotalMinutes -gt 1"), "True"),
+        ],
+    );
+}
+
+#[test]
+fn a_move_is_refused_for_its_real_obstacle() {
+    let go = "Start-VM A; Move-VM A HV2 -IncludeStorage";
+    check(
+        "New-VM A -Generation 2",
+        &[
+            (&format!("Disable-VMMigration -ComputerName HV2; {go}"), "HV2 does not accept live migrations"),
+            (
+                &format!("New-LabFabric F; Add-LabHba HV1 F -Npiv; Add-VMFibreChannelHba A F; {go}"),
+                "cannot use on HV2",
+            ),
+            (
+                &format!("Add-LabDrive HV1 -Size 10GB; Add-VMHardDiskDrive A -DiskNumber 3; {go}"),
+                "cannot use on HV2",
+            ),
+            (
+                r"$LabWaitPreference = 'None'; Move-VMStorage WEB1 $v\x; Move-ClusterVirtualMachineRole WEB1 HV2",
+                "is being moved",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn a_hang_is_found_after_a_quick_migration_and_in_a_new_role() {
+    let left = "Wait-Lab 1h; @(Get-LabFault | ? Active).Count";
+    check(
+        "",
+        &[
+            (
+                &format!(
+                    "Invoke-LabFault GuestHung WEB1; Move-ClusterVirtualMachineRole WEB1 HV2 -MigrationType Quick; {left}"
+                ),
+                "0",
+            ),
+            (
+                &format!(
+                    "New-VM A -Path $v | Start-VM; Invoke-LabFault GuestHung A; Add-ClusterVirtualMachineRole A; {left}"
+                ),
+                "0",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn dynamic_memory_is_right_after_a_failure() {
+    let (grow, size) = ("Set-LabVM A -MemoryDemand 10GB", "Wait-Lab 5m; (Get-VM A).MemoryAssigned / 1GB");
+    check("New-VM A 1GB; Set-VM A -DynamicMemory -MemoryMaximumBytes 16GB; Start-VM A", &[
+        (&format!("New-VM B 38GB | Start-VM; {grow}; Invoke-LabFault GuestCrash B; {size}"), "10"),
+        (&format!("{grow}; Save-VM A; $LabWaitPreference = 'None'; Start-VM A; Wait-Lab 3s; Stop-LabHost HV1 -TurnOff
+        Start-LabHost HV1; Wait-Lab 10m; Start-VM A; {size}"), "10"),
+    ]);
+}
+
+#[test]
+fn space_1_a_fixed_disk_is_not_paused_on_a_full_volume() {
+    check(
+        "Use-LabPreset two-node-csv -Era 2012R2; Enter-PSSession HV1",
+        &[(
+            r"New-VHD $v\d.vhdx 499GB -Fixed; New-VM A -VHDPath $v\d.vhdx | Start-VM
+        Set-LabVMDiskLoad WEB1 100Mbps; Wait-Lab 10m; (Get-VM A, WEB1).State -join '+'",
+            "Running+PausedCritical",
+        )],
+    );
+}
