@@ -2,7 +2,7 @@
 #
 # It reads:  the cluster's settings, quorum, nodes, sites, networks, roles, group sets, affinity rules, resources and volumes;
 #            with Storage Spaces Direct, its pool, drives, virtual disks, tiers and racks;
-#            from each node that answers, its memory, storage paths, VMs and recent events,
+#            from each node that answers, its memory, processors, storage paths, VMs with their ISO files, and recent events,
 #            and its network adapters, teams, virtual switches, VLANs and bandwidth limits.
 # It writes: the one file, and nothing else. It changes nothing in the cluster and sends nothing anywhere.
 #            The file holds names, addresses, paths, serial numbers and the texts of events, which may name user accounts.
@@ -425,7 +425,10 @@ function Add-SmbLimit([string]$Computer) {
     }
 }
 
-$lists = 'Hosts', 'Adapters', 'Addresses', 'JumboFrames', 'Teams', 'TeamAdapters', 'Switches', 'VirtualAdapters', 'SmbLimits', 'VMs', 'Events'
+$lists = @(
+    'Hosts', 'FreeMemory', 'ProcessorModels', 'Adapters', 'Addresses', 'JumboFrames', 'Teams', 'TeamAdapters'
+    'Switches', 'VirtualAdapters', 'SmbLimits', 'VMs', 'Events'
+)
 foreach ($list in $lists) { $found[$list] = @() }
 foreach ($node in $found['Nodes']) {
     $computer = $node['Name']
@@ -467,9 +470,22 @@ foreach ($node in $found['Nodes']) {
         foreach ($vm in (Get-VM -ComputerName $computer -ErrorAction Stop)) {
             $row = Copy-Property $vm @('Name', 'VMId', 'ComputerName', 'State', 'Version', 'Path') $hardware
             $row['DiskPaths'] = @(foreach ($drive in $vm.HardDrives) { [string]$drive.Path })
+            $row['DvdPaths'] = @(foreach ($drive in $vm.DVDDrives) { if ($drive.Path) { [string]$drive.Path } })
+            try {
+                $row['CompatibilityForMigrationEnabled'] = (Get-VMProcessor -VM $vm -ErrorAction Stop).CompatibilityForMigrationEnabled
+            } catch { Skip-Part "the processor of $($vm.Name)" $_.Exception.Message }
             $row
         }
     })
+    # This follows the VMs at once, because what is neither theirs nor free counts as the host's own.
+    Add-NodePart 'FreeMemory' 'free memory' $computer {
+        $system = Get-CimInstance -ComputerName $computer -ClassName Win32_OperatingSystem -ErrorAction Stop
+        Copy-Property $system @('FreePhysicalMemory')
+    }
+    Add-NodePart 'ProcessorModels' 'processor model' $computer {
+        $sockets = @(Get-CimInstance -ComputerName $computer -ClassName Win32_Processor -ErrorAction Stop)
+        Copy-Property $sockets[0] @('DeviceID', 'Name')
+    }
     if ($Hours -le 0) { continue }
     # Every service logs its starts and stops as 7036, under its translated name.
     $service = Read-Part "the cluster service of $computer" {

@@ -27,12 +27,13 @@ const MEANINGS: [(Kind, &str, &str, &str); 13] = [
     (Kind::Vm, "clustered", "no", "is not a clustered role: it does not fail over"),
 ];
 /// The fields that a lab needs. For each kind, the name comes first.
-const NEEDED_FIELDS: [(Kind, &str, &str); 13] = [
+const NEEDED_FIELDS: [(Kind, &str, &str); 14] = [
     (Kind::Cluster, "name", "cluster name"),
     (Kind::Node, "name", "nodes"),
     (Kind::Node, "state", "state of the nodes"),
     (Kind::Node, "vote", "votes"),
     (Kind::Host, "name", "memory and processors of the hosts"),
+    (Kind::Host, "memoryBytes", "memory of the hosts"),
     (Kind::Group, "name", "roles"),
     (Kind::Group, "priority", "priority"),
     (Kind::Group, "type", "kind of the roles"),

@@ -40,6 +40,8 @@ pub(super) enum FieldType {
     /// Texts that may hold commas.
     Texts,
     Disks,
+    /// An empty list if the record shows that the drives are empty.
+    Dvds,
     /// The node of the record, if it has this access to the volume.
     Access(&'static str),
     RedirectReasons,
@@ -80,7 +82,8 @@ pub(super) const SKIPPED: &str = "skipped";
 /// Marks a row of Get-ClusterOwnerNode until merging has found out what it is about.
 pub(super) const OWNER_LIST: &str = "ownerList";
 /// Lists to which each line adds. Two values of any other field contradict each other.
-pub(super) const CUMULATIVE: &str = "addresses disks directOn redirectedOn unavailableOn redirectReasons";
+pub(super) const CUMULATIVE: &str =
+    "addresses disks dvds directOn redirectedOn unavailableOn redirectReasons";
 const REDIRECT_REASONS: &str = "filesystemredirectedioreason blockredirectedioreason";
 const POSSIBLE_OWNERS: Rule = ("possibleOwners", "possibleowners ownernodes", FieldType::Hosts);
 pub(super) const OWNER: Rule = ("owner", "ownernode node", FieldType::Host);
@@ -117,6 +120,8 @@ const HOST: &[Rule] = &[
     ("name", "name computername host node", FieldType::Host),
     ("memoryBytes", "memorycapacity memory", FieldType::Bytes),
     ("processors", "logicalprocessorcount cores processorcount", FieldType::Number),
+    ("logicalProcessors", "logicalprocessorcount", FieldType::Number),
+    ("processorModel", "cpumodel", FieldType::Text),
     ("migrations", "maximumvirtualmachinemigrations", FieldType::Number),
     ("maintenance", "inmaintenancemode", FieldType::Truth),
     ("multipath", "multipathinstalled", FieldType::Truth),
@@ -128,6 +133,8 @@ const HOST: &[Rule] = &[
     ),
     ("smbLimitFeature", "smblimitinstalled", FieldType::Truth),
 ];
+pub(super) const PROCESSOR_MODEL: Rule = ("processorModel", "name", FieldType::Text);
+pub(super) const FREE_MEMORY: Rule = ("freeBytes", "freephysicalmemory", FieldType::Bytes);
 const GROUP: &[Rule] = &[
     ("name", "name group groupname clusterobject role rolle vmname", FieldType::Text),
     OWNER,
@@ -206,7 +213,8 @@ const VM: &[Rule] = &[
     ("name", "vmname name", FieldType::Text),
     ("host", "vmhost host hostname computername ownernode node pscomputername", FieldType::Host),
     ("state", "state virtualmachinestate status", FieldType::Enum(enums::VM)),
-    ("processors", "processorcount cpu", FieldType::Number),
+    ("processors", "processorcount cpu count", FieldType::Number),
+    ("compatibility", "compatibilityformigrationenabled", FieldType::Truth),
     ("startupBytes", "memorystartup startupmemory startup memory", FieldType::Bytes),
     ("assignedBytes", "memoryassigned assignedmemory assigned", FieldType::Bytes),
     ("dynamicMemory", "dynamicmemoryenabled", FieldType::Truth),
@@ -216,6 +224,7 @@ const VM: &[Rule] = &[
     ("path", "path configurationlocation", FieldType::Text),
     ("vmId", "vmid id", FieldType::Guid),
     ("disks", "diskpaths vhdpath path", FieldType::Disks),
+    ("dvds", "dvdpaths path vmname name", FieldType::Dvds),
 ];
 pub(super) const CREATED: &str = "creationtime created creationdate";
 
@@ -235,12 +244,21 @@ pub(super) fn value(
 ) -> Result<Option<Datum>, &'static str> {
     let text = cell.text.as_str();
     Ok(Some(match field_type {
-        FieldType::Text | FieldType::Host if has_other_meaning(cell, record) => return Ok(None),
+        FieldType::Text | FieldType::Host | FieldType::Number if has_other_meaning(cell, record) => {
+            return Ok(None);
+        }
         FieldType::Text => Datum::Text(text.to_owned()),
         FieldType::Guid => return Ok(guid(text).map(Datum::Text)),
         FieldType::Disks if &*cell.title == "path" && !kinds::is_vm_disk(record) => return Ok(None),
-        FieldType::Texts | FieldType::Disks if cell.members.is_empty() => Datum::List(vec![text.to_owned()]),
-        FieldType::Texts | FieldType::Disks => Datum::List(cell.members.clone()),
+        FieldType::Dvds if &*cell.title != if kinds::is_dvd_drive(record) { "path" } else { "dvdpaths" } => {
+            return Ok(
+                (kinds::is_dvd_drive(record) || record.has("dvdpaths")).then(|| Datum::List(Vec::new()))
+            );
+        }
+        FieldType::Texts | FieldType::Disks | FieldType::Dvds if cell.members.is_empty() => {
+            Datum::List(vec![text.to_owned()])
+        }
+        FieldType::Texts | FieldType::Disks | FieldType::Dvds => Datum::List(cell.members.clone()),
         FieldType::Access(wanted) => return node_with_access(wanted, text, record),
         FieldType::RedirectReasons => return Ok(redirect_reasons(record)),
         FieldType::HasWitness => {
@@ -297,7 +315,8 @@ fn has_other_meaning(cell: &Cell, record: &Record) -> bool {
         "computername" => record.has("vmhost ishighlyavailable"),
         // Get-ClusterSharedVolumeState lists every node, not the owner.
         "node" => record.has("stateinfo"),
-        "path" => kinds::is_vm_disk(record),
+        "path" => kinds::is_vm_disk(record) || kinds::is_dvd_drive(record),
+        "count" => !kinds::is_vm_processor(record),
         "type" => kinds::is_vm_id(record),
         _ => false,
     }
@@ -340,8 +359,12 @@ fn read_enum(known: Enumeration, cell: &Cell) -> Result<Option<String>, &'static
     }
 }
 
-/// Virtual Machine Manager and RVTools count Memory in megabytes.
+/// Virtual Machine Manager and RVTools count Memory in megabytes, and WMI counts free memory in kilobytes.
 fn known_unit(cell: &Cell, record: &Record) -> Option<i64> {
+    if &*cell.title == "freephysicalmemory" {
+        // A smaller number was probably converted by a script.
+        return numbers::parse_integer(&cell.text).is_ok_and(|number| number >= 1 << 14).then_some(1 << 10);
+    }
     let is_theirs = record.has("vmhost ishighlyavailable template")
         || record.has("vmname") && record.has("host")
         || kinds::is_vmware_host(record)

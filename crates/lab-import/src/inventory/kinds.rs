@@ -6,13 +6,13 @@ use super::fields::CLUSTER_PROPERTIES;
 use super::record::{Record, is_one_of, key};
 
 /// Titles of the column that holds an object's own name.
-pub(super) const NAMES: &str =
-    "name vmname node group groupname resource network cluster clusterobject computername host";
+pub(super) const NAMES: &str = "name vmname node group groupname resource network cluster clusterobject computername host csname pscomputername";
 /// Titles of events, switches, adapters, disks and checkpoints. These records also name VMs and hosts.
 const FOREIGN: &str = "timecreated providername eventid switchtype controllertype snapshottype macaddress frequencysec childrennames";
 
 pub(super) fn kind(record: &Record) -> Option<Kind> {
     by_columns(record)
+        .or_else(|| is_host_part(record).then_some(Kind::Host))
         .or_else(|| (!is_foreign(record)).then(|| by_hint(record).or_else(|| by_state(record)))?)
 }
 
@@ -34,11 +34,11 @@ fn is_foreign(record: &Record) -> bool {
     record.has(FOREIGN) && !record.has("processorcount memorystartup")
 }
 
-/// A record that adds to another object: a node's access to a volume, a VM's disk, or a resource's parameter.
+/// A record that adds to another object: a node's access to a volume, a VM's device, or a resource's parameter.
 fn of_part(record: &Record) -> Option<Kind> {
     if record.has("stateinfo") {
         Some(Kind::Volume)
-    } else if is_vm_disk(record) {
+    } else if is_vm_disk(record) || is_dvd_drive(record) || is_vm_processor(record) {
         Some(Kind::Vm)
     } else {
         is_vm_id(record).then_some(Kind::Resource)
@@ -47,7 +47,35 @@ fn of_part(record: &Record) -> Option<Kind> {
 
 /// A row of Get-VMHardDiskDrive.
 pub(super) fn is_vm_disk(record: &Record) -> bool {
-    record.has("controllertype") && record.has("vmname") && record.has("path") && !record.has("dvdmediatype")
+    record.has("controllertype") && record.has("vmname") && record.has("path") && !is_dvd_drive(record)
+}
+
+/// A row of Get-VMDvdDrive.
+pub(super) fn is_dvd_drive(record: &Record) -> bool {
+    (record.has("dvdmediatype") || record.hint.ends_with("dvddrive"))
+        && record.has("vmname")
+        && record.has("path")
+}
+
+/// A row of Get-VMProcessor.
+pub(super) fn is_vm_processor(record: &Record) -> bool {
+    (record.has("compatibilityformigrationenabled") || record.hint.ends_with("vmprocessor"))
+        && record.has("vmname")
+}
+
+/// A row of Win32_Processor or Win32_OperatingSystem, whose Name is not that of its host.
+pub(super) fn is_host_part(record: &Record) -> bool {
+    let is_system = record.has("freephysicalmemory") && (record.has("csname") || !record.has("name"));
+    (is_system || is_processor(record)) && !record.has("state ownernode")
+}
+
+pub(super) fn is_processor(record: &Record) -> bool {
+    match record.text("deviceid") {
+        "" => ["Xeon(R) ", "XEON(R) ", "Xeon ", "AMD EPYC", "AMD Opteron"]
+            .iter()
+            .any(|it| record.text("name").contains(it)),
+        id => id.starts_with("CPU") && record.has("name"),
+    }
 }
 
 /// The row VmID of Get-ClusterParameter.

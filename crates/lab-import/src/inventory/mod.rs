@@ -28,7 +28,7 @@ use std::borrow::Cow;
 use std::fmt;
 
 pub use networking::{HostInterface, Member, Wiring};
-pub use problems::Problem;
+pub use problems::{ASSUMED_RESERVE, Problem, may_share_vendor, own_memory, processor_vendor};
 pub(crate) use reading::Reading;
 pub use roles::Workload;
 
@@ -44,7 +44,8 @@ pub enum Kind {
     /// `name`, `id`, `state`, `status`, `vote`, `currentVote`, `build`, `site`, `rack`.
     Node,
     /// `name`, `memoryBytes`, `processors`, `migrations`, `maintenance`, `multipath`, `storagePaths`,
-    /// `migrationOption`, `smbLimitFeature`.
+    /// `migrationOption`, `smbLimitFeature`, `freeBytes`, `processorModel`, `logicalProcessors` (`processors` may count
+    /// cores or sockets).
     Host,
     /// `name`, `owner`, `state`, `type`, `priority`, `memoryBytes`, `antiAffinity`, `preferredOwners`, `failback`, `failbackFrom`, `failbackTo`, `core`,
     /// `affinityRules`, `failoverThreshold`, `failoverPeriod`.
@@ -59,7 +60,7 @@ pub enum Kind {
     /// `name`, `node`, `network`, `address`, `state`.
     Interface,
     /// `name`, `host`, `state`, `processors`, `startupBytes`, `assignedBytes`, `uptimeSeconds`, `clustered`, `created`, `path`,
-    /// `vmId`, `disks`, `dynamicMemory`.
+    /// `vmId`, `disks`, `dynamicMemory`, `compatibility` (of its processor), `dvds` (empty if it is known to hold none).
     Vm,
     /// `name`, `number`, `model`, `node`, `media`, `bus`, `usage`, `canPool`, `sizeBytes`, `health`, `status`.
     Drive,
@@ -88,7 +89,8 @@ impl Kind {
     /// Whether the JSON lists this field under `details` rather than `inventory`.
     pub fn is_detail(self, field: &str) -> bool {
         let details = "preferredOwners possibleOwners anyOwner core vmId disks directOn redirectedOn unavailableOn redirectReasons failedTests warnedTests \
-            ruleMembers affinityRules failoverThreshold failoverPeriod dynamicMemory migrationNetworks preferredSite groupSet provider";
+            ruleMembers affinityRules failoverThreshold failoverPeriod dynamicMemory migrationNetworks preferredSite groupSet provider \
+            compatibility dvds";
         // The settings of a role have their names in Windows.
         let is_setting =
             matches!(self, Self::Group | Self::Resource) && field.starts_with(char::is_uppercase);

@@ -128,6 +128,9 @@ impl RowBuilder<'_> {
             }
             match kind {
                 Some(kind) if kind.is_networking() => self.add_networking(&record, kind, &hosts),
+                Some(Kind::Host) if layout.kind.is_none() && kinds::is_host_part(&record) => {
+                    self.add_host_part(record, &hosts)
+                }
                 _ => self.add_record(&record, kind, layout.kind.map(|_| &layout.rules[..])),
             }
         }
@@ -169,6 +172,19 @@ impl RowBuilder<'_> {
         if let Some(mut completed) = cells::completed(kind, record) {
             completed.cells.extend(hosts.node_of(record));
             self.add_row(kind, fields::rules(kind), &completed);
+        }
+    }
+
+    fn add_host_part(&mut self, mut record: Record, hosts: &nodes::Context) {
+        let rule = if kinds::is_processor(&record) { fields::PROCESSOR_MODEL } else { fields::FREE_MEMORY };
+        if let Some(host) = hosts.node_of(&record) {
+            record.cells.push(host);
+            self.add_row(Kind::Host, [("name", "=node", FieldType::Host), rule], &record);
+        } else if let Some(cell) = record.get(rule.1) {
+            self.leave_out_value(
+                cell,
+                "belongs to no named host; use -ComputerName, and export PSComputerName as well",
+            );
         }
     }
 

@@ -49,9 +49,22 @@ impl<'a> Workload<'a> {
         self.paths().find(|(path, _)| self.is_local(path))
     }
 
+    /// The first ISO file or physical DVD drive that only its host can reach.
+    pub fn local_dvd(&self) -> Option<(&'a str, &'a Field)> {
+        let is_device =
+            |path: &str| !is_cut(path) && !path.starts_with(r"\\") && !path.to_lowercase().ends_with(".iso");
+        let path = self.vm?.list("dvds").iter().find(|path| self.is_local(path) || is_device(path))?;
+        Some((path, self.vm?.field("dvds")?))
+    }
+
     /// Whether the path has a drive letter, and is neither on a shared volume nor on the role's own disk.
     pub fn is_local(&self, path: &str) -> bool {
         unshared_drive(path).is_some_and(|drive| drive == 'c' || !self.has_own_disk)
+    }
+
+    /// False if the files show a role of another type.
+    pub fn may_be_vm(&self) -> bool {
+        self.is_vm || self.service.is_none() && self.role.is_none_or(|role| role.text("type").is_empty())
     }
 
     pub(super) fn host(&self) -> &'a str {

@@ -102,6 +102,8 @@ pub(super) fn titles(row: &csv::StringRecord) -> Option<Vec<Cell>> {
         Record { cells: row.iter().take(COLUMNS_MAX).map(Cell::titled).collect(), ..Record::default() };
     let is_known = || {
         titles.has("state status ownernode processorcount memory role domain size value samesubnetdelay")
+            // Only its values show a row of Win32_Processor.
+            || titles.has("name") && titles.has("deviceid systemname pscomputername")
             || kinds::kind(&titles).is_some()
     };
     // Node, Cluster and VirtualMachine are values as well as titles, but a row of values has a state or a number.

@@ -105,7 +105,7 @@ impl Tree<'_> {
     /// Diagnostic packages hold services, adapters and disks, whose properties can resemble those of a cluster.
     fn is_foreign(&self) -> bool {
         let has = |words: &[&str]| words.iter().any(|word| self.type_hint.contains(word));
-        has(&["msft", "win32"]) && !has(&["mscluster"]) && !networking::is_class(&self.type_hint)
+        has(&["msft", "win32"]) && !has(&["mscluster", "win32processor", "win32operatingsystem"]) && !networking::is_class(&self.type_hint)
             // Marks the resources of Azure and Kubernetes.
             || self.property("apiVersion").is_some()
             || is_one_of(&self.type_hint, "process servicecontroller feature eventlogrecord")
@@ -147,7 +147,8 @@ impl Tree<'_> {
                 ..parsed.titled(&property.name).with(&property.as_text(), property.at)
             });
         }
-        cells.extend(self.disk_paths());
+        cells.extend(self.paths_of("HardDrives", "DiskPaths"));
+        cells.extend(self.paths_of("DVDDrives", "DvdPaths"));
         for name in ["Name", "VMName"] {
             let value = self.property("ParentAdapter").and_then(|parent| parent.property(name));
             cells.extend(value.map(|it| Cell::titled(&format!("Parent{name}")).with(&it.text, it.at)));
@@ -161,12 +162,12 @@ impl Tree<'_> {
     }
 
     /// A whole VM holds its drives as objects.
-    fn disk_paths(&self) -> Option<Cell> {
+    fn paths_of(&self, drives: &str, title: &str) -> Option<Cell> {
         let paths: Vec<&Self> =
-            self.property("HardDrives")?.list().iter().filter_map(|drive| drive.property("Path")).collect();
+            self.property(drives)?.list().iter().filter_map(|drive| drive.property("Path")).collect();
         let members: Vec<String> =
             paths.iter().map(|path| path.text.to_string()).filter(|path| !path.is_empty()).collect();
-        let cell = Cell::titled("DiskPaths").with(&members.join(", "), paths.first()?.at);
+        let cell = Cell::titled(title).with(&members.join(", "), paths.first()?.at);
         Some(Cell { members, ..cell })
     }
 

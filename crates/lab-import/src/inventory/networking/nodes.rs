@@ -1,4 +1,4 @@
-//! Finds the host that an adapter or a team belongs to. The usual tables do not name it.
+//! Finds the host that an adapter, a team or a processor belongs to. The usual tables do not name it.
 
 use crate::inventory::forms::console::command;
 use crate::inventory::record::{Cell, Record, is_cut};
@@ -36,7 +36,7 @@ impl Context {
 }
 
 fn own_host(record: &Record) -> Option<&str> {
-    let titles = ["computername", "pscomputername", "systemname", "node", "host"];
+    let titles = ["computername", "pscomputername", "systemname", "csname", "node", "host"];
     titles.into_iter().map(|title| record.text(title)).find(|name| is_one_host(name))
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::{Cluster, Field, Kind, Problem, Row, Workload, size};
 
 /// With less than this left for Windows itself, a host is full. The figure is the lab's own.
-const RESERVE: i64 = 2 << 30;
+pub const ASSUMED_RESERVE: i64 = 2 << 30;
 /// No cluster has more, and the check compares each host with all others.
 const MOST_HOSTS: usize = 128;
 
@@ -37,6 +37,17 @@ pub(super) fn is_known(cluster: &Cluster<'_>) -> bool {
         && running.all(|it| vm(it).is_some() && !it.host().is_empty())
 }
 
+/// The bytes of a host that are neither free nor assigned to a VM. `None` if the files lack a figure for a VM that
+/// may run there, or if their figures do not add up.
+pub fn own_memory(host: &Row, workloads: &[Workload<'_>]) -> Option<i64> {
+    let used = host.number("memoryBytes")? - host.number("freeBytes")?;
+    let may_be_here =
+        |it: &&Workload<'_>| it.host().is_empty() || it.host().eq_ignore_ascii_case(host.text("name"));
+    let assigned = |it: &Workload<'_>| it.vm.filter(|_| !it.host().is_empty())?.number("assignedBytes");
+    let mut vms = workloads.iter().filter(may_be_here).filter(|it| it.may_be_vm() && !is_off(it));
+    vms.try_fold(used, |left, it| left.checked_sub(assigned(it)?)).filter(|left| *left > 0)
+}
+
 fn after_loss(lost: &Host<'_>, others: &[&Host<'_>]) -> Option<Problem> {
     let (largest, roomiest) =
         (lost.vms.iter().max_by_key(|vm| vm.bytes)?, others.iter().max_by_key(|it| it.free)?);
@@ -55,14 +66,18 @@ fn after_loss(lost: &Host<'_>, others: &[&Host<'_>]) -> Option<Problem> {
                 size(roomiest.free)
             ),
         )
-    } else if free - needed < RESERVE * others.len() as i64 {
+    } else if free - needed < ASSUMED_RESERVE * others.len() as i64 {
         ("hardly enough", totals + ", of which Windows needs some itself")
     } else {
         return None;
     };
     let sentence = format!("There is {amount} memory for the loss of {}: {why}.", lost.row.text("name"));
     let advice = "Add memory, or set priorities so that the important VMs start first.";
-    Some(Problem::new(sentence, advice, [Some(largest.field), roomiest.row.field("memoryBytes")]))
+    Some(Problem::new(
+        sentence,
+        advice,
+        [Some(largest.field), roomiest.row.field("memoryBytes"), roomiest.row.field("freeBytes")],
+    ))
 }
 
 /// `None` unless the memory of every host that could take VMs is known.
@@ -82,6 +97,9 @@ fn hosts<'a>(cluster: &Cluster<'a>) -> Option<Vec<Host<'a>>> {
     if lacks_one || !(1..=MOST_HOSTS).contains(&hosts.len()) || cluster.inventory.several_clusters().is_some()
     {
         return None;
+    }
+    for host in hosts.values_mut() {
+        host.free -= own_memory(host.row, &cluster.workloads).unwrap_or(0);
     }
     let has_roles = cluster.workloads.iter().any(|it| it.role.is_some());
     for workload in cluster.workloads.iter().filter(|it| !is_off(it)) {

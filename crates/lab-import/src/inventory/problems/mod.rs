@@ -3,6 +3,7 @@
 mod affinity;
 mod conflicts;
 mod memory;
+mod moves;
 mod network;
 mod quorum;
 mod roles;
@@ -14,6 +15,9 @@ mod tests;
 mod validation;
 
 use std::collections::BTreeSet;
+
+pub use memory::{ASSUMED_RESERVE, own_memory};
+pub use moves::{may_share_vendor, processor_vendor};
 
 use super::{Field, Inventory, Kind, Row, Wiring, Workload};
 use crate::{Findings, Source};
@@ -55,6 +59,10 @@ const CHECKS: &[Check] = &[
     quorum::nodes_without_vote,
     |it| it.compare_nodes(quorum::mixed_versions),
     roles::local_files,
+    moves::local_dvds,
+    |it| it.compare_nodes(moves::vendors),
+    |it| it.compare_nodes(moves::models),
+    |it| it.compare_nodes(moves::processor_counts),
     roles::single_owners,
     roles::no_auto_start,
     |it| it.compare_nodes(network::missing_switches),
@@ -80,6 +88,8 @@ const SUBJECTS: &[(&str, Kind, &[&str])] = &[
     ("possible owners", Kind::Resource, &["possibleOwners", "anyOwner"]),
     ("the VMs' folders", Kind::Vm, &["path"]),
     ("the VMs' disks", Kind::Vm, &["disks"]),
+    ("ISO files", Kind::Vm, &["dvds"]),
+    ("processor models", Kind::Host, &["processorModel"]),
     ("networks", Kind::Network, &["state", "role"]),
     ("free space", Kind::Volume, &["freeBytes"]),
     ("redirected access", Kind::Volume, &["directOn", "redirectedOn", "unavailableOn"]),
@@ -168,6 +178,12 @@ impl<'a> Cluster<'a> {
 
     fn check_each(&self, kind: Kind, check: impl FnMut(&Row) -> Option<Problem>) -> Vec<Problem> {
         self.inventory.of(kind).filter_map(check).collect()
+    }
+
+    /// The roles. If the files list nodes but no roles, any VM may be one.
+    fn clustered(&self) -> impl Iterator<Item = &Workload<'a>> {
+        let may_be_role = !self.nodes.is_empty() && self.workloads.iter().all(|it| it.role.is_none());
+        self.workloads.iter().filter(move |it| it.is_clustered().unwrap_or(may_be_role))
     }
 
     /// Nodes of different clusters need not be alike.

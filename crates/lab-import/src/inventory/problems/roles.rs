@@ -76,8 +76,6 @@ pub(super) fn critical_vms(cluster: &Cluster<'_>) -> Vec<Problem> {
 }
 
 pub(super) fn local_files(cluster: &Cluster<'_>) -> Vec<Problem> {
-    let has_roles = cluster.workloads.iter().any(|it| it.role.is_some());
-    let may_be_role = !has_roles && !cluster.nodes.is_empty();
     let problem = |workload: &Workload<'_>| {
         let (path, field) = workload.local_path()?;
         let what = if field.name == "path" { "its configuration in" } else { "a disk at" };
@@ -91,12 +89,7 @@ pub(super) fn local_files(cluster: &Cluster<'_>) -> Vec<Problem> {
             [Some(field)],
         ))
     };
-    cluster
-        .workloads
-        .iter()
-        .filter(|it| it.is_clustered().unwrap_or(may_be_role))
-        .filter_map(problem)
-        .collect()
+    cluster.clustered().filter_map(problem).collect()
 }
 
 pub(super) fn single_owners(cluster: &Cluster<'_>) -> Vec<Problem> {

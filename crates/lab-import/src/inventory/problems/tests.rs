@@ -238,3 +238,32 @@ fn commands_that_ask_different_clusters_are_a_problem_unless_one_asks_through_a_
     check(&[&(ask("FARM") + &ask("ELM").replace("Get-ClusterGroup", "Get-Role"))], &[]);
     check(&[&["FARM", "farm.example.test", "OAK", "localhost", "$name"].map(ask).concat()], &[]);
 }
+
+#[test]
+fn only_a_dvd_that_other_nodes_cannot_reach_is_named() {
+    for (path, expected) in [
+        (r"C:\ISO\setup...", &["in its DVD drive"][..]),
+        (r"IDE\CDROM0", &["in its DVD drive"]),
+        (r"C:\ClusterSto...", &[]),
+        (r"\\files\iso\a.iso", &[]),
+        ("", &[]),
+    ] {
+        check(&[NODES, ROLE, &format!("VMName,DvdMediaType,Path\nshop,ISO,{path}\n")], expected);
+        let vm = format!(r#"{{"Name": "shop", "IsClustered": true, "DVDDrives": [{{"Path": {path:?}}}]}}"#);
+        check(&[NODES, ROLE, &vm], expected);
+    }
+}
+
+#[test]
+fn only_different_vendors_are_certain_to_stop_a_move() {
+    for (other, expected) in [
+        ("B,CPU0,AMD EPYC 7302", &["vendors differ"][..]),
+        ("B,CPU0,Intel(R) Xeon(R) Gold 6248", &["may fail for shop"]),
+        ("B,CPU0,Common KVM processor", &["may fail for shop"]),
+        ("B,CPU0,Intel(R) Xeon(R) Gold 6226", &[]),
+        ("DESK,CPU0,AMD Ryzen 5", &[]),
+    ] {
+        let first = "SystemName,Name\nA,Intel(R) Xeon(R) Gold 6226\n";
+        check(&[NODES, ROLE, first, &format!("PSComputerName,DeviceID,Name\n{other}\n")], expected);
+    }
+}
