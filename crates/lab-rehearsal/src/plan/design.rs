@@ -15,7 +15,10 @@ use super::policy::Policy;
 use super::resiliency::LAYOUTS;
 use super::teams::{Cabling, VmNetwork, cluster_limits, host_limits};
 use super::values::{PRIORITIES, WITNESSES, is_same_host, parse_rule, parse_size, parse_version, split_list};
-use super::{CLUSTER, Entry, LOCAL_DISK, NETWORKS, NODES, OTHER_VOLUMES, Plan, SPACES_DIRECT, VMS, VOLUMES};
+use super::{
+    CLUSTER, Entry, LOCAL_DISK, LOCAL_DVD, NETWORKS, NODES, OTHER_VOLUMES, Origin, Plan, RESERVE,
+    SPACES_DIRECT, VMS, VOLUMES, processors,
+};
 
 pub(crate) struct Design {
     pub(crate) name: Name,
@@ -56,6 +59,10 @@ pub(crate) struct Node {
     pub(crate) era: Option<WindowsVersion>,
     /// Its only virtual switch, in a cluster without teams.
     pub(crate) switch: Option<Name>,
+    pub(crate) reserve: Bytes,
+    /// The user typed it, and must be told if it does not fit.
+    pub(crate) is_reserve_typed: bool,
+    pub(crate) processor: Option<Name>,
     pub(crate) cores: Option<u32>,
     pub(crate) migrations: Option<u32>,
     pub(crate) site: Option<Name>,
@@ -108,6 +115,10 @@ pub(crate) struct Vm {
     pub(crate) role_name: Option<Name>,
     /// Its files are on its host, not on `volume`.
     pub(crate) is_local: bool,
+    /// `None`: one.
+    pub(crate) processors: Option<u32>,
+    pub(crate) is_compatible: bool,
+    pub(crate) has_local_dvd: bool,
     pub(crate) is_off: bool,
     pub(crate) is_unclustered: bool,
     pub(crate) policy: Policy,
@@ -156,7 +167,10 @@ impl Design {
     pub(super) fn of(plan: &Plan) -> Self {
         let groups = |section| Entries::of(plan, section);
         let cluster = groups(CLUSTER).next().unwrap_or_default();
-        let nodes: Vec<Node> = groups(NODES).map(node).collect();
+        let mut nodes: Vec<Node> = groups(NODES).map(node).collect();
+        if cluster.get(processors::MOVES) == processors::MOVES_WORK {
+            processors::level_models(&mut nodes);
+        }
         let volumes: Vec<Volume> = groups(VOLUMES).map(|it| volume(it, &nodes)).collect();
         let down = (0..).zip(groups(NETWORKS)).filter(|(_, it)| it.get("State") == "Down");
         let witness = WITNESSES.iter().position(|word| *word == cluster.get("Witness"));
@@ -208,6 +222,9 @@ fn node(entries: Entries<'_>) -> Node {
         memory: entries.size("Memory"),
         era: parse_version(entries.get("Version")),
         switch: entries.named("Virtual switch"),
+        reserve: entries.size(RESERVE),
+        is_reserve_typed: entries.0.iter().any(|it| it.label == RESERVE && it.origin == Origin::Corrected),
+        processor: entries.named(processors::MODEL),
         cores: entries.get("Processors").parse().ok(),
         migrations: entries.get("Live migrations").parse().ok(),
         site: entries.named("Site"),
@@ -280,6 +297,9 @@ fn vm(entries: Entries<'_>, nodes: &[Node], volumes: &[Volume]) -> Vm {
         role_name: entries.named("Role name"),
         network: VmNetwork::of(entries),
         is_local: volume == LOCAL_DISK,
+        processors: entries.get("Processors").parse().ok().filter(|count| *count > 1),
+        is_compatible: entries.get(processors::COMPATIBILITY) == "Yes",
+        has_local_dvd: entries.get(LOCAL_DVD) == "Yes",
         is_off: entries.get("State") == "Off",
         is_unclustered: entries.get("Clustered") == "No" || volume == LOCAL_DISK,
     }

@@ -4,8 +4,8 @@ use super::Plan;
 
 /// What can change a drain, move or failover, and never reaches the lab. Every plan says so, and a test holds
 /// docs/import.md to the same words.
-pub(super) const NOT_IMPORTED: [&str; 9] = [
-    "Not imported for hosts: processor models, editions, hotfixes, system drive letters, domain membership, a \
+pub(super) const NOT_IMPORTED: [&str; 8] = [
+    "Not imported for hosts: processor features, editions, hotfixes, system drive letters, domain membership, a \
     missing Hyper-V role, whether live migration is enabled and how it authenticates, and the startup type \
     of the cluster service.",
     "Not imported for nodes: quarantine, isolation, and the roles that would fail back after a drain. A node \
@@ -15,14 +15,12 @@ pub(super) const NOT_IMPORTED: [&str; 9] = [
     "Not imported for roles: earlier failures, ResiliencyPeriod, further preferred sites and providers of a \
     set, the settings of the core group, and the restart policy of resources other than VMs. VMs that share \
     a role get one each.",
-    "Not imported for VMs: processor count and compatibility, dynamic memory, generation, configuration \
+    "Not imported for VMs: dynamic memory, generation, configuration \
     version, saved or paused states, boot times, AutomaticStartAction, AutomaticStartDelay, \
     AutomaticStopAction, monitored services, and what the guests run, such as a domain controller or a guest \
     cluster.",
     "Not imported for the devices of VMs: the number and sizes of virtual disks, shared and pass-through \
     disks, checkpoints, virtual HBAs, further adapters and unprotected networks.",
-    "DVDs and ISO files are not checked, and the lab has none. One that only its host can reach blocks a live \
-    migration that succeeds here. Check the real VMs with Get-VMDvdDrive.",
     "Not imported for networks: latency, packet loss, metrics, firewalls, SMB bindings, RDMA, DCB, internal \
     and private switches, spaces around the name of a switch, and live migration over a network that the \
     cluster does not use. Without teams, also speeds, VLANs, frame sizes, bandwidth limits, and all but one \

@@ -263,6 +263,7 @@ impl<'a> Draft<'a> {
             }
         }
         self.add_cluster_limits(row);
+        self.add_moves_between_models(nodes);
         self.add_if_known("Migration networks", read_text(row, "migrationNetworks"), &[]);
         if row.is_some_and(|row| text(row, "DrainOnShutdown") == "0") {
             self.leave_out(ALWAYS_DRAINS.into());

@@ -9,6 +9,7 @@ mod drives;
 mod nodes;
 mod policy;
 mod pool;
+mod processors;
 mod resiliency;
 mod roles;
 mod steps;
@@ -42,6 +43,8 @@ pub(crate) const VMS: &str = "VMs";
 const LOCAL_DISK: &str = "Local disk";
 /// The label of the volumes on which a VM has disks, but not its folder.
 const OTHER_VOLUMES: &str = "Other volumes";
+pub(crate) const RESERVE: &str = "Memory reserve";
+const LOCAL_DVD: &str = "Local DVD or ISO";
 const SPACES_DIRECT: &str = "Storage Spaces Direct";
 
 /// Where a value comes from.

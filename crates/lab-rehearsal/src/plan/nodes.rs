@@ -1,11 +1,11 @@
 //! The entries for nodes.
 
-use lab_import::inventory::{Kind, Row};
+use lab_import::inventory::{ASSUMED_RESERVE, Kind, Row, Workload, own_memory};
 use lab_units::Bytes;
 
 use super::draft::{Draft, first_of, read_size, read_text, read_with, text};
 use super::values::{self, is_same_host, short_name, size_text};
-use super::{ASSUMED_NODE, NODES};
+use super::{ASSUMED_NODE, NODES, RESERVE};
 
 /// The lab's limit for hosts.
 const MOST_HOSTS: usize = 64;
@@ -90,6 +90,8 @@ impl Draft<'_> {
         };
         let has_spaces = self.has_spaces();
         let switches = if self.has_teams() { Vec::new() } else { self.ranked_switches() };
+        let (models, processors) = (self.processor_models(nodes), self.most_processors());
+        let workloads = self.findings.inventory.workloads();
         for name in nodes {
             let (node, host) = (self.row(Kind::Node, name), self.row(Kind::Host, name));
             self.current = (NODES, name.to_string());
@@ -112,7 +114,8 @@ impl Draft<'_> {
             self.add("Vote", read_text(node, "vote"), &["1", "0"], "1", "a node has a vote by default");
             self.add_if_known("Current vote", read_text(node, "currentVote"), &["1", "0"]);
             self.add("Memory", read_size(host, "memoryBytes"), &[], &memory, why);
-            self.add_if_known("Processors", read_text(host, "processors"), &[]);
+            self.add_reserve(host, &workloads);
+            self.add_host_processors(host, &models, processors);
             self.add_if_known("Live migrations", read_text(host, "migrations"), &[]);
             self.add_host_limits(name, host);
             self.add_own_version(node);
@@ -123,6 +126,16 @@ impl Draft<'_> {
                 self.add_drives(name, nodes);
                 self.add_maintenance(name);
             }
+        }
+    }
+
+    /// Only VMs are kept from the reserve, so a cluster without any needs none.
+    fn add_reserve(&mut self, host: Option<&Row>, workloads: &[Workload<'_>]) {
+        if workloads.iter().any(Workload::may_be_vm) {
+            let text = |bytes: i64| size_text(Bytes(bytes.unsigned_abs()));
+            let own = read_with(host, "freeBytes", &|_| own_memory(host?, workloads).map(text));
+            let why = "Windows keeps this much, or as much as the node's running VMs leave";
+            self.add(RESERVE, own, &[], &text(ASSUMED_RESERVE), why);
         }
     }
 

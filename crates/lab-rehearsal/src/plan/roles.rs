@@ -7,7 +7,7 @@ use lab_units::Name;
 
 use super::draft::{Draft, Readings, first_of, read_host, read_size, read_text, read_with, text};
 use super::values::{PRIORITIES, abridged_list, short_name};
-use super::{LOCAL_DISK, OTHER_VOLUMES, VMS, differences};
+use super::{LOCAL_DISK, LOCAL_DVD, OTHER_VOLUMES, VMS, differences, processors};
 
 const MOST_VMS: usize = 8_000;
 /// Each entry has its own copy of its choices. With more names than this in all, owners and volumes are typed.
@@ -47,7 +47,7 @@ impl<'a> OtherDisks<'a> {
 /// Where the lab's VMs may differ from what is there. The names follow each sentence.
 const DOUBTS: [Doubt; 7] = [
     (
-        |(_, it)| !it.is_vm && role_type(it).is_empty(),
+        |(_, it)| !it.is_vm && it.may_be_vm(),
         "The files do not give the type of these roles, so the lab assumes that they are VMs",
     ),
     (|(_, it)| is_stand_in(it), differences::STAND_INS),
@@ -65,8 +65,9 @@ const DOUBTS: [Doubt; 7] = [
     ),
     (|(_, it)| it.vm.is_some_and(|vm| text(vm, "dynamicMemory") == "1"), differences::DYNAMIC_MEMORY),
     (
-        |(_, it)| it.vm.is_some_and(|vm| !matches!(text(vm, "processors").as_str(), "" | "1")),
-        "These VMs have several processors, but the lab gives them one",
+        |(_, it)| it.may_be_vm() && it.vm.is_none_or(|vm| vm.field("dvds").is_none()),
+        "DVDs and ISO files are not checked for these VMs, and a local one blocks a live migration that succeeds \
+        here. Add the output of Get-VMDvdDrive, if they have a drive",
     ),
 ];
 
@@ -99,6 +100,7 @@ impl<'a> Draft<'a> {
         let adapters = self.vm_adapters();
         let is_planned = !self.findings.describes_cluster();
         let is_typed = workloads.len() * (nodes.len() + homes.len()) > MOST_CHOICES;
+        let models_differ = self.plan.entries.iter().any(|it| it.label == processors::MOVES);
         for (index, (name, workload)) in workloads.iter().enumerate() {
             self.current = (VMS, name.clone());
             let owner = first_of([
@@ -122,6 +124,9 @@ impl<'a> Draft<'a> {
                 }
             }
             self.add_vm_settings(workload);
+            self.add_vm_processors(workload, models_differ);
+            let dvd = workload.local_dvd().map(|(_, field)| ("Yes".into(), field.source.clone()));
+            self.add_if_known(LOCAL_DVD, Vec::from_iter(dvd), &["Yes", "No"]);
             self.add_other_volumes(workload, &folders, &shared, &mut disks);
             if let Some(adapters) = &adapters {
                 self.add_vm_network(workload, adapters);
@@ -313,12 +318,8 @@ fn shared_disks<'a>(workloads: &'a [Named<'_>]) -> SharedDisks<'a> {
     users
 }
 
-fn role_type<'a>(workload: &Workload<'a>) -> &'a str {
-    workload.service.or(workload.role.map(|role| role.text("type"))).unwrap_or_default()
-}
-
 fn is_stand_in(workload: &Workload<'_>) -> bool {
-    !workload.is_vm && !role_type(workload).is_empty()
+    !workload.may_be_vm()
 }
 
 fn is_all_local(workload: &Workload<'_>) -> bool {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use lab_cluster::settings::table::PROCESSOR_COUNT;
 use lab_cluster::{
     CORE_GROUP, DomainChange, DomainKind, MoveKind, Order, Property, RuleChange, Witness, host_rules, rules,
 };
@@ -17,7 +18,7 @@ use lab_world::guest_os::GuestCommand;
 use lab_world::preset::{Preset, WitnessKind, format_commands};
 use lab_world::state::NetworkRole;
 use lab_world::upkeep::Upkeep;
-use lab_world::upkeep::edit::{DiskFile, DiskFormat, Edit, FileEdit, VmEdit};
+use lab_world::upkeep::edit::{DiskFile, DiskFormat, Edit, FileEdit, HostEdit, Stored, VmEdit};
 use lab_world::{Command, World};
 
 use super::Step::{self, May, Must};
@@ -33,6 +34,8 @@ const WITNESS_NOTICED: u64 = 300;
 const UPGRADE: u64 = 300;
 /// The database stores changes one at a time, so the build waits after each batch of this size.
 const BATCH: usize = 64;
+/// A VM with more processors must be of generation 2 (facts: versions).
+const MOST_IN_GENERATION_1: u32 = 64;
 
 type Stage = fn(&Design, &World) -> Vec<Step>;
 
@@ -98,7 +101,12 @@ impl Design {
             Self::move_to_owners,
             Self::add_vms,
             Self::start_roles,
-            |it, world| it.fill_volumes(world).into_iter().chain(it.break_what_is_broken(world)).collect(),
+            |it, world| {
+                [Self::fill_volumes, Self::reserve_memory, Self::break_what_is_broken]
+                    .iter()
+                    .flat_map(|part| part(it, world))
+                    .collect()
+            },
             Self::match_current_votes,
         ];
         if !self.settings.cabling.is_empty() {
@@ -120,14 +128,16 @@ impl Design {
         let networks = if self.settings.cabling.is_empty() { &self.networks[..] } else { &[] };
         let mut commands: Vec<Command> =
             networks.iter().map(|it| add_network_command(&it.name, &it.subnet)).collect();
+        // A count that the files do not give must keep no VM from a node.
+        let ample = self.vms.iter().filter_map(|it| it.processors).fold(32, u32::max);
         for (host, node) in (0..).map(HostId).zip(&self.nodes) {
             commands.push(Command::AddHost(HostSpec {
                 name: node.name.as_str().into(),
                 era: self.era,
                 edition: Edition::Datacenter,
-                processor: "Xeon Gold 6226".into(),
+                processor: node.processor.clone().unwrap_or_else(|| "Xeon Gold 6226".into()),
                 stepping: 7,
-                cores: node.cores.unwrap_or(32),
+                cores: node.cores.unwrap_or(ample.min(host_rules(self.era).processors)),
                 memory: node.memory,
             }));
             commands
@@ -369,9 +379,47 @@ impl Design {
                 let attach = Edit::Vm(vm, VmEdit::Attach(path, false));
                 [Command::Guest(create), Command::Upkeep(Upkeep::Edit(attach))].map(May)
             }));
-            [Must(Command::AddVm(spec))].into_iter().chain(disks).chain(network).chain(start).chain(role)
+            // The lab makes no role of a VM that already holds one.
+            let dvd = it.has_local_dvd.then_some(May(Command::SetDvd { vm, attached: true }));
+            self.create_vm(vm, spec).chain(disks).chain(network).chain(start).chain(role).chain(dvd)
         };
         paced((0..).map(VmId).zip(&self.vms).map(add)).collect()
+    }
+
+    fn create_vm(&self, vm: VmId, spec: VmSpec) -> impl Iterator<Item = Step> {
+        let it = &self.vms[vm.0 as usize];
+        let create = match it.processors.unwrap_or(1).min(host_rules(self.era).vm_processors) {
+            ..=MOST_IN_GENERATION_1 => Command::AddVm(spec),
+            _ => Command::Upkeep(Upkeep::CreateVm(spec, 2, None)),
+        };
+        let count = it.processors.map(|count| {
+            let stored =
+                Stored { part: "".into(), key: PROCESSOR_COUNT.name.into(), value: count.to_string().into() };
+            May(Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, VmEdit::Store(stored)))))
+        });
+        let compatible = it.is_compatible.then_some(May(Command::SetCompatible { vm, compatible: true }));
+        [Must(create)].into_iter().chain(count).chain(compatible)
+    }
+
+    /// A reserve takes only what the node's running VMs leave, so that each can start there again.
+    fn reserve_memory(&self, world: &World) -> Vec<Step> {
+        let (mut steps, mut cut) = (Vec::new(), Vec::new());
+        for (host, node) in (0..).map(HostId).zip(&self.nodes) {
+            let planned =
+                self.vms.iter().filter(|it| it.owner == host.0 && !it.is_off).map(|it| it.memory).sum();
+            let size =
+                node.reserve.min(node.memory.saturating_sub(planned)).min(world.hosts[host].free_memory());
+            let edit = Edit::Host(host, HostEdit::MemoryReserve(size));
+            steps.extend((size > Bytes::ZERO).then_some(May(Command::Upkeep(Upkeep::Edit(edit)))));
+            cut.extend((node.is_reserve_typed && size < node.reserve).then_some(&node.name));
+        }
+        if !cut.is_empty() {
+            steps.push(Step::Note(format!(
+                "The memory reserve is only what the running VMs leave on {}.",
+                abridged_list(cut)
+            )));
+        }
+        steps
     }
 
     /// Starts VMs before setting placement rules, so they stay on their imported hosts.

@@ -5,7 +5,7 @@ use std::net::Ipv4Addr;
 use lab_cluster::{Property, RuleType, Setting, host_rules};
 use lab_units::{Bytes, Name, WindowsVersion};
 
-use super::{Entry, OTHER_VOLUMES, VMS};
+use super::{Entry, OTHER_VOLUMES, RESERVE, VMS, processors};
 
 /// Without 2008, which has no shared volumes.
 pub(super) const VERSIONS: [WindowsVersion; 7] = {
@@ -98,7 +98,7 @@ pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<S
         _ if !choices.is_empty() => (None, format!("one of {}", choices.join(", "))),
         "Memory" if entry.section == VMS => return between(Bytes::mib(32), Bytes::gib(1_024)),
         "Memory" | "Size" => return between(Bytes::gib(1), Bytes::gib(64 * 1_024)),
-        "Used space" => return between(Bytes::ZERO, Bytes::gib(64 * 1_024)),
+        "Used space" | RESERVE => return between(Bytes::ZERO, Bytes::gib(64 * 1_024)),
         "Mirror size" => return between(Bytes::mib(256), Bytes::gib(64 * 1_024)),
         "Drives" | "Cache drives" => (
             as_typed(super::drives::parse(value).is_some_and(|it| !it.is_empty() || entry.label != "Drives")),
@@ -109,8 +109,15 @@ pub(super) fn validate(entry: &Entry, choices: &[&str], value: &str) -> Result<S
             "a list such as Apart (DifferentNode), Together (SameNode)".into(),
         ),
         "Subnet" => (as_typed(is_subnet(value)), "an IPv4 subnet such as 10.0.1.0/24".into()),
-        "Name" | "Role name" | "Site" | "Rack" | "Preferred site" | "Witness path" | "Group set"
-        | "Starts after set" => (as_typed(name.is_usable()), "1 to 64 characters long".into()),
+        "Name"
+        | "Role name"
+        | "Site"
+        | "Rack"
+        | "Preferred site"
+        | "Witness path"
+        | "Group set"
+        | "Starts after set"
+        | processors::MODEL => (as_typed(name.is_usable()), "1 to 64 characters long".into()),
         "Anti-affinity" | "Preferred owners" | "Possible owners" | "Migration networks" | OTHER_VOLUMES => (
             as_typed(split_list(value).all(|name| Name::from(name).is_usable())),
             "names of up to 64 characters, separated by commas".into(),

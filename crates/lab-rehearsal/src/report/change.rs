@@ -127,7 +127,9 @@ fn add_memory(lab: &Session, baseline: &Survey) -> Option<Change> {
     let share = sizes().sum::<u64>().checked_div(usable.saturating_sub(lost) as u64)?;
     // VMs do not divide evenly, and the host needs some memory itself.
     let needed = (share + sizes().max()?).min(sizes().sum());
-    let memory = Bytes::gib(((needed >> 30) + 4).next_multiple_of(16));
+    let reserve = world.hosts.values().map(|host| host.memory_reserve.0).max()?;
+    let memory =
+        Bytes::gib(((needed >> 30) + 4).max((needed + reserve).div_ceil(1 << 30)).next_multiple_of(16));
     if world.hosts.values().all(|host| host.memory >= memory) {
         return None;
     }

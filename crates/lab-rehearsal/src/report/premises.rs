@@ -9,7 +9,7 @@ use lab_world::World;
 use lab_world::fault::FaultTarget;
 
 use crate::plan::teams::{ADAPTERS, PORTS, SWITCHES, TEAMS};
-use crate::plan::{CLUSTER, NETWORKS, NODES, Origin, Plan, VMS, VOLUMES};
+use crate::plan::{CLUSTER, NETWORKS, NODES, Origin, Plan, RESERVE, VMS, VOLUMES};
 
 /// Words that complete "assumptions about".
 pub(super) type Premise = &'static str;
@@ -23,12 +23,14 @@ enum Scope {
     Network,
     /// A host is lost, and VMs are affected.
     Failover,
+    /// Only hosts are lost, and a VM stays down although the cluster runs.
+    Stranded,
     /// The VM that the value belongs to is affected.
     OwnVm,
 }
 
 /// The section and label of each value that matters.
-const VALUES: [(&str, &str, Scope, Premise); 21] = [
+const VALUES: [(&str, &str, Scope, Premise); 22] = [
     (CLUSTER, "Version", Scope::Quorum, "the version of Windows"),
     (CLUSTER, "Witness", Scope::Quorum, "the witness"),
     (CLUSTER, "Witness state", Scope::Quorum, "the witness"),
@@ -45,6 +47,7 @@ const VALUES: [(&str, &str, Scope, Premise); 21] = [
     (PORTS, "Physical switch", Scope::Network, "the physical switches"),
     (PORTS, "Port VLANs", Scope::Network, "the VLANs of switch ports"),
     (NODES, "Memory", Scope::Failover, "memory"),
+    (NODES, RESERVE, Scope::Stranded, "memory"),
     (VMS, "Memory", Scope::Failover, "memory"),
     (VMS, "Owner", Scope::OwnVm, "where VMs run"),
     (VMS, "State", Scope::OwnVm, "where VMs run"),
@@ -90,6 +93,12 @@ impl Premises {
             Scope::Quorum => loses(|it| !matches!(it, FaultTarget::Array(_))),
             Scope::Network => loses_network,
             Scope::Failover => has_vms && loses(|it| matches!(it, FaultTarget::Host(_))),
+            Scope::Stranded => {
+                has_vms
+                    && !loses(|it| !matches!(it, FaultTarget::Host(_)))
+                    && case.iter().any(|it| !it.is_back)
+                    && !case.iter().any(|it| matches!(it.service, Service::Cluster(_)))
+            }
             Scope::OwnVm => vms().any(|vm| things.contains(vm)),
         });
         premises.extend(loses(|it| matches!(it, FaultTarget::Array(_))).then_some("the number of arrays"));

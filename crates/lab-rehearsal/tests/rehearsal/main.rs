@@ -1,5 +1,6 @@
 //! From files to a lab, its report and its incidents. One program, because each takes seconds to link.
 
+mod drains;
 mod incidents;
 mod nights;
 mod noise;

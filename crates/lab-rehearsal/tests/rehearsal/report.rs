@@ -160,13 +160,22 @@ fn a_mistyped_owner_is_refused_instead_of_allowing_every_node() {
 fn what_the_lab_does_not_carry_over_stands_beside_the_verdict() {
     let report = report_with(&[
         (r#""S2DEnabled""#, r#""AffinityRuleMembers": 2, "S2DEnabled""#),
-        (r#""DiskPaths""#, r#""ProcessorCount": 4, "DynamicMemoryEnabled": true, "DiskPaths""#),
+        (r#""DiskPaths""#, r#""DynamicMemoryEnabled": true, "DiskPaths""#),
     ]);
     for words in ["affinity rules differ", "dynamic memory"] {
         assert_summary(&report, words);
     }
     assert_eq!(loss_of(&report, "OAK")[4], "memory, affinity rules");
-    assert!(report.markdown().contains("several processors, but the lab gives them one: shop."));
+    assert!(report.markdown().contains("Get-VMDvdDrive, if they have a drive: shop."));
+}
+
+#[test]
+fn the_proposal_of_more_memory_allows_for_the_reserve() {
+    let report = report_with(&[
+        ("MemoryStartup", "MemoryAssigned"),
+        (r#""Networks""#, r#""Free": [{"CSName": "ELM", "FreePhysicalMemory": 4194304}], "Networks""#),
+    ]);
+    assert!(report.markdown().contains("at least 48 GB"), "{}", report.markdown());
 }
 
 #[test]

@@ -46,7 +46,7 @@ const LABS: [(&str, &str); 5] = [
         Get-VMSwitch -ComputerName N3 | Rename-VMSwitch -NewName Other", "(Get-VMSwitch -ComputerName N1,N3).Name"),
 ];
 
-fn said(lab: &mut Session, script: &str) -> Vec<String> {
+pub(crate) fn said(lab: &mut Session, script: &str) -> Vec<String> {
     let items = Shell::new().run(script, lab).items;
     let lines = items.iter().flat_map(Item::lines).collect();
     assert!(!items.iter().any(|it| matches!(it, Item::Error(_))), "{script}: {lines:#?}");
@@ -115,7 +115,7 @@ fn the_plan_and_the_guide_name_what_is_not_imported() {
     let notes = small_plan("VirtualMachine").left_out;
     let notes = &notes[notes.iter().position(|it| it.starts_with("Not imported")).unwrap()..];
     assert!(guide.contains(&format!("\n\n{}\n\n", notes.join("\n"))), "{notes:#?}");
-    let built = [table::SMB_LIMIT_SET.name, table::SMB_LIMIT_FACTOR.name];
+    let built = [table::SMB_LIMIT_SET.name, table::SMB_LIMIT_FACTOR.name, table::PROCESSOR_COUNT.name];
     for row in table::STORED.iter().filter(|it| it.is_simulated && !built.contains(&it.name)) {
         assert!(notes.concat().to_lowercase().contains(&row.name.to_lowercase()), "{}", row.name);
     }

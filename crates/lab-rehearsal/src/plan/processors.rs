@@ -1,0 +1,97 @@
+//! The processors of nodes and VMs. The lab refuses a move between any two models without compatibility, but real
+//! hosts of one vendor often allow it (facts: migration §2). So these get one model, unless the user says otherwise.
+
+use std::collections::BTreeSet;
+
+use lab_import::inventory::{Kind, Row, Workload, may_share_vendor, processor_vendor};
+use lab_units::Name;
+
+use super::design::Node;
+use super::draft::{Draft, read_text, read_with};
+use super::{Origin, VMS, abridged_list};
+
+pub(super) const MODEL: &str = "Processor model";
+pub(super) const COMPATIBILITY: &str = "Processor compatibility";
+pub(super) const MOVES: &str = "Moves between models";
+pub(super) const MOVES_WORK: &str = "Work";
+
+impl<'a> Draft<'a> {
+    /// In the order of the nodes, without those that the files do not give.
+    pub(super) fn processor_models(&self, nodes: &[&str]) -> Vec<&'a str> {
+        // Other roles than VMs move between any processors.
+        if self.has_only_stand_ins() {
+            return Vec::new();
+        }
+        let models = nodes.iter().filter_map(|name| Some(self.row(Kind::Host, name)?.text("processorModel")));
+        models.filter(|model| Name::from(*model).is_usable()).collect()
+    }
+
+    pub(super) fn add_moves_between_models(&mut self, nodes: &[&str]) {
+        let models = BTreeSet::from_iter(self.processor_models(nodes));
+        let has_sibling =
+            |one: &&&str| models.iter().any(|other| *one != other && may_share_vendor(one, other));
+        let siblings = Vec::from_iter(models.iter().filter(has_sibling));
+        if siblings.is_empty() {
+            return;
+        }
+        let why = "they usually work within a generation, and towards a newer one";
+        self.add(MOVES, Vec::new(), &[MOVES_WORK, "Need compatibility"], MOVES_WORK, why);
+        if let Some(entry) = self.plan.entries.last_mut() {
+            entry.question =
+                Some("Do moves between your processor models work, or need compatibility?".into());
+        }
+        self.leave_out(format!(
+            "The nodes have different processors: {}. Unless the plan says that moves need compatibility, the lab \
+            gives all nodes of a vendor one model, so a move that works here may fail.",
+            abridged_list(siblings)
+        ));
+    }
+
+    /// The count of the largest VM.
+    pub(super) fn most_processors(&self) -> u32 {
+        let counts = self.plan.entries.iter().filter(|it| it.section == VMS && it.label == "Processors");
+        counts.filter_map(|it| it.value.parse().ok()).max().unwrap_or(1)
+    }
+
+    pub(super) fn add_host_processors(&mut self, host: Option<&Row>, models: &[&str], needed: u32) {
+        let (logical, count) = (read_text(host, "logicalProcessors"), read_text(host, "processors"));
+        if logical.is_empty() && count.first().is_some_and(|it| it.0.parse().is_ok_and(|it: u32| it < needed))
+        {
+            let why =
+                "The files may count cores or sockets, so it gets enough logical processors for every VM.";
+            self.add_typed("Processors", Vec::new(), &[], &needed.to_string(), "").origin =
+                Origin::Assumed(why.into());
+        } else {
+            self.add_if_known("Processors", if logical.is_empty() { count } else { logical }, &[]);
+        }
+        if let Some(usual) = models.first() {
+            self.add(MODEL, read_text(host, "processorModel"), &[], usual, "it gets that of another node");
+        }
+    }
+
+    /// That compatibility is off is worth an entry only where it `matters`.
+    pub(super) fn add_vm_processors(&mut self, workload: &Workload<'_>, matters: bool) {
+        let vm = workload.vm;
+        self.add_if_known("Processors", read_text(vm, "processors"), &[]);
+        let read =
+            read_with(vm, "compatibility", &|truth| Some(if truth == "1" { "Yes" } else { "No" }.into()));
+        if matters || read.iter().any(|it| it.0 == "Yes") {
+            let (default, why) = match workload.may_be_vm() {
+                true => ("No", "it is off by default"),
+                false => ("Yes", "it is no VM, so its stand-in must move between models"),
+            };
+            self.add(COMPATIBILITY, read, &["Yes", "No"], default, why);
+        }
+    }
+}
+
+/// Gives each node the first model of its vendor.
+pub(super) fn level_models(nodes: &mut [Node]) {
+    let mut models: Vec<Name> = nodes.iter().filter_map(|it| it.processor.clone()).collect();
+    // A name without a vendor would match both.
+    models.sort_by_key(|it| processor_vendor(it.as_str()).is_none());
+    for node in nodes {
+        let own = node.processor.as_ref().map_or("", Name::as_str);
+        node.processor = models.iter().find(|it| may_share_vendor(it.as_str(), own)).cloned();
+    }
+}

@@ -1,0 +1,177 @@
+//! What stops a drain in a lab stops it in the lab's imported copy, and nothing else does.
+
+use lab_rehearsal::plan::Plan;
+use lab_session::Session;
+use lab_shell::Shell;
+
+use crate::read;
+use crate::round_trip::{collected, imported, lab_after};
+use crate::settings::said;
+
+const NODES: &str = "Name,State\nA,Up\nB,Up\n";
+const VMS: &str = "Name,ComputerName,State,IsClustered,MemoryAssigned,ProcessorCount\n";
+
+/// The VM shop runs on A. `host` describes B, and `before` runs while the VM is off.
+fn lab_with(host: &str, before: &str) -> Session {
+    let off = format!("{VMS}shop,A,Off,True,8GB,1\n");
+    let script = lab_shell::scenario::write(&built(&plan_of(&[NODES, &off])));
+    let usual = "-Processor 'Xeon Gold 6226' -Stepping 7 -Cores 32";
+    let (start, end) = script.rsplit_once(usual).expect(&script);
+    let mut lab = lab_after(&[start, if host.is_empty() { usual } else { host }, end].concat());
+    said(&mut lab, &format!("Enter-PSSession A; {before}; Start-ClusterGroup shop; Wait-Lab 2m"));
+    lab
+}
+
+fn plan_of(texts: &[&str]) -> Plan {
+    Plan::of(&read(&Vec::from_iter(texts.iter().map(|it| ("farm", it)))))
+}
+
+fn built(plan: &Plan) -> Session {
+    let mut building = plan.begin();
+    let lab = building.finish().expect("it can be built");
+    assert_eq!(building.refused(), [""; 0]);
+    lab
+}
+
+fn correct(plan: &mut Plan, label: &str, value: &str) {
+    plan.correct(plan.entries.iter().position(|it| it.label == label).expect(label), value).expect(value);
+}
+
+/// What the console says, and at its end where the VM is. Only the error of a single move gives the reason.
+fn drain(lab: &Session) -> String {
+    let script = "Suspend-ClusterNode A -Drain -Wait
+        Get-ClusterGroup shop | ? OwnerNode -eq A | Move-ClusterVirtualMachineRole -Node B
+        Get-ClusterGroup shop | % { \"$($_.State) on $($_.OwnerNode)\" }";
+    Shell::new().run(script, &mut lab.clone()).lines().join("\n")
+}
+
+fn wrong_now(lab: &mut Session) -> String {
+    collected(lab).wrong_now().into_iter().map(|it| it.sentence).collect()
+}
+
+#[test]
+fn the_same_drain_fails_for_the_same_reason_in_the_copy_and_its_script() {
+    for (host, before, problem) in [
+        ("", r"Set-VMDvdDrive shop -Path C:\a.iso", r"shop has C:\a.iso in its DVD drive"),
+        (
+            "-Processor 'EPYC 7302'",
+            "Set-VMProcessor shop -CompatibilityForMigrationEnabled $true",
+            "The vendors differ",
+        ),
+        ("-Processor 'Xeon Gold 6226' -Cores 8", "Set-VMProcessor shop -Count 12", "fewer logical ones: B."),
+        ("", "Set-LabHost B -MemoryReserve 57GB", "too little memory for the loss of A"),
+    ] {
+        let mut lab = lab_with(host, before);
+        let (expected, copy) = (drain(&lab), imported(&mut lab));
+        assert!(expected.ends_with("Online on A"), "{expected}");
+        assert_eq!(drain(&copy), expected);
+        assert_eq!(drain(&lab_after(&lab_shell::scenario::write(&copy))), expected);
+        assert!(wrong_now(&mut lab).contains(problem), "{problem}");
+    }
+}
+
+#[test]
+fn a_shared_iso_and_a_reserve_that_leaves_room_stop_nothing() {
+    let mut lab = lab_with(
+        "",
+        r"Set-VMDvdDrive shop -Path C:\ClusterStorage\Volume1\a.iso; Set-LabHost B -MemoryReserve 56GB",
+    );
+    assert!(drain(&imported(&mut lab)).ends_with("Online on B"));
+    assert!(!Plan::of(&collected(&mut lab)).left_out.concat().contains("DVD"));
+}
+
+#[test]
+fn models_of_one_vendor_stop_a_drain_only_if_the_user_says_so() {
+    for (is_compatible, end) in [(false, "Online on A"), (true, "Online on B")] {
+        let setting = format!("Set-VMProcessor shop -CompatibilityForMigrationEnabled ${is_compatible}");
+        let mut lab = lab_with("-Processor 'Xeon Gold 6248'", &setting);
+        assert_eq!(wrong_now(&mut lab).contains("may fail for shop"), !is_compatible);
+        let mut plan = Plan::of(&collected(&mut lab));
+        assert!(drain(&built(&plan)).ends_with("Online on B"));
+        correct(&mut plan, "Moves between models", "Need compatibility");
+        assert_eq!(drain(&built(&plan)), drain(&lab));
+        assert!(drain(&lab).ends_with(end));
+    }
+}
+
+#[test]
+fn nothing_that_is_assumed_about_processors_stops_a_drain() {
+    let vms = format!("{VMS}shop,A,Running,True,8GB,96\n");
+    for hosts in ["", "Name,MemoryCapacity,CPUs\nA,64GB,2\nB,64GB,2\n", "SystemName,Name\nB,AMD EPYC 7302\n"]
+    {
+        let mut lab = built(&plan_of(&[NODES, &vms, hosts]));
+        assert_eq!(said(&mut lab, "(Get-VM shop -ComputerName A).ProcessorCount"), ["96"]);
+        assert!(drain(&lab).ends_with("Online on B"), "{hosts}");
+    }
+}
+
+#[test]
+fn a_reserve_leaves_a_running_vm_its_memory() {
+    let vms = format!("{VMS}shop,A,Running,True,63GB,1\n");
+    let mut plan = plan_of(&[NODES, &vms, "Name,MemoryCapacity\nA,64GB\nB,64GB\n"]);
+    assert_eq!(plan.assumptions().iter().filter(|it| it.label == "Memory reserve").count(), 1);
+    let mut lab = built(&plan);
+    assert_eq!(Vec::from_iter(lab.world().hosts.values().map(|it| it.memory_reserve.0 >> 30)), [1, 2]);
+    said(&mut lab, "Stop-ClusterGroup shop; Start-ClusterGroup shop");
+    assert!(drain(&lab).ends_with("Online on A"));
+    correct(&mut plan, "Memory reserve", "8 GB");
+    let mut building = plan.begin();
+    building.finish().unwrap();
+    assert_eq!(building.refused(), ["The memory reserve is only what the running VMs leave on A."]);
+}
+
+#[test]
+fn the_reserve_is_derived_only_from_figures_that_are_whole_and_add_up() {
+    let [host, free] = ["Name,MemoryCapacity\nA,64GB\n", "CSName,FreePhysicalMemory\nA,52428800\n"];
+    for (vm, reserve) in [
+        ("A,Running,True,8GB", "6 GB"),
+        ("A,Running,True,", "2 GB"),
+        (",Running,True,8GB", "2 GB"),
+        ("A,Running,True,20GB", "2 GB"),
+    ] {
+        let plan = plan_of(&[NODES, host, free, &format!("{VMS}shop,{vm},1\n")]);
+        assert_eq!(
+            plan.entries.iter().find(|it| it.label == "Memory reserve").unwrap().value,
+            reserve,
+            "{vm}"
+        );
+    }
+}
+
+#[test]
+fn the_cmdlets_are_read_in_every_form() {
+    let mut lab = lab_with(
+        "-Processor 'AMD EPYC 7302' -Cores 8",
+        r"Set-VMDvdDrive shop -Path C:\a.iso; Set-VMProcessor shop -Count 12",
+    );
+    let commands = [
+        "Get-VMDvdDrive shop -ComputerName A",
+        "Get-VMProcessor shop -ComputerName A",
+        "Get-CimInstance Win32_Processor -ComputerName A",
+        "Get-CimInstance Win32_Processor -ComputerName B",
+    ];
+    for form in ["Out-String -Width 200", "Format-List *", "ConvertTo-Csv", "ConvertTo-Json"] {
+        let output = |command| {
+            let prompt =
+                if form.starts_with("Out") { format!("PS C:\\> {command}\n") } else { String::new() };
+            prompt + &said(&mut lab, &format!("{command} | {form} 3>$null")).join("\n")
+        };
+        let texts = commands
+            .map(output)
+            .into_iter()
+            .chain([NODES, "Name,LogicalProcessorCount\nB,8\n"].map(String::from));
+        let files = Vec::from_iter(texts.map(|it| ("farm", it)));
+        let found = read(&files).wrong_now();
+        assert_eq!(found.len(), 3, "{files:#?} {found:#?}");
+        assert!(
+            found.iter().zip(["DVD", "vendors", "12 virtual"]).all(|(it, word)| it.sentence.contains(word))
+        );
+    }
+}
+
+#[test]
+fn a_cluster_without_vms_drains_between_any_processors() {
+    let role = "Name,OwnerNode,State,GroupType\nshop,A,Online,FileServer\n";
+    let plan = plan_of(&[NODES, role, "SystemName,Name\nA,Xeon Gold 6226\nB,AMD EPYC 7302\n"]);
+    assert!(drain(&built(&plan)).ends_with("Online on B"));
+}
