@@ -14,9 +14,6 @@ fn ids(nodes: NodeSet) -> String {
 
 impl LogWriter<'_> {
     pub(super) fn on_cluster_event(&mut self, host: HostId, note: &ClusterEvent, filing: Filing) {
-        if matches!(note, ClusterEvent::QuorumLost { .. }) {
-            self.write_removals(host);
-        }
         if let Some((id, message)) = filing.id.zip(message(self.world, note)) {
             self.write_event(host, filing.level, CLUSTERING, id, &message);
         }
@@ -41,13 +38,9 @@ impl LogWriter<'_> {
         }
     }
 
-    /// Both sides of a partition write 1135 (facts: import §3); the lab notes it only on the side that keeps quorum.
-    fn write_removals(&mut self, host: HostId) {
-        for node in self.views.get(&host).copied().unwrap_or_default().1.iter() {
-            let is_lost = self.world.host_of(node).is_some_and(|peer| self.has_lost(host, peer));
-            if let Some(message) = message(self.world, &ClusterEvent::NodeRemoved(node)).filter(|_| is_lost) {
-                self.write_event(host, Level::Critical, CLUSTERING, 1135, &message);
-            }
+    pub(super) fn write_removal(&mut self, host: HostId, node: NodeId) {
+        if let Some(message) = message(self.world, &ClusterEvent::NodeRemoved(node)) {
+            self.write_event(host, Level::Critical, CLUSTERING, 1135, &message);
         }
     }
 

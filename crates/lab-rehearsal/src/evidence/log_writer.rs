@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lab_cluster::StopReason;
 use lab_kernel::{Record, SimTime};
 use lab_units::{CsvId, HostId, NetworkId, NodeSet};
+use lab_view::contacts::Contacts;
 use lab_world::event::Level::{self, Critical, Error, Information, Warning};
 use lab_world::event::VmStop;
 use lab_world::state::CsvMode;
@@ -30,6 +31,7 @@ pub(super) struct LogWriter<'a> {
     /// The routes that are down.
     silent: BTreeSet<(HostId, HostId, NetworkId)>,
     redirected: BTreeSet<(HostId, CsvId)>,
+    contacts: Contacts,
 }
 
 impl<'a> LogWriter<'a> {
@@ -45,6 +47,7 @@ impl<'a> LogWriter<'a> {
             crashed,
             silent,
             redirected,
+            contacts: Contacts::default(),
         }
     }
 
@@ -73,6 +76,10 @@ impl<'a> LogWriter<'a> {
 
     pub(super) fn on_record(&mut self, record: &Record<Event>) {
         self.now = record.time;
+        let removed = self.contacts.removed_at(self.world, &record.event);
+        if let Event::Cluster { host, .. } = record.event {
+            removed.iter().for_each(|node| self.write_removal(host, node));
+        }
         match record.event {
             Event::PowerCut(host) | Event::StopError(host) => {
                 self.crashed.insert(host);
@@ -161,7 +168,7 @@ impl<'a> LogWriter<'a> {
         }
     }
 
-    pub(super) fn has_lost(&self, host: HostId, peer: HostId) -> bool {
+    fn has_lost(&self, host: HostId, peer: HostId) -> bool {
         self.world.cluster_networks().all(|network| self.silent.contains(&(host, peer, network)))
     }
 
