@@ -180,7 +180,9 @@ pub(crate) fn takes_time(world: &World, command: &Command) -> Option<ObjectRef> 
         | Command::AddFileServer { lun, .. } => of_lun(*lun),
         Command::CreateCluster { hosts, .. } => world.cluster_of(*hosts.first()?).map(ObjectRef::Cluster),
         Command::StopCluster => Some(ObjectRef::Cluster(world.cluster_id())),
-        Command::AddService(_) => world.services.ids().next_back().map(ObjectRef::Service),
+        Command::AddService(spec) => {
+            world.services.iter().find(|it| it.1.spec.name == spec.name).map(|it| ObjectRef::Service(it.0))
+        }
         Command::In { cluster, command } => takes_time(&world.about(Some(*cluster)), command),
         Command::AddVmRole(vm) => Some(ObjectRef::Vm(*vm)),
         Command::Cloud(CloudCommand::Call(Call::Instance(name, _) | Call::Deploy(name, ..))) => {
