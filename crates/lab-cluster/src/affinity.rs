@@ -8,6 +8,7 @@ use lab_units::{GroupId, Name, NodeId, NodeSet};
 
 use crate::database::Database;
 use crate::io::{MoveKind, Output};
+use crate::leave::EvacuationCause;
 use crate::placement::{Occasion, possible_among};
 use crate::property::Property;
 use crate::running::Running;
@@ -182,6 +183,10 @@ impl Running {
             let is_away =
                 self.owner_of(other).is_some_and(|owner| !there.contains(owner)) && !self.plans_move(other);
             if is_away && let Some(to) = self.choose_among(other, Occasion::Leave, there) {
+                // A disk has no kind of move to pass on.
+                let has_vms = self.db.groups.get(&id).is_some_and(|it| it.kind.is_role());
+                let kind =
+                    if has_vms { kind } else { self.evacuation_move_kind(other, EvacuationCause::Drain) };
                 self.move_group(other, Some(to), kind, out);
             }
         }

@@ -5,7 +5,8 @@ use lab_units::{Bytes, HostId, Name};
 
 use crate::refusal::{self, Refusal};
 use crate::{
-    Bug, Config, Contents, DriveId, DriveSpec, Event, Retirement, Spaces, Template, Usage, VolumeSpec,
+    Bug, Config, Contents, DriveId, DriveSpec, Event, PoolState, Retirement, Spaces, Template, Usage,
+    VolumeSpec,
 };
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -125,7 +126,8 @@ impl Spaces {
                 refusal::NO_DRIVE.with(format!("The drive {} is not in the pool.", id.serial_number()))
             }
             // These must work in a pool that has failed.
-            Order::Maintain(_, false) | Order::RemoveVolume(_) | Order::RemovePool => Ok(()),
+            Order::Maintain(_, false) => Ok(()),
+            Order::RemoveVolume(_) | Order::RemovePool if self.pool_state() != PoolState::ReadOnly => Ok(()),
             Order::Disable | Order::AddPool(..) | Order::Set(..) => Ok(()),
             _ => self.writable_pool().map(drop),
         }
@@ -148,6 +150,8 @@ impl Spaces {
             Order::AddPool(name, drives) => self.add_pool(name, drives)?,
             Order::RemovePool => self.remove_pool()?,
             Order::Claim(drives) => self.claim(drives)?,
+            // It goes on leaving with its node.
+            Order::Retire(id, true) if self.drive(*id).retired == Some(Retirement::WithNode) => (),
             Order::Retire(id, is_retired) => self.set_retired(*id, is_retired.then_some(Retirement::ByHand)),
             Order::RemoveDrive(id) => self.remove_drive(*id)?,
             Order::Maintain(host, on) => self.maintain(*host, *on)?,

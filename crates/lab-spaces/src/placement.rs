@@ -114,8 +114,8 @@ impl Spaces {
     /// New stripes go into free space. A drive that is away gets some only if the tier misses it already.
     pub(crate) fn place_new(&self, tier: &Tier, stripes: u64, free: &[u64]) -> Option<Vec<u64>> {
         self.place(tier, stripes, &|drive| {
-            let room =
-                if self.works(drive) || tier.run(drive.id).slabs > 0 { free[drive.id.index()] } else { 0 };
+            let may_return = tier.run(drive.id).slabs > 0 && self.node(drive.host).is_some();
+            let room = if self.works(drive) || may_return { free[drive.id.index()] } else { 0 };
             Offer { held: 0, room, weight: room }
         })
     }

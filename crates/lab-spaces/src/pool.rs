@@ -5,8 +5,8 @@ use lab_units::{Bytes, Name};
 
 use crate::refusal::{self, Refusal};
 use crate::{
-    Drive, DriveId, Event, Media, Node, PoolState, Resiliency, Spaces, Usage, Volume, VolumeSpec, distinct,
-    timers,
+    Drive, DriveId, Event, Media, Node, PoolState, Resiliency, Retirement, Spaces, Usage, Volume, VolumeSpec,
+    distinct, timers,
 };
 
 const HISTORY_SIZE: Bytes = Bytes::gib(16);
@@ -125,7 +125,9 @@ impl Spaces {
 
     pub(crate) fn claimable(&self) -> impl Iterator<Item = &Drive> {
         let by_racks = self.pool.as_ref().is_some_and(|pool| pool.by_racks);
-        let is_ready = move |node: &Node| node.is_up && (node.rack.is_some() || !by_racks);
+        let is_leaving = |host| self.drives_of(host).any(|it| it.retired == Some(Retirement::WithNode));
+        let is_ready =
+            move |node: &Node| node.is_up && !is_leaving(node.host) && (node.rack.is_some() || !by_racks);
         self.drives
             .iter()
             .filter(move |drive| drive.can_pool() && self.node(drive.host).is_some_and(is_ready))

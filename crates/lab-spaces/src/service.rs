@@ -35,8 +35,14 @@ impl Spaces {
             if drive.is_in_maintenance && lacks(&self.nodes, drive.host) {
                 drive.is_in_maintenance = false;
             }
-            if drive.usage == Usage::Removed && lacks(before, drive.host) && !lacks(&self.nodes, drive.host) {
-                drive.usage = Usage::New;
+            if lacks(before, drive.host) && !lacks(&self.nodes, drive.host) {
+                if drive.usage == Usage::Removed {
+                    drive.usage = Usage::New;
+                }
+                // Or the node would be evicted again once its drives are empty.
+                if drive.retired == Some(Retirement::WithNode) {
+                    drive.retired = Some(Retirement::ByHand);
+                }
             }
         }
     }

@@ -192,3 +192,77 @@ fn space_1_a_fixed_disk_is_not_paused_on_a_full_volume() {
         )],
     );
 }
+
+#[test]
+fn a_witness_needs_its_server_and_a_disk_of_its_own() {
+    let share = r"New-LabHost FS9; Set-ClusterQuorum -FileShareWitness \\FS9\w; Stop-LabHost FS9 -TurnOff; Wait-Lab 1h";
+    let state = "(Get-ClusterResource *witness*).State";
+    check(
+        share,
+        &[
+            (state, "Failed"),
+            (
+                &format!(
+                    "Start-LabHost FS9; Wait-Lab 5m; Get-ClusterResource *witness* | Start-ClusterResource; {state}"
+                ),
+                "Online",
+            ),
+        ],
+    );
+    check("Set-ClusterQuorum -NoWitness; Wait-Lab 30s", &[
+        ("Stop-ClusterResource 'Cluster Disk 1'; Add-VMHardDiskDrive TEST1 -DiskNumber 1
+        Update-ClusterVirtualMachineConfiguration TEST1; Wait-Lab 1m; Remove-VMHardDiskDrive (Get-VMHardDiskDrive TEST1)[-1]
+        Set-ClusterQuorum -DiskWitness 'Cluster Disk 1'", "not in Available Storage"),
+        (r"New-VM X 256MB -Path F:\ -NoVHD; Remove-ClusterGroup SQL1, WEB1, TEST1 -RemoveResources -Force
+        Remove-Cluster -Force; New-Cluster C2 -Node HV1, HV2; [bool](Get-ClusterQuorum).QuorumResource", "False"),
+    ]);
+}
+
+#[test]
+fn roles_and_disks_get_owners_that_can_take_them() {
+    check("", &[
+        ("Remove-ClusterNode HV2 -Force; icm HV2 { Get-IscsiTarget | Disconnect-IscsiTarget }; Wait-Lab 5m
+        Add-ClusterNode HV2; Remove-ClusterNode HV2 -Force; icm HV2 { Get-IscsiTarget | Connect-IscsiTarget }
+        Wait-Lab 5m; Add-ClusterNode HV2; (Move-ClusterSharedVolume 'Cluster Disk 2' HV2).OwnerNode.Name", "HV2"),
+        ("Suspend-ClusterNode HV1 -Drain -Wait; (Add-ClusterGenericServiceRole G -ServiceName Spooler).OwnerNode.Name", "HV2"),
+        ("Move-ClusterVirtualMachineRole WEB1 HV2; Remove-ClusterNode HV2 -Force
+        Remove-ClusterGroup WEB1 -RemoveResources -Force", "WEB1 is"),
+        ("Move-ClusterGroup TEST1 HV2; Remove-ClusterGroup TEST1 -RemoveResources -Force; Remove-ClusterNode HV2 -Force
+        New-Cluster C2 -Node HV2 -NoStorage; Add-ClusterVirtualMachineRole TEST1 -Cluster C2", "not on"),
+        ("New-ClusterAffinityRule R -RuleType SameNode; Add-ClusterGroupToAffinityRule R -Groups WEB1
+        Add-ClusterSharedVolumeToAffinityRule R 'Cluster Disk 2'; Move-ClusterSharedVolume 'Cluster Disk 2' HV2
+        Wait-Lab 2m; (Get-LabMigration).VMName", "WEB1"),
+    ]);
+}
+
+#[test]
+fn a_pool_keeps_its_volumes_and_lets_a_node_go() {
+    let (leave, nodes) =
+        ("Remove-ClusterNode N4 -CleanupDisks -Force -Wait 0", "Wait-Lab 24h; (Get-ClusterNode).Count");
+    check("Use-LabPreset s2d -Nodes 4; Enter-PSSession N1", &[
+        (r"New-Volume -FriendlyName V2 -Size 100GB; New-VHD C:\ClusterStorage\V2\d.vhdx 1GB
+        Add-VMHardDiskDrive SQL1 -Path C:\ClusterStorage\V2\d.vhdx; Remove-VirtualDisk V2", "SQL1 uses the disk V2"),
+        ("New-Volume -FriendlyName V2 -Size 100GB; Get-StoragePool S2D* | Set-StoragePool -IsReadOnly $true
+        Remove-VirtualDisk V2", "is read-only"),
+        ("Remove-ClusterNode N4 -Force; Resize-VirtualDisk Volume1 -Size 4.5TB", "room for"),
+        (&format!("{leave}; Get-PhysicalDisk | ? Usage -eq Retired | Set-PhysicalDisk -Usage Retired; {nodes}"), "3"),
+        (&format!("{leave}; Remove-ClusterNode N4 -Force; Add-ClusterNode N4; {nodes}"), "4"),
+        (&format!("{leave}; Add-LabDrive N4 -Media SSD -Size 1TB; Wait-Lab 2m; New-Volume -FriendlyName V2 -Size 100GB
+        {nodes}"), "3"),
+        (&format!("{leave}; Wait-Lab 24h; @(Get-Disk -CimSession N4 | ? FriendlyName -eq Volume1).Count"), "0"),
+    ]);
+}
+
+#[test]
+fn a_change_of_adapters_keeps_addresses_and_the_last_network() {
+    check("", &[
+        ("Use-LabPreset s2d; icm N1, N2, N3 { Remove-VMNetworkAdapter -ManagementOS -Name SMB1 }
+        'SMB2', 'Management' | % { (Get-ClusterNetwork $_).Role = 0 }", "the only network"),
+        ("Use-LabPreset classroom -Servers A, B; Enter-PSSession A; icm A, B { Install-WindowsFeature Failover-Clustering }
+        New-Cluster CL -Node A, B -StaticAddress 172.16.10.13; New-LabHost D; Add-LabNic D Public
+        icm 172.16.10.14 { hostname }", "D"),
+        ("Use-LabPreset guest-cluster; Enter-PSSession N1
+        (Get-VMNetworkAdapter G1)[0] | Connect-VMNetworkAdapter -SwitchName 'Public Virtual Network'
+        (Get-VMNetworkAdapter G1)[0].IPAddresses[0]", "10.0.1.14"),
+    ]);
+}

@@ -205,7 +205,8 @@ impl World {
         let wanted = nodes.is_multiple_of(2) || lab_cluster::rules(era).dynamic_witness;
         let is_fit = |lun: &Lun| lun.volume_size() >= WITNESS_MIN && lun.volume().is_some();
         let shared = disks.iter().filter(|lun| self.admit_shared_disk(**lun).is_ok());
-        let fit = shared.filter(|lun| is_fit(&self.luns[**lun]) && self.user_of(**lun).is_none());
+        let fit =
+            shared.filter(|lun| is_fit(&self.luns[**lun]) && self.admit_no_vm_on(**lun, &|_| true).is_ok());
         let smallest = fit.min_by_key(|lun| (self.luns[**lun].size, **lun));
         smallest.filter(|_| wanted).map(|lun| Witness::Disk(*lun))
     }
@@ -387,6 +388,9 @@ impl World {
             return Err(Refusal::VmHasLocalMedia(guest.name.clone()));
         }
         self.admit_vm_role_name(&guest.name)?;
+        if matches!(guest.home, VmHome::Csv(csv) if self.cluster_of_csv(csv) != Some(self.cluster_id())) {
+            return Err(Refusal::VmNotOnClusterStorage(guest.name.clone()));
+        }
         // A VM on an ordinary disk joins that disk's group. Any other VM becomes a new role on its node.
         if self.on_cluster_storage(guest) {
             self.admit_new_role_on(guest.registered)
@@ -399,6 +403,12 @@ impl World {
     pub fn admit_vm_role_name(&self, name: &Name) -> Result<(), Refusal> {
         let mut disks = self.cluster().into_iter().flat_map(|cluster| cluster.disks.values());
         if disks.any(|disk| disk.is(name.as_str())) { Ok(()) } else { self.admit_role_name(name) }
+    }
+
+    /// A new role without a VM or disk, on the first node that is not paused.
+    pub(crate) fn new_service_role(&self) -> Box<Group> {
+        let node = self.database().and_then(|it| it.all_nodes().minus(it.paused_nodes()).lowest());
+        Box::new(Group::new(GroupKind::Service(None), node.unwrap_or(NodeId(1))))
     }
 
     /// A paused node takes no new role (facts: membership §3).
@@ -486,10 +496,10 @@ impl World {
                 if disk.volume().is_none() {
                     return Err(Refusal::DiskNotFormatted(disk.name.clone()));
                 }
-                if self.has_service(lun) {
+                self.admit_not_passed_through(lun)?;
+                if self.has_service(lun) || self.cluster().is_some_and(|it| it.lent.contains_key(&lun)) {
                     return Err(Refusal::DiskNotAvailable(disk.name.clone()));
                 }
-                self.admit_not_passed_through(lun)?;
                 match self.vms.values().find(|vm| vm.home == VmHome::Lun(lun)) {
                     Some(vm) => Err(Refusal::DiskInUse { disk: disk.name.clone(), vm: vm.name.clone() }),
                     None => Ok(()),

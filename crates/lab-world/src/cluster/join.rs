@@ -53,6 +53,7 @@ impl World {
         cx.emit_as_cause(Event::NodeNumbered { host, node });
         self.remove_possible_owner(host, cx);
         self.send_wizard_order(Order::AddNode(node), cx);
+        self.add_possible_owner(host, &Vec::from_iter(self.hosts[host].disks.values().map(|it| it.lun)), cx);
         if let Some(limit) = self.own_migration_limit(host) {
             self.send_wizard_order(Order::SetMigrationLimit(node, limit), cx);
         }

@@ -19,6 +19,7 @@ impl World {
             .ok_or(Refusal::NoSuchRole)?;
         let name = self.group_name(id);
         let is_settled = (group.is_down() || group.state == GroupState::Online)
+            && (group.is_down() || self.host_of(group.owner).is_some())
             && !database.has_move(id)
             && !self.cluster_services().any(|node| node.plans_move(id));
         let vm_runs = self.vms_of(id).any(|vm| self.vm_instance(vm).is_some());

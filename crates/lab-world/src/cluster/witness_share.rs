@@ -57,7 +57,15 @@ impl World {
         self.witness_share().is_some_and(|share| {
             let server = self.vm_serving(share.name.as_str());
             let is_let_in = share.cloud || self.cluster().is_none_or(|cluster| !cluster.needs_repair);
-            share.up && is_let_in && server.is_none_or(|vm| self.serves(vm))
+            let is_down = |name| {
+                self.hosts
+                    .values()
+                    .any(|it| it.name.is(name) && matches!(it.power, Power::Off | Power::Starting))
+            };
+            share.up
+                && is_let_in
+                && !WitnessShare::server(share.name.as_str()).is_some_and(is_down)
+                && server.is_none_or(|vm| self.serves(vm))
         })
     }
 

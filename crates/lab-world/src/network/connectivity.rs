@@ -202,7 +202,9 @@ impl World {
         let now = cluster.networks.get(&network).ok_or(Refusal::Gone)?;
         self.answering().ok_or(Refusal::ClusterNotAnswering)?;
         let merged = self.switches_merged_with(network);
-        let is_last = self.cluster_networks().all(|used| merged.contains(&used));
+        let is_deserted =
+            |used| self.node_hosts().all(|host| self.adapters(host, used).all(|it| !it.1.has_address()));
+        let is_last = self.cluster_networks().all(|used| merged.contains(&used) || is_deserted(used));
         match role {
             _ if *now == role => Err(Refusal::AlreadySo),
             NetworkRole::None if is_last => {

@@ -215,7 +215,8 @@ impl World {
             self.set_vm_switch(vm, Some(switch.clone()));
         }
         let network = self.network_behind(vm, &switch);
-        let address = self.free_address(network);
+        let old = &self.nics[id];
+        let address = if old.network == network { old.address.clone() } else { self.free_address(network) };
         let nic = self.network_part().nics.change(id);
         (nic.network, nic.address, nic.switch) = (network, address, Some(switch.clone()));
         cx.emit_as_cause(Event::Guest(machine, GuestEvent::Connected(switch)));

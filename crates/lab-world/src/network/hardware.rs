@@ -155,7 +155,9 @@ impl World {
                 let [a, b, c, d] = bits.to_be_bytes();
                 Name::from(format!("{a}.{b}.{c}.{d}"))
             })
-            .find(|address| self.nics.values().all(|nic| nic.address != *address))
+            .find(|address| {
+                self.nics.values().all(|nic| nic.address != *address) && !self.is_address_of_role(address)
+            })
             .expect("numbers do not run out")
     }
 

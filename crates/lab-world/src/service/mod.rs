@@ -8,11 +8,11 @@ pub use outage::{Outage, OutageCause};
 pub use process::ProcessState;
 pub use scale_out::SHARE_PATH;
 
-use lab_cluster::{Group, GroupKind, Order, VmFailure};
+use lab_cluster::{GroupKind, Order, VmFailure};
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::event_log::LAB;
 use lab_units::map::Map;
-use lab_units::{GroupId, HostId, LunId, Name, NodeId, ServiceId, filings};
+use lab_units::{GroupId, HostId, LunId, Name, ServiceId, filings};
 
 use crate::event::Event;
 use crate::limits::admit_name;
@@ -222,10 +222,7 @@ impl World {
                 self.label_group(group, name);
                 Order::ChangeKind(group, GroupKind::Service(Some(lun)))
             }
-            None => Order::AddGroup(
-                self.new_group(name),
-                Box::new(Group::new(GroupKind::Service(None), NodeId(1))),
-            ),
+            None => Order::AddGroup(self.new_group(name), self.new_service_role()),
         };
         self.service_part().services[id].group = order.group();
         self.send_wizard_order(order, cx);

@@ -7,7 +7,7 @@ use lab_units::{HostId, Name};
 use crate::command::{Edition, LunSpec};
 use crate::fault::{Fault, FaultTarget};
 use crate::limits::{MAX_LUNS, admit_count, admit_name};
-use crate::refusal::{Refusal, StorageRefusal, UpkeepRefusal};
+use crate::refusal::{Refusal, UpkeepRefusal};
 use crate::upkeep::Upkeep;
 use crate::{Command, World};
 
@@ -122,9 +122,7 @@ impl World {
 
     fn admit_remove_volume(&self, name: &Name) -> Result<(), Refusal> {
         let Some(lun) = self.lun_of_virtual_disk(name) else { return Ok(()) };
-        if let Some(vm) = self.vms.values().find(|vm| self.lun_of(vm) == Some(lun) || vm.needs(lun)) {
-            return Err(StorageRefusal::DiskInUse { lun: name.clone(), vm: vm.name.clone() }.into());
-        }
+        self.admit_no_vm_on(lun, &|_| true)?;
         let is_used = self.has_service(lun) || self.vhds.iter().any(|vhd| self.lun_at(vhd.home) == Some(lun));
         if is_used { Err(UpkeepRefusal::DiskNeeded(name.clone()).into()) } else { Ok(()) }
     }

@@ -142,7 +142,9 @@ impl World {
     /// Refuses if one of these VMs has files on the disk, or has it passed through.
     pub(crate) fn admit_no_vm_on(&self, lun: LunId, counts: &dyn Fn(VmId) -> bool) -> Result<(), Refusal> {
         let mut vms = self.vms.iter().filter(|(id, _)| counts(*id));
-        match vms.find(|(id, vm)| vm.needs(lun) || self.has_files_on(*id, VmHome::Lun(lun))) {
+        let was_here = |home| self.unshared_disks.iter().any(|it| (VmHome::Csv(it.0), it.1) == (home, lun));
+        let is_here = |home| self.lun_at(home) == Some(lun) || was_here(home);
+        match vms.find(|(id, vm)| vm.needs(lun) || self.vm_homes(*id).any(is_here)) {
             Some((_, vm)) => {
                 Err(StorageRefusal::DiskInUse { lun: self.luns[lun].name.clone(), vm: vm.name.clone() }
                     .into())

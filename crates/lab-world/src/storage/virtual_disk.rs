@@ -63,13 +63,22 @@ impl World {
                 self.add_possible_owner(host, &[id], cx);
             }
         }
+        if is_changed {
+            self.drop_ungranted_disks(id);
+        }
         is_changed
     }
 
     pub(crate) fn hide_virtual_disk(&mut self, lun: LunId) {
         self.storage_part().luns[lun].granted = Set::new();
+        self.drop_ungranted_disks(lun);
+    }
+
+    fn drop_ungranted_disks(&mut self, lun: LunId) {
         for host in self.machines_with_disk(lun) {
-            self.initiator_mut(host).disks.retain(|_, disk| disk.lun != lun);
+            if !self.luns[lun].granted.contains(&host) {
+                self.initiator_mut(host).disks.retain(|_, disk| disk.lun != lun);
+            }
         }
     }
 

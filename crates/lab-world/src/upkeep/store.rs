@@ -53,6 +53,13 @@ impl World {
         self.stored_at(Place::Cluster(self.cluster_id(), key))
     }
 
+    /// Whether a cluster or a role was given this IP address.
+    pub(crate) fn is_address_of_role(&self, address: &Name) -> bool {
+        let mut of_resources =
+            self.settings.iter().filter(|it| matches!(it.0, Place::Cluster(_, Key::Resource(..))));
+        of_resources.any(|(_, stored)| stored.value.as_str().split(';').any(|it| address.is(it)))
+    }
+
     /// The value of a setting of a VM, host or volume, or of the part of it with this name.
     pub fn setting(&self, owner: Owner, part: &str, row: &Definition) -> SettingValue<'_> {
         let (host, managed) = match owner {

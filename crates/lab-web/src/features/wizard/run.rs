@@ -90,8 +90,14 @@ fn pass_time(lab: &mut Lab) -> bool {
 
 /// The object that the wizard created, to select afterwards.
 pub(super) fn created(world: &World, done: &[Command]) -> Option<ObjectRef> {
-    if done.iter().any(|command| matches!(command.inner(), Command::AddService(_))) {
-        return world.services.ids().next_back().map(ObjectRef::Service);
+    if let Some(Command::AddService(spec)) =
+        done.iter().map(Command::inner).rfind(|it| matches!(it, Command::AddService(_)))
+    {
+        return world
+            .services
+            .iter()
+            .find(|it| it.1.spec.name == spec.name)
+            .map(|it| ObjectRef::Service(it.0));
     }
     // The physical switches of a converged network are only a means.
     if done.iter().any(|command| super::converged::teamed_host(command).is_some()) {

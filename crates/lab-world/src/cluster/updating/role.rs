@@ -3,9 +3,9 @@
 //! A run makes progress only while the role is online. The role is drained off its own node like any other, and goes
 //! on from the next.
 
-use lab_cluster::{Group, GroupKind, GroupState, Input, Order, ServiceOrder, ServiceReport, Wanted};
+use lab_cluster::{GroupState, Input, Order, ServiceOrder, ServiceReport, Wanted};
 use lab_kernel::SimTime;
-use lab_units::{GroupId, HostId, Name, NodeId};
+use lab_units::{GroupId, HostId, Name};
 
 use super::{RunEvent, RunOptions, Schedule};
 use crate::admin::Key;
@@ -89,8 +89,7 @@ impl World {
             SelfUpdating::Add(name, settings) => {
                 let group = self.new_group(name);
                 self.set_updating_role(group, settings, cx);
-                let entry = Group::new(GroupKind::Service(None), NodeId(1));
-                self.send_wizard_order(Order::AddGroup(group, Box::new(entry)), cx);
+                self.send_wizard_order(Order::AddGroup(group, self.new_service_role()), cx);
             }
             SelfUpdating::Set(settings) => {
                 self.set_updating_role(self.updating_role().ok()?.group, settings, cx)

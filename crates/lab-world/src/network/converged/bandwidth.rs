@@ -247,7 +247,7 @@ impl World {
         let sum = || self.sum_of_minimums(host, switch).saturating_sub(reserved) + value;
         if mode != needed {
             Err(NetworkRefusal::OtherReservation(switch.name.clone(), mode.name()).into())
-        } else if mode == Reservation::Absolute && speed.0 > 0 && sum() > speed.0 {
+        } else if mode == Reservation::Absolute && speed.0 > 0 && value > reserved && sum() > speed.0 {
             Err(NetworkRefusal::Overbooked(switch.name.clone()).into())
         } else {
             Ok(())
