@@ -290,6 +290,7 @@ impl Attempt {
             return Ok(());
         }
         self.restart_step(session);
+        self.progress_mut().unmet_goals.clear();
         self.begin_next_step(self.step_start.clone(), session)
     }
 

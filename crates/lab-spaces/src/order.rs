@@ -126,8 +126,8 @@ impl Spaces {
                 refusal::NO_DRIVE.with(format!("The drive {} is not in the pool.", id.serial_number()))
             }
             // These must work in a pool that has failed.
-            Order::Maintain(_, false) => Ok(()),
-            Order::RemoveVolume(_) | Order::RemovePool if self.pool_state() != PoolState::ReadOnly => Ok(()),
+            Order::Maintain(_, false) | Order::RemovePool => Ok(()),
+            Order::RemoveVolume(_) if self.pool_state() != PoolState::ReadOnly => Ok(()),
             Order::Disable | Order::AddPool(..) | Order::Set(..) => Ok(()),
             _ => self.writable_pool().map(drop),
         }

@@ -103,7 +103,7 @@ impl World {
     ) {
         let Some((node, database)) = self.node_of(host).zip(self.database()) else { return };
         let everyone = database.all_nodes().with(node);
-        let is_disk = |group: &Group| matches!(group.kind, GroupKind::Disk(lun) | GroupKind::Csv(_, lun) | GroupKind::Service(Some(lun)) if luns.contains(&lun));
+        let is_disk = |group: &Group| matches!(group.kind, GroupKind::Disk(lun) | GroupKind::Csv(_, lun) if luns.contains(&lun));
         let changed = |group: &Group| {
             let now = if group.possible.is_empty() { everyone } else { group.possible };
             let next = change(now, node);

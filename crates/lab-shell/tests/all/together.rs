@@ -34,10 +34,21 @@ fn files_follow_their_volume() {
     check(
         &format!(r"{}; New-VHD E:\a.vhdx 10GB -Fixed", with_lun()),
         &[
+            (
+                r"Get-ClusterAvailableDisk | Add-ClusterDisk | Add-ClusterSharedVolume; $p = 'C:\ClusterStorage\Volume2\b.vhdx'
+        New-VHD $p 1GB; Remove-ClusterSharedVolume 'Cluster Disk 3'; Wait-Lab 1m; Format-Volume E -Force
+        Add-ClusterSharedVolume 'Cluster Disk 3'; Wait-Lab 1m; Test-Path $p",
+                "False",
+            ),
+            (
+                r"New-VHD $v\b.vhdx 1GB -Fixed; New-VM X -VHDPath $v\b.vhdx; Remove-ClusterSharedVolume 'Cluster Disk 2'
+        Add-ClusterSharedVolume 'Cluster Disk 2'; Wait-Lab 1m; (Get-VHD $v\b.vhdx).VhdType",
+                "Fixed",
+            ),
             (r"Format-Volume E -Force; Test-Path E:\a.vhdx", "False"),
             (r"Format-Volume E -Force; (New-VHD E:\a.vhdx 10GB).VhdType", "Dynamic"),
             (
-                r"New-VM X; Add-VMHardDiskDrive X SCSI -Path E:\a.vhdx; Format-Volume E -Force",
+                r"New-VM X; Add-VMHardDiskDrive X SCSI -Path E:\a.vhdx; Start-VM X; Format-Volume E -Force",
                 "X uses the disk D",
             ),
             (r"Set-Partition -DriveLetter E -NewDriveLetter M; (Get-VHD M:\a.vhdx).VhdType", "Fixed"),
@@ -113,7 +124,7 @@ fn a_disk_that_grows_or_moves_needs_room_and_a_free_name() {
             (r"New-VHD C:\a.vhd 1GB; Resize-VHD C:\a.vhd 10TB", "at most 2,040 GB"),
             (r"Resize-VHD $v\f.vhdx 1TB", "Volume1 is full"),
             (&format!(r"{attach}; Move-VMStorage A $v\A"), "Volume1 is full"),
-            (&format!(r"{attach}; New-VHD C:\n\d.vhdx 1GB; Move-VMStorage A C:\n"), "is taken"),
+            (&format!(r"{attach}; New-VHD C:\n\d.vhdx 1GB; Move-VMStorage A C:\n\"), "is taken"),
             (
                 &format!(
                     r"{attach}; New-VHD C:\b\d.vhdx 1GB; Add-VMHardDiskDrive A SCSI -Path C:\b\d.vhdx
@@ -197,18 +208,9 @@ fn space_1_a_fixed_disk_is_not_paused_on_a_full_volume() {
 fn a_witness_needs_its_server_and_a_disk_of_its_own() {
     let share = r"New-LabHost FS9; Set-ClusterQuorum -FileShareWitness \\FS9\w; Stop-LabHost FS9 -TurnOff; Wait-Lab 1h";
     let state = "(Get-ClusterResource *witness*).State";
-    check(
-        share,
-        &[
-            (state, "Failed"),
-            (
-                &format!(
-                    "Start-LabHost FS9; Wait-Lab 5m; Get-ClusterResource *witness* | Start-ClusterResource; {state}"
-                ),
-                "Online",
-            ),
-        ],
-    );
+    let on_vm = r"Set-ClusterQuorum -FileShareWitness \\WEB1\w; Stop-VM WEB1; Wait-Lab 1h; Start-VM WEB1; Wait-Lab 20m";
+    check(on_vm, &[(state, "Online")]);
+    check(share, &[(state, "Failed"), (&format!("Start-LabHost FS9; Wait-Lab 20m; {state}"), "Online")]);
     check("Set-ClusterQuorum -NoWitness; Wait-Lab 30s", &[
         ("Stop-ClusterResource 'Cluster Disk 1'; Add-VMHardDiskDrive TEST1 -DiskNumber 1
         Update-ClusterVirtualMachineConfiguration TEST1; Wait-Lab 1m; Remove-VMHardDiskDrive (Get-VMHardDiskDrive TEST1)[-1]
@@ -226,9 +228,9 @@ fn roles_and_disks_get_owners_that_can_take_them() {
         Wait-Lab 5m; Add-ClusterNode HV2; (Move-ClusterSharedVolume 'Cluster Disk 2' HV2).OwnerNode.Name", "HV2"),
         ("Suspend-ClusterNode HV1 -Drain -Wait; (Add-ClusterGenericServiceRole G -ServiceName Spooler).OwnerNode.Name", "HV2"),
         ("Move-ClusterVirtualMachineRole WEB1 HV2; Remove-ClusterNode HV2 -Force
-        Remove-ClusterGroup WEB1 -RemoveResources -Force", "WEB1 is"),
+        Remove-ClusterGroup WEB1 -RemoveResources -Force", "WEB1 is "),
         ("Move-ClusterGroup TEST1 HV2; Remove-ClusterGroup TEST1 -RemoveResources -Force; Remove-ClusterNode HV2 -Force
-        New-Cluster C2 -Node HV2 -NoStorage; Add-ClusterVirtualMachineRole TEST1 -Cluster C2", "not on"),
+        New-Cluster C2 -Node HV2 -NoStorage; Add-ClusterVirtualMachineRole TEST1 -Cluster C2", "not on storage in the cluster"),
         ("New-ClusterAffinityRule R -RuleType SameNode; Add-ClusterGroupToAffinityRule R -Groups WEB1
         Add-ClusterSharedVolumeToAffinityRule R 'Cluster Disk 2'; Move-ClusterSharedVolume 'Cluster Disk 2' HV2
         Wait-Lab 2m; (Get-LabMigration).VMName", "WEB1"),

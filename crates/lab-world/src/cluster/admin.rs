@@ -91,6 +91,7 @@ impl World {
     fn admit_manual_start(&self, host: HostId, on: bool) -> Result<(), Refusal> {
         self.admit_running(host)?;
         self.cluster_of(host).ok_or_else(|| Refusal::NotANode(self.host_name(host)))?;
+        self.admit_enabled(host)?;
         admit_change(self.starts_manually(host) != on)
     }
 

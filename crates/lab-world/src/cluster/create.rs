@@ -205,8 +205,10 @@ impl World {
         let wanted = nodes.is_multiple_of(2) || lab_cluster::rules(era).dynamic_witness;
         let is_fit = |lun: &Lun| lun.volume_size() >= WITNESS_MIN && lun.volume().is_some();
         let shared = disks.iter().filter(|lun| self.admit_shared_disk(**lun).is_ok());
-        let fit =
-            shared.filter(|lun| is_fit(&self.luns[**lun]) && self.admit_no_vm_on(**lun, &|_| true).is_ok());
+        let fit = shared.filter(|lun| {
+            is_fit(&self.luns[**lun])
+                && self.admit_no_vm_on(**lun, &|vm| self.vms[vm].san.iter().all(|it| it.lun != **lun)).is_ok()
+        });
         let smallest = fit.min_by_key(|lun| (self.luns[**lun].size, **lun));
         smallest.filter(|_| wanted).map(|lun| Witness::Disk(*lun))
     }
@@ -405,9 +407,11 @@ impl World {
         if disks.any(|disk| disk.is(name.as_str())) { Ok(()) } else { self.admit_role_name(name) }
     }
 
-    /// A new role without a VM or disk, on the first node that is not paused.
+    /// A new role without a VM or disk, on the first node that takes roles.
     pub(crate) fn new_service_role(&self) -> Box<Group> {
-        let node = self.database().and_then(|it| it.all_nodes().minus(it.paused_nodes()).lowest());
+        let node = self
+            .database()
+            .and_then(|it| it.all_nodes().iter().find(|node| self.admit_takes_roles(it, *node).is_ok()));
         Box::new(Group::new(GroupKind::Service(None), node.unwrap_or(NodeId(1))))
     }
 

@@ -45,6 +45,11 @@ impl World {
     pub(crate) fn add_node(&mut self, host: HostId, cx: &mut Cx<'_>) {
         let mut stored = self.database().expect("the command was admitted by a node that answers").clone();
         let node = self.next_node_id(host, &stored).expect("a cluster below its limit has a number left");
+        // A list of all nodes is what remains after the eviction of one that did not see the disk.
+        let listed = stored.groups.values().filter(|it| it.possible == stored.all_nodes());
+        let open_to_all = Vec::from_iter(
+            listed.filter_map(|it| it.kind.lun()).filter(|it| self.disk_number(host, *it).is_some()),
+        );
         // If the welcome is lost, the node starts from this database, in which it has no vote yet.
         stored.nodes.insert(node, lab_cluster::database::NodeEntry::NEW);
         let member = Membership::new(self.focus.cluster, node, stored.into());
@@ -53,7 +58,7 @@ impl World {
         cx.emit_as_cause(Event::NodeNumbered { host, node });
         self.remove_possible_owner(host, cx);
         self.send_wizard_order(Order::AddNode(node), cx);
-        self.add_possible_owner(host, &Vec::from_iter(self.hosts[host].disks.values().map(|it| it.lun)), cx);
+        self.add_possible_owner(host, &open_to_all, cx);
         if let Some(limit) = self.own_migration_limit(host) {
             self.send_wizard_order(Order::SetMigrationLimit(node, limit), cx);
         }

@@ -99,14 +99,19 @@ impl World {
     ///
     /// Every host reaches it by its client network.
     pub(crate) fn share_reply(&mut self, host: HostId, command: ShareCommand) -> ShareReply {
-        let answers = self.on_client_network(host) && self.is_share_up();
+        let (is_up, is_reached) = (self.is_share_up(), self.on_client_network(host));
         // The server breaks the lock of a client that does not answer; assumed.
         let is_stale =
             self.witness_share().and_then(|share| share.lock).is_some_and(|holder| self.is_paused(holder));
         let cluster = self.cluster_id();
-        let Some(share) = self.cluster_part().witness_shares.get_mut(&cluster).filter(|_| answers) else {
+        let Some(share) = self.cluster_part().witness_shares.get_mut(&cluster) else {
             return ShareReply::Unreachable;
         };
+        // A server that is down keeps no locks.
+        share.lock = share.lock.filter(|_| is_up);
+        if !is_up || !is_reached {
+            return ShareReply::Unreachable;
+        }
         match command {
             ShareCommand::Claim => match share.lock {
                 Some(holder) if holder != host && !is_stale => ShareReply::Denied,

@@ -195,11 +195,7 @@ impl World {
         let Csv { lun, folder, .. } = self.csvs[csv].clone();
         for (old, disk, its) in self.unshared_disks.clone() {
             if disk == lun && its.is(folder.as_str()) {
-                self.relocate_files(
-                    VmHome::Csv(old),
-                    VmHome::Csv(csv),
-                    &format!(r"C:\ClusterStorage\{folder}"),
-                );
+                self.relocate_files(VmHome::Csv(old), VmHome::Csv(csv), None);
                 self.reattach_vms(old, csv);
             }
         }

@@ -72,7 +72,9 @@ impl World {
         if online {
             self.record_volume_write(host, lun, cx);
         }
-        self.on_lun_access_changed(lun, cx);
+        if self.admit_no_vm_on(lun, &|_| true).is_err() {
+            self.on_lun_access_changed(lun, cx);
+        }
     }
 
     /// A host that starts mounts its volumes again, even if another host has taken one meanwhile.
@@ -190,17 +192,15 @@ impl World {
         partition.expect("the partition was admitted").size = Some(size);
     }
 
-    /// Windows refuses only while files are open, but the lab has no VM whose files are gone.
     pub(crate) fn admit_format(&self, host: HostId, number: u32) -> Result<(), Refusal> {
-        self.admit_no_vm_on(self.partitioned_disk(host, number)?, &|vm| self.vm_of(host) != Some(vm))
-    }
-
-    pub(super) fn partitioned_disk(&self, host: HostId, number: u32) -> Result<LunId, Refusal> {
         let id = self.writable_disk(host, number)?;
         match &self.luns[id].table {
             None => Err(Refusal::DiskRaw(number)),
             Some(PartitionTable { partition: None, .. }) => Err(Refusal::DiskUnpartitioned(number)),
-            Some(PartitionTable { partition: Some(_), .. }) => Ok(id),
+            // Windows does not format a volume that has open files.
+            Some(_) => self.admit_no_vm_on(id, &|vm| {
+                self.hosts[host].instances.contains_key(&vm) && self.has_files_on(vm, VmHome::Lun(id))
+            }),
         }
     }
 

@@ -11,9 +11,7 @@ use crate::world::{Cx, World};
 
 impl World {
     pub(crate) fn admit_letter(&self, host: HostId, disk: u32, letter: char) -> Result<(), Refusal> {
-        self.admit_no_vm_on(self.partitioned_disk(host, disk)?, &|vm| {
-            self.hosts[host].instances.contains_key(&vm)
-        })?;
+        self.admit_format(host, disk)?;
         let is_free = ('D'..='Z').contains(&letter) && !self.letters(host).contains(&letter);
         if is_free { Ok(()) } else { Err(Refusal::LetterUnusable(letter)) }
     }
@@ -25,7 +23,7 @@ impl World {
         {
             partition.letter = Some(letter);
         }
-        self.relocate_files(VmHome::Lun(lun), VmHome::Lun(lun), &format!("{letter}:"));
+        self.relocate_files(VmHome::Lun(lun), VmHome::Lun(lun), Some(letter));
         log(UpkeepEvent::LetterSet(lun, letter), cx);
     }
 

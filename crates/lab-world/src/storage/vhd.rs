@@ -247,21 +247,6 @@ impl World {
         self.on_storage_changed(cx);
     }
 
-    /// The disk files of a volume follow it to a new drive letter or mount point.
-    pub(super) fn relocate_files(&mut self, from: VmHome, home: VmHome, root: &str) {
-        for (at, old) in self.vhds.clone().iter().enumerate().filter(|(_, it)| it.home == from) {
-            let below = old
-                .path
-                .as_str()
-                .splitn(root.split('\\').count() + 1, ['\\', '/'])
-                .last()
-                .unwrap_or_default();
-            let new = Vhd { path: format!(r"{root}\{below}").into(), home, ..*old };
-            self.move_contents(old, &new);
-            self.storage_part().vhds[at] = new;
-        }
-    }
-
     /// Takes a disk file off the list while one VM has it to itself.
     pub(crate) fn take_vhd(&mut self, at: usize) -> Vhd {
         self.storage_part().vhds.remove(at)

@@ -116,7 +116,7 @@ impl World {
         self.loose_disks(lun).map(|vhd| self.space_of(vhd)).sum()
     }
 
-    fn space_of(&self, vhd: &Vhd) -> Bytes {
+    pub(crate) fn space_of(&self, vhd: &Vhd) -> Bytes {
         self.contents(vhd).map_or(Bytes::ZERO, |it| if it.format.is_fixed { vhd.size } else { it.written })
     }
 
@@ -171,6 +171,30 @@ impl World {
         let contents = self.contents(from).cloned();
         self.set_contents(from, None);
         self.set_contents(to, contents.map(|contents| Contents { is_left: false, ..contents }));
+    }
+
+    /// The disk files of a volume follow it to a new id or drive letter. VMs keep the paths that they have stored.
+    pub(crate) fn relocate_files(&mut self, from: VmHome, home: VmHome, letter: Option<char>) {
+        for _ in 0..self.vhds.len() {
+            let mut file = self.take_vhd(0);
+            self.relocate(&mut file, from, home, letter);
+            self.return_vhd(file);
+        }
+        let mut drives = std::mem::take(&mut self.upkeep_part().devices.drives);
+        drives.iter_mut().for_each(|drive| self.relocate(&mut drive.file, from, home, None));
+        self.upkeep_part().devices.drives = drives;
+    }
+
+    fn relocate(&mut self, file: &mut Vhd, from: VmHome, home: VmHome, letter: Option<char>) {
+        if file.home == from {
+            let contents = self.contents(file).cloned();
+            self.set_contents(file, None);
+            file.home = home;
+            if let Some((letter, (_, rest))) = letter.zip(file.path.as_str().split_once(':')) {
+                file.path = format!("{letter}:{rest}").into();
+            }
+            self.set_contents(file, contents);
+        }
     }
 
     /// The first disk of a VM may be on another volume than its configuration.
@@ -282,13 +306,16 @@ impl World {
     /// A storage move puts all disks of a VM into one folder.
     pub(crate) fn admit_disks_in(&self, vm: VmId, host: HostId, folder: &Name) -> Result<(), Refusal> {
         let (home, drives, mut length) = (self.home_of(host, folder)?, self.vm_drives(vm), Bytes::ZERO);
-        for (at, Drive { file, .. }) in drives.iter().enumerate() {
-            let path = Name::from(format!(r"{folder}\{}", file.file_name()));
-            let is_repeated =
-                drives[..at].iter().any(|it| it.file.file_name().eq_ignore_ascii_case(file.file_name()));
-            if is_repeated || self.disk_file(host, &path).is_ok_and(|it| it.vm != Some(vm) && !it.is_left) {
+        let neighbours = self.vms.ids().filter(|it| *it != vm && self.has_files_on(*it, home));
+        let mut there: Vec<Vhd> = neighbours.flat_map(|it| self.vm_drives(it)).map(|it| it.file).collect();
+        there.extend(self.vhds.iter().filter(|it| it.home == home && !self.is_left(it)).cloned());
+        for Drive { file, .. } in &drives {
+            let path =
+                Name::from(format!(r"{}\{}", folder.as_str().trim_end_matches('\\'), file.file_name()));
+            if there.iter().any(|it| it.path.is(path.as_str())) {
                 return Err(Refusal::NameTaken(path));
             }
+            there.push(Vhd { path, ..*file });
             if file.home != home {
                 length += self.space_of(file);
             }
@@ -359,7 +386,10 @@ impl World {
 
     /// A file that guests have shared stays, because it is one of their disks.
     pub(crate) fn delete_files_on(&mut self, home: VmHome) {
-        self.delete_files(&|vhd| vhd.home == home && vhd.lun.is_none());
+        let former =
+            self.unshared_disks.iter().filter(|it| VmHome::Lun(it.1) == home).map(|it| VmHome::Csv(it.0));
+        let homes = Vec::from_iter(former.chain([home]));
+        self.delete_files(&|vhd| homes.contains(&vhd.home) && vhd.lun.is_none());
     }
 
     fn delete_files(&mut self, is_deleted: &dyn Fn(&Vhd) -> bool) {
