@@ -61,6 +61,8 @@ pub(crate) fn missing(parameter: &str) -> ErrorRecord {
 #[derive(Clone, Debug)]
 pub(crate) struct Bound {
     values: Vec<Option<Value>>,
+    /// The objects and lists among the arguments, before they were converted.
+    pub(crate) originals: Vec<(&'static str, Value)>,
     pub(crate) common: Common,
     /// The path was given as -LiteralPath, so it is no pattern.
     pub(crate) is_literal: bool,
@@ -182,6 +184,7 @@ pub(crate) fn bind(
 ) -> Result<Bound, ErrorRecord> {
     let mut bound = Bound {
         values: vec![None; cmdlet.signature.len()],
+        originals: Vec::new(),
         common: Common::default(),
         is_literal: false,
         truth_as_text: None,
@@ -307,6 +310,9 @@ fn set(cmdlet: &Cmdlet, bound: &mut Bound, param: &Param, raw: &RawArgument) -> 
         convert(raw, param.kind).map_err(|why| conversion_error(cmdlet.name, param, &why).at(raw.span))?;
     if let (Value::Block(code), "ChildPath" | "Destination" | "NewName") = (&raw.value, param.name) {
         bound.delayed = Some((param.name, code.clone()));
+    }
+    if matches!(raw.value, Value::Object(_) | Value::List(_)) {
+        bound.originals.push((param.name, raw.value.clone()));
     }
     match bound.values[at].replace(value) {
         Some(_) => Err(given_twice(param)),

@@ -173,6 +173,14 @@ impl<'i> Invocation<'i> {
         &self.input
     }
 
+    /// The object or the items of the list that a parameter was given, before they became names.
+    pub fn originals(&self, name: &str) -> Vec<Value> {
+        match self.bound.originals.iter().find(|(param, _)| *param == name) {
+            Some((_, Value::List(list))) => list.borrow().items.clone(),
+            other => Vec::from_iter(other.map(|(_, object)| object.clone())),
+        }
+    }
+
     /// Takes what came down the pipeline. At its head, that is the value of `-InputObject` as one item.
     pub fn take_input(&mut self) -> Vec<Value> {
         let is_due = self.phase == Phase::Process || self.cmdlet.input == super::Input::All;
@@ -288,13 +296,18 @@ impl<'i> Invocation<'i> {
 
     /// The same for an action with a name of its own, such as `Copy File` (facts: powershell §3).
     pub(crate) fn should_do(&mut self, action: &str, target: &str) -> bool {
-        let what_if = self.machine.is_what_if(&self.bound.common);
+        let what_if = self.is_what_if();
         if what_if {
             self.host(format!("What if: {}", operation(action, target)));
         } else if self.names_actions() {
             self.verbose(operation(action, target));
         }
         !what_if
+    }
+
+    /// Whether `-WhatIf` or its preference is set.
+    pub fn is_what_if(&self) -> bool {
+        self.machine.is_what_if(&self.bound.common)
     }
 
     pub(crate) fn names_actions(&self) -> bool {
