@@ -87,7 +87,8 @@ impl Invocation<'_> {
         self.await_regroup().await?;
         let before = WitnessSnapshot::of(self.world());
         let given = self.session().journal().len();
-        self.run_body(body).await?;
+        let saved = body.needs(Need::AllOrNothing).then(|| Box::new(self.session().clone()));
+        self.run_body(body).await.inspect_err(|_| saved.into_iter().for_each(|it| *self.session() = *it))?;
         if self.session().journal().len() > given {
             let focus = self.focus;
             self.wait_until(REGROUP, |session| {
@@ -144,7 +145,25 @@ impl Invocation<'_> {
             .map(drop)
     }
 
+    /// Submits the commands of `act` only if the lab admits each of them, without the cost of copying the lab. `act` runs
+    /// twice, so it must print nothing, and its commands must not build on each other.
+    pub(crate) fn check_then_do(
+        &mut self,
+        act: &dyn Fn(&mut Invocation<'_>) -> Result<(), ErrorRecord>,
+    ) -> Result<(), ErrorRecord> {
+        if !self.is_what_if() {
+            self.is_trial = true;
+            let verdict = act(self);
+            self.is_trial = false;
+            verdict?;
+        }
+        act(self)
+    }
+
     pub fn submit(&mut self, command: Command) -> Result<(), ErrorRecord> {
+        if self.is_trial {
+            return self.admit(&command);
+        }
         self.charge(8)?;
         let command = target_cluster::address_command(self.lab().session.world(), self.focus, command)?;
         let outcome = self.session().submit(command);

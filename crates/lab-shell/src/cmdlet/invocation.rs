@@ -11,9 +11,9 @@ use lab_world::{Focus, World};
 
 use super::windows::system::lacks_own_memory;
 use super::{Need, Run};
+use crate::bind::signature::{Kind, Pipe};
 use crate::error::{Ends, ErrorRecord};
 use crate::host::Lab;
-use crate::lab::Handle;
 use crate::value::Value;
 
 /// One step of work in the lab takes about as long as this many script steps.
@@ -37,6 +37,8 @@ pub struct Invocation<'i> {
     script: script::Invocation<'i>,
     /// Reset for each target.
     pub(super) progress: Progress,
+    /// Commands are only checked; see [`Self::check_then_do`].
+    pub(super) is_trial: bool,
     /// The cluster and node to ask, if not the default ones.
     pub(super) focus: Option<Focus>,
     /// A cached copy of the lab with that focus.
@@ -64,6 +66,7 @@ impl<'i> Invocation<'i> {
         Invocation {
             script,
             progress: Progress::Asking,
+            is_trial: false,
             focus: None,
             focused: OnceCell::new(),
             names_given: Vec::new(),
@@ -165,10 +168,15 @@ impl<'i> Invocation<'i> {
         self.focus = super::target_cluster::focus_on(cluster);
     }
 
-    /// The lab object from the pipeline or from a parameter.
-    pub(super) fn handle(&self) -> Option<Handle> {
-        let given = self.cmdlet.signature.iter().filter_map(|param| self.value(param.name));
-        self.input().iter().chain(given).find_map(Handle::of)
+    /// What came by the pipeline, or was given to a parameter that takes objects.
+    pub(super) fn given_objects(&self) -> Vec<Value> {
+        let params = self.cmdlet.signature.iter().filter(|it| {
+            it.kind == Kind::Any
+                || it.name == "InputObject"
+                || it.aliases.contains(&"InputObject")
+                || matches!(it.pipe, Pipe::Type(_))
+        });
+        self.input().iter().cloned().chain(params.flat_map(|it| self.originals(it.name))).collect()
     }
 
     /// The bytes of a parameter, if given. The binder has refused a negative size.
@@ -244,7 +252,7 @@ impl<'i> Invocation<'i> {
     /// under `-ErrorAction Stop`.
     pub fn should_process(&mut self, target: &str) -> bool {
         self.progress = Progress::Asking;
-        !self.is_stopping() && self.script.should_process(target)
+        !self.is_stopping() && (self.is_trial || self.script.should_process(target))
     }
 
     /// Charges for steps of work in the lab.

@@ -62,6 +62,8 @@ pub enum Need {
     DashedWords,
     /// It is used on a node that is out of its cluster, so it needs no network to a member.
     NoConnection,
+    /// It makes one thing with several orders, so an error takes them all back. This costs a copy of the lab.
+    AllOrNothing,
 }
 
 impl Run {

@@ -1,4 +1,4 @@
-//! Chooses the target cluster: the one that `-Cluster` names, else that of the piped object, else that of the
+//! Chooses the target cluster: the one that `-Cluster` names, else that of a given object, else that of the
 //! entered machine, else the first. A forced start can split a cluster in two; `-Cluster NODE` selects that
 //! node's partition.
 
@@ -15,6 +15,11 @@ use crate::bind::signature::{Param, Pipe};
 use crate::error::{Category, ErrorRecord, error_of};
 use crate::find;
 use crate::lab::Handle;
+use crate::live::OfVm;
+use crate::value::Value;
+
+/// Ties an object that has no [`Handle`] to its cluster.
+pub(super) struct OfCluster(pub(super) ClusterId);
 
 /// The lab with the target cluster in focus.
 pub(crate) fn focused_world(session: &Session, asked: Option<Focus>) -> Cow<'_, World> {
@@ -32,13 +37,7 @@ pub(super) fn resolve(run: &Invocation<'_>, body: &Run) -> Result<Option<Focus>,
         return Ok(None);
     }
     let Some(given) = cluster_argument(run) else {
-        return Ok(match run.handle() {
-            Some(Handle::At(focus, _)) => Some(focus),
-            Some(_) => None,
-            None => own_partition(run).or_else(|| {
-                focus_on(cluster_of_available_disk(run).or_else(|| world.cluster_of(run.entered()?)))
-            }),
-        });
+        return implied_focus(run);
     };
     if let Some(cluster) = world.find_cluster(&|cluster| cluster.name.is(world.short_name(given))) {
         if !body.needs(Need::ClusterWithoutName) && run.waits() {
@@ -78,12 +77,38 @@ fn member_in_reach(run: &Invocation<'_>) -> Option<HostId> {
     Some(members.find(|host| why_cut_off(run.lab(), *host).is_none()).unwrap_or(first))
 }
 
-/// Such a disk has no handle, because it is not part of its cluster yet.
-fn cluster_of_available_disk(run: &Invocation<'_>) -> Option<ClusterId> {
-    let given = run.takes("InputObject").then(|| run.items("InputObject"))?;
-    let name =
-        given.iter().find(|it| it.type_name() == "ClusterAvailableDisk")?.member("Cluster").to_string();
-    run.world().find_cluster(&|cluster| cluster.name.is(&name))
+/// The target without `-Cluster`.
+fn implied_focus(run: &Invocation<'_>) -> Result<Option<Focus>, ErrorRecord> {
+    let (world, own) = (run.world(), own_partition(run));
+    let focus_of = |given: Value| match Handle::of(&given) {
+        Some(handle) => Some(handle.parts().0),
+        None => cluster_of(world, &given)
+            .map(|cluster| own.filter(|it| it.cluster == cluster).or(focus_on(Some(cluster)))),
+    };
+    let mut all = run.given_objects().into_iter().filter_map(focus_of);
+    let Some(first) = all.next() else {
+        return Ok(own.or_else(|| focus_on(world.cluster_of(run.entered()?))));
+    };
+    let cluster = |focus: Option<Focus>| focus.map_or(ClusterId::FIRST, |it| it.cluster);
+    if all.any(|other| cluster(other) != cluster(first)) {
+        let fact = "The lab does not take objects of several clusters in one call.";
+        return Err(ErrorRecord::gap("NotModelled", fact).hint("Pipe them in instead."));
+    }
+    Ok(first)
+}
+
+/// The cluster of an object that has no [`Handle`].
+fn cluster_of(world: &World, given: &Value) -> Option<ClusterId> {
+    let Value::Object(object) = given else { return None };
+    let object = object.borrow();
+    match (object.handle(), object.handle()) {
+        (Some(OfCluster(cluster)), _) => Some(*cluster),
+        (_, Some(OfVm(vm))) => world.cluster_of_group(world.vms.get(*vm)?.group?),
+        (None, None) => {
+            let name = object.get("Cluster").filter(|_| !object.is_custom())?.to_string();
+            world.find_cluster(&|cluster| cluster.name.is(&name))
+        }
+    }
 }
 
 fn unknown_cluster(world: &World, given: &str) -> ErrorRecord {

@@ -11,6 +11,7 @@ mod differences;
 mod evidence;
 mod examples;
 mod gaps;
+mod given_objects;
 mod hosts;
 mod hyper_v;
 mod idioms;

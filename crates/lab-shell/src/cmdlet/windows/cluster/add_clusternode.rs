@@ -60,7 +60,7 @@ async fn await_eviction(run: &mut Invocation<'_>, host: HostId) -> Result<(), Er
     let command = run.world().address(Command::AddNode(host));
     let refused = run.session().admit(&command);
     match refused {
-        Err(Refusal::Cluster(ClusterRefusal::AfterEviction(left))) if run.waits() => {
+        Err(Refusal::Cluster(ClusterRefusal::AfterEviction(left))) if run.waits() && !run.is_what_if() => {
             let then = run.session().now() + left;
             run.advance_to(then).await
         }

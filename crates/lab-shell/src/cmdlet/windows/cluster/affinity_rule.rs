@@ -195,7 +195,7 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 fn object(world: &World, rule: &AffinityRule) -> Object {
     let groups: Vec<String> = rule.groups.iter().map(|group| world.group_name(*group).to_string()).collect();
-    Object::new("ClusterAffinityRule")
+    super::object_ref::in_cluster(world, "ClusterAffinityRule")
         .with("Name", rule.name.as_str())
         .with("RuleType", format!("{:?}", rule.kind))
         .with("Groups", groups)

@@ -71,9 +71,12 @@ fn change_computer_object(
 
 pub(super) fn act_on_name(run: &mut Invocation<'_>, action: NameAction) -> Result<(), ErrorRecord> {
     submit_upkeep(run, CLUSTER_NAME, Upkeep::Name(action))?;
-    let NameState::Failed(failure) = cluster_info(run.world())?.name_state else {
-        return emit_resource(run, CLUSTER_NAME);
-    };
+    check_name(run)?;
+    emit_resource(run, CLUSTER_NAME)
+}
+
+pub(super) fn check_name(run: &Invocation<'_>) -> Result<(), ErrorRecord> {
+    let NameState::Failed(failure) = cluster_info(run.world())?.name_state else { return Ok(()) };
     let message = format!("{CLUSTER_NAME} could not be brought online: {}", failure_sentence(failure));
     Err(ErrorRecord::refusal(Category::InvalidOperation, "NameFailed", message)
         .hint("Remove the cause, then run Repair-ClusterNameAccount.")

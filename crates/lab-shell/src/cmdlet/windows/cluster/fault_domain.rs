@@ -13,7 +13,6 @@ use crate::cmdlet::windows::system::arguments::PASS_THRU;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::ErrorRecord;
 use crate::find;
-use crate::value::Object;
 
 const PARENT: Param = Param::new("Parent", Kind::Text, "Its parent fault domain; an empty string for none.")
     .alias(&["FaultDomain"]);
@@ -44,7 +43,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-ClusterFaultDomain East -Type Site",
         output: "WARNING: The lab has no storage affinity: a VM stays in its site even if another site owns its shared volume. Windows moves the VM to that site after a minute.\nName Type ParentName ChildrenNames\n---- ---- ---------- -------------\nEast Site            {}",
     }],
-    run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(create(run)))),
+    run: Run::Needs(&[Need::StableCluster, Need::AllOrNothing], &Run::Waits(|run| Box::pin(create(run)))),
 };
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -195,7 +194,7 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         .map(|(name, kind, parent)| {
             let children =
                 rows.iter().filter(|(.., parent)| parent.is_some_and(|parent| parent.name == *name));
-            let object = Object::new("ClusterFaultDomain")
+            let object = super::object_ref::in_cluster(run.world(), "ClusterFaultDomain")
                 .with("Name", name.as_str())
                 .with("Type", kind.as_str())
                 .with("ParentName", parent.map(|parent| parent.name.as_str()))

@@ -51,7 +51,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let owner =
         given.as_ref().filter(|value| value.type_name() == "ClusterNode").map(|node| node.member("Name"));
     let chosen = match (&given, &owner) {
-        (Some(value), None) if value.member("VMId").is_true() && !value.member("Name").is_true() => {
+        (Some(value), None) if value.member("VMId").is_true() => {
             vec![role_of(run.world(), database(run)?, &value.member("VMId").to_string())?]
         }
         (Some(value), None) => {
@@ -77,6 +77,15 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         }
     }
     Ok(())
+}
+
+/// The role behind a value of `-Name`. A VM goes by its identifier, because renaming it does not rename its role.
+pub(super) fn given_role(run: &Invocation<'_>, name: &str) -> Result<GroupRow, ErrorRecord> {
+    let mut vms = run.given_objects().into_iter().filter(|it| it.member("VMId").is_true());
+    match vms.find(|it| it.member("Name").as_str() == Some(name)) {
+        Some(vm) => role_of(run.world(), database(run)?, &vm.member("VMId").to_string()),
+        None => find_group_row(run.world(), database(run)?, name),
+    }
 }
 
 /// The role in which the virtual machine with that identifier is.

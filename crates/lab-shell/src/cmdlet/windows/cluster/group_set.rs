@@ -39,7 +39,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
         script: "Use-LabPreset cluster -Nodes 2 -Era 2022\nNew-LabRole APP -Node N1 | Out-Null\nNew-ClusterGroupSet Apps -Group APP",
         output: "Name GroupNames ProviderNames StartupDelayTrigger StartupDelay IsGlobal\n---- ---------- ------------- ------------------- ------------ --------\nApps {APP}      {}            Delay                         20 False",
     }],
-    run: Run::Needs(&[Need::StableCluster], &Run::Waits(|run| Box::pin(create(run)))),
+    run: Run::Needs(&[Need::StableCluster, Need::AllOrNothing], &Run::Waits(|run| Box::pin(create(run)))),
 };
 
 pub(super) const GET: Cmdlet = Cmdlet {
@@ -243,7 +243,7 @@ fn list_if(run: &mut Invocation<'_>, fits: impl Fn(&GroupSet) -> bool) -> Result
 }
 
 fn object(world: &World, set: &GroupSet) -> Object {
-    Object::new("ClusterGroupSet")
+    super::object_ref::in_cluster(world, "ClusterGroupSet")
         .with("Name", set.name.as_str())
         .with(
             "GroupNames",

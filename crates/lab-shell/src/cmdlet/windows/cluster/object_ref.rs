@@ -8,6 +8,7 @@ use super::get_cluster::cluster_object;
 use super::get_clusternetwork::network_object;
 use super::network::find_cluster_network;
 use super::resource::{find_resource, resource_object};
+use crate::cmdlet::target_cluster::OfCluster;
 use crate::find;
 use crate::lab::Handle;
 use crate::value::Object;
@@ -38,9 +39,14 @@ pub(super) fn resource_or_volume(world: &World, name: &str) -> Object {
     Object::brief("ClusterSharedVolume", name, Handle::ClusterSharedVolume(name.to_string()))
 }
 
+/// A new object by which the next cmdlet finds this cluster.
+pub(super) fn in_cluster(world: &World, type_name: &'static str) -> Object {
+    Object::new(type_name).live(OfCluster(world.cluster_id()))
+}
+
 /// The lab knows only the name of a resource type.
-pub(super) fn resource_type(name: &str) -> Object {
-    Object::new("ClusterResourceType").with("Name", name).with("DisplayName", name)
+pub(super) fn resource_type(world: &World, name: &str) -> Object {
+    in_cluster(world, "ClusterResourceType").with("Name", name).with("DisplayName", name)
 }
 
 pub(super) fn network(name: &str) -> Object {

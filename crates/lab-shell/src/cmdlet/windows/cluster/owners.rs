@@ -85,7 +85,7 @@ pub(super) fn type_owners(run: &Invocation<'_>, given: &str) -> Result<Object, E
     let nodes: Vec<Object> =
         database(run)?.nodes.keys().map(|node| object_ref::node(run.world(), *node)).collect();
     Ok(Object::new("ClusterOwnerNodeList")
-        .with("ClusterObject", object_ref::resource_type(name))
+        .with("ClusterObject", object_ref::resource_type(run.world(), name))
         .with("OwnerNodes", nodes))
 }
 

@@ -1,7 +1,7 @@
 //! Resource types, and the parameters of types and resources.
 
 use lab_cluster::Database;
-use lab_world::{Command, Refusal};
+use lab_world::{Command, Refusal, World};
 
 use super::common::{CLUSTER, database};
 use super::difference::ROLE_NAME;
@@ -93,16 +93,16 @@ pub(super) const SET: Cmdlet = Cmdlet {
 };
 
 fn list_types(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let all = resource_types(database(run)?);
+    let all = resource_types(run.world(), database(run)?);
     emit_named(run, "Name", "resource type", all)
 }
 
-pub(super) fn resource_types(database: &Database) -> Vec<Object> {
+pub(super) fn resource_types(world: &World, database: &Database) -> Vec<Object> {
     let has_cloud = lab_cluster::rules(database.era).cloud_witness;
     TYPES
         .into_iter()
         .filter(|name| has_cloud || *name != CLOUD_WITNESS)
-        .map(object_ref::resource_type)
+        .map(|name| object_ref::resource_type(world, name))
         .collect()
 }
 
@@ -242,7 +242,7 @@ fn parameters(run: &Invocation<'_>) -> Result<(Object, Vec<Parameter>), ErrorRec
         )),
         // A witness has the name of its type.
         kind if kind != "ClusterResource" && TYPES.iter().any(|it| same_name(it, &name)) => {
-            Ok((object_ref::resource_type(&name), type_parameters(world, database, &name)))
+            Ok((object_ref::resource_type(world, &name), type_parameters(world, database, &name)))
         }
         _ => Ok((
             object_ref::resource_or_volume(world, &name),

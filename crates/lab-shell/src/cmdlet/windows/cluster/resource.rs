@@ -276,7 +276,7 @@ pub(super) fn resource_object(world: &World, resource: &Resource) -> Object {
         .with("Name", resource.name.as_str())
         .with("State", enums::RESOURCE_STATE.value(resource.state))
         .with("OwnerGroup", object_ref::group(resource.owner_group.as_str()))
-        .with("ResourceType", object_ref::resource_type(resource.kind))
+        .with("ResourceType", object_ref::resource_type(world, resource.kind))
         .with("OwnerNode", object_ref::node(world, resource.owner))
         .with("Cluster", object_ref::cluster(world))
         .with("IsCoreResource", is_core)

@@ -53,6 +53,9 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&owned.name) {
         return Ok(());
     }
+    if !owned.is_preference && nodes.is_empty() && run.tells_differences() {
+        run.warn(format!("-Owners is empty, so the lab lets {} run on every node.", owned.name));
+    }
     if !owned.is_preference && !run.lab().is_for_lesson && changes_others(run, &owned, &nodes)? {
         run.gap(
             "In the lab all resources of a role share their possible owners.",

@@ -2,12 +2,13 @@
 
 use lab_cluster::{GroupState, Order};
 use lab_units::GroupId;
-use lab_world::World;
+use lab_world::upkeep::{NameAction, Upkeep};
+use lab_world::{Command, World};
 
 use super::common::{CLUSTER, ROLE, emit_role, group_state};
 use super::order::{named_role, order_and_wait};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::WAIT;
+use crate::cmdlet::windows::common::{WAIT, submit_if_changed};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::ErrorRecord;
 
@@ -32,7 +33,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     // Skip groups that are already online, as Windows does.
     let off: Vec<_> = groups
-        .into_iter()
+        .iter()
+        .copied()
         .filter(|group| {
             let state = group_state(run.world(), *group);
             !matches!(state, Some(GroupState::Online | GroupState::Moving))
@@ -40,6 +42,11 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         })
         .collect();
     bring_online(run, &name, &off).await?;
+    // An exported script, which does not wait, has one line for the group and another for the name.
+    if groups == [lab_cluster::CORE_GROUP] && (run.waits() || off.is_empty()) {
+        submit_if_changed(run, Command::Upkeep(Upkeep::Name(NameAction::Start)))?;
+        super::directory::check_name(run)?;
+    }
     emit_role(run, &name)
 }
 

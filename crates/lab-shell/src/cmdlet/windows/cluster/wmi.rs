@@ -116,7 +116,7 @@ const CLASSES: &[Class] = &[
     Class {
         name: "MSCluster_ResourceType",
         keys: "Name",
-        sources: |session, host| ask(session, host, |_, database| Ok(resource_types(database))),
+        sources: |session, host| ask(session, host, |world, database| Ok(resource_types(world, database))),
         properties: "Name, DisplayName",
     },
     Class {

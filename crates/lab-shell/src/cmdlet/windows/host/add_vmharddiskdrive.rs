@@ -7,7 +7,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, VmEdit};
 
 use super::drive::{self, IOPS, LOCATION, MAXIMUM_IOPS, MINIMUM_IOPS, NUMBER, UNVERIFIED};
-use super::edit::{PASSTHRU, invalid_argument};
+use super::edit::{PASSTHRU, edit_vm, invalid_argument, setting};
 use super::vm::{VM_OBJECT, on_each_vm};
 use super::vm_drives::{Place, free_places, slots};
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -94,7 +94,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             (None, None) => None,
             _ => Some(drive::free_place(world, vm, ide, numbers, None)?),
         };
-        add(run, vm, command, place)
+        add(run, vm, command, place, &[])
     })
 }
 
@@ -111,6 +111,7 @@ pub(super) fn add(
     vm: VmId,
     command: Command,
     place: Option<Place>,
+    kept_limits: &[(&str, String)],
 ) -> Result<(), ErrorRecord> {
     let (name, before) = (run.world().vms[vm].name.to_string(), slots(run.world(), vm));
     run.carry_out(&name, command)?;
@@ -120,6 +121,9 @@ pub(super) fn add(
     let place = place.or_else(|| free_places(&before, new.place.ide, 4).next().filter(|_| run.waits()));
     if let Some(place) = place.filter(|place| *place != new.place) {
         drive::pin(run, vm, &new.part, place)?;
+    }
+    for (key, value) in kept_limits {
+        edit_vm(run, vm, VmEdit::Store(setting(&new.part, key, value)))?;
     }
     IOPS.store(run, vm, &new.part)?;
     drive::pass_thru(run, vm, place.unwrap_or(new.place));

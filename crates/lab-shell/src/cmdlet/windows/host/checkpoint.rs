@@ -5,7 +5,7 @@ use lab_units::{Name, VmId};
 use lab_world::upkeep::{Upkeep, UpkeepEvent, VmChange};
 use lab_world::{Event, World};
 
-use super::edit::{PASSTHRU, piped_parts};
+use super::edit::{GivenParts, PASSTHRU};
 use super::vm::{OF_VM, VM_NAME, VM_OBJECT, on_each_vm, selected_vms, vm_part_object};
 use super::vm_drives::slots;
 use super::vm_files::{layer_path, tidy};
@@ -160,17 +160,12 @@ fn frozen_drives(world: &World, vm: VmId, checkpoint: usize) -> Vec<Object> {
 }
 
 fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let given = piped_parts(run, "VMSnapshot");
+    let given = GivenParts::of(run, "VMSnapshot", "Name");
     on_each_vm(run, "VMName", &|run, vm| {
         let machine = &run.world().vms[vm];
         let names: Vec<Name> = machine.files.checkpoints.iter().map(|(name, _)| name.clone()).collect();
-        let is_given = |name: &Name| {
-            given.iter().any(|it| {
-                name.is(&it.member("Name").to_string()) && machine.name.is(&it.member("VMName").to_string())
-            })
-        };
         let all: Vec<_> =
-            names.iter().cloned().zip(0..).filter(|(name, _)| given.is_empty() || is_given(name)).collect();
+            names.iter().cloned().zip(0..).filter(|(name, _)| given.allow(&machine.name, name)).collect();
         let mut chosen: Vec<usize> = select_by_name(run, "Name", "checkpoint", &all)?;
         if let Some(first) = chosen.iter().min().filter(|_| run.flag("IncludeAllChildSnapshots")) {
             chosen = (*first..names.len()).collect();

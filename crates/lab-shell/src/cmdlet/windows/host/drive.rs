@@ -13,7 +13,7 @@ use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::Invocation;
 use crate::error::ErrorRecord;
 use crate::types::enums;
-use crate::value::{Object, Value};
+use crate::value::{Object, Value, same_name};
 
 pub(super) const TYPE: Param =
     Param::new("ControllerType", Kind::Choice(&["IDE", "SCSI"]), "The kind of controller.");
@@ -66,15 +66,33 @@ pub(super) fn object(world: &World, vm: VmId, slot: &Slot) -> Object {
     IOPS.show(world, Owner::Vm(vm), &slot.part, drive.with("DiskNumber", disk).with("Path", path))
 }
 
+/// The drives that were given as objects, or as selections of properties that tell their place.
+pub(super) fn given(run: &Invocation<'_>) -> Vec<Value> {
+    let is_drive = |it: &Value| {
+        !it.member(LOCATION.name).is_null() || it.member("Name").to_string().contains(" controller number ")
+    };
+    run.given_objects().into_iter().filter(|it| it.type_name() != "VirtualMachine" && is_drive(it)).collect()
+}
+
+/// Whether a disk has this file. After a checkpoint, the drive shows the file that takes its writes.
+pub(super) fn has_path(world: &World, vm: VmId, slot: &Slot, path: &str) -> bool {
+    matches!(&slot.medium, Medium::File(own) | Medium::Shared(own) if own.is(path))
+        || same_name(&Value::from(object(world, vm, slot)).member("Path").to_string(), path)
+}
+
 /// The disks, or else the DVD drives, that were given as objects or by their place.
 pub(super) fn chosen(run: &Invocation<'_>, vm: VmId, dvds: bool) -> Vec<Slot> {
-    let mut given = [run.input().to_vec(), run.items("VM")].concat();
-    given.retain(|it| matches!(&*it.type_name(), "HardDiskDrive" | "DvdDrive"));
+    let given = given(run);
     let is_chosen = |slot: &Slot| {
         let drive = Value::from(object(run.world(), vm, slot));
-        let is_same = |name, other: &Value| drive.member(name).to_string() == other.to_string();
-        let is_given =
-            |it: &Value| ["VMName", "Name"].into_iter().all(|name| is_same(name, &it.member(name)));
+        let is_same = |name, other: &Value| {
+            other.is_null() || same_name(&drive.member(name).to_string(), &other.to_string())
+        };
+        let is_given = |it: &Value| {
+            ["VMName", "Name", TYPE.name, NUMBER.name, LOCATION.name]
+                .into_iter()
+                .all(|name| is_same(name, &it.member(name)))
+        };
         is_at_asked_place(run, &drive) && (given.is_empty() || given.iter().any(is_given))
     };
     slots(run.world(), vm).into_iter().filter(|slot| slot.is_dvd() == dvds && is_chosen(slot)).collect()

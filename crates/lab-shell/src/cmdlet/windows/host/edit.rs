@@ -1,7 +1,7 @@
 //! Helpers for the cmdlets that change devices, and the settings in the World's store.
 
 use lab_cluster::settings::{Definition, Values, table};
-use lab_units::{HostId, NicId, VmId};
+use lab_units::{HostId, Name, NicId, VmId};
 use lab_view::vm::{VmState, vm_state};
 use lab_world::World;
 use lab_world::converged::{AdapterChange, NetworkEdit};
@@ -177,9 +177,36 @@ pub(super) fn require(run: &Invocation<'_>, param: &str) -> Result<(), ErrorReco
     Ok(())
 }
 
-/// The parts of VMs that came by the pipeline or as `-VM`, if they are of this type.
-pub(super) fn piped_parts(run: &mut Invocation<'_>, type_name: &str) -> Vec<Value> {
-    run.take_input().into_iter().chain(run.items("VM")).filter(|it| it.type_name() == type_name).collect()
+/// The parts of VMs that were given as objects: the name of each VM, and that of its part.
+pub(super) struct GivenParts(Vec<(String, String)>);
+
+impl GivenParts {
+    /// Objects of this type count. So do selections of their properties and an adapter's settings, unless `param` names the parts.
+    pub(super) fn of(run: &Invocation<'_>, type_name: &str, param: &str) -> Self {
+        let part = |given: &Value| {
+            let Value::Object(object) = given else { return None };
+            let [vm, name, adapter] =
+                ["VMName", "Name", "VMNetworkAdapterName"].map(|it| given.member(it).to_string());
+            // A selection from a VM has both names too. In doubt, a change does not go to all parts.
+            let is_vm = name == vm && (!run.cmdlet.changes || !given.member("State").is_null());
+            match () {
+                () if given.type_name() == type_name => Some((vm, name)),
+                () if vm.is_empty() || run.value(param).is_some() => None,
+                () if !adapter.is_empty() => Some((vm, adapter)),
+                () => (object.borrow().is_custom() && !name.is_empty() && !is_vm).then_some((vm, name)),
+            }
+        };
+        Self(run.given_objects().iter().filter_map(part).collect())
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// If none was given, every part is meant.
+    pub(super) fn allow(&self, vm: &Name, part: &Name) -> bool {
+        self.is_empty() || self.0.iter().any(|(its_vm, name)| vm.is(its_vm) && part.is(name))
+    }
 }
 
 pub(in crate::cmdlet::windows) fn invalid_argument(

@@ -5,7 +5,7 @@ use lab_units::{Name, VmId};
 use lab_world::World;
 use lab_world::upkeep::edit::{Owner, VmEdit};
 
-use super::edit::{PASSTHRU, edit_vm, invalid_argument, piped_parts, setting};
+use super::edit::{GivenParts, PASSTHRU, edit_vm, invalid_argument, setting};
 use super::vm::{OF_VM, VM_OBJECT, on_each_vm, selected_vms};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{VM_HOST, emit_named, select_by_name};
@@ -68,15 +68,13 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 fn set_enabled(run: &mut Invocation<'_>, enabled: &str) -> Result<(), ErrorRecord> {
-    let parts = piped_parts(run, "VMIntegrationComponent");
+    let parts = GivenParts::of(run, "VMIntegrationComponent", "Name");
     if parts.is_empty() && run.value("Name").is_none() {
         return Err(invalid_argument("MissingMandatoryParameter", "No service was named.", "Give -Name."));
     }
-    let mut all: Vec<_> = rows().map(|row| (Name::from(row.name), row)).collect();
-    all.retain(|(name, _)| {
-        parts.is_empty() || parts.iter().any(|it| name.is(&it.member("Name").to_string()))
-    });
     on_each_vm(run, "VMName", &|run, vm| {
+        let mut all: Vec<_> = rows().map(|row| (Name::from(row.name), row)).collect();
+        all.retain(|(name, _)| parts.allow(&run.world().vms[vm].name, name));
         for service in select_by_name(run, "Name", "integration service", &all)? {
             edit_vm(run, vm, VmEdit::Store(setting("", service.name, enabled)))?;
             run.emit_all(run.flag("Passthru").then(|| object(run.world(), vm, service)));

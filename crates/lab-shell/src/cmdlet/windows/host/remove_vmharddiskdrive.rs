@@ -7,7 +7,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, VmEdit};
 
 use super::add_vmharddiskdrive::{DISK, PATH, VM, path};
-use super::drive::{LOCATION, NUMBER, TYPE, chosen, no_drive, pin_those_behind};
+use super::drive::{LOCATION, NUMBER, TYPE, chosen, given, has_path, no_drive, pin_those_behind};
 use super::vm::{VM_OBJECT, on_each_vm};
 use super::vm_drives::{Medium, Slot};
 use crate::cmdlet::windows::common::VM_HOST;
@@ -38,9 +38,12 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let has_drives = run.input().iter().chain(&run.items("VM")).any(|it| it.type_name() == "HardDiskDrive");
+    let has_drives = !given(run).is_empty();
+    let (file, disk) = (run.text("Path").map(|path| run.full_path(path)), run.count("DiskNumber"));
     on_each_vm(run, "VMName", &|run, vm| {
-        let drives = chosen(run, vm, false);
+        let mut drives = chosen(run, vm, false);
+        drives.retain(|slot| file.as_ref().is_none_or(|path| has_path(run.world(), vm, slot, path)));
+        drives.retain(|slot| disk.is_none() || matches!(slot.medium, Medium::Disk(own, _) if own == disk));
         if !has_drives && run.value("ControllerLocation").is_none() {
             remove_named(run, vm)?;
         } else if drives.is_empty() {

@@ -87,15 +87,17 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     on_each_vm(run, "Name", &|run, vm| {
         let machine = &run.world().vms[vm];
         let (name, memory) = (machine.name.clone(), memory_change(run.world(), machine, dynamic, sizes)?);
-        // The processors come first: a running VM refuses them, and must not be left with only its memory changed.
-        set_count(run, vm, "ProcessorCount")?;
-        if let Some(change) = memory {
-            submit_upkeep(run, name.as_str(), Upkeep::Vm(vm, change))?;
-        }
-        SETTINGS.store(run, vm, "")?;
-        if let Some(name) = run.text("NewVMName") {
-            edit_vm(run, vm, VmEdit::Rename(name.into()))?;
-        }
+        run.check_then_do(&|run| {
+            set_count(run, vm, "ProcessorCount")?;
+            if let Some(change) = memory.clone() {
+                submit_upkeep(run, name.as_str(), Upkeep::Vm(vm, change))?;
+            }
+            SETTINGS.store(run, vm, "")?;
+            if let Some(name) = run.text("NewVMName") {
+                edit_vm(run, vm, VmEdit::Rename(name.into()))?;
+            }
+            Ok(())
+        })?;
         pass_thru_vm(run, vm);
         Ok(())
     })

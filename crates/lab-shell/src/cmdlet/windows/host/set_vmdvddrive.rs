@@ -111,6 +111,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     }
     let (medium, is_placed) =
         (medium(run), run.value("ControllerNumber").or(run.value("ControllerLocation")).is_some());
+    let is_for_all = medium == EMPTY || !drive::given(run).is_empty();
     on_each_vm(run, "VMName", &|run, vm| {
         let mut places: Vec<Place> = drive::chosen(run, vm, true).iter().map(|slot| slot.place).collect();
         let is_only = !is_placed && places.len() <= 1;
@@ -126,7 +127,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 None,
             )?);
         }
-        for place in places.into_iter().take(if medium == EMPTY { usize::MAX } else { 1 }) {
+        for place in places.into_iter().take(if is_for_all { usize::MAX } else { 1 }) {
             load(run, vm, place, &medium, is_only)?;
             drive::pass_thru(run, vm, place);
         }

@@ -1,7 +1,7 @@
 //! `Set-VMHardDiskDrive`, and the SCSI controllers of a VM.
 
 use lab_units::VmId;
-use lab_world::upkeep::edit::VmEdit;
+use lab_world::upkeep::edit::{Owner, VmEdit};
 
 use super::add_vmharddiskdrive::{PATH, VM, add, attachment};
 use super::drive::{self, IOPS, LOCATION, MAXIMUM_IOPS, MINIMUM_IOPS, NUMBER, TYPE, UNVERIFIED};
@@ -13,7 +13,6 @@ use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::VM_HOST;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
-use crate::value::{Value, same_name};
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-VMHardDiskDrive",
@@ -83,9 +82,11 @@ pub(super) const ADD_CONTROLLER: Cmdlet = Cmdlet {
 
 /// Changes the first disk unless the caller says which.
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    let most = drive::given(run).len().max(1);
     on_each_vm(run, "VMName", &|run, vm| {
-        let slot = drive::chosen(run, vm, false).into_iter().next().ok_or_else(drive::no_drive)?;
-        change(run, vm, &slot)
+        let drives = drive::chosen(run, vm, false);
+        drives.first().ok_or_else(drive::no_drive)?;
+        drives.iter().take(most).try_for_each(|slot| change(run, vm, slot))
     })
 }
 
@@ -97,6 +98,7 @@ fn change(run: &mut Invocation<'_>, vm: VmId, slot: &Slot) -> Result<(), ErrorRe
     let asked = numbers.0.zip(numbers.1).map(|(number, location)| Place { ide, number, location });
     let vacant =
         asked.filter(|it| !run.waits() && drive::gives_way(run.world(), vm, *it)).or(Some(slot.place));
+    let numbers = (numbers.0.or((ide == slot.place.ide).then_some(slot.place.number)), numbers.1);
     let place = if stays { slot.place } else { drive::free_place(run.world(), vm, ide, numbers, vacant)? };
     let was_shared = matches!(slot.medium, Medium::Shared(_));
     let is_shared = run.truth("SupportPersistentReservations").unwrap_or(was_shared);
@@ -104,18 +106,22 @@ fn change(run: &mut Invocation<'_>, vm: VmId, slot: &Slot) -> Result<(), ErrorRe
         Medium::File(path) | Medium::Shared(path) => Some(path.clone()),
         Medium::Disk(..) | Medium::Dvd(_) => None,
     };
-    // After a checkpoint, the drive shows the file that takes its writes.
-    let shown = Value::from(drive::object(run.world(), vm, slot)).member("Path").to_string();
-    let is_old = |path: &String| same_name(&shown, path) || old.as_ref().is_some_and(|old| old.is(path));
+    let is_old = |path: &String| drive::has_path(run.world(), vm, slot, path);
     let new = run.text("Path").map(|path| run.full_path(path)).filter(|path| !is_old(path)).map(Into::into);
     if let Some(new) = &new {
         super::vhd::check_free(run.world(), run.world().vm_place(vm), new)?;
     }
     if new.is_some() || ide != slot.place.ide || is_shared != was_shared {
         let path = new.or(old).ok_or_else(drive::no_drive)?;
+        let kept = IOPS.stored.iter().filter(|row| run.value(row.name).is_none());
+        let limits: Vec<_> = kept
+            .filter_map(|row| {
+                Some((row.name, run.world().stored(Owner::Vm(vm), &slot.part, row.name)?.to_owned()))
+            })
+            .collect();
         return all_or_nothing(run, &|run| {
             remove(run, vm, slot)?;
-            add(run, vm, attachment(vm, path.clone(), ide, is_shared), Some(place))
+            add(run, vm, attachment(vm, path.clone(), ide, is_shared), Some(place), &limits)
         });
     }
     if !stays {

@@ -72,27 +72,30 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             return Ok(());
         }
         let stored = SETTINGS.given(run, "");
-        stored.iter().try_for_each(|it| edit_host(run, host, HostEdit::Store(it.clone())))?;
-        if let Some(transport) = transport {
-            run.submit(Command::SetTransport { host, transport })?;
-        }
-        // If no setting is given, the lab refuses the command.
-        let credssp = run.text("VirtualMachineMigrationAuthenticationType").map(|word| word == "CredSSP");
-        if let Some(on) = credssp {
-            run.submit(Command::Upkeep(Upkeep::Trust(host, TrustChange::CredSsp(on))))?;
-        }
-        if (limit.is_none() && credssp.is_none() && transport.is_none() && stored.is_empty())
-            || vm_path.is_some()
-            || vhd_path.is_some()
-        {
-            run.submit(Command::SetVmDefaults {
-                host,
-                vm_path: vm_path.clone(),
-                vhd_path: vhd_path.clone(),
-            })?;
-        }
+        run.check_then_do(&|run| {
+            stored.iter().try_for_each(|it| edit_host(run, host, HostEdit::Store(it.clone())))?;
+            if let Some(transport) = transport {
+                run.submit(Command::SetTransport { host, transport })?;
+            }
+            // If no setting is given, the lab refuses the command.
+            let credssp = run.text("VirtualMachineMigrationAuthenticationType").map(|word| word == "CredSSP");
+            if let Some(on) = credssp {
+                run.submit(Command::Upkeep(Upkeep::Trust(host, TrustChange::CredSsp(on))))?;
+            }
+            if (limit.is_none() && credssp.is_none() && transport.is_none() && stored.is_empty())
+                || vm_path.is_some()
+                || vhd_path.is_some()
+            {
+                run.submit(Command::SetVmDefaults {
+                    host,
+                    vm_path: vm_path.clone(),
+                    vhd_path: vhd_path.clone(),
+                })?;
+            }
+            limit.map_or(Ok(()), |limit| set_limit(run, host, limit))
+        })?;
         match limit {
-            Some(limit) => set_limit(run, host, limit).await,
+            Some(limit) => await_limit(run, host, limit).await,
             None => Ok(()),
         }
     })
@@ -100,11 +103,15 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 }
 
 /// The limit of a node goes to the leader, which holds the migration queue. Any other host keeps it until it joins.
-async fn set_limit(run: &mut Invocation<'_>, host: HostId, limit: u32) -> Result<(), ErrorRecord> {
+fn set_limit(run: &mut Invocation<'_>, host: HostId, limit: u32) -> Result<(), ErrorRecord> {
     let Some(node) = run.world().node_of(host) else {
         return edit_host(run, host, HostEdit::MigrationLimit(limit));
     };
-    run.submit(Command::Cluster(Order::SetMigrationLimit(node, limit)))?;
+    run.submit(Command::Cluster(Order::SetMigrationLimit(node, limit)))
+}
+
+async fn await_limit(run: &mut Invocation<'_>, host: HostId, limit: u32) -> Result<(), ErrorRecord> {
+    let Some(node) = run.world().node_of(host) else { return Ok(()) };
     if let Some(of_cluster) = cluster_limit(run.world()) {
         if of_cluster != limit {
             let name = host_name(run, host);

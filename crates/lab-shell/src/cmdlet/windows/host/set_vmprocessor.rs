@@ -65,12 +65,14 @@ pub(super) const GET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     on_each_vm(run, "VMName", &|run, vm| {
-        if let Some(compatible) = run.truth("CompatibilityForMigrationEnabled") {
-            let name = run.world().vms[vm].name.to_string();
-            run.carry_out(&name, Command::SetCompatible { vm, compatible })?;
-        }
-        set_count(run, vm, "Count")?;
-        SETTINGS.store(run, vm, "")?;
+        run.check_then_do(&|run| {
+            if let Some(compatible) = run.truth("CompatibilityForMigrationEnabled") {
+                let name = run.world().vms[vm].name.to_string();
+                run.carry_out(&name, Command::SetCompatible { vm, compatible })?;
+            }
+            set_count(run, vm, "Count")?;
+            SETTINGS.store(run, vm, "")
+        })?;
         run.emit_all(run.flag("Passthru").then(|| object(run.world(), vm)));
         Ok(())
     })

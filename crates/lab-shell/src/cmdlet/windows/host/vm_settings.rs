@@ -165,11 +165,13 @@ pub(super) fn memory_change(
 fn set_memory(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let sizes = ["StartupBytes", "MinimumBytes", "MaximumBytes"].map(|name| run.bytes(name));
     on_each_vm(run, "VMName", &|run, id| {
-        let vm = &run.world().vms[id];
-        if let Some(change) = memory_change(run.world(), vm, run.truth("DynamicMemoryEnabled"), sizes)? {
-            submit_upkeep(run, vm.name.clone().as_str(), Upkeep::Vm(id, change))?;
-        }
-        MEMORY.store(run, id, "")?;
+        run.check_then_do(&|run| {
+            let vm = &run.world().vms[id];
+            if let Some(change) = memory_change(run.world(), vm, run.truth("DynamicMemoryEnabled"), sizes)? {
+                submit_upkeep(run, vm.name.clone().as_str(), Upkeep::Vm(id, change))?;
+            }
+            MEMORY.store(run, id, "")
+        })?;
         run.emit_all(run.flag("Passthru").then(|| memory_object(run.world(), id)));
         Ok(())
     })

@@ -3,16 +3,18 @@
 use lab_cluster::settings::table;
 use lab_world::World;
 use lab_world::converged::{AdapterChange, Endpoint, vlan_ids};
-use lab_world::upkeep::VmChange;
 use lab_world::upkeep::edit::VmEdit;
+use lab_world::upkeep::{Upkeep, VmChange};
 
 use super::bandwidth;
 use super::edit::{PASSTHRU, Settings, edit_adapter, edit_vm, invalid_argument, setting, settings};
 use super::hostadapter::{self, MANAGEMENT_OS};
-use super::vm::{OF_VM, change_each_vm};
-use super::vmnetworkadapter::{ANY_ADAPTER, NAMES, adapters, any_adapters, named_object, pass_thru_adapter};
+use super::vm::{OF_VM, selected_vms};
+use super::vmnetworkadapter::{
+    ANY_ADAPTER, NAMES, adapters, adapters_of, any_adapters, named_object, pass_thru_adapter,
+};
 use crate::bind::signature::{Kind, Param};
-use crate::cmdlet::windows::common::{VM_HOST, check_reachable};
+use crate::cmdlet::windows::common::{VM_HOST, check_reachable, submit_upkeep};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::Object;
@@ -161,17 +163,25 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if hostadapter::is_meant(run) {
         return hostadapter::on_each(run, "Name", &hostadapter::set);
     }
-    if let Some(is_off) = run.truth("NotMonitoredInCluster") {
-        change_each_vm(run, "VMName", &|_, _| VmChange::Protected(!is_off))?;
-    }
-    for (vm, name) in adapters(run, "Name")? {
+    let mut vms = selected_vms(run, "VMName")?;
+    let chosen = adapters_of(run, vms.clone(), "Name")?;
+    for (vm, name) in chosen.iter().cloned() {
         bandwidth::set(run, &Endpoint::Vm(vm, name.clone()))?;
         SETTINGS.store(run, vm, name.as_str())?;
         if run.flag("DynamicMacAddress") {
             edit_vm(run, vm, VmEdit::Store(setting(name.as_str(), table::STATIC_MAC_ADDRESS.name, "")))?;
         }
-        pass_thru_adapter(run, vm, &name);
     }
+    if let Some(is_off) = run.truth("NotMonitoredInCluster") {
+        // The lab keeps it for the whole VM, even one without adapters.
+        vms.retain(|vm| run.value("Name").is_none() || chosen.iter().any(|(its, _)| its == vm));
+        for vm in vms {
+            let name = run.world().vms[vm].name.clone();
+            let result = submit_upkeep(run, name.as_str(), Upkeep::Vm(vm, VmChange::Protected(!is_off)));
+            run.continue_after(result)?;
+        }
+    }
+    chosen.iter().for_each(|(vm, name)| pass_thru_adapter(run, *vm, name));
     Ok(())
 }
 

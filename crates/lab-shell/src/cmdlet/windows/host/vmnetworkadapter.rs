@@ -7,7 +7,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit, Owner, VmAdapter, VmEdit};
 use lab_world::{Command, World};
 
-use super::edit::{PASSTHRU, edit_vm, piped_parts};
+use super::edit::{GivenParts, PASSTHRU, edit_vm};
 use super::hostadapter::{self, MANAGEMENT_OS};
 use super::vm::{OF_VM, VM_OBJECT, on_each_vm, selected_vms};
 use super::vmadapter_settings::{DYNAMIC_MAC, SETTINGS, check_mac, vlan_object};
@@ -17,7 +17,7 @@ use crate::cmdlet::windows::guid::{GuidKind, named_guid};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::lab::Names;
-use crate::value::{Object, Value};
+use crate::value::Object;
 
 /// `-VM`, which takes adapters too.
 pub(super) const ADAPTER_OBJECT: Param = VM_OBJECT.alias(&["VMNetworkAdapter"]);
@@ -185,7 +185,7 @@ pub(super) fn any_adapters(run: &mut Invocation<'_>, param: &str) -> Result<Vec<
     adapters_of(run, vms, param)
 }
 
-fn adapters_of(
+pub(super) fn adapters_of(
     run: &mut Invocation<'_>,
     vms: Vec<VmId>,
     param: &str,
@@ -193,16 +193,10 @@ fn adapters_of(
     if vms.is_empty() {
         return Ok(Vec::new());
     }
-    let (parts, world) = (piped_parts(run, "VMNetworkAdapter"), run.world());
+    let (parts, world) = (GivenParts::of(run, "VMNetworkAdapter", param), run.world());
     let of_vm = |vm| world.vm_adapters(vm).into_iter().map(move |it| (it.name.clone(), (vm, it.name)));
     let mut all: Vec<_> = vms.into_iter().flat_map(of_vm).collect();
-    all.retain(|(name, (vm, _))| {
-        let is_it = |part: &Value| {
-            name.is(&part.member("Name").to_string())
-                && world.vms[*vm].name.is(&part.member("VMName").to_string())
-        };
-        parts.is_empty() || parts.iter().any(is_it)
-    });
+    all.retain(|(name, (vm, _))| parts.allow(&world.vms[*vm].name, name));
     select_by_name(run, param, "network adapter of this VM", &all)
 }
 

@@ -1,7 +1,7 @@
 //! Changes to a virtual switch that exists.
 
 use lab_cluster::settings::table;
-use lab_units::Name;
+use lab_units::{HostId, Name};
 use lab_world::upkeep::edit::HostEdit;
 
 use super::bandwidth::{DEFAULT_ABSOLUTE, DEFAULT_WEIGHT, set_default_flow};
@@ -80,7 +80,7 @@ fn change(
     run: &mut Invocation<'_>,
     edits: fn(&Invocation<'_>, Name) -> Vec<HostEdit>,
 ) -> Result<(), ErrorRecord> {
-    on_each_host(run, "ComputerName", |run, host| {
+    let act = |run: &mut Invocation<'_>, host: HostId| {
         let all: Vec<_> =
             run.world().hosts[host].switches.iter().map(|it| (it.name.clone(), it.name.clone())).collect();
         for name in select_by_name(run, "Name", "virtual switch", &all)? {
@@ -90,5 +90,20 @@ fn change(
             edits(run, name).into_iter().try_for_each(|edit| edit_host(run, host, edit))?;
         }
         Ok(())
+    };
+    let (switches, names): (Vec<_>, Vec<_>) =
+        run.originals("Name").into_iter().partition(|it| it.member("ComputerName").is_true());
+    if switches.is_empty() || run.value("ComputerName").is_some() {
+        return on_each_host(run, "ComputerName", act);
+    }
+    if !names.is_empty() {
+        run.replace("Name", names.into());
+        on_each_host(run, "ComputerName", act)?;
+    }
+    switches.iter().try_for_each(|switch| {
+        for param in ["Name", "ComputerName"] {
+            run.replace(param, vec![switch.member(param)].into());
+        }
+        on_each_host(run, "ComputerName", act)
     })
 }
