@@ -12,6 +12,7 @@ use crate::leave::EvacuationCause;
 use crate::placement::{Occasion, possible_among};
 use crate::property::Property;
 use crate::running::Running;
+use crate::tasks::Task;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Affinity {
@@ -126,9 +127,18 @@ impl Database {
     /// A group on `node` that this one must never run beside.
     pub fn conflict(&self, group: GroupId, node: NodeId) -> Option<GroupId> {
         let is_near = |(other, is_wide): &(GroupId, bool)| {
-            self.exclusion_zone(self.running_node(*other).into_iter().collect(), *is_wide).contains(node)
+            self.exclusion_zone(self.nodes_taken_by(*other), *is_wide).contains(node)
         };
         self.excluded_by(group).into_iter().find(is_near).map(|(other, _)| other)
+    }
+
+    /// A move may fail, so it takes both its nodes.
+    fn nodes_taken_by(&self, id: GroupId) -> NodeSet {
+        let to = self.tasks.iter().find_map(|task| match *task {
+            Task::Move { group, to, .. } if group == id => Some(to),
+            _ => None,
+        });
+        self.running_node(id).into_iter().chain(to).collect()
     }
 
     fn running_node(&self, group: GroupId) -> Option<NodeId> {
@@ -147,7 +157,10 @@ impl Running {
     /// Leader: the nodes on which a group must not run.
     pub(crate) fn forbidden_nodes(&self, id: GroupId) -> NodeSet {
         self.db.excluded_by(id).into_iter().fold(NodeSet::EMPTY, |nodes, (other, is_wide)| {
-            nodes.or(self.db.exclusion_zone(self.planned_nodes(&[other]), is_wide))
+            nodes.or(self.db.exclusion_zone(
+                self.planned_nodes(&[other]).or(self.db.running_node(other).into_iter().collect()),
+                is_wide,
+            ))
         })
     }
 

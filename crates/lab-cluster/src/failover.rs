@@ -149,6 +149,7 @@ impl Running {
             if let Some(leader) = &mut self.leader {
                 leader.moves.mark_network_critical(id);
             }
+            self.move_companions(id, MoveKind::Live, out);
         }
     }
 
@@ -214,7 +215,7 @@ impl Running {
         if group.state != GroupState::Failed || group.wanted != Wanted::Online {
             return;
         }
-        self.start_group(id, out);
+        if self.members().contains(group.owner) { self.start_group(id, out) } else { self.place(id, out) }
     }
 }
 

@@ -61,6 +61,9 @@ impl Running {
     pub(crate) fn on_leave_request(&mut self, from: NodeId) {
         let members = self.members();
         if let Some(leader) = self.leader.as_mut().filter(|_| members.contains(from)) {
+            if !leader.departures.leaving.contains(from) {
+                leader.moves.on_drain();
+            }
             leader.departures.leaving = leader.departures.leaving.with(from);
         }
     }
@@ -185,7 +188,12 @@ impl Running {
             .map(|(node, _)| *node)
             .collect();
         for node in draining {
-            if !self.evacuate_node(node, EvacuationCause::Drain, out) && !self.is_starting_drained(node) {
+            // A role that is on its way there has to leave again.
+            let is_awaited = self.leader.as_ref().is_some_and(|it| it.moves.bound_for(node).next().is_some());
+            if !self.evacuate_node(node, EvacuationCause::Drain, out)
+                && !self.is_starting_drained(node)
+                && !is_awaited
+            {
                 self.end_drain(node, out);
             }
         }

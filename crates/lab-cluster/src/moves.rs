@@ -48,11 +48,15 @@ impl Moves {
         }
     }
 
+    pub(crate) fn is_queued(&self, id: GroupId) -> bool {
+        self.planned.get(&id).is_some_and(|planned| !planned.started)
+    }
+
     pub(crate) fn is_queued_for_network(&self, id: GroupId) -> bool {
         self.planned.get(&id).is_some_and(|planned| planned.is_network_critical && !planned.started)
     }
 
-    /// A new drain tries every group again.
+    /// A new drain or shutdown tries every group again.
     pub(crate) fn on_drain(&mut self) {
         self.failed.clear();
     }
@@ -267,11 +271,7 @@ impl Running {
         let planned = self.leader.as_ref().and_then(|leader| leader.moves.planned.get(&id)).copied();
         match planned {
             Some(planned) if !planned.started => {
-                self.end_move(id, out);
-                log_event(
-                    ClusterEvent::MoveFailed { group: id, to: planned.to, failure: VmFailure::Cancelled },
-                    out,
-                );
+                self.on_move_failed(planned.from, id, planned.to, VmFailure::Cancelled, out)
             }
             _ => match self.owner_of(id) {
                 Some(owner) => self.send(owner, Message::CancelMove(id), out),

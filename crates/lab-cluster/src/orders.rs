@@ -337,13 +337,12 @@ impl Running {
     /// Starts a group on its owner, or on any member if that is gone, whatever the affinity rules say.
     fn start_in_place(&mut self, id: GroupId, out: &mut Vec<Output>) {
         let Some(group) = self.db.groups.get(&id).filter(|group| group.is_down()) else { return };
-        let to = Some(group.owner).filter(|owner| self.members().contains(*owner)).or(possible_among(
-            group,
-            self.candidates(),
-        )
-        .lowest());
+        let to = Some(group.owner)
+            .filter(|owner| possible_among(group, self.members()).contains(*owner))
+            .or(possible_among(group, self.candidates()).lowest());
         let Some(to) = to else { return log_event(ClusterEvent::OrderIgnored, out) };
         self.change(Change::Wanted(id, Wanted::Online), out);
+        self.start_providers(id, out);
         self.start_on(id, to, out);
     }
 
@@ -365,6 +364,9 @@ impl Running {
     }
 
     fn bring_offline(&mut self, id: GroupId, out: &mut Vec<Output>) {
+        if self.leader.as_ref().is_some_and(|leader| leader.moves.is_queued(id)) {
+            self.end_move(id, out);
+        }
         let Some(group) = self.db.groups.get(&id) else { return };
         match group.state {
             GroupState::Online | GroupState::OnlinePending if group.kind != GroupKind::Core => {

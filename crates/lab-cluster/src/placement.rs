@@ -166,8 +166,8 @@ impl Running {
             choice.left.iter().filter_map(|node| Some((node, self.free_memory(group, node)?))).collect();
         if occasion != Occasion::Best {
             choice.prefer(Criterion::NotFailed, self.untried_candidates(id));
-            choice.prefer(Criterion::Together, self.nodes_with_companions(id, choice.left));
         }
+        choice.prefer(Criterion::Together, self.nodes_with_companions(id, choice.left));
         self.prefer_room(group, occasion, &mut choice);
         if choice.left.contains(group.owner) {
             choice.prefer(Criterion::Current, NodeSet::of(group.owner));

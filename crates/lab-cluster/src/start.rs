@@ -59,7 +59,10 @@ impl Running {
         let expelled = self.db.quarantined().iter().filter(|node| self.is_leaving(*node)).collect();
         let nodes =
             self.nodes_with_companions(id, self.members().minus(expelled).minus(self.forbidden_nodes(id)));
-        if nodes.contains(owner) && may_own(group, owner) && self.can_make_room(group, owner) {
+        let fits = |node| may_own(group, node) && self.shortfall(group, node) == Bytes::ZERO;
+        let must_preempt =
+            || !nodes.and(self.candidates()).iter().any(fits) && self.can_make_room(group, owner);
+        if nodes.contains(owner) && may_own(group, owner) && (fits(owner) || must_preempt()) {
             self.start_on(id, owner, out);
         } else if let Some(to) = self.choose_node_or_fail(id, out) {
             self.start_on(id, to, out);
@@ -106,6 +109,9 @@ impl Running {
                 out,
             );
             self.change(Change::State(id, GroupState::Failed), out);
+        }
+        if self.state_of(id) == Some(GroupState::Failed) {
+            self.retry_later(id, out);
         }
         None
     }
@@ -164,6 +170,10 @@ impl Running {
         }
         if self.awaits_provider(id) {
             self.limit_wait(id, out);
+            return None;
+        }
+        // Or it would preempt on the next node too.
+        if wait == Wait::Memory && self.is_making_room(self.db.groups[&id].owner) {
             return None;
         }
         let to = self.choose_node(id, Occasion::Start)?;

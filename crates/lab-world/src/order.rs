@@ -8,7 +8,7 @@ mod nodes;
 use std::mem::discriminant;
 
 use lab_cluster::database::Group;
-use lab_cluster::{Database, GroupKind, Order, Property, Witness};
+use lab_cluster::{Database, GroupKind, GroupState, Order, Property, Witness};
 use lab_kernel::SimTime;
 use lab_units::{GroupId, Name, NodeId, WindowsVersion};
 
@@ -49,6 +49,7 @@ impl World {
             Order::SetRule(name, change) => affinity::admit_rule(database, name, *change),
             Order::CancelMove(group) => match self.vms_of(*group).find_map(|vm| self.migration_of(vm)) {
                 Some(_) => Ok(()),
+                None if database.has_move(*group) && role(group)?.state == GroupState::Online => Ok(()),
                 None => Err(Refusal::MigrationEnded),
             },
             Order::SetPriority(group, _) | Order::SetClasses(group, _) => self.admit_setting(role(group)?),

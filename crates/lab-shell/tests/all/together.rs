@@ -268,3 +268,69 @@ fn a_change_of_adapters_keeps_addresses_and_the_last_network() {
         (Get-VMNetworkAdapter G1)[0].IPAddresses[0]", "10.0.1.14"),
     ]);
 }
+
+const THREE: &str = "Use-LabPreset cluster -Nodes 3 -Era 2022; Set-Alias m Move-ClusterVirtualMachineRole";
+const OWNERS: &str = "Wait-Lab 1h; (Get-ClusterGroup A, B).OwnerNode.Name -join '+'";
+
+#[test]
+fn roles_v1_no_more_roles_give_way_than_needed() {
+    let victims = "Wait-Lab 30m; @(Get-LabEvent | ? Id -eq 1251).Count";
+    check(&format!("{THREE}; Set-LabHost N1, N2 -MemoryReserve 250GB"), &[
+        (&format!("New-LabRole A N1 -Priority 1000; New-LabRole B N2 -Priority 1000; New-LabRole H N3 -Priority 3000
+        Stop-LabHost N3 -TurnOff; {victims}"), "1"),
+        (&format!("New-LabRole H N1 -Priority 3000; Stop-ClusterGroup H; New-LabRole A N1 -Priority 1000
+        Start-ClusterGroup H; {victims}"), "0"),
+    ]);
+}
+
+#[test]
+fn moves_that_overlap_keep_to_drains_and_orders() {
+    check(
+        &format!("{THREE}; New-LabRole A, B N2"),
+        &[
+            (
+                &format!("Suspend-ClusterNode N2 -Drain; Suspend-ClusterNode N3 -Drain -Wait; {OWNERS}"),
+                "N1+N1",
+            ),
+            (&format!("m A N3 -Wait 0; m B N3 -Wait 0; m B -Cancel; {OWNERS}"), "N3+N2"),
+            (
+                "Suspend-ClusterNode N2 -Drain; Stop-ClusterGroup B; Wait-Lab 10m; (Get-ClusterGroup B).OwnerNode.Name -eq 'N2'",
+                "False",
+            ),
+            (
+                "m A N3 -Wait 0; Wait-Lab 1s; m A -Cancel; Wait-Lab 1h; Stop-LabHost N2; Wait-Lab 5m
+        (Get-LabAvailability A).LostSeconds -lt 1",
+                "True",
+            ),
+        ],
+    );
+}
+
+#[test]
+fn roles_f1_f3_every_kind_of_move_keeps_the_affinity_rules() {
+    let rule = "Add-ClusterGroupToAffinityRule R -Groups A, B";
+    check(&format!("{THREE}; New-LabRole A N1; New-LabRole B N2; New-ClusterAffinityRule R -RuleType DifferentNode; {rule}"), &[
+        (&format!("m A N3 -Wait 0; m B N3 -Wait 0 -ea 0; {OWNERS}"), "N3+N2"),
+        (&format!("Set-LabHost N3 -MigrationPort Blocked; m A N3 -Wait 0; Suspend-ClusterNode N2 -Drain -Wait -ea 0
+        {OWNERS}"), "N1+N2"),
+    ]);
+    check(&format!("{THREE}; New-LabRole A, B N2; New-ClusterAffinityRule R -RuleType SameNode; {rule}"), &[
+        (&format!("Set-ClusterOwnerNode -Resource 'Virtual Machine B' -Owners N2, N3; m A; {OWNERS}"), "N3+N3"),
+        (&format!("Set-VMNetworkAdapter B -ComputerName N2 -NotMonitoredInCluster $true; Disable-LabNic N2 Public
+        {OWNERS}"), "N1+N1"),
+    ]);
+}
+
+#[test]
+fn roles_p9_v4_a_role_without_a_node_is_tried_again_by_the_usual_rules() {
+    let (allow, state) = (
+        "Set-ClusterOwnerNode -Resource 'Virtual Machine A' -Owners",
+        "Wait-Lab 15m; (Get-ClusterGroup A).State",
+    );
+    check(&format!("{THREE}; New-LabRole A N2"), &[
+        (&format!("{allow} N2; Stop-LabHost N2; Wait-Lab 10m; {allow} N1, N2; {state}"), "Online"),
+        (&format!("(Get-ClusterGroup A).Priority = 0; Suspend-ClusterNode N1, N3; Stop-LabHost N2 -TurnOff; Wait-Lab 10m
+        Resume-ClusterNode N1; {state}"), "Offline"),
+        (&format!("Stop-ClusterGroup A; {allow} N3; (Start-ClusterGroup A -IgnoreAffinityRule).OwnerNode.Name"), "N3"),
+    ]);
+}
