@@ -9,6 +9,8 @@ use lab_cluster::ClusterEvent;
 use lab_units::{HostId, NetworkId, NodeSet};
 use lab_world::{Event, World};
 
+use crate::record::host_of_or_former;
+
 #[derive(Debug, Default)]
 pub struct Contacts {
     members: BTreeMap<HostId, NodeSet>,
@@ -38,8 +40,7 @@ impl Contacts {
         let world = world.about(world.cluster_of(host));
         let is_heard =
             |peer| peer == host || world.cluster_networks().any(|it| self.routes.contains(&(host, peer, it)));
-        let host_of = |node| world.host_of(node).or_else(|| Some(world.cluster()?.former.get(&node)?.0));
         let members = self.members.get(&host).copied().unwrap_or_default();
-        members.iter().filter(|node| !host_of(*node).is_none_or(is_heard)).collect()
+        members.iter().filter(|node| !host_of_or_former(&world, *node).is_none_or(is_heard)).collect()
     }
 }

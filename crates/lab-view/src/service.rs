@@ -19,6 +19,7 @@ use crate::text::{listed, span};
 pub fn design(world: &World, service: &Service) -> &'static str {
     let vm = world.members_of(service).first().and_then(|machine| world.vm_of(*machine));
     match (service.spec.machines.len(), vm) {
+        _ if world.has_lost_role(service) => "Removed role",
         (0, Some(_)) => "Guest cluster",
         (0, None) => "Host cluster",
         (1, Some(vm)) if world.vms[vm].group.is_some() => "Host HA",

@@ -284,7 +284,13 @@ impl Search {
         let down = known.map(|((service, before), seen)| {
             let down = *seen + lost(&after, engine, *service).saturating_sub(*before);
             let failures = failures.to_vec();
-            WeakPoint { failures, service: *service, down, is_back: is_up(engine.model(), *service) }
+            let boots = matches!(service, Service::Vm(vm) if after.is_booting(*vm, engine.now()));
+            WeakPoint {
+                failures,
+                service: *service,
+                down,
+                is_back: !boots && is_up(engine.model(), *service),
+            }
         });
         let fell = trial.fell_at_once.iter().copied().chain(std::iter::repeat(false));
         down.zip(fell).map(|(point, fell_at_once)| Outcome { point, fell_at_once }).collect()
@@ -378,7 +384,8 @@ pub fn not_judged(world: &World) -> Option<String> {
 
 fn all_services(world: &World) -> impl Iterator<Item = Service> {
     let cluster = world.clusters.ids().map(Service::Cluster);
-    let servers = world.services.ids().map(Service::Application);
+    let servers =
+        world.services.iter().filter(|it| !world.has_lost_role(it.1)).map(|it| Service::Application(it.0));
     let vms = world.vms.ids().map(Service::Vm);
     cluster.chain(servers).chain(vms)
 }

@@ -334,3 +334,46 @@ fn roles_p9_v4_a_role_without_a_node_is_tried_again_by_the_usual_rules() {
         (&format!("Stop-ClusterGroup A; {allow} N3; (Start-ClusterGroup A -IgnoreAffinityRule).OwnerNode.Name"), "N3"),
     ]);
 }
+
+#[test]
+fn downtime_is_counted_across_saves_stops_and_removals() {
+    let minutes = |vm| format!("[int]((Get-LabAvailability {vm}).LostSeconds / 60)");
+    let (remove, lost) = ("Remove-ClusterGroup WEB1 -RemoveResources -Force", minutes("WEB1"));
+    check(
+        "",
+        &[
+            (
+                &format!(
+                    "Stop-ClusterGroup WEB1; Wait-Lab 1h; Start-ClusterGroup WEB1; {remove}; Rename-VM WEB1 W
+        Add-ClusterVirtualMachineRole W; {}",
+                    minutes("W")
+                ),
+                "0",
+            ),
+            (&format!("Invoke-LabFault GuestCrash WEB1; Stop-ClusterGroup WEB1; Wait-Lab 1h; {lost}"), "0"),
+            (
+                &format!(
+                    "(Get-ClusterGroup WEB1).Priority = 0; Stop-LabHost HV1 -TurnOff; Wait-Lab 1h; {lost}"
+                ),
+                "60",
+            ),
+            (
+                &format!(
+                    "{remove}; Invoke-LabFault GuestHung WEB1; Save-VM WEB1; Start-VM WEB1; Wait-Lab 10m; {lost}"
+                ),
+                "10",
+            ),
+            (
+                &format!(
+                    "Set-LabVM WEB1 -BootTime 5m; Invoke-LabFault GuestCrash WEB1; Wait-Lab 3s
+        Move-ClusterGroup WEB1 HV2; Wait-Lab 1h; {lost}"
+                ),
+                "5",
+            ),
+            (
+                "Set-LabVM WEB1 -BootTime 20m; (Find-LabWeakPoint WEB1 -LongerThan 15m | Out-String) -match 'GuestCrash'",
+                "True",
+            ),
+        ],
+    );
+}

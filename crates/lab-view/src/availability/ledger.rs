@@ -31,6 +31,8 @@ pub struct Ledger {
     roles: Map<GroupId, Vec<VmId>>,
     /// The roles at this point of the log. The World knows only the current ones.
     role_of: Map<VmId, GroupId>,
+    /// A hang outlasts a pause and a saved state.
+    hung: Set<VmId>,
     /// Roles that are being taken offline.
     pending: Set<GroupId>,
     /// Hosts whose cluster service ended because it lost quorum.
@@ -61,7 +63,11 @@ impl Ledger {
             *self = Self { only: self.only, ..Self::default() };
         }
         for record in log.iter_from(self.read).take(limit) {
-            self.on_event(world, &record.event, Moment { time: record.time, event: record.id });
+            let at = Moment { time: record.time, event: record.id };
+            self.on_event(world, &record.event, at);
+            if let Some(role) = stopped_by_hand(record) {
+                self.for_vms_of(role, |ledger, vm| ledger.on_given_up(vm, at));
+            }
             if let Event::ServiceStopped { host, reason: StopReason::Ordered } = record.event {
                 self.mark_stopped_with_node(host, record.id, log);
             }
@@ -99,6 +105,10 @@ impl Ledger {
     /// The spans of one VM at `now`, even if it was deleted; `None` if it never ran.
     pub fn spans_of(&self, vm: VmId, now: SimTime) -> Option<Vec<Span>> {
         Some(self.vms.get(&vm)?.spans_at(now))
+    }
+
+    pub(crate) fn is_booting(&self, vm: VmId, now: SimTime) -> bool {
+        self.vms.get(&vm).is_some_and(|account| account.reason_at(now) == Some(Reason::Boot))
     }
 
     /// The downtime of one VM at `now`.
@@ -142,6 +152,9 @@ impl Ledger {
                 if self.is_elsewhere(*vm, *host) => {}
             Event::VmStopped { vm, host, why } => self.on_vm_stopped(world, *vm, *host, *why, at),
             Event::VmCritical { vm, host, critical: true } => self.on_vm_paused(world, *vm, *host, at),
+            Event::VmCritical { vm, critical: false, .. } if self.hung.contains(vm) => {
+                self.begin(*vm, Reason::Hung, at)
+            }
             Event::VmCritical { vm, critical: false, .. } => self.end(*vm, |_| true, at),
             Event::VmReachable { vm, reachable, .. } => match self.vms.get_mut(vm) {
                 Some(account) if *reachable => account.cuts.end(at.time),
@@ -149,9 +162,11 @@ impl Ledger {
                 None => (),
             },
             Event::FaultInjected(Fault { name: GUEST_HUNG, struck: FaultTarget::Vm(vm) }) => {
+                self.hung.insert(*vm);
                 self.begin(*vm, Reason::Hung, at);
             }
             Event::FaultCleared(Fault { name: GUEST_HUNG, struck: FaultTarget::Vm(vm) }) => {
+                self.hung.remove(vm);
                 self.end(*vm, |reason| reason == Reason::Hung, at);
             }
             Event::FaultInjected(Fault { name: VM_PAUSED, struck: FaultTarget::Vm(vm) })
@@ -188,12 +203,13 @@ impl Ledger {
         }
     }
 
-    /// The event does not name the role, and the VM may have lost it since. A removed role is found by its name.
+    /// The event does not name the role, and the VM may have lost it since.
     fn on_vm_clustered(&mut self, world: &World, vm: VmId) {
         let Some(machine) = world.vms.get(vm) else { return };
-        let mut former = world.former_groups.iter();
-        let removed = former.find(|(role, name)| **name == machine.name && !self.roles.contains_key(role));
-        if let Some(role) = removed.map(|(role, _)| *role).or(machine.group) {
+        let mut former = world.former_roles.iter();
+        let removed =
+            former.find(|(its, role)| *its == vm && !self.roles.get(role).is_some_and(Vec::is_empty));
+        if let Some(role) = removed.map(|(_, role)| *role).or(machine.group) {
             self.role_of.insert(vm, role);
             let vms = self.roles.entry(role).or_default();
             if !vms.contains(&vm) {
@@ -301,6 +317,8 @@ impl Ledger {
         account.on = Some(host);
         if boots {
             account.boots.add(Reason::Boot, at, booted);
+        } else if self.hung.contains(&vm) {
+            account.state.begin(Reason::Hung, at);
         }
     }
 
@@ -346,7 +364,8 @@ impl Ledger {
         if let Some(reason) = reason {
             account.state.begin(reason, at);
         }
-        if why != VmStop::MovedAway {
+        if !matches!(why, VmStop::MovedAway | VmStop::Saved) {
+            self.hung.remove(&vm);
             account.boots.end(at.time);
         }
         (account.on, account.last, account.shutdown) = (None, Some(host), None);
@@ -418,6 +437,13 @@ impl Ledger {
                 }
             }
             _ => (),
+        }
+    }
+
+    /// Once an administrator stops a failed role, nobody waits for it.
+    fn on_given_up(&mut self, vm: VmId, at: Moment) {
+        if matches!(self.cause(vm), Some(Cause::Detection | Cause::Waiting)) {
+            self.begin(vm, Reason::Ordered, at);
         }
     }
 
@@ -504,6 +530,15 @@ fn is_of_same_order(log: &Log<Record<Event>>, of_vm: EventId, of_node: EventId) 
         );
         vm.id == node.id || goes_offline && vm.time == node.time
     })
+}
+
+/// What the cluster does by itself has a cause in the log.
+fn stopped_by_hand(record: &Record<Event>) -> Option<GroupId> {
+    let Event::Cluster { note: ClusterEvent::GroupState { group, state }, .. } = record.event else {
+        return None;
+    };
+    (record.cause.is_none() && matches!(state, GroupState::Offline | GroupState::OfflinePending))
+        .then_some(group)
 }
 
 /// The reason for a VM whose cluster is down for this reason.

@@ -264,7 +264,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &ClusterEvent) -> Descriptio
 /// the witness is asked only if the nodes have too few.
 fn view_installed(event: Description<'_>, members: NodeSet, votes: u32, total: u32) -> Description<'_> {
     let world = event.world;
-    let may_vote = |node| known(world).and_then(|it| it.nodes.get(&node)).is_some_and(|it| it.weight > 0);
+    let may_vote = |node| known(world).and_then(|it| it.nodes.get(&node)).is_none_or(|it| it.weight > 0);
     let is_complete = members.len() == total && members.iter().all(may_vote);
     let event = event
         .field("votes", &votes)
@@ -276,10 +276,10 @@ fn view_installed(event: Description<'_>, members: NodeSet, votes: u32, total: u
         _ if votes == 0 => "{who} is in a cluster of {names}. That has no vote, and runs only because it was forced.",
         _ if total == 1 && members.len() == 1 => "{who} is alone in the cluster and has the only vote.",
         _ if total == 1 => "{who} is in a cluster of {names}.",
-        Some(_) if votes > members.len() && members.len() == 1 => {
+        _ if votes > members.len() && members.len() == 1 => {
             "{who} is alone in the cluster. With the witness it has {votes} of {total} votes, {needed} needed."
         }
-        Some(_) if votes > members.len() => {
+        _ if votes > members.len() => {
             "{who} is in a cluster of {names}: with the witness, {votes} of {total} votes are present, {needed} needed."
         }
         // After a forced start they may have too few.

@@ -15,6 +15,9 @@ impl World {
     }
 
     pub(crate) fn set_vm_role(&mut self, vm: VmId, role: Option<GroupId>) {
+        if let Some(old) = self.vms[vm].group {
+            self.compute_part().former_roles.push((vm, old));
+        }
         self.compute_part().vms.set_role(vm, role);
     }
 

@@ -172,6 +172,8 @@ state! {
         pub vms: crate::Vms,
         /// The names that deleted VMs have in old events. No rule reads them.
         pub former_vms: Vec<(VmId, Name)>,
+        /// The same for the roles that VMs have lost, oldest first.
+        pub former_roles: Vec<(VmId, GroupId)>,
         /// The VMs that are domain controllers. Without any, the domain has one outside the lab.
         pub controllers: Vec<VmId>,
         /// The users of each VM that has run with an external switch.
@@ -284,6 +286,7 @@ impl World {
             vms: crate::Vms::default(),
             csvs: Arena::default(),
             former_vms: Vec::new(),
+            former_roles: Vec::new(),
             former_luns: Vec::new(),
             former_csvs: Vec::new(),
             unshared_disks: Vec::new(),

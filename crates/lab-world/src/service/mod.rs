@@ -163,7 +163,11 @@ impl World {
     /// The service of this name, if its role was removed. A new one takes its place, and goes on with its history.
     fn removed_role(&self, name: &Name) -> Option<ServiceId> {
         let (id, service) = self.services.iter().find(|(_, it)| it.spec.name.is(name.as_str()))?;
-        (self.former_groups.contains_key(&service.group?) && service.processes.is_empty()).then_some(id)
+        (self.has_lost_role(service) && service.processes.is_empty()).then_some(id)
+    }
+
+    pub fn has_lost_role(&self, service: &Service) -> bool {
+        service.group.is_some_and(|role| self.former_groups.contains_key(&role))
     }
 
     /// The id that a new service of this name would get.
