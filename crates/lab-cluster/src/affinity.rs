@@ -164,6 +164,11 @@ impl Running {
         })
     }
 
+    /// Leader: true while a group that this one must avoid is moving, and so takes two nodes.
+    pub(crate) fn awaits_rival(&self, id: GroupId) -> bool {
+        self.db.excluded_by(id).iter().any(|(other, _)| self.plans_move(*other))
+    }
+
     /// Leader: the nodes that run a group of the same anti-affinity class.
     pub(crate) fn nodes_with_same_class(&self, id: GroupId) -> NodeSet {
         self.planned_nodes(&self.db.affinity.classmates(id))

@@ -155,9 +155,14 @@ impl Running {
 
     /// Leader: a VM stays if its network is back before its move has started (facts: roles N2).
     pub(crate) fn on_network_connected(&mut self, id: GroupId, out: &mut Vec<Output>) {
-        if self.leader.as_ref().is_some_and(|leader| leader.moves.is_queued_for_network(id)) {
+        let Some(leader) = self.leader.as_ref().filter(|it| it.moves.is_queued_for_network(id)) else {
+            return;
+        };
+        let companions = self.db.affinity.companions(id);
+        // If one of them has left, the VM has to follow.
+        if companions.iter().all(|other| leader.moves.is_queued(*other)) {
             log_event(ClusterEvent::Role(id, Decision::NetworkBack), out);
-            self.end_move(id, out);
+            companions.into_iter().chain([id]).for_each(|it| self.end_move(it, out));
         }
     }
 

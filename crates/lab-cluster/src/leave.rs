@@ -112,6 +112,7 @@ impl Running {
                 self.order_move(id, to, kind, out);
                 true
             }
+            (GroupState::Online, None) if self.awaits_rival(id) => true,
             (GroupState::Online, None) if why == EvacuationCause::Drain => false,
             // No node can take it, so it goes offline here.
             (GroupState::Online, None) => {

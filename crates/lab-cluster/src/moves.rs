@@ -13,7 +13,7 @@ use crate::tasks::Task;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Moves {
     planned: Map<GroupId, Move>,
-    /// Groups whose live migration failed. The next attempt to empty their node saves them instead.
+    /// Groups whose live migration failed. A drain under way leaves them, and a shutdown under way saves them.
     failed: Set<GroupId>,
     /// Groups that had already failed when a drain came to move them.
     failed_before_drain: Set<GroupId>,

@@ -185,7 +185,13 @@ impl Running {
             Order::CancelMove(id) => self.cancel_move(id, out),
             Order::SetPriority(id, priority) => self.change(Change::Priority(id, priority), out),
             Order::SetPreferred(id, preferred) => self.change(Change::Preferred(id, preferred), out),
-            Order::SetPossible(id, possible) => self.change(Change::Possible(id, possible), out),
+            Order::SetPossible(id, possible) => {
+                self.change(Change::Possible(id, possible), out);
+                // A role that had no node has no timer running.
+                if self.state_of(id) == Some(GroupState::Failed) {
+                    self.retry_later(id, out);
+                }
+            }
             Order::SetQuorum { witness, disk_only } => self.set_quorum(witness, disk_only, out),
             Order::StopWitness => self.stop_witness(out),
             Order::SetNodeWeight(node, weight) => self.change(Change::Weight(node, weight.min(1)), out),
@@ -334,7 +340,7 @@ impl Running {
         }
     }
 
-    /// Starts a group on its owner, or on any member if that is gone, whatever the affinity rules say.
+    /// Starts a group on its owner, or else on any possible owner, whatever the affinity rules say.
     fn start_in_place(&mut self, id: GroupId, out: &mut Vec<Output>) {
         let Some(group) = self.db.groups.get(&id).filter(|group| group.is_down()) else { return };
         let to = Some(group.owner)

@@ -110,9 +110,6 @@ impl Running {
             );
             self.change(Change::State(id, GroupState::Failed), out);
         }
-        if self.state_of(id) == Some(GroupState::Failed) {
-            self.retry_later(id, out);
-        }
         None
     }
 

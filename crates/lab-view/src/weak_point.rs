@@ -94,6 +94,8 @@ struct Outcome {
     point: WeakPoint,
     /// It was down at the first check.
     fell_at_once: bool,
+    /// It runs at the end, even if it still boots.
+    runs: bool,
 }
 
 /// The effect of a single failure.
@@ -293,17 +295,24 @@ impl Search {
             }
         });
         let fell = trial.fell_at_once.iter().copied().chain(std::iter::repeat(false));
-        down.zip(fell).map(|(point, fell_at_once)| Outcome { point, fell_at_once }).collect()
+        down.zip(fell)
+            .map(|(point, fell_at_once)| Outcome {
+                runs: is_up(engine.model(), point.service),
+                point,
+                fell_at_once,
+            })
+            .collect()
     }
 
     fn is_worse(&self, outcome: &Outcome, undisturbed: &Outcome) -> bool {
         // A failure can call off the planned work, and so shorten the total although it causes an outage.
         let is_new = outcome.fell_at_once && !undisturbed.fell_at_once;
+        let stays_down = undisturbed.runs && !outcome.runs;
         let (point, undisturbed) = (&outcome.point, &undisturbed.point);
         // A harmless failure can shift a planned outage, so that one more check sees it.
         let margin = if undisturbed.down > SimDuration::ZERO { CHECK_INTERVAL } else { SimDuration::ZERO };
         let adds = is_new || point.down > undisturbed.down + margin;
-        adds && point.down > self.plan.tolerated || undisturbed.is_back && !point.is_back
+        adds && point.down > self.plan.tolerated || stays_down || undisturbed.is_back && !point.is_back
     }
 
     fn evaluate(&mut self, indices: Indices, trial: &Trial) {

@@ -176,7 +176,13 @@ impl<'i> Invocation<'i> {
                 || it.aliases.contains(&"InputObject")
                 || matches!(it.pipe, Pipe::Type(_))
         });
-        self.input().iter().cloned().chain(params.flat_map(|it| self.originals(it.name))).collect()
+        // A guest's node can lend its name to the role of its VM, and the other way round.
+        let namesake =
+            if self.cmdlet.name.ends_with("ClusterNode") { "VirtualMachine" } else { "ClusterNode" };
+        let of = |name| {
+            self.originals(name).into_iter().filter(move |it| name != "Name" || it.type_name() != namesake)
+        };
+        self.input().iter().cloned().chain(params.flat_map(|it| of(it.name))).collect()
     }
 
     /// The bytes of a parameter, if given. The binder has refused a negative size.

@@ -146,3 +146,20 @@ fn what_if_does_not_wait_after_an_eviction() {
     let add = "Remove-ClusterNode HV2 -Force; $then = Get-Date; Add-ClusterNode HV2 -WhatIf";
     after(&[HOSTS, add], "((Get-Date) - $then).TotalSeconds", "0");
 }
+
+#[test]
+fn an_object_may_only_lend_its_name() {
+    let stop = "Stop-ClusterGroup (Get-ClusterNode G1 -Cluster GUEST1)";
+    after(&[GUESTS, stop], "(Get-ClusterGroup G1).State", "Offline");
+    let tag = "Set-VMNetworkAdapterVlan -Access -VlanId 7";
+    after(
+        &[HOSTS, &format!("Get-VM TEST1 | select Name, VMName | {tag}")],
+        "(Get-VMNetworkAdapterVlan TEST1).AccessVlanId",
+        "7",
+    );
+    after(
+        &[HOSTS],
+        &format!("[pscustomobject]@{{ VMName = 'TEST1'; Name = 'X' }} | {tag}"),
+        "ERROR: TEST1 has no part…",
+    );
+}

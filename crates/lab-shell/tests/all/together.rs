@@ -311,6 +311,7 @@ fn roles_f1_f3_every_kind_of_move_keeps_the_affinity_rules() {
     let rule = "Add-ClusterGroupToAffinityRule R -Groups A, B";
     check(&format!("{THREE}; New-LabRole A N1; New-LabRole B N2; New-ClusterAffinityRule R -RuleType DifferentNode; {rule}"), &[
         (&format!("m A N3 -Wait 0; m B N3 -Wait 0 -ea 0; {OWNERS}"), "N3+N2"),
+        (&format!("m A N3 -Wait 0; Suspend-ClusterNode N2 -Drain -Wait; {OWNERS}"), "N3+N1"),
         (&format!("Set-LabHost N3 -MigrationPort Blocked; m A N3 -Wait 0; Suspend-ClusterNode N2 -Drain -Wait -ea 0
         {OWNERS}"), "N1+N2"),
     ]);
@@ -376,4 +377,37 @@ fn downtime_is_counted_across_saves_stops_and_removals() {
             ),
         ],
     );
+}
+
+#[test]
+fn roles_n2_a_network_that_is_back_keeps_a_pair_together() {
+    let lab = format!(
+        "{THREE}; New-LabRole A, B N2; New-LabRole C N2 -Memory 200GB
+        New-ClusterAffinityRule R -RuleType SameNode; Add-ClusterGroupToAffinityRule R -Groups A, B
+        m C N3 -Wait 0; Disable-LabNic N2 Public; Wait-Lab 70s; Enable-LabNic N2 Public"
+    );
+    check(&lab, &[(OWNERS, "N2+N2")]);
+}
+
+#[test]
+fn a_retry_period_of_zero_lets_time_pass() {
+    let lab = format!("{THREE}; New-LabRole A N2; $r = Get-ClusterResource 'Virtual Machine A'
+        $r.RestartPeriod = 0; $r.RetryPeriodOnFailure = 0; $r | Set-ClusterOwnerNode -Owners N2; Stop-LabHost N2");
+    check(
+        &lab,
+        &[(
+            "Wait-Lab 10m; $r | Set-ClusterOwnerNode -Owners N2; Wait-Lab 1m; (Get-ClusterGroup A).State",
+            "Failed",
+        )],
+    );
+}
+
+#[test]
+fn a_move_or_a_boot_hides_no_downtime() {
+    check("", &[
+        ("Invoke-LabFault GuestHung WEB1; Move-ClusterVirtualMachineRole WEB1 HV2 -MigrationType Shutdown -Wait 0; Wait-Lab 1h
+        (Get-LabAvailability WEB1).LostSeconds -gt 60", "True"),
+        ("Set-LabVM WEB1 -BootTime 20m; Invoke-LabFault GuestCrash WEB1; Wait-Lab 1m
+        (Find-LabWeakPoint WEB1 | Out-String) -match 'ArrayDown'", "True"),
+    ]);
 }

@@ -35,6 +35,8 @@ pub struct Ledger {
     hung: Set<VmId>,
     /// Roles that are being taken offline.
     pending: Set<GroupId>,
+    /// Those of them that an administrator stops or moves.
+    ordered: Set<GroupId>,
     /// Hosts whose cluster service ended because it lost quorum.
     without_quorum: Set<HostId>,
     /// When the cluster service of a host last ended.
@@ -65,7 +67,7 @@ impl Ledger {
         for record in log.iter_from(self.read).take(limit) {
             let at = Moment { time: record.time, event: record.id };
             self.on_event(world, &record.event, at);
-            if let Some(role) = stopped_by_hand(record) {
+            if let Some(role) = self.stopped_by_hand(record) {
                 self.for_vms_of(role, |ledger, vm| ledger.on_given_up(vm, at));
             }
             if let Event::ServiceStopped { host, reason: StopReason::Ordered } = record.event {
@@ -440,6 +442,18 @@ impl Ledger {
         }
     }
 
+    /// The role that this event takes offline on an order. What the cluster does by itself has a cause in the log.
+    fn stopped_by_hand(&mut self, record: &Record<Event>) -> Option<GroupId> {
+        let Event::Cluster { note: ClusterEvent::GroupState { group, state }, .. } = record.event else {
+            return None;
+        };
+        let is_ordered = self.ordered.remove(&group) || record.cause.is_none();
+        if is_ordered && state == GroupState::OfflinePending {
+            self.ordered.insert(group);
+        }
+        (is_ordered && state == GroupState::Offline).then_some(group)
+    }
+
     /// Once an administrator stops a failed role, nobody waits for it.
     fn on_given_up(&mut self, vm: VmId, at: Moment) {
         if matches!(self.cause(vm), Some(Cause::Detection | Cause::Waiting)) {
@@ -530,15 +544,6 @@ fn is_of_same_order(log: &Log<Record<Event>>, of_vm: EventId, of_node: EventId) 
         );
         vm.id == node.id || goes_offline && vm.time == node.time
     })
-}
-
-/// What the cluster does by itself has a cause in the log.
-fn stopped_by_hand(record: &Record<Event>) -> Option<GroupId> {
-    let Event::Cluster { note: ClusterEvent::GroupState { group, state }, .. } = record.event else {
-        return None;
-    };
-    (record.cause.is_none() && matches!(state, GroupState::Offline | GroupState::OfflinePending))
-        .then_some(group)
 }
 
 /// The reason for a VM whose cluster is down for this reason.

@@ -26,6 +26,9 @@ impl World {
         let Some((role, other)) = moving.find_map(|role| Some((role, database.conflict(role, to)?))) else {
             return Ok(());
         };
+        if database.has_move(other) {
+            return Err(Refusal::VmMoving(self.group_name(other)));
+        }
         let node = self.host_name(self.owner_of(other).ok_or(Refusal::Gone)?);
         Err(AffinityRefusal::AffinityConflict(self.group_name(role), self.group_name(other), node).into())
     }

@@ -483,11 +483,11 @@ kinds! { |d|
     1, Upkeep(Upk::Edit(Edit::Host(_, HostEdit::Persist(..)))) => {
         host_edit(d, |d| Some(HostEdit::Persist(d.target()?, d.network()?, d.flag())))?
     };
-    4, Upkeep(Upk::Edit(Edit::Host(_, HostEdit::MigrationLimit(_)))) => {
-        host_edit(d, |d| Some(HostEdit::MigrationLimit(1 + d.below(4))))?
-    };
-    1, Upkeep(Upk::Edit(Edit::Host(_, HostEdit::MemoryReserve(_)))) => {
-        host_edit(d, |d| Some(HostEdit::MemoryReserve(Bytes::gib(d.below(3).into()))))?
+    4, Upkeep(Upk::Edit(Edit::Host(_, HostEdit::MigrationLimit(_) | HostEdit::MemoryReserve(_)))) => {
+        host_edit(d, |d| Some(match d.below(4) {
+            3 => HostEdit::MemoryReserve(Bytes::gib(2)),
+            limit => HostEdit::MigrationLimit(1 + limit),
+        }))?
     };
     1, Upkeep(Upk::Edit(Edit::Host(_, HostEdit::AddSwitch { .. }))) => {
         host_edit(d, |d| Some(HostEdit::AddSwitch { name: d.new_name(), members: vec![d.nic()?], is_team: true, is_shared: d.flag() }))?

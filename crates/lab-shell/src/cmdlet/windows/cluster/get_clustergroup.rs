@@ -51,7 +51,10 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let owner =
         given.as_ref().filter(|value| value.type_name() == "ClusterNode").map(|node| node.member("Name"));
     let chosen = match (&given, &owner) {
-        (Some(value), None) if value.member("VMId").is_true() => {
+        (Some(value), None)
+            if value.member("VMId").is_true()
+                && (value.type_name() == "VirtualMachine" || !value.member("Name").is_true()) =>
+        {
             vec![role_of(run.world(), database(run)?, &value.member("VMId").to_string())?]
         }
         (Some(value), None) => {
@@ -79,11 +82,12 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
-/// The role behind a value of `-Name`. A VM goes by its identifier, because renaming it does not rename its role.
-pub(super) fn given_role(run: &Invocation<'_>, name: &str) -> Result<GroupRow, ErrorRecord> {
-    let mut vms = run.given_objects().into_iter().filter(|it| it.member("VMId").is_true());
-    match vms.find(|it| it.member("Name").as_str() == Some(name)) {
-        Some(vm) => role_of(run.world(), database(run)?, &vm.member("VMId").to_string()),
+/// Finds the role behind a value of `-Name`. A VM goes by its identifier, because renaming it does not rename its role.
+pub(super) fn given_roles(run: &Invocation<'_>) -> impl Fn(&str) -> Result<GroupRow, ErrorRecord> {
+    let vms = run.given_objects().into_iter().filter(|it| it.type_name() == "VirtualMachine");
+    let ids = Vec::from_iter(vms.map(|vm| ["Name", "VMId"].map(|it| vm.member(it).to_string())));
+    move |name| match ids.iter().find(|[its, _]| its == name) {
+        Some([_, id]) => role_of(run.world(), database(run)?, id),
         None => find_group_row(run.world(), database(run)?, name),
     }
 }

@@ -11,7 +11,7 @@ use lab_view::roles::state_word;
 use lab_world::{Command, Event, World};
 
 use super::common::{database, group_owner, group_state, is_settled, node_name};
-use super::get_clustergroup::given_role;
+use super::get_clustergroup::given_roles;
 use crate::cmdlet::Invocation;
 use crate::cmdlet::target_cluster::focused_world;
 use crate::cmdlet::windows::cluster::lacks_memory;
@@ -23,7 +23,7 @@ const LIMIT: SimDuration = SimDuration::from_secs(4 * 3_600);
 
 /// The role of `-Name`: its name as Windows writes it, and its groups.
 pub(super) fn named_role(run: &Invocation<'_>) -> Result<(String, Vec<GroupId>), ErrorRecord> {
-    let row = given_role(run, &run.word("Name"))?;
+    let row = given_roles(run)(&run.word("Name"))?;
     Ok((row.name.to_string(), row.groups))
 }
 

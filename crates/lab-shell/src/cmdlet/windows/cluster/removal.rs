@@ -5,7 +5,7 @@ use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal};
 
 use super::common::{CLUSTER, CLUSTER_INPUT, cluster_info, database};
-use super::get_clustergroup::{given_role, role_of};
+use super::get_clustergroup::{given_roles, role_of};
 use super::management_resources::find_to_stop;
 use super::resource::RESOURCE as RESOURCE_NAME;
 use crate::bind::signature::{Kind, Param, Pipe};
@@ -118,8 +118,13 @@ pub(super) const CLEAR: Cmdlet = Cmdlet {
 fn remove_groups(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let (world, database) = (run.world(), database(run)?);
     let by_id = run.text("VMId").map(|id| role_of(world, database, id));
-    let rows: Vec<_> =
-        run.texts("Name").iter().map(|name| given_role(run, name)).chain(by_id).collect::<Result<_, _>>()?;
+    let rows: Vec<_> = run
+        .texts("Name")
+        .iter()
+        .map(String::as_str)
+        .map(given_roles(run))
+        .chain(by_id)
+        .collect::<Result<_, _>>()?;
     if rows.is_empty() {
         return Err(ErrorRecord::mistake(Category::InvalidArgument, "NoRoleNamed", "No role was named.")
             .hint("Give -Name or -VMId."));

@@ -166,6 +166,7 @@ fn remove(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let names: Vec<Name> = machine.files.checkpoints.iter().map(|(name, _)| name.clone()).collect();
         let all: Vec<_> =
             names.iter().cloned().zip(0..).filter(|(name, _)| given.allow(&machine.name, name)).collect();
+        given.check_found(&all)?;
         let mut chosen: Vec<usize> = select_by_name(run, "Name", "checkpoint", &all)?;
         if let Some(first) = chosen.iter().min().filter(|_| run.flag("IncludeAllChildSnapshots")) {
             chosen = (*first..names.len()).collect();

@@ -187,8 +187,8 @@ impl GivenParts {
             let Value::Object(object) = given else { return None };
             let [vm, name, adapter] =
                 ["VMName", "Name", "VMNetworkAdapterName"].map(|it| given.member(it).to_string());
-            // A selection from a VM has both names too. In doubt, a change does not go to all parts.
-            let is_vm = name == vm && (!run.cmdlet.changes || !given.member("State").is_null());
+            // A selection from a VM has both names too.
+            let is_vm = name == vm;
             match () {
                 () if given.type_name() == type_name => Some((vm, name)),
                 () if vm.is_empty() || run.value(param).is_some() => None,
@@ -201,6 +201,14 @@ impl GivenParts {
 
     pub(super) fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+
+    /// Refuses a change that would find none of the given parts among these.
+    pub(super) fn check_found<T>(&self, found: &[T]) -> Result<(), ErrorRecord> {
+        self.0.first().filter(|_| found.is_empty()).map_or(Ok(()), |(vm, name)| {
+            let fact = format!("{vm} has no part named '{name}'.");
+            Err(invalid_argument("NameNotFound", &fact, "Pipe in the VM or the part itself."))
+        })
     }
 
     /// If none was given, every part is meant.

@@ -197,6 +197,7 @@ pub(super) fn adapters_of(
     let of_vm = |vm| world.vm_adapters(vm).into_iter().map(move |it| (it.name.clone(), (vm, it.name)));
     let mut all: Vec<_> = vms.into_iter().flat_map(of_vm).collect();
     all.retain(|(name, (vm, _))| parts.allow(&world.vms[*vm].name, name));
+    parts.check_found(&all)?;
     select_by_name(run, param, "network adapter of this VM", &all)
 }
 
