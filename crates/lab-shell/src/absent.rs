@@ -2,7 +2,7 @@
 
 pub(crate) mod cluster;
 mod host;
-pub(crate) mod what_if;
+pub(crate) mod lab_only;
 
 /// Names, in which `*` matches any text, and the reason why they are absent.
 type Absent = (&'static [&'static str], &'static str);

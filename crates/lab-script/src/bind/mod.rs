@@ -64,6 +64,8 @@ pub(crate) struct Bound {
     /// The objects and lists among the arguments, before they were converted.
     pub(crate) originals: Vec<(&'static str, Value)>,
     pub(crate) common: Common,
+    /// See [`crate::cmdlet::Invocation::written_names`].
+    pub(crate) written: Vec<&'static str>,
     /// The path was given as -LiteralPath, so it is no pattern.
     pub(crate) is_literal: bool,
     /// A Boolean parameter or switch that was given the text `true` or `false`, which PowerShell refuses.
@@ -186,6 +188,7 @@ pub(crate) fn bind(
         values: vec![None; cmdlet.signature.len()],
         originals: Vec::new(),
         common: Common::default(),
+        written: Vec::new(),
         is_literal: false,
         truth_as_text: None,
         list_as_item: None,
@@ -199,6 +202,7 @@ pub(crate) fn bind(
             Argument::Named { name, span, value } => {
                 match param_for(cmdlet, &name, value.as_ref(), arguments.peek()) {
                     Ok(param) => {
+                        bound.written.extend(written_in_full(param, &name));
                         bound.is_literal |=
                             param.aliases.contains(&"LiteralPath") && has_prefix("LiteralPath", &name);
                         let raw =
@@ -231,6 +235,16 @@ pub(crate) fn bind(
     bind_by_position(cmdlet, &mut bound, loose)?;
     check_combination(cmdlet, &bound)?;
     Ok(bound)
+}
+
+/// The name or alias that a call begins to spell. A short alias such as `-wi` stands for the name.
+fn written_in_full(param: &Param, written: &str) -> Option<&'static str> {
+    let alias = param.aliases.iter().find(|alias| has_prefix(alias, written));
+    match alias {
+        _ if has_prefix(param.name, written) => Some(param.name),
+        Some(alias) if alias.starts_with(char::is_lowercase) => Some(param.name),
+        _ => alias.copied(),
+    }
 }
 
 /// `-InputObject` gives an object to the parameter that would take it from the pipeline.

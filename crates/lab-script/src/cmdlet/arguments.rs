@@ -17,6 +17,11 @@ impl Invocation<'_> {
         if self.takes(name) { self.value(name).is_some() } else { self.bound.common.get(name).is_some() }
     }
 
+    /// The parameters that the call names, each in full and by the name or alias that it uses.
+    pub fn written_names(&self) -> &[&'static str] {
+        &self.bound.written
+    }
+
     /// Whether `-AsJob` was given to a cmdlet that does not handle it itself.
     pub fn is_job(&self) -> bool {
         self.bound.common.get("AsJob").is_some_and(Value::is_true)

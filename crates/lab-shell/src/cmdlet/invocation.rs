@@ -11,7 +11,7 @@ use lab_world::{Focus, World};
 
 use super::windows::system::lacks_own_memory;
 use super::{Need, Run};
-use crate::absent::what_if;
+use crate::absent::lab_only;
 use crate::bind::signature::{Kind, Pipe};
 use crate::error::{Ends, ErrorRecord};
 use crate::host::Lab;
@@ -84,6 +84,7 @@ impl<'i> Invocation<'i> {
             self.names_given = super::computer_names::replace_other_names(&mut self);
         }
         self.check_jobs_have_ended();
+        self.tell_lab_only_parameters();
         super::windows::common::tell_unrelated_input(&mut self);
         let (commands, began) = (self.session().journal().len(), self.now());
         let job_location = self.is_job().then(|| self.location());
@@ -102,6 +103,20 @@ impl<'i> Invocation<'i> {
         }
         job_location.into_iter().for_each(|location| self.wrap_in_job(location, began));
         self.script.finish(Ok(())).await
+    }
+
+    fn tell_lab_only_parameters(&mut self) {
+        let cmdlet = self.cmdlet.name;
+        for name in self.written_names().to_vec() {
+            if let Some(hint) = lab_only::parameter(cmdlet, name) {
+                self.differs(&format!("On Windows {cmdlet} has no parameter -{name}."), hint);
+            }
+        }
+        let is_named = self.written_names().iter().any(|name| matches!(*name, "WhatIf" | "Confirm"));
+        if self.cmdlet.changes && (is_named || self.is_what_if()) && lab_only::what_if(cmdlet) {
+            let hint = "A call that names either fails there. A preference or default is ignored, and the change is made.";
+            self.differs(&format!("On Windows {cmdlet} has neither -WhatIf nor -Confirm."), hint);
+        }
     }
 
     /// The machines that were named, as a job shows them.
@@ -265,17 +280,10 @@ impl<'i> Invocation<'i> {
 
     /// Returns false under `-WhatIf`.
     fn announce(&mut self, target: &str) -> bool {
-        let (name, is_what_if) = (self.cmdlet.name, self.is_what_if());
-        let is_given = ["WhatIf", "Confirm"].iter().any(|it| self.was_given(it));
-        if !(is_given || is_what_if || self.was_given("Verbose")) || !what_if::is_absent(name) {
-            return self.script.should_process(target);
-        }
-        if is_given || is_what_if {
-            let hint = "A call that names either fails there. A preference or default is ignored, and the change is made.";
-            self.differs(&format!("On Windows {name} has neither -WhatIf nor -Confirm."), hint);
-        }
-        // Without -WhatIf, -Verbose does not name the operation either.
-        !is_what_if || self.script.should_process(target)
+        // A cmdlet without -WhatIf does not name its operation for -Verbose either.
+        let is_silent =
+            self.was_given("Verbose") && !self.is_what_if() && lab_only::what_if(self.cmdlet.name);
+        is_silent || self.script.should_process(target)
     }
 
     /// Charges for steps of work in the lab.

@@ -250,7 +250,7 @@ const REFUSED: &[(&str, &str)] = &[
     ),
     (
         "Use-LabPreset two-node-csv -Seed 1\nRemove-VMHardDiskDrive TEST1 -DiskNumber 2 -ComputerName HV1",
-        "ERROR: TEST1 does not use disk 2 of its host.\n  List them with Get-VMHardDiskDrive.\n  line 2, column 1: InvalidOperation, DiskNotPassedThrough",
+        "WARNING: Gap in the lab, line 2: On Windows Remove-VMHardDiskDrive has no parameter -DiskNumber. Pipe the drive in from Get-VMHardDiskDrive.\nERROR: TEST1 does not use disk 2 of its host.\n  List them with Get-VMHardDiskDrive.\n  line 2, column 1: InvalidOperation, DiskNotPassedThrough",
     ),
     (
         "Use-LabPreset two-node-csv -Seed 1\nSet-VMDvdDrive SQL1 -Path 'D:\\install.iso' -ComputerName HV1\nMove-ClusterVirtualMachineRole SQL1 -Node HV2\nSet-VMDvdDrive SQL1 -Path $null -ComputerName HV1",

@@ -438,10 +438,42 @@ fn what_if_is_a_gap_for_a_cmdlet_that_lacks_it_on_windows() {
         ("Stop-ClusterGroup WEB1 -Confirm:$false", "Offline", 1),
         ("Stop-ClusterGroup WEB1", "Offline", 0),
         ("Stop-VM WEB1 -WhatIf", "Online", 0),
+        ("Stop-ClusterGroup WEB1 -wi", "Online", 1),
+        ("Reset-VMResourceMetering WEB1 -WhatIf 2> $null", "Online", 1),
+        ("$PSDefaultParameterValues['*:Confirm'] = $false; Stop-ClusterGroup WEB1", "Offline", 0),
     ] {
         check(&format!("{call}; (Get-ClusterGroup WEB1).State"), state, gaps);
     }
     check("@(Stop-ClusterGroup WEB1 -Verbose 4>&1).Count", "1", 0);
+}
+
+#[test]
+fn a_parameter_that_only_the_lab_has_is_a_gap_and_what_its_hint_names_is_none() {
+    for (lab, windows) in [
+        ("Get-Cluster -Cluster CLUSTER1", "Get-Cluster -Name CLUSTER1"),
+        ("Get-ClusterFaultDomain -Clus CLUSTER1", "Get-ClusterFaultDomain -CimSession CLUSTER1"),
+        ("$to = @{ Cluster = 'HV2' }; Get-ClusterGroupSet @to", "Get-ClusterGroupSet -CimSession HV2"),
+        ("Get-ClusterAffinityRule -Cluster HV2", "Get-ClusterAffinityRule -CimSession HV2"),
+        (
+            "Get-ClusterResourceDependency -Name 'Cluster Name'",
+            "Get-ClusterResourceDependency -Resource 'Cluster Name'",
+        ),
+        ("Disconnect-VMNetworkAdapter -VM (Get-VM WEB1)", "Disconnect-VMNetworkAdapter -VMName WEB1"),
+        ("Get-IscsiSession -NodeAddress (Get-IscsiTarget).NodeAddress", "Get-IscsiTarget | Get-IscsiSession"),
+        (
+            "Set-MPIOSetting -NewPDORemovePeriod 30 -ComputerName HV2",
+            "icm HV2 { Set-MPIOSetting -NewPDORemovePeriod 30 }",
+        ),
+    ] {
+        let setup = "icm HV2 { Install-WindowsFeature Multipath-IO }";
+        check(&format!("{setup}; {lab}; $Error.Count"), "0", 1);
+        check(&format!("{setup}; {windows}; $Error.Count"), "0", 0);
+    }
+    check(
+        "$LabWaitPreference = 'None'; Stop-ClusterResource 'Virtual Machine WEB1' -Force; $Error.Count",
+        "0",
+        0,
+    );
 }
 
 #[test]

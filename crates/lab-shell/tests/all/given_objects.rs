@@ -28,12 +28,13 @@ fn sets_rules_domains_and_types_keep_their_cluster() {
     for (noun, rest) in
         [("GroupSet", ""), ("AffinityRule", "-RuleType SameNode"), ("FaultDomain", "-Type Rack")]
     {
-        let make =
-            format!("$both = 'CLUSTER1', 'GUEST1'; $both | % {{ New-Cluster{noun} X {rest} -Cluster $_ }}");
+        let make = format!(
+            "$both = 'CLUSTER1', 'GUEST1'; $both | % {{ New-Cluster{noun} X {rest} -CimSession $_ }}"
+        );
         let remove = format!("Get-Cluster{noun} X -CimSession GUEST1 | Remove-Cluster{noun}");
         after(
             &[GUESTS, &make, &remove],
-            &format!("$both | ? {{ Get-Cluster{noun} X* -Cluster $_ }}"),
+            &format!("$both | ? {{ Get-Cluster{noun} X* -CimSession $_ }}"),
             "CLUSTER1",
         );
     }

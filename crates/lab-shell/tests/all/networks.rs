@@ -357,7 +357,7 @@ fn a_change_finds_the_adapters_that_a_query_finds() {
     let binding = "NetAdapterBinding *Virtual* -ComponentID ms_server";
     check(lab, &format!("Disable-{binding}; (Get-{binding}).Enabled"), "False");
     check(lab, "(Enable-NetAdapter * -PassThru).Count -eq (Get-NetAdapter -Physical).Count", "True");
-    check(lab, "(Disable-NetAdapter -InterfaceIndex 4 -PassThru).Status", "Disabled");
+    check(lab, "(Get-NetAdapter -InterfaceIndex 4 | Disable-NetAdapter -PassThru).Status", "Disabled");
     lab.0.run("Disable-NetAdapter -InterfaceDescription Hyper-V*", &mut lab.1);
     check(lab, "(Get-NetAdapter *Virtual*).Status", "Disabled");
 }
