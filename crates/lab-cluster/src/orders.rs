@@ -200,7 +200,10 @@ impl Running {
             Order::SetProperty(property, value) => self.change(Change::Property(property, value), out),
             Order::AddNode(node) => self.add_node(node, out),
             Order::Evict(node) => self.evict(node, out),
-            Order::Pause { node, drain } => self.pause(node, drain, out),
+            Order::Pause { node, drain } => {
+                self.forget_drain_plan(node, out);
+                self.pause(node, drain, out);
+            }
             Order::Resume(node) => self.resume(node, out),
             Order::ResumeAnd { node, failback } => {
                 self.plan_return_of_drained(node, failback);
@@ -424,10 +427,15 @@ impl Running {
     fn resume(&mut self, node: NodeId, out: &mut Vec<Output>) {
         self.change(Change::Paused(node, false), out);
         self.change(Change::Drain(node, Drain::NotInitiated), out);
+        self.forget_drain_plan(node, out);
+        self.retry_all_failed(out);
+    }
+
+    /// The target and the force of one drain do not hold for the next.
+    fn forget_drain_plan(&mut self, node: NodeId, out: &mut Vec<Output>) {
         if self.db.nodes.get(&node).is_some_and(|entry| entry.plan != DrainPlan::default()) {
             self.change(Change::DrainPlan(node, DrainPlan::default()), out);
         }
-        self.retry_all_failed(out);
     }
 
     /// Leader: retries the failed groups, because a node may be available for them now.

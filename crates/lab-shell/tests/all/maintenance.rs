@@ -391,3 +391,26 @@ fn the_size_that_a_refusal_offers_fits() {
         "Made Data",
     );
 }
+
+#[test]
+fn a_paused_node_can_be_drained_and_a_failed_drain_tried_again() {
+    // The first node answers and leads; a drain of the second has to reach it first.
+    for (node, other) in [("N1", "N2"), ("N2", "N1")] {
+        let setup = format!(
+            "Use-LabPreset cluster -Nodes 3 -Era 2022; New-LabRole VM1 -Node {node}; Enter-PSSession {node}"
+        );
+        let result =
+            format!("(Get-ClusterNode {node}).DrainStatus, (Get-ClusterGroup VM1).OwnerNode -join ' '");
+        let after_pause =
+            format!("Suspend-ClusterNode; Suspend-ClusterNode -Drain -Wait -TargetNode {other}");
+        let after_failure = format!(
+            "Set-ClusterOwnerNode -Resource 'Virtual Machine VM1' -Owners {node}
+            Suspend-ClusterNode -Drain -Wait -TargetNode N3
+            Set-ClusterOwnerNode -Resource 'Virtual Machine VM1' -Owners N1, N2
+            Suspend-ClusterNode -Drain -Wait"
+        );
+        for steps in [after_pause, after_failure] {
+            crate::gaps::check(&format!("{setup}; {steps}; {result}"), &format!("Completed {other}"), 0);
+        }
+    }
+}

@@ -1,6 +1,6 @@
 //! Orders to nodes, and to their votes.
 
-use lab_cluster::{Database, DrainPlan, NodeEntry};
+use lab_cluster::{Database, Drain, DrainPlan, NodeEntry};
 use lab_units::{NodeId, NodeSet};
 
 use crate::limits::admit_range;
@@ -16,7 +16,14 @@ impl World {
         let entry = database.nodes.get(&node).ok_or(Refusal::Gone)?;
         let host = self.host_of(node).ok_or(Refusal::Gone)?;
         self.admit_service(host)?;
-        if entry.paused { Err(Refusal::NodePaused(self.host_name(host))) } else { Ok(()) }
+        match (entry.paused, drain) {
+            (true, false) => Err(Refusal::NodePaused(self.host_name(host))),
+            // Only a drain under way is in the way of another (facts: membership §6).
+            _ if entry.drain == Drain::InProgress => {
+                Err(ClusterRefusal::Draining(self.host_name(host)).into())
+            }
+            _ => Ok(()),
+        }
     }
 
     pub(super) fn admit_drain(

@@ -24,6 +24,9 @@ refusals! {
         DrainOntoItself(node: Name) => "{node} is the node to drain, so it cannot be the target.",
             remedy "Name another node, or none: then the cluster chooses for each role.",
             rule "facts: membership §6";
+        Draining(node: Name) => "{node} is being drained already.",
+            remedy "Wait until its DrainStatus is Completed or Failed.",
+            rule "facts: membership §6";
         Quarantined(node: Name) => "{node} is in quarantine and may not join.",
             remedy "Run Start-ClusterNode with its name and -ClearQuarantine (-CQ), or wait until the quarantine is over.",
             rule "facts: membership §5";

@@ -58,6 +58,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         if run.should_process(&name) {
             let plain = !drain || to.is_none() && run.value("ForceDrain").is_none();
             let order = if plain { Order::Pause { node, drain } } else { Order::Drain { node, plan } };
+            let before = database(run)?.tag;
             run.submit(Command::Cluster(order))?;
             if drain && is_second_drain_of_drives(run.world(), node) {
                 run.gap(
@@ -66,7 +67,8 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 );
             }
             wait(run, PROPAGATION_LIMIT, &format!("Pausing {name}"), |world| {
-                node_entry(world, node).is_some_and(|entry| entry.paused)
+                // It may have been paused before, with the status of an earlier drain.
+                world.database().is_some_and(|it| it.tag != before && it.paused_nodes().contains(node))
             })
             .await?;
             if drain && run.flag("Wait") {
@@ -109,7 +111,9 @@ fn drain_failed(world: &World, node: NodeId) -> ErrorRecord {
     let name = node_name(world, node);
     let message = format!("The drain of {name} failed.{left}{failed}");
     ErrorRecord::refusal(Category::InvalidOperation, "DrainFailed", message)
-        .hint(format!("{name} stays paused. Show-LabWhy {name} gives the cause; remove it, resume the node and drain it again."))
+        .hint(format!(
+            "{name} stays paused. Show-LabWhy {name} gives the cause; remove it, and drain the node again."
+        ))
         .rule("facts: membership §6")
 }
 
