@@ -231,3 +231,25 @@ fn maintenance_d3_a_quick_move_in_a_drain_names_the_priority() {
         "SQL1 was not moved live, because its priority of 1000 is below the MoveTypeThreshold of 2000.",
     );
 }
+
+#[test]
+fn the_maintenance_of_a_volume_is_downtime_for_its_vms() {
+    for action in 0..3 {
+        let script = format!(
+            "Get-ClusterResource 'Virtual Machine WEB1' | Set-ClusterParameter OfflineAction {action}
+            Suspend-ClusterResource 'Cluster Disk 2' -Force; Wait-Lab 10m; Resume-ClusterResource 'Cluster Disk 2'
+            why WEB1; (Get-LabAvailability WEB1).LostSeconds -gt 500"
+        );
+        let lines = crate::gaps::run(&script).0;
+        assert!(lines.concat().contains("Maintenance of its volume took it offline."), "{action}: {lines:?}");
+        assert_eq!(lines.last().map(String::as_str), Some("True"), "{action}");
+    }
+}
+
+#[test]
+fn a_paused_guest_is_the_cause_even_while_the_other_one_restarts() {
+    let script = "Use-LabPreset guest-cluster; Enter-PSSession N3; Restart-Computer G1 -Force; Start-Sleep 5
+        Move-ClusterVirtualMachineRole G2 -Node N3 -MigrationType Quick; Start-Sleep 120; (Get-LabService).Causes";
+    let lines = crate::gaps::run(script).0;
+    assert!(lines.last().is_some_and(|it| it.contains("VM paused") && !it.contains("Windows")), "{lines:?}");
+}

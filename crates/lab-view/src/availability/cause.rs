@@ -7,7 +7,7 @@ pub enum Cause {
     Brownout,
     /// It is paused for the last copy of a live migration.
     Blackout,
-    /// The cluster saved or stopped it, either to move it or because its node or host shuts down cleanly.
+    /// The cluster saved or stopped it, to move it, for work on its volume, or because its node or host shuts down.
     Planned,
     /// It is down and the cluster has not noticed yet.
     Detection,
@@ -141,6 +141,8 @@ pub enum Reason {
     Unreachable,
     /// Another node owns it, and starts it only on an order.
     LeftOffline,
+    /// It went offline because its volume was put into maintenance.
+    VolumeMaintained,
 }
 
 impl Reason {
@@ -148,7 +150,9 @@ impl Reason {
         match self {
             Self::Copying => Cause::Brownout,
             Self::LastCopy | Self::Paused => Cause::Blackout,
-            Self::SavedToMove | Self::StoppedToMove | Self::NodeStopped => Cause::Planned,
+            Self::SavedToMove | Self::StoppedToMove | Self::NodeStopped | Self::VolumeMaintained => {
+                Cause::Planned
+            }
             Self::Unnoticed | Self::Hung => Cause::Detection,
             Self::NodeLost
             | Self::Isolated

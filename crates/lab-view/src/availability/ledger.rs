@@ -37,6 +37,8 @@ pub struct Ledger {
     pending: Set<GroupId>,
     /// Those of them that an administrator stops or moves.
     ordered: Set<GroupId>,
+    /// VMs that the maintenance of their volume is about to stop.
+    maintained: Set<VmId>,
     /// Hosts whose cluster service ended because it lost quorum.
     without_quorum: Set<HostId>,
     /// When the cluster service of a host last ended.
@@ -138,6 +140,7 @@ impl Ledger {
                 }
             }
             Event::VmClustered(vm) if self.is_tracked(*vm) => self.on_vm_clustered(world, *vm),
+            Event::CsvMaintained { csv, on: true } => self.on_volume_maintained(world, VmHome::Csv(*csv)),
             Event::CsvResumed { csv, .. } => self.on_volume_back(world, VmHome::Csv(*csv), at),
             Event::Upkeep(UpkeepEvent::RoleRemoved(role)) => self.on_role_removed(*role),
             Event::Upkeep(UpkeepEvent::ClusterRemoved(_)) => {
@@ -148,6 +151,9 @@ impl Ledger {
             Event::VmStarted { vm, host, restored } => self.on_vm_started(*vm, *host, *restored, at),
             Event::VmStartFailed { vm, failure, .. } => self.on_held_back(*vm, reason_of(*failure), at),
             Event::VmSaving(vm) if self.cause(*vm) == Some(Cause::Waiting) => (),
+            Event::VmSaving(vm) if self.maintained.remove(vm) => {
+                self.begin(*vm, Reason::VolumeMaintained, at)
+            }
             Event::VmSaving(vm) if self.role_of.contains_key(vm) => self.begin(*vm, Reason::SavedToMove, at),
             Event::VmSaving(vm) => self.begin(*vm, self.orderly_stop_reason(*vm), at),
             Event::VmStopped { vm, host, .. } | Event::VmCritical { vm, host, .. }
@@ -218,6 +224,16 @@ impl Ledger {
                 vms.push(vm);
             }
         }
+    }
+
+    /// Nobody asked to stop these VMs, so their users lose the time.
+    fn on_volume_maintained(&mut self, world: &World, volume: VmHome) {
+        let running =
+            self.vms.iter().filter(|(vm, account)| !account.is_down() && self.role_of.contains_key(vm));
+        let hit = running
+            .map(|(vm, _)| *vm)
+            .filter(|vm| world.vms.contains(*vm) && world.has_files_on(*vm, volume));
+        self.maintained.extend(hit);
     }
 
     fn on_role_removed(&mut self, role: GroupId) {
@@ -338,8 +354,10 @@ impl Ledger {
     fn on_vm_stopped(&mut self, world: &World, vm: VmId, host: HostId, why: VmStop, at: Moment) {
         let with_host = self.off == Some((host, at.time));
         let is_pending = self.role_of.get(&vm).is_some_and(|role| self.pending.contains(role));
+        let is_maintained = self.maintained.remove(&vm);
         let reason = match why {
             VmStop::Saved | VmStop::MovedAway => None,
+            VmStop::ShutDown | VmStop::TurnedOff if is_maintained => Some(Reason::VolumeMaintained),
             VmStop::ShutDown | VmStop::TurnedOff if with_host => Some(Reason::NodeStopped),
             VmStop::ShutDown | VmStop::TurnedOff | VmStop::Terminated if is_pending => {
                 Some(Reason::StoppedToMove)
@@ -437,9 +455,9 @@ impl Ledger {
             ) => account.state.begin(Reason::Restart, at),
             // The role stays offline, so the user stopped it. That covers the time spent saving too. A VM that went down
             // with its host or node keeps that reason.
-            (GroupState::Offline, cause) if !account.with_host => {
+            (GroupState::Offline, _) if !account.with_host => {
                 account.with_role = true;
-                if cause == Some(Cause::Planned) && account.state.reason() != Some(Reason::NodeStopped) {
+                if matches!(account.state.reason(), Some(Reason::SavedToMove | Reason::StoppedToMove)) {
                     account.state.correct(Reason::Ordered);
                 }
             }

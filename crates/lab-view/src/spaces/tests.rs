@@ -75,11 +75,26 @@ fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
 }
 
 #[test]
+fn j3_a_suspended_repair_names_the_node_that_it_waits_for() {
+    let fails = Command::Inject(Fault { name: "DriveFailed", struck: FaultTarget::Drive(DriveId(8)) });
+    let mut lab = lab(3);
+    give(&mut lab, fails.clone(), 0);
+    give(&mut lab, Command::CutPower(vec![HostId(2)]), 900);
+    let detail = |lab: &Session| Summary::of_copies(lab, lab.origin()).expect("copies are missing").detail;
+    assert!(detail(&lab).contains("Bring N3 back"), "{}", detail(&lab));
+
+    let mut lab = self::lab(3);
+    give(&mut lab, Command::Spaces(Box::new(Order::Maintain(HostId(2), true))), 5);
+    give(&mut lab, fails, 3_600);
+    assert!(detail(&lab).contains("retires none while it is in maintenance mode"), "{}", detail(&lab));
+}
+
+#[test]
 fn j4_a_resync_ends_when_its_story_says() {
     let mut lab = resyncing();
     expect![[r#"
         Volume1 is online, and is being repaired.
-        The copies on N2 are out of date, and the repair copies 176 GB in all. No node can be drained meanwhile.
+        The copies on N2 are out of date, so the repair writes 176 GB in all. No node can be drained meanwhile.
         ["copies missing", "repair"]
     "#]]
     .assert_eq(&told(&lab));

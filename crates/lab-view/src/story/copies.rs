@@ -181,10 +181,9 @@ impl Copies<'_> {
         let (name, absent) = (&self.volume.name, self.absent());
         let (headline, detail) = match self.spaces.job(self.volume).filter(|job| job.kind == JobKind::Repair)
         {
-            Some(job) if job.is_suspended => (
-                format!("{name} is online, but its repair is suspended."),
-                "No drive can take the lost copies. Add or replace a drive.".to_owned(),
-            ),
+            Some(job) if job.is_suspended => {
+                (format!("{name} is online, but its repair is suspended."), self.why_suspended())
+            }
             Some(job) => (
                 format!("{name} is online, and is being repaired."),
                 self.repair_sentence(Bytes(job.done.0 + job.left.0)),
@@ -198,13 +197,34 @@ impl Copies<'_> {
             .followed_by(["No node can be drained meanwhile.".to_owned()])
     }
 
+    /// A new drive may not help while a node is away, because each copy needs its own fault domain (facts: s2d J3).
+    fn why_suspended(&self) -> String {
+        let hosts = |is_away: &dyn Fn(&Drive) -> bool| {
+            let has_such = |host: &HostId| self.spaces.drives_of(*host).any(is_away);
+            let hosts = self.spaces.nodes.iter().map(|node| node.host).filter(has_such);
+            hosts.filter(|it| !self.is_evicted(*it)).map(|it| self.world.host_name(it).to_string()).collect()
+        };
+        let down: Vec<_> = hosts(&|drive| !self.spaces.is_up(drive.host));
+        let resting: Vec<_> = hosts(&|drive| drive.is_in_maintenance);
+        let first = if !down.is_empty() {
+            format!("Bring {} back", listed(down))
+        } else if !resting.is_empty() {
+            format!("Take the drives of {} out of maintenance mode", listed(resting))
+        } else {
+            return "No drive can take the lost copies. Add or replace a drive.".to_owned();
+        };
+        format!("No working drive can take the lost copies. {first}; if the repair still waits, add a drive.")
+    }
+
     fn repair_sentence(&self, total: Bytes) -> String {
         match (&self.holders(&|drive, _| drive.retired.is_some())[..], &self.stale()[..]) {
             ([], []) => format!("There is {total} to copy."),
-            ([], stale) => format!(
-                "The copies on {} are out of date, and the repair copies {total} in all.",
-                self.named(stale)
-            ),
+            ([], stale) => {
+                format!(
+                    "The copies on {} are out of date, so the repair writes {total} in all.",
+                    self.named(stale)
+                )
+            }
             (retired, _) => format!(
                 "The pool rebuilds the copies from {} on other drives: {total} in all.",
                 self.named(retired)
@@ -220,8 +240,10 @@ impl Copies<'_> {
             "A cache drive is gone, and the drives behind it wait for another."
         } else if pulled().any(|drive| pulled().filter(|it| it.domain == drive.domain).count() > 2) {
             "The pool does not retire so many drives of one fault domain, so nothing is rebuilt."
-        } else if pulled().next().is_some() {
+        } else if pulled().any(|drive| !drive.is_in_maintenance) {
             "The pool waits 15 minutes for a missing drive, and then retires it."
+        } else if pulled().next().is_some() {
+            "A drive there is broken, but the pool retires none while it is in maintenance mode."
         } else if has(DriveState::InMaintenance) {
             "Drives in maintenance mode miss all writes, and catch up afterwards."
         } else if absent.iter().any(|drive| self.is_evicted(drive.host)) {

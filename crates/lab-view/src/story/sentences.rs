@@ -6,7 +6,7 @@ use lab_kernel::SimDuration;
 use lab_units::{GroupId, HostId, LunId, Name, VmId};
 use lab_world::World;
 use lab_world::service::{Outage, OutageCause};
-use lab_world::state::VmHome;
+use lab_world::state::{InstanceState, VmHome};
 
 use super::{Impact, Service, State};
 use crate::availability::Reason;
@@ -282,6 +282,9 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::SavedToMove, _) => down(&format!("The cluster saved {it} in order to move {it}.")),
         (Reason::StoppedToMove, _) => down(&format!("The cluster stopped {it} in order to move {it}.")),
         (Reason::NodeStopped, _) => format!("{names} {is} down because {its} host or cluster was stopped."),
+        (Reason::VolumeMaintained, _) => down(&format!(
+            "Maintenance of {its} volume took {it} offline. Afterwards, start {it} with Start-ClusterGroup."
+        )),
         (Reason::Unnoticed, _) => down("The cluster has not confirmed the failure yet."),
         (Reason::Hung, _) => {
             format!("{names} {is} running, but the operating system inside does not answer.")
@@ -328,6 +331,9 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             format!("{names} {is} down because {its} storage does not answer.{why}")
         }
         (Reason::VolumeFull, _) => format!("{names} {is} paused because {its} volume is full."),
+        (Reason::Ordered, _) if matches!(world.vm_instance(vm), Some((_, InstanceState::Saving))) => {
+            format!("{names} {is} being saved to disk. Only then is {its} memory free.")
+        }
         (Reason::Ordered, _) => format!("You stopped {names}."),
         (Reason::NoService, _) => {
             down(&format!("No node runs the cluster service, so nothing restarts {it}."))
@@ -437,6 +443,7 @@ const fn spent_on(reason: Reason) -> &'static str {
         Reason::NotPlaced => "waiting for the cluster to choose a node",
         Reason::NoMemory => "waiting for free memory",
         Reason::LeftOffline => "waiting for an administrator",
+        Reason::VolumeMaintained => "offline because of a volume’s maintenance",
         Reason::Provider => "waiting for another group set",
         Reason::NoNode => "waiting for a possible owner",
         Reason::Failed => "waiting for the next attempt to start",

@@ -137,6 +137,9 @@ impl World {
 
     /// No node answers, so the cause is that of the member that is closest to running.
     fn outage_without_cluster(&self, service: &Service) -> OutageCause {
+        if service.processes.keys().any(|host| self.is_paused(*host)) {
+            return OutageCause::Paused;
+        }
         let causes: Vec<_> =
             self.members_of(service).into_iter().filter_map(|host| self.outage_on(service, host)).collect();
         let of_machines = [OutageCause::Reboot, OutageCause::Paused, OutageCause::MachineOff];
