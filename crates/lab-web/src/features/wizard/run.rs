@@ -63,7 +63,8 @@ pub(super) async fn run_wizard(
             }
             Todo::Wait(what) => {
                 let since = *waits_since.get_or_insert(now);
-                if now.since(since) >= LONGEST_WAIT || !store.write(pass_time) {
+                let waits = |world: &World| matches!(wizard.todo(world, &entries, &done), Todo::Wait(_));
+                if now.since(since) >= LONGEST_WAIT || !store.write(|lab| pass_time(lab, &waits)) {
                     break Some(("", timeout_problem(what)));
                 }
                 Some(what)
@@ -75,14 +76,14 @@ pub(super) async fn run_wizard(
     Ended { done, problem }
 }
 
-/// Advances event by event for up to one frame. Returns false if nothing more is scheduled.
-fn pass_time(lab: &mut Lab) -> bool {
+/// Advances until an event is logged or the wait ends, for up to one frame. Returns false if nothing more is scheduled.
+fn pass_time(lab: &mut Lab, waits: &dyn Fn(&World) -> bool) -> bool {
     let began = wall_ms();
     let before = lab.session.log().len();
     loop {
         let Some(next) = lab.session.next_event_time() else { return false };
         lab.session.advance_to(next, u64::MAX);
-        if lab.session.log().len() > before || wall_ms() - began > BUDGET_MS {
+        if lab.session.log().len() > before || !waits(lab.session.world()) || wall_ms() - began > BUDGET_MS {
             return true;
         }
     }
