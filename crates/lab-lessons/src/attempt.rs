@@ -331,12 +331,13 @@ impl Attempt {
 
     /// Like `look`, but without a fresh budget for the scripts, so that a whole replay shares one.
     pub(crate) fn evaluate(&mut self, session: &Session, last_error: &str) -> Result<Card, LessonError> {
-        let goals = self.goals(session)?;
+        let mut goals = self.goals(session)?;
         if self.phase() == Phase::Doing && goals.iter().all(|goal| goal.is_met) {
             self.progress_mut().passed =
                 Some(if goals.is_empty() { self.step_start.clone() } else { session.clone() });
         }
         self.progress_mut().partial_points = self.partial_points(&goals)?;
+        self.mark_guards(&mut goals);
         self.progress_mut().unmet_goals =
             goals.iter().filter(|it| !it.is_met).map(|it| it.title.clone()).collect();
         let checker = self.checker(self.progress().passed.as_ref().unwrap_or(session), last_error);
@@ -372,6 +373,16 @@ impl Attempt {
         }
         let both = goals.iter().zip(self.progress().met_at_start.iter().flatten());
         Ok(both.filter(|(goal, was_met)| goal.is_met && !**was_met).map(|(goal, _)| goal.points).sum())
+    }
+
+    /// A guard looks done, so the learner would count on its points.
+    fn mark_guards(&self, goals: &mut [Goal]) {
+        let both = goals.iter_mut().zip(self.progress().met_at_start.iter().flatten());
+        for (goal, was_met) in both.filter(|_| self.phase() == Phase::Doing) {
+            if *was_met && goal.is_met && goal.points > 0 {
+                goal.why = "Keep it so. It counts once all goals are met.".into();
+            }
+        }
     }
 
     /// The first of the step's wrong ways that the learner is on.

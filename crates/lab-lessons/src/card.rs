@@ -24,7 +24,7 @@ pub struct Goal {
     pub title: String,
     pub points: u32,
     pub is_met: bool,
-    /// Why it is not met; may be empty.
+    /// Why it is not met, or earns no points yet; may be empty.
     pub why: String,
 }
 

@@ -160,6 +160,8 @@ fn a_goal_that_the_start_meets_pays_only_with_the_others() {
     let (mut attempt, mut session) =
         begin(&EXAMPLE.replace("```hint", "```check Guard\nSQL1 online\n```\n```hint"));
     assert_eq!(points(&mut attempt, &session), 0);
+    let guard = attempt.look(&session, "").expect("its checks run").goals.pop().expect("it has goals");
+    assert!(guard.is_met && guard.why.contains("once all goals are met"), "{guard:?}");
     attempt.solve(&mut session).expect("it runs");
     session.advance_by(lab_kernel::SimDuration::from_secs(5));
     assert_eq!(points(&mut attempt, &session), 3);
