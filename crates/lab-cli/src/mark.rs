@@ -124,6 +124,7 @@ impl Request {
 
     fn text_of(&self, table: &ClassTable<'_>) -> String {
         let sheet = |sheet| match sheet {
+            Sheet::Class if self.csv.is_some() => table.class_sheet_with_notes(),
             Sheet::Class => table.class_sheet(),
             Sheet::Details => table.details_sheet(),
             Sheet::Ideas => table.ideas_sheet(),

@@ -327,7 +327,7 @@ fn a_zip_of_hand_ins_becomes_a_class_table_that_excel_reads() {
     assert_eq!((text(&marked.stderr).as_str(), marked.status.code()), ("", Some(0)));
     let csv = fs::read_to_string(&out).expect("it was written");
     assert!(
-        csv.starts_with("\u{feff}Name,") && csv.ends_with("Solutions\r\nP01 Ä,2,2,5,9,9,9,9,0,0\r\n"),
+        csv.starts_with("\u{feff}Name,") && csv.ends_with("Solutions,Notes\r\nP01 Ä,2,2,5,9,9,9,9,0,0,\r\n"),
         "{csv}"
     );
 }

@@ -177,6 +177,11 @@ impl Found {
         // Programs re-encode accents, so only the ASCII parts of a name are compared.
         let mut parts = row.learner.split(|letter: char| !letter.is_ascii_alphanumeric());
         let is_missing = parts.any(|part| !self.claim.contains(part));
-        is_missing.then(|| format!("The name differs from the link's in {}.", self.place))
+        is_missing.then(|| {
+            format!(
+                "The name differs from the link's in {}, so somebody else may have sent this work there.",
+                self.place
+            )
+        })
     }
 }

@@ -128,6 +128,11 @@ impl Iterator for Inbox {
 impl Submission {
     fn of(name: String, text: String) -> Result<Self, String> {
         let found = find(&name, &text);
+        if found.is_empty() && [".eml", ".msg"].iter().any(|it| name.to_ascii_lowercase().ends_with(it)) {
+            return Err(format!(
+                "{name} shows no hand-in: open the mail, and save its attachment or copy its text"
+            ));
+        }
         if found.is_empty() {
             return Err(format!("{name} holds no hand-in: no line has a link with #x1. in it"));
         }

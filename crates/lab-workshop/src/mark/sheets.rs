@@ -3,8 +3,9 @@
 use lab_charts::Table;
 use lab_text::csv::{cell, quote};
 
+use super::class::OTHER_RELEASE;
 use super::lessons::Kind;
-use super::{Cell, ClassTable, Learner, Row, Tally};
+use super::{Cell, ClassTable, Learner, LessonSummary, Row, Tally};
 
 /// Programs read these by position, so a new column goes at the end of [`LATER_COLUMNS`].
 pub(super) const FIRST_COLUMNS: [&str; 7] =
@@ -48,6 +49,22 @@ impl ClassTable<'_> {
                 });
             let cells = points.map(Option::unwrap_or_default).chain(totals.unwrap_or_default());
             sheet.rows.push([learner.name.clone()].into_iter().chain(cells).collect());
+        }
+        sheet
+    }
+
+    /// The class sheet as a file for a gradebook, where a bare mark could mislead: it ends with each learner's notes.
+    pub fn class_sheet_with_notes(&self) -> Table {
+        let mut sheet = self.class_sheet();
+        sheet.header.push("Notes".into());
+        for (row, learner) in sheet.rows.iter_mut().zip(&self.learners) {
+            let of_lesson = |(lesson, cell): (&LessonSummary, &Option<Cell<'_>>)| {
+                let mut notes = cell.as_ref()?.notes();
+                notes.retain(|note| note != OTHER_RELEASE);
+                (!notes.is_empty()).then(|| format!("{}: {}", lesson.title, notes.join(" ")))
+            };
+            let notes: Vec<_> = self.lessons.iter().zip(&learner.cells).filter_map(of_lesson).collect();
+            row.push(printable(notes.join(" ")));
         }
         sheet
     }

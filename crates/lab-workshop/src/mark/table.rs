@@ -252,9 +252,22 @@ impl<'a> Cell<'a> {
         notes.into_iter().flatten().map(str::to_owned)
     }
 
+    /// A learner keeps one variant, unless they choose another.
+    fn namesake(&self) -> Option<String> {
+        let variant = |row: &Row| Some(row.saved.as_ref()?.variant);
+        let own = variant(self.row)?;
+        let mut others = self.others.iter().filter(|it| it.place != self.row.place);
+        let other = others.find(|it| variant(it).is_some_and(|its| its != own))?;
+        Some(format!(
+            "This name has also handed in another variant, in {}. If these are two learners, they share one row: each must hand in again with an initial.",
+            other.place
+        ))
+    }
+
     /// Those of the attempt that counts, and of any other that has no sure mark or the run of another learner.
     pub fn notes(&self) -> Vec<String> {
-        self.row.notes.iter().cloned().chain(self.head_starts()).chain(self.warnings_of_others()).collect()
+        let of_others = self.head_starts().chain(self.namesake()).chain(self.warnings_of_others());
+        self.row.notes.iter().cloned().chain(of_others).collect()
     }
 
     fn warnings_of_others(&self) -> BTreeSet<String> {

@@ -717,3 +717,27 @@ fn a_document_gives_the_links_of_all_sheets_and_behind_labels_each_once() {
         assert_eq!(prints, [1, 2].map(|number| Some(lesson(number).fingerprint())), "{path}");
     }
 }
+
+#[test]
+fn the_file_of_the_class_table_has_the_notes() {
+    let lessons = [lesson(1)];
+    let peeked = attempt(&lessons[0], Work { hints: 2, ..PERFECT });
+    let class = class_of(&lessons, &course_line("Cara", &[peeked, attempt(&lessons[0], PERFECT)], 1));
+    let sheet = class.table(Rules::default()).class_sheet_with_notes();
+    assert_eq!(sheet.header.last().map(String::as_str), Some("Notes"));
+    assert_eq!(sheet.rows[0].last().unwrap(), "Lesson 1: A solution was shown in an earlier attempt.");
+}
+
+#[test]
+fn one_name_with_two_variants_may_be_two_learners() {
+    let text = lesson(1).source.replacen("---\n```", "variants: 2\n---\n```", 1);
+    let lessons = [Rc::new(Lesson::read(&text).unwrap())];
+    let line = |name, variant| {
+        let (mut attempt, session) = Attempt::begin(lessons[0].clone(), variant).unwrap();
+        attempt.pick(variant as usize);
+        course_line(name, &[Saved::of(&attempt, &session).unwrap()], variant)
+    };
+    let class = class_of(&lessons, &[line("Ben", 1), line("ben", 2)].join("\n"));
+    let notes = class.table(Rules::default()).notes();
+    assert!(notes.len() == 1 && notes[0].text.contains("another variant, in chat, line 1"));
+}

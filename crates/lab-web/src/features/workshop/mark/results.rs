@@ -29,7 +29,7 @@ type Sheet = fn(&ClassTable<'_>) -> Table;
 
 /// The button, the file and its content.
 const SHEETS: [(&str, &str, Sheet); 3] = [
-    ("Save the class table", "class.csv", |table| table.class_sheet()),
+    ("Save the class table", "class.csv", |table| table.class_sheet_with_notes()),
     ("Save the details", "marks.csv", |table| table.details_sheet()),
     ("Save the wrong ideas", "wrong-ideas.csv", |table| table.ideas_sheet()),
 ];
