@@ -234,15 +234,33 @@ fn maintenance_d3_a_quick_move_in_a_drain_names_the_priority() {
 
 #[test]
 fn the_maintenance_of_a_volume_is_downtime_for_its_vms() {
-    for action in 0..3 {
+    for (action, node) in [(0, "HV1"), (1, "HV2"), (2, "HV1")] {
         let script = format!(
             "Get-ClusterResource 'Virtual Machine WEB1' | Set-ClusterParameter OfflineAction {action}
+            Move-ClusterVirtualMachineRole WEB1 -Node {node} 2> $null
             Suspend-ClusterResource 'Cluster Disk 2' -Force; Wait-Lab 10m; Resume-ClusterResource 'Cluster Disk 2'
             why WEB1; (Get-LabAvailability WEB1).LostSeconds -gt 500"
         );
         let lines = crate::gaps::run(&script).0;
         assert!(lines.concat().contains("Maintenance of its volume took it offline."), "{action}: {lines:?}");
         assert_eq!(lines.last().map(String::as_str), Some("True"), "{action}");
+    }
+}
+
+#[test]
+fn a_stop_on_request_around_the_maintenance_of_a_volume_is_no_downtime() {
+    let maintain = "Wait-Lab 1s; Suspend-ClusterResource 'Cluster Disk 2' -Force; Wait-Lab 2m
+        Resume-ClusterResource 'Cluster Disk 2'";
+    let shut_down = "Get-ClusterResource 'Virtual Machine WEB1' | Set-ClusterParameter OfflineAction 2";
+    for steps in [
+        format!("{shut_down}; Stop-ClusterGroup WEB1 -Wait 0; {maintain}"),
+        format!("Move-ClusterVirtualMachineRole WEB1 -Wait 0; {maintain}; Stop-ClusterGroup WEB1"),
+    ] {
+        crate::gaps::check(
+            &format!("{steps}; Wait-Lab 10m; (Get-LabAvailability WEB1).LostSeconds -lt 1"),
+            "True",
+            0,
+        );
     }
 }
 

@@ -72,6 +72,9 @@ impl Ledger {
             if let Some(role) = self.stopped_by_hand(record) {
                 self.for_vms_of(role, |ledger, vm| ledger.on_given_up(vm, at));
             }
+            if let Some(role) = stopped_for_maintenance(record, log) {
+                self.for_vms_of(role, |ledger, vm| _ = ledger.maintained.insert(vm));
+            }
             if let Event::ServiceStopped { host, reason: StopReason::Ordered } = record.event {
                 self.mark_stopped_with_node(host, record.id, log);
             }
@@ -140,7 +143,6 @@ impl Ledger {
                 }
             }
             Event::VmClustered(vm) if self.is_tracked(*vm) => self.on_vm_clustered(world, *vm),
-            Event::CsvMaintained { csv, on: true } => self.on_volume_maintained(world, VmHome::Csv(*csv)),
             Event::CsvResumed { csv, .. } => self.on_volume_back(world, VmHome::Csv(*csv), at),
             Event::Upkeep(UpkeepEvent::RoleRemoved(role)) => self.on_role_removed(*role),
             Event::Upkeep(UpkeepEvent::ClusterRemoved(_)) => {
@@ -224,16 +226,6 @@ impl Ledger {
                 vms.push(vm);
             }
         }
-    }
-
-    /// Nobody asked to stop these VMs, so their users lose the time.
-    fn on_volume_maintained(&mut self, world: &World, volume: VmHome) {
-        let running =
-            self.vms.iter().filter(|(vm, account)| !account.is_down() && self.role_of.contains_key(vm));
-        let hit = running
-            .map(|(vm, _)| *vm)
-            .filter(|vm| world.vms.contains(*vm) && world.has_files_on(*vm, volume));
-        self.maintained.extend(hit);
     }
 
     fn on_role_removed(&mut self, role: GroupId) {
@@ -328,6 +320,7 @@ impl Ledger {
         if !self.is_tracked(vm) {
             return;
         }
+        self.maintained.remove(&vm);
         let boots = !restored && self.vms.contains_key(&vm);
         let booted = at.time + self.boot_time(vm);
         let account = self.vms.entry(vm).or_insert_with(|| Account::new(at.time));
@@ -553,6 +546,20 @@ impl Ledger {
             account.state.end(at.time);
         }
     }
+}
+
+/// The role that begins to go offline with its volume. Nobody asked to stop its VMs, so their users lose the time.
+fn stopped_for_maintenance(record: &Record<Event>, log: &Log<Record<Event>>) -> Option<GroupId> {
+    let Event::Cluster {
+        note: ClusterEvent::GroupState { group, state: GroupState::OfflinePending }, ..
+    } = record.event
+    else {
+        return None;
+    };
+    // The volume's roles go offline in one instant, and each has the one before it as its cause.
+    let causes = successors(Some(record), |it| log.get(it.cause?.0 as usize));
+    let mut at_once = causes.take_while(|it| it.time == record.time);
+    at_once.any(|it| matches!(it.event, Event::CsvMaintained { on: true, .. })).then_some(group)
 }
 
 /// Whether one order led to the stop of a VM and of its node. It takes several roles offline in one instant, and each of

@@ -283,7 +283,7 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::StoppedToMove, _) => down(&format!("The cluster stopped {it} in order to move {it}.")),
         (Reason::NodeStopped, _) => format!("{names} {is} down because {its} host or cluster was stopped."),
         (Reason::VolumeMaintained, _) => down(&format!(
-            "Maintenance of {its} volume took {it} offline. Afterwards, start {it} with Start-ClusterGroup."
+            "Maintenance of {its} volume took {it} offline. Once the volume is out of maintenance, Start-ClusterGroup starts {it}."
         )),
         (Reason::Unnoticed, _) => down("The cluster has not confirmed the failure yet."),
         (Reason::Hung, _) => {
