@@ -165,9 +165,12 @@ impl Machine {
         if distance == Distance::Result && is_among("RunspaceId", name) {
             self.blank_property(&whole.type_name(), name, span);
         } else if distance == Distance::InsideResult {
-            let what =
-                "The lab keeps the objects inside a remote result, where Windows may keep only their text.";
-            self.gap(what.into(), "Read their properties inside the block.", span.unwrap_or_default());
+            let what = "The lab keeps the objects inside a remote result or argument, where Windows may keep only their text.";
+            self.gap(
+                what.into(),
+                "Read their properties on the computer that they come from.",
+                span.unwrap_or_default(),
+            );
         }
     }
 

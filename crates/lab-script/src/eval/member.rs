@@ -9,7 +9,7 @@ use crate::error::{Category, ErrorRecord};
 use crate::lex::Span;
 use crate::parse::ast::{Accessor, Expr, ExprKind, StatementKind};
 use crate::suggest::nearest;
-use crate::value::{Member, Object, Value, same_name};
+use crate::value::{Distance, Member, Object, Value, same_name};
 
 /// An entry point of [`crate::dotnet`].
 type DotnetEntry = fn(&mut Call<'_>) -> Option<Result<Value, ErrorRecord>>;
@@ -29,7 +29,9 @@ fn is_count(name: &str) -> bool {
 
 /// Whether its `Count` is `$null` in 5.1.
 fn has_no_count(object: &Object) -> bool {
-    object.is_custom() || object.get("CimClass").or(object.get("__CLASS")).is_some()
+    object.is_custom()
+        || object.distance == Distance::Result
+        || object.get("CimClass").or(object.get("__CLASS")).is_some()
 }
 
 impl Machine {
@@ -141,7 +143,7 @@ impl Machine {
                 return Err(no_property(name).into());
             }
             if is_count(name) && matches!(whole, Value::Object(object) if has_no_count(&object.borrow())) {
-                self.warn_of_newer("Counting a single custom or WMI object without @( )");
+                self.warn_of_newer("Counting a single custom, remote or WMI object without @( )");
             }
             Ok(Some(is_count(name).then(|| i64::from(!whole.is_null())).into()))
         })

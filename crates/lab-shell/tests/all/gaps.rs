@@ -718,3 +718,22 @@ fn a_module_knows_its_file() {
     let script = format!(r"cd C:\Temp; '{module}' > m.psm1; Import-Module ./m.psm1; (f) -join ','");
     check(&script, r"C:\Temp\m.psm1,m.psm1", 0);
 }
+
+#[test]
+fn the_objects_inside_a_remote_argument_are_a_gap() {
+    for (read, printed, gaps) in
+        [("SharedVolumeInfo.FriendlyVolumeName", r"C:\ClusterStorage\Volume1", 1), ("State", "Online", 0)]
+    {
+        check(
+            &format!("icm HV2 {{ [string]$args[0].{read} }} -Args (Get-ClusterSharedVolume)"),
+            printed,
+            gaps,
+        );
+    }
+}
+
+#[test]
+fn the_count_of_a_single_remote_result_brings_the_warning_about_5_1() {
+    let lines = run("(icm HV1 { Get-ClusterGroup WEB1 }).Count").0;
+    assert!(lines.concat().contains("remote or WMI object"), "{lines:?}");
+}

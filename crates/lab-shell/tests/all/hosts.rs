@@ -425,7 +425,7 @@ fn some_stored_features_wait_for_a_restart() {
         );
         let install = format!("Install-WindowsFeature {name} -WarningAction Ignore");
         check(&format!("({install}).ExitCode; {state}"), "SuccessRestartRequired|InstallPending|True");
-        check(&format!("({install} -Restart).ExitCode; {state}"), "Success|Installed|False");
+        check(&format!("({install} -Restart).ExitCode; {state}"), "SuccessRestartRequired|Installed|False");
     }
 }
 

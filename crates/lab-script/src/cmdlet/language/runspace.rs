@@ -197,7 +197,7 @@ impl Invocation<'_> {
             scope.define(name, self.variable(name));
         }
         scope.define("input", Value::list(input.to_vec()));
-        let (args, began) = (self.items("ArgumentList"), self.now());
+        let (args, began) = (Vec::from_iter(self.items("ArgumentList").iter().map(as_argument)), self.now());
         self.meter().enter(DEPTH)?;
         let (outer, outer_job, mut aside) = (self.machine.frame.clone(), self.machine.job_start, 0);
         self.machine.frame.call = None;
@@ -224,6 +224,18 @@ impl Invocation<'_> {
             Some(error) if is_limit(&error) => Err(error.ending(Ends::Script)),
             failure => Ok(Results { output: sink.take(), failure, began, ended: self.now() }),
         }
+    }
+}
+
+/// An argument travels as a result does, so only its own properties arrive whole.
+fn as_argument(value: &Value) -> Value {
+    match value {
+        Value::Object(object) if object.borrow().is_model && object.borrow().get("CimClass").is_none() => {
+            let mut copy = object.borrow().clone();
+            copy.properties.iter_mut().for_each(|it| it.value = inside_result(&it.value));
+            copy.into()
+        }
+        other => other.clone(),
     }
 }
 

@@ -175,10 +175,12 @@ async fn install_with(
         }
     }
     added.extend(stored);
-    if run.world().needs_restart(host) && run.flag("Restart") {
+    let mut restart_needed = run.world().needs_restart(host);
+    if restart_needed && run.flag("Restart") {
         restart(run, host).await?;
+        // Windows answers before it restarts (facts: powershell §1). The lab's own cmdlet answers afterwards.
+        restart_needed = run.cmdlet.name == "Install-WindowsFeature";
     }
-    let restart_needed = run.world().needs_restart(host);
     let exit = match (added.is_empty(), restart_needed) {
         (_, true) => "SuccessRestartRequired",
         (false, false) => "Success",
@@ -193,7 +195,7 @@ async fn install_with(
             .with("PSComputerName", name),
     );
     // An exported script installs one feature in each line; it says this once for each host.
-    if restart_needed && (run.waits() || !was_pending) {
+    if run.world().needs_restart(host) && (run.waits() || !was_pending) {
         run.warn("You must restart this server to finish the installation process.");
     }
     Ok(())

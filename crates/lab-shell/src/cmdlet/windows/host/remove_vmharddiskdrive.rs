@@ -57,7 +57,12 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 
 /// Exported scripts name a disk this way, so it submits exactly one command.
 fn remove_named(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
-    let command = match path(run)? {
+    let advise = |error: ErrorRecord| {
+        let message = "Say which drive to remove.".to_owned();
+        ErrorRecord { message, ..error }
+            .hint("Give its controller and location, or pipe it in from Get-VMHardDiskDrive.")
+    };
+    let command = match path(run).map_err(advise)? {
         None => Command::RemovePassThrough { vm, disk: run.count("DiskNumber").unwrap_or_default() },
         Some(path) => match run.world().vm_drives(vm).into_iter().find(|it| it.file.path.is(path.as_str())) {
             Some(own) => Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, VmEdit::Detach(own.file.path)))),
