@@ -415,6 +415,7 @@ impl Running {
     }
 
     fn pause(&mut self, node: NodeId, drain: bool, out: &mut Vec<Output>) {
+        // Logged even if the node is paused already, because the explanation of a drain begins at this event.
         self.change(Change::Paused(node, true), out);
         if drain && self.rules().drain {
             if let Some(leader) = &mut self.leader {

@@ -91,13 +91,9 @@ fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
         Some(last) if *last == upgrade => Todo::Wait("the node has joined again"),
         // If the version does not fit, this refusal says so before anything is drained.
         None if !lab_cluster::may_be_mixed(world.level_of(host), era) => Todo::Do("era", upgrade),
-        None if is_paused && !is_draining && has_roles => Todo::Wrong(
-            "host",
-            Problem::new(
-                "This node is paused, but not drained.",
-                "Resume it, so that the wizard can drain it.",
-            ),
-        ),
+        None if is_paused && !is_draining && has_roles => {
+            Todo::Wrong("host", Problem::new("This node is paused, but not drained.", "Drain it first."))
+        }
         None if !is_paused => Todo::Do("host", Command::Cluster(Order::Pause { node, drain: true })),
         _ if !is_paused || is_draining => Todo::Wait("the node is drained"),
         Some(_) if drain == Some(Drain::Failed) => Todo::Wrong(
