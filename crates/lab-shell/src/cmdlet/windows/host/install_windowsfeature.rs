@@ -49,7 +49,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset empty -Seed 1\nNew-LabHost HV1 | Out-Null\nInstall-WindowsFeature Failover-Clustering, Hyper-V -ComputerName HV1 -Restart",
-        output: "Success Restart Needed Exit Code Feature Result\n------- -------------- --------- --------------\nTrue    No             Success   {Failover Clustering, Hyper-V}",
+        output: "Success Restart Needed Exit Code              Feature Result\n------- -------------- ---------              --------------\nTrue    Yes            SuccessRestartRequired {Failover Clustering, Hyper-V}",
     }],
     run: Run::Waits(|run| Box::pin(self::run(run))),
 };
