@@ -414,3 +414,12 @@ fn a_paused_node_can_be_drained_and_a_failed_drain_tried_again() {
         }
     }
 }
+
+#[test]
+fn a_drain_of_the_last_node_that_is_up_is_a_gap() {
+    for (before, gaps) in
+        [("Suspend-ClusterNode HV2", 1), ("Stop-ClusterNode HV2", 1), ("Get-ClusterNode", 0)]
+    {
+        crate::gaps::check(&format!("{before}; (Suspend-ClusterNode HV1 -Drain).State"), "Paused", gaps);
+    }
+}
