@@ -69,6 +69,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     if timeline.has_two_clocks() {
         causes.iter_mut().for_each(|cause| cause.claim.sure = Confidence::Likely);
     } else {
+        mark_earlier_work(&mut causes);
         mark_later_work(timeline, &mut causes);
     }
     causes
@@ -102,6 +103,19 @@ fn put_failed_drain_first(left: &[Absence], causes: &mut [Cause]) {
     {
         work.claim.sentence += &format!(" It left{}, after the failed move.", exit.at.clause());
         std::mem::swap(work, failure);
+    }
+}
+
+/// Work that is listed behind a later fault would otherwise read as a second cause.
+fn mark_earlier_work(causes: &mut [Cause]) {
+    let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
+    let Some(fault) = faults.map(|it| it.from).min() else { return };
+    let is_over =
+        |work: &Cause| work.until.is_some_and(|until| until.is_known() && until.plus(EPISODE) < fault);
+    for work in causes.iter_mut().skip_while(|it| it.trouble == RootCause::Planned) {
+        if work.trouble == RootCause::Planned && is_over(work) {
+            work.claim.sentence += " This was over before the failure began.";
+        }
     }
 }
 

@@ -250,11 +250,9 @@ impl<'a> Diagnosis<'a> {
     fn diagnose_shutdown(&self) -> Cause {
         let (node, steps) = (&self.absence.node, self.steps_of_shutdown());
         let refilled = self.absence.back.and_then(|back| {
-            // Roles that arrive after the loss of another node are failing over.
-            let calm = self
-                .timeline
-                .around(back, 0, HOUR)
-                .take_while(|it| !it.is(&["node-removed", "node-isolated"]));
+            // Roles that arrive after the loss of another node, the quorum or a disk are failing over.
+            let losses = ["node-removed", "node-isolated", "quorum-lost-here", "csv-lost", "disk-missing"];
+            let calm = self.timeline.around(back, 0, HOUR).take_while(|it| !it.is(&losses));
             // Roles that it never had come from the drain of the next node.
             let own = distinct(steps.iter().filter(|step| is_move(step)).flat_map(|step| &step.about));
             calm.filter(|entry| is_move(entry) && self.is_node(entry.to.as_deref()))

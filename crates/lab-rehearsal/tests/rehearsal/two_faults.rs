@@ -162,3 +162,16 @@ fn an_unfinished_upgrade_is_wrong_now() {
         all.wrong_now().iter().any(|it| it.sentence.ends_with("mixed mode: 2022 on N1 and N3; 2025 on N2."))
     );
 }
+
+#[test]
+fn a_restart_that_was_long_over_is_not_the_first_cause_and_hides_none() {
+    let lost_path = "Invoke-LabFault StoragePathLost N1; Wait-Lab 3m; Stop-LabHost N2 -TurnOff; Wait-Lab 8m
+        Clear-LabFault; Start-LabHost N2";
+    for (failure, first) in [("Invoke-LabFault ArrayDown ARRAY1", "StorageDown"), (lost_path, "StoragePath")]
+    {
+        for story in stories("cluster", &format!("Restart-Computer N1 -Force; Wait-Lab 25m; {failure}")) {
+            assert_eq!(format!("{:?}", story.causes[0].trouble), first, "{}", text(&story));
+            assert!(text(&story).contains("was over before the failure began"), "{}", text(&story));
+        }
+    }
+}
