@@ -99,7 +99,7 @@ impl Input {
 
     /// Only its name makes a file the trainer's own, so that no text in a hand-in can pass for a lesson.
     fn add_file(&mut self, (name, bytes): (String, Vec<u8>)) -> Result<(), String> {
-        if [".md", ".set.txt"].iter().any(|ending| name.to_lowercase().ends_with(ending)) {
+        if [".md", ".set.txt", "links.csv"].iter().any(|ending| name.to_lowercase().ends_with(ending)) {
             let text = String::of(bytes.clone()).map_err(|why| format!("{name} cannot be read: {why}."))?;
             match LessonFile::read(&text) {
                 Ok(file) => {
