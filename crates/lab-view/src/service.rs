@@ -39,6 +39,7 @@ pub fn runs_on(world: &World, service: &Service) -> Vec<String> {
 pub const fn cause_word(cause: OutageCause) -> &'static str {
     match cause {
         OutageCause::Paused => "VM paused",
+        OutageCause::Hung => "guest hangs",
         OutageCause::Detection => "detection",
         OutageCause::MachineOff => "VM or host down",
         OutageCause::Reboot => "Windows restart",
@@ -56,6 +57,7 @@ pub const fn cause_word(cause: OutageCause) -> &'static str {
 pub const fn cause_clause(cause: OutageCause) -> &'static str {
     match cause {
         OutageCause::Paused => "its VM is paused",
+        OutageCause::Hung => "the guest that runs it hangs",
         OutageCause::Detection => "a member is gone, and the others have not confirmed that yet",
         OutageCause::MachineOff => "the computer that runs it is off",
         OutageCause::Reboot => "Windows is not ready",

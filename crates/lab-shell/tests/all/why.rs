@@ -271,3 +271,26 @@ fn a_paused_guest_is_the_cause_even_while_the_other_one_restarts() {
     let lines = crate::gaps::run(script).0;
     assert!(lines.last().is_some_and(|it| it.contains("VM paused") && !it.contains("Windows")), "{lines:?}");
 }
+
+#[test]
+fn a_saved_partner_is_a_cause_and_a_hung_guest_is_not_called_paused() {
+    let power_cut = "Wait-Lab 10m; Stop-LabHost N2 -TurnOff";
+    for (steps, words) in [
+        (format!("Save-VM G1 -ComputerName N1; {power_cut}"), "Two things together caused it"),
+        (format!("Stop-ClusterGroup G1; {power_cut}"), "Two things together caused it"),
+        ("Invoke-LabFault GuestHung -Target G2".to_owned(), "while the guest did not answer"),
+    ] {
+        let told = crate::gaps::run(&format!("Use-LabPreset guest-cluster; {steps}; Wait-Lab 10m; why APP1"))
+            .0
+            .concat();
+        assert!(told.contains(words) && !told.contains("VM was paused"), "{steps}: {told}");
+    }
+}
+
+#[test]
+fn every_adapter_of_a_host_that_is_cut_off_is_named() {
+    let script =
+        "Use-LabPreset s2d; Set-LabSwitchPort N2 NIC1 -Vlan 30; Disable-LabNic N2 NIC2; Wait-Lab 2m; why N2";
+    let told = crate::gaps::run(script).0.concat();
+    assert!(told.contains("(SMB2) of N2 is cut off") && told.contains("(SMB1) is cut off too"), "{told}");
+}

@@ -113,14 +113,28 @@ impl Lab<'_> {
     }
 
     fn cut_adapter(self, nic: NicId) -> Option<Finding> {
-        let reason = self
-            .missing_vlan("It", &Endpoint::Adapter(nic))
-            .or_else(|| self.broken_member(self.world.uplink(nic)?))
-            .or_else(|| self.wrong_vlan(nic))?;
+        let reason = self.why_cut(nic)?;
+        let rest = [self.others_cut(nic), self.networks_left(self.world.nics[nic].host)];
         Some(Finding {
             headline: format!("{} is cut off, although Windows shows it as Up.", self.adapter(nic)),
-            detail: reason + &self.networks_left(self.world.nics[nic].host).unwrap_or_default(),
+            detail: reason + &rest.into_iter().flatten().collect::<String>(),
         })
+    }
+
+    fn why_cut(self, nic: NicId) -> Option<String> {
+        self.missing_vlan("It", &Endpoint::Adapter(nic))
+            .or_else(|| self.broken_member(self.world.uplink(nic)?))
+            .or_else(|| self.wrong_vlan(nic))
+    }
+
+    /// A story tells of one adapter, and whoever mends only that one would leave the others of its host cut off.
+    fn others_cut(self, nic: NicId) -> Option<String> {
+        let host = self.world.nics[nic].host;
+        let others = self.world.nics.iter().filter(|(id, it)| *id != nic && it.host == host);
+        let cut = others.filter(|(id, _)| self.is_used(*id) && self.why_cut(*id).is_some());
+        let names: Vec<_> = cut.map(|(_, it)| it.name.to_string()).collect();
+        let verb = if names.len() == 1 { "is" } else { "are" };
+        (!names.is_empty()).then(|| format!(" {} {verb} cut off too.", listed(names)))
     }
 
     fn wrong_vlan(self, nic: NicId) -> Option<String> {

@@ -88,6 +88,15 @@ pub(super) fn suspect(command: &Command) -> Option<Suspect> {
     }
 }
 
+/// Stopping a role counts too, because it may be that of a VM.
+pub(super) fn stops_vm(command: &Command) -> bool {
+    matches!(
+        command.inner(),
+        Command::Vm { action: VmAction::ShutDown | VmAction::TurnOff | VmAction::Save, .. }
+            | Command::Cluster(Order::Offline(_))
+    )
+}
+
 pub(super) fn starts_maintenance(command: &Command) -> bool {
     match command.inner() {
         Command::Spaces(order) => matches!(**order, SpacesOrder::Maintain(_, true)),

@@ -6,8 +6,8 @@ use lab_session::Session;
 use lab_session::explore::COPY;
 use lab_world::{Command, Event, Refusal, World};
 
-use super::cause::{AT_ONCE, Suspect, starts_maintenance, suspect};
-use super::{Impact, impact_of};
+use super::cause::{AT_ONCE, Suspect, starts_maintenance, stops_vm, suspect};
+use super::{Impact, Service, impact_of};
 use crate::record::{Entry, entry};
 
 /// Only this many suspects are tried, the newest first.
@@ -184,9 +184,12 @@ impl<'a> Trials<'a> {
     fn may_blame_order(&self, effect: &Effect<'_>, index: usize, has_trigger: bool) -> bool {
         let time = self.session.journal()[index].time;
         let is_at_start = effect.start().since(time.min(effect.start())) <= AT_ONCE;
+        // A service has lost its spare machine for as long as that VM is stopped.
+        let takes_spare = matches!(effect, Effect::Outage(Impact { who: Service::Application(_), .. }))
+            && stops_vm(&self.session.journal()[index].command);
         matches!(effect, Effect::Outage(_))
             && time <= effect.start() + AT_ONCE
-            && (is_at_start || !has_trigger)
+            && (is_at_start || !has_trigger || takes_spare)
     }
 
     /// If each of two failures would have done the harm alone, no single replay finds a cause. This removes failures,

@@ -47,6 +47,8 @@ pub enum OutageCause {
     Offline,
     /// It runs, but cannot write to its storage.
     NoStorage,
+    /// Its VM runs, but Windows in it hangs.
+    Hung,
 }
 
 impl OutageCause {
@@ -99,6 +101,9 @@ impl World {
     fn outage_on(&self, service: &Service, host: HostId) -> Option<OutageCause> {
         let has_storage = || service.spec.storage.is_none_or(|lun| self.may_write(host, lun));
         Some(match (service.processes.get(&host), self.hosts[host].power) {
+            _ if self.is_paused(host) && self.vm_of(host).is_some_and(|vm| self.is_hung(vm)) => {
+                OutageCause::Hung
+            }
             _ if self.is_paused(host) => OutageCause::Paused,
             (Some(ProcessState::Running), _) if !self.has_clients(host) => OutageCause::CutOff,
             (Some(ProcessState::Running), _) if !has_storage() => OutageCause::NoStorage,
@@ -137,12 +142,14 @@ impl World {
 
     /// No node answers, so the cause is that of the member that is closest to running.
     fn outage_without_cluster(&self, service: &Service) -> OutageCause {
-        if service.processes.keys().any(|host| self.is_paused(*host)) {
-            return OutageCause::Paused;
+        let standing = service.processes.keys().find(|host| self.is_paused(**host));
+        if let Some(cause) = standing.and_then(|host| self.outage_on(service, *host)) {
+            return cause;
         }
         let causes: Vec<_> =
             self.members_of(service).into_iter().filter_map(|host| self.outage_on(service, host)).collect();
-        let of_machines = [OutageCause::Reboot, OutageCause::Paused, OutageCause::MachineOff];
+        let of_machines =
+            [OutageCause::Reboot, OutageCause::MachineOff, OutageCause::Paused, OutageCause::Hung];
         let all_away = causes.iter().all(|cause| of_machines.contains(cause));
         of_machines
             .into_iter()
