@@ -106,7 +106,8 @@ fn put_failed_drain_first(left: &[Absence], causes: &mut [Cause]) {
     }
 }
 
-/// Work that is listed behind a later fault would otherwise read as a second cause.
+/// Work that is listed behind a later fault must not read as still going on. It may have mattered all the same: the logs
+/// do not always show that a node stayed paused, or that its storage was still being repaired.
 fn mark_earlier_work(causes: &mut [Cause]) {
     let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
     let Some(fault) = faults.map(|it| it.from).min() else { return };
@@ -114,7 +115,9 @@ fn mark_earlier_work(causes: &mut [Cause]) {
         |work: &Cause| work.until.is_some_and(|until| until.is_known() && until.plus(EPISODE) < fault);
     for work in causes.iter_mut().skip_while(|it| it.trouble == RootCause::Planned) {
         if work.trouble == RootCause::Planned && is_over(work) {
-            work.claim.sentence += " This was over before the failure began.";
+            let verb = if work.on.len() > 1 { "were" } else { "was" };
+            work.claim.sentence +=
+                &format!(" {} {verb} back before the failure began.", lab_text::listed(&work.on, "It"));
         }
     }
 }

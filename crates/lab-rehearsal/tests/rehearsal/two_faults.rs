@@ -171,7 +171,7 @@ fn a_restart_that_was_long_over_is_not_the_first_cause_and_hides_none() {
     {
         for story in stories("cluster", &format!("Restart-Computer N1 -Force; Wait-Lab 25m; {failure}")) {
             assert_eq!(format!("{:?}", story.causes[0].trouble), first, "{}", text(&story));
-            assert!(text(&story).contains("was over before the failure began"), "{}", text(&story));
+            assert!(text(&story).contains("N1 was back before the failure began"), "{}", text(&story));
         }
     }
 }
