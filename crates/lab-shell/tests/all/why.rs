@@ -278,6 +278,12 @@ fn a_saved_partner_is_a_cause_and_a_hung_guest_is_not_called_paused() {
     for (steps, words) in [
         (format!("Save-VM G1 -ComputerName N1; {power_cut}"), "Two things together caused it"),
         (format!("Stop-ClusterGroup G1; {power_cut}"), "Two things together caused it"),
+        ("Save-VM G2 -ComputerName N2; Wait-Lab 10m; Stop-LabHost N1 -TurnOff".to_owned(), "was off"),
+        (
+            "Stop-ClusterGroup G2; Wait-Lab 5m; Start-ClusterGroup G2; Wait-Lab 1h; Stop-LabHost N1 -TurnOff"
+                .to_owned(),
+            "The cause: the power of N1 was cut",
+        ),
         ("Invoke-LabFault GuestHung -Target G2".to_owned(), "while the guest did not answer"),
     ] {
         let told = crate::gaps::run(&format!("Use-LabPreset guest-cluster; {steps}; Wait-Lab 10m; why APP1"))

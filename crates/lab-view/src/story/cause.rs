@@ -97,6 +97,14 @@ pub(super) fn stops_vm(command: &Command) -> bool {
     )
 }
 
+pub(super) fn starts_vm(command: &Command) -> bool {
+    matches!(
+        command.inner(),
+        Command::Vm { action: VmAction::Start, .. }
+            | Command::Cluster(Order::Online(_) | Order::OnlineAlone(_))
+    )
+}
+
 pub(super) fn starts_maintenance(command: &Command) -> bool {
     match command.inner() {
         Command::Spaces(order) => matches!(**order, SpacesOrder::Maintain(_, true)),

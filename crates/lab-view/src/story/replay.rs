@@ -6,7 +6,7 @@ use lab_session::Session;
 use lab_session::explore::COPY;
 use lab_world::{Command, Event, Refusal, World};
 
-use super::cause::{AT_ONCE, Suspect, starts_maintenance, stops_vm, suspect};
+use super::cause::{AT_ONCE, Suspect, starts_maintenance, starts_vm, stops_vm, suspect};
 use super::{Impact, Service, impact_of};
 use crate::record::{Entry, entry};
 
@@ -184,9 +184,11 @@ impl<'a> Trials<'a> {
     fn may_blame_order(&self, effect: &Effect<'_>, index: usize, has_trigger: bool) -> bool {
         let time = self.session.journal()[index].time;
         let is_at_start = effect.start().since(time.min(effect.start())) <= AT_ONCE;
-        // A service has lost its spare machine for as long as that VM is stopped.
+        // A service has lost its spare machine until that VM is started again. Any later start may be that one.
+        let mut since = self.session.journal()[index..].iter().take_while(|it| it.time <= effect.start());
         let takes_spare = matches!(effect, Effect::Outage(Impact { who: Service::Application(_), .. }))
-            && stops_vm(&self.session.journal()[index].command);
+            && stops_vm(&self.session.journal()[index].command)
+            && !since.any(|it| starts_vm(&it.command));
         matches!(effect, Effect::Outage(_))
             && time <= effect.start() + AT_ONCE
             && (is_at_start || !has_trigger || takes_spare)

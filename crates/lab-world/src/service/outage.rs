@@ -142,8 +142,8 @@ impl World {
 
     /// No node answers, so the cause is that of the member that is closest to running.
     fn outage_without_cluster(&self, service: &Service) -> OutageCause {
-        let standing = service.processes.keys().find(|host| self.is_paused(**host));
-        if let Some(cause) = standing.and_then(|host| self.outage_on(service, *host)) {
+        let standing = self.last_owner(service).filter(|host| self.is_paused(*host));
+        if let Some(cause) = standing.and_then(|host| self.outage_on(service, host)) {
             return cause;
         }
         let causes: Vec<_> =
@@ -155,6 +155,16 @@ impl World {
             .into_iter()
             .find(|cause| all_away && causes.contains(cause))
             .unwrap_or(OutageCause::NoCluster)
+    }
+
+    /// The owner of its role by the newest database that a member has.
+    fn last_owner(&self, service: &Service) -> Option<HostId> {
+        let members = self.members_of(service);
+        let stored = members.iter().filter_map(|host| self.hosts[*host].stored_database());
+        let owner = stored.max_by_key(|it| it.tag)?.groups.get(&service.group?)?.owner;
+        members
+            .into_iter()
+            .find(|host| self.hosts[*host].membership.as_ref().is_some_and(|it| it.node == owner))
     }
 
     /// Network Load Balancing watches the machines, not the service: a member whose service has failed keeps
