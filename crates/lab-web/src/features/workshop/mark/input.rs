@@ -170,3 +170,24 @@ pub(super) fn keep_files(files: &[[String; 2]]) -> Result<(), NotSaved> {
 fn keep(key: &str, value: &str) -> Result<(), NotSaved> {
     storage::save_in_tab(key, value).inspect_err(|NotSaved| storage::remove_in_tab(key))
 }
+
+#[cfg(test)]
+mod tests {
+    use lab_lessons::Member;
+    use lab_workshop::{Output, Pack};
+
+    use super::*;
+
+    #[test]
+    fn the_links_of_a_packed_set_stand_for_that_set() {
+        let mut set = LessonSet::new("Monday");
+        Member::of_course().take(2).try_for_each(|member| set.add(member)).expect("the titles differ");
+        let mut pack = Pack::of_set(&set, "https://lab.example/").expect("it has a link");
+        (0..pack.work_left(Output::Links)).try_for_each(|_| pack.prepare(Output::Links)).expect("all start");
+        let mut input = Input::default();
+        input
+            .add_file(("links.csv".into(), pack.file(Output::Links, "").expect("it is ready")))
+            .expect("it is read");
+        assert_eq!(input.summary(), "Opened: “Monday”");
+    }
+}
