@@ -733,6 +733,11 @@ fn the_objects_inside_a_remote_argument_are_a_gap() {
 }
 
 #[test]
+fn the_objects_inside_the_items_of_a_remote_argument_are_a_gap() {
+    check("icm HV2 { param($all) $all[0].OwnerNode.Name } -Args (Get-ClusterGroup SQL1, WEB1), 1", "HV1", 1);
+}
+
+#[test]
 fn the_count_of_a_single_remote_result_brings_the_warning_about_5_1() {
     let lines = run("(icm HV1 { Get-ClusterGroup WEB1 }).Count").0;
     assert!(lines.concat().contains("remote or WMI object"), "{lines:?}");

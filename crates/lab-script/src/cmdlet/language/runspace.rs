@@ -235,13 +235,23 @@ fn as_argument(value: &Value) -> Value {
             copy.properties.iter_mut().for_each(|it| it.value = inside_result(&it.value));
             copy.into()
         }
+        Value::List(list) if !value.is_partial_list() && is_list_of_models(&list.borrow().items) => {
+            Value::list(list.borrow().items.iter().map(as_argument).collect())
+        }
         other => other.clone(),
     }
 }
 
+fn is_list_of_models(items: &[Value]) -> bool {
+    !items.is_empty() && items.iter().all(is_model)
+}
+
+fn is_model(value: &Value) -> bool {
+    matches!(value, Value::Object(object) if object.borrow().is_model)
+}
+
 /// A copy of a property's value in which the host's objects are marked.
 fn inside_result(value: &Value) -> Value {
-    let is_model = |item: &Value| matches!(item, Value::Object(object) if object.borrow().is_model);
     match value {
         Value::Object(object) if is_model(value) => {
             let mut copy = object.borrow().clone();

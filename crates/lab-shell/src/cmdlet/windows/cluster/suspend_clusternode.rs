@@ -60,7 +60,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             let order = if plain { Order::Pause { node, drain } } else { Order::Drain { node, plan } };
             let (before, is_last) = (database(run)?.tag, is_last_up(run.world(), node));
             run.submit(Command::Cluster(order))?;
-            if drain && is_last && !plan.force {
+            if drain && is_last {
                 run.differs(
                     "With no other node up, the lab pauses a node and tries its drain. Windows refuses the drain at once.",
                     "Resume or start another node first.",

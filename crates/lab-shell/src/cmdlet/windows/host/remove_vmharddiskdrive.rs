@@ -58,7 +58,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 /// Exported scripts name a disk this way, so it submits exactly one command.
 fn remove_named(run: &mut Invocation<'_>, vm: VmId) -> Result<(), ErrorRecord> {
     let advise = |error: ErrorRecord| {
-        let message = "Say which drive to remove.".to_owned();
+        let message = "Name exactly one drive to remove.".to_owned();
         ErrorRecord { message, ..error }
             .hint("Give its controller and location, or pipe it in from Get-VMHardDiskDrive.")
     };
