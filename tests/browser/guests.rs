@@ -24,8 +24,8 @@ fn the_wizard_builds_a_guest_cluster_whose_service_is_back_within_15_seconds() {
         tab.find("button", "Why was APP1 down?").click();
         let first = tab.css(".first-cause").text();
         assert!(first.starts_with("Users could not reach APP1 for 1"), "{first}");
-        let total = "In the whole run, APP1 had 14 s of downtime in 2 outages.";
-        assert!(first.ends_with(&format!("The cause: the power of HV2 was cut. {total}")), "{first}");
+        // The wizard acts as soon as a wait is over, so its move comes before APP1 first answers, and is no outage.
+        assert!(first.ends_with("The cause: the power of HV2 was cut."), "{first}");
         escape(tab);
         tab.find("tab", "Quorum").click();
         tab.wait_for_text("2 of 3 votes are present, 2 are needed. Voting: G1");
