@@ -380,7 +380,7 @@ impl Attempt {
         let both = goals.iter_mut().zip(self.progress().met_at_start.iter().flatten());
         for (goal, was_met) in both.filter(|_| self.phase() == Phase::Doing) {
             if *was_met && goal.is_met && goal.points > 0 {
-                goal.why = "Keep it so. It counts once all goals are met.".into();
+                goal.why = "Keep it that way. It counts once all goals are met.".into();
             }
         }
     }

@@ -57,11 +57,14 @@ fn array(lab: &Lab<'_>, id: ArrayId, flows: &[Flow]) -> Array {
 fn disk(lab: &Lab<'_>, id: LunId) -> Disk {
     let (world, lun) = (lab.world, &lab.world.luns[id]);
     let state = lun_state(world, id);
-    let (mark, word) = lun_mark(state);
+    let is_maintained = matches!(state, LunState::Online | LunState::Redirected)
+        && world.csvs.values().any(|volume| volume.lun == id && volume.maintenance);
+    let (mark, word) = if is_maintained { (Mark::Warn, "in maintenance") } else { lun_mark(state) };
     let witness_of =
         lab.quorums.iter().find(|quorum| quorum.world.configured_witness() == Some(Witness::Disk(id)));
     let (size, usage) = (lab_text::bytes(lun.size.0), usage(world, id, witness_of));
     let note = match state {
+        _ if is_maintained => word,
         LunState::Lost if witness_of.is_some() => "witness lost",
         LunState::Online | LunState::Redirected => usage.as_ref().unwrap_or(&size),
         LunState::Paused => "no coordinator",

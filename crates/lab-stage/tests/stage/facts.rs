@@ -333,6 +333,14 @@ fn a_pass_through_disk_is_tied_to_its_vm() {
 }
 
 #[test]
+fn a_volume_in_maintenance_says_so() {
+    let mut session = situation("redirected");
+    let mut shows = |line| disks(&after(&mut session, line)).concat().contains("in maintenance");
+    assert!(shows("Suspend-ClusterResource 'Cluster Disk 2' -Force"));
+    assert!(!shows("Resume-ClusterResource 'Cluster Disk 2'"));
+}
+
+#[test]
 fn a_phone_has_the_caption_of_a_pass_through_disk_only_with_that_disk() {
     let session = situation("pass-through");
     for (selected, is_drawn) in [("SQL1", true), ("Volume1", false)] {

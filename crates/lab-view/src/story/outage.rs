@@ -237,7 +237,7 @@ pub(super) const fn reason_label(reason: Reason) -> &'static str {
         Reason::NotPlaced => "choose a node",
         Reason::NoMemory => "wait for memory",
         Reason::LeftOffline => "left offline",
-        Reason::VolumeMaintained => "offline with its volume",
+        Reason::VolumeMaintained => "maintenance",
         Reason::Provider => "wait for a group set",
         Reason::NoNode => "no possible owner",
         Reason::Failed => "wait to retry",
