@@ -477,6 +477,20 @@ fn a_parameter_that_only_the_lab_has_is_a_gap_and_what_its_hint_names_is_none() 
 }
 
 #[test]
+fn a_parameter_that_only_the_lab_has_still_gives_its_result() {
+    check("(Disable-NetAdapter -InterfaceIndex 4 -PassThru).Status", "Disabled", 1);
+    for (noun, rest) in
+        [("GroupSet", ""), ("AffinityRule", "-RuleType SameNode"), ("FaultDomain", "-Type Rack")]
+    {
+        let script = format!(
+            "Use-LabPreset guest-cluster -Era 2022; Enter-PSSession N1; New-Cluster{noun} X {rest} -Cluster GUEST1 | Out-Null
+            @('CLUSTER1', 'GUEST1' | ? {{ Get-Cluster{noun} X* -Cluster $_ }}) -join ','"
+        );
+        check(&script, "GUEST1", 2);
+    }
+}
+
+#[test]
 fn a_host_adapter_takes_the_name_that_windows_already_has_for_it() {
     let script =
         "'A', 'C' | % { Add-VMNetworkAdapter -ManagementOS -Name $_ -SwitchName 'Public Virtual Network' }

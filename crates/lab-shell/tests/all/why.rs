@@ -300,3 +300,13 @@ fn every_adapter_of_a_host_that_is_cut_off_is_named() {
     let told = crate::gaps::run(script).0.concat();
     assert!(told.contains("(SMB2) of N2 is cut off") && told.contains("(SMB1) is cut off too"), "{told}");
 }
+
+#[test]
+fn a_vm_that_is_being_saved_says_that_its_memory_is_not_free_yet() {
+    for (wait, words) in [("2s", "is being saved to disk. Only then"), ("10m", "You stopped SQL1.")] {
+        let told = crate::gaps::run(&format!("Stop-ClusterGroup SQL1 -Wait 0; Wait-Lab {wait}; why SQL1"))
+            .0
+            .concat();
+        assert!(told.contains(words), "{wait}: {told}");
+    }
+}
