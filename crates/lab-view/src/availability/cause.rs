@@ -7,7 +7,7 @@ pub enum Cause {
     Brownout,
     /// It is paused for the last copy of a live migration.
     Blackout,
-    /// The cluster saved or stopped it, to move it, for work on its volume, or because its node or host shuts down.
+    /// The cluster saved or stopped it for a move, for the maintenance of its volume, or for a clean shutdown.
     Planned,
     /// It is down and the cluster has not noticed yet.
     Detection,

@@ -127,7 +127,7 @@ impl Lab<'_> {
             .or_else(|| self.wrong_vlan(nic))
     }
 
-    /// A story tells of one adapter, and whoever mends only that one would leave the others of its host cut off.
+    /// Names the host's other adapters that are cut off, so that the reader does not repair only one.
     fn others_cut(self, nic: NicId) -> Option<String> {
         let host = self.world.nics[nic].host;
         let others = self.world.nics.iter().filter(|(id, it)| *id != nic && it.host == host);

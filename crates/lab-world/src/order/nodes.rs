@@ -18,7 +18,7 @@ impl World {
         self.admit_service(host)?;
         match (entry.paused, drain) {
             (true, false) => Err(Refusal::NodePaused(self.host_name(host))),
-            // Only a drain under way is in the way of another (facts: membership §6).
+            // A paused node can be drained, unless it is being drained already (facts: membership §6).
             _ if entry.drain == Drain::InProgress => {
                 Err(ClusterRefusal::Draining(self.host_name(host)).into())
             }
