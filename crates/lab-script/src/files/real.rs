@@ -82,7 +82,7 @@ impl Files {
         };
         if self.is_dry_run && changes_old() {
             let fact = format!("The real path '{full}' was kept as it is, because this is a dry run.");
-            let hint = "Windows would change it. Add -WhatIf:$using:WhatIfPreference inside the block.";
+            let hint = "Windows would change it. Pass -WhatIf on: in a remote block or a job, with -WhatIf:$using:WhatIfPreference.";
             return Some(Err(ErrorRecord::gap("DryRun", fact).hint(hint)));
         }
         Some(folder.change(inner, change, self.clock).map_err(|why| refused(full, &why)))

@@ -143,7 +143,6 @@ fn a_second_powershell_has_its_own_variables_and_returns_text_and_a_code() {
         "Code 1",
     );
     check(&[file, "powershell -File c.ps1 -N 007"], "007[]");
-    check(&[file, "powershell -File c.ps1 -N a,b"], "as separate words");
     check(&["(powershell { param($a, $b) $a + $b } -args 1, 2).GetType().Name"], "Int32");
 }
 
@@ -169,6 +168,8 @@ fn space_1_an_applied_checkpoint_leaves_its_vm_off_and_frees_what_it_wrote() {
         check(&[written, &format!("Restore-VMSnapshot {target}"), state], "Off 0.");
     }
     check(&[written, "Get-VM WEB1 | Restore-VMSnapshot -Name B", state], "Off 0.");
+    // In Microsoft's reference, the parameter set that takes a piped VM has the name in second place.
+    check(&[written, "Get-VM WEB1 | Restore-VMSnapshot B"], "needs -Name");
     check(&[written, "Checkpoint-VM WEB1 C; Restore-VMSnapshot B WEB1"], "only the newest checkpoint");
     check(&[written, "Set-VM WEB1 -Notes new; Restore-VMSnapshot B WEB1"], "takes back only the space");
 }
@@ -209,4 +210,21 @@ fn a_deleted_vm_leaves_its_folder() {
 #[test]
 fn a_variable_that_lacks_using_in_one_place_is_a_gap() {
     check(&[r#"$x = 1; Start-Job { "$using:x $($x)" }"#], "gives $x the value of $using:x");
+}
+
+#[test]
+fn a_list_for_a_second_powershell_and_a_cluster_for_a_node_are_gaps() {
+    check(&["Set-Content c.ps1 'param($N)'; powershell -File c.ps1 -N a,b"], "as separate words");
+    check(&[ON_HV1, "Test-Cluster CLUSTER1"], "does not take a cluster's name for a node");
+}
+
+#[test]
+fn a_changed_host_is_passed_through() {
+    check(
+        &[
+            ON_HV1,
+            r#""$((Set-VMHost -MaximumStorageMigrations 7 -Passthru).MaximumStorageMigrations) at once""#,
+        ],
+        "7 at once",
+    );
 }

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::runspace::DEPTH;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Body, Cmdlet, Example, Input, Invocation};
 use crate::error::{Ends, ErrorRecord};
@@ -139,12 +138,12 @@ async fn run_process(run: &mut Invocation<'_>) -> Result<i64, Stop> {
     check_arguments(run, &given);
     let yields_text = !run.is_printed() && !matches!(given, Given::Block(_));
     let sink = if run.is_printed() { Sink::Console } else { Sink::collector() };
-    run.meter().enter(DEPTH)?;
+    let caller = run.leave_caller()?;
     let machine = &mut *run.machine;
-    let (outer, caller, scope) = (machine.frame.clone(), machine.leave_process(), machine.state.new_global());
+    let (outer, scope) = (machine.leave_process(), machine.state.new_global());
     let (failures, remote_scope) = (machine.failures, machine.remote_scope.take());
     machine.state.session.give_process_id(&scope);
-    (machine.frame.scope, machine.frame.call, machine.frame.is_caught) = (scope.clone(), None, false);
+    machine.frame.scope = scope.clone();
     if yields_text {
         machine.frame.capture_messages(&sink);
     }
@@ -155,9 +154,9 @@ async fn run_process(run: &mut Invocation<'_>) -> Result<i64, Stop> {
     };
     // A command fails with its last statement; a file does not.
     let has_failed = !machine.state.succeeded && !matches!(given, Given::File(_));
-    (machine.frame, machine.failures, machine.remote_scope) = (outer, failures, remote_scope);
-    machine.set_process_state(caller);
-    machine.meter.leave(DEPTH);
+    (machine.failures, machine.remote_scope) = (failures, remote_scope);
+    machine.set_process_state(outer);
+    run.return_to(caller);
     let output = if yields_text { as_lines(run, sink.take()).await? } else { sink.take() };
     output.into_iter().for_each(|value| run.emit(value));
     result.map(|()| has_failed.into())

@@ -17,7 +17,7 @@ use crate::parse::ast::{Key, Prefix};
 use crate::value::{DateTime, Distance, Map, Object, Value, Word};
 
 /// Running a block apart takes the stack of this many expressions.
-pub(super) const DEPTH: u32 = 10;
+const DEPTH: u32 = 10;
 const MAX_REMOTE_VALUES: usize = 1_000;
 /// A job that sleeps more often than this, or again after a day, is taken to be endless.
 const MAX_JOB_SLEEPS: u64 = 1_000;
@@ -294,6 +294,23 @@ impl Invocation<'_> {
         Ok(())
     }
 
+    /// Begins code in another session or process. The caller's `try` does not reach there, but its dry run guards real files.
+    pub(super) fn leave_caller(&mut self) -> Result<Caller, ErrorRecord> {
+        self.meter().enter(DEPTH)?;
+        let is_dry_run = self.files().is_dry_run;
+        let caller =
+            Caller { frame: self.machine.frame.clone(), job_start: self.machine.job_start, is_dry_run };
+        self.files().is_dry_run = is_dry_run || self.is_what_if();
+        (self.machine.frame.call, self.machine.frame.is_caught) = (None, false);
+        Ok(caller)
+    }
+
+    pub(super) fn return_to(&mut self, caller: Caller) {
+        (self.machine.frame, self.machine.job_start) = (caller.frame, caller.job_start);
+        self.files().is_dry_run = caller.is_dry_run;
+        self.meter().leave(DEPTH);
+    }
+
     /// Only a limit of the console is an error of the caller. A job has a share of the steps, and fails without more.
     pub(super) async fn run_apart(
         &mut self,
@@ -313,23 +330,16 @@ impl Invocation<'_> {
         }
         scope.define("input", Value::list(input.to_vec()));
         let (args, began) = (Vec::from_iter(self.items("ArgumentList").iter().map(as_argument)), self.now());
-        self.meter().enter(DEPTH)?;
-        let (outer, outer_job, mut aside) = (self.machine.frame.clone(), self.machine.job_start, 0);
-        // The caller's `try` does not reach into another session.
-        (self.machine.frame.call, self.machine.frame.is_caught) = (None, false);
+        let (caller, mut aside) = (self.leave_caller()?, 0);
         if is_job {
             self.machine.frame.detach(&sink);
-            self.machine.job_start = outer_job.or(Some((self.machine.sleeps, began)));
+            self.machine.job_start = caller.job_start.or(Some((self.machine.sleeps, began)));
             aside = self.meter().set_aside();
         }
-        let was_dry_run = self.files().is_dry_run;
-        self.files().is_dry_run = was_dry_run || self.is_what_if();
         let result = self.machine.invoke_in(None, code, &args, scope.clone(), &sink).await;
-        self.files().is_dry_run = was_dry_run;
-        (self.machine.frame, self.machine.job_start) = (outer, outer_job);
+        self.return_to(caller);
         let is_spent = self.meter().steps_left() == 0;
         self.meter().give_back(aside);
-        self.meter().leave(DEPTH);
         self.machine.state.session.has_unawaited_job |= is_job && self.now() != began;
         match result.err().and_then(Stop::into_error) {
             Some(error) if is_limit(&error) && is_spent && aside > 0 => {
@@ -344,6 +354,13 @@ impl Invocation<'_> {
             failure => Ok(Results { output: sink.take(), failure, began, ended: self.now() }),
         }
     }
+}
+
+/// What is put back when code in another session or process ends.
+pub(super) struct Caller {
+    frame: crate::eval::Frame,
+    job_start: Option<(u64, DateTime)>,
+    is_dry_run: bool,
 }
 
 /// An argument travels as a result does, so only its own properties arrive whole.
