@@ -139,6 +139,20 @@ pub fn is_hidden(log: &Log<Record<Event>>, record: &Record<Event>) -> bool {
     (record.id.0 as usize) < log.sealed() && record.event.filing().id.is_none()
 }
 
+/// Whether an event is a warning or an error, and more than the missed heartbeats of a node that has left in order.
+pub fn is_bad_news(log: &Log<Record<Event>>, record: &Record<Event>) -> bool {
+    let Event::RouteDown { peer, .. } = record.event else {
+        return record.event.filing().level > Level::Information;
+    };
+    let mut earlier = (0..record.id.0 as usize).rev().filter_map(|at| log.get(at));
+    let has_left = earlier.find_map(|it| match it.event {
+        Event::Cluster { host, note: lab_cluster::ClusterEvent::Leaving(_) } if host == peer => Some(true),
+        Event::ServiceStarted(host) if host == peer => Some(false),
+        _ => None,
+    });
+    has_left != Some(true)
+}
+
 /// Follows causes back until an event has none, or its cause is already listed.
 fn follow_causes<'a>(
     world: &World,

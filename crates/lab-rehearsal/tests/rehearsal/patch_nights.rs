@@ -32,14 +32,14 @@ fn a_failback_hides_the_outage_from_no_name() {
             .iter()
             .for_each(|it| assert_has(&answer, it));
     }
-    assert!(why("N3").starts_with("N3 was paused from 00:06:00 to "));
-    assert!(why("Volume1").starts_with("Volume1 was in the failed state from "));
+    assert!(why("N3").starts_with("00:06:00  N3 was paused until "));
+    assert_has(&why("Volume1"), "Volume1 was in the failed state until ");
 }
 
 #[test]
 fn a_node_that_was_restarted_was_not_out_because_of_a_later_failure() {
     let night = "Restart-Computer N1 -Force; Wait-Lab 5m; Invoke-LabFault NetworkDown Public";
-    assert_has(&why(HOSTS, night)("N1"), ", because an administrator restarted N1. Users");
+    assert_has(&why(HOSTS, night)("N1"), "until 00:07:23. The cause: an administrator restarted N1. [");
 }
 
 #[test]
@@ -47,13 +47,15 @@ fn a_later_move_is_explained_and_so_is_the_longest_outage() {
     let answer =
         why(HOSTS, "Stop-LabHost N1 -TurnOff; Wait-Lab 10m; Move-ClusterVirtualMachineRole VM1")("VM1");
     assert_has(&answer, "The cause: an administrator ordered a move of VM1.");
-    assert_has(&answer, "min, because the power of N1 was cut. Show-LabWhy ");
+    assert_has(&answer, "4.9 min. The cause: the power of N1 was cut. [why ");
 }
 
 #[test]
 fn a_second_cause_is_blamed_only_for_the_vms_that_it_hit() {
     let night = "Suspend-ClusterNode N1 -Drain -Wait; Restart-Computer N1 -Force; Wait-Lab 30s; Stop-LabHost N2 -TurnOff";
-    assert_has(&why(HOSTS, night)("N2"), "The downtime of VM3 also came about because");
+    let answer = why(HOSTS, night)("N2");
+    assert_has(&answer, "VM1 and VM2 for 5.1 min. The cause: the power of N2 was cut. [");
+    assert_has(&answer, "VM3 for 31.2 s. Two things together caused it: an administrator restarted N1 and");
 }
 
 #[test]
@@ -87,8 +89,8 @@ fn the_logs_blame_the_failure_and_not_what_followed_from_it() {
 #[test]
 fn a_state_of_a_node_or_a_volume_ends_in_more_than_one_way() {
     let stopped = "Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 3m; Stop-ClusterResource 'Cluster Disk 1'";
-    assert_has(&why(HOSTS, stopped)("Volume1"), "Volume1 was in the failed state from");
-    assert_has(&why("cluster", "Suspend-ClusterNode N1; Remove-Cluster -Force")("N1"), "N1 was paused from");
+    assert_has(&why(HOSTS, stopped)("Volume1"), "Volume1 was in the failed state until");
+    assert_has(&why("cluster", "Suspend-ClusterNode N1; Remove-Cluster -Force")("N1"), "N1 was paused until");
 }
 
 #[test]
@@ -236,15 +238,16 @@ fn two_causes_are_blamed_only_for_the_downtime_that_needed_both() {
     let night = "New-LabRole OTHER -Node N2; Wait-Lab 5m; Invoke-CauRun GUEST1 -Force -AsJob; Wait-Lab 2m; Stop-LabHost N2 -TurnOff";
     let mut why = why("guest-cluster -Era 2022", night);
     assert_has(&why("GUEST1"), "Users could not reach APP1 for");
-    assert_has(&why("GUEST1"), "OTHER had 4.9 min of downtime too");
-    assert_has(&why("G1"), "G1 was paused as a node from");
+    assert!(!why("GUEST1").contains("OTHER"));
+    assert_has(&why("N2"), "G2 and OTHER for 4.9 min. The cause: the power of N2 was cut. [");
+    assert_has(&why("G1"), "G1 was paused as a node until");
     assert_has(&why("G1"), "The updating run does not restart G1");
 }
 
 #[test]
 fn later_news_hides_neither_a_pulled_cable_nor_a_longer_outage() {
     let night = "Invoke-LabFault StoragePathLost N2; Wait-Lab 5m; Clear-LabFault StoragePathLost N2; Invoke-CauRun -Force";
-    assert_has(&why(HOSTS, night)("N2"), "N2 was cut off from the array from");
+    assert_has(&why(HOSTS, night)("N2"), "cable of N2 was pulled. This lasted until 00:11:01.");
     let night = "Invoke-LabFault NetworkDown Public; Wait-Lab 100s; Clear-LabFault NetworkDown Public; Wait-Lab 10m; Invoke-LabFault ClusterServiceKilled N3";
     assert_has(&why(HOSTS, night)("VM3"), "the network Public went down");
 }
@@ -280,7 +283,10 @@ fn a_pause_of_a_volume_is_told_with_its_own_cause() {
         try { Suspend-ClusterNode N2 -Drain -Wait -ErrorAction Stop } catch {}; Resume-ClusterNode N2";
     for work in [pinned, "Move-ClusterVirtualMachineRole VM2 -Node N3"] {
         let answer = why(HOSTS, &format!("{work}; Wait-Lab 2h; Stop-LabHost N1 -TurnOff"))("VM2");
-        assert_has(answer.split("paused for").nth(1).expect(&answer), " s, because the power of N1 was cut.");
+        assert_has(
+            answer.split("paused for").nth(1).expect(&answer),
+            " s. The cause: the power of N1 was cut.",
+        );
     }
 }
 
@@ -310,11 +316,30 @@ fn a_title_begins_with_the_failure_and_keeps_the_order_of_time() {
 #[test]
 fn the_downtime_of_an_updating_run_is_not_laid_on_one_node() {
     let night = "(Get-ClusterGroup VM1).Priority = 1000; Invoke-CauRun -Force";
-    assert_has(&why(HOSTS, night)("N3"), "In the updating run of all nodes, users could not reach VM1");
+    let mut why = why(HOSTS, night);
+    assert_has(&why("N1"), "Users could not reach VM1");
+    assert!(!why("N3").contains("VM1"));
 }
 
 #[test]
 fn an_outage_by_failback_names_the_resume() {
     let night = "(Get-ClusterGroup VM1).Priority = 1000; Suspend-ClusterNode N1 -Drain -Wait; Wait-Lab 5m; Resume-ClusterNode N1 -Failback Immediate";
     assert_has(&why(HOSTS, night)("VM1"), "N1 was resumed");
+}
+
+#[test]
+fn a_later_failure_that_would_have_done_the_same_does_not_hide_the_first() {
+    let night = "Stop-LabHost N1 -TurnOff; Wait-Lab 10s; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 10m; Clear-LabFault ArrayDown ARRAY1";
+    assert_has(
+        &why(HOSTS, night)("VM1"),
+        "The cause: the power of N1 was cut; it lasted longer because the array",
+    );
+}
+
+#[test]
+fn a_long_timeline_keeps_the_outage_and_counts_what_it_leaves_out() {
+    let night = "Stop-LabHost N1 -TurnOff; Wait-Lab 10m; 1..50 | % { Suspend-ClusterNode N2; sleep 5; Resume-ClusterNode N2; sleep 5 }";
+    let answer = why(HOSTS, night)("CLUSTER1");
+    assert_has(&answer, "Users could not reach VM1 and VM4 for");
+    assert_has(&answer, "This list leaves out 13 events");
 }

@@ -458,7 +458,7 @@ fn why_says_what_made_a_drain_fail_even_after_the_repair() {
         let mut session = two_nodes();
         run(&mut session, &format!("{obstacle}; Suspend-ClusterNode HV1 -Drain -Wait; {owners},HV2"));
         let lines = run(&mut session, "Show-LabWhy HV1").lines();
-        assert!(lines[0].contains(&format!("a drain of HV1. The drain failed because {words}")), "{lines:?}");
+        assert!(lines[2].contains(&format!("a drain of HV1. The drain failed because {words}")), "{lines:?}");
     }
 }
 
@@ -468,7 +468,11 @@ fn why_does_not_blame_the_obstacle_of_a_drain_for_the_roles_that_moved() {
     run(&mut session, "Use-LabPreset datacenter -VMs 4 -Era 2022; Invoke-LabFault BackupRunning VM1");
     run(&mut session, "Suspend-ClusterNode N1 -Drain -Wait");
     let lines = run(&mut session, "Show-LabWhy N1").lines();
-    assert!(lines[0].contains("together caused the drain to fail: a backup"), "{lines:?}");
+    assert!(
+        lines[1].contains("VM3 for 315 ms. The cause: an administrator ordered a drain of N1. ["),
+        "{lines:?}"
+    );
+    assert!(lines[2].contains("not be moved. Two things together caused it: a backup"), "{lines:?}");
 }
 
 #[test]
@@ -494,7 +498,9 @@ fn why_blames_an_updating_run_and_not_an_earlier_move() {
         "SQL1 was not moved live, because its priority of 1000 is below the MoveTypeThreshold of 2000.";
     let total = "Since the lab began, SQL1 had 2.5 min of downtime in 3 outages.";
     assert!(
-        lines[0].ends_with(&format!("The cause: an administrator started an updating run. {reason} {total}")),
+        lines[2].ends_with(&format!(
+            "The cause: an administrator started an updating run. {reason} [steps below]"
+        )) && lines[3] == total,
         "{lines:?}"
     );
 }

@@ -35,7 +35,7 @@ fn what_goes_wrong_during_maintenance_is_named() {
         (
             "Use-LabPreset datacenter -Nodes 3 -VMs 6; Invoke-CauRun -Force -AsJob; Wait-Lab 3m
             Stop-LabHost N1 -TurnOff; Wait-Lab 40m; why N1",
-            "counts N1 as failed”: an administrator started an updating run and the power of N1 was cut.",
+            "not an active node. Two things together caused it: an administrator started an updating run and the power of N1 was cut.",
         ),
         (
             "Use-LabPreset datacenter -Nodes 3 -VMs 6; Invoke-CauRun -Force -AsJob; Wait-Lab 3m
@@ -45,7 +45,7 @@ fn what_goes_wrong_during_maintenance_is_named() {
         (
             "Use-LabPreset datacenter -Nodes 3 -VMs 6; Invoke-CauRun -Force -AsJob; Wait-Lab 3m
             Invoke-LabFault NodeHung N1; Wait-Lab 40m; why N1",
-            "The cause of the event: the cluster service of N1 began to hang.",
+            "The cause: the cluster service of N1 began to hang.",
         ),
         ("Use-LabPreset two-node-csv -Era 2022; Invoke-CauRun -Force; why WEB1", "of downtime in 2 outages."),
         ("Suspend-ClusterNode N1 -Drain -Wait; Suspend-ClusterNode N2 -Drain; why N2", "If a command was refused"),
@@ -74,7 +74,7 @@ fn what_goes_wrong_during_maintenance_is_named() {
         (
             "Use-LabPreset two-node-csv -Era 2022; Invoke-CauRun -Force -AsJob; Wait-Lab 2m
             Stop-LabHost HV1 -TurnOff; Wait-Lab 1h; Show-LabWhy HV2",
-            "Two things together caused the event “",
+            "Two things together caused it: ",
         ),
     ] {
         assert_says(script, words);
@@ -107,7 +107,7 @@ fn a_stopped_cluster_is_downtime_for_each_vm_that_was_not_stopped_before() {
 fn a_node_that_came_back_too_late_is_explained_by_its_timeout() {
     assert_says(
         "Invoke-CauRun -RebootTimeoutMinutes 1 -Force; why N2",
-        "started an updating run. N2 has not come back from its restart within RebootTimeoutMinutes",
+        "00:12:05  N2 has not come back from its restart within RebootTimeoutMinutes",
     );
 }
 
@@ -141,7 +141,7 @@ fn a_guest_cluster_loses_its_witness_with_the_pool() {
 fn the_answer_about_a_blackout_leads_to_the_longest_outage() {
     assert_says(
         r"Stop-LabHost N1 -TurnOff; Wait-Lab 6m; Move-ClusterVirtualMachineRole SQL1
-        if ((why SQL1 6>&1)[0] -match '(Show-LabWhy \d+) explains') { Invoke-Expression $Matches[1] }",
+        if ((why SQL1 6>&1)[0] -match '\[(why \d+)\]') { Invoke-Expression $Matches[1] }",
         "Users could not reach SQL1 for 4.9 min",
     );
 }
@@ -158,12 +158,12 @@ fn an_answer_leaves_out_no_cause_and_no_downtime() {
         (
             "datacenter -Nodes 3 -VMs 6",
             "Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff; Wait-Lab 10m; why N2",
-            "also came about because the power of N1 was cut.",
+            "caused it: the power of N1 was cut and the power of N2 was cut.",
         ),
         (
             "guest-cluster -Era 2022",
             "Stop-LabHost N2 -TurnOff; Wait-Lab 10m; why G2",
-            "G2 itself had 4.9 min",
+            "could not reach G2 for 4.9 min",
         ),
         (
             "guest-cluster",
@@ -174,7 +174,7 @@ fn an_answer_leaves_out_no_cause_and_no_downtime() {
             "datacenter -Nodes 3 -VMs 6",
             "Suspend-ClusterNode N3 -Drain -Wait; Resume-ClusterNode N3; Wait-Lab 1h
             Stop-LabHost N2 -TurnOff; Wait-Lab 10m; $null = why N2; 'End'",
-            "The cause: the power of N2 was cut. End",
+            "The cause: the power of N2 was cut. [steps below] End",
         ),
         (
             "two-node-csv",
@@ -244,7 +244,7 @@ fn a_failure_beside_an_updating_run_keeps_its_own_cause() {
     assert_says(
         "Use-LabPreset s2d -Nodes 4; Invoke-CauRun -Force -AsJob -NodeOrder N1, N2; Wait-Lab 315s
         Stop-LabHost N3 -TurnOff; Wait-Lab 30m; why N3",
-        "The cause of the event: the power of N3 was cut.",
+        "since then. The cause: the power of N3 was cut. [",
     );
 }
 
@@ -253,7 +253,7 @@ fn a_node_of_a_guest_cluster_is_explained_by_its_own_downtime() {
     let lab = "Use-LabPreset guest-cluster -Era 2022";
     assert_says(
         &format!("{lab}; New-LabRole SQL1 -Node N1; Stop-LabHost N1 -TurnOff; Wait-Lab 15m; why G1"),
-        "to boot. SQL1 had 56.5 s of downtime.",
+        "Users could not reach G1 for 4.9 min: ",
     );
     assert_says(
         &format!(

@@ -33,7 +33,7 @@ fn what_only_changes_the_time_of_an_event_is_not_its_cause() {
         "The cause: an administrator started an updating run.",
     );
     let night = "Use-LabPreset two-node-csv; Invoke-LabFault ClusterServiceKilled HV1; sleep 20; Stop-LabHost HV1; Wait-Lab 10m";
-    assert_says(&format!("{night}; why HV1"), "The cause of the event: an administrator shut HV1 down.");
+    assert_says(&format!("{night}; why HV1"), "is off.” The cause: an administrator shut HV1 down.");
     assert_says(&format!("{night}; why CLUSTER1"), "Users could not reach SQL1 and WEB1 for 48.2 s");
 }
 
@@ -53,7 +53,7 @@ fn a_repair_is_explained_by_the_outage_that_it_ended() {
 fn a_later_command_that_prolongs_an_outage_is_named() {
     assert_says(
         "Remove-ClusterNode N1 -Force; sleep 20; Stop-Cluster -Force; Wait-Lab 10m; why N1",
-        "also came about because an administrator stopped the cluster.",
+        "it lasted longer because an administrator stopped the cluster.",
     );
 }
 
@@ -90,7 +90,7 @@ fn a_resource_or_a_virtual_disk_is_explained_under_its_own_name() {
         &format!("{lost}; Start-ClusterResource 'File Share Witness'"),
         "could not be brought online",
     );
-    assert_says(&format!("{lost}; why 'File Share Witness'"), "the witness of CLUSTER1 was lost");
+    assert_says(&format!("{lost}; why 'File Share Witness'"), "The witness of CLUSTER1 was lost");
     for question in ["why 'Virtual Machine SQL1'", "Get-VirtualDisk Volume1 | why"] {
         assert_says(
             &format!("Stop-LabHost N1 -TurnOff; Wait-Lab 10m; {question}"),
@@ -146,7 +146,7 @@ fn a_service_gets_the_remedy_for_the_volume_of_its_vms() {
 fn a_vm_that_waited_for_its_disk_is_not_said_to_be_unharmed() {
     assert_says(
         "Invoke-CauRun -Force -AsJob; Wait-Lab 325s; Stop-LabHost N3 -TurnOff; Wait-Lab 20m; why SQL1",
-        "SQL1 kept running, but I/O to its volume was paused for 5",
+        "The disk I/O of SQL1 was paused for 5",
     );
 }
 

@@ -89,24 +89,27 @@ pub(super) fn pause_sentence(session: &Session, causes: &[Cause]) -> Option<Stri
     Some(format!("No VM went down, but the disk I/O to {} was paused.", volume.folder))
 }
 
-/// The longest pause of a VM's volumes since the set-up and its start, if it lasted longer than a change of coordinator does.
-pub(super) fn longest_pause(session: &Session, vm: VmId) -> Option<(SimDuration, &Record<Event>)> {
+/// The start and length of each pause of a VM's volumes since the set-up and its start. A change of coordinator is too short.
+pub(super) fn pauses(
+    session: &Session,
+    vm: VmId,
+) -> impl Iterator<Item = (SimTime, SimDuration, &Record<Event>)> {
     let start = session
         .log()
         .iter()
         .rev()
         .find(|it| matches!(it.event, Event::VmStarted { vm: its, .. } if its == vm));
     let first = start.map_or(0, |it| it.id.0 as usize).max(session.events_at_origin());
-    let pauses = session.log().iter_from(first).filter_map(|pause| match pause.event {
+    let pauses = session.log().iter_from(first).filter_map(move |pause| match pause.event {
         Event::CsvPaused(csv) if session.world().has_files_on(vm, VmHome::Csv(csv)) => {
             let mut later = session.log().iter_from(pause.id.0 as usize);
             let end = later.find(|it| matches!(it.event, Event::CsvResumed { csv: its, .. } if its == csv));
             let start = cut_off_since(session, vm, csv, pause.id.0 as usize).unwrap_or(pause.time);
-            Some((end.map_or(session.now(), |it| it.time).since(start), pause))
+            Some((start, end.map_or(session.now(), |it| it.time).since(start), pause))
         }
         _ => None,
     });
-    pauses.max_by_key(|it| it.0).filter(|it| it.0 > DEFEND)
+    pauses.filter(|it| it.1 > DEFEND)
 }
 
 /// When the host of a VM lost the coordinator, if that was before the pause at this place in the log.

@@ -161,7 +161,20 @@ pub(super) struct Trials<'a> {
 
 impl<'a> Trials<'a> {
     pub(super) fn new(session: &'a Session) -> Self {
-        Self { session, budget: BUDGET, proof: None }
+        Self::for_several(session, 1)
+    }
+
+    pub(super) fn for_several(session: &'a Session, explanations: u64) -> Self {
+        Self { session, budget: BUDGET * explanations, proof: None }
+    }
+
+    /// True if, without this command, users are served at the moment when the outage began.
+    pub(super) fn begins(&mut self, command: usize, outage: &Impact) -> bool {
+        let (from, until) = (outage.from(), outage.from() + AT_ONCE);
+        self.without(&[command], until).is_some_and(|Replay { engine: run, .. }| {
+            let other = impact_of(run.model(), run.log(), outage.who, run.now());
+            other.is_none_or(|it| it.time(from, until, |_| true).is_zero())
+        })
     }
 
     /// The commands that caused an effect, as ascending indices into the journal. Empty if no suspect did.

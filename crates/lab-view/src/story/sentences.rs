@@ -145,6 +145,15 @@ fn service_sentence(world: &World, impact: &Impact) -> String {
 
 /// The first sentence of "Why?".
 pub(super) fn impact_sentence(impacts: &[Impact]) -> String {
+    impact_words(impacts, |worst| format!(": {}", phase_list(worst)))
+}
+
+/// The same, without what the time was spent on.
+pub(super) fn short_impact_sentence(impacts: &[Impact]) -> String {
+    impact_words(impacts, |_| String::new())
+}
+
+fn impact_words(impacts: &[Impact], detail: fn(&Impact) -> String) -> String {
     let hit = || {
         impacts.iter().filter(|impact| !impact.lost().is_zero() || impact.state.is_some_and(State::is_lost))
     };
@@ -179,8 +188,8 @@ pub(super) fn impact_sentence(impacts: &[Impact]) -> String {
     let others = (!lesser.is_empty()).then(|| names_and_loss(&lesser));
     let others = others.map(|(names, lost)| format!(" {names} had {lost} of downtime."));
     format!(
-        "{users} could not reach {names} for {lost}: {}.{ordered}{}",
-        phase_list(worst),
+        "{users} could not reach {names} for {lost}{}.{ordered}{}",
+        detail(worst),
         others.unwrap_or_default()
     )
 }

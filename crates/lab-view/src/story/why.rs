@@ -16,7 +16,8 @@ use lab_world::{Event, World};
 
 pub(super) use self::downtime::lacks_storage;
 use self::downtime::{Downtime, apart_sentence, total_sentence, unrelated_sentence};
-use self::trace::{placement_sentence, trace_root};
+use self::trace::placement_sentence;
+pub(super) use self::trace::trace_root;
 use super::cause::{AT_ONCE, Suspect, is_maintenance, suspect};
 use super::replay::{Effect, Trials};
 use super::{Cause, Impact, Service, State, disk_io, drain, impact_of, sentences};
@@ -54,24 +55,26 @@ pub struct Explanation {
 
 /// Explains an event. If it is part of an outage, the whole outage is explained. `None` if there is no such event.
 pub fn why(session: &Session, event: EventId) -> Option<Explanation> {
-    explain(session, event, &[])
-}
-
-/// As [`why`], with the steps that lead to later events too, such as the repair.
-pub(super) fn explain(session: &Session, event: EventId, sequels: &[EventId]) -> Option<Explanation> {
     let record = session.event(event)?;
-    Some(answer(session, record, outage_of(session.world(), session.log(), record, session.now()), sequels))
+    let outage = outage_of(session.world(), session.log(), record, session.now());
+    Some(answer(session, record, outage, &[], Place::Alone))
 }
 
-pub(super) fn explain_outage(session: &Session, outage: Impact) -> Option<Explanation> {
-    Some(answer(session, session.event(outage.phases.first()?.event)?, Some(outage), &[]))
+/// Where an answer stands, which decides how much it says.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Place {
+    Alone,
+    /// A timeline tells the downtime around it, and puts the causes into words.
+    InTimeline,
 }
 
-fn answer(
+/// The steps also lead to the `sequels`, such as the repair.
+pub(super) fn answer(
     session: &Session,
     record: &Record<Event>,
     outage: Option<Impact>,
     sequels: &[EventId],
+    place: Place,
 ) -> Explanation {
     let (world, event) = (session.world(), record.id);
     let effect = outage.as_ref().map_or(Effect::Event(record), Effect::Outage);
@@ -79,19 +82,16 @@ fn answer(
     let Found { causes, is_confirmed, is_from_set_up } =
         find_causes(session, &mut trials, record, outage.as_ref());
     let commands: Vec<usize> = causes.iter().filter_map(|cause| cause.command).collect();
-    let Downtime { felt, apart, other_causes, only_for, fits_causes, without_causes } = match &outage {
-        Some(outage) => Downtime {
-            felt: vec![outage.clone()],
-            apart: Vec::new(),
-            other_causes: Vec::new(),
-            only_for: None,
-            fits_causes: true,
-            without_causes: is_confirmed
-                .then(|| trials.into_run_without(&commands, outage.until() + AT_ONCE))
-                .flatten(),
-        },
-        None => Downtime::around(session, &mut trials, record, &causes),
-    };
+    let Downtime { felt, apart, other_causes, only_for, fits_causes, without_causes } =
+        if outage.is_none() && place == Place::Alone {
+            Downtime::around(session, &mut trials, record, &causes)
+        } else {
+            let end = outage.as_ref().map_or(record.time, Impact::until) + AT_ONCE;
+            Downtime::only(
+                outage.clone(),
+                is_confirmed.then(|| trials.into_run_without(&commands, end)).flatten(),
+            )
+        };
     let mut anchors = outage.as_ref().map_or_else(Vec::new, |outage| turning_points(session, outage));
     anchors.extend(
         causes
@@ -117,7 +117,7 @@ fn answer(
         _ => &this_event,
     };
     let pause = felt.is_empty().then(|| disk_io::pause_sentence(session, &causes)).flatten();
-    let is_unfelt = felt.is_empty() && pause.is_none();
+    let is_unfelt = felt.is_empty() && pause.is_none() && place == Place::Alone;
     let unrelated = is_unfelt.then(|| unrelated_sentence(session, &this_event)).flatten();
     let is_unnamed = unrelated.is_none() && causes.iter().any(|it| it.sentence != causes[0].sentence);
     let caused = match (is_unfelt, is_unnamed) {
@@ -128,7 +128,10 @@ fn answer(
     let is_before_lesson =
         session.log().sealed() > 0 && (is_from_set_up || effect.start() <= session.origin());
     let mut answer = Explanation {
-        felt: pause.or(unrelated).unwrap_or_else(|| sentences::impact_sentence(&felt)),
+        felt: pause
+            .or(unrelated)
+            .or_else(|| (is_unfelt || !felt.is_empty()).then(|| sentences::impact_sentence(&felt)))
+            .unwrap_or_default(),
         has_impact: !felt.is_empty(),
         cause: match is_from_set_up && causes.is_empty() {
             true if is_set_up(session, event) => "This is part of the lab's set-up.".to_owned(),
@@ -145,6 +148,9 @@ fn answer(
         causes,
         outage,
     };
+    if place == Place::InTimeline && !answer.causes.is_empty() {
+        answer.cause.clear();
+    }
     if !other_causes.is_empty() {
         let whose = only_for.map(|names| format!(" of {names}")).unwrap_or_default();
         answer.cause = format!(
@@ -161,23 +167,28 @@ fn answer(
         failed_drain,
         drain::quick_move_sentence(session, &answer.steps),
         apart_sentence(&apart),
-        total_sentence(session, &felt),
+        total_sentence(session, &felt).filter(|_| place == Place::Alone),
     ];
     answer.cause.extend(further.iter().flatten().map(|sentence| format!(" {sentence}")));
     answer
 }
 
-/// An orderly step has only the command that asked for it. Anything else just decides how soon it comes.
-pub(super) fn causes_of_event(session: &Session, record: &Record<Event>) -> Vec<Cause> {
-    if record.event.filing().level == Level::Information {
-        return Vec::from_iter(trace_root(session, record.id));
-    }
-    find_causes(session, &mut Trials::new(session), record, None).causes
-}
-
-pub(super) fn causes_of_outage(session: &Session, outage: &Impact) -> Vec<Cause> {
-    let start = outage.phases.first().and_then(|it| session.event(it.event));
-    start.map_or_else(Vec::new, |it| find_causes(session, &mut Trials::new(session), it, Some(outage)).causes)
+/// The causes of an outage, or else of the event. An orderly step has only the command that asked for it, and so has an
+/// injected fault. Anything else just decides how soon it comes.
+pub(super) fn causes_of(
+    session: &Session,
+    trials: &mut Trials<'_>,
+    record: &Record<Event>,
+    outage: Option<&Impact>,
+) -> Vec<Cause> {
+    let is_ordered = record.event.filing().level == Level::Information
+        || matches!(record.event, Event::FaultInjected(_) | Event::PowerCut(_));
+    let mut causes = match outage {
+        None if is_ordered => Vec::from_iter(trace_root(session, record.id)),
+        _ => find_causes(session, trials, record, outage).causes,
+    };
+    causes.retain(|it| it.command.is_some() || outage.is_some());
+    causes
 }
 
 struct Found {
@@ -201,14 +212,14 @@ fn find_causes(
     let command = traced.as_ref().and_then(|cause| Some(&*session.journal()[cause.command?].command));
     let needs_replay = is_harm(session, &effect, command.and_then(suspect));
     let mut confirmed = if needs_replay { trials.causes(&effect).unwrap_or_default() } else { Vec::new() };
-    // No replay leaves a resume out, so its failback would be blamed only on what had placed the role.
-    let is_failback =
-        outage.is_some() && command.is_some_and(|it| is_maintenance(it) && suspect(it).is_none());
-    if is_failback
-        && !confirmed.is_empty()
-        && let Some(resume) = traced.as_ref().and_then(|it| it.command).filter(|it| !confirmed.contains(it))
+    // The search leaves no resume out. It also misses the start of an outage that a later failure would have caused too.
+    let is_resume = command.is_some_and(|it| is_maintenance(it) && suspect(it).is_none());
+    if let Some((outage, first)) = outage.zip(confirmed.first())
+        && (is_resume || session.journal()[*first].time > outage.from() + AT_ONCE)
+        && let Some(root) = traced.as_ref().and_then(|it| it.command).filter(|it| !confirmed.contains(it))
+        && trials.begins(root, outage)
     {
-        confirmed.insert(confirmed.partition_point(|it| *it < resume), resume);
+        confirmed.insert(confirmed.partition_point(|it| *it < root), root);
     }
     let causes: Vec<Cause> = if confirmed.is_empty() {
         traced.into_iter().collect()
@@ -293,7 +304,7 @@ pub(crate) fn outage_of(
     all.outages().rfind(|outage| outage.from() <= record.time && record.time <= outage.until() + AT_ONCE)
 }
 
-fn cause_sentence(causes: &[Cause], start: SimTime, caused: &str) -> String {
+pub(super) fn cause_sentence(causes: &[Cause], start: SimTime, caused: &str) -> String {
     let (first, later) = causes.split_at(causes.partition_point(|cause| cause.time <= start + AT_ONCE));
     let longer = if later.is_empty() {
         String::new()
@@ -318,7 +329,7 @@ fn cause_sentence(causes: &[Cause], start: SimTime, caused: &str) -> String {
 }
 
 /// The causes as a list within a sentence. A repeated one is counted.
-pub(super) fn clauses(causes: &[Cause]) -> String {
+fn clauses(causes: &[Cause]) -> String {
     let clause = |same: &[Cause]| match same.len() {
         1 => same[0].clause(),
         2 => format!("{} twice", same[0].clause()),

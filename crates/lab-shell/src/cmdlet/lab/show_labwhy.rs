@@ -2,7 +2,7 @@
 
 use lab_kernel::EventId;
 use lab_view::rules::anchor;
-use lab_view::story::{Explanation, why, why_named};
+use lab_view::story::{Account, Timeline, why, why_named};
 use lab_world::World;
 
 use super::time_of;
@@ -17,7 +17,7 @@ use crate::value::{Object, Value};
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Show-LabWhy",
     aliases: &["why"],
-    synopsis: "Explains an event, or what last happened to a thing: what users felt, the cause, and the steps in time order. Add 6>&1 to get the sentences into a file too.",
+    synopsis: "Explains an event, or what happened to a thing: what users felt, the cause, and the steps in time order. If several things happened, each has a line. Add 6>&1 to get the sentences into a file too.",
     signature: &[Param::new(
         "InputObject",
         Kind::Any,
@@ -37,12 +37,13 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.value("InputObject").cloned().unwrap_or_default();
-    let answer = explain(run, &given)?;
+    let Account { timeline, answer } = explain(run, &given)?;
     run.charge(answer.steps.len() * 8)?;
-    run.host(format!("{} {}", answer.felt, answer.cause));
-    if let Some(now) = answer.now {
-        run.host(now);
-    }
+    let lines = match timeline {
+        Some(timeline) => lines_of(timeline, answer.now),
+        None => [format!("{} {}", answer.felt, answer.cause)].into_iter().chain(answer.now).collect(),
+    };
+    lines.into_iter().for_each(|line| run.host(line));
     for step in answer.steps {
         let is_cause = answer.causes.iter().any(|cause| cause.event == Some(step.event.id));
         let object = Object::new("LabCause")
@@ -60,8 +61,17 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     Ok(())
 }
 
+fn lines_of(Timeline { lines, summary }: Timeline, now: Option<String>) -> Vec<String> {
+    let lines = lines.into_iter().map(|line| {
+        let steps =
+            if line.is_explained { "steps below".to_owned() } else { format!("why {}", line.event.0) };
+        format!("{}  {} [{steps}]", line.clock, line.text)
+    });
+    lines.chain(Some(summary).filter(|it| !it.is_empty())).chain(now).collect()
+}
+
 /// Explains an event that is given by its number, or an object.
-fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<Explanation, ErrorRecord> {
+fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<Account, ErrorRecord> {
     let is_event = given.type_name() == "LabEvent" || given.type_name() == "LabCause";
     let number = match given {
         // A disk has a Number too.
@@ -73,7 +83,9 @@ fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<Explanation, Error
     };
     if let Some(number) = number {
         let answer = u32::try_from(number).ok().and_then(|id| why(run.session(), EventId(id)));
-        return answer.ok_or_else(|| no_such_event(&format!("There is no event with the number {number}.")));
+        return answer
+            .map(|answer| Account { timeline: None, answer })
+            .ok_or_else(|| no_such_event(&format!("There is no event with the number {number}.")));
     }
     let name = match given {
         Value::Object(object) => {

@@ -39,6 +39,18 @@ pub(super) struct Downtime {
 }
 
 impl Downtime {
+    pub(super) fn only(outage: Option<Impact>, without_causes: Option<Engine<World>>) -> Self {
+        let felt = Vec::from_iter(outage);
+        Self {
+            felt,
+            apart: Vec::new(),
+            other_causes: Vec::new(),
+            only_for: None,
+            fits_causes: true,
+            without_causes,
+        }
+    }
+
     /// For an event that is no part of an outage.
     pub(super) fn around(
         session: &Session,

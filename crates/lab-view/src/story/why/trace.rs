@@ -18,7 +18,7 @@ use crate::text::span;
 const HELD: SimDuration = SimDuration::from_secs(30);
 
 /// The root of the chain in the log, or the command that began it.
-pub(super) fn trace_root(session: &Session, event: EventId) -> Option<Cause> {
+pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<Cause> {
     let steps = chain(session.world(), session.log(), event);
     let main = steps.iter().filter(|step| step.further == Further::Not);
     let mut main = main.filter_map(|step| session.event(step.event.id));

@@ -173,13 +173,9 @@ fn events_since_command(session: &Session) -> impl Iterator<Item = &Record<Event
 
 /// The event that a user would ask about: the newest of those that are not good news, else the newest.
 fn most_severe_event(session: &Session) -> Option<EventId> {
-    // The heartbeats of a node that has left in order are missed too.
-    let has_left = events_since_command(session)
-        .any(|it| matches!(it.event, Event::Cluster { note: ClusterEvent::Leaving(_), .. }));
-    let is_bad = |event: &Event| {
-        event.filing().level > Level::Information && !(has_left && matches!(event, Event::RouteDown { .. }))
-    };
-    events_since_command(session).max_by_key(|it| (is_bad(&it.event), it.id)).map(|it| it.id)
+    events_since_command(session)
+        .max_by_key(|it| (lab_view::explain::is_bad_news(session.log(), it), it.id))
+        .map(|it| it.id)
 }
 
 /// The sentence that the last command has logged.

@@ -1,0 +1,175 @@
+//! One entry of a timeline, and its words.
+
+use lab_kernel::{EventId, Record, SimDuration, SimTime};
+use lab_session::Session;
+use lab_world::Event;
+
+use super::faults::repair_of;
+use super::is_warning;
+use super::news::News;
+use super::outages::Outages;
+use crate::story::why::{cause_sentence, subject};
+use crate::story::{AT_ONCE, Cause, Impact, State};
+
+/// An outage, a failure, or a time in which a node or a volume was away.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// When it began, such as `01:07:00`.
+    pub clock: String,
+    /// What happened, and why.
+    pub text: String,
+    /// The event to give to [`why`](crate::story::why) for its steps.
+    pub event: EventId,
+    /// True for the line whose steps come with the timeline.
+    pub is_explained: bool,
+}
+
+pub(super) enum What<'a> {
+    Outages(Outages),
+    /// A failure that a command brought about. It is its own cause.
+    Fault {
+        is_repaired: bool,
+    },
+    Period {
+        end: Option<SimTime>,
+    },
+    Event {
+        repeats: Vec<&'a Record<Event>>,
+    },
+}
+
+pub(super) struct Entry<'a> {
+    pub(super) record: &'a Record<Event>,
+    pub(super) time: SimTime,
+    pub(super) what: What<'a>,
+    /// Empty for outages, which may still be joined.
+    pub(super) words: String,
+    pub(super) causes: Vec<Cause>,
+    /// What the answer adds, if this is what it explains.
+    pub(super) answer: Option<String>,
+}
+
+impl<'a> Entry<'a> {
+    pub(super) fn new(record: &'a Record<Event>, what: What<'a>, words: String) -> Self {
+        Self { record, time: record.time, what, words, causes: Vec::new(), answer: None }
+    }
+
+    pub(super) fn of_outages(session: &'a Session, outages: Outages) -> Option<Self> {
+        let (worst, time) = (outages.worst(), outages.iter().map(Impact::from).min()?);
+        let mut events = worst.phases.iter().filter_map(|it| session.event(it.event));
+        let first = events.clone().next()?;
+        let record =
+            events.find(|it| subject(session.world(), &it.event) == Some(worst.who)).unwrap_or(first);
+        Some(Self { time, ..Self::new(record, What::Outages(outages), String::new()) })
+    }
+
+    pub(super) fn outages(&self) -> Option<&Outages> {
+        if let What::Outages(outages) = &self.what { Some(outages) } else { None }
+    }
+
+    /// What is still wrong comes first, then the thing's own outages, and planned work last.
+    pub(super) fn gravity(&self) -> (u8, SimDuration, SimTime) {
+        let rank = match &self.what {
+            What::Outages(it) if it.are_blackouts => u8::from(it.are_own),
+            What::Outages(it) if it.are_own && it.worst().state.is_some_and(State::is_lost) => 7,
+            What::Period { end: None } => 6,
+            What::Outages(it) if it.are_own => 5,
+            What::Outages(_) => 2,
+            What::Period { .. } if !is_warning(&self.record.event) => 3,
+            What::Period { .. } | What::Fault { .. } | What::Event { .. } => 4,
+        };
+        (rank, self.outages().map_or(SimDuration::ZERO, |it| it.worst().lost()), self.time)
+    }
+
+    pub(super) fn tells(&self, news: &News<'_>) -> bool {
+        match (self.outages(), &news.outage) {
+            (Some(own), Some(told)) => own.iter().any(|it| (it.who, it.from()) == (told.who, told.from())),
+            (None, None) => {
+                self.record.id == news.record.id
+                    || matches!(&self.what, What::Event { repeats } if repeats.iter().any(|it| it.id == news.record.id))
+                    || self.begins_with(news.record)
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether this event is a cause that took effect at once, so that it needs no line of its own.
+    fn begins_with(&self, cause: &Record<Event>) -> bool {
+        are_at_once(self.time, cause.time) && self.causes.iter().any(|it| it.event == Some(cause.id))
+    }
+
+    pub(super) fn ends_with(&self, record: &Record<Event>) -> bool {
+        matches!(self.what, What::Period { end: Some(end) } if are_at_once(end, record.time))
+            && !is_warning(&record.event)
+    }
+
+    /// Empty if its own words say it all.
+    fn cause_sentence(&self) -> String {
+        let is_said = matches!(self.what, What::Fault { .. })
+            || self.causes.iter().all(|it| self.words.contains(&it.sentence));
+        let start = self.outages().map_or(self.time, |it| it.worst().from());
+        if is_said { String::new() } else { cause_sentence(&self.causes, start, "it") }
+    }
+
+    fn has_causes_of(&self, other: &Self) -> bool {
+        self.causes == other.causes && self.cause_sentence() == other.cause_sentence()
+    }
+
+    /// Takes in a later entry that says the same. Returns false if it does not.
+    pub(super) fn join(&mut self, later: &Self) -> bool {
+        let is_same = self.words == later.words && self.has_causes_of(later);
+        match (&mut self.what, &later.what) {
+            (What::Outages(own), What::Outages(its)) if is_same && own.is_like(its) => own.join(its),
+            (What::Event { repeats }, What::Event { .. }) if is_same => repeats.push(later.record),
+            _ => return false,
+        }
+        true
+    }
+
+    /// A failure that is long over can be a cause, such as by where it left the roles. That must not read as a double failure.
+    fn aftermath_sentence(&self, session: &Session) -> Option<String> {
+        let [first, second, ..] = &self.causes[..] else { return None };
+        let end = repair_of(session, session.event(first.event?)?)?.time;
+        (end < second.time.min(self.time) && first.sentence != second.sentence)
+            .then(|| format!("The first had ended at {}, but its effects remained.", clock(end)))
+    }
+
+    pub(super) fn line(&self, session: &Session, previous: Option<&Self>) -> Line {
+        let is_explained = self.answer.is_some();
+        let words = match &self.what {
+            What::Outages(outages) => outages.sentence(is_explained),
+            What::Event { repeats } if let Some(last) = repeats.last() => {
+                format!(
+                    "{} This happened {} times, last at {}.",
+                    self.words,
+                    repeats.len() + 1,
+                    clock(last.time)
+                )
+            }
+            _ => self.words.clone(),
+        };
+        let is_as_before = self.causes.len() > 1 && previous.is_some_and(|it| it.has_causes_of(self));
+        let cause = if is_as_before {
+            "The causes are the same.".to_owned()
+        } else {
+            joined([self.cause_sentence(), self.aftermath_sentence(session).unwrap_or_default()])
+        };
+        let text = joined([words, cause, self.answer.clone().unwrap_or_default()]);
+        Line { clock: clock(self.time), text, event: self.record.id, is_explained }
+    }
+}
+
+pub(super) fn are_at_once(a: SimTime, b: SimTime) -> bool {
+    a.max(b).since(a.min(b)) <= AT_ONCE
+}
+
+pub(super) fn joined(sentences: impl IntoIterator<Item = String>) -> String {
+    Vec::from_iter(sentences.into_iter().map(|it| it.trim().to_owned()).filter(|it| !it.is_empty())).join(" ")
+}
+
+/// A time in whole seconds, with days as the console's tables write them.
+pub(super) fn clock(time: SimTime) -> String {
+    let seconds = time.as_nanos() / 1_000_000_000;
+    let day = if seconds < 86_400 { String::new() } else { format!("{}.", seconds / 86_400) };
+    format!("{day}{:02}:{:02}:{:02}", seconds / 3600 % 24, seconds / 60 % 60, seconds % 60)
+}

@@ -1,0 +1,95 @@
+//! The failures of a thing and of its parts, and their repairs.
+
+use lab_cluster::{ClusterEvent, InterfaceState};
+use lab_kernel::Record;
+use lab_session::Session;
+use lab_units::LunId;
+use lab_world::state::VmHome;
+use lab_world::upkeep::UpkeepEvent;
+use lab_world::{Event, World};
+
+use super::{is_warning, run};
+use crate::explain::{objects_of, root_cause};
+use crate::object::ObjectRef;
+
+/// The newest failure of a host's cables or drives, or of the storage under a VM or a volume.
+pub(super) fn failure_of_part<'a>(session: &'a Session, name: &str) -> Option<&'a Record<Event>> {
+    let (world, parts) = (session.world(), parts_of(session.world(), name));
+    run(session)
+        .filter(|it| is_failure(&it.event))
+        .find(|it| objects_of(world, &it.event).iter().any(|object| parts.contains(object)))
+}
+
+pub(super) fn parts_of(world: &World, name: &str) -> Vec<ObjectRef> {
+    let storage = |lun: LunId| {
+        world.luns.get(lun).into_iter().flat_map(move |it| [ObjectRef::Lun(lun), ObjectRef::Array(it.array)])
+    };
+    if let Some((host, _)) = world.hosts.iter().find(|(_, it)| it.name.is(name)) {
+        let cables = world.nics.ids_of(host).map(ObjectRef::Cable);
+        return cables.chain([ObjectRef::Host(host), ObjectRef::StorageCable(host)]).collect();
+    }
+    if let Some((id, _)) = world.vms.iter().find(|(_, it)| it.name.is(name)) {
+        let lun = |home| match home {
+            VmHome::Csv(csv) => world.csvs.get(csv).map(|it| it.lun),
+            VmHome::Lun(lun) => Some(lun),
+            VmHome::Local(_) => None,
+        };
+        let cable = ObjectRef::StorageCable(world.vm_place(id));
+        return world.vm_homes(id).filter_map(lun).flat_map(|lun| storage(lun).chain([cable])).collect();
+    }
+    world.csvs.values().filter(|it| it.folder.is(name)).flat_map(|it| storage(it.lun)).collect()
+}
+
+pub(super) fn is_failure(event: &Event) -> bool {
+    match event {
+        Event::FaultInjected(_)
+        | Event::NicEnabled { enabled: false, .. }
+        | Event::NicAdminStatus { enabled: false, .. }
+        | Event::CsvPaused(_) => true,
+        Event::Upkeep(UpkeepEvent::Team(_)) => is_warning(event),
+        Event::Cluster { note: ClusterEvent::Interface { state, .. }, .. } => {
+            matches!(state, InterfaceState::Failed | InterfaceState::Unreachable)
+        }
+        _ => false,
+    }
+}
+
+/// If an event follows from a repair, the failure that was repaired.
+pub(super) fn failure_behind<'a>(session: &'a Session, record: &Record<Event>) -> Option<&'a Record<Event>> {
+    let repair = root_cause(session.world(), session.log(), record.id)?;
+    run(session).find(|it| undoes(repair, it))
+}
+
+pub(super) fn repair_of<'a>(session: &'a Session, failure: &Record<Event>) -> Option<&'a Record<Event>> {
+    session.log().iter_from(failure.id.0 as usize).find(|it| undoes(it, failure))
+}
+
+fn undoes(repair: &Record<Event>, failure: &Record<Event>) -> bool {
+    let is_pair = match (&repair.event, &failure.event) {
+        (Event::FaultCleared(fault), Event::FaultInjected(other)) => fault == other,
+        (Event::NetworkMended(network), Event::NetworkCut { network: other, .. }) => network == other,
+        (
+            Event::NicAdminStatus { nic, enabled: true },
+            Event::NicAdminStatus { nic: other, enabled: false },
+        )
+        | (
+            Event::NicEnabled { nic, enabled: true },
+            Event::NicEnabled { nic: other, enabled: false }
+            | Event::NicAdminStatus { nic: other, enabled: false },
+        ) => nic == other,
+        (Event::LunGranted { lun, host }, other) => *other == Event::LunRevoked { lun: *lun, host: *host },
+        // A forced start stops the service first.
+        (Event::ServiceStarted(_), Event::ServiceStopped { .. })
+            if repair.time == failure.time && failure.cause.is_none() =>
+        {
+            false
+        }
+        (
+            Event::HostStarting(host),
+            Event::PowerCut(other) | Event::StopError(other) | Event::HostOff(other),
+        )
+        | (Event::ServiceStarted(host), Event::ServiceStopped { host: other, .. }) => host == other,
+        _ => false,
+    };
+    is_pair && failure.id < repair.id
+}

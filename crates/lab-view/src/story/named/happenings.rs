@@ -1,0 +1,110 @@
+//! The entries of a timeline other than outages.
+
+use lab_cluster::{ClusterEvent, Drain};
+use lab_kernel::Record;
+use lab_session::Session;
+use lab_world::upkeep::{Obstacle, UpkeepEvent};
+use lab_world::{Event, World};
+
+use super::entry::{Entry, What, clock};
+use super::faults::{parts_of, repair_of};
+use super::{Thing, periods, run};
+use crate::explain::{cluster_of, is_about, objects_of, sentence};
+use crate::object::ObjectRef;
+use crate::record::host_of_or_former;
+use crate::story::{Impact, Service, disk_io};
+use crate::text::span;
+
+pub(super) fn periods_of<'a>(session: &'a Session, thing: &Thing<'_>, impacts: &[Impact]) -> Vec<Entry<'a>> {
+    let world = session.world();
+    let is_in = |cluster| thing.cluster.is_some() && cluster == thing.cluster;
+    let hosts = world.hosts.with_guests().ids().filter(|it| is_in(world.cluster_of(*it)));
+    let volumes = world.csvs.iter().filter(|(_, it)| is_in(world.cluster_of_group(it.group))).map(|it| it.0);
+    let periods = periods::of(
+        session,
+        &Vec::from_iter(hosts.chain(thing.host)),
+        &Vec::from_iter(volumes.chain(thing.volume)),
+    );
+    let periods = periods
+        .iter()
+        .map(|it| Entry::new(it.start, What::Period { end: it.end.map(|it| it.time) }, it.sentence(world)));
+    let stalls = thing.vm.into_iter().flat_map(|vm| disk_io::pauses(session, vm).map(move |it| (vm, it)));
+    // A pause that lasted too long is told as an outage.
+    let stalls = stalls.filter(|&(vm, (time, length, _))| {
+        let mut outages = impacts.iter().filter(|it| it.who == Service::Vm(vm));
+        outages.all(|it| it.time(time, time + length, |_| true) * 2 < length)
+    });
+    let stalls = stalls.map(|(vm, (time, length, record))| {
+        let words = format!("The disk I/O of {} was paused for {}.", world.vms[vm].name, span(length));
+        Entry { time, ..Entry::new(record, What::Period { end: Some(time + length) }, words) }
+    });
+    periods.chain(stalls).collect()
+}
+
+/// The failures that struck the thing, and the work on it that went wrong.
+pub(super) fn events_of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Entry<'a>> {
+    let (world, parts) = (session.world(), needs_of(session.world(), thing));
+    let is_struck = |event: &Event| match thing.cluster {
+        Some(id) => objects_of(world, event).iter().any(|it| it.cluster(world).is_none_or(|its| its == id)),
+        None => {
+            is_about(world, event, thing.name) || objects_of(world, event).iter().any(|it| parts.contains(it))
+        }
+    };
+    let entry = |record: &'a Record<Event>| {
+        let words = || sentence(world, &record.event);
+        if !is_fault(record) {
+            return is_setback(world, thing, &record.event)
+                .then(|| Entry::new(record, What::Event { repeats: Vec::new() }, words()));
+        }
+        let repair = is_struck(&record.event).then(|| repair_of(session, record))?;
+        let end = repair.map(|it| format!(" This lasted until {}.", clock(it.time))).unwrap_or_default();
+        Some(Entry::new(record, What::Fault { is_repaired: repair.is_some() }, words() + &end))
+    };
+    run(session).filter_map(entry).collect()
+}
+
+/// Its parts, and the networks and arrays that a host shares with others.
+fn needs_of(world: &World, thing: &Thing<'_>) -> Vec<ObjectRef> {
+    let mut needs = parts_of(world, thing.name);
+    // A VM may have been on another host at the time.
+    needs.retain(|it| thing.vm.is_none() || !matches!(it, ObjectRef::StorageCable(_)));
+    if let Some(host) = thing.host {
+        let luns = world.luns.iter().filter(|(lun, _)| world.is_granted(host, *lun));
+        needs.extend(luns.map(|(_, it)| ObjectRef::Array(it.array)));
+        needs.extend(world.nics.ids_of(host).map(|it| ObjectRef::Network(world.nics[it].network)));
+    }
+    needs
+}
+
+fn is_fault(record: &Record<Event>) -> bool {
+    match record.event {
+        Event::FaultInjected(_) | Event::PowerCut(_) => true,
+        Event::NetworkCut { .. }
+        | Event::LunRevoked { .. }
+        | Event::NicEnabled { enabled: false, .. }
+        | Event::NicAdminStatus { enabled: false, .. } => record.cause.is_none(),
+        _ => false,
+    }
+}
+
+/// True for a failed drain or update of the thing, its quarantine or eviction, and a failed move of a VM.
+fn is_setback(world: &World, thing: &Thing<'_>, event: &Event) -> bool {
+    let host = match *event {
+        // The drain has an event of its own.
+        Event::Upkeep(UpkeepEvent::UpdateBlocked(_, Obstacle::NotDrained(_))) => return false,
+        Event::Upkeep(UpkeepEvent::UpdateBlocked(host, _)) => Some(host),
+        Event::Cluster { note: ClusterEvent::MoveFailed { group, .. }, .. } => {
+            return thing.vm.is_some_and(|vm| world.vms[vm].group == Some(group));
+        }
+        Event::Cluster {
+            note:
+                ClusterEvent::NodeDrain { node, drain: Drain::Failed }
+                | ClusterEvent::NodeQuarantined(node)
+                | ClusterEvent::NodeEvicted(node),
+            ..
+        } => host_of_or_former(&world.about(cluster_of(world, event)), node),
+        _ => return false,
+    };
+    let cluster = cluster_of(world, event).or_else(|| world.cluster_of(host?));
+    host.is_some() && host == thing.host || cluster.is_some() && cluster == thing.cluster
+}
