@@ -394,8 +394,13 @@ impl Running {
         self.balance_load(out);
         self.run_moves(out);
         self.adjust_votes(out);
-        self.release_leaving(out);
+        // A node that leaves before an eviction keeps a database that still lists the evicted one. But a cluster that
+        // stops has no next view in which its nodes could leave.
+        if self.stops_cluster {
+            self.release_leaving(out);
+        }
         self.finish_evictions(out);
+        self.release_leaving(out);
         self.record_tasks(out);
         self.check_quorum_without_witness(out);
     }

@@ -6,7 +6,7 @@ mod stop_cluster;
 
 use lab_units::{GroupId, NodeId, NodeSet};
 
-use crate::database::{Change, Drain, Group, GroupKind, GroupState, Wanted};
+use crate::database::{Change, Database, Drain, Group, GroupKind, GroupState, Wanted};
 use crate::io::{ClusterEvent, MoveKind, Output, StopReason};
 use crate::message::{Message, Request};
 use crate::placement::{Occasion, may_own};
@@ -42,6 +42,20 @@ impl Departures {
     /// The members that keep their votes. A leaving node votes until its groups are gone.
     pub(crate) fn staying(&self, members: NodeSet) -> NodeSet {
         members.minus(self.emptied).minus(self.evicting)
+    }
+}
+
+impl Database {
+    /// Whether a node that shuts down may move its VMs live.
+    pub fn drains_on_shutdown(&self) -> bool {
+        crate::rules(self.era).drain_on_shutdown && self.properties.get(Property::DrainOnShutdown) == 1
+    }
+
+    /// The kind of move that a role's settings and priority ask of a drain (facts: maintenance D3).
+    pub fn drain_move_kind(&self, group: &Group) -> MoveKind {
+        let is_low = crate::rules(self.era).priorities
+            && group.priority < self.properties.get(Property::MoveTypeThreshold);
+        group.policy.default_move().unwrap_or(if is_low { MoveKind::Quick } else { MoveKind::Live })
     }
 }
 
@@ -147,15 +161,10 @@ impl Running {
         let possible = match why {
             EvacuationCause::Drain => rules.live_migration,
             EvacuationCause::Leave => {
-                let drains =
-                    rules.drain_on_shutdown && self.db.properties.get(Property::DrainOnShutdown) == 1;
-                rules.live_migration && drains && !self.has_failed_move(id)
+                rules.live_migration && self.db.drains_on_shutdown() && !self.has_failed_move(id)
             }
         };
-        let live_from = self.db.properties.get(Property::MoveTypeThreshold);
-        let important = !rules.priorities || group.priority >= live_from;
-        let by_priority = if important { MoveKind::Live } else { MoveKind::Quick };
-        match group.policy.default_move().unwrap_or(by_priority) {
+        match self.db.drain_move_kind(group) {
             MoveKind::Live if !possible => MoveKind::Quick,
             kind => kind,
         }

@@ -194,7 +194,7 @@ impl Running {
             }
             Order::SetQuorum { witness, disk_only } => self.set_quorum(witness, disk_only, out),
             Order::StopWitness => self.stop_witness(out),
-            Order::SetNodeWeight(node, weight) => self.change(Change::Weight(node, weight.min(1)), out),
+            Order::SetNodeWeight(node, weight) => self.set_weight(node, weight.min(1), out),
             Order::SetDynamicQuorum(dynamic) => self.change(Change::DynamicQuorum(dynamic), out),
             Order::SetLowerPriority(node) => self.change(Change::LowerPriority(node), out),
             Order::SetProperty(property, value) => self.change(Change::Property(property, value), out),

@@ -47,8 +47,11 @@ impl VoteChanges {
 impl Running {
     /// Leader: takes the next step towards the votes that the rules call for.
     pub(crate) fn adjust_votes(&mut self, out: &mut Vec<Output>) {
-        if self.db.prior_votes.is_some() {
-            return self.commit_votes(out);
+        match self.db.prior_votes {
+            // No majority can confirm the change, so the old table stays.
+            Some(prior) if self.membership.is_view_forced() => self.force_votes(prior, out),
+            Some(_) => return self.commit_votes(out),
+            None => (),
         }
         let Some(leader) = &self.leader else { return };
         let (Some(view), next) = (self.membership.view(), leader.votes.next_quorum) else { return };
@@ -157,8 +160,21 @@ impl Running {
 
     /// A forced view adjusts no votes. But nobody could ever cast that of a removed witness, so the next start would fail.
     fn drop_witness_vote(&mut self, out: &mut Vec<Output>) {
-        let votes = VoteConfig { witness: Votes(0), disk_only: false, ..self.db.votes };
-        if votes != self.db.votes {
+        self.force_votes(VoteConfig { witness: Votes(0), disk_only: false, ..self.db.votes }, out);
+    }
+
+    /// After a forced start, new weights build the quorum with which the cluster starts next (facts: quorum Q68).
+    pub(crate) fn set_weight(&mut self, node: NodeId, weight: u32, out: &mut Vec<Output>) {
+        self.change(Change::Weight(node, weight), out);
+        if self.membership.is_view_forced() && !self.db.votes.disk_only {
+            let has_weight = |node: &NodeId| self.db.nodes.get(node).is_some_and(|it| it.weight > 0);
+            let nodes = self.db.votes.nodes.or(self.members()).iter().filter(has_weight).collect();
+            self.force_votes(VoteConfig { nodes, ..self.db.votes }, out);
+        }
+    }
+
+    fn force_votes(&mut self, votes: VoteConfig, out: &mut Vec<Output>) {
+        if votes != self.db.votes || self.db.prior_votes.is_some() {
             self.change(Change::ProposeVotes(votes), out);
             self.change(Change::CommitVotes, out);
         }

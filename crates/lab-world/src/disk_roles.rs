@@ -82,7 +82,9 @@ impl World {
 
     /// Updates the VMs on a disk that was mounted or dismounted.
     pub(crate) fn on_mount_changed(&mut self, lun: LunId, cx: &mut Cx<'_>) {
-        if self.vms.ids().any(|vm| self.has_files_on(vm, VmHome::Lun(lun))) {
+        let home = VmHome::Lun(lun);
+        let moves_there = |vm| self.vms[vm].moving.as_ref().is_some_and(|it| it.home == home);
+        if self.vms.ids().any(|vm| self.has_files_on(vm, home) || moves_there(vm)) {
             self.on_storage_changed(cx);
         }
     }

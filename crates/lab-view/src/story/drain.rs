@@ -1,6 +1,6 @@
 //! Why a drain left roles on its node, or did not move a VM live.
 
-use lab_cluster::{CORE_GROUP, ClusterEvent, Criterion, Drain, Occasion, Property, Verdict};
+use lab_cluster::{CORE_GROUP, ClusterEvent, Criterion, Drain, MoveKind, Occasion, Property, Verdict};
 use lab_kernel::{Engine, Record, SimDuration};
 use lab_session::Session;
 use lab_units::{GroupId, NodeId};
@@ -45,10 +45,9 @@ pub(super) fn quick_move_sentence(session: &Session, steps: &[Step]) -> Option<S
     let (database, vm) = (world.database()?, world.vms.get(vm)?);
     let role = database.groups.get(&vm.group?)?;
     let (priority, threshold) = (role.priority, database.properties.get(Property::MoveTypeThreshold));
-    let is_low = role.policy.default_move().is_none() && priority < threshold;
-    let may_move_live = role.policy.default_move().is_none_or(|kind| kind == lab_cluster::MoveKind::Live);
-    let is_undrained =
-        may_move_live && is_shutdown(drain) && database.properties.get(Property::DrainOnShutdown) == 0;
+    let is_low = role.policy.default_move().is_none() && database.drain_move_kind(role) != MoveKind::Live;
+    let may_move_live = role.policy.default_move().is_none_or(|kind| kind == MoveKind::Live);
+    let is_undrained = may_move_live && is_shutdown(drain) && !database.drains_on_shutdown();
     let reasons = [
         is_undrained.then(|| "DrainOnShutdown is 0".to_owned()),
         is_low.then(|| format!("its priority of {priority} is below the MoveTypeThreshold of {threshold}")),

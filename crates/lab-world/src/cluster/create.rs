@@ -301,7 +301,7 @@ impl World {
     /// The disk is in the cluster, and nothing uses it yet.
     fn admit_available(&self, lun: LunId) -> Result<(), Refusal> {
         let name = self.luns[lun].name.clone();
-        if self.configured_witness() == Some(Witness::Disk(lun)) {
+        if [self.configured_witness(), self.ordered_witness()].contains(&Some(Witness::Disk(lun))) {
             return Err(Refusal::DiskIsWitness(name));
         }
         // A disk that was just removed is still in the database.
