@@ -228,3 +228,15 @@ fn a_changed_host_is_passed_through() {
         "7 at once",
     );
 }
+
+#[test]
+fn a_null_vm_and_a_name_outside_the_lab_do_not_pass_in_silence() {
+    check(&[ON_HV1, "Set-VMProcessor -VM $null -Count 4"], "-VM cannot take null");
+    check(&[ON_HV1, "try { Resolve-DnsName example.invalid -ea Stop } catch {}"], "no network that leads to");
+}
+
+#[test]
+fn the_wmi_class_of_the_cluster_lacks_the_names_of_the_cmdlet() {
+    let names = r"(gwmi -Namespace root\mscluster MSCluster_Cluster).PSObject.Properties.Name -match '^(DynamicQ|Domain)'";
+    check(&[ON_HV1, &format!(r#""[$({names})]""#)], "[DynamicQuorumEnabled]");
+}

@@ -51,7 +51,8 @@ const CLASSES: &[Class] = &[
         name: "MSCluster_Cluster",
         keys: "Name",
         sources: |session, host| ask(session, host, cluster),
-        properties: "*, DynamicQuorumEnabled=DynamicQuorum, EnableSharedVolumes=EnableSharedVolumes as Disabled:0/Enabled:1,
+        properties: "* but AdministrativeAccessPoint Domain DynamicQuorum Id,
+            DynamicQuorumEnabled=DynamicQuorum, EnableSharedVolumes=EnableSharedVolumes as Disabled:0/Enabled:1,
             AdminAccessPoint=AdministrativeAccessPoint as ActiveDirectoryAndDns:1/Dns:2",
     },
     Class {

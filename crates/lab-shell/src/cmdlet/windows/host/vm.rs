@@ -81,6 +81,10 @@ pub(super) async fn wait_on_each_vm(
 
 /// The VMs behind `-VM`, on whatever host they are.
 fn given_vms(run: &mut Invocation<'_>) -> Result<Vec<VmId>, ErrorRecord> {
+    if !run.is_piped() && run.value("VM").is_some_and(Value::is_null) {
+        let message = format!("{} -VM cannot take null.", run.cmdlet.name);
+        return Err(ErrorRecord::mistake(Category::InvalidArgument, "ParameterArgumentNull", message));
+    }
     let mut vms = Vec::new();
     for given in run.items("VM") {
         let name = given.as_str().map_or_else(|| given.member("VMName").to_string(), str::to_owned);

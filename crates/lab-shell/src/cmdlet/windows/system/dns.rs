@@ -35,7 +35,7 @@ pub(super) const RESOLVE: Cmdlet = Cmdlet {
     run: Run::Now(|run| answer(run).map(|record| run.emit(record))),
 };
 
-fn answer(run: &Invocation<'_>) -> Result<Object, ErrorRecord> {
+fn answer(run: &mut Invocation<'_>) -> Result<Object, ErrorRecord> {
     let (world, given) = (run.world(), run.word("Name"));
     if same_name(&given, "localhost") {
         return Ok(forward(given, Some(LOOPBACK)));
@@ -52,6 +52,8 @@ fn answer(run: &Invocation<'_>) -> Result<Object, ErrorRecord> {
             "Ask for a host, cluster or role.",
         ));
     }
+    super::ping::report_if_outside(run, given.trim_end_matches('.'));
+    let world = run.world();
     let found = look_up(world, None, &given);
     if let Some(found) = found.as_ref().filter(|found| found.address == given) {
         let reversed: Vec<_> = given.rsplit('.').chain(["in-addr.arpa"]).collect();

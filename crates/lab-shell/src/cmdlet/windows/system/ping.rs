@@ -178,7 +178,7 @@ fn resolve(world: &World, from: Option<HostId>, given: &str) -> Result<Option<Ad
 }
 
 /// No reply from beyond the lab's domain and subnets says nothing about a real network.
-fn report_if_outside(run: &mut Invocation<'_>, given: &str) {
+pub(super) fn report_if_outside(run: &mut Invocation<'_>, given: &str) {
     let is_outside = match given.parse() {
         _ if is_local(given) || look_up(run.world(), run.entered(), given).is_some() => false,
         Ok(address) => network_holding(run.world(), address).is_none(),

@@ -30,7 +30,7 @@ pub(crate) struct Class {
     ///
     /// | entry | the property is |
     /// |---|---|
-    /// | `*` | each one of the source |
+    /// | `*`, `* but Domain Id` | each one of the source, or all but these |
     /// | `Name` | that of the source |
     /// | `Owner=OwnerNode.Name` | another of the source |
     /// | `DriveType=3`, `=$true`, `=$false`, `=$null` | a constant |
@@ -73,10 +73,11 @@ impl Class {
     pub(super) fn instance(&self, source: &Object) -> Object {
         let mut object = Object::new(self.name);
         for entry in self.properties.split(',').map(str::trim) {
-            if entry == "*" {
+            if let Some(rest) = entry.strip_prefix('*') {
                 source
                     .properties()
                     .iter()
+                    .filter(|it| !rest.split_whitespace().skip(1).any(|name| name == it.name))
                     .for_each(|it| object.set(it.name.clone(), plain(it.value.clone())));
                 continue;
             }
