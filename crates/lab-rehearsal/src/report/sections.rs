@@ -315,19 +315,17 @@ fn limits(world: &World, is_imported: bool) -> Vec<String> {
         "The times are simulated, not measured. Each failure is watched for {} minutes, and nobody repairs anything.",
         lab_view::weak_point::Plan::usual_for(world).watch.as_millis() / 60_000
     );
-    let mut sentences: Vec<String> = [
-        &*times,
-        "Only whole hosts, networks, arrays and witnesses fail here. The report does not say how likely that is, and knows nothing of teamed adapters, redundant controllers or shared power.",
-        "A VM also counts as down while its guest boots or its users cannot reach it. Its applications may need longer to recover.",
-    ].map(String::from).into();
-    if world.spaces_cluster().is_some() {
-        sentences[1] = sentences[1].replace("arrays", "racks, drives");
-    }
-    if !world.teams().is_empty() {
-        sentences[1] = sentences[1]
-            .replace("networks", "physical switches")
-            .replace("teamed adapters", "stacked switches");
-    }
+    let storage = if world.spaces_cluster().is_some() { "racks, drives" } else { "arrays" };
+    let (networks, unknown) = if world.teams().is_empty() {
+        ("networks", "teamed adapters")
+    } else {
+        ("physical switches", "stacked switches")
+    };
+    let mut sentences = vec![
+        times,
+        format!("Only whole hosts, {networks}, {storage} and witnesses fail here. The report does not say how likely that is, and knows nothing of {unknown}, redundant controllers or shared power."),
+        "A VM also counts as down while its guest boots or its users cannot reach it. Its applications may need longer to recover.".into(),
+    ];
     if !is_imported {
         sentences.push("If this lab was imported, the report under Your cluster also says what is wrong now and what was assumed.".into());
     }
