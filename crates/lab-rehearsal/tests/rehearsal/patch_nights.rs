@@ -47,7 +47,7 @@ fn a_later_move_is_explained_and_so_is_the_longest_outage() {
     let answer =
         why(HOSTS, "Stop-LabHost N1 -TurnOff; Wait-Lab 10m; Move-ClusterVirtualMachineRole VM1")("VM1");
     assert_has(&answer, "The cause: an administrator ordered a move of VM1.");
-    assert_has(&answer, "4.9 min. The cause: the power of N1 was cut. [why ");
+    assert_has(&answer, "to boot. The cause: the power of N1 was cut. [why ");
 }
 
 #[test]
@@ -341,5 +341,37 @@ fn a_long_timeline_keeps_the_outage_and_counts_what_it_leaves_out() {
     let night = "Stop-LabHost N1 -TurnOff; Wait-Lab 10m; 1..50 | % { Suspend-ClusterNode N2; sleep 5; Resume-ClusterNode N2; sleep 5 }";
     let answer = why(HOSTS, night)("CLUSTER1");
     assert_has(&answer, "Users could not reach VM1 and VM4 for");
-    assert_has(&answer, "This list leaves out 13 events");
+    assert_has(&answer, "This list leaves out 28 events");
+}
+
+#[test]
+fn many_vms_that_stopped_for_one_reason_are_all_counted() {
+    assert_has(&why("datacenter -Nodes 8 -VMs 48", "Stop-Cluster -Force")("CLUSTER1"), "reach 48 VMs");
+}
+
+#[test]
+fn a_hang_that_the_watchdog_ended_does_not_get_the_end_of_the_next() {
+    let night = "Invoke-LabFault NodeHung N1; Wait-Lab 1h; Invoke-LabFault NodeHung N1; sleep 10; Clear-LabFault NodeHung N1";
+    assert_eq!(why(HOSTS, night)("N1").matches("This lasted until").count(), 1);
+}
+
+#[test]
+fn a_new_host_and_the_cluster_beside_it_do_not_share_their_failures() {
+    let night = "Invoke-LabFault NetworkDown Public; sleep 60; Clear-LabFault; New-LabHost X; Add-LabNic X -Network Public; Stop-LabHost X -TurnOff";
+    let mut why = why(HOSTS, night);
+    assert!(!why("X").contains("Public") && !why("CLUSTER1").contains("power"));
+}
+
+#[test]
+fn a_volume_tells_when_it_had_no_owner_or_too_few_copies() {
+    let night = "Suspend-ClusterNode HV2 -Drain -Wait; Stop-LabHost HV1 -TurnOff; Wait-Lab 15m; Resume-ClusterNode HV2";
+    assert_has(&why("two-node-csv -Era 2022", night)("Volume1"), "Volume1 was in the failed state until");
+    assert_has(&why(POOL, "Invoke-CauRun -Force")("Volume1"), "Volume1 was short of copies until");
+}
+
+#[test]
+fn an_outage_that_begins_with_a_move_belongs_to_its_destination_too() {
+    let night = "Set-VMNetworkAdapterVlan -ComputerName N1 -VMName SQL1 -Access -VlanId 30
+        Set-LabSwitchPort N2 NIC1,NIC2 -Vlan 711,712; Move-ClusterVirtualMachineRole SQL1 -Node N2";
+    assert_has(&why(POOL, night)("N2"), "reach SQL1");
 }

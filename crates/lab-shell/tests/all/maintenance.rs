@@ -30,7 +30,7 @@ fn what_goes_wrong_during_maintenance_is_named() {
         (
             "Suspend-ClusterNode N1 -Drain -Wait; Restart-Computer N1 -Force; Wait-Lab 5m
             Resume-ClusterNode N1 -Failback Immediate; Wait-Lab 20m; Suspend-ClusterNode N2 -Drain -Wait; why Volume1",
-            "The cause of the event: an administrator ordered a drain of N2.",
+            "since then. The cause: an administrator ordered a drain of N2.",
         ),
         (
             "Use-LabPreset datacenter -Nodes 3 -VMs 6; Invoke-CauRun -Force -AsJob; Wait-Lab 3m
@@ -461,7 +461,7 @@ fn a_failure_during_an_update_is_explained_by_what_mattered() {
 fn a_drain_is_not_blamed_for_a_power_cut_of_all_nodes() {
     assert_says(
         "Use-LabPreset s2d -Nodes 4; Suspend-ClusterNode N1 -Drain -Wait; Wait-Lab 2m
-        Invoke-LabFault HostPowerLost -Target N4, N3, N2, N1; Wait-Lab 10m; $told = [string](why Volume1 6>&1)[0]
+        Invoke-LabFault HostPowerLost -Target N4, N3, N2, N1; Wait-Lab 10m; $told = [string]((why Volume1 6>&1) -match 'steps below')
         'Told: ' + $told.Contains('power'), $told.Contains('drain')",
         "Told: True False",
     );
@@ -481,7 +481,7 @@ fn a_maintenance_mode_that_ended_with_its_drain_causes_nothing_later() {
         "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait
         Get-StorageFaultDomain -Type StorageScaleUnit | ? FriendlyName -eq N2 | Enable-StorageMaintenanceMode
         Resume-ClusterNode N2; Wait-Lab 24h; Stop-LabHost N3 -TurnOff; Wait-Lab 5m
-        $told = [string](why Volume1 6>&1)[0]; 'Told: ' + $told.Contains('power'), $told.Contains('drain of')",
+        $told = [string]((why Volume1 6>&1) -match 'steps below'); 'Told: ' + $told.Contains('power'), $told.Contains('drain of')",
         "Told: True False",
     );
 }

@@ -25,7 +25,7 @@ use crate::explain::is_hidden;
 /// What happened to a thing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Account {
-    /// `None` if there is only one thing to tell. Otherwise one of its lines has the sentences of `answer`.
+    /// `None` if the sentences of `answer` tell everything. Otherwise it takes their place.
     pub timeline: Option<Timeline>,
     /// The explanation of the last thing that mattered.
     pub answer: Explanation,

@@ -169,7 +169,7 @@ impl<'a> Trials<'a> {
     }
 
     /// True if, without this command, users are served at the moment when the outage began.
-    pub(super) fn begins(&mut self, command: usize, outage: &Impact) -> bool {
+    pub(super) fn confirms_start(&mut self, command: usize, outage: &Impact) -> bool {
         let (from, until) = (outage.from(), outage.from() + AT_ONCE);
         self.without(&[command], until).is_some_and(|Replay { engine: run, .. }| {
             let other = impact_of(run.model(), run.log(), outage.who, run.now());

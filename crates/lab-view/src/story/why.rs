@@ -3,7 +3,7 @@
 mod downtime;
 mod trace;
 
-use lab_cluster::ClusterEvent;
+use lab_cluster::{ClusterEvent, GroupState};
 use lab_kernel::{Engine, EventId, Log, Record, SimTime};
 use lab_session::Session;
 use lab_world::event::{Level, VmStop};
@@ -181,8 +181,11 @@ pub(super) fn causes_of(
     record: &Record<Event>,
     outage: Option<&Impact>,
 ) -> Vec<Cause> {
-    let is_ordered = record.event.filing().level == Level::Information
-        || matches!(record.event, Event::FaultInjected(_) | Event::PowerCut(_));
+    let is_ordered = match record.event {
+        Event::FaultInjected(_) | Event::PowerCut(_) => true,
+        Event::Cluster { note: ClusterEvent::GroupState { state: GroupState::Failed, .. }, .. } => false,
+        ref event => event.filing().level == Level::Information,
+    };
     let mut causes = match outage {
         None if is_ordered => Vec::from_iter(trace_root(session, record.id)),
         _ => find_causes(session, trials, record, outage).causes,
@@ -217,7 +220,7 @@ fn find_causes(
     if let Some((outage, first)) = outage.zip(confirmed.first())
         && (is_resume || session.journal()[*first].time > outage.from() + AT_ONCE)
         && let Some(root) = traced.as_ref().and_then(|it| it.command).filter(|it| !confirmed.contains(it))
-        && trials.begins(root, outage)
+        && trials.confirms_start(root, outage)
     {
         confirmed.insert(confirmed.partition_point(|it| *it < root), root);
     }

@@ -28,7 +28,10 @@ pub(super) enum What<'a> {
     Outages(Outages),
     /// A failure that a command brought about. It is its own cause.
     Fault {
-        is_repaired: bool,
+        /// Its words say until when it lasted, or that it still does.
+        has_length: bool,
+        /// It struck a network or an array that the thing only uses.
+        is_shared: bool,
     },
     Period {
         end: Option<SimTime>,
@@ -67,16 +70,17 @@ impl<'a> Entry<'a> {
         if let What::Outages(outages) = &self.what { Some(outages) } else { None }
     }
 
-    /// What is still wrong comes first, then the thing's own outages, and planned work last.
+    /// Outages come first, then other trouble, and planned work last.
     pub(super) fn gravity(&self) -> (u8, SimDuration, SimTime) {
         let rank = match &self.what {
-            What::Outages(it) if it.are_blackouts => u8::from(it.are_own),
-            What::Outages(it) if it.are_own && it.worst().state.is_some_and(State::is_lost) => 7,
-            What::Period { end: None } => 6,
-            What::Outages(it) if it.are_own => 5,
-            What::Outages(_) => 2,
-            What::Period { .. } if !is_warning(&self.record.event) => 3,
-            What::Period { .. } | What::Fault { .. } | What::Event { .. } => 4,
+            What::Outages(it) if !it.are_felt() => u8::from(it.are_own),
+            What::Outages(it) => {
+                6 + 2 * u8::from(it.are_own) + u8::from(it.worst().state.is_some_and(State::is_lost))
+            }
+            What::Period { end } => {
+                2 + 2 * u8::from(is_warning(&self.record.event)) + u8::from(end.is_none())
+            }
+            What::Fault { .. } | What::Event { .. } => 4,
         };
         (rank, self.outages().map_or(SimDuration::ZERO, |it| it.worst().lost()), self.time)
     }
@@ -134,10 +138,10 @@ impl<'a> Entry<'a> {
             .then(|| format!("The first had ended at {}, but its effects remained.", clock(end)))
     }
 
-    pub(super) fn line(&self, session: &Session, previous: Option<&Self>) -> Line {
+    pub(super) fn line(&self, session: &Session, previous: Option<&Self>, in_full: bool) -> Line {
         let is_explained = self.answer.is_some();
         let words = match &self.what {
-            What::Outages(outages) => outages.sentence(is_explained),
+            What::Outages(outages) => outages.sentence(is_explained || in_full && outages.are_felt()),
             What::Event { repeats } if let Some(last) = repeats.last() => {
                 format!(
                     "{} This happened {} times, last at {}.",

@@ -8,27 +8,27 @@ use lab_world::state::VmHome;
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
-use super::{is_warning, run};
+use super::{Thing, is_warning, run};
 use crate::explain::{objects_of, root_cause};
 use crate::object::ObjectRef;
 
 /// The newest failure of a host's cables or drives, or of the storage under a VM or a volume.
-pub(super) fn failure_of_part<'a>(session: &'a Session, name: &str) -> Option<&'a Record<Event>> {
-    let (world, parts) = (session.world(), parts_of(session.world(), name));
+pub(super) fn failure_of_part<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<&'a Record<Event>> {
+    let (world, parts) = (session.world(), parts_of(session.world(), thing));
     run(session)
         .filter(|it| is_failure(&it.event))
         .find(|it| objects_of(world, &it.event).iter().any(|object| parts.contains(object)))
 }
 
-pub(super) fn parts_of(world: &World, name: &str) -> Vec<ObjectRef> {
+pub(super) fn parts_of(world: &World, thing: &Thing<'_>) -> Vec<ObjectRef> {
     let storage = |lun: LunId| {
         world.luns.get(lun).into_iter().flat_map(move |it| [ObjectRef::Lun(lun), ObjectRef::Array(it.array)])
     };
-    if let Some((host, _)) = world.hosts.iter().find(|(_, it)| it.name.is(name)) {
+    if let Some(host) = thing.host.filter(|it| world.vm_of(*it).is_none()) {
         let cables = world.nics.ids_of(host).map(ObjectRef::Cable);
         return cables.chain([ObjectRef::Host(host), ObjectRef::StorageCable(host)]).collect();
     }
-    if let Some((id, _)) = world.vms.iter().find(|(_, it)| it.name.is(name)) {
+    if let Some(id) = thing.vm {
         let lun = |home| match home {
             VmHome::Csv(csv) => world.csvs.get(csv).map(|it| it.lun),
             VmHome::Lun(lun) => Some(lun),
@@ -37,7 +37,7 @@ pub(super) fn parts_of(world: &World, name: &str) -> Vec<ObjectRef> {
         let cable = ObjectRef::StorageCable(world.vm_place(id));
         return world.vm_homes(id).filter_map(lun).flat_map(|lun| storage(lun).chain([cable])).collect();
     }
-    world.csvs.values().filter(|it| it.folder.is(name)).flat_map(|it| storage(it.lun)).collect()
+    thing.volume.iter().flat_map(|it| storage(world.csvs[*it].lun)).collect()
 }
 
 pub(super) fn is_failure(event: &Event) -> bool {
@@ -61,7 +61,21 @@ pub(super) fn failure_behind<'a>(session: &'a Session, record: &Record<Event>) -
 }
 
 pub(super) fn repair_of<'a>(session: &'a Session, failure: &Record<Event>) -> Option<&'a Record<Event>> {
-    session.log().iter_from(failure.id.0 as usize).find(|it| undoes(it, failure))
+    next_change(session, failure).filter(|it| it.event != failure.event)
+}
+
+/// Whether an injected fault is still there.
+pub(super) fn lasts(session: &Session, failure: &Record<Event>) -> bool {
+    matches!(failure.event, Event::FaultInjected(fault) if session.world().faults.contains(&fault))
+        && next_change(session, failure).is_none()
+}
+
+/// Its repair, or the same failure again. A hang may have ended without an event of its own.
+fn next_change<'a>(session: &'a Session, failure: &Record<Event>) -> Option<&'a Record<Event>> {
+    session
+        .log()
+        .iter_from(failure.id.0 as usize + 1)
+        .find(|it| it.event == failure.event || undoes(it, failure))
 }
 
 fn undoes(repair: &Record<Event>, failure: &Record<Event>) -> bool {

@@ -7,7 +7,7 @@ use lab_world::upkeep::{Obstacle, UpkeepEvent};
 use lab_world::{Event, World};
 
 use super::entry::{Entry, What, clock};
-use super::faults::{parts_of, repair_of};
+use super::faults::{lasts, parts_of, repair_of};
 use super::{Thing, periods, run};
 use crate::explain::{cluster_of, is_about, objects_of, sentence};
 use crate::object::ObjectRef;
@@ -17,14 +17,7 @@ use crate::text::span;
 
 pub(super) fn periods_of<'a>(session: &'a Session, thing: &Thing<'_>, impacts: &[Impact]) -> Vec<Entry<'a>> {
     let world = session.world();
-    let is_in = |cluster| thing.cluster.is_some() && cluster == thing.cluster;
-    let hosts = world.hosts.with_guests().ids().filter(|it| is_in(world.cluster_of(*it)));
-    let volumes = world.csvs.iter().filter(|(_, it)| is_in(world.cluster_of_group(it.group))).map(|it| it.0);
-    let periods = periods::of(
-        session,
-        &Vec::from_iter(hosts.chain(thing.host)),
-        &Vec::from_iter(volumes.chain(thing.volume)),
-    );
+    let periods = periods::of(session, thing);
     let periods = periods
         .iter()
         .map(|it| Entry::new(it.start, What::Period { end: it.end.map(|it| it.time) }, it.sentence(world)));
@@ -35,8 +28,10 @@ pub(super) fn periods_of<'a>(session: &'a Session, thing: &Thing<'_>, impacts: &
         outages.all(|it| it.time(time, time + length, |_| true) * 2 < length)
     });
     let stalls = stalls.map(|(vm, (time, length, record))| {
-        let words = format!("The disk I/O of {} was paused for {}.", world.vms[vm].name, span(length));
-        Entry { time, ..Entry::new(record, What::Period { end: Some(time + length) }, words) }
+        let end = Some(time + length).filter(|it| *it < session.now());
+        let was = if end.is_some() { "was" } else { "has been" };
+        let words = format!("The disk I/O of {} {was} paused for {}.", world.vms[vm].name, span(length));
+        Entry { time, ..Entry::new(record, What::Period { end }, words) }
     });
     periods.chain(stalls).collect()
 }
@@ -44,28 +39,38 @@ pub(super) fn periods_of<'a>(session: &'a Session, thing: &Thing<'_>, impacts: &
 /// The failures that struck the thing, and the work on it that went wrong.
 pub(super) fn events_of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Entry<'a>> {
     let (world, parts) = (session.world(), needs_of(session.world(), thing));
-    let is_struck = |event: &Event| match thing.cluster {
-        Some(id) => objects_of(world, event).iter().any(|it| it.cluster(world).is_none_or(|its| its == id)),
-        None => {
-            is_about(world, event, thing.name) || objects_of(world, event).iter().any(|it| parts.contains(it))
-        }
-    };
+    let is_in_cluster =
+        |it: &ObjectRef| thing.cluster.is_some() && (is_shared(it) || it.cluster(world) == thing.cluster);
+    // What it uses today may have failed before it was made.
+    let first = session.log().iter().find(|it| is_about(world, &it.event, thing.name)).map(|it| it.id);
     let entry = |record: &'a Record<Event>| {
-        let words = || sentence(world, &record.event);
-        if !is_fault(record) {
-            return is_setback(world, thing, &record.event)
-                .then(|| Entry::new(record, What::Event { repeats: Vec::new() }, words()));
+        let event = &record.event;
+        if !is_injected(record) {
+            return is_setback(world, thing, event)
+                .then(|| Entry::new(record, What::Event { repeats: Vec::new() }, sentence(world, event)));
         }
-        let repair = is_struck(&record.event).then(|| repair_of(session, record))?;
-        let end = repair.map(|it| format!(" This lasted until {}.", clock(it.time))).unwrap_or_default();
-        Some(Entry::new(record, What::Fault { is_repaired: repair.is_some() }, words() + &end))
+        let (is_named, struck) = (is_about(world, event, thing.name), objects_of(world, event));
+        let is_needed = struck.iter().any(|it| parts.contains(it) || is_in_cluster(it));
+        (is_named || is_needed && first < Some(record.id))
+            .then(|| fault_entry(session, record, !is_named && struck.iter().all(is_shared)))
     };
     run(session).filter_map(entry).collect()
 }
 
+fn is_shared(object: &ObjectRef) -> bool {
+    matches!(object, ObjectRef::Network(_) | ObjectRef::Array(_))
+}
+
+fn fault_entry<'a>(session: &Session, record: &'a Record<Event>, is_shared: bool) -> Entry<'a> {
+    let end = repair_of(session, record).map(|it| format!(" This lasted until {}.", clock(it.time)));
+    let length = end.or_else(|| lasts(session, record).then(|| " This is still so.".to_owned()));
+    let what = What::Fault { has_length: length.is_some(), is_shared };
+    Entry::new(record, what, sentence(session.world(), &record.event) + &length.unwrap_or_default())
+}
+
 /// Its parts, and the networks and arrays that a host shares with others.
 fn needs_of(world: &World, thing: &Thing<'_>) -> Vec<ObjectRef> {
-    let mut needs = parts_of(world, thing.name);
+    let mut needs = parts_of(world, thing);
     // A VM may have been on another host at the time.
     needs.retain(|it| thing.vm.is_none() || !matches!(it, ObjectRef::StorageCable(_)));
     if let Some(host) = thing.host {
@@ -76,7 +81,8 @@ fn needs_of(world: &World, thing: &Thing<'_>) -> Vec<ObjectRef> {
     needs
 }
 
-fn is_fault(record: &Record<Event>) -> bool {
+/// True for a failure that a command brought about.
+fn is_injected(record: &Record<Event>) -> bool {
     match record.event {
         Event::FaultInjected(_) | Event::PowerCut(_) => true,
         Event::NetworkCut { .. }

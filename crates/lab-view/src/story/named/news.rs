@@ -34,7 +34,10 @@ impl<'a> News<'a> {
             return Some(news);
         }
         let news = newest(session, thing)?;
-        let is_stale = news.is_set_up(session);
+        // These follow almost any work on a node.
+        let is_echo = matches!(news.record.event, Event::Spaces(_) | Event::RouteDown { .. });
+        let is_stale =
+            news.is_set_up(session) || is_echo && (thing.cluster.is_some() || thing.volume.is_some());
         // Why a node was away matters more than what that did to users.
         let is_about_users = thing.host.is_none() || thing.vm.is_some();
         let outage =
@@ -45,7 +48,7 @@ impl<'a> News<'a> {
                 ..Self::new(session, session.event(outage.phases[0].event)?)
             });
         }
-        Some(entries.newest_event().filter(|_| is_stale).map_or(news, |it| Self::new(session, it)))
+        Some(entries.gravest().filter(|_| is_stale).map_or(news, |it| Self::new(session, it.record)))
     }
 
     fn new(session: &Session, record: &'a Record<Event>) -> Self {
@@ -73,7 +76,8 @@ impl<'a> News<'a> {
 }
 
 fn newest<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
-    let (name, periods) = (thing.name, periods::of(session, thing.host.as_slice(), thing.volume.as_slice()));
+    let (name, periods) =
+        (thing.name, if thing.cluster.is_some() { Vec::new() } else { periods::of(session, thing) });
     let own = newest_about(session.world(), session.log(), name);
     let news = own
         .into_iter()
@@ -82,7 +86,7 @@ fn newest<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
     if !is_routine(session, news) {
         return Some(News::new(session, news));
     }
-    let (failure, sequel) = match failure_of_part(session, name).filter(|it| it.id > news.id) {
+    let (failure, sequel) = match failure_of_part(session, thing).filter(|it| it.id > news.id) {
         Some(failure) => (failure, repair_of(session, failure)),
         None => {
             let failure = failed_update(session, name, news)

@@ -12,9 +12,12 @@ use super::Thing;
 use crate::availability::Reason;
 use crate::explain::root_cause;
 use crate::story::sentences::{Subject, impact_sentence, short_impact_sentence};
-use crate::story::why::{is_blackout, lacks_storage};
-use crate::story::{Impact, Service};
+use crate::story::why::{is_blackout, lacks_storage, trace_root};
+use crate::story::{Impact, Service, State};
 use crate::text::span;
+
+/// Up to this many outages are each followed back through the log.
+const MAX_TRACED: usize = 24;
 
 pub(super) struct Outages {
     /// Never empty.
@@ -29,15 +32,17 @@ impl Outages {
     /// Outages with the same root and the same phases share the search for causes, which costs replays. Their VMs must
     /// have had equally many before, because an earlier move can be a cause.
     pub(super) fn of(session: &Session, thing: &Thing<'_>, impacts: &[Impact]) -> Vec<Self> {
-        let world = session.world();
-        let stays = thing.host.map(|host| Stays::on(session, host));
+        let (world, stays) = (session.world(), Stays::of(session));
+        let all = impacts.iter().flat_map(|it| it.outages().enumerate()).filter_map(|(earlier, outage)| {
+            let is_own =
+                is_own(world, thing, &outage) || thing.host.is_some_and(|it| stays.touch(&outage, it));
+            (is_own || may_harm(world, thing, outage.who)).then_some((earlier, outage, is_own))
+        });
+        let all = Vec::from_iter(all);
+        let mut roots = Roots { session, stays, shared: (all.len() > MAX_TRACED).then(BTreeMap::new) };
         let mut groups: BTreeMap<_, Self> = BTreeMap::new();
-        for (earlier, outage) in impacts.iter().flat_map(|it| it.outages().enumerate()) {
-            let are_own = is_own(world, thing, &outage) || stays.as_ref().is_some_and(|it| it.cover(&outage));
-            if !are_own && !may_harm(world, thing, outage.who) {
-                continue;
-            }
-            let root = root_cause(world, session.log(), outage.phases[0].event).map(|it| it.id);
+        for (earlier, outage, are_own) in all {
+            let root = roots.of(&outage);
             let are_blackouts = is_blackout(session, &outage);
             let course = (!are_blackouts).then_some((earlier, outage.phases.len(), lacks_storage(&outage)));
             let service = if let Service::Application(id) = outage.who { Some(id) } else { None };
@@ -49,6 +54,11 @@ impl Outages {
 
     pub(super) fn worst(&self) -> &Impact {
         self.all.iter().fold(&self.all[0], |worst, it| if it.lost() > worst.lost() { it } else { worst })
+    }
+
+    /// False for blackouts, and for stops on request.
+    pub(super) fn are_felt(&self) -> bool {
+        !self.are_blackouts && !self.worst().lost().is_zero()
     }
 
     pub(super) fn iter(&self) -> impl Iterator<Item = &Impact> {
@@ -86,11 +96,39 @@ impl Outages {
     }
 }
 
-/// Each arrival of a VM on any host, and whether that was the host in question.
-struct Stays(BTreeMap<(VmId, EventId), bool>);
+/// Finds the event with which an outage began. Among many, those of one host between two commands share an answer.
+struct Roots<'a> {
+    session: &'a Session,
+    stays: Stays,
+    shared: Option<BTreeMap<(HostId, usize, bool), Root>>,
+}
+
+/// A command's place in the journal, or else an event.
+type Root = (Option<usize>, Option<EventId>);
+
+impl Roots<'_> {
+    fn of(&mut self, outage: &Impact) -> Root {
+        let (session, start) = (self.session, outage.phases[0].event);
+        let (Some(shared), Some(host)) = (&mut self.shared, self.stays.around(outage)[0]) else {
+            return (None, root_cause(session.world(), session.log(), start).map(|it| it.id));
+        };
+        let commands = session.journal().partition_point(|it| it.time <= outage.from());
+        *shared.entry((host, commands, begins_with_move(outage))).or_insert_with(|| {
+            trace_root(session, start)
+                .map_or((None, None), |it| (it.command, it.event.filter(|_| it.command.is_none())))
+        })
+    }
+}
+
+fn begins_with_move(outage: &Impact) -> bool {
+    outage.is_move() || outage.phases[0].state == State::Vm(Reason::LastCopy)
+}
+
+/// Each arrival of a VM on a host.
+struct Stays(BTreeMap<(VmId, EventId), HostId>);
 
 impl Stays {
-    fn on(session: &Session, wanted: HostId) -> Self {
+    fn of(session: &Session) -> Self {
         let arrivals = session.log().iter().filter_map(|it| {
             let (vm, host) = match it.event {
                 Event::VmStarted { vm, host, .. } => (vm, host),
@@ -99,18 +137,23 @@ impl Stays {
                 }
                 _ => return None,
             };
-            Some(((vm, it.id), host == wanted))
+            Some(((vm, it.id), host))
         });
         Self(arrivals.collect())
     }
 
-    /// Whether an outage began on the host, or is that of a move to it.
-    fn cover(&self, outage: &Impact) -> bool {
-        let Service::Vm(vm) = outage.who else { return false };
+    /// Where the VM was when its outage began, and where it arrived next.
+    fn around(&self, outage: &Impact) -> [Option<HostId>; 2] {
+        let Service::Vm(vm) = outage.who else { return [None; 2] };
         let start = (vm, outage.phases[0].event);
-        let is_move = outage.is_move() || outage.is_only(Reason::LastCopy);
-        let around = [self.0.range(..=start).next_back(), self.0.range(start..).next().filter(|_| is_move)];
-        around.into_iter().flatten().any(|((its, _), is_here)| *its == vm && *is_here)
+        [self.0.range(..=start).next_back(), self.0.range(start..).next()]
+            .map(|it| it.filter(|((its, _), _)| *its == vm).map(|(_, host)| *host))
+    }
+
+    /// Whether an outage began on a host, or with a move to it.
+    fn touch(&self, outage: &Impact, host: HostId) -> bool {
+        let [from, to] = self.around(outage);
+        from == Some(host) || to == Some(host) && begins_with_move(outage)
     }
 }
 
@@ -118,7 +161,10 @@ impl Stays {
 fn is_own(world: &World, thing: &Thing<'_>, outage: &Impact) -> bool {
     match (outage.who, thing.volume) {
         _ if outage.name.is(thing.name) => true,
-        (Service::Vm(vm), Some(csv)) => world.has_files_on(vm, VmHome::Csv(csv)) && lacks_storage(outage),
+        (Service::Vm(vm), Some(csv)) => {
+            world.has_files_on(vm, VmHome::Csv(csv))
+                && outage.phases.iter().any(|it| it.state == State::Vm(Reason::NoDisk))
+        }
         (Service::Vm(vm), _) if thing.cluster.is_some() => world.cluster_of_vm(vm) == thing.cluster,
         _ if thing.cluster.is_some() => Some(outage.about(world).cluster_id()) == thing.cluster,
         _ => false,
@@ -129,6 +175,7 @@ fn is_own(world: &World, thing: &Thing<'_>, outage: &Impact) -> bool {
 fn may_harm(world: &World, thing: &Thing<'_>, other: Service) -> bool {
     let is_service = world.services.values().any(|it| it.spec.name.is(thing.name));
     match other {
+        Service::Vm(vm) if let Some(csv) = thing.volume => world.has_files_on(vm, VmHome::Csv(csv)),
         _ if is_service || thing.volume.is_some() => false,
         Service::Application(_) => thing.vm.is_none() || thing.host.is_some(),
         _ => thing.vm.is_none() && thing.cluster.is_none(),

@@ -1,14 +1,18 @@
 //! What nodes and volumes themselves went through. Users may have felt none of it.
 
+use lab_cluster::rules::timing::DEFEND;
 use lab_cluster::{ClusterEvent, GroupState, StopReason};
 use lab_kernel::{EventId, Record};
 use lab_session::Session;
 use lab_units::map::Map;
 use lab_units::{CsvId, HostId};
+use lab_world::spaces::{Event as Spaces, VolumeState};
 use lab_world::{Event, World};
 
+use super::Thing;
 use super::entry::clock;
 use crate::explain::cluster_of;
+use crate::explain::copies::spaces_event;
 use crate::record::host_of_or_former;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -16,6 +20,23 @@ enum Condition {
     Paused(HostId),
     Out(HostId),
     Failed(CsvId),
+    /// It has no coordinator.
+    Stalled(CsvId),
+    Degraded(CsvId),
+}
+
+impl Condition {
+    /// `event` has begun it. A cluster leaves out what almost any loss of a node does to its volumes.
+    fn is_of(self, world: &World, thing: &Thing<'_>, event: &Event) -> bool {
+        let is_in = |cluster| thing.cluster.is_some() && cluster == thing.cluster;
+        match self {
+            Self::Paused(host) | Self::Out(host) => {
+                world.host_name(host).is(thing.name) || is_in(cluster_of(world, event))
+            }
+            Self::Failed(csv) => thing.volume == Some(csv) || is_in(world.csvs.get(csv).map(|it| it.cluster)),
+            Self::Stalled(csv) | Self::Degraded(csv) => thing.volume == Some(csv),
+        }
+    }
 }
 
 /// A time in which a node or a volume was in one condition.
@@ -35,11 +56,13 @@ impl Period<'_> {
         let (name, state) = match self.condition {
             // The VM of a guest can be paused too.
             Condition::Paused(host) if world.vm_of(host).is_some() => {
-                (&world.hosts[host].name, "paused as a node")
+                (world.host_name(host), "paused as a node")
             }
-            Condition::Paused(host) => (&world.hosts[host].name, "paused"),
-            Condition::Out(host) => (&world.hosts[host].name, "out of the cluster"),
-            Condition::Failed(csv) => (&world.csvs[csv].folder, "in the failed state"),
+            Condition::Paused(host) => (world.host_name(host), "paused"),
+            Condition::Out(host) => (world.host_name(host), "out of the cluster"),
+            Condition::Failed(csv) => (world.csvs[csv].folder.clone(), "in the failed state"),
+            Condition::Stalled(csv) => (world.csvs[csv].folder.clone(), "unable to serve I/O"),
+            Condition::Degraded(csv) => (world.csvs[csv].folder.clone(), "short of copies"),
         };
         match self.end {
             Some(end) => format!("{name} was {state} until {}.", clock(end.time)),
@@ -48,16 +71,15 @@ impl Period<'_> {
     }
 }
 
-/// The periods of these nodes and volumes, in the order of their starts.
-pub(super) fn of<'a>(session: &'a Session, hosts: &[HostId], volumes: &[CsvId]) -> Vec<Period<'a>> {
+/// The periods of a node, a volume, or those of a cluster, in the order of their starts.
+pub(super) fn of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Period<'a>> {
     let (mut periods, mut open) = (Vec::<Period<'a>>::new(), Map::new());
     for record in super::run(session).rev() {
         for (condition, holds) in changes(session.world(), &record.event).unwrap_or_default() {
-            let is_wanted = match condition {
-                Condition::Paused(host) | Condition::Out(host) => hosts.contains(&host),
-                Condition::Failed(csv) => volumes.contains(&csv),
-            };
-            if holds && is_wanted && !open.contains_key(&condition) {
+            if holds
+                && !open.contains_key(&condition)
+                && condition.is_of(session.world(), thing, &record.event)
+            {
                 open.insert(condition, periods.len());
                 periods.push(Period { condition, start: record, end: None });
             } else if !holds && let Some(at) = open.remove(&condition) {
@@ -65,12 +87,16 @@ pub(super) fn of<'a>(session: &'a Session, hosts: &[HostId], volumes: &[CsvId]) 
             }
         }
     }
+    // A volume that only changes its owner passes through these states.
+    let is_brief = |it: &Period<'_>| it.end.is_some_and(|end| end.time.since(it.start.time) <= DEFEND);
+    periods
+        .retain(|it| !matches!(it.condition, Condition::Failed(_) | Condition::Stalled(_)) || !is_brief(it));
     periods
 }
 
 /// The conditions that an event shows (true) or ends (false).
 fn changes(world: &World, event: &Event) -> Option<Vec<(Condition, bool)>> {
-    use Condition::{Failed, Out, Paused};
+    use Condition::{Degraded, Failed, Out, Paused, Stalled};
     let host_of = |node| host_of_or_former(&world.about(cluster_of(world, event)), node);
     Some(match *event {
         Event::ServiceStopped { host, reason: StopReason::Evicted } => {
@@ -78,14 +104,27 @@ fn changes(world: &World, event: &Event) -> Option<Vec<(Condition, bool)>> {
         }
         Event::ServiceStopped { host, .. } => vec![(Out(host), true)],
         Event::CsvFailed(csv) => vec![(Failed(csv), true)],
-        Event::CsvResumed { csv, .. } => vec![(Failed(csv), false)],
+        Event::CsvResumed { csv, .. } => vec![(Failed(csv), false), (Stalled(csv), false)],
+        Event::CsvPaused(csv) | Event::CsvHandedOver(csv) => vec![(Stalled(csv), true)],
+        _ if let Some(Spaces::Volume(name, state @ (VolumeState::Ok | VolumeState::Reduced { .. }))) =
+            spaces_event(event) =>
+        {
+            let (csv, _) = world
+                .csvs
+                .iter()
+                .find(|(_, it)| world.virtual_disk(it.lun).is_some_and(|it| it.name == *name))?;
+            vec![(Degraded(csv), *state != VolumeState::Ok)]
+        }
         Event::Cluster { host, ref note } => vec![match *note {
             ClusterEvent::NodePaused { node, paused } => (Paused(host_of(node)?), paused),
             ClusterEvent::NodeEvicted(node) => (Paused(host_of(node)?), false),
             ClusterEvent::NodeRemoved(node) => (Out(host_of(node)?), true),
             ClusterEvent::ViewInstalled { .. } => (Out(host), false),
-            ClusterEvent::GroupState { group, state: GroupState::Offline } => {
-                (Failed(world.csvs.iter().find(|(_, it)| it.group == group)?.0), false)
+            ClusterEvent::GroupState {
+                group,
+                state: state @ (GroupState::Offline | GroupState::Online | GroupState::Failed),
+            } => {
+                (Failed(world.csvs.iter().find(|(_, it)| it.group == group)?.0), state == GroupState::Failed)
             }
             _ => return None,
         }],

@@ -2,9 +2,7 @@
 
 use std::cmp::Reverse;
 
-use lab_kernel::Record;
 use lab_session::Session;
-use lab_world::Event;
 
 use super::entry::{Entry, Line, What, are_at_once, joined};
 use super::happenings::{events_of, periods_of};
@@ -12,14 +10,14 @@ use super::news::News;
 use super::outages::Outages;
 use super::{Thing, unharmed};
 use crate::explain::sentence;
-use crate::story::Impact;
 use crate::story::cause::leads_to_updating_run;
 use crate::story::replay::Trials;
-use crate::story::sentences::total_sentence;
+use crate::story::sentences::{Subject, total_sentence};
 use crate::story::why::{Explanation, causes_of};
+use crate::story::{Impact, State};
 
-/// Only the gravest entries are examined, because each costs replays.
-const MAX_ENTRIES: usize = 40;
+/// Only this many groups of outages are examined, and as many other entries, because each costs replays.
+const MAX_ENTRIES: usize = 24;
 /// Together, their replays may cost as much as those of this many explanations.
 const BUDGETS: u64 = 6;
 
@@ -46,28 +44,31 @@ impl<'a> Entries<'a> {
         let outages = Outages::of(session, thing, impacts).into_iter();
         let outages =
             outages.filter(|it| it.are_own || first.is_some_and(|first| first <= it.worst().until()));
-        all.extend(outages.filter_map(|it| Entry::of_outages(session, it)));
-        all.sort_by_key(|it| Reverse(it.gravity()));
-        let left_out = all.split_off(MAX_ENTRIES.min(all.len())).len();
+        let mut outages = Vec::from_iter(outages.filter_map(|it| Entry::of_outages(session, it)));
+        let left_out = keep_gravest(&mut outages) + keep_gravest(&mut all);
+        all.splice(..0, outages);
         let mut trials = Trials::for_several(session, BUDGETS);
         for entry in &mut all {
             entry.causes = causes_of(session, &mut trials, entry.record, entry.outages().map(Outages::worst));
         }
         drop_unrelated_outages(session, &mut all);
         drop_faults_that_are_told(&mut all);
-        all.sort_by_key(|it| (it.time, it.outages().is_some(), it.record.id));
+        all.sort_by_key(|it| (it.time, it.record.id, it.outages().is_some()));
         Self { all: join_alike(all), left_out }
     }
 
     /// The newest one of its own that users felt.
     pub(super) fn newest_outage(&self) -> Option<&Impact> {
-        let real = self.all.iter().filter_map(Entry::outages).filter(|it| it.are_own && !it.are_blackouts);
-        real.map(Outages::worst).filter(|it| !it.lost().is_zero()).max_by_key(|it| (it.until(), it.lost()))
+        let real = self.all.iter().filter_map(Entry::outages).filter(|it| it.are_own && it.are_felt());
+        real.map(Outages::worst).max_by_key(|it| (it.until(), it.lost()))
     }
 
     /// A VM that moves to a node is no news of that node.
-    pub(super) fn newest_event(&self) -> Option<&'a Record<Event>> {
-        self.all.iter().rfind(|it| it.outages().is_none_or(|it| !it.are_blackouts)).map(|it| it.record)
+    pub(super) fn gravest(&self) -> Option<&Entry<'a>> {
+        self.all
+            .iter()
+            .filter(|it| it.outages().is_none_or(|it| !it.are_blackouts))
+            .max_by_key(|it| it.gravity())
     }
 
     pub(super) fn tell_more_than(&self, news: &News<'_>) -> bool {
@@ -95,7 +96,7 @@ impl<'a> Entries<'a> {
                         format!("The log says: “{}”", sentence(session.world(), &news.record.event)),
                     ),
                 };
-                let at = self.all.partition_point(|it| it.time <= time);
+                let at = self.all.partition_point(|it| (it.time, it.record.id) <= (time, news.record.id));
                 self.all.insert(
                     at,
                     Entry { time, ..Entry::new(news.record, What::Event { repeats: Vec::new() }, words) },
@@ -128,23 +129,46 @@ impl<'a> Entries<'a> {
             })
             .or_else(|| unharmed(session.world(), thing.name, impacts))
             .or_else(|| (is_unfelt && impacts.is_empty()).then(|| "Users had no downtime.".to_owned()));
-        let left_out = (self.left_out > 0).then(|| {
-            format!(
-                "This list leaves out {} of less weight. Ask about a single node or VM, or use Get-LabEvent.",
-                lab_text::counted(self.left_out, "event")
-            )
-        });
+        let left_out = (self.left_out > 0).then(|| left_out_sentence(self.left_out, impacts));
         let summary = joined([verdict, left_out].map(Option::unwrap_or_default));
-        let lines =
-            self.all.iter().enumerate().map(|(at, it)| it.line(session, self.all[..at].last())).collect();
+        let in_full = self.all.iter().filter_map(Entry::outages).filter(|it| it.are_felt()).count() == 1;
+        let lines = self
+            .all
+            .iter()
+            .enumerate()
+            .map(|(at, it)| it.line(session, self.all[..at].last(), in_full))
+            .collect();
         Timeline { lines, summary }
     }
+}
+
+/// Returns how many it has dropped.
+fn keep_gravest(entries: &mut Vec<Entry<'_>>) -> usize {
+    entries.sort_by_key(|it| Reverse(it.gravity()));
+    entries.split_off(MAX_ENTRIES.min(entries.len())).len()
+}
+
+/// The counts in the lines may be too low then, so this gives the true ones.
+fn left_out_sentence(count: usize, impacts: &[Impact]) -> String {
+    let names = |fits: fn(&&Impact) -> bool| match Subject::of(impacts.iter().filter(fits)).names {
+        names if impacts.iter().any(|it| fits(&it)) => names,
+        _ => "nothing".to_owned(),
+    };
+    format!(
+        "This list leaves out {}; ask about a single node or VM. In the whole lab, {} had downtime. Down now: {}.",
+        lab_text::counted(count, "event"),
+        names(|it| !it.lost().is_zero()),
+        names(|it| it.state.is_some_and(State::is_lost))
+    )
 }
 
 /// Keeps another's outage if it has a cause in common with what the thing went through. An updating run alone proves
 /// nothing, because it takes every node in turn.
 fn drop_unrelated_outages(session: &Session, entries: &mut Vec<Entry<'_>>) {
-    let own = entries.iter().filter(|it| it.outages().is_none()).flat_map(|it| &it.causes);
+    let own = entries
+        .iter()
+        .filter(|it| !matches!(it.what, What::Outages(_) | What::Fault { is_shared: true, .. }))
+        .flat_map(|it| &it.causes);
     let own = Vec::from_iter(own.filter_map(|it| it.command));
     entries.retain(|entry| {
         let mut commands = entry.causes.iter().filter_map(|it| it.command);
@@ -153,23 +177,23 @@ fn drop_unrelated_outages(session: &Session, entries: &mut Vec<Entry<'_>>) {
     });
 }
 
-/// A fault without an end needs no line if another line of that moment gives it as its cause.
+/// A fault without a length needs no line if another line of that moment gives it as its cause.
 fn drop_faults_that_are_told(entries: &mut Vec<Entry<'_>>) {
     let effects = entries.iter().filter(|it| !matches!(it.what, What::Fault { .. }));
     let told = effects.flat_map(|it| it.causes.iter().filter(|cause| are_at_once(it.time, cause.time)));
     let told = Vec::from_iter(told.cloned());
     entries.retain(|it| {
-        !matches!(it.what, What::Fault { is_repaired: false })
+        !matches!(it.what, What::Fault { has_length: false, .. })
             || !it.causes.iter().any(|it| told.contains(it))
     });
 }
 
 fn join_alike(entries: Vec<Entry<'_>>) -> Vec<Entry<'_>> {
-    let mut joined: Vec<Entry<'_>> = Vec::new();
+    let mut kept: Vec<Entry<'_>> = Vec::new();
     for entry in entries {
-        if !joined.iter_mut().any(|it| it.join(&entry)) {
-            joined.push(entry);
+        if !kept.iter_mut().any(|it| it.join(&entry)) {
+            kept.push(entry);
         }
     }
-    joined
+    kept
 }

@@ -10,7 +10,6 @@ use lab_view::explain::sentence;
 use lab_view::record::entry;
 use lab_view::story::{self, Story, Summary};
 use lab_view::text::listed;
-use lab_world::event::Level;
 use lab_world::spaces::{Event as Change, Volume};
 use lab_world::state::Outcome;
 use lab_world::upkeep::UpkeepEvent;
