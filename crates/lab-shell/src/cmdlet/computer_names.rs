@@ -195,6 +195,12 @@ pub(crate) fn look_up(world: &World, here: Option<HostId>, given: &str) -> Optio
     Some(Address { name, address, network: nic.network, host: Some(host) })
 }
 
+/// The addresses of the clusters and roles that are online on a machine.
+pub(crate) fn shared_addresses_on(world: &World, host: HostId) -> Vec<Address> {
+    let all = access_points(world).into_iter().filter_map(|(name, ..)| shared_address(world, name.as_str()));
+    all.filter(|it| it.host == Some(host)).collect()
+}
+
 fn shared_address(world: &World, given: &str) -> Option<Address> {
     access_points(world).into_iter().find_map(|(name, cluster, group)| {
         let world = world.about(Some(cluster));

@@ -24,6 +24,12 @@ pub(super) fn start_named_guests(run: &mut Invocation<'_>) -> Result<(), ErrorRe
         // If the lab refuses, the cmdlet itself says that the VM has no guest.
         if run.refusal_of(&command)?.is_none() {
             run.submit(command)?;
+            if run.world().vms[vm].pass_through.is_empty() && run.world().vm_drives(vm).is_empty() {
+                run.differs(
+                    "In the lab Windows runs even in a VM without a disk.",
+                    "On Hyper-V such a VM does not answer.",
+                );
+            }
         }
     }
     Ok(())

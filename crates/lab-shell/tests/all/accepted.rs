@@ -260,7 +260,7 @@ fn parameters_of_the_reference_are_accepted() {
     let script = "Get-ClusterAvailableDisk CLUSTER1; Get-StorageSubSystem Cluster* | Get-StorageJob
         (Move-ClusterVirtualMachineRole -VMId (Get-VM VM1).Id -Node N2 -IgnoreLocked).OwnerNode.Name
         $address = Get-ClusterResource 'Cluster IP Address'
-        $address | Set-ClusterParameter SubnetMask 255.255.255.255
+        $address | Set-ClusterParameter SubnetMask 255.255.255.255 3>$null
         ($address | Get-ClusterParameter SubnetMask).Value";
     check(ROLES, script, "N2\n255.255.255.255");
 }

@@ -240,3 +240,16 @@ fn the_wmi_class_of_the_cluster_lacks_the_names_of_the_cmdlet() {
     let names = r"(gwmi -Namespace root\mscluster MSCluster_Cluster).PSObject.Properties.Name -match '^(DynamicQ|Domain)'";
     check(&[ON_HV1, &format!(r#""[$({names})]""#)], "[DynamicQuorumEnabled]");
 }
+
+#[test]
+fn powershell_1_a_changed_address_asks_for_a_restart_of_its_resource() {
+    let change = "Get-ClusterResource 'Cluster IP Address' | Set-ClusterParameter SubnetMask 255.255.255.255";
+    check(&[ON_HV1, change], "until Cluster IP Address is taken offline");
+}
+
+#[test]
+fn a_guest_without_a_disk_and_the_address_of_the_cluster_are_gaps() {
+    let in_file = |text| format!(r"Set-Content a.ps1 '{text}'; .\a.ps1");
+    check(&[ON_HV1, &in_file("New-VM X; Start-VM X; Invoke-Command X { 1 }")], "a VM without a disk");
+    check(&[ON_HV1, &in_file("Get-NetIPAddress -PrefixOrigin Manual")], "addresses of a cluster");
+}

@@ -166,13 +166,27 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     if !run.should_process(&run.texts("InputObject").concat()) {
         return Ok(());
     }
+    let before = run.session().played();
     for (name, value) in &changes {
         if let Some(command) = command(run, name, value)? {
             submit_if_changed(run, command)?;
         }
     }
+    if run.session().played() > before
+        && run.waits()
+        && let Some(name) = online_address(run)
+    {
+        run.warn(format!("The properties were stored, but not all changes will take effect until {name} is taken offline and then online again. (The lab applies them at once.)"));
+    }
     changes.iter().for_each(|(name, value)| check_kept(run, name, value));
     Ok(())
+}
+
+/// The name of the target, if Windows would ask for its restart (facts: powershell §1).
+fn online_address(run: &Invocation<'_>) -> Option<lab_units::Name> {
+    let resource =
+        find_resource(run.world(), database(run).ok()?, &run.value(OWNER.name)?.to_string()).ok()?;
+    ((resource.kind, resource.state) == ("IP Address", "Online")).then_some(resource.name)
 }
 
 /// The lab keeps what a text means, not the text, and a script may compare the two.

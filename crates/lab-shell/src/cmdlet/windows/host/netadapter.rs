@@ -554,7 +554,10 @@ fn remove_addresses(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorR
 
 fn list_addresses(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let mut all = with_addresses(run, host)?;
-    let own = all.iter().map(|it| it.object(run.world(), address_object)).collect();
+    let own = all
+        .iter()
+        .map(|it| (run.world().nics[it.nic].network, it.object(run.world(), address_object)))
+        .collect();
     leave_out_addresses(run, host, own)?;
     for Param { name, .. } in FILTERS {
         let wanted: Vec<_> = run.items(name).iter().map(Value::to_string).collect();

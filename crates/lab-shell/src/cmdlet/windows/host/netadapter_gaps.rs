@@ -1,11 +1,12 @@
 //! The adapters and addresses that Windows lists and the lab does not.
 
-use lab_units::{HostId, Name};
+use lab_units::{HostId, Name, NetworkId};
 use lab_world::command::SwitchKind;
 
 use super::get_disk::is_unseen;
 use super::netadapter::{Listed, virtual_twins};
 use crate::cmdlet::Invocation;
+use crate::cmdlet::computer_names::shared_addresses_on;
 use crate::cmdlet::windows::common::is_like;
 use crate::error::ErrorRecord;
 use crate::value::Object;
@@ -67,7 +68,7 @@ pub(super) fn tell_taken_over(run: &mut Invocation<'_>, host: HostId, adapters: 
 pub(super) fn leave_out_addresses(
     run: &mut Invocation<'_>,
     host: HostId,
-    own: Vec<Object>,
+    own: Vec<(NetworkId, Object)>,
 ) -> Result<(), ErrorRecord> {
     if !is_unseen(run) {
         return Ok(());
@@ -83,7 +84,31 @@ pub(super) fn leave_out_addresses(
         automatic(loopback.clone(), "127.0.0.1", 8, "WellKnown"),
         automatic(loopback, "::1", 128, "WellKnown"),
     ];
-    all.extend(own.into_iter().map(|it| automatic(it, "fe80::", 64, "Link")));
+    all.extend(own.iter().map(|(_, it)| automatic(it.clone(), "fe80::", 64, "Link")));
+    leave_out_selected(
+        run,
+        all,
+        "The lab leaves out loopback and IPv6 addresses.",
+        "Ask for -PrefixOrigin Manual.",
+    )?;
+    let shared = shared_addresses_on(run.world(), host).into_iter().filter_map(|shared| {
+        let (_, interface) = own.iter().find(|(network, _)| *network == shared.network)?;
+        Some(interface.clone().with("IPAddress", shared.address).with("SkipAsSource", true))
+    });
+    leave_out_selected(
+        run,
+        shared.collect(),
+        "The lab does not list the addresses of a cluster and its roles on their node.",
+        "Get-ClusterParameter shows them.",
+    )
+}
+
+fn leave_out_selected(
+    run: &mut Invocation<'_>,
+    all: Vec<Object>,
+    what: &'static str,
+    hint: &'static str,
+) -> Result<(), ErrorRecord> {
     for stand_in in all {
         let mut is_selected = true;
         for param in run.cmdlet.signature {
@@ -94,8 +119,8 @@ pub(super) fn leave_out_addresses(
         if is_selected {
             run.leave_out(
                 stand_in.viewed(crate::types::of("NetIPAddress").expect("addresses have a view")),
-                "The lab leaves out loopback and IPv6 addresses.",
-                "Ask for -PrefixOrigin Manual.",
+                what,
+                hint,
             );
         }
     }
