@@ -87,15 +87,19 @@ fn gap_before(timeline: &Timeline<'_>, node: &str, start: Time, is_crash: bool) 
     })
 }
 
-/// The nodes that lost the quorum are back, and no line shows the return of another node or of the witness.
+/// The nodes that lost the quorum were back well before any line shows the return of another node or of the witness.
 fn may_be_forced(timeline: &Timeline<'_>, story: &Story) -> bool {
     let (losers, lost): (Vec<_>, Vec<_>) = story.left.iter().partition(|it| it.exit == Exit::QuorumLost);
     let was_away = timeline.of_kinds(WITNESS_AWAY).next().is_some();
     let is_return = |says| says == "joined-here" || was_away && says == "witness-won";
-    story.quorum_kept != Some(true)
-        && !lost.is_empty()
-        && lost.iter().all(|it| it.back.is_none())
-        && losers.iter().any(|it| it.back.is_some() && timeline.since(it.at).all(|it| !is_return(it.says)))
+    let is_back_alone = |loser: &&super::Absence| {
+        loser.back.map(|it| it.plus(EPISODE)).is_some_and(|soon| {
+            let mut meanwhile = timeline.since(loser.at).take_while(|it| it.at <= soon);
+            lost.iter().all(|it| it.back.is_none_or(|back| soon < back))
+                && meanwhile.all(|it| !is_return(it.says))
+        })
+    };
+    story.quorum_kept != Some(true) && !lost.is_empty() && losers.iter().any(is_back_alone)
 }
 
 fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static str> {
@@ -132,7 +136,7 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
         ),
         (
             may_be_forced(timeline, story),
-            "Whether somebody forced the quorum. The cluster ran again, but no line shows that a lost vote returned.",
+            "Whether somebody forced the quorum. The cluster ran again, but no line shows that a lost vote had returned by then.",
         ),
         (
             is_quorum_open && has_all_logs,

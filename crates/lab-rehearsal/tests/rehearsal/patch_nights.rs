@@ -375,3 +375,42 @@ fn an_outage_that_begins_with_a_move_belongs_to_its_destination_too() {
         Set-LabSwitchPort N2 NIC1,NIC2 -Vlan 711,712; Move-ClusterVirtualMachineRole SQL1 -Node N2";
     assert_has(&why(POOL, night)("N2"), "reach SQL1");
 }
+
+const NO_WITNESS: &str = "cluster -Nodes 3 -Witness None -Era 2022";
+
+#[test]
+fn a_forced_start_is_told_even_after_the_other_nodes_are_back() {
+    let night = "Stop-LabHost N1, N2 -TurnOff; Wait-Lab 15m; Start-ClusterNode N3 -FixQuorum; Wait-Lab 20m; Start-LabHost N1, N2; Wait-Lab 5m";
+    assert_has(&why(NO_WITNESS, night)("CLUSTER1"), "An administrator forced quorum on N3. [");
+    let [all, ..] = findings(NO_WITNESS, night);
+    assert_has(&text(&incidents(&all)[0].story(&all)), "Whether somebody forced the quorum.");
+}
+
+#[test]
+fn a_copy_that_fails_on_the_forced_side_leaves_the_other_one_up() {
+    let night =
+        "New-LabRole B N3; 'Public', 'Heartbeat' | % { Disable-LabNetwork $_ -Between N3 -And N1, N2 }
+        Wait-Lab 10m; Start-ClusterNode N3 -FixQuorum";
+    let mut why = why(NO_WITNESS, night);
+    for answer in [why("B"), why("Volume1")] {
+        assert!(!answer.contains("have not been able") && !answer.contains("since then"), "{answer}");
+    }
+}
+
+#[test]
+fn a_drain_does_not_hide_the_witness_that_cost_the_quorum() {
+    let night = "New-LabRole A N1; Invoke-LabFault WitnessLost; Wait-Lab 5m; Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 5m
+        Stop-LabHost N1 -TurnOff; Wait-Lab 10m; Start-ClusterNode N2 -FixQuorum; Wait-Lab 5m; Resume-ClusterNode N2";
+    let mut why = why("cluster -Nodes 2 -Witness FileShare -Era 2022", night);
+    assert_has(
+        &why("A"),
+        "the witness of CLUSTER1 was lost, an administrator ordered a drain of N2 and the power",
+    );
+    assert!(!why("Volume1").contains("service started"));
+}
+
+#[test]
+fn a_drain_does_not_hide_an_interface_that_is_still_failed() {
+    let night = "Set-LabSwitchPort N2 NIC2 -Vlan 99; Wait-Lab 10m; Suspend-ClusterNode N2 -Drain -Wait; Resume-ClusterNode N2";
+    assert_has(&why(POOL, night)("N2"), "The interface of N2 on SMB2 has been failed");
+}

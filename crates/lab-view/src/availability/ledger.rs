@@ -31,6 +31,8 @@ pub struct Ledger {
     roles: Map<GroupId, Vec<VmId>>,
     /// The roles at this point of the log. The World knows only the current ones.
     role_of: Map<VmId, GroupId>,
+    /// Where a VM still runs although another host has started it, as on the two sides of a split.
+    first_copies: Map<VmId, HostId>,
     /// A hang outlasts a pause and a saved state.
     hung: Set<VmId>,
     /// Roles that are being taken offline.
@@ -151,6 +153,9 @@ impl Ledger {
             }
             Event::VmStarting { vm, host, restored } => self.on_vm_starting(*vm, *host, *restored, at),
             Event::VmStarted { vm, host, restored } => self.on_vm_started(*vm, *host, *restored, at),
+            Event::VmStartFailed { vm, host, .. } if self.first_copies.contains_key(vm) => {
+                self.on_copy_lost(*vm, *host, at)
+            }
             Event::VmStartFailed { vm, failure, .. } => self.on_held_back(*vm, reason_of(*failure), at),
             Event::VmSaving(vm) if self.cause(*vm) == Some(Cause::Waiting) => (),
             Event::VmSaving(vm) if self.maintained.remove(vm) => {
@@ -158,6 +163,11 @@ impl Ledger {
             }
             Event::VmSaving(vm) if self.role_of.contains_key(vm) => self.begin(*vm, Reason::SavedToMove, at),
             Event::VmSaving(vm) => self.begin(*vm, self.orderly_stop_reason(*vm), at),
+            Event::VmStopped { vm, host, .. } | Event::VmCritical { vm, host, critical: true }
+                if self.first_copies.contains_key(vm) =>
+            {
+                self.on_copy_lost(*vm, *host, at)
+            }
             Event::VmStopped { vm, host, .. } | Event::VmCritical { vm, host, .. }
                 if self.is_elsewhere(*vm, *host) => {}
             Event::VmStopped { vm, host, why } => self.on_vm_stopped(world, *vm, *host, *why, at),
@@ -305,14 +315,26 @@ impl Ledger {
     /// On a new host, a VM that still counted as up is now down: its old copy has lost its disk.
     fn on_vm_starting(&mut self, vm: VmId, host: HostId, restored: bool, at: Moment) {
         let Some(account) = self.vms.get_mut(&vm) else { return };
-        let is_second_copy = account.on.replace(host).is_some_and(|before| before != host);
+        let before = account.on.replace(host).filter(|before| *before != host);
         let is_restart = match account.state.cause() {
-            None | Some(Cause::Brownout) => is_second_copy,
+            None | Some(Cause::Brownout) => {
+                before.inspect(|it| _ = self.first_copies.insert(vm, *it)).is_some()
+            }
             Some(Cause::Planned | Cause::Ordered) => false,
             Some(_) => !restored || account.state.reason() != Some(Reason::NoMemory),
         };
         if is_restart {
             account.state.begin(Reason::Restart, at);
+        }
+    }
+
+    /// One of two copies has ended. If that is the second, the first serves the users again.
+    fn on_copy_lost(&mut self, vm: VmId, host: HostId, at: Moment) {
+        let first = self.first_copies.remove(&vm).filter(|first| *first != host);
+        if let Some(account) = self.vms.get_mut(&vm).filter(|_| first.is_some()) {
+            account.on = first;
+            account.state.end(at.time);
+            account.boots.end(at.time);
         }
     }
 

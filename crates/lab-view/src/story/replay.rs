@@ -12,7 +12,8 @@ use lab_world::{Command, Event, Refusal, World};
 use super::cause::{
     AT_ONCE, Suspect, ends_pause, is_planned_stop, starts_maintenance, starts_vm, stops_vm, suspect,
 };
-use super::{Impact, Service, impact_of};
+use super::{Impact, Service, State, impact_of};
+use crate::availability::Reason;
 use crate::explain::cluster_event_of;
 use crate::explain::root_cause;
 use crate::record::{Entry, entry};
@@ -59,6 +60,15 @@ impl Effect<'_> {
                 let other = impact_of(run.model(), run.log(), outage.who, run.now());
                 let is_alike = |other: &Impact| {
                     !self.is_requested() || !other.time(from, until, |it| !it.state.is_lost()).is_zero()
+                };
+                // A drain may have kept the VM down just as long. It must not hide what cost the quorum.
+                let no_quorum = |it: &Impact| {
+                    it.time(from, until, |it| {
+                        matches!(it.state, State::Vm(Reason::QuorumLost | Reason::NoService))
+                    })
+                };
+                let is_alike = |other: &Impact| {
+                    is_alike(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
                 };
                 let down = other
                     .filter(is_alike)

@@ -181,11 +181,8 @@ pub(super) fn causes_of(
     record: &Record<Event>,
     outage: Option<&Impact>,
 ) -> Vec<Cause> {
-    let is_ordered = match record.event {
-        Event::FaultInjected(_) | Event::PowerCut(_) => true,
-        Event::Cluster { note: ClusterEvent::GroupState { state: GroupState::Failed, .. }, .. } => false,
-        ref event => event.filing().level == Level::Information,
-    };
+    let is_ordered =
+        !is_trouble(&record.event) || matches!(record.event, Event::FaultInjected(_) | Event::PowerCut(_));
     let mut causes = match outage {
         None if is_ordered => Vec::from_iter(trace_root(session, record.id)),
         _ => find_causes(session, trials, record, outage).causes,
@@ -242,10 +239,17 @@ pub(super) fn is_set_up(session: &Session, event: EventId) -> bool {
 fn is_harm(session: &Session, effect: &Effect<'_>, root: Option<Suspect>) -> bool {
     match effect {
         Effect::Outage(outage) => !is_blackout(session, outage),
-        Effect::Event(record) => {
-            record.event.filing().level > Level::Information || root == Some(Suspect::Failure)
-        }
+        Effect::Event(record) => is_trouble(&record.event) || root == Some(Suspect::Failure),
     }
+}
+
+/// The log files a change of state as information, even one for the worse.
+fn is_trouble(event: &Event) -> bool {
+    event.filing().level > Level::Information
+        || matches!(
+            event,
+            Event::Cluster { note: ClusterEvent::GroupState { state: GroupState::Failed, .. }, .. }
+        )
 }
 
 /// True if an outage is only the last step of a live migration.

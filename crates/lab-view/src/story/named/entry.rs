@@ -26,6 +26,9 @@ pub struct Line {
 
 pub(super) enum What<'a> {
     Outages(Outages),
+    /// A period that gets a line only if no other line has its causes.
+    Symptom,
+    ForcedStart,
     /// A failure that a command brought about. It is its own cause.
     Fault {
         /// Its words say until when it lasted, or that it still does.
@@ -80,7 +83,8 @@ impl<'a> Entry<'a> {
             What::Period { end } => {
                 2 + 2 * u8::from(is_warning(&self.record.event)) + u8::from(end.is_none())
             }
-            What::Fault { .. } | What::Event { .. } => 4,
+            What::Symptom => 1,
+            What::Fault { .. } | What::Event { .. } | What::ForcedStart => 4,
         };
         (rank, self.outages().map_or(SimDuration::ZERO, |it| it.worst().lost()), self.time)
     }
@@ -109,7 +113,7 @@ impl<'a> Entry<'a> {
 
     /// Empty if its own words say it all.
     fn cause_sentence(&self) -> String {
-        let is_said = matches!(self.what, What::Fault { .. })
+        let is_said = matches!(self.what, What::Fault { .. } | What::ForcedStart)
             || self.causes.iter().all(|it| self.words.contains(&it.sentence));
         let start = self.outages().map_or(self.time, |it| it.worst().from());
         if is_said { String::new() } else { cause_sentence(&self.causes, start, "it") }

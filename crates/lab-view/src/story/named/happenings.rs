@@ -1,10 +1,10 @@
 //! The entries of a timeline other than outages.
 
-use lab_cluster::{ClusterEvent, Drain};
+use lab_cluster::{ClusterEvent, Drain, StartMode};
 use lab_kernel::Record;
 use lab_session::Session;
 use lab_world::upkeep::{Obstacle, UpkeepEvent};
-use lab_world::{Event, World};
+use lab_world::{Command, Event, World};
 
 use super::entry::{Entry, What, clock};
 use super::faults::{lasts, parts_of, repair_of};
@@ -12,15 +12,20 @@ use super::{Thing, periods, run};
 use crate::explain::{cluster_of, is_about, objects_of, sentence};
 use crate::object::ObjectRef;
 use crate::record::host_of_or_former;
+use crate::story::cause::command_sentence;
 use crate::story::{Impact, Service, disk_io};
 use crate::text::span;
 
 pub(super) fn periods_of<'a>(session: &'a Session, thing: &Thing<'_>, impacts: &[Impact]) -> Vec<Entry<'a>> {
     let world = session.world();
     let periods = periods::of(session, thing);
-    let periods = periods
-        .iter()
-        .map(|it| Entry::new(it.start, What::Period { end: it.end.map(|it| it.time) }, it.sentence(world)));
+    let periods = periods.iter().map(|it| {
+        Entry::new(
+            it.start,
+            if it.is_symptom() { What::Symptom } else { What::Period { end: it.end.map(|it| it.time) } },
+            it.sentence(world),
+        )
+    });
     let stalls = thing.vm.into_iter().flat_map(|vm| disk_io::pauses(session, vm).map(move |it| (vm, it)));
     // A pause that lasted too long is told as an outage.
     let stalls = stalls.filter(|&(vm, (time, length, _))| {
@@ -54,7 +59,21 @@ pub(super) fn events_of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Entr
         (is_named || is_needed && first < Some(record.id))
             .then(|| fault_entry(session, record, !is_named && struck.iter().all(is_shared)))
     };
-    run(session).filter_map(entry).collect()
+    run(session).filter_map(entry).chain(forced_starts(session, thing)).collect()
+}
+
+/// No event says that a start was forced, and without it the cluster would seem to have recovered by itself.
+fn forced_starts<'a>(session: &'a Session, thing: &Thing<'_>) -> impl Iterator<Item = Entry<'a>> {
+    let world = session.world();
+    session.journal()[..session.played()].iter().filter_map(move |order| {
+        let command = order.command.inner();
+        let Command::StartService { host, mode: StartMode::ForceQuorum } = *command else { return None };
+        let is_own =
+            thing.host == Some(host) || thing.cluster.is_some() && thing.cluster == world.cluster_of(host);
+        let start = run(session)
+            .find(|it| is_own && it.time == order.time && it.event == Event::ServiceStarted(host))?;
+        Some(Entry::new(start, What::ForcedStart, command_sentence(world, command)?))
+    })
 }
 
 fn is_shared(object: &ObjectRef) -> bool {

@@ -96,7 +96,7 @@ fn newest<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
             (earlier_outage(session, thing, failure).unwrap_or(failure), Some(news))
         }
     };
-    let later = periods.iter().filter(|it| it.end.is_none_or(|end| end.id > failure.id));
+    let later = periods.iter().filter(|it| !it.is_symptom() && it.end.is_none_or(|end| end.id > failure.id));
     let sequels = later.flat_map(Period::events).chain(sequel.map(|it| it.id)).collect();
     let news = News::new(session, failure);
     Some(News { sequels, outage: news.outage.filter(|_| !is_set_up(session, failure.id)), ..news })

@@ -1,11 +1,11 @@
 //! What nodes and volumes themselves went through. Users may have felt none of it.
 
 use lab_cluster::rules::timing::DEFEND;
-use lab_cluster::{ClusterEvent, GroupState, StopReason};
+use lab_cluster::{ClusterEvent, GroupState, InterfaceState, StopReason};
 use lab_kernel::{EventId, Record};
 use lab_session::Session;
-use lab_units::map::Map;
-use lab_units::{CsvId, HostId};
+use lab_units::map::{Map, Set};
+use lab_units::{CsvId, HostId, NetworkId};
 use lab_world::spaces::{Event as Spaces, VolumeState};
 use lab_world::{Event, World};
 
@@ -19,6 +19,7 @@ use crate::record::host_of_or_former;
 enum Condition {
     Paused(HostId),
     Out(HostId),
+    CutOff(HostId, NetworkId),
     Failed(CsvId),
     /// It has no coordinator.
     Stalled(CsvId),
@@ -30,7 +31,7 @@ impl Condition {
     fn is_of(self, world: &World, thing: &Thing<'_>, event: &Event) -> bool {
         let is_in = |cluster| thing.cluster.is_some() && cluster == thing.cluster;
         match self {
-            Self::Paused(host) | Self::Out(host) => {
+            Self::Paused(host) | Self::Out(host) | Self::CutOff(host, _) => {
                 world.host_name(host).is(thing.name) || is_in(cluster_of(world, event))
             }
             Self::Failed(csv) => thing.volume == Some(csv) || is_in(world.csvs.get(csv).map(|it| it.cluster)),
@@ -51,6 +52,11 @@ impl Period<'_> {
         [self.start].into_iter().chain(self.end).map(|it| it.id)
     }
 
+    /// Most failures of a network or a node show on its interfaces too.
+    pub(super) fn is_symptom(&self) -> bool {
+        matches!(self.condition, Condition::CutOff(..))
+    }
+
     /// It follows the time of the start.
     pub(super) fn sentence(&self, world: &World) -> String {
         let (name, state) = match self.condition {
@@ -60,6 +66,11 @@ impl Period<'_> {
             }
             Condition::Paused(host) => (world.host_name(host), "paused"),
             Condition::Out(host) => (world.host_name(host), "out of the cluster"),
+            Condition::CutOff(host, network) => (
+                format!("The interface of {} on {}", world.host_name(host), world.networks[network].name)
+                    .into(),
+                "failed or unreachable",
+            ),
             Condition::Failed(csv) => (world.csvs[csv].folder.clone(), "in the failed state"),
             Condition::Stalled(csv) => (world.csvs[csv].folder.clone(), "unable to serve I/O"),
             Condition::Degraded(csv) => (world.csvs[csv].folder.clone(), "short of copies"),
@@ -74,8 +85,15 @@ impl Period<'_> {
 /// The periods of a node, a volume, or those of a cluster, in the order of their starts.
 pub(super) fn of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Period<'a>> {
     let (mut periods, mut open) = (Vec::<Period<'a>>::new(), Map::new());
+    let mut stalled = Set::new();
     for record in super::run(session).rev() {
         for (condition, holds) in changes(session.world(), &record.event).unwrap_or_default() {
+            match condition {
+                Condition::Stalled(csv) => _ = if holds { stalled.insert(csv) } else { stalled.remove(&csv) },
+                // The other side of a split has it online.
+                Condition::Failed(csv) if holds && !stalled.contains(&csv) => continue,
+                _ => (),
+            }
             if holds
                 && !open.contains_key(&condition)
                 && condition.is_of(session.world(), thing, &record.event)
@@ -96,7 +114,7 @@ pub(super) fn of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Period<'a>>
 
 /// The conditions that an event shows (true) or ends (false).
 fn changes(world: &World, event: &Event) -> Option<Vec<(Condition, bool)>> {
-    use Condition::{Degraded, Failed, Out, Paused, Stalled};
+    use Condition::{CutOff, Degraded, Failed, Out, Paused, Stalled};
     let host_of = |node| host_of_or_former(&world.about(cluster_of(world, event)), node);
     Some(match *event {
         Event::ServiceStopped { host, reason: StopReason::Evicted } => {
@@ -119,6 +137,10 @@ fn changes(world: &World, event: &Event) -> Option<Vec<(Condition, bool)>> {
             ClusterEvent::NodePaused { node, paused } => (Paused(host_of(node)?), paused),
             ClusterEvent::NodeEvicted(node) => (Paused(host_of(node)?), false),
             ClusterEvent::NodeRemoved(node) => (Out(host_of(node)?), true),
+            ClusterEvent::Interface { network, node, state } => (
+                CutOff(host_of(node)?, network),
+                matches!(state, InterfaceState::Failed | InterfaceState::Unreachable),
+            ),
             ClusterEvent::ViewInstalled { .. } => (Out(host), false),
             ClusterEvent::GroupState {
                 group,

@@ -51,6 +51,7 @@ impl<'a> Entries<'a> {
         for entry in &mut all {
             entry.causes = causes_of(session, &mut trials, entry.record, entry.outages().map(Outages::worst));
         }
+        drop_symptoms_that_are_told(&mut all);
         drop_unrelated_outages(session, &mut all);
         drop_faults_that_are_told(&mut all);
         all.sort_by_key(|it| (it.time, it.record.id, it.outages().is_some()));
@@ -175,6 +176,12 @@ fn drop_unrelated_outages(session: &Session, entries: &mut Vec<Entry<'_>>) {
         let is_by_update = commands.clone().all(|at| leads_to_updating_run(&session.journal()[at].command));
         entry.outages().is_none_or(|it| it.are_own) || !is_by_update && commands.any(|at| own.contains(&at))
     });
+}
+
+fn drop_symptoms_that_are_told(entries: &mut Vec<Entry<'_>>) {
+    let others = entries.iter().filter(|it| !matches!(it.what, What::Symptom | What::Outages(_)));
+    let told = Vec::from_iter(others.flat_map(|it| it.causes.clone()));
+    entries.retain(|it| !matches!(it.what, What::Symptom) || !it.causes.iter().any(|it| told.contains(it)));
 }
 
 /// A fault without a length needs no line if another line of that moment gives it as its cause.
