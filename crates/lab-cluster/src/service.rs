@@ -177,6 +177,12 @@ impl ClusterService {
         self.view().is_some_and(|view| crate::membership::generation(view.epoch) > 0)
     }
 
+    /// True if its view goes back to a forced start that the view of `other` has missed.
+    pub fn was_forced_without(&self, other: &Self) -> bool {
+        let generation = |it: &Self| it.view().map(|view| crate::membership::generation(view.epoch));
+        generation(self).zip(generation(other)).is_some_and(|(own, its)| own > its)
+    }
+
     /// True while it carries out `Stop-Cluster`.
     pub fn stops_cluster(&self) -> bool {
         self.running.as_ref().is_some_and(|running| running.stops_cluster)

@@ -168,7 +168,7 @@ impl Running {
         self.change(Change::Weight(node, weight), out);
         if self.membership.is_view_forced() && !self.db.votes.disk_only {
             let has_weight = |node: &NodeId| self.db.nodes.get(node).is_some_and(|it| it.weight > 0);
-            let nodes = self.db.votes.nodes.or(self.members()).iter().filter(has_weight).collect();
+            let nodes = self.db.votes.nodes.or(self.members()).with(node).iter().filter(has_weight).collect();
             self.force_votes(VoteConfig { nodes, ..self.db.votes }, out);
         }
     }

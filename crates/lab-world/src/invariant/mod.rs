@@ -76,11 +76,15 @@ fn is_forced(world: &World) -> bool {
 }
 
 /// An evicted node that was forced stays apart even when it has a majority of its old votes: nobody listens to it.
+/// So does a forced site with new weights, until it meets the nodes that still have the old ones (facts: quorum Q68).
 fn runs_by_force(world: &World, host: lab_units::HostId, service: &lab_cluster::ClusterService) -> bool {
     let peers =
         world.hosts.with_guests().iter().filter(|(id, _)| world.cluster_of(*id) == world.cluster_of(host));
-    let mut databases = peers.filter_map(|(_, peer)| peer.service()?.database());
-    service.is_forced() || service.was_forced() && databases.any(|it| !it.nodes.contains_key(&service.me()))
+    let is_apart = |peer: &lab_cluster::ClusterService| {
+        service.was_forced_without(peer)
+            || peer.database().is_some_and(|it| !it.nodes.contains_key(&service.me()))
+    };
+    service.is_forced() || service.was_forced() && peers.filter_map(|(_, peer)| peer.service()).any(is_apart)
 }
 
 /// A property that does not hold.

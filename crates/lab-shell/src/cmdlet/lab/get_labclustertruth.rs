@@ -77,6 +77,11 @@ fn row(world: &World, votes: Option<&Database>, node: NodeId, host: HostId) -> O
         }
         own => own,
     };
+    // Each side of a split counts its own votes.
+    let votes = service
+        .filter(|it| it.is_quorate() && world.is_apart(host))
+        .and_then(ClusterService::database)
+        .or(votes);
     let entry = votes.and_then(|database| database.nodes.get(&node));
     Object::new("LabNodeTruth")
         .with("Name", machine.name.as_str())
