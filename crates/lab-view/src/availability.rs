@@ -8,6 +8,7 @@ mod account;
 mod cause;
 mod cluster;
 mod ledger;
+mod other_copies;
 
 use lab_kernel::{EventId, Log, Record, SimDuration, SimTime};
 use lab_units::{Name, VmId};

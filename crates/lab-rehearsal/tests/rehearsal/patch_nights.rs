@@ -366,7 +366,10 @@ fn a_new_host_and_the_cluster_beside_it_do_not_share_their_failures() {
 fn a_volume_tells_when_it_had_no_owner_or_too_few_copies() {
     let night = "Suspend-ClusterNode HV2 -Drain -Wait; Stop-LabHost HV1 -TurnOff; Wait-Lab 15m; Resume-ClusterNode HV2";
     assert_has(&why("two-node-csv -Era 2022", night)("Volume1"), "Volume1 was in the failed state until");
-    assert_has(&why(POOL, "Invoke-CauRun -Force")("Volume1"), "Volume1 was short of copies until");
+    assert_has(
+        &why(POOL, "Invoke-CauRun -Force")("Volume1"),
+        "Volume1 began to lack copies, and had all again at",
+    );
 }
 
 #[test]
@@ -391,8 +394,12 @@ fn a_copy_that_fails_on_the_forced_side_leaves_the_other_one_up() {
     let night =
         "New-LabRole B N3; 'Public', 'Heartbeat' | % { Disable-LabNetwork $_ -Between N3 -And N1, N2 }
         Wait-Lab 10m; Start-ClusterNode N3 -FixQuorum";
+    let healed = why(NO_WITNESS, &format!("{night}; Wait-Lab 5m; Enable-LabNetwork Public"))("B");
+    assert!(!healed.contains("You stopped"), "{healed}");
     let mut why = why(NO_WITNESS, night);
-    for answer in [why("B"), why("Volume1")] {
+    // WRONG: the first copy ran while the second one started.
+    assert_has(&why("B"), "could not reach B for 32 s");
+    for answer in [why("B"), why("Volume1"), healed] {
         assert!(!answer.contains("have not been able") && !answer.contains("since then"), "{answer}");
     }
 }
@@ -413,4 +420,24 @@ fn a_drain_does_not_hide_the_witness_that_cost_the_quorum() {
 fn a_drain_does_not_hide_an_interface_that_is_still_failed() {
     let night = "Set-LabSwitchPort N2 NIC2 -Vlan 99; Wait-Lab 10m; Suspend-ClusterNode N2 -Drain -Wait; Resume-ClusterNode N2";
     assert_has(&why(POOL, night)("N2"), "The interface of N2 on SMB2 has been failed");
+}
+
+#[test]
+fn a_restart_does_not_hide_the_drain_that_put_both_guests_on_one_host() {
+    let night = "Suspend-ClusterNode N2 -Drain -Wait; Restart-Computer N2 -Force; Wait-Lab 6m; Resume-ClusterNode N2; Wait-Lab 10m; Stop-LabHost N1 -TurnOff";
+    assert_has(
+        &why("guest-cluster -Hosts 2 -Era 2022", night)("APP1"),
+        "a drain of N2 and the power of N1 was cut",
+    );
+}
+
+#[test]
+fn a_drive_that_failed_before_a_node_was_cut_off_is_a_cause() {
+    let night = "Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 3m; Invoke-LabFault DriveFailed WP0009; Wait-Lab 2m; Disable-LabNic N4 NIC1, NIC2
+        Wait-Lab 12m; Enable-LabNic N4 NIC1, NIC2; Wait-Lab 10m";
+    let [all, ..] = findings("s2d -Nodes 4", night);
+    let story = incidents(&all)[0].story(&all);
+    assert!(story.causes.iter().any(|it| it.claim.sentence.contains("drive")), "{}", text(&story));
+    let answer = why("s2d -Nodes 4", night)("Volume1");
+    ["The drive WP0009 failed.", "N4 was out of the cluster"].iter().for_each(|it| assert_has(&answer, it));
 }

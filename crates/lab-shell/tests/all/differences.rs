@@ -275,8 +275,8 @@ fn missing_addresses_adapters_and_names_are_gaps() {
 #[test]
 fn what_a_script_filters_out_or_never_reads_is_no_gap() {
     for (script, answer) in [
-        ("(Get-NetIPAddress -PrefixOrigin Manual | ? IPAddress -notlike '*.100').Count", "4"),
-        ("(Get-NetIPAddress | ? IPAddress -like 10.*).Count", "4"),
+        ("(Get-NetIPAddress -PrefixOrigin Manual | ? IPAddress -notlike *.100).Count", "4"),
+        ("(Get-NetIPAddress | ? IPAddress -like 10.*.11).Count", "4"),
         ("(Get-NetIPAddress -ifAlias iSCSI -AddressFamily IPv4).IPAddress", "10.0.2.11"),
         ("$null = New-VMSwitch In -SwitchType Internal; (Get-NetAdapter -Physical).Count", "4"),
         ("(Get-VM SQL1 -ComputerName CLUSTER1 | Get-VMMemory).VMName", "SQL1"),

@@ -30,7 +30,7 @@ fn what_goes_wrong_during_maintenance_is_named() {
         (
             "Suspend-ClusterNode N1 -Drain -Wait; Restart-Computer N1 -Force; Wait-Lab 5m
             Resume-ClusterNode N1 -Failback Immediate; Wait-Lab 20m; Suspend-ClusterNode N2 -Drain -Wait; why Volume1",
-            "since then. The cause: an administrator ordered a drain of N2.",
+            "lacks some. The cause: an administrator ordered a drain of N2.",
         ),
         (
             "Use-LabPreset datacenter -Nodes 3 -VMs 6; Invoke-CauRun -Force -AsJob; Wait-Lab 3m

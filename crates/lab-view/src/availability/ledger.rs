@@ -15,6 +15,7 @@ use lab_world::{Event, World};
 
 use super::account::{Account, Moment, total};
 use super::cluster::{ClusterLedger, ClusterView};
+use super::other_copies::OtherCopies;
 use super::{AvailabilityView, Cause, Reason, Span};
 use crate::record::{cluster_of_reporter, host_of_or_former};
 
@@ -31,8 +32,7 @@ pub struct Ledger {
     roles: Map<GroupId, Vec<VmId>>,
     /// The roles at this point of the log. The World knows only the current ones.
     role_of: Map<VmId, GroupId>,
-    /// Where a VM still runs although another host has started it, as on the two sides of a split.
-    first_copies: Map<VmId, HostId>,
+    other_copies: OtherCopies,
     /// A hang outlasts a pause and a saved state.
     hung: Set<VmId>,
     /// Roles that are being taken offline.
@@ -132,6 +132,9 @@ impl Ledger {
     }
 
     fn on_event(&mut self, world: &World, event: &Event, at: Moment) {
+        if self.other_copies.take(event, at.time, &mut self.vms) {
+            return;
+        }
         match event {
             Event::Cluster { host, note: event } => self.on_cluster_event(world, *host, event, at),
             Event::ServiceStopped { host, reason } => self.on_service_stopped(world, *host, *reason, at),
@@ -153,9 +156,6 @@ impl Ledger {
             }
             Event::VmStarting { vm, host, restored } => self.on_vm_starting(*vm, *host, *restored, at),
             Event::VmStarted { vm, host, restored } => self.on_vm_started(*vm, *host, *restored, at),
-            Event::VmStartFailed { vm, host, .. } if self.first_copies.contains_key(vm) => {
-                self.on_copy_lost(*vm, *host, at)
-            }
             Event::VmStartFailed { vm, failure, .. } => self.on_held_back(*vm, reason_of(*failure), at),
             Event::VmSaving(vm) if self.cause(*vm) == Some(Cause::Waiting) => (),
             Event::VmSaving(vm) if self.maintained.remove(vm) => {
@@ -163,11 +163,6 @@ impl Ledger {
             }
             Event::VmSaving(vm) if self.role_of.contains_key(vm) => self.begin(*vm, Reason::SavedToMove, at),
             Event::VmSaving(vm) => self.begin(*vm, self.orderly_stop_reason(*vm), at),
-            Event::VmStopped { vm, host, .. } | Event::VmCritical { vm, host, critical: true }
-                if self.first_copies.contains_key(vm) =>
-            {
-                self.on_copy_lost(*vm, *host, at)
-            }
             Event::VmStopped { vm, host, .. } | Event::VmCritical { vm, host, .. }
                 if self.is_elsewhere(*vm, *host) => {}
             Event::VmStopped { vm, host, why } => self.on_vm_stopped(world, *vm, *host, *why, at),
@@ -317,24 +312,12 @@ impl Ledger {
         let Some(account) = self.vms.get_mut(&vm) else { return };
         let before = account.on.replace(host).filter(|before| *before != host);
         let is_restart = match account.state.cause() {
-            None | Some(Cause::Brownout) => {
-                before.inspect(|it| _ = self.first_copies.insert(vm, *it)).is_some()
-            }
+            None | Some(Cause::Brownout) => before.inspect(|it| self.other_copies.add(vm, *it)).is_some(),
             Some(Cause::Planned | Cause::Ordered) => false,
             Some(_) => !restored || account.state.reason() != Some(Reason::NoMemory),
         };
         if is_restart {
             account.state.begin(Reason::Restart, at);
-        }
-    }
-
-    /// One of two copies has ended. If that is the second, the first serves the users again.
-    fn on_copy_lost(&mut self, vm: VmId, host: HostId, at: Moment) {
-        let first = self.first_copies.remove(&vm).filter(|first| *first != host);
-        if let Some(account) = self.vms.get_mut(&vm).filter(|_| first.is_some()) {
-            account.on = first;
-            account.state.end(at.time);
-            account.boots.end(at.time);
         }
     }
 

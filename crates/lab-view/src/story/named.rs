@@ -69,6 +69,12 @@ struct Thing<'a> {
 }
 
 impl<'a> Thing<'a> {
+    /// The cluster whose drives hold it, if it is a volume of Storage Spaces Direct.
+    fn pool(&self, world: &World) -> Option<ClusterId> {
+        let volume = &world.csvs[self.volume?];
+        world.virtual_disk(volume.lun).map(|_| volume.cluster)
+    }
+
     fn named(world: &World, name: &'a str) -> Self {
         let mut volumes = world.csvs.iter();
         Self {

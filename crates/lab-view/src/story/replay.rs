@@ -217,11 +217,14 @@ impl<'a> Trials<'a> {
                 innocent.push(index);
             }
         }
+        let is_of_service = matches!(effect, Effect::Outage(Impact { who: Service::Application(_), .. }));
         if trigger.is_none() {
             causes.extend(self.earliest_sufficient(effect, &innocent)?);
-        } else if self.session.world().spaces().is_some() {
-            // A drain and the maintenance mode after it each take the drives away, so they hide each other.
-            innocent.retain(|index| starts_maintenance(&self.session.journal()[*index].command));
+        } else if is_of_service || self.session.world().spaces().is_some() {
+            // A drain and the maintenance mode after it each take the drives away, so they hide each other. So do a drain
+            // and a restart, which each put two machines of a service on one host.
+            let is_work = |it: &Command| starts_maintenance(it) || is_of_service && is_planned_stop(it);
+            innocent.retain(|index| is_work(&self.session.journal()[*index].command));
             // If the budget ends here, the causes that are proven still hold.
             causes.extend(self.earliest_sufficient(effect, &innocent).unwrap_or_default());
         }

@@ -3,6 +3,7 @@
 use lab_cluster::{ClusterEvent, Drain, StartMode};
 use lab_kernel::Record;
 use lab_session::Session;
+use lab_world::fault::{Fault, FaultTarget};
 use lab_world::upkeep::{Obstacle, UpkeepEvent};
 use lab_world::{Command, Event, World};
 
@@ -55,7 +56,9 @@ pub(super) fn events_of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Entr
                 .then(|| Entry::new(record, What::Event { repeats: Vec::new() }, sentence(world, event)));
         }
         let (is_named, struck) = (is_about(world, event, thing.name), objects_of(world, event));
-        let is_needed = struck.iter().any(|it| parts.contains(it) || is_in_cluster(it));
+        let is_needed = struck.iter().any(|it| parts.contains(it) || is_in_cluster(it))
+            || thing.pool(world).is_some()
+                && matches!(event, Event::FaultInjected(Fault { struck: FaultTarget::Drive(_), .. }));
         (is_named || is_needed && first < Some(record.id))
             .then(|| fault_entry(session, record, !is_named && struck.iter().all(is_shared)))
     };
@@ -87,7 +90,7 @@ fn fault_entry<'a>(session: &Session, record: &'a Record<Event>, is_shared: bool
     Entry::new(record, what, sentence(session.world(), &record.event) + &length.unwrap_or_default())
 }
 
-/// Its parts, and the networks and arrays that a host shares with others.
+/// Its parts, the networks and arrays that a host shares with others, and the cables that lead to a volume.
 fn needs_of(world: &World, thing: &Thing<'_>) -> Vec<ObjectRef> {
     let mut needs = parts_of(world, thing);
     // A VM may have been on another host at the time.
@@ -97,6 +100,11 @@ fn needs_of(world: &World, thing: &Thing<'_>) -> Vec<ObjectRef> {
         needs.extend(luns.map(|(_, it)| ObjectRef::Array(it.array)));
         needs.extend(world.nics.ids_of(host).map(|it| ObjectRef::Network(world.nics[it].network)));
     }
+    let users = world
+        .hosts
+        .ids()
+        .filter(|host| thing.volume.is_some_and(|it| world.is_granted(*host, world.csvs[it].lun)));
+    needs.extend(users.map(ObjectRef::StorageCable));
     needs
 }
 

@@ -32,7 +32,10 @@ impl Condition {
         let is_in = |cluster| thing.cluster.is_some() && cluster == thing.cluster;
         match self {
             Self::Paused(host) | Self::Out(host) | Self::CutOff(host, _) => {
-                world.host_name(host).is(thing.name) || is_in(cluster_of(world, event))
+                // A volume of a pool has copies on every node.
+                let pool = thing.pool(world).filter(|_| matches!(self, Self::Out(_)));
+                thing.host.map_or_else(|| world.host_name(host).is(thing.name), |it| it == host)
+                    || cluster_of(world, event).is_some_and(|it| Some(it) == thing.cluster.or(pool))
             }
             Self::Failed(csv) => thing.volume == Some(csv) || is_in(world.csvs.get(csv).map(|it| it.cluster)),
             Self::Stalled(csv) | Self::Degraded(csv) => thing.volume == Some(csv),
@@ -73,7 +76,13 @@ impl Period<'_> {
             ),
             Condition::Failed(csv) => (world.csvs[csv].folder.clone(), "in the failed state"),
             Condition::Stalled(csv) => (world.csvs[csv].folder.clone(), "unable to serve I/O"),
-            Condition::Degraded(csv) => (world.csvs[csv].folder.clone(), "short of copies"),
+            Condition::Degraded(csv) => {
+                // Its cause is that of the first loss. Later ones have lines of their own.
+                let rest = self.end.map_or("still lacks some".to_owned(), |it| {
+                    format!("had all again at {}", clock(it.time))
+                });
+                return format!("{} began to lack copies, and {rest}.", world.csvs[csv].folder);
+            }
         };
         match self.end {
             Some(end) => format!("{name} was {state} until {}.", clock(end.time)),
@@ -86,7 +95,12 @@ impl Period<'_> {
 pub(super) fn of<'a>(session: &'a Session, thing: &Thing<'_>) -> Vec<Period<'a>> {
     let (mut periods, mut open) = (Vec::<Period<'a>>::new(), Map::new());
     let mut stalled = Set::new();
-    for record in super::run(session).rev() {
+    // The pool logs a volume by name, which an earlier one may have had.
+    let made = thing
+        .volume
+        .and_then(|csv| session.log().iter().find(|it| it.event == Event::CsvAdded(csv)))
+        .map(|it| it.id);
+    for record in super::run(session).rev().filter(|it| made < Some(it.id)) {
         for (condition, holds) in changes(session.world(), &record.event).unwrap_or_default() {
             match condition {
                 Condition::Stalled(csv) => _ = if holds { stalled.insert(csv) } else { stalled.remove(&csv) },
@@ -133,9 +147,18 @@ fn changes(world: &World, event: &Event) -> Option<Vec<(Condition, bool)>> {
                 .find(|(_, it)| world.virtual_disk(it.lun).is_some_and(|it| it.name == *name))?;
             vec![(Degraded(csv), *state != VolumeState::Ok)]
         }
+        Event::Cluster { note: ClusterEvent::NodeEvicted(node), .. } => {
+            let host = host_of(node)?;
+            world
+                .networks
+                .ids()
+                .map(|it| CutOff(host, it))
+                .chain([Paused(host)])
+                .map(|it| (it, false))
+                .collect()
+        }
         Event::Cluster { host, ref note } => vec![match *note {
             ClusterEvent::NodePaused { node, paused } => (Paused(host_of(node)?), paused),
-            ClusterEvent::NodeEvicted(node) => (Paused(host_of(node)?), false),
             ClusterEvent::NodeRemoved(node) => (Out(host_of(node)?), true),
             ClusterEvent::Interface { network, node, state } => (
                 CutOff(host_of(node)?, network),
