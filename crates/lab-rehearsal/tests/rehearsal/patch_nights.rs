@@ -441,3 +441,25 @@ fn a_drive_that_failed_before_a_node_was_cut_off_is_a_cause() {
     let answer = why("s2d -Nodes 4", night)("Volume1");
     ["The drive WP0009 failed.", "N4 was out of the cluster"].iter().for_each(|it| assert_has(&answer, it));
 }
+
+#[test]
+fn finished_work_on_the_guests_is_not_blamed_for_a_later_failover() {
+    let night = "'G2', 'G1' | % { Suspend-ClusterNode $_ -Cluster GUEST1 -Drain -Wait; Restart-Computer $_ -Force; Wait-Lab 6m
+        Resume-ClusterNode $_ -Cluster GUEST1; Wait-Lab 1h }; Stop-LabHost N2 -TurnOff";
+    let answer = why("guest-cluster -Hosts 2 -Era 2022", night)("APP1");
+    assert_eq!(answer.matches("The cause: ").count(), 3, "{answer}");
+}
+
+#[test]
+fn the_copy_that_is_left_after_a_split_decides_whether_a_vm_is_down() {
+    let split =
+        "New-LabRole B N3; 'Public', 'Heartbeat' | % { Disable-LabNetwork $_ -Between N3 -And N1, N2 }
+        Wait-Lab 10m; Start-ClusterNode N3 -FixQuorum";
+    for (end, is_down) in [
+        ("Wait-Lab 266s; Enable-LabNetwork Public; Wait-Lab 1m; Invoke-LabFault ArrayDown ARRAY1", true),
+        ("Wait-Lab 626s; Restart-Computer N3 -Force", false),
+    ] {
+        let answer = why("cluster -Nodes 3 -Witness Disk -Era 2022", &format!("{split}; {end}"))("B");
+        assert_eq!(answer.contains("B is down"), is_down, "{answer}");
+    }
+}

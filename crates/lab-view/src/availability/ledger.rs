@@ -132,7 +132,7 @@ impl Ledger {
     }
 
     fn on_event(&mut self, world: &World, event: &Event, at: Moment) {
-        if self.other_copies.take(event, at.time, &mut self.vms) {
+        if self.other_copies.take(event, at, &mut self.vms) {
             return;
         }
         match event {

@@ -217,19 +217,31 @@ impl<'a> Trials<'a> {
                 innocent.push(index);
             }
         }
-        let is_of_service = matches!(effect, Effect::Outage(Impact { who: Service::Application(_), .. }));
         if trigger.is_none() {
             causes.extend(self.earliest_sufficient(effect, &innocent)?);
-        } else if is_of_service || self.session.world().spaces().is_some() {
-            // A drain and the maintenance mode after it each take the drives away, so they hide each other. So do a drain
-            // and a restart, which each put two machines of a service on one host.
-            let is_work = |it: &Command| starts_maintenance(it) || is_of_service && is_planned_stop(it);
-            innocent.retain(|index| is_work(&self.session.journal()[*index].command));
+        } else {
+            innocent.retain(|index| self.may_be_hidden(&self.session.journal()[*index].command, effect));
             // If the budget ends here, the causes that are proven still hold.
             causes.extend(self.earliest_sufficient(effect, &innocent).unwrap_or_default());
         }
         causes.sort_unstable();
         Some(causes)
+    }
+
+    /// A drain and the maintenance mode after it each take the drives away, so they hide each other. So do the drain and
+    /// the restart of a host, which each put two nodes of a guest cluster together.
+    fn may_be_hidden(&self, work: &Command, effect: &Effect<'_>) -> bool {
+        let world = self.session.world();
+        let is_under_service = match effect {
+            Effect::Outage(outage @ Impact { who: Service::Application(_), .. }) => {
+                !outage.is_move()
+                    && outage.about(world).cluster_id()
+                        != world.about(world.cluster_named_by(work)).cluster_id()
+            }
+            _ => false,
+        };
+        starts_maintenance(work) && (is_under_service || world.spaces().is_some())
+            || is_planned_stop(work) && is_under_service
     }
 
     /// Without its drain, the restart of a node sends the VMs away for good, and so out of the way of a later failure.
