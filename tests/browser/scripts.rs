@@ -278,3 +278,12 @@ mod every_browser {
         });
     }
 }
+
+#[test]
+fn a_long_sentence_wraps_in_the_console() {
+    in_browser(|tab| {
+        open_lab(tab);
+        enter(tab, "Write-Host ('word ' * 100)");
+        tab.wait_for_script("document.querySelector('.line-output')?.offsetHeight >= 60");
+    });
+}

@@ -174,13 +174,12 @@ impl ClusterService {
 
     /// True if its view goes back to a forced start, even if votes count again.
     pub fn was_forced(&self) -> bool {
-        self.view().is_some_and(|view| crate::membership::generation(view.epoch) > 0)
+        self.generation() > Some(0)
     }
 
-    /// True if its view goes back to a forced start that the view of `other` has missed.
-    pub fn was_forced_without(&self, other: &Self) -> bool {
-        let generation = |it: &Self| it.view().map(|view| crate::membership::generation(view.epoch));
-        generation(self).zip(generation(other)).is_some_and(|(own, its)| own > its)
+    /// A number that rises with each forced start behind its view; `None` without a view.
+    pub fn generation(&self) -> Option<u64> {
+        self.view().map(|view| crate::membership::generation(view.epoch))
     }
 
     /// True while it carries out `Stop-Cluster`.

@@ -26,7 +26,7 @@ pub use crate::weak_point::Service;
 pub use cause::Cause;
 pub(crate) use cause::{AT_ONCE, Suspect};
 pub use impact::{Impact, Phase, State, impact_of, impacts};
-pub use named::{Account, Line, Timeline, why_named};
+pub use named::{Line, NamedAnswer, Timeline, why_named};
 pub use segment::{End, Segment, Timing};
 pub use summary::Summary;
 pub use why::{Explanation, why};

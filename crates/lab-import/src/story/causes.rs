@@ -97,7 +97,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
 
 /// A lost drive is a cause of its own, and a volume that fails with it, or with a later exit, is none.
 fn blame_drive(drive: Cause, left: &[Absence], causes: &mut Vec<Cause>) {
-    // A fault of the network cuts drives off too, and is noticed within a minute.
+    // A fault of the network cuts drives off too, and is noticed within a minute (assumed).
     let covers_it = |it: &Cause| {
         matches!(it.trouble, RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::Flapping)
             && it.from <= drive.from.plus(60)

@@ -14,6 +14,11 @@ fn why(preset: &str, night: &str) -> impl FnMut(&str) -> String {
     move |name| Shell::new().run(&format!("Show-LabWhy {name} | Out-Null"), &mut lab).lines().join(" ")
 }
 
+/// An expression for the newest event with these words.
+fn last_event(words: &str) -> String {
+    format!("@(Get-LabEvent | ? Message -like '*{words}*')[-1]")
+}
+
 #[track_caller]
 fn assert_has(answer: &str, words: &str) {
     assert!(answer.contains(words), "{answer}");
@@ -53,7 +58,12 @@ fn a_later_move_is_explained_and_so_is_the_longest_outage() {
 #[test]
 fn a_second_cause_is_blamed_only_for_the_vms_that_it_hit() {
     let night = "Suspend-ClusterNode N1 -Drain -Wait; Restart-Computer N1 -Force; Wait-Lab 30s; Stop-LabHost N2 -TurnOff";
-    let answer = why(HOSTS, night)("N2");
+    let mut why = why(HOSTS, night);
+    assert_has(
+        &why(&last_event("N2 does not answer and is isolated")),
+        "The downtime of VM3 also came about because",
+    );
+    let answer = why("N2");
     assert_has(&answer, "VM1 and VM2 for 5.1 min. The cause: the power of N2 was cut. [");
     assert_has(&answer, "VM3 for 31.2 s. Two things together caused it: an administrator restarted N1 and");
 }
@@ -239,6 +249,7 @@ fn two_causes_are_blamed_only_for_the_downtime_that_needed_both() {
     let mut why = why("guest-cluster -Era 2022", night);
     assert_has(&why("GUEST1"), "Users could not reach APP1 for");
     assert!(!why("GUEST1").contains("OTHER"));
+    assert_has(&why(&last_event("counts G2 as failed")), "OTHER had 4.9 min of downtime too");
     assert_has(&why("N2"), "G2 and OTHER for 4.9 min. The cause: the power of N2 was cut. [");
     assert_has(&why("G1"), "G1 was paused as a node until");
     assert_has(&why("G1"), "The updating run does not restart G1");
@@ -462,4 +473,12 @@ fn the_copy_that_is_left_after_a_split_decides_whether_a_vm_is_down() {
         let answer = why("cluster -Nodes 3 -Witness Disk -Era 2022", &format!("{split}; {end}"))("B");
         assert_eq!(answer.contains("B is down"), is_down, "{answer}");
     }
+}
+
+#[test]
+fn the_answer_about_an_event_keeps_its_effects_apart() {
+    let mut cut = why("guest-cluster -Era 2022", "New-LabRole SQL1 -Node N1; Stop-LabHost N1 -TurnOff");
+    assert_has(&cut(&last_event("power of N1 was cut")), "to boot. SQL1 had 56.5 s of downtime.");
+    let mut held = why(HOSTS, "Invoke-LabFault BackupRunning VM1; Suspend-ClusterNode N1 -Drain");
+    assert_has(&held(&last_event("could not be drained")), "together caused the drain to fail: a backup");
 }

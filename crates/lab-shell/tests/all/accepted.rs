@@ -260,9 +260,13 @@ fn parameters_of_the_reference_are_accepted() {
     let script = "Get-ClusterAvailableDisk CLUSTER1; Get-StorageSubSystem Cluster* | Get-StorageJob
         (Move-ClusterVirtualMachineRole -VMId (Get-VM VM1).Id -Node N2 -IgnoreLocked).OwnerNode.Name
         $address = Get-ClusterResource 'Cluster IP Address'
-        $address | Set-ClusterParameter SubnetMask 255.255.255.255 3>$null
+        $address | Set-ClusterParameter SubnetMask 255.255.255.255
         ($address | Get-ClusterParameter SubnetMask).Value";
-    check(ROLES, script, "N2\n255.255.255.255");
+    check(
+        ROLES,
+        script,
+        "N2\nWARNING: The properties were stored, but not all changes will take effect until Cluster IP Address is taken offline and then online again. (The lab applies them at once.)\n255.255.255.255",
+    );
 }
 
 #[test]

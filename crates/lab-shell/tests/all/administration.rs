@@ -62,9 +62,9 @@ fn a_description_goes_with_its_fault_domain() {
 #[test]
 fn the_cluster_answers_at_its_new_address() {
     check(
-        "Get-ClusterResource *Address | Set-ClusterParameter -WarningAction SilentlyContinue -Multiple @{ Address = '10.0.1.50'; EnableDhcp = 0 }
+        "Get-ClusterResource *Address | Set-ClusterParameter -Multiple @{ Address = '10.0.1.50'; EnableDhcp = 0 }
         Test-Connection '10.0.1.50', '10.0.1.100' -Quiet",
-        &["True", "False"],
+        &["WARNING: The properties were stored, but not all changes will take effect until Cluster IP Address is taken offline and then online again. (The lab applies them at once.)", "True", "False"],
     );
 }
 

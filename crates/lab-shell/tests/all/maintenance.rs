@@ -173,8 +173,8 @@ fn an_answer_leaves_out_no_cause_and_no_downtime() {
         (
             "datacenter -Nodes 3 -VMs 6",
             "Suspend-ClusterNode N3 -Drain -Wait; Resume-ClusterNode N3; Wait-Lab 1h
-            Stop-LabHost N2 -TurnOff; Wait-Lab 10m; $null = why N2; 'End'",
-            "The cause: the power of N2 was cut. [steps below] End",
+            Stop-LabHost N2 -TurnOff; Wait-Lab 10m; why N2",
+            "VM2 and VM5 for 4.9 min. The cause: the power of N2 was cut. [",
         ),
         (
             "two-node-csv",

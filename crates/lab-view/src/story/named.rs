@@ -24,7 +24,7 @@ use crate::explain::is_hidden;
 
 /// What happened to a thing.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Account {
+pub struct NamedAnswer {
     /// `None` if the sentences of `answer` tell everything. Otherwise it takes their place.
     pub timeline: Option<Timeline>,
     /// The explanation of the last thing that mattered.
@@ -32,7 +32,7 @@ pub struct Account {
 }
 
 /// Explains what happened to a thing. `None` if the log has nothing about it.
-pub fn why_named(session: &Session, name: &str) -> Option<Account> {
+pub fn why_named(session: &Session, name: &str) -> Option<NamedAnswer> {
     let (world, thing) = (session.world(), Thing::named(session.world(), name));
     let all = impacts(world, session.log(), &mut Ledger::default(), session.origin(), session.now());
     let mut entries = timeline::Entries::of(session, &thing, &all);
@@ -43,7 +43,7 @@ pub fn why_named(session: &Session, name: &str) -> Option<Account> {
     answer.now = news.now.clone().or(answer.now);
     if has_timeline {
         entries.explain(session, &news, &answer);
-        return Some(Account {
+        return Some(NamedAnswer {
             timeline: Some(entries.into_timeline(session, &thing, &all, &answer)),
             answer,
         });
@@ -56,7 +56,7 @@ pub fn why_named(session: &Session, name: &str) -> Option<Account> {
     if let Some(verdict) = unharmed(world, name, &all).filter(|_| !all.is_empty() && news.outage.is_none()) {
         answer.felt = format!("{verdict} {}", answer.felt);
     }
-    Some(Account { timeline: None, answer })
+    Some(NamedAnswer { timeline: None, answer })
 }
 
 /// What a name stands for. A node of a guest cluster is both a host and a VM.

@@ -81,7 +81,7 @@ fn runs_by_force(world: &World, host: lab_units::HostId, service: &lab_cluster::
     let peers =
         world.hosts.with_guests().iter().filter(|(id, _)| world.cluster_of(*id) == world.cluster_of(host));
     let is_apart = |peer: &lab_cluster::ClusterService| {
-        service.was_forced_without(peer)
+        peer.generation().is_some() && peer.generation() < service.generation()
             || peer.database().is_some_and(|it| !it.nodes.contains_key(&service.me()))
     };
     service.is_forced() || service.was_forced() && peers.filter_map(|(_, peer)| peer.service()).any(is_apart)

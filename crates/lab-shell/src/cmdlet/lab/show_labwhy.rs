@@ -2,7 +2,7 @@
 
 use lab_kernel::EventId;
 use lab_view::rules::anchor;
-use lab_view::story::{Account, Timeline, why, why_named};
+use lab_view::story::{NamedAnswer, Timeline, why, why_named};
 use lab_world::World;
 
 use super::time_of;
@@ -37,7 +37,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let given = run.value("InputObject").cloned().unwrap_or_default();
-    let Account { timeline, answer } = explain(run, &given)?;
+    let NamedAnswer { timeline, answer } = explain(run, &given)?;
     run.charge(answer.steps.len() * 8)?;
     let lines = match timeline {
         Some(timeline) => lines_of(timeline, answer.now),
@@ -71,7 +71,7 @@ fn lines_of(Timeline { lines, summary }: Timeline, now: Option<String>) -> Vec<S
 }
 
 /// Explains an event that is given by its number, or an object.
-fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<Account, ErrorRecord> {
+fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<NamedAnswer, ErrorRecord> {
     let is_event = given.type_name() == "LabEvent" || given.type_name() == "LabCause";
     let number = match given {
         // A disk has a Number too.
@@ -84,7 +84,7 @@ fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<Account, ErrorReco
     if let Some(number) = number {
         let answer = u32::try_from(number).ok().and_then(|id| why(run.session(), EventId(id)));
         return answer
-            .map(|answer| Account { timeline: None, answer })
+            .map(|answer| NamedAnswer { timeline: None, answer })
             .ok_or_else(|| no_such_event(&format!("There is no event with the number {number}.")));
     }
     let name = match given {

@@ -52,6 +52,8 @@ fn line(line: &ConsoleLine) -> Html {
         LineKind::Card => return html! { <div key={line.serial} class="made">{ line.view.clone() }</div> },
         LineKind::Input => "line-input",
         LineKind::Mirror => "line-input line-mirror",
+        // A table scrolls sideways, to keep its columns. A single line wraps, as in a real console.
+        LineKind::Output if line.text.contains('\n') => "line-output line-table",
         LineKind::Output => "line-output",
         LineKind::Error => "line-error",
         LineKind::Warning => "line-warning",

@@ -172,9 +172,8 @@ fn events_since_command(session: &Session) -> impl Iterator<Item = &Record<Event
 
 /// The event that a user would ask about: the newest of those that are not good news, else the newest.
 fn most_severe_event(session: &Session) -> Option<EventId> {
-    events_since_command(session)
-        .max_by_key(|it| (lab_view::explain::is_bad_news(session.log(), it), it.id))
-        .map(|it| it.id)
+    let bad = events_since_command(session).find(|it| lab_view::explain::is_bad_news(session.log(), it));
+    bad.or_else(|| events_since_command(session).next()).map(|it| it.id)
 }
 
 /// The sentence that the last command has logged.
