@@ -91,7 +91,12 @@ impl Workspace {
 
     /// cargo itself, the one that started this program.
     pub(crate) fn cargo(&self) -> Command {
-        self.command(&env::var("CARGO").unwrap_or_else(|_| "cargo".into()))
+        let mut cargo = self.command(&env::var("CARGO").unwrap_or_else(|_| "cargo".into()));
+        // With huge pages, rustc needs about a twentieth less time. Its allocator complains where the kernel has none.
+        if Path::new("/sys/kernel/mm/transparent_hugepage").exists() && env::var_os("MALLOC_CONF").is_none() {
+            cargo.env("MALLOC_CONF", "thp:always,metadata_thp:always");
+        }
+        cargo
     }
 
     /// The first line a program prints, or `None` when it cannot be run or fails.

@@ -96,7 +96,8 @@ pub struct Kind {
     pub clear: fn(&mut World, FaultTarget, &mut Cx<'_>),
 }
 
-pub static ALL: &[Kind] = &[
+// Not a static, which would be compiled into the unit tests with all that it calls.
+pub const ALL: &[Kind] = &[
     array_down::KIND,
     guest_crash::KIND,
     power_lost::KIND,

@@ -44,7 +44,8 @@ pub struct Invariant {
     pub touched: fn(&World, &Touched) -> Result<(), String>,
 }
 
-pub static ALL: &[Invariant] = &[
+// Not a static, which would be compiled into the unit tests with all that it calls.
+pub const ALL: &[Invariant] = &[
     cloud_knows_only_reports::INVARIANT,
     cloud_starts_one_copy::INVARIANT,
     copies_apart::INVARIANT,

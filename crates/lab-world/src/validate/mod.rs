@@ -52,7 +52,7 @@ impl Verdict {
 }
 
 /// Every test, in the order of the report.
-static TESTS: &[Test] = &[
+const TESTS: &[Test] = &[
     Test {
         category: "Hyper-V Configuration",
         name: "Validate Hyper-V Role Installed",

@@ -14,7 +14,7 @@ use crate::world::World;
 
 pub const CATEGORY: &str = "Storage Spaces Direct";
 
-static TESTS: &[Test] = &[
+const TESTS: &[Test] = &[
     Test { category: CATEGORY, name: "Validate Storage Spaces Direct Support", run: Run::Hosts(support) },
     Test { category: CATEGORY, name: "Verify Node and Disk Configuration", run: Run::Hosts(drives) },
 ];

@@ -11,6 +11,9 @@ use crate::error::Result;
 use crate::pins::WASM_TARGET;
 use crate::workspace::Workspace;
 
+/// What `cargo clippy` puts between the arguments for its driver.
+const CLIPPY_SEPARATOR: &str = "__CLIPPY_HACKERY__";
+
 pub(super) fn lint(workspace: &Workspace) -> Result {
     if workspace.ci { build_tests(workspace) } else { check(workspace) }
 }
@@ -20,7 +23,9 @@ pub(super) fn cargo_test(workspace: &Workspace) -> Command {
     let mut cargo = workspace.cargo();
     cargo.args(["test", "--locked"]);
     if workspace.ci {
-        cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", "-Dwarnings");
+        // Only the selected packages: the native build selects all, so the Wasm build need not lint them again.
+        let arguments = ["--no-deps", "-Dwarnings"].join(CLIPPY_SEPARATOR);
+        cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", arguments);
     }
     cargo
 }
