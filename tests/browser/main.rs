@@ -5,6 +5,7 @@
 //! broke its policy or asked another origin for anything. The tests of `every_browser` run in Firefox too:
 //! `cargo xtask test firefox`.
 
+mod accessibility;
 mod branches;
 mod builder;
 mod cloud;
@@ -34,7 +35,6 @@ mod placement;
 mod platform;
 mod quorum;
 mod saved_work;
-mod screens;
 mod scripts;
 mod servers;
 mod sets;

@@ -3,13 +3,16 @@
 
 use std::fs;
 
-use lab_tests::browser::{Site, Tab, in_troubled_browser};
+use lab_tests::browser::{Site, Tab, in_browser, in_troubled_browser};
 
 use super::helpers::show_panel;
 use super::storage_and_crash::TRAP;
 
 /// A small laptop.
 const USUAL: (u32, u32) = (1280, 800);
+const NARROWEST: (u32, u32) = (320, 640);
+/// The same laptop at a zoom of 200 %.
+const ZOOMED: (u32, u32) = (640, 400);
 
 /// Clicks an element, even if it is hidden at this width.
 const PRESS: &str = "document.querySelector(arguments[0]).click()";
@@ -67,12 +70,11 @@ fn settle(tab: &Tab, what: &str) {
 }
 
 /// Drops most entries of the guide's long lists. One template makes them all, and axe needs a minute for a thousand.
-fn shortened(tab: &Tab) -> &Tab {
+fn shorten(tab: &Tab) {
     let repeats = "main :is(details, tr, li, dt, dd, section):nth-of-type(n + 9)";
-    let script = "if (location.pathname.includes('/docs/') && document.querySelectorAll('*').length > 500) \
+    let script = "if (document.querySelectorAll('*').length > 500) \
         document.querySelectorAll(arguments[0]).forEach((it) => it.remove())";
     tab.script(script, &[repeats.into()]);
-    tab
 }
 
 fn close_dialog(tab: &Tab) {
@@ -82,14 +84,11 @@ fn close_dialog(tab: &Tab) {
     });
 }
 
-/// Visits every screen, and passes its name to `look`.
+/// Visits every screen of the lab, and passes its name to `look`.
 fn each_screen(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     tab.resize(size.0, size.1);
     tab.wait_for_lab();
     look("front page");
-    pages(tab, look);
-    tab.goto("");
-    tab.wait_for_lab();
     press(tab, "#watch");
     tab.wait_until("a VM moves", |tab| tab.text().contains("still to be sent"));
     press(tab, ".run");
@@ -120,8 +119,8 @@ fn each_screen(tab: &Tab, size: (u32, u32), look: &mut dyn FnMut(&str)) {
     look("crash page");
 }
 
-/// The pages beside the lab.
-fn pages(tab: &Tab, look: &mut dyn FnMut(&str)) {
+/// Visits every page of the manual, and passes its name to `look`.
+fn each_page(tab: &Tab, look: &mut dyn FnMut(&str)) {
     let folder = Site::folder().join("docs");
     let files = fs::read_dir(folder).expect("there are pages").flatten();
     let mut names: Vec<String> = files.filter_map(|file| file.file_name().into_string().ok()).collect();
@@ -187,52 +186,64 @@ fn wizards(tab: &Tab, look: &mut dyn FnMut(&str)) {
     }
 }
 
-/// Checks every screen, and fails with the list of distinct findings.
-fn judged(tab: &Tab, size: (u32, u32), judge: impl Fn(&Tab) -> Vec<String>) {
+/// Judges every screen of a tour, and fails with the list of distinct findings.
+fn assert_no_findings(tour: impl Fn(&mut dyn FnMut(&str)), judge: impl Fn() -> Vec<String>) {
     let mut seen = 0;
     let mut found: Vec<(String, String)> = Vec::new();
-    each_screen(tab, size, &mut |screen| {
+    tour(&mut |screen| {
         seen += 1;
-        for one in judge(tab) {
+        for one in judge() {
             if found.iter().all(|(known, _)| *known != one) {
                 found.push((one, screen.to_owned()));
             }
         }
     });
-    assert!(seen > 50, "only {seen} screens were seen");
+    assert!(seen > 40, "only {seen} screens were seen");
     let lines: Vec<String> = found.iter().map(|(what, screen)| format!("{screen}: {what}")).collect();
     assert!(lines.is_empty(), "{} findings on {seen} screens:\n{}", lines.len(), lines.join("\n"));
 }
 
-#[test]
-fn no_screen_has_a_barrier_in_the_light_or_loses_anything_on_a_small_laptop() {
-    in_troubled_browser(|tab| judged(tab, USUAL, |tab| [tab.losses(), shortened(tab).barriers()].concat()));
+/// All barriers in the light, and those of colour in the other themes.
+fn barriers_in(tab: &Tab, themes: &[&str]) -> Vec<String> {
+    let mut found = tab.barriers();
+    for theme in themes {
+        tab.script("document.documentElement.dataset.theme = arguments[0]", &[(*theme).into()]);
+        found.extend(tab.barriers_of_colour().iter().map(|it| format!("{theme}: {it}")));
+    }
+    tab.script("delete document.documentElement.dataset.theme", &[]);
+    found
 }
 
 #[test]
-fn no_screen_has_a_barrier_in_the_dark() {
+fn no_screen_has_a_barrier_in_any_theme_or_loses_anything_on_a_small_laptop() {
     in_troubled_browser(|tab| {
-        tab.prefer(true, true);
-        judged(tab, USUAL, |tab| shortened(tab).barriers_of_colour());
+        let judge = || [tab.losses(), barriers_in(tab, &["dark", "contrast"])].concat();
+        assert_no_findings(|look| each_screen(tab, USUAL, look), judge);
     });
 }
 
+/// The manual runs no script, so it is light or dark as the system says.
 #[test]
-fn no_screen_has_a_barrier_in_strong_contrast() {
-    in_troubled_browser(|tab| {
-        tab.prefer_contrast();
-        tab.before_scripts("localStorage.setItem('wolfpack.desk', 'theme=contrast')");
-        tab.goto("");
-        judged(tab, USUAL, |tab| shortened(tab).barriers_of_colour());
+fn no_page_of_the_manual_has_a_barrier_or_loses_anything_at_any_width() {
+    in_browser(|tab| {
+        let judge = || {
+            let losses = [NARROWEST, ZOOMED, USUAL].map(|(width, height)| {
+                tab.resize(width, height);
+                tab.losses().iter().map(|it| format!("at {width} pixels: {it}")).collect::<Vec<_>>()
+            });
+            shorten(tab);
+            [losses.concat(), barriers_in(tab, &["dark"])].concat()
+        };
+        assert_no_findings(|look| each_page(tab, look), judge);
     });
 }
 
 #[test]
 fn nothing_is_lost_at_a_width_of_320_pixels() {
-    in_troubled_browser(|tab| judged(tab, (320, 640), Tab::losses));
+    in_troubled_browser(|tab| assert_no_findings(|look| each_screen(tab, NARROWEST, look), || tab.losses()));
 }
 
 #[test]
 fn nothing_is_lost_at_a_zoom_of_200_percent() {
-    in_troubled_browser(|tab| judged(tab, (640, 400), Tab::losses));
+    in_troubled_browser(|tab| assert_no_findings(|look| each_screen(tab, ZOOMED, look), || tab.losses()));
 }
