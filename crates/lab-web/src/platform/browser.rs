@@ -2,7 +2,6 @@
 //! starting.
 
 use std::cell::Cell;
-use std::rc::Rc;
 use std::time::Duration;
 
 use gloo::events::EventListener;
@@ -77,31 +76,4 @@ pub(crate) async fn yield_for(how_long: Duration) {
         let _ = JsFuture::from(received).await;
     }
     drop(listener);
-}
-
-/// Calls a function repeatedly while it returns `true`. Unlike animation frames, it continues in a hidden
-/// tab. Dropping it stops the calls.
-pub(crate) struct Slices(Rc<Cell<bool>>);
-
-impl Slices {
-    /// Begins with the next frame.
-    pub(crate) fn new(mut slice: impl FnMut() -> bool + 'static) -> Slices {
-        let is_wanted = Rc::new(Cell::new(true));
-        let continues = is_wanted.clone();
-        yew::platform::spawn_local(async move {
-            loop {
-                yield_for(FRAME).await;
-                if !continues.get() || !slice() {
-                    return;
-                }
-            }
-        });
-        Slices(is_wanted)
-    }
-}
-
-impl Drop for Slices {
-    fn drop(&mut self) {
-        self.0.set(false);
-    }
 }

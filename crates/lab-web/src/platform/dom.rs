@@ -6,8 +6,12 @@ use yew::prelude::*;
 
 /// Whether the page is shown as one column; the style sheet has the same number.
 pub(crate) fn is_phone() -> bool {
-    let query = gloo::utils::window().match_media("(max-width: 760px)").ok().flatten();
-    query.is_some_and(|query| query.matches())
+    matches_media("(max-width: 760px)")
+}
+
+/// Whether a media query holds now.
+pub(crate) fn matches_media(query: &str) -> bool {
+    gloo::utils::window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
 }
 
 /// The `html` element, whose attributes `boot.js` and the style sheets read too.

@@ -3,6 +3,7 @@
 //! nothing.
 
 use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 use std::time::Duration;
 
 use gloo::events::{EventListener, EventListenerOptions};
@@ -52,6 +53,30 @@ impl Slice {
 impl Default for Slice {
     fn default() -> Self {
         Slice::new()
+    }
+}
+
+/// Work that a panel shows while it is done. Unlike animation frames, it continues in a hidden tab. Dropping it stops it.
+pub(crate) struct Slices(Rc<Cell<bool>>);
+
+impl Slices {
+    /// Calls `advance` from the next frame on, for as long as it returns `true`.
+    pub(crate) fn new(mut advance: impl FnMut(&Slice) -> bool + 'static) -> Slices {
+        let is_wanted = Rc::new(Cell::new(true));
+        let continues = is_wanted.clone();
+        yew::platform::spawn_local(async move {
+            browser::yield_for(browser::FRAME).await;
+            while continues.get() && advance(&Slice::new()) {
+                browser::yield_for(PAUSE).await;
+            }
+        });
+        Slices(is_wanted)
+    }
+}
+
+impl Drop for Slices {
+    fn drop(&mut self) {
+        self.0.set(false);
     }
 }
 

@@ -3,11 +3,15 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
 /// Wall milliseconds of simulation in one frame; the rest of the frame belongs to the drawing.
 pub const BUDGET_MS: f64 = 4.0;
+
+/// The rest after each frame where the user asks for reduced motion. It leaves about twelve frames a second.
+const REST_MS: u32 = 70;
 
 /// A frame after a pause of the tab counts as this many wall milliseconds at most.
 const LONGEST_FRAME_MS: f64 = 100.0;
@@ -42,6 +46,15 @@ pub fn wall_ms() -> f64 {
     web_sys::window().and_then(|w| w.performance()).map_or(0.0, |p| p.now())
 }
 
+fn is_motion_reduced() -> bool {
+    super::dom::matches_media("(prefers-reduced-motion: reduce)")
+}
+
+/// Wall milliseconds of simulation in this frame. Fewer frames get more each, so that a large lab keeps its speed.
+pub(crate) fn budget_ms() -> f64 {
+    if is_motion_reduced() { 5.0 * BUDGET_MS } else { BUDGET_MS }
+}
+
 /// A counter that ticks `per_second` times a second while the simulation runs. It throttles costly
 /// projections.
 pub fn throttle(is_running: bool, per_second: f64) -> u64 {
@@ -62,8 +75,10 @@ struct State {
     on_frame: RefCell<Box<dyn FnMut(f64) -> bool>>,
     /// `None` only while the pump is being made.
     closure: RefCell<Option<Tick>>,
-    /// The requested frame; `None` while stopped.
+    /// The requested frame; `None` while stopped or resting.
     frame: Cell<Option<i32>>,
+    /// Requests the next frame when it ends.
+    rest: RefCell<Option<Timeout>>,
     /// The time of the last frame; `None` just after a start.
     last_ms: Cell<Option<f64>>,
 }
@@ -75,6 +90,7 @@ impl Pump {
             on_frame: RefCell::new(Box::new(on_frame)),
             closure: RefCell::new(None),
             frame: Cell::new(None),
+            rest: RefCell::new(None),
             last_ms: Cell::new(None),
         });
         let weak = Rc::downgrade(&state);
@@ -89,7 +105,7 @@ impl Pump {
 
     /// Runs from the next frame on; does nothing while it runs.
     pub fn start(&self) {
-        if self.state.frame.get().is_none() {
+        if self.state.frame.get().is_none() && self.state.rest.borrow().is_none() {
             self.state.last_ms.set(None);
             self.state.request();
         }
@@ -97,6 +113,7 @@ impl Pump {
 
     /// Stops at once.
     pub fn stop(&self) {
+        self.state.rest.take();
         if let (Some(id), Some(window)) = (self.state.frame.take(), web_sys::window()) {
             // A frame that cannot be cancelled has already run.
             let _ = window.cancel_animation_frame(id);
@@ -118,11 +135,18 @@ impl State {
         self.frame.set(id);
     }
 
-    fn on_animation_frame(&self, now_ms: f64) {
+    fn on_animation_frame(self: Rc<Self>, now_ms: f64) {
+        self.rest.take();
         self.frame.set(None);
         let elapsed = self.last_ms.replace(Some(now_ms)).map_or(FIRST_FRAME_MS, |last| now_ms - last);
         let continues = (self.on_frame.borrow_mut())(elapsed);
-        if continues && self.frame.get().is_none() {
+        if !continues || self.frame.get().is_some() {
+            return;
+        }
+        if is_motion_reduced() {
+            let state = self.clone();
+            self.rest.replace(Some(Timeout::new(REST_MS, move || state.request())));
+        } else {
             self.request();
         }
     }

@@ -7,7 +7,7 @@ use lab_view::service::contrast::{Contrast, Trial};
 use lab_world::Command;
 
 use super::lab::Lab;
-use crate::platform::pump;
+use crate::platform::job::Slice;
 use crate::widget::button::Reason;
 
 /// Calendar entries handled between checks of the wall clock.
@@ -48,12 +48,11 @@ impl Lab {
         });
     }
 
-    /// Computes for part of a frame; true while there is more to do.
-    pub(crate) fn advance_failure_table(&mut self) -> bool {
+    /// Computes for one slice; true while there is more to do.
+    pub(crate) fn advance_failure_table(&mut self, slice: &Slice) -> bool {
         let Some(running) = &mut self.failure_table else { return false };
-        let began = pump::wall_ms();
         while !running.table.advance(SLICE) {
-            if pump::wall_ms() - began >= pump::BUDGET_MS {
+            if slice.is_over() {
                 return true;
             }
         }

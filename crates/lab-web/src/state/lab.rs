@@ -21,7 +21,7 @@ use super::route::Route;
 use super::seek::{self, Step};
 use super::store::{Store, use_store, use_watch};
 use super::ui::PauseOn;
-use crate::platform::browser::Slices;
+use crate::platform::job::{Slice, Slices};
 use crate::platform::pump;
 use crate::widget::button::Reason;
 
@@ -271,7 +271,7 @@ impl Lab {
         }
         let span = SimDuration::from_nanos(pump::simulated_ns(wall_ms, self.speed_permille));
         let goal = self.session.now() + span;
-        let began = pump::wall_ms();
+        let stop_ms = pump::wall_ms() + pump::budget_ms();
         // If the budget runs out, the simulation runs slower than requested and the page stays responsive.
         loop {
             let (seen, found) = (self.session.log().len(), self.session.found());
@@ -289,7 +289,7 @@ impl Lab {
                 return false;
             }
             let is_there = reached == Advance::Reached && stop == goal;
-            if is_there || pump::wall_ms() - began > pump::BUDGET_MS {
+            if is_there || pump::wall_ms() > stop_ms {
                 return true;
             }
         }
@@ -442,13 +442,13 @@ pub(crate) fn use_lab_unhurried<T: PartialEq + Clone + 'static>(project: fn(&Lab
 
 /// Calls `advance` in slices while there is work to do.
 #[hook]
-pub fn use_slices(lab: &Store<Lab>, is_working: bool, advance: fn(&mut Lab) -> bool) {
+pub fn use_slices(lab: &Store<Lab>, is_working: bool, advance: fn(&mut Lab, &Slice) -> bool) {
     // The slices end by themselves, so they must begin again even if the effect of the idle render is dropped.
     let idle_renders = use_mut_ref(|| 0_u32);
     *idle_renders.borrow_mut() += u32::from(!is_working);
     use_effect_with((lab.clone(), is_working, *idle_renders.borrow()), move |(lab, is_working, _)| {
         let lab = lab.clone();
-        let slices = is_working.then(|| Slices::new(move || lab.write(advance)));
+        let slices = is_working.then(|| Slices::new(move |slice| lab.write(|lab| advance(lab, slice))));
         move || drop(slices)
     });
 }

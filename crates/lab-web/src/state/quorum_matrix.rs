@@ -9,7 +9,7 @@ use lab_units::ClusterId;
 use lab_world::Command;
 
 use super::lab::{Lab, reason};
-use crate::platform::pump;
+use crate::platform::job::Slice;
 use crate::widget::button::Reason;
 
 /// Calendar entries handled between checks of the wall clock.
@@ -103,12 +103,11 @@ impl Lab {
         Ok(())
     }
 
-    /// Computes for part of a frame. Returns true while there is more to do.
-    pub fn advance_matrix(&mut self) -> bool {
+    /// Computes for one slice. Returns true while there is more to do.
+    pub fn advance_matrix(&mut self, slice: &Slice) -> bool {
         let Some(explorer) = &mut self.exploration.explorer else { return false };
-        let began = pump::wall_ms();
         let mut is_finished = false;
-        while !is_finished && pump::wall_ms() - began < pump::BUDGET_MS {
+        while !is_finished && !slice.is_over() {
             is_finished = explorer.advance(SLICE);
         }
         let known = self.exploration.matrix.as_ref().map(|matrix| matrix.finished);

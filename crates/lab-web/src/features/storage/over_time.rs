@@ -11,8 +11,7 @@ use lab_units::Name;
 use lab_view::san;
 use yew::prelude::*;
 
-use crate::platform::browser::Slices;
-use crate::platform::pump;
+use crate::platform::job::{Slice, Slices};
 use crate::state::downloads;
 use crate::state::lab::{Lab, Stamp, use_lab};
 use crate::state::store::Store;
@@ -51,9 +50,9 @@ impl Replay {
         Some(replay)
     }
 
-    /// Replays until the wall clock reaches `stop_ms`. Returns true when finished.
-    fn advance(&mut self, stop_ms: f64) -> bool {
-        while self.session.now() < self.until && pump::wall_ms() < stop_ms {
+    /// Replays for one slice. Returns true when finished.
+    fn advance(&mut self, slice: &Slice) -> bool {
+        while self.session.now() < self.until && !slice.is_over() {
             let next = self.session.next_event_time().unwrap_or(self.until).min(self.until);
             self.session.advance_to(next, u64::MAX);
             self.record_rates();
@@ -110,9 +109,8 @@ impl Replays {
         Some(Replays { stamp: stamp(lab), own: Replay::new(lab, None)?, other })
     }
 
-    fn advance(&mut self) -> bool {
-        let stop_ms = pump::wall_ms() + pump::BUDGET_MS;
-        self.own.advance(stop_ms) && self.other.as_mut().is_none_or(|other| other.advance(stop_ms))
+    fn advance(&mut self, slice: &Slice) -> bool {
+        self.own.advance(slice) && self.other.as_mut().is_none_or(|other| other.advance(slice))
     }
 
     fn percent(&self) -> u64 {
@@ -167,8 +165,8 @@ pub(super) fn OverTime() -> Html {
             let Some(mut replays) = store.read(Replays::new) else { return };
             let shown = shown.clone();
             shown.set(Shown::Playing(0));
-            let playing = Slices::new(move || {
-                let is_done = replays.advance();
+            let playing = Slices::new(move |slice| {
+                let is_done = replays.advance(slice);
                 shown.set(if is_done {
                     Shown::Drawn(Rc::new(replays.chart()), replays.stamp)
                 } else {

@@ -6,8 +6,7 @@ use lab_world::spaces::{Job, JobKind, Volume};
 use yew::prelude::*;
 
 use super::backlog::Backlog;
-use crate::platform::browser::Slices;
-use crate::platform::pump::{BUDGET_MS, wall_ms};
+use crate::platform::job::Slices;
 use crate::state::downloads;
 use crate::state::lab::{Lab, use_lab};
 use crate::state::store::Store;
@@ -29,10 +28,8 @@ pub(super) fn Repairs() -> Html {
     use_effect_with((moment, run), {
         let (store, points) = (store.clone(), points.setter());
         move |_| {
-            let slices = Slices::new(move || {
-                let stop_ms = wall_ms() + BUDGET_MS;
-                let found =
-                    store.read(|lab| backlog.borrow_mut().follow(&lab.session, || wall_ms() > stop_ms));
+            let slices = Slices::new(move |slice| {
+                let found = store.read(|lab| backlog.borrow_mut().follow(&lab.session, || slice.is_over()));
                 found.map(|found| points.set(Some(found))).is_none()
             });
             move || drop(slices)
