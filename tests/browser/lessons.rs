@@ -17,6 +17,19 @@ fn a_command_starts_the_clock_even_if_it_comes_before_the_effects_of_its_step() 
     });
 }
 
+#[test]
+fn a_step_that_is_paused_halfway_says_how_to_go_on() {
+    in_browser(|tab| {
+        tab.goto("#lesson-a-host-dies");
+        tab.css(".lesson-choices button").click();
+        tab.css(".lesson-buttons button");
+        assert!(!tab.text().contains("Press Run to go on."));
+        press(tab, "Cut the power of HV1");
+        press(tab, "Pause");
+        tab.wait_for_text("Press Run to go on.");
+    });
+}
+
 fn by_keys(tab: &Tab, label: &str) {
     tab.wait_for_text(label);
     let is_reached = (0..20).any(|_| {

@@ -180,17 +180,19 @@ pub(crate) fn read(file: &NamedText) -> Result<Rc<Lesson>, Error> {
     Lesson::read(&file.text).map(Rc::new).map_err(|error| Error::Lesson(file.name.clone(), error))
 }
 
-/// Tests every variant and returns the line that reports the result.
+/// Tests every variant and returns the lines that report the result.
 pub(crate) fn test_one(file: &NamedText) -> Result<String, Error> {
-    let (lesson, mut wrong_ways) = (read(file)?, 0);
+    let (lesson, mut wrong_ways, mut warnings) = (read(file)?, 0, Vec::new());
     for variant in 1..=lesson.variants {
         let in_variant =
             |error: LessonError| Error::Lesson(file.name.clone(), error.in_variant(&lesson, variant));
         lesson.link(variant).map_err(|error| Error::Lesson(file.name.clone(), error))?;
-        wrong_ways += selftest::test(&lesson, variant).map_err(in_variant)?.wrong_ways;
+        wrong_ways +=
+            selftest::test_with_warnings(&lesson, variant, &mut warnings).map_err(in_variant)?.wrong_ways;
     }
+    let warnings = warnings.iter().map(|it| format!("  Warning: {it}\n")).collect::<Vec<_>>().concat();
     Ok(format!(
-        "{}: ok (variants: {}, points: {}, wrong ways answered: {wrong_ways})\n",
+        "{}: ok (variants: {}, points: {}, wrong ways answered: {wrong_ways})\n{warnings}",
         file.name,
         lesson.variants,
         lesson.points()

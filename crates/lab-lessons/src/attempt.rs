@@ -16,8 +16,8 @@ use crate::selftest::CHECK_INTERVALS;
 /// The edition of the simulator's rules. A release raises it if saved work could meet its checks later, or not at all.
 ///
 /// Work of edition 0 gets an [allowance](crate::allowance). Before 2, a limit on downtime ignored what was still to come.
-/// Before 3, a hung cluster service was ended sooner.
-pub(crate) const RULES: u8 = 3;
+/// Before 3, a hung cluster service was ended sooner. Before 4, a VM that waited for its disk counted as served.
+pub(crate) const RULES: u8 = 4;
 
 /// The label of the first hint.
 pub(crate) const FIRST_RUNG: &str = "Hint";
@@ -107,7 +107,13 @@ impl Attempt {
     pub(crate) fn checker<'a>(&'a self, session: &'a Session, last_error: &'a str) -> Checker<'a> {
         let mut checker = Checker::new(&self.console, &self.step_start, session, last_error);
         checker.follows_outages = self.rules >= 2;
+        checker.follows_stalls = self.rules >= 4;
         checker
+    }
+
+    /// Whether the lab has been changed in the current step.
+    pub fn has_commands(&self, session: &Session) -> bool {
+        session.played() > self.step_start.played()
     }
 
     /// The phase of the current step. A prediction may be wrong, but a question stays until it is answered correctly.

@@ -9,10 +9,12 @@ use lab_units::{HostId, VmId};
 use lab_view::availability::{Cause, Ledger, Span};
 use lab_view::service::Downtime;
 use lab_view::service::contrast::WATCHED;
+use lab_view::story;
 use lab_view::text::span;
 use lab_view::vm::{VmState, vm_state};
 use lab_world::event::VmStop;
 use lab_world::fault::{Fault, FaultTarget};
+use lab_world::timing::DISK_TIMEOUT;
 use lab_world::{Command, Event, World};
 
 use crate::allowance;
@@ -38,6 +40,8 @@ pub(crate) struct Checker<'a> {
     has_allowance: bool,
     /// A limit on downtime also counts the rest of an outage that has just begun.
     pub(crate) follows_outages: bool,
+    /// A VM whose disk does not answer is followed until it is clear whether that is an outage.
+    pub(crate) follows_stalls: bool,
 }
 
 impl<'a> Checker<'a> {
@@ -62,6 +66,7 @@ impl<'a> Checker<'a> {
             last_error,
             has_allowance: false,
             follows_outages: true,
+            follows_stalls: true,
         }
     }
 
@@ -181,7 +186,10 @@ impl<'a> Checker<'a> {
         Ok(match clause {
             Clause::Online(name, host) => check_online(world, name, host.as_deref()),
             Clause::Offline(name) => running_hosts(world, name).and_then(|places| met_if(places.is_empty())),
-            Clause::Reached(name) => check_reached(copy, name),
+            Clause::Reached(name) => check_reached(copy, name).and_then(|()| {
+                let later = self.after_stall(copy).map_or(Ok(()), |later| check_reached(&later, name));
+                later.map_err(|_| story::stalled(world).unwrap_or_default())
+            }),
             Clause::Movable(name, host) => self.check_movable(line, name, host, copy)?,
             Clause::Drainable(host) => self.check_drainable(line, host, copy)?,
             Clause::Survives(name, target) => check_survives(copy, name, target, !self.has_allowance),
@@ -328,17 +336,15 @@ impl<'a> Checker<'a> {
     /// A step that has passed stays passed, so a VM that has just stopped is followed on a copy until the limit is over.
     fn check_back_in_time(&self, lab: &Session, name: Option<&str>, most: SimDuration) -> Verdict {
         const LONGEST_LOOK: SimDuration = SimDuration::from_secs(3_600);
+        let after_stall = self.after_stall(lab);
         let mut recent = lab
             .log()
             .iter()
             .rev()
             .take_while(|it| it.time >= self.since() && lab.now().since(it.time) <= most);
-        if !self.follows_outages
-            || !recent.any(|it| matches!(it.event, Event::VmStopped { why, .. } if why != VmStop::MovedAway))
-        {
-            return Ok(());
-        }
-        let mut later = lab.clone();
+        let has_stopped = self.follows_outages
+            && recent.any(|it| matches!(it.event, Event::VmStopped { why, .. } if why != VmStop::MovedAway));
+        let Some(mut later) = after_stall.or_else(|| has_stopped.then(|| lab.clone())) else { return Ok(()) };
         later.advance_by(most.min(LONGEST_LOOK) + SimDuration::from_millis(1));
         match self.worst_loss(&later, name) {
             Some((lost, who)) if lost > most => {
@@ -346,6 +352,14 @@ impl<'a> Checker<'a> {
             }
             _ => Ok(()),
         }
+    }
+
+    /// If a VM waits for its disk, a copy in which that wait is over. Only then does it count as downtime, from its start.
+    fn after_stall(&self, lab: &Session) -> Option<Session> {
+        story::stalled(lab.world()).filter(|_| self.follows_stalls)?;
+        let mut later = lab.clone();
+        later.advance_by(DISK_TIMEOUT);
+        Some(later)
     }
 
     fn quorum_kept(&self, lab: &Session) -> Verdict {

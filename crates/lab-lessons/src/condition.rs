@@ -5,7 +5,7 @@
 
 use lab_shell::Shell;
 
-pub(crate) const ADVICE: &str = "Write [bool](…) around it, or compare its Count.";
+pub(crate) const ADVICE: &str = "Compare its Count, or write [bool](…) around it if one match is enough.";
 
 const COMPARISONS: [&str; 10] = ["eq", "ne", "gt", "ge", "lt", "le", "like", "notlike", "match", "notmatch"];
 

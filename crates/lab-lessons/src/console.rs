@@ -4,7 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use lab_session::{Session, Start};
-use lab_shell::{ErrorRecord, IsOver, Item, Outcome, Shell};
+use lab_shell::{ErrorRecord, Gap, IsOver, Item, Outcome, Shell};
 use lab_world::preset::Preset;
 
 use crate::journal::RecordedLines;
@@ -29,6 +29,8 @@ pub(crate) struct Console {
     start: String,
     /// They hold for one start, as the variables do.
     pub(crate) recorded: RefCell<RecordedLines>,
+    /// For the test of a lesson: the gaps that its checks have met, each once.
+    pub(crate) gaps: RefCell<Vec<LessonError>>,
 }
 
 impl Console {
@@ -47,7 +49,7 @@ impl Console {
         lesson.step_limit.into_iter().for_each(|steps| shell.set_step_limit(steps));
         shell.run(&format!("$Variant = {variant}; $Windows = '{windows}'"), &mut session);
         let slices = earlier.map_or_else(Rc::default, |earlier| Rc::clone(&earlier.slices));
-        require_clean("start", script, &run(&mut shell, &slices, "start", script, &mut session)?)?;
+        require_clean("start", script, &run(&mut shell, &slices, "start", script, &mut session)?.0)?;
         shell.run("$LabWaitPreference = $null; Exit-PSSession", &mut session);
         Ok((
             Self {
@@ -57,6 +59,7 @@ impl Console {
                 guard: earlier.map_or(str::to_owned, |it| it.guard),
                 start: script.text.clone(),
                 recorded: RefCell::default(),
+                gaps: RefCell::default(),
             },
             session,
         ))
@@ -71,6 +74,7 @@ impl Console {
             guard: str::to_owned,
             start: String::new(),
             recorded: RefCell::default(),
+            gaps: RefCell::default(),
         }
     }
 
@@ -118,7 +122,19 @@ impl Console {
         let before = shell.before();
         let outcome = run(&mut shell, &self.slices, field, script, session);
         shell.cancel(before);
-        outcome
+        let (outcome, gaps) = outcome?;
+        if self.is_strict && field == "check" {
+            gaps.iter().for_each(|gap| self.note_gap(script.line, gap));
+        }
+        Ok(outcome)
+    }
+
+    fn note_gap(&self, line: usize, gap: &Gap) {
+        let message = format!("{} {}", gap.what(), gap.hint().unwrap_or_default());
+        let (gap, mut gaps) = (LessonError::new(line, "check", message.trim_end()), self.gaps.borrow_mut());
+        if !gaps.contains(&gap) {
+            gaps.push(gap);
+        }
     }
 }
 
@@ -128,7 +144,7 @@ fn run(
     field: &str,
     script: &Text,
     session: &mut Session,
-) -> Result<Outcome, LessonError> {
+) -> Result<(Outcome, Vec<Gap>), LessonError> {
     let mut run = shell.start(&script.text).map_err(|error| error_at_line(script.line, field, &error))?;
     let (slices, most) = (Rc::clone(slices), MOST_SLICES_IN_ALL.min(slices.get() + MOST_SLICES));
     let is_over: IsOver = Rc::new(move || slices.replace(slices.get() + 1) > most);
@@ -137,7 +153,7 @@ fn run(
         let message = "The script takes too long. Use a smaller lab or shorter waits.";
         return Err(LessonError::new(script.line, field, message));
     }
-    Ok(Outcome { error: items.iter().find_map(Item::mistake).cloned(), items })
+    Ok((Outcome { error: items.iter().find_map(Item::mistake).cloned(), items }, run.gaps()))
 }
 
 /// The first error of a script, whether a refusal or a mistake in the script. A failed drain is neither: it is an

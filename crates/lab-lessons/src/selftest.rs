@@ -37,6 +37,18 @@ pub struct Report {
 /// # Errors
 /// The first point at which the lesson does not behave as it says.
 pub fn test(lesson: &Rc<Lesson>, variant: u32) -> Result<Report, LessonError> {
+    test_with_warnings(lesson, variant, &mut Vec::new())
+}
+
+/// Like [`test`]. Adds a warning for each new gap that a check meets, because such a check may not mean what it says.
+///
+/// # Errors
+/// As for [`test`].
+pub fn test_with_warnings(
+    lesson: &Rc<Lesson>,
+    variant: u32,
+    warnings: &mut Vec<LessonError>,
+) -> Result<Report, LessonError> {
     lesson.doubts.first().cloned().map_or(Ok(()), Err)?;
     lesson.next.iter().try_for_each(|next| require_in_course(1, "next", next))?;
     for step in &lesson.steps {
@@ -63,6 +75,9 @@ pub fn test(lesson: &Rc<Lesson>, variant: u32) -> Result<Report, LessonError> {
             test_solution(&mut attempt, step, &mut session)?;
         }
         report.answers.push(attempt.look(&session, "")?.text);
+        let mut gaps = attempt.console.gaps.take();
+        gaps.retain(|it| !warnings.contains(it));
+        warnings.append(&mut gaps);
         attempt.advance(&mut session)?;
     }
     let end = attempt.look(&session, "")?;

@@ -541,3 +541,39 @@ fn a_question_shows_the_text_below_it_and_refuses_what_it_cannot_show() {
         assert!(block.starts_with(&with(block).expect_err(block).field), "{block}");
     }
 }
+
+fn with_check(start: &str, check: &str, solution: &str) -> Rc<Lesson> {
+    let blocks = format!(
+        "```start\n{start}\n```\nDo it.\n```check 1 point: Done\n{check}\n```\n```solution\n{solution}\n```"
+    );
+    Rc::new(Lesson::read(&format!("---\ntitle: Test\n---\n{blocks}\n")).expect("it is a lesson"))
+}
+
+#[test]
+fn a_vm_whose_disk_will_not_answer_again_does_not_pass_for_served() {
+    let start = "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait";
+    for clause in ["at most 5 seconds lost", "SQL1 lost at most 5 seconds", "users reach SQL1"] {
+        let lesson =
+            with_check(start, &format!("used N3\n{clause}"), "Stop-Computer N3 -Force; Wait-Lab 40s");
+        let is_passed = [3, 4].map(|rules| {
+            let (mut attempt, mut lab) = Attempt::begin(lesson.clone(), 1).expect("it starts");
+            attempt.rules = rules;
+            attempt.solve(&mut lab).expect("it runs");
+            attempt.look(&lab, "").expect("it has a card").phase == Phase::Passed
+        });
+        assert_eq!(is_passed, [true, false], "{clause}: only earlier work keeps its points");
+    }
+}
+
+#[test]
+fn the_test_warns_once_of_a_gap_that_a_check_meets() {
+    let check = "[bool]((Get-CauReport -Last).Status -eq 'Succeeded')";
+    let (lesson, mut warnings) = (
+        with_check("Use-LabPreset s2d", check, "Invoke-CauRun -Force -AsJob -StopAfter 00:07:00"),
+        Vec::new(),
+    );
+    for _ in 0..2 {
+        selftest::test_with_warnings(&lesson, 1, &mut warnings).expect("it passes");
+    }
+    assert!(matches!(&warnings[..], [it] if it.line == 9 && it.message.contains("node")), "{warnings:?}");
+}

@@ -199,6 +199,10 @@ impl CardSource for LessonState {
         self.lesson().is_exam
     }
 
+    fn has_commands(&self, lab: &Lab) -> bool {
+        self.attempt.borrow().has_commands(&lab.session)
+    }
+
     fn current_card(&self, lab: &Lab, is_in_wizard: bool) -> Result<Card, LessonError> {
         let (mut card, began) = (self.card.borrow_mut(), wall_ms());
         if lab.command_mark().0 == self.serial && !is_in_wizard && (!lab.is_running || began >= card.1) {

@@ -235,7 +235,12 @@ impl Draw<'_> {
     fn task_html(&mut self, card: &Card) -> Html {
         // Drawn first, so that a term explains itself here and not in the folded text.
         let task = self.prose.text(&card.text);
+        let is_interrupted = self
+            .page
+            .lab
+            .read(|lab| !lab.is_running && self.source.has_commands(lab) && !is_calm(&lab.session));
         let weight = if card.buttons.len() == 1
+            && !is_interrupted
             && !self.page.lab.read(|lab| lab.is_running)
             && card.next_rung.is_none()
             && card.hints.is_empty()
@@ -270,6 +275,7 @@ impl Draw<'_> {
                     { self.action("Start this step again", Weight::Plain, Request::RestartStep) }
                     { self.source.clone().skip_button(&self.page, card) }
                 </div>
+                if is_interrupted { <p class="quiet">{ "Time is paused. Press Run to go on." }</p> }
             </>
         }
     }

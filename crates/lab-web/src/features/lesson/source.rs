@@ -51,6 +51,10 @@ pub(super) trait CardSource: LessonHandle {
     fn skip_button(self: Rc<Self>, _page: &Page, _card: &Card) -> Html {
         Html::default()
     }
+    /// Whether the learner has changed the lab in this step.
+    fn has_commands(&self, lab: &Lab) -> bool {
+        lab.session.played() > 0
+    }
     /// Stands below the card.
     fn notice(&self, _lab: &Lab) -> Html {
         Html::default()

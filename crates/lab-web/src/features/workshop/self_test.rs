@@ -40,9 +40,9 @@ fn test(lessons: &[Rc<Lesson>], has_form: bool, set_status: UseStateSetter<Resul
     let all: Vec<_> =
         lessons.iter().flat_map(|it| (1..=it.variants).map(|variant| (it.clone(), variant))).collect();
     let (count, are_several) = (all.len() as u32, lessons.len() > 1);
-    let step = move |(): &mut (), at| {
+    let step = move |warnings: &mut Vec<_>, at| {
         let (lesson, variant) = &all[at as usize];
-        selftest::test(lesson, *variant).map(drop).map_err(|error| {
+        selftest::test_with_warnings(lesson, *variant, warnings).map(drop).map_err(|error| {
             match lab_workshop::draft::advice(&error) {
                 Some(advice) if has_form => advice.to_owned(),
                 _ if are_several => format!("{}: {}", lesson.title, error.in_variant(lesson, *variant)),
@@ -50,7 +50,10 @@ fn test(lessons: &[Rc<Lesson>], has_form: bool, set_status: UseStateSetter<Resul
             }
         })
     };
-    run_batch("Testing the variants", count, (), step, move |end| {
-        set_status.set(end.map(|()| "In every variant, doing nothing fails and the solution passes.".into()));
+    run_batch("Testing the variants", count, Vec::new(), step, move |end| {
+        set_status.set(end.map(|warnings| {
+            let passed = "In every variant, doing nothing fails and the solution passes.".to_owned();
+            warnings.iter().fold(passed, |text, it| format!("{text} Warning: {it}"))
+        }));
     });
 }
