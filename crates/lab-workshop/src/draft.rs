@@ -141,6 +141,11 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
         let check = format!("(Get-VirtualDisk '{}').HealthStatus -eq 'Healthy'", name.replace('\'', "''"));
         goals.push((format!("{name} is healthy"), check));
     }
+    for host in world.hosts.values() {
+        let drain = format!("Suspend-ClusterNode {} -Drain", host.name);
+        let goal = format!("{} can be drained", host.name);
+        goals.extend(commands.iter().any(|it| it.contains(&drain)).then(|| (goal.clone(), goal)));
+    }
     let general = [
         ("The cluster never stops", "quorum kept"),
         ("Nothing is down for more than 5 seconds", "at most 5 seconds lost"),
