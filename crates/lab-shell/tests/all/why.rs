@@ -365,3 +365,11 @@ fn an_updating_run_is_no_cause_of_an_earlier_quarantine() {
         "the cluster service of N2 was killed 3 times.",
     );
 }
+
+#[test]
+fn a_volume_of_a_stopped_cluster_tells_of_its_users() {
+    assert_says(
+        "Use-LabPreset two-node-csv; Stop-Cluster -Force; Wait-Lab 5m; Start-Cluster; Wait-Lab 5m; why Volume1",
+        "Users could not reach SQL1 and WEB1",
+    );
+}

@@ -73,7 +73,7 @@ pub(crate) fn drive_name(world: &World, id: DriveId) -> String {
 
 fn drive_state(world: &World, state: DriveState) -> Description<'_> {
     let (name, text) = match state {
-        DriveState::Ok => ("DrivesBack", "{drives} of {host} answered again."),
+        DriveState::Ok => ("DrivesBack", "{drives} of {host} came back into service."),
         DriveState::Slow => ("DrivesSlow", "{drives} of {host} began to answer late."),
         DriveState::WithoutCache => {
             ("DrivesWithoutCache", "{drives} of {host} stopped, because a cache drive is gone.")

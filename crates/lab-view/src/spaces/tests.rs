@@ -103,8 +103,8 @@ fn j4_a_resync_ends_when_its_story_says() {
         Volume1 is healthy again.
         All its copies are current. The repair copied 176 GB.
         ["copies missing", "repair"]
-        The cause of the event: 4 drives of N2 answered again.
-        4 drives of N2 answered again.
+        The cause of the event: 4 drives of N2 came back into service.
+        4 drives of N2 came back into service.
         The drives of N2 left maintenance mode.
         The repair of Volume1 began, with 176 GB to copy.
         The repair of Volume1 ended after 176 GB.
@@ -141,7 +141,7 @@ fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
         ["notice", "count votes", "wait for N1", "no storage"]
         Two things together caused it: an administrator put the drives of N2 into maintenance mode and the power of N1 was cut.
         The drives of N2 went into maintenance mode, and miss all writes.
-        4 drives of N2 answered again.
+        4 drives of N2 came back into service.
         The drives of N2 left maintenance mode.
         The repair of Volume1 began, with 176 GB to copy.
         4 drives of N1 stopped answering.

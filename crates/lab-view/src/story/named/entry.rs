@@ -44,6 +44,15 @@ pub(super) enum What<'a> {
     },
 }
 
+/// How much an entry matters, from least to most.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    Unfelt { is_own: bool },
+    PlannedWork { lasts: bool },
+    Trouble { lasts: bool },
+    Outage { is_own: bool, lasts: bool },
+}
+
 pub(super) struct Entry<'a> {
     pub(super) record: &'a Record<Event>,
     pub(super) time: SimTime,
@@ -73,18 +82,16 @@ impl<'a> Entry<'a> {
         if let What::Outages(outages) = &self.what { Some(outages) } else { None }
     }
 
-    /// Outages come first, then other trouble, and planned work last.
-    pub(super) fn gravity(&self) -> (u8, SimDuration, SimTime) {
+    pub(super) fn gravity(&self) -> (Rank, SimDuration, SimTime) {
         let rank = match &self.what {
-            What::Outages(it) if !it.are_felt() => u8::from(it.are_own),
+            What::Outages(it) if !it.are_felt() => Rank::Unfelt { is_own: it.are_own },
             What::Outages(it) => {
-                6 + 2 * u8::from(it.are_own) + u8::from(it.worst().state.is_some_and(State::is_lost))
+                Rank::Outage { is_own: it.are_own, lasts: it.worst().state.is_some_and(State::is_lost) }
             }
-            What::Period { end } => {
-                2 + 2 * u8::from(is_warning(&self.record.event)) + u8::from(end.is_none())
-            }
-            What::Symptom => 1,
-            What::Fault { .. } | What::Event { .. } | What::ForcedStart => 4,
+            What::Period { end } if is_warning(&self.record.event) => Rank::Trouble { lasts: end.is_none() },
+            What::Period { end } => Rank::PlannedWork { lasts: end.is_none() },
+            What::Symptom => Rank::Unfelt { is_own: true },
+            What::Fault { .. } | What::Event { .. } | What::ForcedStart => Rank::Trouble { lasts: false },
         };
         (rank, self.outages().map_or(SimDuration::ZERO, |it| it.worst().lost()), self.time)
     }

@@ -1,6 +1,6 @@
 //! Follows the log back from an event to the command behind it.
 
-use lab_cluster::{ClusterEvent, Order};
+use lab_cluster::{ClusterEvent, GroupState, Order};
 use lab_kernel::{EventId, Record, SimDuration};
 use lab_session::Session;
 use lab_units::HostId;
@@ -111,12 +111,18 @@ fn events_since<'a>(
 /// The order to stop a cluster service logs nothing. Until the service ends, it explains why roles and the node leave.
 fn pending_stop(session: &Session, record: &Record<Event>) -> Option<usize> {
     let (Event::MigrationStarted { from: host, .. }
-    | Event::Cluster { host, note: ClusterEvent::Leaving(_) }) = record.event
+    | Event::Cluster {
+        host,
+        note: ClusterEvent::Leaving(_) | ClusterEvent::GroupState { state: GroupState::OfflinePending, .. },
+    }) = record.event
     else {
         return None;
     };
-    let stops =
-        |it: &Command| *it.inner() == Command::StopCluster || *it.inner() == Command::StopService(host);
+    // A single node that stops hands its roles over, and they may go offline for other reasons meanwhile.
+    let is_role = matches!(record.event, Event::Cluster { note: ClusterEvent::GroupState { .. }, .. });
+    let stops = |it: &Command| {
+        *it.inner() == Command::StopCluster || !is_role && *it.inner() == Command::StopService(host)
+    };
     let index = newest_command(session, host, record, stops)?;
     let is_over = events_since(session, index, record).any(|it| matches!(*it, Event::ServiceStarted(its) | Event::ServiceStopped { host: its, .. } if its == host));
     (!is_over).then_some(index)

@@ -238,3 +238,13 @@ fn after_a_planned_restart_why_is_not_about_missed_heartbeats() {
     assert!(answer.cause.contains("restarted HV2"), "{}", answer.cause);
     assert!(answer.steps.iter().all(|it| !it.event.sentence.contains("heard nothing")), "{:?}", answer.steps);
 }
+
+#[test]
+fn the_good_end_of_a_move_does_not_hide_a_disk_that_does_not_answer() {
+    let mut lab = Lab::open(&Route::Build).expect("it is a lab");
+    let night =
+        "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait; Move-ClusterVirtualMachineRole WEB1 -Node N3
+        $LabWaitPreference = 'None'; Stop-Computer N3 -Force; Wait-Lab 45s";
+    lab_shell::Shell::new().run(night, &mut lab.session);
+    assert!(words_of(&lab).contains("are running, but their disks do not answer."), "{}", words_of(&lab));
+}

@@ -22,7 +22,16 @@ use crate::widget::status::Mark;
 
 /// The story so far. Before the first command, it is the present state.
 pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
-    with_updating(of_last_command(lab, ledger).with_networks(&lab.session), &lab.session)
+    let summary = of_last_command(lab, ledger).with_networks(&lab.session);
+    with_updating(unless_stalled(summary, &lab.session), &lab.session)
+}
+
+/// A wait for a disk is no outage yet, but good news must not hide it.
+fn unless_stalled(summary: Summary, session: &Session) -> Summary {
+    let stalled = (summary.mark == Mark::Ok).then(|| story::stalled(session.world())).flatten();
+    stalled.map_or(summary, |headline| {
+        Summary::of_disk_io(session, SimTime::ZERO).unwrap_or_else(|| Summary::new(Mark::Warn, headline, ""))
+    })
 }
 
 /// Adds the progress of an updating run. It takes the headline while users are served and no command has followed.
