@@ -59,6 +59,7 @@ pub(crate) struct ClusterLog {
     is_outside: bool,
     /// Further lines may go on with the message of the last fact.
     is_fact_open: bool,
+    is_error_open: bool,
     /// One of the first lines has the code of an error or names a fault, whatever its level.
     has_lead: bool,
     /// Events that were pasted among its lines, in the order of the file.
@@ -203,6 +204,9 @@ impl ClusterLog {
             None if super::sentence::is_advice(text) => Level::Info,
             level => level.unwrap_or_else(|| interpret::level_by_words(text)),
         };
+        // The later lines of an error often hold its reason, so a search for errors must find them.
+        self.is_error_open = level == Level::Error || self.is_error_open && line.is_continuation();
+        let level = if self.is_error_open && level == Level::Warning { Level::Error } else { level };
         self.has_lead |= self.lines.len() < super::PASTE_LINES_MAX
             && line.is_of_cluster()
             && super::alarm::is_telling(line.message);

@@ -57,3 +57,16 @@ fn unknown_errors_are_grouped_across_files() {
     assert_eq!(search(&log, &Filter { group: Some(id), ..Filter::default() }).len(), 60);
     assert!(findings.files.iter().all(|file| file.problem.is_none()));
 }
+
+#[test]
+fn a_complaint_that_continues_an_error_is_an_error() {
+    let mut reader = Reader::default();
+    reader.open("A_cluster.log");
+    for level in ["ERR  ", "INFO "] {
+        reader.feed(
+            format!("0a.0b::2026/01/20-10:00:00.000 {level} [X] Call\nThe operation failed.\n").as_bytes(),
+        );
+    }
+    let (_, log) = reader.finish_with_log();
+    assert_eq!([1, 3].map(|index| log.mark(index).level), [Level::Error, Level::Warning]);
+}

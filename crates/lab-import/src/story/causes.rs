@@ -89,6 +89,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     if timeline.has_two_clocks() {
         causes.iter_mut().for_each(|cause| cause.claim.sure = Confidence::Likely);
     } else {
+        unseen::add_restarts(timeline, left, &mut causes);
         mark_earlier_work(&mut causes);
         mark_later_work(timeline, left, &mut causes);
     }

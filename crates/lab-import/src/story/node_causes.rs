@@ -7,7 +7,9 @@ use lab_text::listed;
 
 use super::pauses::Pause;
 use super::quorum::Loss;
-use super::timeline::{BOOT, EPISODE, Entry, HOUR, KEPT_OUT, Timeline, UNHEARD, distinct, is_within, text};
+use super::timeline::{
+    BOOT, EPISODE, Entry, HOUR, KEPT_OUT, SHUTDOWN, Timeline, UNHEARD, distinct, is_within, text,
+};
 use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, STATEMENTS_MAX};
 use crate::events::Time;
 use crate::inventory::Inventory;
@@ -528,7 +530,7 @@ impl<'a> Diagnosis<'a> {
 
     fn diagnose_silence(&self) -> Cause {
         let node = &self.absence.node;
-        let last_order = self.near(HOUR / 6, 0).rfind(|entry| {
+        let last_order = self.near(SHUTDOWN, 0).rfind(|entry| {
             entry.is_from(node, &["restart-asked", "stop-asked", "service-running", "joined-here"])
         });
         if let Some(asked) = last_order.filter(|entry| entry.says.ends_with("-asked")) {

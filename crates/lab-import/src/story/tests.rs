@@ -291,3 +291,13 @@ fn an_outage_after_a_quiet_run_is_a_new_one_but_a_failed_start_is_not() {
         assert_eq!(explain(&findings).left.iter().filter(|it| it.node == "B").count(), outages, "{facts}");
     }
 }
+
+#[test]
+fn a_restart_just_before_a_failure_is_told_although_no_line_shows_that_node_leaving() {
+    let tellings = |facts| {
+        story(facts).causes.iter().filter(|it| it.claim.sentence.contains("A had been asked")).count()
+    };
+    assert_eq!(tellings("0 A restart-asked, 20 B csv-paused V, 70 C node-removed B"), 1);
+    assert_eq!(tellings("0 A restart-asked, 900 B csv-paused V"), 0);
+    assert_eq!(tellings("0 B csv-paused V, 20 A restart-asked"), 0);
+}

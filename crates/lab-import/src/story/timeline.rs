@@ -23,6 +23,8 @@ pub(super) const WITNESS_AWAY: &[&str] = &["witness-unhealthy", "witness-not-won
 /// Facts within this many seconds belong together. A node waits up to 90 s for quorum.
 pub(super) const EPISODE: i64 = 120;
 pub(super) const HOUR: i64 = 3600;
+/// A node leaves within this time after it was asked to (assumed).
+pub(super) const SHUTDOWN: i64 = 600;
 /// After this many quiet seconds, the same error counts as a new problem.
 pub(super) const QUIET: i64 = 1800;
 

@@ -4,7 +4,7 @@
 use lab_text::listed;
 
 use super::layers::new_cause;
-use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within, text};
+use super::timeline::{EPISODE, Entry, SHUTDOWN, Timeline, distinct, is_within, text};
 use super::{Absence, Cause, Confidence, RootCause};
 use crate::inventory::Kind;
 
@@ -38,6 +38,26 @@ pub(super) fn add_doubt(timeline: &Timeline<'_>, left: &[Absence], causes: &mut 
             claim.sentence +=
                 &format!(" The storage may be sound: {} may have left then.", listed(&unseen, ""));
             claim.sure = Confidence::Likely;
+        }
+    }
+}
+
+/// A node that was told to restart just before a failure belongs to its story, even if no line shows it leaving.
+pub(super) fn add_restarts(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
+    let faults = causes.iter_mut().filter(|it| it.trouble != RootCause::Planned && it.from.is_known());
+    let mut told = Vec::from_iter(left.iter().map(|it| &it.node));
+    for cause in faults {
+        for request in timeline.around(cause.from, SHUTDOWN, 0).rev().filter(|it| it.says == "restart-asked")
+        {
+            if !told.contains(&&request.writer) {
+                told.push(&request.writer);
+                cause.claim.facts.push(request.index);
+                cause.claim.sentence += &format!(
+                    " {} had been asked to shut down or restart{}, which may have brought this about.",
+                    request.writer,
+                    request.at.clause()
+                );
+            }
         }
     }
 }

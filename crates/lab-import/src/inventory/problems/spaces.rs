@@ -31,7 +31,10 @@ const VIRTUAL_DISK: &Advice = &[
     ("(incomplete", MISSING),
     ("detached", "Check its DetachedReason, and bring any missing nodes and drives back."),
     ("inservice", "Wait for the repair (Get-StorageJob) before you drain or restart a node."),
-    ("", "Bring back or replace the missing drives. Until it is healthy, do not restart a node."),
+    (
+        "",
+        "Resume any paused node, and bring back or replace missing drives. Until it is healthy, do not restart a node.",
+    ),
 ];
 const DRIVE: &Advice = &[
     ("maintenance", END_MAINTENANCE),
