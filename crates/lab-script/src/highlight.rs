@@ -80,8 +80,7 @@ impl Reader<'_> {
         let second = self.scan.peek_second().unwrap_or('\n');
         let is_argument = self.mode == Mode::Arguments;
         let token = match (next, second) {
-            ('#', _) => return self.comment("\n"),
-            ('<', '#') => return self.comment("#>"),
+            ('#', _) | ('<', '#') => return self.comment(),
             ('\'' | '"', _) => return self.open_text(next, false),
             ('@', '\'' | '"') => return self.open_text(second, true),
             ('$' | '@', '(') | ('@', '{') | ('(' | '{' | ')' | '}' | '\n' | ';' | '|' | '&' | '`', _) => {
@@ -170,9 +169,12 @@ impl Reader<'_> {
         None
     }
 
-    fn comment(&mut self, end: &str) -> Option<Token> {
-        while !self.scan.starts_with(end) && self.scan.bump().is_some() {}
-        self.scan.eat(end.trim_end());
+    fn comment(&mut self) -> Option<Token> {
+        if self.scan.starts_with("<#") {
+            self.scan.skip_block_comment();
+        } else {
+            self.scan.eat_while(|c| c != '\n');
+        }
         Some(Token::Comment)
     }
 

@@ -194,7 +194,9 @@ impl<'s> Scanner<'s> {
         }
     }
 
-    fn skip_block_comment(&mut self) -> bool {
+    /// False if it is never closed. `<#>` only opens one.
+    pub(crate) fn skip_block_comment(&mut self) -> bool {
+        self.eat("<#");
         while !self.starts_with("#>") {
             if self.bump().is_none() {
                 return false;

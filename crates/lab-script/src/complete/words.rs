@@ -53,7 +53,7 @@ pub(super) fn line_before(text: &str) -> Option<Line> {
         at += c.len_utf8();
         match c {
             '#' if line.frame.word.is_none() => at += rest.find('\n')?,
-            '<' if rest.starts_with('#') => at += rest.find("#>")? + 2,
+            '<' if rest.starts_with('#') => at += rest[1..].find("#>")? + 3,
             '\'' | '"' => match rest.split_once(c) {
                 None if let Some(code) = code_in(rest).filter(|_| c == '"') => {
                     line.end_word();

@@ -777,3 +777,23 @@ fn a_script_that_does_not_wait_replaces_a_medium() {
         'C:\a.iso', 'D:\install.iso' | % { Set-VMDvdDrive SQL1 -ComputerName HV1 -Path $_ }";
     check(&[set, "'In: ' + (Get-VMDvdDrive SQL1 -ComputerName HV1).Path"], r"In: D:\install.iso");
 }
+
+#[test]
+fn the_signs_that_open_a_comment_do_not_close_it() {
+    check(&["$a = 'out'\n<#>\n$a = 'in'\n</#>\n'Is ' + $a"], "Is out");
+}
+
+#[test]
+fn wmi_1_the_computer_itself_takes_no_credential() {
+    let user = "$c = [pscredential]::new('a', (ConvertTo-SecureString b -AsPlainText -Force))";
+    check(
+        &[ON_HV1, user, "Get-WmiObject Win32_ComputerSystem -Credential $c"],
+        "cannot be used for local connections",
+    );
+}
+
+#[test]
+fn the_update_of_the_lab_is_listed_as_a_security_update() {
+    let run = "Use-LabPreset cluster -Nodes 3; Invoke-CauRun -Force";
+    check(&[run, "'Kind: ' + (Get-HotFix KB0000001 -ComputerName N1).Description"], "Kind: Security Update");
+}

@@ -192,6 +192,7 @@ fn ask_again(
 fn query(run: &mut Invocation<'_>, dialect: Dialect) -> Result<(), ErrorRecord> {
     let query = parse_query(run).map_err(|error| thrown(error, dialect))?;
     on_each_host(run, "ComputerName", |run, host| {
+        tell_of_local_credential(run, host);
         let namespace = namespace(run);
         let found = ask(run, host, (&namespace, dialect), &|connection, meter| match &query {
             Query::Select(select) => connection.select(select, meter),
@@ -219,6 +220,18 @@ fn query(run: &mut Invocation<'_>, dialect: Dialect) -> Result<(), ErrorRecord> 
         }
         Ok(())
     })
+}
+
+/// facts: wmi §1
+fn tell_of_local_credential(run: &mut Invocation<'_>, host: HostId) {
+    let has_credential =
+        run.takes("Credential") && run.value("Credential").is_some_and(|it| !matches!(it, Value::Null));
+    if has_credential && (run.entered() == Some(host) || run.value("ComputerName").is_none()) {
+        run.differs(
+            "The lab accepts -Credential for WMI on the computer itself.",
+            "Windows refuses: User credentials cannot be used for local connections.",
+        );
+    }
 }
 
 fn parse_query(run: &Invocation<'_>) -> Result<Query, ErrorRecord> {

@@ -320,7 +320,7 @@ fn hotfix(session: &Session, host: HostId) -> Option<Object> {
     machine.features.contains(&Feature::Hotfixes).then(|| {
         Object::new("Win32_QuickFixEngineering")
             .with("Source", machine.name.as_str())
-            .with("Description", "Update")
+            .with("Description", "Security Update")
             .with("HotFixID", UPDATE)
             .with("InstalledBy", r"NT AUTHORITY\SYSTEM")
             .with("InstalledOn", date(installed.map_or(SimTime::ZERO, |record| record.time)))
