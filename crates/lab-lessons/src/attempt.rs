@@ -16,8 +16,12 @@ use crate::selftest::CHECK_INTERVALS;
 /// The edition of the simulator's rules. A release raises it if saved work could meet its checks later, or not at all.
 ///
 /// Work of edition 0 gets an [allowance](crate::allowance). Before 2, a limit on downtime ignored what was still to come.
-/// Before 3, a hung cluster service was ended sooner. Before 4, a VM that waited for its disk counted as served.
+/// Before 3, a hung cluster service was ended sooner. Before 4, a VM that waited for its disk counted as served, and a drained node
+/// of Storage Spaces Direct had to be drained again.
 pub(crate) const RULES: u8 = 4;
+
+/// Work from before this edition may meet its checks later than it did.
+pub(crate) const SAME_TIMES_SINCE: u8 = 3;
 
 /// The label of the first hint.
 pub(crate) const FIRST_RUNG: &str = "Hint";
@@ -106,8 +110,7 @@ impl Attempt {
 
     pub(crate) fn checker<'a>(&'a self, session: &'a Session, last_error: &'a str) -> Checker<'a> {
         let mut checker = Checker::new(&self.console, &self.step_start, session, last_error);
-        checker.follows_outages = self.rules >= 2;
-        checker.follows_stalls = self.rules >= 4;
+        checker.rules = self.rules;
         checker
     }
 

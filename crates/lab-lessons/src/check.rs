@@ -18,6 +18,7 @@ use lab_world::timing::DISK_TIMEOUT;
 use lab_world::{Command, Event, World};
 
 use crate::allowance;
+use crate::attempt::RULES;
 use crate::clause::{self, Clause, Target};
 use crate::condition::ADVICE;
 use crate::console::{Console, error_at_line, first_error};
@@ -38,10 +39,8 @@ pub(crate) struct Checker<'a> {
     last_error: &'a str,
     /// Limits on time are read as the first edition of the rules meant them; see [`allowance`].
     has_allowance: bool,
-    /// A limit on downtime also counts the rest of an outage that has just begun.
-    pub(crate) follows_outages: bool,
-    /// A VM whose disk does not answer is followed until it is clear whether that is an outage.
-    pub(crate) follows_stalls: bool,
+    /// The edition of the rules by which it judges; see [`RULES`].
+    pub(crate) rules: u8,
 }
 
 impl<'a> Checker<'a> {
@@ -65,8 +64,7 @@ impl<'a> Checker<'a> {
             step_start,
             last_error,
             has_allowance: false,
-            follows_outages: true,
-            follows_stalls: true,
+            rules: RULES,
         }
     }
 
@@ -187,7 +185,8 @@ impl<'a> Checker<'a> {
             Clause::Online(name, host) => check_online(world, name, host.as_deref()),
             Clause::Offline(name) => running_hosts(world, name).and_then(|places| met_if(places.is_empty())),
             Clause::Reached(name) => check_reached(copy, name).and_then(|()| {
-                let later = self.after_stall(copy).map_or(Ok(()), |later| check_reached(&later, name));
+                let later =
+                    self.after_stall(copy, Some(name)).map_or(Ok(()), |later| check_reached(&later, name));
                 later.map_err(|_| story::stalled(world).unwrap_or_default())
             }),
             Clause::Movable(name, host) => self.check_movable(line, name, host, copy)?,
@@ -264,6 +263,17 @@ impl<'a> Checker<'a> {
     }
 
     fn check_drainable(&self, line: usize, host: &str, copy: &mut Session) -> Result<Verdict, LessonError> {
+        // With Storage Spaces Direct, a second drain would be refused until the repair after the first is over.
+        let is_drained = format!(
+            "$Node = Get-ClusterNode {}; $Node.State -eq 'Paused'; $Node.DrainStatus -eq 'Completed'",
+            quoted(host)
+        );
+        if self.rules >= 4
+            && copy.world().spaces().is_some()
+            && self.test_script(&Text::at(line, &is_drained), true, copy)?.is_ok()
+        {
+            return Ok(Ok(()));
+        }
         let script = format!(
             "$Node = {}; if ((Get-ClusterNode $Node).State -eq 'Paused') {{ Resume-ClusterNode $Node; Wait-Lab 1s }}; \
              Suspend-ClusterNode $Node -Drain -Wait; (Get-ClusterNode $Node).DrainStatus -eq 'Completed'",
@@ -336,13 +346,13 @@ impl<'a> Checker<'a> {
     /// A step that has passed stays passed, so a VM that has just stopped is followed on a copy until the limit is over.
     fn check_back_in_time(&self, lab: &Session, name: Option<&str>, most: SimDuration) -> Verdict {
         const LONGEST_LOOK: SimDuration = SimDuration::from_secs(3_600);
-        let after_stall = self.after_stall(lab);
+        let after_stall = self.after_stall(lab, name);
         let mut recent = lab
             .log()
             .iter()
             .rev()
             .take_while(|it| it.time >= self.since() && lab.now().since(it.time) <= most);
-        let has_stopped = self.follows_outages
+        let has_stopped = self.rules >= 2
             && recent.any(|it| matches!(it.event, Event::VmStopped { why, .. } if why != VmStop::MovedAway));
         let Some(mut later) = after_stall.or_else(|| has_stopped.then(|| lab.clone())) else { return Ok(()) };
         later.advance_by(most.min(LONGEST_LOOK) + SimDuration::from_millis(1));
@@ -355,8 +365,16 @@ impl<'a> Checker<'a> {
     }
 
     /// If a VM waits for its disk, a copy in which that wait is over. Only then does it count as downtime, from its start.
-    fn after_stall(&self, lab: &Session) -> Option<Session> {
-        story::stalled(lab.world()).filter(|_| self.follows_stalls)?;
+    fn after_stall(&self, lab: &Session, name: Option<&str>) -> Option<Session> {
+        let world = lab.world();
+        // A service may depend on any VM.
+        let named = name.and_then(|name| world.vms.ids().find(|vm| world.vms[*vm].name.is(name)));
+        let mut instances = world.hosts.values().flat_map(|host| host.instances.iter());
+        if self.rules < 4
+            || !instances.any(|(vm, it)| it.waiting.is_some() && named.is_none_or(|it| it == *vm))
+        {
+            return None;
+        }
         let mut later = lab.clone();
         later.advance_by(DISK_TIMEOUT);
         Some(later)

@@ -93,7 +93,7 @@ fn replay_until_passed(
     saved: &Recipe,
     last: Option<&Passed>,
 ) -> Result<Option<Session>, String> {
-    let may_be_late = attempt.rules < crate::attempt::RULES;
+    let may_be_late = attempt.rules < crate::attempt::SAME_TIMES_SINCE;
     let slow = may_be_late.then_some(Pace::Slow);
     for pace in [Pace::Saved].into_iter().chain(slow) {
         let mut session = replay(&attempt.step_start, saved, last, pace)?;

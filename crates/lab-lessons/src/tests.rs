@@ -577,3 +577,10 @@ fn the_test_warns_once_of_a_gap_that_a_check_meets() {
     }
     assert!(matches!(&warnings[..], [it] if it.line == 9 && it.message.contains("node")), "{warnings:?}");
 }
+
+#[test]
+fn a_node_of_a_pool_that_has_been_drained_can_be_drained() {
+    let start = "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait";
+    let solution = "Resume-ClusterNode N2; Wait-Lab 3h; Suspend-ClusterNode N3 -Drain -Wait; Wait-Lab 5m";
+    assert_eq!(selftest::test(&with_check(start, "N3 can be drained", solution), 1).err(), None);
+}
