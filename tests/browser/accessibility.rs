@@ -14,6 +14,10 @@ const NARROWEST: (u32, u32) = (320, 640);
 /// The same laptop at a zoom of 200 %.
 const ZOOMED: (u32, u32) = (640, 400);
 
+/// A tour that sees fewer has lost its way.
+const SCREENS: usize = 50;
+const PAGES: usize = 15;
+
 /// Clicks an element, even if it is hidden at this width.
 const PRESS: &str = "document.querySelector(arguments[0]).click()";
 
@@ -187,7 +191,7 @@ fn wizards(tab: &Tab, look: &mut dyn FnMut(&str)) {
 }
 
 /// Judges every screen of a tour, and fails with the list of distinct findings.
-fn assert_no_findings(tour: impl Fn(&mut dyn FnMut(&str)), judge: impl Fn() -> Vec<String>) {
+fn assert_no_findings(at_least: usize, tour: impl Fn(&mut dyn FnMut(&str)), judge: impl Fn() -> Vec<String>) {
     let mut seen = 0;
     let mut found: Vec<(String, String)> = Vec::new();
     tour(&mut |screen| {
@@ -198,27 +202,35 @@ fn assert_no_findings(tour: impl Fn(&mut dyn FnMut(&str)), judge: impl Fn() -> V
             }
         }
     });
-    assert!(seen > 40, "only {seen} screens were seen");
+    assert!(seen >= at_least, "only {seen} screens were seen");
     let lines: Vec<String> = found.iter().map(|(what, screen)| format!("{screen}: {what}")).collect();
     assert!(lines.is_empty(), "{} findings on {seen} screens:\n{}", lines.len(), lines.join("\n"));
 }
 
-/// All barriers in the light, and those of colour in the other themes.
-fn barriers_in(tab: &Tab, themes: &[&str]) -> Vec<String> {
+/// All barriers in the light, and those of colour in the dark.
+fn barriers_in_light_and_dark(tab: &Tab) -> Vec<String> {
+    tab.prefer(false, true);
     let mut found = tab.barriers();
-    for theme in themes {
-        tab.script("document.documentElement.dataset.theme = arguments[0]", &[(*theme).into()]);
-        found.extend(tab.barriers_of_colour().iter().map(|it| format!("{theme}: {it}")));
-    }
-    tab.script("delete document.documentElement.dataset.theme", &[]);
+    tab.prefer(true, true);
+    found.extend(tab.barriers_of_colour().iter().map(|it| format!("in the dark: {it}")));
     found
+}
+
+fn barriers_in_strong_contrast(tab: &Tab) -> Vec<String> {
+    tab.prefer_contrast();
+    tab.script("document.documentElement.dataset.theme = 'contrast'", &[]);
+    let found = tab.barriers_of_colour();
+    tab.script("delete document.documentElement.dataset.theme", &[]);
+    tab.prefer(false, true);
+    found.iter().map(|it| format!("in strong contrast: {it}")).collect()
 }
 
 #[test]
 fn no_screen_has_a_barrier_in_any_theme_or_loses_anything_on_a_small_laptop() {
     in_troubled_browser(|tab| {
-        let judge = || [tab.losses(), barriers_in(tab, &["dark", "contrast"])].concat();
-        assert_no_findings(|look| each_screen(tab, USUAL, look), judge);
+        let judge =
+            || [tab.losses(), barriers_in_light_and_dark(tab), barriers_in_strong_contrast(tab)].concat();
+        assert_no_findings(SCREENS, |look| each_screen(tab, USUAL, look), judge);
     });
 }
 
@@ -232,18 +244,22 @@ fn no_page_of_the_manual_has_a_barrier_or_loses_anything_at_any_width() {
                 tab.losses().iter().map(|it| format!("at {width} pixels: {it}")).collect::<Vec<_>>()
             });
             shorten(tab);
-            [losses.concat(), barriers_in(tab, &["dark"])].concat()
+            [losses.concat(), barriers_in_light_and_dark(tab)].concat()
         };
-        assert_no_findings(|look| each_page(tab, look), judge);
+        assert_no_findings(PAGES, |look| each_page(tab, look), judge);
     });
 }
 
 #[test]
 fn nothing_is_lost_at_a_width_of_320_pixels() {
-    in_troubled_browser(|tab| assert_no_findings(|look| each_screen(tab, NARROWEST, look), || tab.losses()));
+    in_troubled_browser(|tab| {
+        assert_no_findings(SCREENS, |look| each_screen(tab, NARROWEST, look), || tab.losses())
+    });
 }
 
 #[test]
 fn nothing_is_lost_at_a_zoom_of_200_percent() {
-    in_troubled_browser(|tab| assert_no_findings(|look| each_screen(tab, ZOOMED, look), || tab.losses()));
+    in_troubled_browser(|tab| {
+        assert_no_findings(SCREENS, |look| each_screen(tab, ZOOMED, look), || tab.losses())
+    });
 }

@@ -190,6 +190,15 @@ impl Tab {
         self.session().devtools("Emulation.setEmulatedMedia", &features);
     }
 
+    /// Sets the user's preference for strong contrast.
+    pub fn prefer_contrast(&self) {
+        let features = json!({ "features": [
+            { "name": "prefers-contrast", "value": "more" },
+            { "name": "prefers-reduced-motion", "value": "reduce" },
+        ] });
+        self.session().devtools("Emulation.setEmulatedMedia", &features);
+    }
+
     /// One of the browser's own counters of this page, such as `TaskDuration` (seconds) or `JSHeapUsedSize` (bytes).
     pub fn metric(&self, name: &str) -> f64 {
         self.session().devtools("Performance.enable", &json!({}));
