@@ -14,7 +14,7 @@ pub const BUDGET_MS: f64 = 4.0;
 const REST_MS: u32 = 70;
 
 /// A frame after a pause of the tab counts as this many wall milliseconds at most.
-const LONGEST_FRAME_MS: f64 = 100.0;
+const LONGEST_FRAME_MS: f64 = 200.0;
 
 /// The assumed duration of the first frame after a pause.
 const FIRST_FRAME_MS: f64 = 1_000.0 / 60.0;
@@ -165,7 +165,7 @@ mod tests {
 
     #[test]
     fn a_tab_that_slept_does_not_jump() {
-        assert_eq!(simulated_ns(3_600_000.0, 1_000), simulated_ns(100.0, 1_000));
+        assert_eq!(simulated_ns(3_600_000.0, 1_000), simulated_ns(200.0, 1_000));
         assert_eq!(simulated_ns(-5.0, 1_000), 0);
     }
 

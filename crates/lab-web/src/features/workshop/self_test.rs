@@ -40,14 +40,20 @@ fn test(lessons: &[Rc<Lesson>], has_form: bool, set_status: UseStateSetter<Resul
     let all: Vec<_> =
         lessons.iter().flat_map(|it| (1..=it.variants).map(|variant| (it.clone(), variant))).collect();
     let (count, are_several) = (all.len() as u32, lessons.len() > 1);
-    let step = move |warnings: &mut Vec<_>, at| {
+    let step = move |warnings: &mut Vec<String>, at| {
         let (lesson, variant) = &all[at as usize];
-        selftest::test_with_warnings(lesson, *variant, warnings).map(drop).map_err(|error| {
-            match lab_workshop::draft::advice(&error) {
-                Some(advice) if has_form => advice.to_owned(),
-                _ if are_several => format!("{}: {}", lesson.title, error.in_variant(lesson, *variant)),
-                _ => error.in_variant(lesson, *variant).to_string(),
+        let mut gaps = Vec::new();
+        let tested = selftest::test_with_warnings(lesson, *variant, &mut gaps);
+        for gap in gaps {
+            let warning = if are_several { format!("{}: {gap}", lesson.title) } else { gap.to_string() };
+            if !warnings.contains(&warning) {
+                warnings.push(warning);
             }
+        }
+        tested.map(drop).map_err(|error| match lab_workshop::draft::advice(&error) {
+            Some(advice) if has_form => advice.to_owned(),
+            _ if are_several => format!("{}: {}", lesson.title, error.in_variant(lesson, *variant)),
+            _ => error.in_variant(lesson, *variant).to_string(),
         })
     };
     run_batch("Testing the variants", count, Vec::new(), step, move |end| {
