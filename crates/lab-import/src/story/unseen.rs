@@ -53,7 +53,7 @@ pub(super) fn add_restarts(timeline: &Timeline<'_>, left: &[Absence], causes: &m
                 told.push(&request.writer);
                 cause.claim.facts.push(request.index);
                 cause.claim.sentence += &format!(
-                    " {} had been asked to shut down or restart{}, which may have brought this about.",
+                    " {} had been asked to shut down or restart{}, shortly before.",
                     request.writer,
                     request.at.clause()
                 );
