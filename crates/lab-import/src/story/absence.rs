@@ -47,6 +47,11 @@ pub struct Absence {
 }
 
 impl Absence {
+    /// Whether it ended or began at least a minute away from this time, which allows for lines that are logged late.
+    pub(super) fn misses(&self, at: Time) -> bool {
+        at.plus(60) < self.at || self.back.is_some_and(|back| back.plus(60) < at)
+    }
+
     fn new(node: &str, entry: &Entry<'_>, exit: Exit) -> Self {
         let facts = vec![entry.index];
         Self { node: node.to_owned(), at: entry.at, back: None, exit, quarantine: None, facts }

@@ -7,7 +7,7 @@ use super::layers::{self, Burst, MOVES, NETWORK, ROLES, STORAGE, is_of_witness};
 use super::quorum::Loss;
 use super::standstill::last_to_leave;
 use super::timeline::{EPISODE, KEPT_OUT, QUIET, Timeline, WITNESS_AWAY, distinct, is_within};
-use super::title::few;
+use super::title::{few, orderly_exit};
 use super::{
     Absence, Cause, Confidence, Exit, RootCause, STATEMENTS_MAX, lost_volume, node_causes, pauses, reasons,
     repeats, roles, targets, unseen,
@@ -90,6 +90,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
         causes.iter_mut().for_each(|cause| cause.claim.sure = Confidence::Likely);
     } else {
         unseen::add_restarts(timeline, left, &mut causes);
+        date_leading_work(timeline, left, &pauses, &mut causes);
         mark_earlier_work(&mut causes);
         mark_later_work(timeline, left, &mut causes);
     }
@@ -133,6 +134,35 @@ fn put_failed_drain_first(left: &[Absence], causes: &mut [Cause]) {
 fn settling_time(causes: &[Cause]) -> i64 {
     let is_of_drain = |it: &Cause| matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
     if causes.iter().all(is_of_drain) { 0 } else { EPISODE }
+}
+
+/// Work is listed by its start. If its node was a member when the first failure began, it must not read as having been out.
+fn date_leading_work(
+    timeline: &Timeline<'_>,
+    left: &[Absence],
+    pauses: &[pauses::Pause<'_>],
+    causes: &mut [Cause],
+) {
+    let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
+    let Some(fault) = faults.map(|it| it.from).min().filter(|it| it.is_known()) else { return };
+    for work in causes.iter_mut().take_while(|it| it.trouble == RootCause::Planned) {
+        let Some(exit) =
+            orderly_exit(timeline, left, pauses, work).filter(|it| work.from <= fault && it.misses(fault))
+        else {
+            continue;
+        };
+        let (node, sentence) = (&exit.node, &mut work.claim.sentence);
+        match exit.back.filter(|back| *back < fault) {
+            Some(back) => {
+                *sentence += &format!(" {node} had rejoined{}, before the failure began.", back.clause())
+            }
+            None if sentence.contains(&exit.at.clause()) => (),
+            None => {
+                *sentence +=
+                    &format!(" That work began before the failure, but {node} left only{}.", exit.at.clause())
+            }
+        }
+    }
 }
 
 /// Work that is listed behind a later fault must not read as still going on. It may have mattered all the same: the logs

@@ -268,7 +268,6 @@ impl<'a> Group<'a> {
                 .or_else(|| title::left_behind(timeline, &story))
                 .or_else(|| title::unseen_exit(timeline, &story))
                 .filter(|_| harm == Harm::Planned),
-            self.is_open(&story, harm).then(|| " It may have lasted longer.".to_owned()),
             self.is_chronic.then(|| format!(" It was logged {} times.", facts.len())),
         ];
         let (first, until) = (self.first().at, self.last().at);
@@ -278,6 +277,7 @@ impl<'a> Group<'a> {
         let from = starts.chain(trouble).min().map_or(first, |it| it.max(first));
         let (mut title, is_chronic) = (String::from_iter(parts.into_iter().flatten()), self.is_chronic);
         title += &title::worst_loss(&story, &title);
+        title.extend(self.is_open(&story, harm).then_some(" It may have lasted longer."));
         Incident { title, harm, from, until, facts, is_chronic, first, unlisted, doubt: None }
     }
 
@@ -294,10 +294,11 @@ impl<'a> Group<'a> {
             self.entries.iter().rfind(|it| it.says == "resource-online" || harm_of(it) > Some(Harm::Warning));
         let is_disk_back = harm == Harm::StorageLost && last.is_some_and(|it| it.says == "resource-online");
         let has_end = is_disk_back || self.entries.iter().any(|it| it.says == "connection-dropped");
-        !self.is_chronic
-            && !has_end
-            && story.left.is_empty()
-            && matches!(&story.causes[..], [it] if lasts(it) && it.until.is_none() && it.from.is_known())
+        // The return of a lost node shows the end of what took it away.
+        let has_lost_node = story.left.iter().any(|it| it.exit != Exit::InOrder);
+        let mut faults =
+            story.causes.iter().filter(|it| !has_lost_node || it.trouble == RootCause::StorageDown);
+        !self.is_chronic && !has_end && faults.any(|it| lasts(it) && it.until.is_none() && it.from.is_known())
     }
 
     /// The story knows better than single facts whether a node left gracefully, and whether others kept the quorum.

@@ -11,18 +11,18 @@ use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
 use super::{Absence, Cause, Exit, Nodes, RootCause, Story, copies, missing};
 
 /// The shutdown or stop of a node that this cause stands for.
-fn orderly_exit<'a>(
+pub(super) fn orderly_exit<'a>(
     timeline: &Timeline<'_>,
-    story: &'a Story,
+    left: &'a [Absence],
     pauses: &[Pause<'_>],
     cause: &Cause,
 ) -> Option<&'a Absence> {
-    let next = story.left.iter().find(|it| cause.on.contains(&it.node) && cause.from <= it.at)?;
+    let next = left.iter().find(|it| cause.on.contains(&it.node) && cause.from <= it.at)?;
     let is_stop = next.exit == Exit::InOrder && timeline.all[next.facts[0]].says != "node-evicted";
     let is_during = cause.until.is_none_or(|until| next.at <= until);
     // An exit that took a volume down, or a drain that overlaps another exit, has a headline of its own.
     let is_blamed = timeline.cited(&cause.claim).any(copies::is_loss)
-        || pauses.iter().any(|it| it.before(next, &story.left).is_some());
+        || pauses.iter().any(|it| it.before(next, left).is_some());
     (cause.trouble == RootCause::Planned && is_stop && is_during && !is_blamed).then_some(next)
 }
 
@@ -32,7 +32,8 @@ pub(super) fn work_on_several(
     story: &Story,
     pauses: &[Pause<'_>],
 ) -> Option<String> {
-    let stops = Vec::from_iter(story.causes.iter().map_while(|it| orderly_exit(timeline, story, pauses, it)));
+    let stops =
+        Vec::from_iter(story.causes.iter().map_while(|it| orderly_exit(timeline, &story.left, pauses, it)));
     let mut work = story.causes[..stops.len()].to_vec();
     work.sort_by_key(|cause| cause.from);
     let mut seen = BTreeSet::new();
@@ -120,7 +121,12 @@ pub(super) fn unseen_exit(timeline: &Timeline<'_>, story: &Story) -> Option<Stri
 pub(super) fn failure_after_work(story: &Story) -> Option<String> {
     let work = story.causes.first().filter(|it| it.trouble == RootCause::Planned)?;
     let failure = story.causes.iter().find(|it| it.trouble != RootCause::Planned && work.from <= it.from)?;
-    Some(format!(" {}", headline(&failure.claim.sentence)))
+    let is_apart = failure.trouble == RootCause::StorageDown
+        && failure.from.is_known()
+        && !story.left.is_empty()
+        && story.left.iter().all(|it| it.misses(failure.from));
+    let apart = if is_apart { " The files show no node out of the cluster at that time." } else { "" };
+    Some(format!(" {}{apart}", headline(&failure.claim.sentence)))
 }
 
 /// The exit of the last node does more harm than the failure before it.

@@ -33,7 +33,11 @@ fn a_node_that_stays_off_is_no_fault_of_the_network_or_a_drive() {
 #[test]
 fn a_shutdown_does_not_hide_the_lost_drive_of_another_node() {
     let [all, ..] = findings(S2D, "Stop-LabHost N3; Wait-Lab 5m; Invoke-LabFault DriveLost WP0002");
-    assert!(incidents(&all)[0].title.ends_with("on purpose. N1 reported that a drive was lost."));
+    assert!(
+        incidents(&all)[0]
+            .title
+            .ends_with("on purpose. N1 reported that a drive was lost. It may have lasted longer.")
+    );
 }
 
 #[test]

@@ -482,3 +482,15 @@ fn the_answer_about_an_event_keeps_its_effects_apart() {
     let mut held = why(HOSTS, "Invoke-LabFault BackupRunning VM1; Suspend-ClusterNode N1 -Drain");
     assert_has(&held(&last_event("could not be drained")), "together caused the drain to fail: a backup");
 }
+
+#[test]
+fn an_array_that_fails_between_two_restarts_is_not_blamed_on_them_and_has_no_known_end() {
+    let night = "Invoke-CauRun -Force -AsJob; Wait-Lab 8m; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 3h";
+    for files in findings("datacenter -Nodes 3 -VMs 6 -Era 2022", night) {
+        let title = &incidents(&files)[0].title;
+        assert_has(title, "no node out of the cluster at that time. It may have lasted longer.");
+        let story = text(&lab_import::story::explain(&files));
+        assert_has(&story, "N2 had rejoined at");
+        assert_has(&story, "but N3 left only at");
+    }
+}
