@@ -1,5 +1,6 @@
 //! Runs a lesson's checks. Every check works on a copy, so it may cut the power and wait to see what survives.
 
+use std::borrow::Cow;
 use std::ops::Add;
 
 use lab_kernel::{SimDuration, SimTime};
@@ -130,7 +131,7 @@ impl<'a> Checker<'a> {
                 // The other clauses say themselves what they have tried.
                 let only_looks = matches!(
                     clause,
-                    Clause::Online(..) | Clause::Reached(_) | Clause::LostAtMost(..) | Clause::QuorumKept
+                    Clause::Online(..) | Clause::Reached(_) | Clause::LostAtMost(..) | Clause::QuorumKept(_)
                 );
                 return Ok(Err(match (is_of_copy, lost.is_empty()) {
                     (false, _)
@@ -197,8 +198,12 @@ impl<'a> Checker<'a> {
                 Some(_) => self.check_back_in_time(copy, name.as_deref(), *most),
                 None => name.as_ref().map_or(Ok(()), |name| running_hosts(world, name).and(met_if(false))),
             },
-            Clause::QuorumKept => self.quorum_kept(copy),
-            Clause::QuorumLost => met_if(world.database().is_none()),
+            Clause::QuorumKept(cluster) => {
+                about(world, cluster).and_then(|world| self.quorum_kept(copy, &world))
+            }
+            Clause::QuorumLost(cluster) => {
+                about(world, cluster).and_then(|world| met_if(world.database().is_none()))
+            }
             Clause::Used(text, wanted) => {
                 let lines = self.recorded_lines();
                 match lines.iter().position(|line| uses(line, text)) {
@@ -252,9 +257,10 @@ impl<'a> Checker<'a> {
             return Ok(Ok(()));
         }
         let script = format!(
-            "Move-ClusterVirtualMachineRole {} -Node {} -MigrationType Live",
+            "Move-ClusterVirtualMachineRole {} -Node {} -MigrationType Live{}",
             quoted(name),
-            quoted(host)
+            quoted(host),
+            cluster_argument(copy.world(), host)
         );
         Ok(self
             .test_script(&Text::at(line, &script), false, copy)?
@@ -263,10 +269,10 @@ impl<'a> Checker<'a> {
     }
 
     fn check_drainable(&self, line: usize, host: &str, copy: &mut Session) -> Result<Verdict, LessonError> {
+        let node = quoted(host) + &cluster_argument(copy.world(), host);
         // With Storage Spaces Direct, a second drain would be refused until the repair after the first is over.
         let is_drained = format!(
-            "$Node = Get-ClusterNode {}; $Node.State -eq 'Paused'; $Node.DrainStatus -eq 'Completed'",
-            quoted(host)
+            "$Node = Get-ClusterNode {node}; $Node.State -eq 'Paused'; $Node.DrainStatus -eq 'Completed'"
         );
         if self.rules >= 4
             && copy.world().spaces().is_some()
@@ -275,9 +281,8 @@ impl<'a> Checker<'a> {
             return Ok(Ok(()));
         }
         let script = format!(
-            "$Node = {}; if ((Get-ClusterNode $Node).State -eq 'Paused') {{ Resume-ClusterNode $Node; Wait-Lab 1s }}; \
-             Suspend-ClusterNode $Node -Drain -Wait; (Get-ClusterNode $Node).DrainStatus -eq 'Completed'",
-            quoted(host)
+            "if ((Get-ClusterNode {node}).State -eq 'Paused') {{ Resume-ClusterNode {node}; Wait-Lab 1s }}; \
+             Suspend-ClusterNode {node} -Drain -Wait; (Get-ClusterNode {node}).DrainStatus -eq 'Completed'"
         );
         Ok(self
             .test_script(&Text::at(line, &script), true, copy)?
@@ -380,13 +385,13 @@ impl<'a> Checker<'a> {
         Some(later)
     }
 
-    fn quorum_kept(&self, lab: &Session) -> Verdict {
+    fn quorum_kept(&self, lab: &Session, world: &World) -> Verdict {
         let mut ledger = Ledger::default();
         ledger.catch_up(lab.world(), lab.log());
         let never_stopped = ledger
-            .cluster(lab.world(), lab.now())
+            .cluster(world, lab.now())
             .is_some_and(|it| it.spans.iter().all(|span| span.until <= self.since()));
-        if never_stopped && lab.world().database().is_some() {
+        if never_stopped && world.database().is_some() {
             Ok(())
         } else {
             Err("The cluster has stopped.".to_owned())
@@ -449,6 +454,24 @@ fn display_name<'a>(world: &'a World, name: &'a str) -> &'a str {
     instance.map_or(name, |it| it.name.as_str())
 }
 
+/// The lab as seen from the named cluster, or else from the first.
+fn about<'a>(world: &'a World, cluster: &Option<String>) -> Result<Cow<'a, World>, String> {
+    let id = |name: &String| {
+        world.clusters.ids().find(|id| world.clusters[*id].name.is(name)).ok_or_else(|| not_found(name))
+    };
+    Ok(world.about(cluster.as_ref().map(id).transpose()?))
+}
+
+/// The argument that sends a cmdlet to the cluster of this node, unless it goes there anyway.
+fn cluster_argument(world: &World, node: &str) -> String {
+    let cluster = host_named(world, node)
+        .ok()
+        .and_then(|it| world.cluster_of(it))
+        .filter(|it| *it != world.cluster_id());
+    let cluster = cluster.and_then(|it| world.clusters.get(it));
+    cluster.map(|it| format!(" -Cluster {}", quoted(it.name.as_str()))).unwrap_or_default()
+}
+
 fn host_named(world: &World, name: &str) -> Result<HostId, String> {
     world.hosts.with_guests().ids().find(|id| world.hosts[*id].name.is(name)).ok_or_else(|| not_found(name))
 }
@@ -479,9 +502,12 @@ fn failure_commands(world: &World, target: &Target) -> Result<Vec<(String, Comma
             check_online(world, name, None)?;
             running_hosts(world, name)?.into_iter().map(|place| cut(world.host_under(place))).collect()
         }
-        Target::Witness => vec![(
+        Target::Witness(cluster) => vec![(
             "the witness".to_owned(),
-            Command::Inject(Fault { name: "WitnessLost", struck: FaultTarget::Witness(world.cluster_id()) }),
+            Command::Inject(Fault {
+                name: "WitnessLost",
+                struck: FaultTarget::Witness(about(world, cluster)?.cluster_id()),
+            }),
         )],
         Target::Network(name) => {
             let network = world

@@ -5,7 +5,7 @@ use lab_shell::Shell;
 
 use crate::lesson::{LessonError, Text};
 
-const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, used TEXT, not used TEXT, used TEXT then used TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
+const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, quorum of CLUSTER kept, used TEXT, not used TEXT, used TEXT then used TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
 
 /// One clause of a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,8 +21,9 @@ pub(crate) enum Clause {
     Survives(String, Target),
     /// Downtime in this step: of one VM or service, or of each.
     LostAtMost(Option<String>, SimDuration),
-    QuorumKept,
-    QuorumLost,
+    /// Of the named cluster, or else of the first.
+    QuorumKept(Option<String>),
+    QuorumLost(Option<String>),
     /// Whether a command of this step contains the text.
     Used(String, bool),
     /// A command of this step contains the first text, and a later one the second.
@@ -37,13 +38,26 @@ pub(crate) enum Clause {
     Console(String),
 }
 
+impl Clause {
+    /// Whether it is about a cluster, and does not say which.
+    pub(crate) fn implies_cluster(&self) -> bool {
+        matches!(
+            self,
+            Self::QuorumKept(None)
+                | Self::QuorumLost(None)
+                | Self::Lose(Target::Witness(None))
+                | Self::Survives(_, Target::Witness(None))
+        )
+    }
+}
+
 /// What a check makes fail on purpose.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Target {
     Host(String),
     HostOf(String),
     AnyHost,
-    Witness,
+    Witness(Option<String>),
     Network(String),
 }
 
@@ -67,8 +81,10 @@ pub(crate) fn read(test: &Text) -> Vec<(usize, Clause)> {
 fn parse_short_form(text: &str) -> Option<Clause> {
     let words: Vec<&str> = text.split_whitespace().collect();
     Some(match words[..] {
-        ["quorum", "kept"] => Clause::QuorumKept,
-        ["quorum", "lost"] => Clause::QuorumLost,
+        ["quorum", "kept"] => Clause::QuorumKept(None),
+        ["quorum", "lost"] => Clause::QuorumLost(None),
+        ["quorum", "of", cluster, "kept"] => Clause::QuorumKept(Some(unquoted(cluster))),
+        ["quorum", "of", cluster, "lost"] => Clause::QuorumLost(Some(unquoted(cluster))),
         ["used", _, ..] => {
             let text = words[1..].join(" ");
             match text.split_once(" then used ") {
@@ -131,7 +147,8 @@ fn parse_name(words: &[&str]) -> Option<String> {
 fn parse_target(words: &[&str]) -> Option<Target> {
     Some(match words {
         ["any", "host"] => Target::AnyHost,
-        ["witness"] | ["the", "witness"] => Target::Witness,
+        ["witness"] | ["the", "witness"] => Target::Witness(None),
+        ["the", "witness", "of", cluster] => Target::Witness(Some(unquoted(cluster))),
         ["host-of", name @ ..] => Target::HostOf(parse_name(name)?),
         ["network", name @ ..] => Target::Network(parse_name(name)?),
         [host] => Target::Host(unquoted(host)),

@@ -40,7 +40,7 @@ pub fn test(lesson: &Rc<Lesson>, variant: u32) -> Result<Report, LessonError> {
     test_with_warnings(lesson, variant, &mut Vec::new())
 }
 
-/// Like [`test`]. Adds a warning for each new gap that a check meets, because such a check may not mean what it says.
+/// Like [`test`]. Adds each new warning about a check that may not mean what it says, such as one that meets a gap.
 ///
 /// # Errors
 /// As for [`test`].
@@ -75,9 +75,11 @@ pub fn test_with_warnings(
             test_solution(&mut attempt, step, &mut session)?;
         }
         report.answers.push(attempt.look(&session, "")?.text);
-        let mut gaps = attempt.console.gaps.take();
-        gaps.retain(|it| !warnings.contains(it));
-        warnings.append(&mut gaps);
+        for warning in attempt.console.gaps.take().into_iter().chain(unnamed_clusters(step, &session)) {
+            if !warnings.contains(&warning) {
+                warnings.push(warning);
+            }
+        }
         attempt.advance(&mut session)?;
     }
     let end = attempt.look(&session, "")?;
@@ -87,6 +89,21 @@ pub fn test_with_warnings(
         return Err(LessonError::new(1, "check", message));
     }
     Ok(report)
+}
+
+/// A warning for each clause that leaves open which of several clusters it means.
+fn unnamed_clusters(step: &Step, session: &Session) -> Vec<LessonError> {
+    let world = session.world();
+    let Some(first) = world.cluster().filter(|_| world.clusters.len() > 1) else { return Vec::new() };
+    let message = format!(
+        "It is only about {}. Name the cluster that you mean: quorum of NAME kept, or the witness of NAME.",
+        first.name
+    );
+    let clauses = step.checks.iter().flat_map(|check| clause::read(&check.test));
+    clauses
+        .filter(|(_, it)| it.implies_cluster())
+        .map(|(line, _)| LessonError::new(line, "check", &message))
+        .collect()
 }
 
 fn require_known_fields(step: &Step) -> Result<(), LessonError> {

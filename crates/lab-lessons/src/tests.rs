@@ -584,3 +584,23 @@ fn a_node_of_a_pool_that_has_been_drained_can_be_drained() {
     let solution = "Resume-ClusterNode N2; Wait-Lab 3h; Suspend-ClusterNode N3 -Drain -Wait; Wait-Lab 5m";
     assert_eq!(selftest::test(&with_check(start, "N3 can be drained", solution), 1).err(), None);
 }
+
+#[test]
+fn a_check_can_be_about_a_guest_cluster() {
+    let start = "Use-LabPreset guest-cluster -Nodes 3 -Witness FileShare";
+    let (stop, work) =
+        ("Stop-Cluster -Cluster GUEST1 -Force", "Move-ClusterGroup APP1 -Node G3 -Cluster GUEST1");
+    let lost_witness = "used G3; lose the witness of GUEST1; wait 10m\n(Get-ClusterResource *Witness -Cluster GUEST1).State -ne 'Online'";
+    for (check, solution, expected) in [
+        ("APP1 offline; after 60 seconds; quorum kept", stop, Some(1)),
+        ("APP1 offline; after 60 seconds; quorum of GUEST1 kept", stop, None),
+        ("quorum of GUEST1 lost; quorum of CLUSTER1 kept", stop, Some(0)),
+        ("quorum of GUEST2 lost", stop, None),
+        ("APP1 online on G3; G3 can be drained; quorum of GUEST1 kept", work, Some(0)),
+        (lost_witness, work, Some(0)),
+    ] {
+        let mut warnings = Vec::new();
+        let report = selftest::test_with_warnings(&with_check(start, check, solution), 1, &mut warnings);
+        assert_eq!(report.is_ok().then_some(warnings.len()), expected, "{check}: {report:?} {warnings:?}");
+    }
+}

@@ -141,16 +141,18 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
         let check = format!("(Get-VirtualDisk '{}').HealthStatus -eq 'Healthy'", name.replace('\'', "''"));
         goals.push((format!("{name} is healthy"), check));
     }
-    for host in world.hosts.values() {
+    for host in world.hosts.with_guests().values() {
         let drain = format!("Suspend-ClusterNode {} -Drain", host.name);
         let goal = format!("{} can be drained", host.name);
         goals.extend(commands.iter().any(|it| it.contains(&drain)).then(|| (goal.clone(), goal)));
     }
-    let general = [
-        ("The cluster never stops", "quorum kept"),
-        ("Nothing is down for more than 5 seconds", "at most 5 seconds lost"),
-    ];
-    goals.extend(general.map(|(title, check)| (title.into(), check.into())));
+    if world.clusters.len() > 1 {
+        let names = world.clusters.values().map(|it| &it.name);
+        goals.extend(names.map(|name| (format!("{name} never stops"), format!("quorum of {name} kept"))));
+    } else {
+        goals.push(("The cluster never stops".into(), "quorum kept".into()));
+    }
+    goals.push(("Nothing is down for more than 5 seconds".into(), "at most 5 seconds lost".into()));
     goals
 }
 
