@@ -2,7 +2,7 @@
 
 use lab_units::map::Map;
 use lab_units::{HostId, ServiceId, VmId};
-use lab_view::hosts::node_state;
+use lab_view::hosts::{NodeStatus, node_state};
 use lab_view::mark::{Mark, service_mark};
 use lab_view::object::ObjectRef;
 use lab_view::vm::VmState;
@@ -86,14 +86,21 @@ pub(super) fn services_of(world: &World, machine: HostId) -> impl Iterator<Item 
 /// Why a guest is of no use although its VM runs.
 pub(super) fn trouble(world: &World, vm: &VmStatus) -> Option<(Mark, &'static str)> {
     let runs = vm.state == VmState::Running && vm.mark == Mark::Ok;
-    let machine = &world.hosts[world.vms[vm.id].guest.filter(|_| runs)?];
+    let id = world.vms[vm.id].guest.filter(|_| runs)?;
+    let machine = &world.hosts[id];
     match machine.power {
         Power::Off | Power::Starting => Some((Mark::Moving, "booting")),
         Power::ShuttingDown => Some((Mark::Moving, "shutting down")),
         Power::On => {
             let service = machine.service();
             let has_view = service.is_some_and(|service| !service.members().is_empty());
-            node_state(machine).filter(|_| !has_view).map(|_| (Mark::Warn, "not joined"))
+            let is_idle = || services_of(world, id).all(|(_, it)| !it.processes.contains_key(&id));
+            match node_state(machine)?.status {
+                _ if !has_view => Some((Mark::Warn, "not joined")),
+                // Its VM can be paused too.
+                NodeStatus::Paused if is_idle() => Some((Mark::Warn, "node paused")),
+                _ => None,
+            }
         }
     }
 }
@@ -112,7 +119,8 @@ pub(super) fn duty(world: &World, vm: VmId) -> Option<String> {
     });
     let duties = duties.collect::<Vec<_>>().join(", ");
     if duties.is_empty() {
-        services_of(world, machine).next().map(|_| "standby".to_owned())
+        let is_ready = node_state(&world.hosts[machine]).is_none_or(|it| it.status != NodeStatus::Paused);
+        services_of(world, machine).next().filter(|_| is_ready).map(|_| "standby".to_owned())
     } else {
         Some(duties)
     }

@@ -685,3 +685,12 @@ fn a_node_that_was_shut_down_does_not_look_like_one_that_has_failed() {
         );
     }
 }
+
+#[test]
+fn a_drained_guest_is_not_on_standby() {
+    let scene =
+        plain(&play("Use-LabPreset guest-cluster; Suspend-ClusterNode G1 -Cluster GUEST1 -Drain -Wait"));
+    let label = &host(&scene, "N1").vms[0].label;
+    assert_eq!((label.name.as_str(), label.note.as_str()), ("G1", "node paused"));
+    assert!(!label.spoken.contains("standby"), "{}", label.spoken);
+}

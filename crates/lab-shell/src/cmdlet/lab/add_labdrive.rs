@@ -52,7 +52,12 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     on_each_host(run, "Host", |run, host| {
         let name = run.world().host_name(host);
         let add = || Upkeep::Edit(Edit::Host(host, edit.clone()));
-        (0..run.count("Count").unwrap_or(1)).try_for_each(|_| submit_upkeep(run, name.as_str(), add()))
+        let added =
+            (0..run.count("Count").unwrap_or(1)).try_for_each(|_| submit_upkeep(run, name.as_str(), add()));
+        added.map_err(|error| match run.world().vm_of(host) {
+            Some(_) => error.hint("A guest takes only drives for Storage Spaces Direct: add -Media SSD."),
+            None => error,
+        })
     })
 }
 

@@ -249,7 +249,9 @@ fn of_vm(session: &Session, view: vm::VmView) -> Details {
     if view.dvd {
         properties.push(("DVD", "attached".into()));
     }
-    let lists = vec![Links::new("Host", [host_link(world, view.host)])];
+    let mut lists = vec![Links::new("Host", [host_link(world, view.host)])];
+    let node = world.vms[view.id].guest.filter(|_| inside.is_some());
+    lists.extend(node.map(|node| Links::new("As a node", [host_link(world, node)])));
     Details {
         properties,
         lists,
