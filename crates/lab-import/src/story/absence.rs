@@ -47,7 +47,7 @@ pub struct Absence {
 }
 
 impl Absence {
-    /// Whether it ended or began at least a minute away from this time, which allows for lines that are logged late.
+    /// Whether it ended over a minute before this time, or began over a minute after it. Lines can be logged that late.
     pub(super) fn misses(&self, at: Time) -> bool {
         at.plus(60) < self.at || self.back.is_some_and(|back| back.plus(60) < at)
     }

@@ -22,7 +22,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     causes.sort_by_key(|cause| cause.from);
     let mut causes = repeats::fold_simultaneous(timeline, &causes);
     for cause in causes.clone() {
-        repeats::fold_flapping(&mut causes, &cause.on, left);
+        repeats::fold_flapping(timeline, &mut causes, &cause.on, left);
     }
     type Classify = fn(&Timeline<'_>, &Burst<'_>) -> Cause;
     let layers: [(&[&str], Classify); 4] = [

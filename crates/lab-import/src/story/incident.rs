@@ -277,7 +277,13 @@ impl<'a> Group<'a> {
         let from = starts.chain(trouble).min().map_or(first, |it| it.max(first));
         let (mut title, is_chronic) = (String::from_iter(parts.into_iter().flatten()), self.is_chronic);
         title += &title::worst_loss(&story, &title);
-        title.extend(self.is_open(&story, harm).then_some(" It may have lasted longer."));
+        if self.is_open(&story, harm) {
+            title += if story.causes.len() == 1 {
+                " It may have lasted longer."
+            } else {
+                " The incident may have lasted longer."
+            };
+        }
         Incident { title, harm, from, until, facts, is_chronic, first, unlisted, doubt: None }
     }
 

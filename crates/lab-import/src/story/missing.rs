@@ -203,6 +203,7 @@ fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Optio
         RootCause::ServiceEnded if cites(KEPT_OUT) => return None,
         RootCause::ServiceEnded if cites(&["service-disabled"]) => format!("Who disabled the cluster service of {on}: an eviction, a script or a group policy. Look for event 7040."),
         RootCause::ServiceEnded => format!("Why the cluster service of {on} ended. Read the last lines before that in its cluster.log."),
+        RootCause::Flapping if timeline.cited(&cause.claim).any(|it| it.id == Some(1006)) => format!("Why {on} was silent. If it is a VM, look in the logs of its host for pauses, saves, backups and migrations; otherwise in the switches' logs."),
         RootCause::NetworkDown | RootCause::Flapping if may_have_stopped => format!("Whether {on} kept running. Look in the System log there for events 41, 1074 and 7031; if there are none, in the switches' logs."),
         RootCause::NodeCutOff | RootCause::NetworkDown | RootCause::Flapping => "What broke in the network: card, cable, switch or firewall. The switches' logs would tell.".into(),
         RootCause::WitnessLost => "Why the witness could not be used. Look at the server or storage that holds it.".into(),

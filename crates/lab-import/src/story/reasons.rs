@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::timeline::{BOOT, EPISODE, Entry, Timeline};
+use super::copies::is_loss;
+use super::timeline::{BOOT, EPISODE, Entry, Timeline, is_within};
 use super::{Cause, Claim, Nodes, RootCause};
 
 pub(super) const OF_RESOURCES: &[&str] = &["resource-error", "resource-hung"];
@@ -98,7 +99,9 @@ pub(super) fn add_of_hosts(timeline: &Timeline<'_>, cause: &mut Cause) {
     let has_drive = cited.iter().any(|it| cause.on.iter().any(|node| it.names_drive_of(node)));
     let fits = |entry: &&Entry<'_>| match cause.trouble {
         RootCause::StoragePath | RootCause::StorageDown => {
-            entry.is(OF_STORAGE) && !(has_drive && entry.is_of_drive())
+            // A pool that outlived the drive was lost to something later.
+            let is_later_loss = is_loss(entry) && !is_within(cause.from, entry.at, 2);
+            entry.is(OF_STORAGE) && !(has_drive && (entry.is_of_drive() || is_later_loss))
         }
         RootCause::WitnessLost | RootCause::RoleFailed | RootCause::MoveFailed => false,
         _ if entry.is(OF_PEERS) => entry.about.is_none() || entry.detail.is_some(),

@@ -31,7 +31,12 @@ pub(super) fn fold_simultaneous(timeline: &Timeline<'_>, causes: &[Cause]) -> Ve
 }
 
 /// Three losses of one node or network within hours count as one problem.
-pub(super) fn fold_flapping(causes: &mut Vec<Cause>, on: &[String], left: &[Absence]) {
+pub(super) fn fold_flapping(
+    timeline: &Timeline<'_>,
+    causes: &mut Vec<Cause>,
+    on: &[String],
+    left: &[Absence],
+) {
     let is_drop = |cause: &Cause| {
         cause.on == on
             && matches!(cause.trouble, RootCause::NetworkDown | RootCause::NodeLost | RootCause::NodeCutOff)
@@ -45,14 +50,18 @@ pub(super) fn fold_flapping(causes: &mut Vec<Cause>, on: &[String], left: &[Abse
     };
     let sure =
         Confidence::shown_if(is_often && drops.iter().all(|drop| drop.claim.sure == Confidence::Shown));
-    let why = if drops.iter().all(|drop| drop.trouble == RootCause::NodeLost) {
+    let silences = drops.iter().filter(|drop| drop.trouble == RootCause::NodeLost);
+    let waking = silences.flat_map(|drop| timeline.cited(&drop.claim)).find(|it| it.id == Some(1006));
+    let why = if waking.is_some() {
+        ": it may have frozen, its VM may have been paused or saved, or its network kept failing"
+    } else if drops.iter().all(|drop| drop.trouble == RootCause::NodeLost) {
         ": either its network kept failing, or the node kept stopping"
     } else {
         ", as when a network fails and comes back"
     };
     let sentence = format!("{} dropped out again and again{why}.", listed(on, "it"));
-    let claim =
-        Claim::new(sure, sentence, drops.iter().flat_map(|drop| drop.claim.facts.iter().take(3).copied()));
+    let facts = drops.iter().flat_map(|drop| drop.claim.facts.iter().take(3).copied());
+    let claim = Claim::new(sure, sentence, facts.chain(waking.map(|it| it.index)));
     let (from, until) = (first.from, last.until);
     causes.retain(|cause| !is_drop(cause));
     causes.push(Cause { trouble: RootCause::Flapping, on: on.to_vec(), from, until, claim });

@@ -123,9 +123,11 @@ pub(super) fn failure_after_work(story: &Story) -> Option<String> {
     let failure = story.causes.iter().find(|it| it.trouble != RootCause::Planned && work.from <= it.from)?;
     let is_apart = failure.trouble == RootCause::StorageDown
         && failure.from.is_known()
-        && !story.left.is_empty()
         && story.left.iter().all(|it| it.misses(failure.from));
-    let apart = if is_apart { " The files show no node out of the cluster at that time." } else { "" };
+    let nodes = few(story.left.iter().filter(|_| is_apart).map(|it| &it.node));
+    let apart = nodes
+        .map(|who| format!(" At that time the cluster had {who} among its members."))
+        .unwrap_or_default();
     Some(format!(" {}{apart}", headline(&failure.claim.sentence)))
 }
 

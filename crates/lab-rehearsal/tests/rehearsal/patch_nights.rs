@@ -488,9 +488,30 @@ fn an_array_that_fails_between_two_restarts_is_not_blamed_on_them_and_has_no_kno
     let night = "Invoke-CauRun -Force -AsJob; Wait-Lab 8m; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 3h";
     for files in findings("datacenter -Nodes 3 -VMs 6 -Era 2022", night) {
         let title = &incidents(&files)[0].title;
-        assert_has(title, "no node out of the cluster at that time. It may have lasted longer.");
+        assert_has(title, "among its members. The incident may have lasted longer.");
         let story = text(&lab_import::story::explain(&files));
         assert_has(&story, "N2 had rejoined at");
         assert_has(&story, "but N3 left only at");
     }
+}
+
+#[test]
+fn a_drive_is_not_blamed_for_the_pool_that_a_later_crash_took_down() {
+    let night = "Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 5m; Invoke-LabFault DriveFailed WP0009; Wait-Lab 30s; Stop-LabHost N4 -TurnOff";
+    let story = lab_import::story::explain(&findings("s2d -Nodes 4 -Era 2022", night)[0]);
+    let drive = story.causes.iter().find(|it| it.claim.sentence.contains("WP0009")).expect("it is a cause");
+    assert!(!drive.claim.sentence.contains("pool"), "{}", drive.claim.sentence);
+    assert_has(&text(&story), "The pool lost its quorum");
+}
+
+#[test]
+fn a_guest_that_is_saved_again_and_again_is_not_only_a_fault_of_the_network() {
+    let mut lab = lab_after(
+        "Use-LabPreset guest-cluster -Nodes 3 -Witness None -Era 2022; Wait-Lab 1h
+        1..3 | % { Move-ClusterVirtualMachineRole G3 -MigrationType Quick; Wait-Lab 8m }",
+    );
+    let files = files_of(&mut lab, &["Get-ClusterLog -Cluster GUEST1 -Destination ."]);
+    let story = text(&lab_import::story::explain(&crate::read(&files)));
+    assert_has(&story, "again and again: it may have frozen, its VM may have been paused or saved");
+    assert_has(&story, "look in the logs of its host");
 }
