@@ -274,8 +274,10 @@ impl<'a> Checker<'a> {
         let is_drained = format!(
             "$Node = Get-ClusterNode {node}; $Node.State -eq 'Paused'; $Node.DrainStatus -eq 'Completed'"
         );
+        let cluster = host_named(copy.world(), host).ok().and_then(|it| copy.world().cluster_of(it));
         if self.rules >= 4
-            && copy.world().spaces().is_some()
+            && cluster.is_some()
+            && cluster == copy.world().spaces_cluster()
             && self.test_script(&Text::at(line, &is_drained), true, copy)?.is_ok()
         {
             return Ok(Ok(()));
@@ -376,7 +378,8 @@ impl<'a> Checker<'a> {
         let named = name.and_then(|name| world.vms.ids().find(|vm| world.vms[*vm].name.is(name)));
         let mut instances = world.hosts.values().flat_map(|host| host.instances.iter());
         if self.rules < 4
-            || !instances.any(|(vm, it)| it.waiting.is_some() && named.is_none_or(|it| it == *vm))
+            || !instances
+                .any(|(vm, it)| it.waiting.is_some() && it.state.runs() && named.is_none_or(|it| it == *vm))
         {
             return None;
         }
@@ -394,7 +397,8 @@ impl<'a> Checker<'a> {
         if never_stopped && world.database().is_some() {
             Ok(())
         } else {
-            Err("The cluster has stopped.".to_owned())
+            let named = world.cluster().filter(|_| world.clusters.len() > 1);
+            Err(format!("{} has stopped.", named.map_or("The cluster", |it| it.name.as_str())))
         }
     }
 }
@@ -503,7 +507,7 @@ fn failure_commands(world: &World, target: &Target) -> Result<Vec<(String, Comma
             running_hosts(world, name)?.into_iter().map(|place| cut(world.host_under(place))).collect()
         }
         Target::Witness(cluster) => vec![(
-            "the witness".to_owned(),
+            cluster.as_ref().map_or("the witness".to_owned(), |name| format!("the witness of {name}")),
             Command::Inject(Fault {
                 name: "WitnessLost",
                 struck: FaultTarget::Witness(about(world, cluster)?.cluster_id()),

@@ -5,7 +5,7 @@ use lab_shell::Shell;
 
 use crate::lesson::{LessonError, Text};
 
-const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, quorum of CLUSTER kept, used TEXT, not used TEXT, used TEXT then used TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
+const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, quorum of CLUSTER kept, quorum of CLUSTER lost, used TEXT, not used TEXT, used TEXT then used TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
 
 /// One clause of a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -148,7 +148,9 @@ fn parse_target(words: &[&str]) -> Option<Target> {
     Some(match words {
         ["any", "host"] => Target::AnyHost,
         ["witness"] | ["the", "witness"] => Target::Witness(None),
-        ["the", "witness", "of", cluster] => Target::Witness(Some(unquoted(cluster))),
+        ["witness", "of", cluster] | ["the", "witness", "of", cluster] => {
+            Target::Witness(Some(unquoted(cluster)))
+        }
         ["host-of", name @ ..] => Target::HostOf(parse_name(name)?),
         ["network", name @ ..] => Target::Network(parse_name(name)?),
         [host] => Target::Host(unquoted(host)),

@@ -96,10 +96,11 @@ fn unnamed_clusters(step: &Step, session: &Session) -> Vec<LessonError> {
     let world = session.world();
     let Some(first) = world.cluster().filter(|_| world.clusters.len() > 1) else { return Vec::new() };
     let message = format!(
-        "It is only about {}. Name the cluster that you mean: quorum of NAME kept, or the witness of NAME.",
+        "It is only about {}. To name the cluster that you mean, write 'quorum of NAME' or 'the witness of NAME'.",
         first.name
     );
-    let clauses = step.checks.iter().flat_map(|check| clause::read(&check.test));
+    let tests = step.checks.iter().map(|it| &it.test).chain(step.wrong_ways.iter().map(|it| &it.when));
+    let clauses = tests.flat_map(clause::read);
     clauses
         .filter(|(_, it)| it.implies_cluster())
         .map(|(line, _)| LessonError::new(line, "check", &message))

@@ -275,7 +275,7 @@ impl Draw<'_> {
                     { self.action("Start this step again", Weight::Plain, Request::RestartStep) }
                     { self.source.clone().skip_button(&self.page, card) }
                 </div>
-                if is_interrupted && card.reply.is_none() { <p class="quiet">{ "Time is paused. Press Run to go on." }</p> }
+                if is_interrupted && !(card.reply.is_some() && card.can_take_back) { <p class="quiet">{ "Time is paused. Press Run to go on." }</p> }
             </>
         }
     }
