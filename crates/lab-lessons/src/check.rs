@@ -480,7 +480,7 @@ fn host_named(world: &World, name: &str) -> Result<HostId, String> {
     world.hosts.with_guests().ids().find(|id| world.hosts[*id].name.is(name)).ok_or_else(|| not_found(name))
 }
 
-fn check_reached(lab: &Session, name: &str) -> Verdict {
+pub(crate) fn check_reached(lab: &Session, name: &str) -> Verdict {
     let world = lab.world();
     check_online(world, name, None)?;
     let is_cut_off = match world.services.values().find(|service| service.spec.name.is(name)) {

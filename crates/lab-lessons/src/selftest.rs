@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lab_kernel::SimDuration;
 use lab_session::Session;
 
+use crate::check::check_reached;
 use crate::clause::{self, Clause};
 use crate::console::{Console, first_error, require_clean};
 use crate::lesson::{Step, Text, WrongWay};
@@ -12,6 +13,9 @@ use crate::{Attempt, Card, Lesson, LessonError, Phase, Question, Saved, conditio
 
 /// The seconds between checks of a running lab. They add up to half an hour.
 pub(crate) const CHECK_INTERVALS: [u64; 10] = [0, 1, 4, 10, 15, 30, 60, 180, 300, 1_200];
+
+/// A warning looks at no more VMs and services, because each costs a reading of the log.
+const MOST_EXAMINED: usize = 64;
 
 /// The label of every field of the page's wizards, one a line. A test of the page keeps it complete.
 pub const WIZARD_FIELDS: &str = include_str!("../wizard-fields.txt");
@@ -75,7 +79,10 @@ pub fn test_with_warnings(
             test_solution(&mut attempt, step, &mut session)?;
         }
         report.answers.push(attempt.look(&session, "")?.text);
-        for warning in attempt.console.gaps.take().into_iter().chain(unnamed_clusters(step, &session)) {
+        for warning in
+            [attempt.console.gaps.take(), unnamed_clusters(step, &session), races(&attempt, &session)]
+                .concat()
+        {
             if !warnings.contains(&warning) {
                 warnings.push(warning);
             }
@@ -105,6 +112,27 @@ fn unnamed_clusters(step: &Step, session: &Session) -> Vec<LessonError> {
         .filter(|(_, it)| it.implies_cluster())
         .map(|(line, _)| LessonError::new(line, "check", &message))
         .collect()
+}
+
+/// A warning for each limit on downtime that runs while the learner types. The test takes no time between two lines.
+fn races(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
+    let (start, world) = (&attempt.step_start, attempt.step_start.world());
+    let race = |(line, clause)| {
+        let Clause::LostAtMost(limited, _) = clause else { return None };
+        let names =
+            world.vms.values().map(|it| &it.name).chain(world.services.values().map(|it| &it.spec.name));
+        let mut names =
+            names.filter(|it| limited.as_ref().is_none_or(|limited| it.is(limited))).take(MOST_EXAMINED);
+        let name = names.find(|it| {
+            check_reached(start, it.as_str()).is_err() && check_reached(solved, it.as_str()).is_ok()
+        })?;
+        let message = format!(
+            "{name} is down at the start, so the time between the learner's changes counts as lost. Try the step by hand."
+        );
+        Some(LessonError::new(line, "check", message))
+    };
+    let checks = attempt.step().checks.iter().filter(|_| solved.played() > start.played() + 1);
+    checks.flat_map(|check| clause::read(&check.test)).filter_map(race).collect()
 }
 
 fn require_known_fields(step: &Step) -> Result<(), LessonError> {
@@ -146,12 +174,21 @@ fn require_nothing_ignored(step: &Step) -> Result<(), LessonError> {
     Ok(())
 }
 
-/// Quotes and comments are part of the text that is looked for. A ban with them would be met by nearly anything.
+/// Quotes, comments and variables are part of the text that is looked for. A ban with them would be met by nearly anything.
 fn require_plain_bans(step: &Step) -> Result<(), LessonError> {
     let checks = step.checks.iter().map(|check| ("check", &check.test));
     for (field, test) in checks.chain(step.wrong_ways.iter().map(|wrong| ("wrong", &wrong.when))) {
         for (line, clause) in clause::read(test) {
             let Clause::Used(text, false) = clause else { continue };
+            let is_variable = |word: &&str| {
+                word.starts_with('$') && !["$true", "$false", "$null"].contains(&word.to_lowercase().as_str())
+            };
+            if let Some(name) = text.split(' ').find(is_variable).filter(|_| !text.contains("{{")) {
+                let message = format!(
+                    "No change contains {name}. For the value of a variable, write {{{{ {name} }}}}."
+                );
+                return Err(LessonError::new(line, field, message));
+            }
             let plain = clause::unquoted(text.split(" # ").next().unwrap_or_default());
             if plain != text {
                 let message =

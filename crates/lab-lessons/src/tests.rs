@@ -44,6 +44,7 @@ fn a_mistake_is_named_with_its_line_its_field_and_what_is_allowed() {
         (CHECK, "(Get-ClusterNode M1).State -eq 'Up'", 34, "solution", "Line 20 fails: There is no"),
         (CHECK, "not used 'Quick'", 20, "check", "Write: not used Quick"),
         (CHECK, "not used Quick # live only", 20, "check", "Write: not used Quick"),
+        (CHECK, "not used Resume-ClusterNode $Place", 20, "check", "write {{ $Place }}."),
         ("minutes: 20", "next: nosuch", 1, "next", "no lesson 'nosuch'"),
         ("2 points", "0 points", 19, "check", "1 to 100"),
         (CHECK, "SQL1 is fine", 20, "check", "NAME online"),
@@ -602,5 +603,18 @@ fn a_check_can_be_about_a_guest_cluster() {
         let mut warnings = Vec::new();
         let report = selftest::test_with_warnings(&with_check(start, check, solution), 1, &mut warnings);
         assert_eq!(report.is_ok().then_some(warnings.len()), expected, "{check}: {report:?} {warnings:?}");
+    }
+}
+
+#[test]
+fn the_test_warns_of_a_limit_that_runs_while_the_learner_types() {
+    let start =
+        "Use-LabPreset two-node-csv -Era 2022; Disconnect-VMNetworkAdapter -VMName SQL1 -ComputerName HV1";
+    let repair = "Connect-VMNetworkAdapter -VMName SQL1 -ComputerName HV1 -SwitchName (Get-VMSwitch -ComputerName HV1)[0].Name";
+    for (first, count) in [("", 0), ("Suspend-ClusterNode HV2; ", 1)] {
+        let lesson = with_check(start, "users reach SQL1; at most 5 seconds lost", &[first, repair].concat());
+        let mut warnings = Vec::new();
+        selftest::test_with_warnings(&lesson, 1, &mut warnings).expect("it passes");
+        assert_eq!(warnings.len(), count, "{warnings:?}");
     }
 }
