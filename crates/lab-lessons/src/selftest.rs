@@ -107,7 +107,7 @@ fn unnamed_clusters(step: &Step, session: &Session) -> Vec<LessonError> {
         first.name
     );
     let tests = step.checks.iter().map(|it| &it.test).chain(step.wrong_ways.iter().map(|it| &it.when));
-    let clauses = tests.flat_map(clause::read);
+    let clauses = tests.flat_map(clauses_of);
     clauses
         .filter(|(_, it)| it.implies_cluster())
         .map(|(line, _)| LessonError::new(line, "check", &message))
@@ -132,7 +132,12 @@ fn races(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
         Some(LessonError::new(line, "check", message))
     };
     let checks = attempt.step().checks.iter().filter(|_| solved.played() > start.played() + 1);
-    checks.flat_map(|check| clause::read(&check.test)).filter_map(race).collect()
+    checks.flat_map(|check| clauses_of(&check.test)).filter_map(race).collect()
+}
+
+/// The clauses of a check before it is played. A line with a live value in it would read as console code.
+fn clauses_of(test: &Text) -> Vec<(usize, Clause)> {
+    clause::read(&test.filled(&mut |_| Ok("…".to_owned())).unwrap_or_else(|_| test.clone()))
 }
 
 fn require_known_fields(step: &Step) -> Result<(), LessonError> {
@@ -178,12 +183,12 @@ fn require_nothing_ignored(step: &Step) -> Result<(), LessonError> {
 fn require_plain_bans(step: &Step) -> Result<(), LessonError> {
     let checks = step.checks.iter().map(|check| ("check", &check.test));
     for (field, test) in checks.chain(step.wrong_ways.iter().map(|wrong| ("wrong", &wrong.when))) {
-        for (line, clause) in clause::read(test) {
+        for (line, clause) in clauses_of(test) {
             let Clause::Used(text, false) = clause else { continue };
             let is_variable = |word: &&str| {
                 word.starts_with('$') && !["$true", "$false", "$null"].contains(&word.to_lowercase().as_str())
             };
-            if let Some(name) = text.split(' ').find(is_variable).filter(|_| !text.contains("{{")) {
+            if let Some(name) = text.split(' ').find(is_variable) {
                 let message = format!(
                     "No change contains {name}. For the value of a variable, write {{{{ {name} }}}}."
                 );
@@ -317,7 +322,7 @@ fn require_working_bans(attempt: &Attempt, script: &Text, session: &Session) -> 
         first_words.any(|word| word.eq_ignore_ascii_case(cmdlet))
     };
     for check in &attempt.step().checks {
-        for (line, clause) in clause::read(&check.test) {
+        for (line, clause) in clauses_of(&check.test) {
             if let Clause::Used(cmdlet, false) = clause
                 && calls(&cmdlet)
             {
@@ -341,7 +346,7 @@ fn with_record<'a>(
     attempt: &Attempt,
     session: &Session,
 ) -> String {
-    let (message, mut clauses) = (message.trim_end(), tests.into_iter().flat_map(clause::read));
+    let (message, mut clauses) = (message.trim_end(), tests.into_iter().flat_map(clauses_of));
     if !clauses
         .any(|(_, it)| matches!(it, Clause::Used(..) | Clause::UsedInOrder(..) | Clause::CommandsAtMost(_)))
     {
