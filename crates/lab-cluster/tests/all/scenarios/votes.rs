@@ -158,3 +158,28 @@ fn quorum_4_a_node_with_an_old_database_leads_by_the_disk_unless_it_was_evicted(
         assert_eq!(rack.is_up(2), leads);
     }
 }
+
+#[test]
+fn q68_after_a_forced_start_new_weights_count_at_once() {
+    let mut rack = two_nodes_and_a_disk(false);
+    (1..=2).for_each(|id| rack.crash(id));
+    rack.set_witness(false);
+    rack.start(1, StartMode::ForceQuorum);
+    rack.run(secs(60));
+    for (weight, voters) in [(0, set(&[1])), (1, set(&[1, 2]))] {
+        rack.order(1, Order::SetNodeWeight(node(2), weight));
+        assert_eq!(database(&rack).votes.nodes, voters);
+    }
+}
+
+#[test]
+fn quorum_6_a_forced_start_drops_an_unfinished_change_of_votes() {
+    let mut rack = Rack::recording(Ws2012R2, 3, None);
+    (2..=3).for_each(|id| rack.crash(id));
+    rack.order(1, Order::SetNodeWeight(node(3), 0));
+    assert!(database(&rack).prior_votes.is_some());
+    rack.crash(1);
+    rack.start(1, StartMode::ForceQuorum);
+    rack.run(secs(60));
+    assert_eq!((database(&rack).votes.nodes, database(&rack).prior_votes), (set(&[1, 2, 3]), None));
+}
