@@ -234,7 +234,7 @@ fn no_screen_has_a_barrier_in_any_theme_or_loses_anything_on_a_small_laptop() {
     });
 }
 
-/// The manual runs no script, so it is light or dark as the system says.
+/// The manual runs no script, so its colours follow the system alone.
 #[test]
 fn no_page_of_the_manual_has_a_barrier_or_loses_anything_at_any_width() {
     in_browser(|tab| {
@@ -244,7 +244,9 @@ fn no_page_of_the_manual_has_a_barrier_or_loses_anything_at_any_width() {
                 tab.losses().iter().map(|it| format!("at {width} pixels: {it}")).collect::<Vec<_>>()
             });
             shorten(tab);
-            [losses.concat(), barriers_in_light_and_dark(tab)].concat()
+            let barriers = barriers_in_light_and_dark(tab);
+            tab.prefer_contrast();
+            [losses.concat(), barriers, tab.barriers_of_colour()].concat()
         };
         assert_no_findings(PAGES, |look| each_page(tab, look), judge);
     });

@@ -6,7 +6,7 @@ use std::ops::Add;
 use lab_kernel::{SimDuration, SimTime};
 use lab_session::{Entry, Session};
 use lab_shell::{ErrorRecord, Outcome, Value};
-use lab_units::{HostId, VmId};
+use lab_units::{HostId, Name, VmId};
 use lab_view::availability::{Cause, Ledger, Span};
 use lab_view::service::Downtime;
 use lab_view::service::contrast::WATCHED;
@@ -376,11 +376,7 @@ impl<'a> Checker<'a> {
         let world = lab.world();
         // A service may depend on any VM.
         let named = name.and_then(|name| world.vms.ids().find(|vm| world.vms[*vm].name.is(name)));
-        let mut instances = world.hosts.values().flat_map(|host| host.instances.iter());
-        if self.rules < 4
-            || !instances
-                .any(|(vm, it)| it.waiting.is_some() && it.state.runs() && named.is_none_or(|it| it == *vm))
-        {
+        if self.rules < 4 || !story::stalled_vms(world).any(|vm| named.is_none_or(|it| it == vm)) {
             return None;
         }
         let mut later = lab.clone();
@@ -480,18 +476,20 @@ fn host_named(world: &World, name: &str) -> Result<HostId, String> {
     world.hosts.with_guests().ids().find(|id| world.hosts[*id].name.is(name)).ok_or_else(|| not_found(name))
 }
 
-pub(crate) fn check_reached(lab: &Session, name: &str) -> Verdict {
+/// The VMs that are down now, other than by an order.
+pub(crate) fn vms_losing_time(lab: &Session) -> Vec<&Name> {
+    let mut ledger = Ledger::default();
+    ledger.catch_up(lab.world(), lab.log());
+    let down = ledger.reasons(lab.now()).filter(|(_, reason)| reason.is_some_and(|it| it.cause().is_lost()));
+    down.filter_map(|(vm, _)| Some(&lab.world().vms.get(vm)?.name)).collect()
+}
+
+fn check_reached(lab: &Session, name: &str) -> Verdict {
     let world = lab.world();
     check_online(world, name, None)?;
     let is_cut_off = match world.services.values().find(|service| service.spec.name.is(name)) {
         Some(service) => service.outage.is_some(),
-        None => {
-            let mut ledger = Ledger::default();
-            ledger.catch_up(world, lab.log());
-            let mut reasons =
-                ledger.reasons(lab.now()).filter_map(|(vm, reason)| Some((world.vms.get(vm)?, reason?)));
-            reasons.any(|(vm, reason)| vm.name.is(name) && reason.cause().is_lost())
-        }
+        None => vms_losing_time(lab).iter().any(|it| it.is(name)),
     };
     if is_cut_off { Err(format!("Users cannot reach {}.", display_name(world, name))) } else { Ok(()) }
 }

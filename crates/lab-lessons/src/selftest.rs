@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lab_kernel::SimDuration;
 use lab_session::Session;
 
-use crate::check::check_reached;
+use crate::check::vms_losing_time;
 use crate::clause::{self, Clause};
 use crate::console::{Console, first_error, require_clean};
 use crate::lesson::{Step, Text, WrongWay};
@@ -13,9 +13,6 @@ use crate::{Attempt, Card, Lesson, LessonError, Phase, Question, Saved, conditio
 
 /// The seconds between checks of a running lab. They add up to half an hour.
 pub(crate) const CHECK_INTERVALS: [u64; 10] = [0, 1, 4, 10, 15, 30, 60, 180, 300, 1_200];
-
-/// A warning looks at no more VMs and services, because each costs a reading of the log.
-const MOST_EXAMINED: usize = 64;
 
 /// The label of every field of the page's wizards, one a line. A test of the page keeps it complete.
 pub const WIZARD_FIELDS: &str = include_str!("../wizard-fields.txt");
@@ -119,13 +116,9 @@ fn races(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
     let (start, world) = (&attempt.step_start, attempt.step_start.world());
     let race = |(line, clause)| {
         let Clause::LostAtMost(limited, _) = clause else { return None };
-        let names =
-            world.vms.values().map(|it| &it.name).chain(world.services.values().map(|it| &it.spec.name));
-        let mut names =
-            names.filter(|it| limited.as_ref().is_none_or(|limited| it.is(limited))).take(MOST_EXAMINED);
-        let name = names.find(|it| {
-            check_reached(start, it.as_str()).is_err() && check_reached(solved, it.as_str()).is_ok()
-        })?;
+        let services = world.services.values().filter(|it| it.outage.is_some()).map(|it| &it.spec.name);
+        let mut down = vms_losing_time(start).into_iter().chain(services);
+        let name = down.find(|it| limited.as_ref().is_none_or(|limited| it.is(limited)))?;
         let message = format!(
             "{name} is down at the start, so the time between the learner's changes counts as lost. Try the step by hand."
         );

@@ -599,16 +599,20 @@ fn a_check_can_be_about_a_guest_cluster() {
         ("Stop-Cluster -Cluster GUEST1 -Force", "Move-ClusterGroup APP1 -Node G3 -Cluster GUEST1");
     let lost_witness = "used G3; lose the witness of GUEST1; wait 10m\n(Get-ClusterResource *Witness -Cluster GUEST1).State -ne 'Online'";
     for (check, solution, expected) in [
-        ("APP1 offline; after 60 seconds; quorum kept", stop, Some(1)),
-        ("APP1 offline; after 60 seconds; quorum of GUEST1 kept", stop, None),
-        ("quorum of GUEST1 lost; quorum of CLUSTER1 kept", stop, Some(0)),
-        ("quorum of GUEST2 lost", stop, None),
-        ("APP1 online on G3; G3 can be drained; quorum of GUEST1 kept", work, Some(0)),
-        (lost_witness, work, Some(0)),
+        ("APP1 offline; after 60 seconds; quorum kept", stop, Ok(1)),
+        ("APP1 offline; after 60 seconds; quorum of GUEST1 kept", stop, Err("GUEST1 has stopped.")),
+        ("quorum of GUEST1 lost; quorum of CLUSTER1 kept", stop, Ok(0)),
+        ("quorum of GUEST2 lost", stop, Err("The lab has no GUEST2.")),
+        ("APP1 online on G3; G3 can be drained; quorum of GUEST1 kept", work, Ok(0)),
+        (lost_witness, work, Ok(0)),
+        (&lost_witness.replace("of GUEST1", "of CLUSTER1"), work, Err("")),
     ] {
         let mut warnings = Vec::new();
         let report = selftest::test_with_warnings(&with_check(start, check, solution), 1, &mut warnings);
-        assert_eq!(report.is_ok().then_some(warnings.len()), expected, "{check}: {report:?} {warnings:?}");
+        let expected =
+            expected.map_err(|why| format!("It does not meet the check 'Done'. {why}").trim_end().to_owned());
+        let reason = |it: LessonError| it.message.split(" A check reads").take(1).collect::<String>();
+        assert_eq!(report.map(|_| warnings.len()).map_err(reason), expected, "{check}: {warnings:?}");
     }
 }
 
@@ -623,4 +627,14 @@ fn the_test_warns_of_a_limit_that_runs_while_the_learner_types() {
         selftest::test_with_warnings(&lesson, 1, &mut warnings).expect("it passes");
         assert_eq!(warnings.len(), count, "{warnings:?}");
     }
+}
+
+#[test]
+fn a_vm_that_was_stopped_on_purpose_loses_no_time_while_the_learner_types() {
+    let start = "Use-LabPreset two-node-csv -Era 2022; Stop-ClusterGroup SQL1";
+    let slow = "Suspend-ClusterNode HV2; Wait-Lab 10m; Start-ClusterGroup SQL1";
+    let (lesson, mut warnings) =
+        (with_check(start, "users reach SQL1; at most 120 seconds lost", slow), Vec::new());
+    selftest::test_with_warnings(&lesson, 1, &mut warnings).expect("it passes");
+    assert_eq!(warnings, []);
 }

@@ -19,6 +19,7 @@ mod why;
 
 use lab_kernel::{EventId, SimTime};
 use lab_session::Session;
+use lab_units::VmId;
 use lab_world::World;
 
 use crate::availability::Ledger;
@@ -69,11 +70,15 @@ impl Story {
     }
 }
 
-/// A sentence about the VMs that still run, but whose disks do not answer.
-pub fn stalled(world: &World) -> Option<String> {
+/// The VMs that still run, but whose disks do not answer.
+pub fn stalled_vms(world: &World) -> impl Iterator<Item = VmId> {
     let instances = world.hosts.values().flat_map(|host| host.instances.iter());
-    let waiting = instances.filter(|(_, instance)| instance.waiting.is_some() && instance.state.runs());
-    sentences::stalled(&waiting.map(|(vm, _)| world.vms[*vm].name.clone()).collect::<Vec<_>>())
+    instances.filter(|(_, it)| it.waiting.is_some() && it.state.runs()).map(|(vm, _)| *vm)
+}
+
+/// A sentence about the [`stalled_vms`].
+pub fn stalled(world: &World) -> Option<String> {
+    sentences::stalled(&stalled_vms(world).map(|vm| world.vms[vm].name.clone()).collect::<Vec<_>>())
 }
 
 #[cfg(test)]
