@@ -11,7 +11,7 @@ fn moved(tab: &Tab) {
     tab.wait_until("the microscope is there", |tab| tab.has("heading", "Memory of SQL1, from HV1 to HV2"));
     tab.find("button", "Pause").click();
     tab.find("textbox", "PS> command").click();
-    tab.type_text("Wait-Lab 90s");
+    tab.paste("Wait-Lab 90s");
     tab.press(&[Key::Enter]);
     tab.wait_until("SQL1 has moved", |tab| tab.text().contains("SQL1 arrived on HV2."));
 }
@@ -26,7 +26,7 @@ fn another_way(tab: &Tab) {
     tab.wait_until("both runs are compared", |tab| tab.has("heading", "Two runs of one move"));
     tab.find("button", "Pause").click();
     tab.find("textbox", "PS> command").click();
-    tab.type_text("Wait-Lab 90s");
+    tab.paste("Wait-Lab 90s");
     tab.press(&[Key::Enter]);
     tab.wait_until("the other run is over", |tab| tab.text().contains("instead of"));
 }
@@ -83,7 +83,7 @@ fn the_ledger_says_who_lost_what() {
     in_browser(|tab| {
         moved(tab);
         tab.find("textbox", "PS> command").click();
-        tab.type_text("Stop-LabHost HV2 -TurnOff; Wait-Lab 60s");
+        tab.paste("Stop-LabHost HV2 -TurnOff; Wait-Lab 60s");
         tab.press(&[Key::Enter]);
         tab.find("tab", "Availability").click();
         tab.wait_until("the ledger is there", |tab| tab.text().contains("SQL1 lost "));

@@ -23,7 +23,7 @@ pub(crate) fn wait_for_parts(tab: &Tab) {
 /// Runs a line in the console.
 pub(crate) fn type_line(tab: &Tab, line: &str) {
     tab.css(".console-entry textarea").click();
-    tab.type_text(line);
+    tab.paste(line);
     tab.press(&[Key::Enter]);
 }
 
@@ -31,7 +31,7 @@ pub(crate) fn type_line(tab: &Tab, line: &str) {
 pub(crate) fn show_panel(tab: &Tab, name: &str) {
     tab.press_with(Key::Control, 'k');
     tab.css("dialog[open] [role=combobox]");
-    tab.type_text(&format!("show: {name}"));
+    tab.paste(&format!("show: {name}"));
     tab.press(&[Key::Enter]);
     tab.css(&format!("#panel-{name}"));
     tab.wait_for_script("!document.querySelector('dialog[open]')");
@@ -42,7 +42,7 @@ pub(crate) fn fill(tab: &Tab, name: &str, text: &str) {
     let field = tab.find("textbox", name);
     field.click();
     tab.script("arguments[0].select()", &[field.as_argument()]);
-    tab.type_text(text);
+    tab.paste(text);
 }
 
 /// Closes the open dialog with Escape.

@@ -45,10 +45,8 @@ impl<'a> Keys<'a> {
 
     /// An effect moves the focus, and may run a moment after the render.
     fn assert_focus_visible(&self) {
-        if self.tab.script(FOCUS, &[]) == "nothing has the focus" {
-            self.tab.wait_for_script("document.activeElement !== document.body");
-        }
-        assert_eq!(self.tab.script(FOCUS, &[]), "", "the focus is seen");
+        let look = |tab: &Tab| Some(tab.script(FOCUS, &[])).filter(|fault| fault != "nothing has the focus");
+        assert_eq!(self.tab.wait_for("something has the focus", look), "", "the focus is seen");
     }
 
     /// Presses Tab until the element with this name has the focus.
@@ -217,7 +215,7 @@ fn type_lines(tab: &Tab, lines: &[String]) {
     tab.find("tab", "Console").click();
     tab.css(".console-entry textarea").click();
     for line in lines {
-        tab.type_text(line);
+        tab.paste(line);
         tab.press(&[Key::Enter]);
     }
 }

@@ -173,7 +173,7 @@ fn unsent_text_and_an_interrupted_script_come_back_after_a_reload() {
         tab.goto("#free");
         wait_for_parts(tab);
         tab.css("#console-input").click();
-        tab.type_text(SCRIPT);
+        tab.paste(SCRIPT);
         tab.css("#tab-events").click();
         tab.css("#tab-console").click();
         input_is(tab, SCRIPT);

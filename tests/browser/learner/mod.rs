@@ -298,7 +298,7 @@ impl<'a> Learner<'a> {
     /// Calls a function of `eyes.js`, once the page has done its work.
     fn see<T: DeserializeOwned>(&self, function: &str, arguments: &[Value]) -> T {
         let seen =
-            self.tab.script(&format!("await eyes.settle(); return eyes.{function}(...arguments)"), arguments);
+            self.tab.evaluate(&format!("eyes.settle().then(() => eyes.{function}(...{}))", json!(arguments)));
         serde_json::from_value(seen).expect("eyes.js answers in this form")
     }
 }

@@ -1,7 +1,7 @@
 //! Finding elements as a screen reader would name them.
 //!
-//! The browser computes role and name from its accessibility tree; nothing is guessed from attributes. Each element
-//! costs one round trip, so a script first picks the elements that could have the role and that mention the name.
+//! The browser computes role and name from its accessibility tree; nothing is guessed from attributes. That is slow,
+//! so a script first picks the elements that could have the role and that mention the name.
 
 use std::fmt;
 
@@ -10,6 +10,7 @@ use fantoccini::elements::{Element, ElementRef};
 use fantoccini::error::{CmdError, ErrorStatus};
 use serde_json::{Value, json};
 
+use super::setup::is_firefox;
 use super::tab::Tab;
 
 /// How an element is written in WebDriver's JSON.
@@ -18,9 +19,10 @@ const ELEMENT_KEY: &str = "element-6066-11e4-a52e-4f735466cecf";
 /// The errors after which a click is retried.
 const NOT_YET: [ErrorStatus; 2] = [ErrorStatus::ElementClickIntercepted, ErrorStatus::ElementNotInteractable];
 
-/// Visible elements that match a selector and mention a text somewhere a name can come from.
+/// Visible elements that match a selector and mention a text somewhere a name can come from. Chromium also
+/// compares the role and the name here; Firefox tells them only to its driver.
 const CANDIDATES: &str = r"
-    const [selector, name, root] = arguments;
+    const [selector, role, name, root, isFirefox] = arguments;
     const plain = (text) => String(text ?? '').replace(/\s+/g, '');
     const mentions = (element) => [
         element.textContent, element.ariaLabel, element.title, element.alt, element.value, element.placeholder,
@@ -31,7 +33,18 @@ const CANDIDATES: &str = r"
             .map((inner) => inner.ariaLabel ?? inner.alt ?? inner.textContent),
     ].map(plain).join(' ').includes(plain(name));
     return [...(root ?? document).querySelectorAll(selector)]
-        .filter((element) => element.checkVisibility({ visibilityProperty: true }) && mentions(element));
+        .filter((element) => element.checkVisibility({ visibilityProperty: true }) && mentions(element))
+        .filter((element) => isFirefox
+            || element.computedRole === role && (name === null || element.computedName === name));
+";
+
+/// The centre of an element or of a selector's first match, if a click there reaches it without scrolling.
+const FREE_CENTRE: &str = r"
+    const element = typeof arguments[0] === 'string' ? document.querySelector(arguments[0]) : arguments[0];
+    const box = element?.getClientRects()[0];
+    if (!box || window !== top) return null;
+    const centre = [box.left + box.width / 2, box.top + box.height / 2];
+    return element.contains(document.elementFromPoint(...centre)) ? centre : null;
 ";
 
 pub struct PageElement<'a> {
@@ -54,12 +67,12 @@ impl Tab {
 
     /// All visible elements with this role and exactly this name, right now.
     pub fn find_all(&self, role: &str, name: &str) -> Vec<PageElement<'_>> {
-        self.named(None, role, name)
+        self.matching(None, role, Some(name))
     }
 
     /// All visible elements with this role, right now, in the order of the page.
     pub fn all(&self, role: &str) -> Vec<PageElement<'_>> {
-        self.with_role(None, role)
+        self.matching(None, role, None)
     }
 
     /// Waits for the first element that matches a selector. Use it for elements without a role.
@@ -79,7 +92,7 @@ impl Tab {
 
     fn find_under(&self, root: Option<&PageElement<'_>>, role: &str, name: &str) -> PageElement<'_> {
         self.wait_for(&format!("{role} \"{name}\""), |tab| {
-            let mut found = tab.named(root, role, name);
+            let mut found = tab.matching(root, role, Some(name));
             assert!(
                 found.len() < 2,
                 "{} times {role} \"{name}\": look inside one part of the page",
@@ -89,20 +102,21 @@ impl Tab {
         })
     }
 
-    fn named(&self, root: Option<&PageElement<'_>>, role: &str, name: &str) -> Vec<PageElement<'_>> {
-        let named = |element: &PageElement<'_>| element.role() == role && element.name() == name;
-        self.candidates(root, role, name).into_iter().filter(named).collect()
-    }
-
-    fn with_role(&self, root: Option<&PageElement<'_>>, role: &str) -> Vec<PageElement<'_>> {
-        self.candidates(root, role, "").into_iter().filter(|element| element.role() == role).collect()
-    }
-
-    fn candidates(&self, root: Option<&PageElement<'_>>, role: &str, name: &str) -> Vec<PageElement<'_>> {
+    fn matching(
+        &self,
+        root: Option<&PageElement<'_>>,
+        role: &str,
+        name: Option<&str>,
+    ) -> Vec<PageElement<'_>> {
+        self.start_screen_reader();
         let root = root.map_or(Value::Null, PageElement::as_argument);
-        let found = self.script(CANDIDATES, &[json!(selector(role)), json!(name), root]);
+        let found = self.script(
+            CANDIDATES,
+            &[json!(selector(role)), json!(role), json!(name), root, json!(is_firefox())],
+        );
         let ids = found.as_array().into_iter().flatten().filter_map(|value| value.get(ELEMENT_KEY)?.as_str());
-        ids.map(|id| self.page_element(id)).collect()
+        let matches = |it: &PageElement<'_>| it.role() == role && name.is_none_or(|name| it.name() == name);
+        ids.map(|id| self.page_element(id)).filter(|it| !is_firefox() || matches(it)).collect()
     }
 
     fn page_element(&self, id: &str) -> PageElement<'_> {
@@ -120,7 +134,7 @@ impl<'a> PageElement<'a> {
 
     /// All visible elements inside this one with this role, right now, in the order of the page.
     pub fn all(&self, role: &str) -> Vec<PageElement<'a>> {
-        self.tab.with_role(Some(self), role)
+        self.tab.matching(Some(self), role, None)
     }
 
     /// The role a screen reader speaks; empty when the element has gone meanwhile.
@@ -135,6 +149,19 @@ impl<'a> PageElement<'a> {
 
     /// Scrolls to it, waits until it is visible and uncovered, and clicks its centre.
     pub fn click(&self) {
+        match self.free_centre() {
+            Some([x, y]) => self.tab.click_at(x, y),
+            None => self.click_by_driver(),
+        }
+    }
+
+    fn free_centre(&self) -> Option<[f64; 2]> {
+        let target = self.selector.as_ref().map_or_else(|| self.as_argument(), |selector| json!(selector));
+        serde_json::from_value((!is_firefox()).then(|| self.tab.script(FREE_CENTRE, &[target]))?).ok()
+    }
+
+    /// The driver deals with frames and scrolling, but sends Chromium sixty messages for one click.
+    fn click_by_driver(&self) {
         self.tab.wait_until("it can be clicked", |tab| {
             let current = self.selector.as_ref().map(|selector| tab.css(selector).element);
             let is_replaced =

@@ -3,6 +3,7 @@
 use fantoccini::actions::{ActionSequence, InputSource, MouseActions, PointerAction, TouchActions};
 use serde_json::json;
 
+use super::setup::is_firefox;
 use super::tab::Tab;
 
 /// A swipe has this many steps, so that a browser recognises it as scrolling.
@@ -79,8 +80,11 @@ impl Tab {
         }
     }
 
-    /// Puts text into whatever has the focus, all at once.
+    /// Puts text into whatever has the focus, all at once. Firefox's driver can only type it.
     pub fn paste(&self, text: &str) {
+        if is_firefox() {
+            return self.type_text(text);
+        }
         self.session().devtools("Input.insertText", &json!({ "text": text }));
     }
 

@@ -57,6 +57,8 @@ pub struct Setup {
     pub dark: bool,
     /// `prefers-reduced-motion: reduce`. Chromium only.
     pub reduced_motion: bool,
+    /// Whether Chromium keeps its accessibility tree once a test has asked for a role, or builds it for each question.
+    pub screen_reader: bool,
 }
 
 impl Default for Setup {
@@ -73,6 +75,7 @@ impl Default for Setup {
             dark: false,
             // Without a GPU, an endless animation keeps a core busy.
             reduced_motion: true,
+            screen_reader: true,
         }
     }
 }
@@ -90,7 +93,7 @@ impl Setup {
 
     /// A browser as most visitors have it, with the service worker and animations.
     pub fn complete() -> Self {
-        Self { service_worker: true, reduced_motion: false, ..Self::default() }
+        Self { service_worker: true, reduced_motion: false, screen_reader: false, ..Self::default() }
     }
 
     /// Whether the browser starts with the usual options, so that tests can share it.
@@ -125,6 +128,8 @@ impl Setup {
         arguments.push(format!("--user-data-dir={}", profile.display()));
         arguments.push(format!("--window-size={},{}", self.size.0, self.size.1));
         arguments.push(format!("--host-resolver-rules=MAP {INTRANET} 127.0.0.1"));
+        // Lets a script read an element's role and name from the accessibility tree.
+        arguments.push("--enable-blink-features=ComputedAccessibilityInfo".into());
         // Chromium does not start as root with its sandbox.
         arguments.extend(is_root().then(|| "--no-sandbox".into()));
         arguments.extend((!self.wasm).then(|| "--js-flags=--jitless".into()));

@@ -1,5 +1,6 @@
 //! One browser with one page, and what a person can do with it.
 
+use std::cell::Cell;
 use std::env;
 use std::fs;
 use std::thread;
@@ -26,12 +27,17 @@ pub struct Tab {
     browser: Browser,
     /// The site and its host.
     pub site: Site,
+    is_screen_reader_due: Cell<bool>,
 }
 
 impl Tab {
     /// Starts the server and takes a browser.
     pub(crate) fn open(setup: &Setup) -> Self {
-        Self { site: Site::serve(setup), browser: Browser::take(setup) }
+        Self {
+            site: Site::serve(setup),
+            browser: Browser::take(setup),
+            is_screen_reader_due: Cell::new(setup.screen_reader && !is_firefox()),
+        }
     }
 
     /// Applies the rest of the setup and opens the front page.
@@ -57,6 +63,13 @@ impl Tab {
         if !setup.has_room {
             let quota = json!({ "origin": self.site.url, "quotaSize": LITTLE_ROOM_KB * 1_024 });
             self.session().devtools("Storage.overrideQuotaForOrigin", &quota);
+        }
+    }
+
+    /// Not at the start, because the tree slows down a test that never asks for a role.
+    pub(super) fn start_screen_reader(&self) {
+        if self.is_screen_reader_due.take() {
+            self.session().devtools("Accessibility.enable", &json!({}));
         }
     }
 
@@ -143,6 +156,14 @@ impl Tab {
         // Only Chromium lets a script use `await` by itself.
         let source = format!("return (async () => {{ {source}\n}})()");
         self.session().wait("running a script", self.session().client.execute(&source, arguments.to_vec()))
+    }
+
+    /// Evaluates an expression in Chromium's top frame, at half the cost of a script. The result is a plain value.
+    pub fn evaluate(&self, expression: &str) -> Value {
+        let request = json!({ "expression": expression, "awaitPromise": true, "returnByValue": true });
+        let mut answer = self.session().devtools("Runtime.evaluate", &request);
+        assert!(answer["exceptionDetails"].is_null(), "{expression}: {answer}");
+        answer["result"]["value"].take()
     }
 
     /// Presses keys together, as in Ctrl+Z, and lets them go.
