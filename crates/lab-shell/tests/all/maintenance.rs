@@ -494,3 +494,21 @@ fn an_update_that_a_power_cut_interrupts_is_still_missing() {
         "Missing on 1",
     );
 }
+
+#[test]
+fn an_updating_run_fails_no_role_back_to_a_dead_node() {
+    assert_says(
+        "Use-LabPreset cluster -Nodes 3; New-LabService DB -Kind Database; Invoke-CauRun -Force -AsJob -NodeOrder N1
+        Wait-Lab 2m; $before = (Get-LabAvailability DB).LostSeconds; Stop-LabHost N1 -TurnOff; Wait-Lab 3m
+        'Lost: {0} s' -f ((Get-LabAvailability DB).LostSeconds - $before)",
+        "Lost: 0 s",
+    );
+}
+
+#[test]
+fn a_failed_updating_run_names_the_nodes_that_it_left_out() {
+    assert_says(
+        "Use-LabPreset cluster -Nodes 3; Stop-LabHost N1; Invoke-CauRun -Force -NodeOrder N1 -MaxFailedNodes 0",
+        "so the run left out N2, N3.",
+    );
+}

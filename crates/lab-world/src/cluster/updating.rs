@@ -331,7 +331,10 @@ impl World {
     fn resume_node_in(&mut self, next: Stage, cx: &mut Cx<'_>) -> Option<()> {
         let run = self.updating()?;
         let (host, stage, _) = run.current()?;
-        let (is_drained, failback) = (stage != Stage::Waiting || run.retries > 0, run.options.failback);
+        let is_drained = stage != Stage::Waiting || run.retries > 0;
+        // The run misses a node before the cluster does, which would stop healthy roles to move them there.
+        let may_take_roles = self.is_active_node(host) || self.is_briefly_paused(host, cx.now());
+        let failback = run.options.failback.filter(|_| may_take_roles);
         self.enter_stage(next, cx);
         let node = self.node_of(host).filter(|_| is_drained)?;
         let order = failback.map_or(Order::Resume(node), |failback| Order::ResumeAnd { node, failback });

@@ -296,7 +296,15 @@ fn failure(world: &World, last: &UpdatingRun, blocked: &[(HostId, Obstacle)]) ->
             &format!("The time that -StopAfter allows is over. It was {}. ", time_span(limit)),
         );
     }
-    Some(error.hint(hint.trim_end()).rule("facts: updating §1"))
+    let waiting = last.nodes.iter().filter(|(_, stage, _)| *stage == Stage::Waiting);
+    let waiting = Vec::from_iter(waiting.map(|(host, ..)| world.host_name(*host).to_string()));
+    if matches!(last.current(), Some((_, Stage::Failed, _))) && !waiting.is_empty() {
+        hint += &format!(
+            " More nodes failed than -MaxFailedNodes allows, so the run left out {}.",
+            waiting.join(", ")
+        );
+    }
+    Some(error.hint(hint.trim()).rule("facts: updating §1"))
 }
 
 async fn progress(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
