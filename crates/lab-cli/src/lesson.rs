@@ -40,7 +40,7 @@ pub(crate) fn test(files: &[Input]) -> Result<(), Error> {
     let mut result = Ok(());
     for file in files.iter().flat_map(texts_to_test).chain(course) {
         match file.and_then(|file| test_one(&file)) {
-            Ok(line) => output::stdout(&line)?,
+            Ok((line, warnings)) => output::stdout(&(line + &warnings))?,
             Err(error) => {
                 output::report(&error);
                 result = Err(Error::Reported);
@@ -180,8 +180,8 @@ pub(crate) fn read(file: &NamedText) -> Result<Rc<Lesson>, Error> {
     Lesson::read(&file.text).map(Rc::new).map_err(|error| Error::Lesson(file.name.clone(), error))
 }
 
-/// Tests every variant and returns the lines that report the result.
-pub(crate) fn test_one(file: &NamedText) -> Result<String, Error> {
+/// Tests every variant and returns a line with the result, and one for each warning.
+pub(crate) fn test_one(file: &NamedText) -> Result<(String, String), Error> {
     let (lesson, mut wrong_ways, mut warnings) = (read(file)?, 0, Vec::new());
     for variant in 1..=lesson.variants {
         let in_variant =
@@ -191,10 +191,11 @@ pub(crate) fn test_one(file: &NamedText) -> Result<String, Error> {
             selftest::test_with_warnings(&lesson, variant, &mut warnings).map_err(in_variant)?.wrong_ways;
     }
     let warnings = warnings.iter().map(|it| format!("  Warning: {it}\n")).collect::<Vec<_>>().concat();
-    Ok(format!(
-        "{}: ok (variants: {}, points: {}, wrong ways answered: {wrong_ways})\n{warnings}",
+    let line = format!(
+        "{}: ok (variants: {}, points: {}, wrong ways answered: {wrong_ways})\n",
         file.name,
         lesson.variants,
         lesson.points()
-    ))
+    );
+    Ok((line, warnings))
 }

@@ -46,7 +46,7 @@ pub(crate) fn pack(order: Order) -> Result<(), Error> {
     for file in &order.files {
         (0..pack.work_left(*file)).try_for_each(|_| pack.prepare(*file)).map_err(Error::Other)?;
     }
-    named.iter().for_each(warn_if_failing);
+    named.iter().for_each(test_and_warn);
     lab_workshop::site_warning(&order.site).into_iter().for_each(output::note);
     order.files.iter().find_map(|it| pack.warning(*it)).into_iter().for_each(output::note);
     if order.short_name.is_some() {
@@ -88,12 +88,19 @@ fn begin(order: &Order, named: &[Named]) -> Result<Pack, Error> {
 }
 
 /// What comes from the course has been tested.
-fn warn_if_failing(named: &Named) {
+fn test_and_warn(named: &Named) {
     if let Named::Lesson(file, Member { name: None, lesson }) = named
         && !lesson.is_exam
-        && let Err(error) = lesson::test_one(file)
     {
-        output::stderr(&format!("wolfpack: warning: the lesson does not pass its test.\n{error}"));
+        match lesson::test_one(file) {
+            Ok((_, warnings)) if warnings.is_empty() => (),
+            Ok((_, warnings)) => {
+                output::stderr(&format!("wolfpack: {} passes its test with warnings.\n{warnings}", file.name))
+            }
+            Err(error) => {
+                output::stderr(&format!("wolfpack: warning: the lesson does not pass its test.\n{error}"))
+            }
+        }
     }
 }
 

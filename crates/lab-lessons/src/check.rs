@@ -286,8 +286,11 @@ impl<'a> Checker<'a> {
             "if ((Get-ClusterNode {node}).State -eq 'Paused') {{ Resume-ClusterNode {node}; Wait-Lab 1s }}; \
              Suspend-ClusterNode {node} -Drain -Wait; (Get-ClusterNode {node}).DrainStatus -eq 'Completed'"
         );
-        Ok(self
-            .test_script(&Text::at(line, &script), true, copy)?
+        // The author has not written this script, and can do nothing about its gaps.
+        let gaps = self.console.gaps.take();
+        let verdict = self.test_script(&Text::at(line, &script), true, copy)?;
+        self.console.gaps.replace(gaps);
+        Ok(verdict
             .or_else(|_| host_named(copy.world(), host).and(Err(format!("The drain of {host} fails.")))))
     }
 

@@ -1,11 +1,12 @@
 //! Plays a lesson as learners would: doing nothing, by each wrong way, by each right way, and by its solution.
 
+mod warnings;
+
 use std::rc::Rc;
 
 use lab_kernel::SimDuration;
 use lab_session::Session;
 
-use crate::check::vms_losing_time;
 use crate::clause::{self, Clause};
 use crate::console::{Console, first_error, require_clean};
 use crate::lesson::{Step, Text, WrongWay};
@@ -76,10 +77,7 @@ pub fn test_with_warnings(
             test_solution(&mut attempt, step, &mut session)?;
         }
         report.answers.push(attempt.look(&session, "")?.text);
-        for warning in
-            [attempt.console.gaps.take(), unnamed_clusters(step, &session), races(&attempt, &session)]
-                .concat()
-        {
+        for warning in warnings::of_step(&attempt, &session) {
             if !warnings.contains(&warning) {
                 warnings.push(warning);
             }
@@ -93,39 +91,6 @@ pub fn test_with_warnings(
         return Err(LessonError::new(1, "check", message));
     }
     Ok(report)
-}
-
-/// A warning for each clause that leaves open which of several clusters it means.
-fn unnamed_clusters(step: &Step, session: &Session) -> Vec<LessonError> {
-    let world = session.world();
-    let Some(first) = world.cluster().filter(|_| world.clusters.len() > 1) else { return Vec::new() };
-    let message = format!(
-        "It is only about {}. To name the cluster that you mean, write 'quorum of NAME' or 'the witness of NAME'.",
-        first.name
-    );
-    let tests = step.checks.iter().map(|it| &it.test).chain(step.wrong_ways.iter().map(|it| &it.when));
-    let clauses = tests.flat_map(clauses_of);
-    clauses
-        .filter(|(_, it)| it.implies_cluster())
-        .map(|(line, _)| LessonError::new(line, "check", &message))
-        .collect()
-}
-
-/// A warning for each limit on downtime that runs while the learner types. The test takes no time between two lines.
-fn races(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
-    let (start, world) = (&attempt.step_start, attempt.step_start.world());
-    let race = |(line, clause)| {
-        let Clause::LostAtMost(limited, _) = clause else { return None };
-        let services = world.services.values().filter(|it| it.outage.is_some()).map(|it| &it.spec.name);
-        let mut down = vms_losing_time(start).into_iter().chain(services);
-        let name = down.find(|it| limited.as_ref().is_none_or(|limited| it.is(limited)))?;
-        let message = format!(
-            "{name} is down at the start, so the time between the learner's changes counts as lost. Try the step by hand."
-        );
-        Some(LessonError::new(line, "check", message))
-    };
-    let checks = attempt.step().checks.iter().filter(|_| solved.played() > start.played() + 1);
-    checks.flat_map(|check| clauses_of(&check.test)).filter_map(race).collect()
 }
 
 /// The clauses of a check before it is played. A line with a live value in it would read as console code.

@@ -638,3 +638,19 @@ fn a_vm_that_was_stopped_on_purpose_loses_no_time_while_the_learner_types() {
     selftest::test_with_warnings(&lesson, 1, &mut warnings).expect("it passes");
     assert_eq!(warnings, []);
 }
+
+#[test]
+fn the_test_warns_of_a_solution_that_does_its_harm_after_the_pass() {
+    let (check, drain) = (
+        "HV1 can be drained; used Drain\n```\n\n```check 1 point: Safe\nat most 5 seconds lost",
+        "Suspend-ClusterNode HV1 -Drain",
+    );
+    for (priority, count) in [(2000, 0), (1000, 1)] {
+        let start =
+            format!("Use-LabPreset two-node-csv -Era 2022; (Get-ClusterGroup SQL1).Priority = {priority}");
+        let mut warnings = Vec::new();
+        selftest::test_with_warnings(&with_check(&start, check, drain), 1, &mut warnings).expect("it passes");
+        assert_eq!(warnings.len(), count, "{warnings:?}");
+        assert!(warnings.iter().all(|it| it.message.contains("ten minutes. SQL1 was down")), "{warnings:?}");
+    }
+}

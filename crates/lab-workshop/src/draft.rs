@@ -141,10 +141,17 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
         let check = format!("(Get-VirtualDisk '{}').HealthStatus -eq 'Healthy'", name.replace('\'', "''"));
         goals.push((format!("{name} is healthy"), check));
     }
-    for host in world.hosts.with_guests().values() {
-        let drain = format!("Suspend-ClusterNode {} -Drain", host.name);
-        let goal = format!("{} can be drained", host.name);
-        goals.extend(commands.iter().any(|it| it.contains(&drain)).then(|| (goal.clone(), goal)));
+    for host in world.hosts.with_guests().ids() {
+        let name = world.host_name(host);
+        let drain = format!("Suspend-ClusterNode {name} -Drain");
+        let cluster = world.cluster_of(host).and_then(|it| world.clusters.get(it));
+        if let Some(cluster) = cluster.filter(|_| commands.iter().any(|it| it.contains(&drain))) {
+            let node = format!("Get-ClusterNode {name} -Cluster '{}'", cluster.name);
+            goals.extend([
+                (format!("{name} can be drained"), format!("{name} can be drained")),
+                (format!("{name} is drained"), format!("({node}).DrainStatus -eq 'Completed'")),
+            ]);
+        }
     }
     if world.clusters.len() > 1 {
         let names = world.clusters.values().map(|it| &it.name);
@@ -187,7 +194,10 @@ fn solution_script(commands: &[String]) -> String {
         Some(seconds) => Some(format!("Wait-Lab {seconds}s")),
         None => Some((*line).to_owned()),
     };
-    (1..).zip(&lines).filter_map(plain).collect::<Vec<_>>().join("\n")
+    let kept: Vec<String> = (1..).zip(&lines).filter_map(plain).collect();
+    let ends_with_drain =
+        kept.last().is_some_and(|it| it.starts_with("Suspend-ClusterNode ") && it.contains(" -Drain"));
+    kept.join("\n") + if ends_with_drain { " -Wait" } else { "" }
 }
 
 /// Rounded up from a tenth on; one that is written in smaller units is 0. `None` for another command.

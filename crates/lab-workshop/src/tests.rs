@@ -126,7 +126,7 @@ fn a_repair_of_storage_becomes_an_exercise_with_a_solution_of_one_line() {
     );
     let mut draft = Draft { start_ends: 1, ..Draft::of(&session) };
     let drains = draft.goals.iter().map(|it| it.title.as_str()).filter(|it| it.contains("drained"));
-    assert_eq!(Vec::from_iter(drains), ["N2 can be drained"]);
+    assert_eq!(Vec::from_iter(drains), ["N2 can be drained", "N2 is drained"]);
     draft.goals.iter_mut().for_each(|goal| goal.is_chosen = goal.title == "Volume1 is healthy");
     let text = draft.text();
     assert!(text.ends_with("```solution\nResume-ClusterNode N2\n```\n"), "{text}");
@@ -230,5 +230,22 @@ fn a_goal_can_name_a_vm_whose_name_has_a_word_of_the_checks() {
         draft.start_ends -= 1;
         let lesson = lesson(&draft.text());
         assert_eq!((lesson.points(), selftest::test(&lesson, 1).err()), (3, None), "{name}");
+    }
+}
+
+#[test]
+fn the_form_can_ask_for_a_finished_drain_also_of_a_guest() {
+    for (preset, node, cluster) in [("two-node-csv", "HV1", "CLUSTER1"), ("guest-cluster", "G1", "GUEST1")] {
+        let mut session =
+            lab_session::Session::new(Attempt::begin(lesson(EXAMPLE), 1).expect("it starts").1.start());
+        let script = format!(
+            "Use-LabPreset {preset} -Era 2022; Suspend-ClusterNode {node} -Drain -Wait -Cluster {cluster}"
+        );
+        Shell::new().run(&script, &mut session);
+        let mut draft = Draft { start_ends: 0, ..Draft::of(&session) };
+        draft.goals.iter_mut().for_each(|goal| goal.is_chosen = goal.title == format!("{node} is drained"));
+        let text = draft.text();
+        assert!(text.ends_with(" -Wait\n```\n"), "{text}");
+        assert_eq!(selftest::test(&lesson(&text), 1).err(), None);
     }
 }
