@@ -276,7 +276,8 @@ impl<'a> Group<'a> {
         let starts = story.causes.iter().map(|it| it.from).chain(stops.iter().map(|it| it.start.at));
         let from = starts.chain(trouble).min().map_or(first, |it| it.max(first));
         let (mut title, is_chronic) = (String::from_iter(parts.into_iter().flatten()), self.is_chronic);
-        title += &title::worst_loss(&story, &title);
+        title += &title::worst_loss(timeline, &story, &title);
+        title += &title::lost_volumes(timeline, &self.entries, &title);
         if self.is_open(&story, harm) {
             title += if story.causes.len() == 1 {
                 " It may have lasted longer."

@@ -204,10 +204,10 @@ impl<'a> Diagnosis<'a> {
         } else if first.at.is_known() && missed > 2 {
             cause.claim.sentence += &match configured {
                 Some(_) => format!(
-                    " The start is counted back by {missed} s, going by SameSubnetDelay and SameSubnetThreshold."
+                    " The time of the failure is counted back by {missed} s, going by SameSubnetDelay and SameSubnetThreshold."
                 ),
                 None => {
-                    " The start is counted back, assuming a limit of ten heartbeats of one second.".to_owned()
+                    " The time of the failure is counted back, assuming a limit of ten heartbeats of one second.".to_owned()
                 }
             };
         }
@@ -434,8 +434,7 @@ impl<'a> Diagnosis<'a> {
         if is_pair && let Some(cause) = self.diagnose_address_loss(&loss.unheard[0]) {
             return Some(cause);
         }
-        if is_pair
-            && locked.is_none()
+        if locked.is_none()
             && let Some(cause) = self.diagnose_silent_partner(loss)
         {
             return Some(cause);
@@ -469,7 +468,13 @@ impl<'a> Diagnosis<'a> {
 
     /// In a split, two nodes miss each other together. Here the other one noticed nothing until this one had stopped.
     fn diagnose_silent_partner(&self, loss: &Loss) -> Option<Cause> {
-        let (node, other) = (&self.absence.node, loss.unheard.first()?);
+        let had_left = |node: &String| {
+            self.left.iter().any(|it| it.node == *node && it.at.plus(35) < loss.at && it.covers(loss.at))
+        };
+        let (node, known) = (&self.absence.node, distinct(self.timeline.nodes().chain(&loss.unheard)));
+        let [other] = Vec::from_iter(known.iter().filter(|it| *it != node && !had_left(it)))[..] else {
+            return None;
+        };
         let own = self.timeline.around(loss.at, 35, 0).find(|it| it.is_from(node, UNHEARD))?;
         let next = self.timeline.around(loss.at, 35, HOUR).find(|it| it.writer == *other)?;
         let sentence = format!(

@@ -291,6 +291,9 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>, losses: &[Loss], left: &[
                 "{role}{at}: {how}{route}. {lost} was found lost seconds later, so this may have been only an attempt."
             )
         }
+        None if how == "moved" && follows_failure(timeline, entry) => {
+            format!("{role}{at}: moved after it had failed{route}.")
+        }
         None => format!("{role}{at}: {how}{route}."),
     };
     let mut claim = Claim::new(Confidence::shown_if(!is_concluded), sentence, [entry.index]);
@@ -299,8 +302,26 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>, losses: &[Loss], left: &[
     {
         reasons::add_quotes(&[error], failed, &mut claim);
     }
+    if how == NODE_LOST
+        && let Some(isolation) = isolation_before(timeline, entry, left)
+    {
+        let waited = lab_text::duration(entry.at.millis.abs_diff(isolation.at.millis) * 1_000_000);
+        claim.add(&format!("The cluster had waited {waited} for the isolated node."), isolation.index);
+    }
     let at = entry.to.as_ref().map(|_| entry.at);
     Some(Outcome { role, from, to: entry.to.clone(), at, how: how.to_owned(), claim })
+}
+
+/// The isolation of the node that a role leaves, if it delayed the failover (facts: membership).
+fn isolation_before<'a>(
+    timeline: &'a Timeline<'a>,
+    moved: &Entry<'_>,
+    left: &[Absence],
+) -> Option<&'a Entry<'a>> {
+    let exit = left.iter().rfind(|it| Some(&it.node) == moved.from.as_ref() && it.covers(moved.at))?;
+    let mut isolations = timeline.around(exit.at, 35, 35).take(5000).filter(|it| it.says == "node-isolated");
+    let first = isolations.find(|it| it.is_about(&exit.node) || it.gone.contains(&exit.node))?;
+    (first.at.plus(10) < moved.at && moved.at < first.at.plus(FAILOVER_MAX)).then_some(first)
 }
 
 /// Until its heartbeats run out, a dead node is still chosen as an owner.

@@ -8,7 +8,7 @@ use super::incident::returners;
 use super::node_causes::{GRACEFULLY, ON_PURPOSE};
 use super::pauses::Pause;
 use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
-use super::{Absence, Cause, Exit, Nodes, RootCause, Story, copies, missing};
+use super::{Absence, Cause, Exit, Nodes, RootCause, STATEMENTS_MAX, Story, copies, missing};
 
 /// The shutdown or stop of a node that this cause stands for.
 pub(super) fn orderly_exit<'a>(
@@ -196,15 +196,16 @@ pub(super) fn lost_witness(story: &Story) -> Option<String> {
 }
 
 /// The loss of the storage or of a node, unless the title has it. An earlier, lesser cause would read as its reason.
-pub(super) fn worst_loss(story: &Story, title: &str) -> String {
+pub(super) fn worst_loss(timeline: &Timeline<'_>, story: &Story, title: &str) -> String {
     let takes_node = |cause: &&Cause| {
         let mut lost = story.left.iter().filter(|it| it.exit != Exit::InOrder);
         cause.trouble != RootCause::Planned && lost.any(|it| cause.claim.facts.contains(&it.facts[0]))
     };
-    let losses = [
-        story.causes.iter().find(takes_node),
-        story.causes.iter().find(|it| it.trouble == RootCause::StorageDown),
-    ];
+    let takes_storage = |cause: &&Cause| {
+        cause.trouble == RootCause::StorageDown
+            || cause.trouble.is_of_storage() && timeline.cited(&cause.claim).any(copies::is_loss)
+    };
+    let losses = [story.causes.iter().find(takes_node), story.causes.iter().find(takes_storage)];
     let headlines = losses.into_iter().flatten().map(|it| headline(&it.claim.sentence));
     let added = String::from_iter(headlines.filter(|it| !title.contains(it)).map(|it| format!(" {it}")));
     let told = format!("{title}{added}");
@@ -215,6 +216,20 @@ pub(super) fn worst_loss(story: &Story, title: &str) -> String {
     let others =
         few(stops.filter(takes_node).flat_map(|it| &it.on).filter(|it| Nodes::is_name(it) && !is_named(it)));
     added + &others.map(|who| format!(" The cluster also lost {who}.")).unwrap_or_default()
+}
+
+/// The volumes that were lost, unless the title names them.
+pub(super) fn lost_volumes(timeline: &Timeline<'_>, entries: &[&Entry<'_>], title: &str) -> String {
+    let lost =
+        entries.iter().filter(|it| it.says == "csv-lost").take(STATEMENTS_MAX).flat_map(|it| &it.about);
+    let volumes = lost.filter(|it| !has_name(title, it)).map(|it| timeline.folder_of(it).to_owned());
+    let unnamed = Vec::from_iter(volumes.filter(|it| !has_name(title, it)));
+    few(unnamed.iter()).map(|which| format!(" Access to {which} was lost.")).unwrap_or_default()
+}
+
+/// Volume10 does not name Volume1.
+fn has_name(title: &str, name: &str) -> bool {
+    title.split(name).skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric))
 }
 
 /// The first sentence, without its quotation.

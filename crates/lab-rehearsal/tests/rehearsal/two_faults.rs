@@ -282,3 +282,14 @@ fn a_drain_shares_the_blame_only_if_the_lost_drive_takes_a_volume_down() {
         assert_eq!(told.contains("N2 was drained, and was still paused"), is_blamed, "{told}");
     }
 }
+
+#[test]
+fn the_title_names_the_drive_and_the_volume_and_the_story_says_why_roles_waited_and_moved() {
+    let night = "Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 10m; Stop-LabHost N1 -TurnOff; Wait-Lab 2m
+        Invoke-LabFault DriveFailed WP0009";
+    let found = &findings("s2d -Nodes 4", night)[0];
+    let (title, told) = (&incidents(found)[0].title, text(&explain(found)));
+    assert!(title.contains("a drive failed") && title.contains("Access to Volume1 was lost."), "{title}");
+    assert!(told.contains("The cluster had waited 4 min for the isolated node."), "{told}");
+    assert!(told.contains("moved after it had failed"), "{told}");
+}
