@@ -355,8 +355,17 @@ fn guest_difference(object: &Object, name: &str) -> Option<(&'static str, &'stat
 
 /// Values that only stand in for those of Windows.
 fn stand_in(object: &Object, name: &str) -> Option<(&'static str, &'static str)> {
-    (name == "ToString" && object.type_name() == "VirtualMachine").then_some((
-        "In a text the lab writes a VM as its name, where Windows writes its type.",
-        "Write $($vm.Name).",
-    ))
+    const OTHERS: &str = "ClusterOwnerNodeList ClusterParameter ClusterQuorumSettings ClusterSharedVolumeInfo Disk DvdDrive \
+        HardDiskDrive NetAdapter Partition PhysicalDisk VirtualDisk Volume";
+    match object.type_name() {
+        _ if name != "ToString" => None,
+        "VirtualMachine" => Some((
+            "In a text the lab writes a VM as its name, where Windows writes its type.",
+            "Write $($vm.Name).",
+        )),
+        other => (other.starts_with("VM") || OTHERS.split(' ').any(|it| it == other)).then_some((
+            "In a text the lab writes this object by a short name, where Windows writes its full type.",
+            "Write one of its properties.",
+        )),
+    }
 }

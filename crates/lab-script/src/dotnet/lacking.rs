@@ -66,12 +66,26 @@ const LACKING: &[(&str, &str)] = &[
 
 const OF_VERSION_TABLE: &str = "BuildVersion CLRVersion PSCompatibleVersions PSRemotingProtocolVersion SerializationVersion WSManStackVersion";
 
+/// The methods of `IConvertible`, which every plain value has.
+const CONVERSIONS: &str = "ToBoolean ToByte ToChar ToDateTime ToDecimal ToDouble ToInt16 ToInt32 ToInt64 ToSByte ToSingle \
+    ToType ToUInt16 ToUInt32 ToUInt64";
+
 /// Whether Windows may have a member that this value lacks.
 pub(crate) fn lacks_member(value: &Value, name: &str) -> bool {
     match value {
         Value::Null | Value::Word(_) => false,
         // Some enumerations of Windows are only text here.
         Value::Str(_) if is_among("value__", name) => true,
+        Value::Str(_)
+        | Value::Int(_)
+        | Value::Float(_)
+        | Value::Bool(_)
+        | Value::Char(_)
+        | Value::Date(_)
+            if is_among(CONVERSIONS, name) =>
+        {
+            true
+        }
         // Compare-Object -PassThru and Get-Content add these to plain values.
         Value::Str(_) | Value::Int(_) if is_among("ReadCount SideIndicator", name) => true,
         Value::Object(object) if object.borrow().is_custom() || object.borrow().is_absent(name) => false,

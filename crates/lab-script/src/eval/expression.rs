@@ -110,7 +110,7 @@ impl Machine {
         let mut text = String::new();
         for part in parts {
             let value = self.value(part).await?;
-            self.check_difference(&value, "ToString", Some(part.span));
+            self.check_as_text(&value, part.span);
             text.push_str(&self.expand_to_text(&value).await?);
             if text.len() > crate::meter::MAX_TEXT_BYTES {
                 break;

@@ -3,6 +3,7 @@
 use super::Machine;
 use crate::dotnet::{self, is_among};
 use crate::error::ErrorRecord;
+use crate::format::default_view::{FILE, FOLDER};
 use crate::lex::Span;
 use crate::parse::ast::{Key, Prefix, Variable};
 use crate::transcript::Item;
@@ -121,6 +122,19 @@ impl Machine {
                     None => self.warn_of_difference(&object.borrow(), &name),
                 }
             }
+        }
+    }
+
+    /// Reports an object that Windows writes differently inside a string.
+    pub(super) fn check_as_text(&mut self, value: &Value, span: Span) {
+        let is_file =
+            |it: &Value| matches!(it, Value::Object(it) if [FILE, FOLDER].contains(&it.borrow().type_name()));
+        let first = if let Value::List(list) = value { list.borrow().items.first().cloned() } else { None };
+        let value = first.as_ref().unwrap_or(value);
+        self.check_difference(value, "ToString", Some(span));
+        if is_file(value) && self.is_in_file() {
+            let text = "In a string, Windows PowerShell 5.1 may write a file or folder without its path. Use its FullName or Name.";
+            self.tree().warn_once(text.into());
         }
     }
 
@@ -307,7 +321,7 @@ pub(super) fn lacks(type_name: &str, member: &str) -> String {
 fn required_modules(line: &str) -> Vec<&str> {
     let (mut names, mut is_list, mut is_table, mut before) = (Vec::new(), false, false, "");
     for part in line.split_inclusive([' ', '\t', ',', ';', '=', '{', '}']) {
-        let word = part.trim_matches(|c: char| c.is_whitespace() || ",;=@{}'\"".contains(c));
+        let word = part.trim_matches(|c: char| c.is_whitespace() || ",;=@(){}'\"".contains(c));
         if word.starts_with('#') {
             break;
         } else if let Some(option) = word.strip_prefix('-') {

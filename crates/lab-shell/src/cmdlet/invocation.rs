@@ -118,6 +118,13 @@ impl<'i> Invocation<'i> {
                 self.differs(&format!("On Windows {cmdlet} has no parameter -{name}."), hint);
             }
         }
+        if self.takes("Authentication")
+            && self.text("Authentication").is_some_and(|it| it.eq_ignore_ascii_case("CredSSP"))
+        {
+            self.differs_slightly(
+                "On Windows, CredSSP needs -Credential, and Enable-WSManCredSSP on both computers.",
+            );
+        }
         let is_named = self.written_names().iter().any(|name| matches!(*name, "WhatIf" | "Confirm"));
         if self.cmdlet.changes && (is_named || self.is_what_if()) && lab_only::what_if(cmdlet) {
             let hint = "A call that names either fails there. A preference or default is ignored, and the change is made.";
@@ -301,6 +308,13 @@ impl<'i> Invocation<'i> {
     pub(crate) fn differs(&mut self, what: &str, hint: &str) {
         if self.tells_differences() {
             self.gap(what, hint);
+        }
+    }
+
+    /// Like [`Self::differs`], for a difference that matters to few scripts: it is a warning, and no gap.
+    pub(crate) fn differs_slightly(&mut self, warning: &str) {
+        if self.tells_differences() {
+            self.warn_once(warning.to_owned());
         }
     }
 

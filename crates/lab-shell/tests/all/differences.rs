@@ -409,3 +409,59 @@ fn a_second_firewall_rule_of_one_display_name_is_a_gap() {
     let script = "'a', 'b' | % { New-NetFirewallRule -DisplayName SQL -Name $_ }";
     assert_gap(script, &output(script), "Windows keeps both");
 }
+
+#[test]
+fn reports_get_the_names_and_rows_of_windows() {
+    assert_answers(&[
+        ("(Get-VM SQL1 | select vmname, path | ConvertTo-Csv -NoTypeInformation)[0]", r#""VMName","Path""#),
+        (
+            "\"$((Get-ClusterSharedVolume).SharedVolumeInfo.Partition)\"",
+            "Microsoft.FailoverClusters.PowerShell.ClusterDiskPartitionInfo",
+        ),
+        (
+            r"(gwmi -ns root\virtualization\v2 Msvm_Processor | ? ElementName -like Logical*).Count - (Get-VMHost).LogicalProcessorCount",
+            "0",
+        ),
+    ]);
+}
+
+#[test]
+fn a_prompt_a_conversion_and_a_text_that_the_lab_lacks_are_gaps() {
+    for (script, words) in [
+        (r"mkdir a\b; Remove-Item a -ErrorAction Ignore", "does not ask"),
+        (
+            r"New-Item HKCU:\Software\A\B -Force; Remove-Item HKCU:\Software\A -ErrorAction Ignore",
+            "does not ask",
+        ),
+        (
+            "Send-MailMessage -From a@example.com -To b@example.com -Subject c -Credential $null",
+            "-Credential $null",
+        ),
+        ("try { '10'.ToInt32($null) } catch {}", "ToInt32"),
+        ("\"$(Get-VMHost)\"", "full type"),
+        ("\"$(Get-VM)\"", "a VM as its name"),
+    ] {
+        assert_gap(script, &output(script), words);
+    }
+}
+
+#[test]
+fn a_script_file_is_warned_once_of_a_slight_difference() {
+    for (script, words) in [
+        (
+            r"Get-VM SQL1, WEB1 | Move-VMStorage -DestinationStoragePath C:\ClusterStorage\Volume1\New",
+            "Virtual Hard Disks",
+        ),
+        ("Set-VM TEST1 -DynamicMemory; Set-VM TEST1 -StaticMemory", "forgets"),
+        ("Invoke-Command HV2 { 1 } -Authentication Credssp", "Enable-WSManCredSSP"),
+        (r#""$(dir C:\ClusterStorage) $(dir C:\)""#, "without its path"),
+    ] {
+        let said = output(&format!(r"'{script}' > a.ps1; .\a.ps1"));
+        assert!(said.matches(words).count() == 1 && !said.contains("Gap in the lab"), "{script}: {said}");
+    }
+}
+
+#[test]
+fn required_modules_may_stand_in_parentheses() {
+    assert_answers(&[(r#"'#Requires -Modules ("FailoverClusters", "Hyper-V")', '1' > a.ps1; .\a.ps1"#, "1")]);
+}

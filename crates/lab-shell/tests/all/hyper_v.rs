@@ -8,7 +8,7 @@ fn a_vm_has_its_own_folder_until_its_files_move() {
         r#"Rename-VM OFF NEW; $vm = Get-VM NEW; $vm.Path; (New-VM PLAIN).Path
         Test-Path "$csv\OFF\Virtual Machines\$($vm.Id).vmcx"; $vm.SnapshotFileLocation -eq $vm.Path
         Move-VMStorage NEW "$csv\Other"; $vm.Path"#,
-        r"C:\ClusterStorage\Volume1\OFF|C:\ProgramData\Microsoft\Windows\Hyper-V|True|True|C:\ClusterStorage\Volume1\Other",
+        r"C:\ClusterStorage\Volume1\OFF|C:\ProgramData\Microsoft\Windows\Hyper-V|True|True|WARNING: The lab moves disks into the destination itself. Windows uses its subfolder 'Virtual Hard Disks'.|C:\ClusterStorage\Volume1\Other",
     );
 }
 

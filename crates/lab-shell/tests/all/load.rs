@@ -14,7 +14,7 @@ fn all_views_agree() {
     for (script, result) in [
         ("(Get-VM).CPUUsage -join ','", "25,0,0"),
         ("(msvm SummaryInformation | ? ElementName -eq SQL1).ProcessorLoad", "25"),
-        ("(msvm Processor).LoadPercentage -join ','", "50,50,50,50"),
+        ("(msvm Processor).LoadPercentage -join ','", "26,26,26,26,26,26,26,26,50,50,50,50"),
         (r"read '\Hyper-V Hypervisor Virtual Processor(sql1:*)\% Guest Run Time'", "50,50,50,50"),
         (r"gwmi Win32_Processor -ComputerName SQL1 | % { $_.LoadPercentage * $_.NumberOfCores }", "200"),
         ("total", "26"),

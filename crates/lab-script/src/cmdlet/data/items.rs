@@ -145,14 +145,18 @@ fn remove_included(run: &mut Invocation<'_>, full: &str) -> Done {
     Ok(())
 }
 
+pub(super) fn not_empty(path: &str) -> ErrorRecord {
+    let message = format!("The item at {path} has children and the Recurse parameter was not specified.");
+    io_error("DirectoryNotEmpty", message)
+        .lacking("The lab does not ask whether to remove the children too, as Windows does.")
+}
+
 fn remove(run: &mut Invocation<'_>, entry: &Entry) -> Done {
     if entry.is_folder()
         && !run.machine.tree().below(&entry.path, 0, true)?.is_empty()
         && !run.flag("Recurse")
     {
-        let message =
-            format!("The item at {} has children and the Recurse parameter was not specified.", entry.path);
-        return Err(io_error("DirectoryNotEmpty", message));
+        return Err(not_empty(&entry.path));
     }
     if !should_remove(run, entry) {
         return Ok(());

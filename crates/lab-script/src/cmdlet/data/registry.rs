@@ -240,8 +240,7 @@ pub(super) fn remove_key(run: &mut Invocation<'_>, path: &str) -> Done {
         ));
     }
     if !run.flag("Recurse") && !keys_below(run, path)?.is_empty() {
-        let message = format!("The item at {path} has children and the Recurse parameter was not specified.");
-        return Err(io_error("DirectoryNotEmpty", message));
+        return Err(super::items::not_empty(path));
     }
     if run.should_do("Remove Key", &target(path)) { forget(run, path) } else { Ok(()) }
 }

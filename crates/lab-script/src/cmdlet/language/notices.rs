@@ -44,6 +44,12 @@ fn send(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     for path in run.texts("Attachments") {
         run.files().read(&path)?;
     }
+    if matches!(run.value("Credential"), Some(Value::Null)) {
+        run.gap(
+            "The lab accepts -Credential $null for a mail.",
+            "Windows asks for a credential, or fails if nobody can answer.",
+        );
+    }
     let addresses = ["From", "To", "Cc", "Bcc"].into_iter().flat_map(|name| run.texts(name));
     if let Some(wrong) = addresses.into_iter().find(|it| !it.contains('@')) {
         let warning = format!("Windows would refuse '{wrong}', which is not an e-mail address.");

@@ -208,6 +208,11 @@ pub(crate) fn resolved(
         let renamed = |name: &str| Selector { name: name.into(), ..selector.clone() };
         match names.iter().find(|name| same_name(name, &selector.name)) {
             Some(name) => found.push(renamed(name)),
+            None if let Some(alias) =
+                aliases_of(item, &selector.name).iter().find(|it| same_name(it, &selector.name)) =>
+            {
+                found.push(renamed(alias));
+            }
             None if selector.is_pattern() => {
                 run.charge(names.len())?;
                 let before = found.len();

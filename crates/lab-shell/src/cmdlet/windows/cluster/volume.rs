@@ -34,6 +34,7 @@ pub(super) fn volume_object(world: &World, database: &Database, csv: CsvId) -> O
     let free = disk.volume_size().saturating_sub(used).0;
     let path = format!(r"C:\ClusterStorage\{}", volume.folder);
     let partition = Object::new("ClusterSharedVolumePartition")
+        .shown_as("Microsoft.FailoverClusters.PowerShell.ClusterDiskPartitionInfo")
         .with("Name", device_name(world, csv))
         .with("FileSystem", if lab_cluster::tool_rules(database.era).csvfs { "CSVFS" } else { "NTFS" })
         .with("Size", disk.volume_size().0)

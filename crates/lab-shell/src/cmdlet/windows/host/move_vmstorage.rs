@@ -44,7 +44,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     changes: true,
     examples: &[Example {
         script: "Use-LabPreset two-node-csv -Era 2022 -Seed 1\nMove-VMStorage SQL1 C:\\ClusterStorage\\Volume1\\Other -ComputerName HV1",
-        output: "",
+        output: "WARNING: The lab moves disks into the destination itself. Windows uses its subfolder 'Virtual Hard Disks'.",
     }],
     run: Run::Waits(|run| Box::pin(self::run(run))),
 };
@@ -64,6 +64,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             wait(run, LIMIT, &format!("Moving the files of {name}"), |world| world.vms[vm].moving.is_none())
                 .await?;
             check_arrival(run, vm, |world| world.vms[vm].path.is(path.as_str()))?;
+            warn_of_subfolder(run);
         }
         Ok(())
     })
@@ -98,6 +99,13 @@ fn destination(run: &mut Invocation<'_>) -> Result<Name, ErrorRecord> {
         run.gap("The lab keeps all files of a VM in one folder.", "They go to -VirtualMachinePath.");
     }
     Ok(path)
+}
+
+/// Facts: hyper-v §4. The lab cannot follow Windows, because saved runs name the moved disks by their paths.
+pub(super) fn warn_of_subfolder(run: &mut Invocation<'_>) {
+    if run.value("DestinationStoragePath").is_some() {
+        run.differs_slightly("The lab moves disks into the destination itself. Windows uses its subfolder 'Virtual Hard Disks'.");
+    }
 }
 
 /// A move that has ended without arriving was aborted.

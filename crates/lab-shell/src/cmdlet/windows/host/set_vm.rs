@@ -89,8 +89,7 @@ fn set(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let sizes =
         ["MemoryStartupBytes", "MemoryMinimumBytes", "MemoryMaximumBytes"].map(|name| run.bytes(name));
     on_each_vm(run, "Name", &|run, vm| {
-        let machine = &run.world().vms[vm];
-        let (name, memory) = (machine.name.clone(), memory_change(run.world(), machine, dynamic, sizes)?);
+        let (name, memory) = (run.world().vms[vm].name.clone(), memory_change(run, vm, dynamic, sizes)?);
         run.check_then_do(&|run| {
             set_count(run, vm, "ProcessorCount")?;
             if let Some(change) = memory.clone() {

@@ -141,12 +141,19 @@ pub(super) fn limits(world: &World, vm: &Vm) -> (Bytes, Bytes) {
 
 /// The change for a startup, minimum and maximum size, if anything was given.
 pub(super) fn memory_change(
-    world: &World,
-    vm: &Vm,
+    run: &mut Invocation<'_>,
+    id: VmId,
     dynamic: Option<bool>,
     sizes: [Option<Bytes>; 3],
 ) -> Result<Option<VmChange>, ErrorRecord> {
-    let ([startup, least, most], now) = (sizes, limits(world, vm));
+    let is_off = run.world().vm_instance(id).is_none();
+    if is_off && dynamic == Some(false) && run.world().vms[id].config.dynamic.is_some() {
+        run.differs_slightly(
+            "With static memory, the lab forgets a VM's minimum and maximum. Windows keeps them.",
+        );
+    }
+    let vm = &run.world().vms[id];
+    let ([startup, least, most], now) = (sizes, limits(run.world(), vm));
     let is_dynamic = dynamic.unwrap_or(vm.config.dynamic.is_some());
     if !is_dynamic && least.or(most).is_some() {
         return Err(invalid_argument(
@@ -163,10 +170,11 @@ pub(super) fn memory_change(
 fn set_memory(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let sizes = ["StartupBytes", "MinimumBytes", "MaximumBytes"].map(|name| run.bytes(name));
     on_each_vm(run, "VMName", &|run, id| {
+        let name = run.world().vms[id].name.clone();
+        let memory = memory_change(run, id, run.truth("DynamicMemoryEnabled"), sizes)?;
         run.check_then_do(&|run| {
-            let vm = &run.world().vms[id];
-            if let Some(change) = memory_change(run.world(), vm, run.truth("DynamicMemoryEnabled"), sizes)? {
-                submit_upkeep(run, vm.name.clone().as_str(), Upkeep::Vm(id, change))?;
+            if let Some(change) = memory.clone() {
+                submit_upkeep(run, name.as_str(), Upkeep::Vm(id, change))?;
             }
             MEMORY.store(run, id, "")
         })?;

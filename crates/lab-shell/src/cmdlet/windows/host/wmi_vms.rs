@@ -71,7 +71,7 @@ const CLASSES: &[Class] = &[
         keys: "SystemName DeviceID",
         sources: processors,
         properties: r"SystemName=Guid, DeviceID='Microsoft:b637f346-6a0e-4dec-af52-bd70cb80a21d\{Place}',
-            ElementName='Processor', LoadPercentage",
+            ElementName, Description, LoadPercentage",
     },
     Class {
         name: "Msvm_ProcessorSettingData",
@@ -195,11 +195,22 @@ fn settings(session: &Session, host: HostId) -> Sources {
     Ok(all)
 }
 
+/// The host's logical processors, and the virtual ones of its running VMs (facts: hyper-v §4).
 fn processors(session: &Session, host: HostId) -> Sources {
-    let (world, mut all) = (session.world(), Vec::new());
+    let world = session.world();
+    let mut all = Vec::from_iter((0..load::processors(world, host)).map(|place| {
+        Object::new("Processor")
+            .with("Guid", world.host_name(host).as_str())
+            .with("Place", place)
+            .with("ElementName", format!("Logical Processor {place}"))
+            .with("Description", "Microsoft Logical Processor")
+            .with("LoadPercentage", load::in_hypervisor(world, host) as i64)
+    }));
     for (id, vm) in each_vm(session, host).into_iter().filter(|(id, _)| world.vm_instance(*id).is_some()) {
         let processor = Object::new("Processor")
             .with("Guid", text(&vm, "Guid"))
+            .with("ElementName", "Processor")
+            .with("Description", "Microsoft Virtual Processor")
             .with("LoadPercentage", load::in_vm(world, id, host) as i64);
         all.extend((0..world.vm_processors(id)).map(|place| processor.clone().with("Place", place)));
     }
