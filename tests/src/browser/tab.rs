@@ -158,7 +158,7 @@ impl Tab {
         self.session().wait("running a script", self.session().client.execute(&source, arguments.to_vec()))
     }
 
-    /// Evaluates an expression in Chromium's top frame, at half the cost of a script. The result is a plain value.
+    /// Evaluates an expression in Chromium's top frame, with fewer messages than a script. The result is a plain value.
     pub fn evaluate(&self, expression: &str) -> Value {
         let request = json!({ "expression": expression, "awaitPromise": true, "returnByValue": true });
         let mut answer = self.session().devtools("Runtime.evaluate", &request);

@@ -209,12 +209,13 @@ pub(super) fn worst_loss(timeline: &Timeline<'_>, story: &Story, title: &str) ->
     let headlines = losses.into_iter().flatten().map(|it| headline(&it.claim.sentence));
     let added = String::from_iter(headlines.filter(|it| !title.contains(it)).map(|it| format!(" {it}")));
     let told = format!("{title}{added}");
-    let is_named = |node: &String| told.split([' ', ',', ':']).any(|word| word.trim_end_matches('.') == node);
     let stops = story.causes.iter().filter(|it| {
         matches!(it.trouble, RootCause::NodeLost | RootCause::PowerLost | RootCause::ServiceEnded)
     });
-    let others =
-        few(stops.filter(takes_node).flat_map(|it| &it.on).filter(|it| Nodes::is_name(it) && !is_named(it)));
+    let others = few(stops
+        .filter(takes_node)
+        .flat_map(|it| &it.on)
+        .filter(|it| Nodes::is_name(it) && !has_name(&told, it)));
     added + &others.map(|who| format!(" The cluster also lost {who}.")).unwrap_or_default()
 }
 
@@ -227,9 +228,13 @@ pub(super) fn lost_volumes(timeline: &Timeline<'_>, entries: &[&Entry<'_>], titl
     few(unnamed.iter()).map(|which| format!(" Access to {which} was lost.")).unwrap_or_default()
 }
 
-/// Volume10 does not name Volume1.
+/// Neither Volume10 nor SQL-Volume1 names Volume1.
 fn has_name(title: &str, name: &str) -> bool {
-    title.split(name).skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric))
+    let is_in_name = |it: char| it.is_alphanumeric() || "-_".contains(it);
+    let mut places = title.match_indices(name);
+    places.any(|(at, _)| {
+        !title[..at].ends_with(is_in_name) && !title[at + name.len()..].starts_with(is_in_name)
+    })
 }
 
 /// The first sentence, without its quotation.
@@ -237,4 +242,13 @@ pub(super) fn headline(sentences: &str) -> String {
     let first = sentences.split(": “").next().and_then(|it| it.split(". ").next()).unwrap_or_default();
     let error = if first.ends_with(" reported") { " an error" } else { "" };
     format!("{}{error}.", first.trim_end_matches('.'))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_longer_name_is_another_name() {
+        let titles = ["N1 lost Volume1.", "N1 lost Volume10.", "N1 lost SQL-Volume1.", "Volume1_B failed."];
+        assert_eq!(titles.map(|it| super::has_name(it, "Volume1")), [true, false, false, false]);
+    }
 }

@@ -515,3 +515,15 @@ fn a_guest_that_is_saved_again_and_again_is_not_only_a_fault_of_the_network() {
     assert_has(&story, "again and again: it may have frozen, its VM may have been paused or saved");
     assert_has(&story, "look in the logs of its host");
 }
+
+#[test]
+fn a_node_is_not_called_cut_off_when_its_last_partner_is_saved() {
+    let mut lab = lab_after(
+        "Use-LabPreset guest-cluster -Nodes 3 -Witness None -Era 2022; Wait-Lab 1h
+        Stop-ClusterGroup G3; Wait-Lab 2m; Move-ClusterVirtualMachineRole G1 -MigrationType Quick; Wait-Lab 8m",
+    );
+    let files = files_of(&mut lab, &["Get-ClusterLog -Cluster GUEST1 -Destination ."]);
+    let story = text(&lab_import::story::explain(&crate::read(&files)));
+    assert_has(&story, "G1 fell silent, and missed G2 only after G2 had lost the quorum.");
+    assert!(!story.contains("cut off"), "{story}");
+}

@@ -88,6 +88,7 @@ impl<'i> Invocation<'i> {
         self.check_jobs_have_ended();
         super::own_host::check_own_host(&mut self);
         self.tell_lab_only_parameters();
+        super::windows::remoting::warn_of_credssp(&mut self);
         super::windows::common::tell_unrelated_input(&mut self);
         let (commands, began) = (self.session().journal().len(), self.now());
         let job_location = self.is_job().then(|| self.location());
@@ -117,13 +118,6 @@ impl<'i> Invocation<'i> {
             if let Some(hint) = lab_only::parameter(cmdlet, name) {
                 self.differs(&format!("On Windows {cmdlet} has no parameter -{name}."), hint);
             }
-        }
-        if self.takes("Authentication")
-            && self.text("Authentication").is_some_and(|it| it.eq_ignore_ascii_case("CredSSP"))
-        {
-            self.differs_slightly(
-                "On Windows, CredSSP needs -Credential, and Enable-WSManCredSSP on both computers.",
-            );
         }
         let is_named = self.written_names().iter().any(|name| matches!(*name, "WhatIf" | "Confirm"));
         if self.cmdlet.changes && (is_named || self.is_what_if()) && lab_only::what_if(cmdlet) {

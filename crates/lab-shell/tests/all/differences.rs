@@ -465,3 +465,9 @@ fn a_script_file_is_warned_once_of_a_slight_difference() {
 fn required_modules_may_stand_in_parentheses() {
     assert_answers(&[(r#"'#Requires -Modules ("FailoverClusters", "Hyper-V")', '1' > a.ps1; .\a.ps1"#, "1")]);
 }
+
+#[test]
+fn what_if_forgets_no_memory_limits() {
+    let said = output("Set-VM TEST1 -DynamicMemory; Set-VM TEST1 -StaticMemory -WhatIf");
+    assert!(said.contains("What if") && !said.contains("forgets"), "{said}");
+}

@@ -152,6 +152,7 @@ fn disk_files_are_attached_enlarged_moved_and_set_free() {
         Move-VMStorage X C:\X; Get-VM X | Get-VHD | ForEach-Object { "$($_.Path) $($_.Size / 1GB)" }
         Get-VMHardDiskDrive X IDE 0 0 | Remove-VMHardDiskDrive; Remove-VM X
         (New-VM Y -VHDPath C:\X\os.vhdx).HardDrives.Path; Test-VHD C:\X\d.vhdx"#,
+        // WRONG: Windows puts the disks in a subfolder (facts: hyper-v §4).
         r"WARNING: The lab moves disks into the destination itself. Windows uses its subfolder 'Virtual Hard Disks'.|C:\X\os.vhdx 3|C:\X\d.vhdx 2|C:\X\os.vhdx|True",
     );
 }

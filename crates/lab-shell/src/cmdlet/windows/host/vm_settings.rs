@@ -146,8 +146,8 @@ pub(super) fn memory_change(
     dynamic: Option<bool>,
     sizes: [Option<Bytes>; 3],
 ) -> Result<Option<VmChange>, ErrorRecord> {
-    let is_off = run.world().vm_instance(id).is_none();
-    if is_off && dynamic == Some(false) && run.world().vms[id].config.dynamic.is_some() {
+    let takes_effect = run.world().vm_instance(id).is_none() && !run.is_what_if();
+    if takes_effect && dynamic == Some(false) && run.world().vms[id].config.dynamic.is_some() {
         run.differs_slightly(
             "With static memory, the lab forgets a VM's minimum and maximum. Windows keeps them.",
         );
