@@ -13,6 +13,12 @@ pub const MAX_TEXT_BYTES: usize = 1 << 20;
 /// browsers' stacks set the limit (`tests/browser/scripts.rs`); a debug build has larger frames.
 const MAX_DEPTH: u32 = if cfg!(debug_assertions) { 800 } else { 1_200 };
 
+/// Bytes of stack that the levels may take together. Their frames differ with the construct and the compiler, so counting
+/// them is not enough. Tests and the fuzzer have 1 MB, the page 4 MB and the program 8 MB.
+const MAX_STACK: usize = if cfg!(debug_assertions) { 800 << 10 } else { 3 << 20 };
+/// Bytes of stack that must be free for each new level.
+const LEVEL_STACK: usize = 1 << 10;
+
 /// The parser's worst-case stack use, in levels.
 pub(crate) const PARSER_DEPTH: u32 = 400;
 
@@ -22,11 +28,20 @@ pub struct Meter {
     steps_left: u64,
     limit: u64,
     depth: u32,
+    /// The [`stack_position`] of the outermost level.
+    stack_start: usize,
+}
+
+/// It falls as the stack grows.
+#[inline(never)]
+fn stack_position() -> usize {
+    let marker = 0_u8;
+    std::ptr::from_ref(std::hint::black_box(&marker)).addr()
 }
 
 impl Meter {
     pub fn new(limit: u64) -> Meter {
-        Meter { steps_left: limit, limit, depth: 0 }
+        Meter { steps_left: limit, limit, depth: 0, stack_start: 0 }
     }
 
     pub fn steps_left(&self) -> u64 {
@@ -75,13 +90,24 @@ impl Meter {
 
     /// Adds `weight` levels of stack depth.
     pub fn enter(&mut self, weight: u32) -> Result<(), ErrorRecord> {
-        if self.depth + weight > MAX_DEPTH {
+        if self.depth == 0 {
+            self.set_stack_used(0);
+        }
+        if self.depth + weight > MAX_DEPTH || self.stack_used() + weight as usize * LEVEL_STACK > MAX_STACK {
             let message = "The script failed due to call depth overflow.";
             return Err(ErrorRecord::mistake(Category::LimitsExceeded, "CallDepthOverflow", message)
                 .hint("A function may be calling itself without end."));
         }
         self.depth += weight;
         Ok(())
+    }
+
+    pub(crate) fn stack_used(&self) -> usize {
+        if self.depth == 0 { 0 } else { self.stack_start.saturating_sub(stack_position()) }
+    }
+
+    pub(crate) fn set_stack_used(&mut self, bytes: usize) {
+        self.stack_start = stack_position().saturating_add(bytes);
     }
 
     /// Removes `weight` levels of stack depth.

@@ -9,9 +9,6 @@ use crate::parse::ast::{Class, ClassMethod, Expr, Key, Parameter, TypeName};
 use crate::value::number::to_int;
 use crate::value::{Object, Value, same_name};
 
-/// In a debug build, a method takes the stack of this many more expressions than a function.
-const METHOD_DEPTH: u32 = if cfg!(debug_assertions) { 14 } else { 0 };
-
 /// The maximum depth of inheritance.
 const MAX_BASES: usize = 16;
 
@@ -249,10 +246,7 @@ impl Machine {
         this: Option<&Value>,
         args: &[Value],
     ) -> Result<Vec<Value>, Stop> {
-        self.meter.enter(METHOD_DEPTH)?;
-        let result = self.invoke(code, args, this.map(|this| ("this", this.clone()))).await;
-        self.meter.leave(METHOD_DEPTH);
-        result
+        self.invoke(code, args, this.map(|this| ("this", this.clone()))).await
     }
 
     /// Without `this`, a static method.

@@ -359,11 +359,13 @@ impl Machine {
         self.hand_over(Transcript::take_ready);
         self.status.borrow_mut().permille = permille;
         self.swap_state();
-        let mut was_polled = false;
+        let (mut was_polled, stack_used) = (false, self.meter.stack_used());
         std::future::poll_fn(|_| {
             if std::mem::replace(&mut was_polled, true) { Poll::Ready(()) } else { Poll::Pending }
         })
         .await;
+        // The host may resume it from another place on the stack.
+        self.meter.set_stack_used(stack_used);
         self.swap_state();
     }
 }
