@@ -37,6 +37,9 @@ const WINDOWS_1252: [char; 32] = [
 /// The number of characters sampled to detect UTF-16 without a byte order mark.
 const SAMPLE_SIZE: usize = 4_096;
 
+/// Pasting and converting leave a stray control or replacement character in some scripts, and PowerShell runs them.
+const BYTES_PER_STRAY: usize = 200;
+
 /// Reads the bytes of a file as text.
 ///
 /// # Errors
@@ -55,7 +58,12 @@ pub fn read(bytes: &[u8]) -> Result<FileText, NotText> {
     let is_foreign = |letter: char| {
         letter.is_control() && !"\t\n\r\u{c}\u{1a}".contains(letter) && !WINDOWS_1252.contains(&letter)
     };
-    match text.find(|letter| is_foreign(letter) || letter == char::REPLACEMENT_CHARACTER) {
+    let is_odd = |letter: char| is_foreign(letter) || letter == char::REPLACEMENT_CHARACTER;
+    // A file that was cut inside a character ends with a replacement.
+    let are_strays = text.matches(is_odd).count() <= text.len() / BYTES_PER_STRAY
+        && !text.contains(['\0', '\u{1b}'])
+        && !text.ends_with(char::REPLACEMENT_CHARACTER);
+    match text.find(is_odd).filter(|_| !are_strays) {
         Some(place) => Err(NotText { line: line_at(&text.as_bytes()[..place]) }),
         None => Ok(FileText { text, assumed_at }),
     }
@@ -130,6 +138,17 @@ mod tests {
 
     fn utf_16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
         text.encode_utf16().flat_map(bytes).collect()
+    }
+
+    #[test]
+    fn a_stray_character_leaves_a_file_text() {
+        let file = |odd: &str| format!("# a{odd}b\n{}", TEXT.repeat(9));
+        for stray in ["\u{e}", "\u{fffd}"] {
+            assert_eq!(read(file(stray).as_bytes()).map(|it| it.text), Ok(file(stray)));
+        }
+        for damage in ["\0", &"\u{e}".repeat(9)] {
+            assert_eq!(read(file(damage).as_bytes()), Err(NotText { line: 1 }));
+        }
     }
 
     #[test]

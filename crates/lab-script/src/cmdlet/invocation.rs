@@ -159,6 +159,11 @@ impl<'i> Invocation<'i> {
         self.stage.out.is_filter()
     }
 
+    /// Whether its output goes straight to another command.
+    pub(crate) fn is_piped_on(&self) -> bool {
+        matches!(self.stage.out, Sink::Stage(_))
+    }
+
     /// Whether its output goes straight to the console.
     pub fn is_printed(&self) -> bool {
         matches!(self.stage.out, Sink::Console)

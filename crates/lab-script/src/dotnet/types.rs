@@ -259,7 +259,7 @@ const BY_NAME: &[&str] = &[
     "System.Management.Automation.PSVariable",
     "System.Management.Automation.PSCmdlet",
     scripted::MEMBER_INFO,
-    crate::cmdlet::jobs::JOB,
+    crate::value::JOB,
 ];
 
 fn implements(value: &Value, interface: &str) -> bool {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::member::not_modelled;
 use super::scope::{Scope, Slot};
 use super::stream::{handle_of, unrolled};
 use super::{Machine, Stop, invalid};
@@ -165,6 +166,7 @@ impl Machine {
                 (key, whole @ Value::Map(_)) => AssignTarget::Item(whole, key),
                 (name, whole) => AssignTarget::Property(whole, name.to_string()),
             }),
+            Accessor::Member { .. } => Err(not_modelled("the assignment to a call", "a method").into()),
             _ => Err(not_assignable().into()),
         }
     }

@@ -11,13 +11,13 @@ const MAX_DEPTH: usize = 102;
 
 type Read<T> = Result<T, Box<ErrorRecord>>;
 
-/// The value of a text; its objects become hashtables if asked.
-pub(crate) fn from_json(text: &str, as_maps: bool, meter: &mut Meter) -> Result<Value, ErrorRecord> {
+/// The value of a text, and whether it has a date. Its objects become hashtables if asked.
+pub(crate) fn from_json(text: &str, as_maps: bool, meter: &mut Meter) -> Result<(Value, bool), ErrorRecord> {
     meter.text(text.len())?;
-    let mut reader = Reader { text, rest: text, path: Vec::new(), as_maps, meter };
+    let mut reader = Reader { text, rest: text, path: Vec::new(), as_maps, has_date: false, meter };
     let value = reader.value().map_err(|error| *error)?;
     match reader.peek() {
-        None => Ok(value),
+        None => Ok((value, reader.has_date)),
         Some(_) => Err(*reader.unexpected("Additional text encountered after finished reading JSON content")),
     }
 }
@@ -28,6 +28,7 @@ struct Reader<'t> {
     /// The path to the current value: `.name` or `[index]` for each level.
     path: Vec<String>,
     as_maps: bool,
+    has_date: bool,
     meter: &'t mut Meter,
 }
 
@@ -109,7 +110,9 @@ impl<'t> Reader<'t> {
         let is_date =
             (19..40).contains(&text.len()) && text.as_bytes()[4] == b'-' && text.as_bytes()[10] == b'T';
         let text = Value::from(text);
-        if is_date { Type::known("datetime").cast(&text, self.meter).unwrap_or(text) } else { text }
+        let date = is_date.then(|| Type::known("datetime").cast(&text, self.meter).ok()).flatten();
+        self.has_date |= date.is_some();
+        date.unwrap_or(text)
     }
 
     /// A value in an array or object, with its comma.

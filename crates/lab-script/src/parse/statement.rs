@@ -289,7 +289,7 @@ pub(super) fn is_target(target: &Expr) -> bool {
         ExprKind::Variable(_) => true,
         ExprKind::Cast(_, inner) | ExprKind::Checked(_, inner) => is_target(inner),
         ExprKind::Postfix(_, steps) => {
-            matches!(steps.last(), Some(Accessor::Member { args: None, .. } | Accessor::Index(_)))
+            matches!(steps.last(), Some(Accessor::Member { .. } | Accessor::Index(_)))
         }
         ExprKind::List(items) => items.iter().all(is_target),
         _ => false,

@@ -16,7 +16,7 @@ use std::rc::Rc;
 
 pub use collection::{List, Map};
 pub use date::DateTime;
-pub(crate) use object::Distance;
+pub(crate) use object::{Distance, JOB};
 pub use object::{Member, Object, Property};
 pub use shared::Shared;
 pub(crate) use show::flat_text;

@@ -70,6 +70,8 @@ pub struct Object {
 
 /// Type name of objects made by scripts.
 pub(crate) const CUSTOM: &str = "System.Management.Automation.PSCustomObject";
+/// Jobs all have the same text, so each is equal only to itself.
+pub(crate) const JOB: &str = "System.Management.Automation.Job";
 
 impl Object {
     pub fn new(type_name: impl Into<Cow<'static, str>>) -> Object {
@@ -181,7 +183,7 @@ impl Object {
     /// Whether it is an object of the host, which shows and compares as its name.
     pub(crate) fn is_named_host_object(&self) -> bool {
         // Host types have no namespace, which identifies them before the host has marked them.
-        self.is_model || !self.type_name.contains('.') && self.text.is_none()
+        self.is_model && self.type_name != JOB || !self.type_name.contains('.') && self.text.is_none()
     }
 
     /// Its handle, if that is a `T`.

@@ -14,3 +14,22 @@ fn a_file_is_told_that_dates_have_no_zone() {
         assert_says(&format!("Set-Content a.ps1 \"{line}\"; ./a.ps1"), "no time zone");
     }
 }
+
+#[test]
+fn a_file_is_told_where_windows_powershell_reads_json_differently() {
+    let file = |line: &str| format!("Set-Content a.ps1 {{ {line} }}.ToString(); ./a.ps1");
+    assert_says(&file(r#"'["2026-01-05T00:06:11"]' | ConvertFrom-Json"#), "Reading an ISO date");
+    assert_says(&file("'[1, 2]' | ConvertFrom-Json | Measure-Object"), "Piping the items of a JSON array");
+}
+
+#[test]
+fn an_assignment_to_a_call_fails_only_if_it_runs() {
+    assert_says("if ($false) { 'a'.Trim() = 1 }; 'r' + 'an'", "ran");
+    assert_says("'a'.Trim() = 1", "does not model the assignment to a call");
+}
+
+#[test]
+fn a_job_as_text_is_its_type() {
+    assert_says("(Start-Job { 1 }).ToString()", "System.Management.Automation.PSRemotingJob");
+    assert_says("$j = 1..3 | % { Start-Job { 1 } }; 'at ' + $j.IndexOf((Get-Job)[2])", "at 2");
+}

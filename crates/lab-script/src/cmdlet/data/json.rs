@@ -103,8 +103,17 @@ fn read(run: &mut Invocation<'_>) -> Done {
         if text.trim().is_empty() {
             continue;
         }
-        match from_json(&text, as_maps, run.meter())? {
+        let (value, has_date) = from_json(&text, as_maps, run.meter())?;
+        if has_date && run.is_in_file() {
+            run.machine.warn_of_newer("Reading an ISO date in JSON as a date, not as text,");
+        }
+        match value {
             list @ Value::List(_) if !run.flag("NoEnumerate") => {
+                if run.is_in_file() && run.is_piped_on() {
+                    run.machine.warn_of_newer(
+                        "Piping the items of a JSON array without ( ) around ConvertFrom-Json",
+                    );
+                }
                 list.into_items().into_iter().for_each(|each| run.emit(each))
             }
             value => run.emit(value),

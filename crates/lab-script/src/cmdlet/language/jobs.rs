@@ -12,9 +12,7 @@ use crate::eval::errors::record;
 use crate::eval::stream::{Message, Stream, handle_of};
 use crate::format::view::{View, same, table};
 use crate::ops::{Case, like};
-use crate::value::{Object, Value, Words};
-
-pub(crate) const JOB: &str = "System.Management.Automation.Job";
+use crate::value::{JOB, Object, Value, Words};
 
 pub(crate) static JOB_STATE: Words = Words {
     name: "System.Management.Automation.JobState",
@@ -182,6 +180,7 @@ fn job(
         None => handle_of::<Message>(value).map(|message| message.stream),
     };
     let mut job = Object::new(JOB)
+        .shown_as("System.Management.Automation.PSRemotingJob")
         .with("Id", id)
         .with("Name", format!("Job{id}"))
         .with("PSJobTypeName", Value::Null)

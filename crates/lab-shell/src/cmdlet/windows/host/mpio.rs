@@ -110,7 +110,7 @@ pub(super) const GET_POLICY: Cmdlet = Cmdlet {
     changes: false,
     examples: &[Example {
         script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nInstall-WindowsFeature Multipath-IO -Restart | Out-Null\nGet-MSDSMGlobalDefaultLoadBalancePolicy",
-        output: "RR",
+        output: "WARNING: The lab also shows RR if no policy is set. Windows then shows None.\nRR",
     }],
     run: Run::Now(|run| with_mpio(run, show_policy)),
 };
@@ -193,6 +193,9 @@ fn set_policy(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord>
 /// The other policies are chosen for each disk, never as the default.
 fn show_policy(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let known = POLICIES.into_iter().find(|(_, policy)| *policy == run.world().hosts[host].path_policy);
+    if run.tells_differences() && matches!(known, Some((_, PathPolicy::RoundRobin))) {
+        run.warn_once("The lab also shows RR if no policy is set. Windows then shows None.".into());
+    }
     run.emit(known.map_or("None", |(word, _)| word));
     Ok(())
 }
