@@ -1,17 +1,21 @@
-//! Why a drain left roles on its node, or did not move a VM live.
+//! Why roles stayed on a node that was drained or left, or why a VM was not moved live.
 
 use std::collections::BTreeSet;
 
-use lab_cluster::{CORE_GROUP, ClusterEvent, Criterion, Drain, MoveKind, Occasion, Property, Verdict};
+use lab_cluster::{
+    CORE_GROUP, ClusterEvent, Criterion, Drain, MoveKind, Occasion, Placement, Property, Verdict,
+};
 use lab_kernel::{Engine, Record, SimDuration};
 use lab_session::Session;
 use lab_units::{GroupId, NodeId};
-use lab_world::{Event, World};
+use lab_world::{Command, Event, World};
 
+use crate::availability::Reason;
 use crate::explain::{Step, cluster_event_of, cluster_of, sentence};
 use crate::record::node_name;
-use crate::story::AT_ONCE;
+use crate::story::{AT_ONCE, Explanation, State};
 use crate::text::listed;
+use crate::weak_point::Service;
 
 /// The longest wait for another node to take the lead.
 const NEW_LEADER: SimDuration = SimDuration::from_secs(30);
@@ -116,26 +120,50 @@ fn lab_at(session: &Session, record: &Record<Event>) -> Engine<World> {
     })
 }
 
+/// If a VM was down because no other node could take it, says what ruled them out.
+pub(super) fn no_owner_sentence(session: &Session, answer: &Explanation) -> Option<String> {
+    let mut commands = answer.causes.iter().filter_map(|it| session.journal().get(it.command?));
+    let outage =
+        answer.outage.as_ref().filter(|_| !commands.any(|it| *it.command.inner() == Command::StopCluster))?;
+    let Service::Vm(vm) = outage.who else { return None };
+    let wait = outage
+        .phases
+        .iter()
+        .find(|it| matches!(it.state, State::Vm(Reason::NodeStopped | Reason::NoNode)))?;
+    let past = lab_at(session, session.event(wait.event)?);
+    let world = &past.model().about(past.model().cluster_of_vm(vm));
+    let group = world.vms.get(vm)?.group?;
+    let placement = world.leading()?.placement(group, Occasion::Leave).filter(|it| it.node().is_none())?;
+    let reasons = exclusions(world, &placement, world.node_of(world.vm_place(vm))?, ["was", "were"])?;
+    Some(format!("No other node could take {}: {reasons}.", outage.name))
+}
+
 /// For a role that the cluster did not even try to move.
 fn why_no_node(world: &World, group: GroupId, from: NodeId) -> Option<String> {
     let placement = world.leading()?.placement(group, Occasion::Leave)?;
+    let reasons = exclusions(world, &placement, from, ["is", "are"])
+        .unwrap_or_else(|| "no other node could take it".to_owned());
+    Some(format!("{} could not be moved off {}: {reasons}.", world.group_name(group), node_name(world, from)))
+}
+
+/// Why each node but `from` is ruled out. `verbs` are for one node and for several.
+fn exclusions(world: &World, placement: &Placement, from: NodeId, verbs: [&str; 2]) -> Option<String> {
+    let is_paused = |node| world.database().and_then(|it| it.nodes.get(&node)).is_some_and(|it| it.paused);
     let excluded = |verdict: &Verdict| {
-        let nodes = verdict.asked.minus(verdict.met);
-        let names: Vec<_> = nodes.iter().filter(|it| *it != from).map(|it| node_name(world, it)).collect();
+        let nodes = Vec::from_iter(verdict.asked.minus(verdict.met).iter().filter(|it| *it != from));
         let state = match verdict.criterion {
-            _ if names.is_empty() => return None,
+            _ if nodes.is_empty() => return None,
             Criterion::Up => "not up",
+            Criterion::NotPaused if nodes.iter().copied().all(is_paused) => "paused",
             Criterion::NotPaused => "paused or shutting down",
             Criterion::Possible => "not among its possible owners",
             Criterion::ReachesDisks => "cut off from its disk",
             Criterion::Allowed => "ruled out by anti-affinity",
             _ => return None,
         };
-        let verb = if names.len() == 1 { "is" } else { "are" };
-        Some(format!("{} {verb} {state}", listed(names)))
+        let names = listed(nodes.iter().map(|it| node_name(world, *it)).collect());
+        Some(format!("{names} {} {state}", verbs[usize::from(nodes.len() > 1)]))
     };
     let reasons: Vec<_> = placement.verdicts.iter().filter_map(excluded).collect();
-    let reasons =
-        if reasons.is_empty() { "no other node could take it".to_owned() } else { reasons.join("; ") };
-    Some(format!("{} could not be moved off {}: {reasons}.", world.group_name(group), node_name(world, from)))
+    (!reasons.is_empty()).then(|| reasons.join("; "))
 }

@@ -34,6 +34,12 @@ pub struct Phase {
     pub from: SimTime,
     /// Its end, or the present.
     pub until: SimTime,
+    /// The users that were hit, in percent.
+    pub percent: u32,
+}
+
+fn highest_percent(phases: &[Phase]) -> u32 {
+    phases.iter().map(|phase| phase.percent).max().unwrap_or(100)
 }
 
 /// The outages of one VM or service in some period. The phases add up to them.
@@ -87,6 +93,7 @@ impl Impact {
             phases: phases.to_vec(),
             state: self.state.filter(|_| phases.last() == self.phases.last()),
             name: self.name.clone(),
+            percent: highest_percent(phases),
             ..*self
         })
     }
@@ -122,6 +129,7 @@ impl Impact {
         }
         if first > 0 {
             self.phases.drain(..first);
+            self.percent = highest_percent(&self.phases);
         }
         Some(self)
     }
@@ -157,7 +165,7 @@ fn of_spans(world: &World, vm: VmId, down: Option<Reason>, spans: &[Span], now: 
     let mut phases = Vec::with_capacity(spans.len());
     for &Span { reason, event, from, until, .. } in spans {
         if reason != Reason::Copying {
-            phases.push(Phase { state: State::Vm(reason), event, from, until });
+            phases.push(Phase { state: State::Vm(reason), event, from, until, percent: 100 });
         }
     }
     // An outage that begins at this very moment has no phase yet.
@@ -175,15 +183,15 @@ fn of_service(world: &World, log: &Log<Record<Event>>, id: ServiceId, now: SimTi
             event: gap.event,
             from: gap.from,
             until: gap.until,
+            percent: gap.outage.percent,
         })
         .collect();
     let last = phases.last()?;
-    let newest = downtime.gaps.chunk_by(|gap, next| gap.until == next.from).next_back()?;
     Some(Impact {
         who: Service::Application(id),
         name: world.services.get(id)?.spec.name.clone(),
         state: Some(last.state).filter(|_| downtime.is_open),
-        percent: newest.iter().map(|gap| gap.outage.percent).max()?,
+        percent: highest_percent(&phases),
         phases,
     })
 }

@@ -33,6 +33,8 @@ const SLACK: SimDuration = SimDuration::from_secs(15);
 const LATER: SimDuration = SimDuration::from_secs(120);
 /// The same for the turn of a node in an updating run.
 const LATER_IN_UPDATING: SimDuration = SimDuration::from_secs(3_600);
+/// No failure is detected and made up for this fast.
+const HANDOVER: SimDuration = SimDuration::from_secs(1);
 /// With default settings a failover takes less, even after the wait for an isolated node.
 const FAILOVER: SimDuration = SimDuration::from_secs(360);
 
@@ -91,14 +93,18 @@ impl Effect<'_> {
             Self::Outage(outage) => outage,
             Self::Event(record) => return has_as_many_turns(run, session, record),
         };
+        // The clients of a scale-out service are handed on in a moment, although no role moves.
+        let is_move = |it: &Impact| {
+            it.is_move()
+                || matches!(it.who, Service::Application(_)) && it.state.is_none() && it.lost() < HANDOVER
+        };
         let count = |world, log, now| {
             let all = impact_of(world, log, outage.who, now);
-            let is_alike = |it: &Impact| {
-                it.is_move() && it.from() < outage.until() && it.lost() + SLACK >= outage.lost()
-            };
+            let is_alike =
+                |it: &Impact| is_move(it) && it.from() < outage.until() && it.lost() + SLACK >= outage.lost();
             all.map_or(0, |all| all.outages().filter(is_alike).count())
         };
-        outage.is_move()
+        is_move(outage)
             && count(run.model(), run.log(), run.now())
                 >= count(session.world(), session.log(), session.now())
     }

@@ -142,7 +142,10 @@ fn service_sentence(world: &World, impact: &Impact) -> String {
     let (name, lost, percent) = (&impact.name, span(impact.lost()), impact.percent);
     let outages = in_outages(&[outage_count(impact)]);
     match (impact.who, impact.state) {
-        (_, Some(State::Service(cause))) => down_sentence(name, Outage { cause, percent }),
+        (_, Some(State::Service(cause))) => down_sentence(
+            name,
+            Outage { cause, percent: impact.phases.last().map_or(percent, |it| it.percent) },
+        ),
         (Service::Application(id), _) if percent == 100 => {
             let machines = listed(runs_on(world, &world.services[id]));
             format!("{name} answers again on {machines} after {lost} of downtime{outages}.")
@@ -184,8 +187,10 @@ fn impact_words(impacts: &[Impact], detail: fn(&Impact) -> String) -> String {
         .filter(|impact| impact.state.is_some_and(State::is_lost) == lasts)
         .partition(|impact| lasts || impact.lost() * 2 >= worst.lost());
     let (names, lost) = names_and_loss(&alike);
-    let users =
-        if worst.percent < 100 { format!("{} % of the users", worst.percent) } else { "Users".to_owned() };
+    let users = match alike.iter().map(|it| it.percent).max() {
+        Some(percent @ ..100) => format!("{percent} % of the users"),
+        _ => "Users".to_owned(),
+    };
     let ordered = requested_stop(worst);
     if lasts {
         return format!("{users} have not been able to reach {names} for {lost}.{ordered}");

@@ -166,6 +166,7 @@ pub(super) fn answer(
     }
     let further = [
         placement_sentence(session, &answer),
+        drain::no_owner_sentence(session, &answer),
         failed_drain,
         drain::quick_move_sentence(session, &answer.steps),
         apart_sentence(&apart),

@@ -9,10 +9,10 @@ use lab_world::{Command, Event};
 
 use super::{Explanation, subject};
 use crate::availability::Reason;
-use crate::explain::{Further, chain, cluster_event_of, cluster_of, root_cause, sentence};
+use crate::explain::{Further, chain, root_cause, sentence};
 use crate::record::cluster_of_reporter;
 use crate::story::cause::{AT_ONCE, leads_to_updating_run, order_in, suspect};
-use crate::story::{Cause, Impact, State};
+use crate::story::{Cause, State};
 use crate::text::span;
 
 /// An order waits at most this long for a change of membership to end (assumed).
@@ -154,22 +154,6 @@ pub(super) fn placement_sentence(session: &Session, answer: &Explanation) -> Opt
     let last = moves.filter(|it| subject(world, &it.event) == Some(outage.who)).last()?;
     (Some(root_cause(world, log, last.id)?.id) == first.event).then(|| {
         let ago = span(outage.from().since(first.time));
-        let paused = lasting_pause(session, last, outage).unwrap_or_default();
-        format!("The first came {ago} earlier, and because of it {}{paused}", sentence(world, &last.event))
+        format!("The first came {ago} earlier, and because of it {}", sentence(world, &last.event))
     })
-}
-
-/// A drain also leaves one node fewer to fail over to.
-fn lasting_pause(session: &Session, moved: &Record<Event>, outage: &Impact) -> Option<&'static str> {
-    let ClusterEvent::GroupOwner { from, .. } = cluster_event_of(&moved.event)? else { return None };
-    let cluster = |it: &Record<Event>| cluster_of(session.world(), &it.event);
-    let wait = outage.phases.iter().find(|it| it.state == State::Vm(Reason::NoNode))?;
-    let mut earlier = session.log().iter().rev().skip_while(|it| it.time > wait.from);
-    let is_paused = earlier.find_map(|it| match cluster_event_of(&it.event)? {
-        ClusterEvent::NodePaused { node, paused } if node == from && cluster(it) == cluster(moved) => {
-            Some(*paused && it.id < moved.id)
-        }
-        _ => None,
-    })?;
-    is_paused.then_some(" The drained node was still paused when a new owner was needed.")
 }
