@@ -77,6 +77,7 @@ impl InjectedCause {
         if networks.is_empty() && (targets.is_empty() || !hosts.is_empty()) {
             networks.extend(world.cluster_networks().map(FaultTarget::Network));
         }
+        let mut arrays = world.arrays.ids().filter(|it| !world.is_pool(*it)).peekable();
         match cause {
             RootCause::NodeLost | RootCause::PowerLost => {
                 each.map(|host| (Command::CutPower(vec![host]), Some(Command::PowerOn(vec![host])))).collect()
@@ -96,9 +97,9 @@ impl InjectedCause {
                 world.configured_witness().map(|_| FaultTarget::Witness(world.cluster_id())),
             ),
             RootCause::StoragePath => {
-                faults("StoragePathLost", each.filter(|_| !world.arrays.is_empty()).map(FaultTarget::Host))
+                faults("StoragePathLost", each.filter(|_| arrays.peek().is_some()).map(FaultTarget::Host))
             }
-            RootCause::StorageDown => faults("ArrayDown", world.arrays.ids().map(FaultTarget::Array)),
+            RootCause::StorageDown => faults("ArrayDown", arrays.map(FaultTarget::Array)),
             RootCause::RoleFailed => faults("GuestCrash", vms_named(world, targets).map(FaultTarget::Vm)),
             // The lab tries the same drain. If it succeeds there, that difference is reported.
             RootCause::MoveFailed => {
@@ -129,6 +130,10 @@ impl InjectedCause {
         let drive = |host| world.drives().find(|it| it.host == host && it.usage != Usage::Cache);
         let drives = hosts_named(world, targets).into_iter().filter_map(drive);
         faults("DriveLost", drives.map(|it| FaultTarget::Drive(it.id)))
+    }
+
+    pub(crate) fn fill_dirty_region_log(world: &World) -> Self {
+        faults("DirtyRegionLogFull", world.spaces_cluster().map(FaultTarget::Cluster))
     }
 
     /// The hosts lose their links, and notice it.

@@ -2,18 +2,15 @@
 //! lower layer explains is not a cause itself.
 
 use super::consequences::{explains, is_beside_work, is_pause_for_quorum};
-use super::copies::{self, Overlap};
-use super::layers::{self, Burst, MOVES, NETWORK, ROLES, STORAGE, is_of_witness};
+use super::layers::{self, Burst, MOVES, NETWORK, ROLES, STORAGE};
 use super::quorum::Loss;
-use super::standstill::last_to_leave;
-use super::timeline::{EPISODE, Entry, KEPT_OUT, QUIET, Timeline, WITNESS_AWAY, distinct, is_within};
-use super::title::{few, orderly_exit};
+use super::targets::Stranding;
+use super::timeline::{EPISODE, Entry, QUIET, Timeline, WITNESS_AWAY, distinct, is_within};
 use super::{
-    Absence, Cause, Confidence, Exit, RootCause, STATEMENTS_MAX, lost_volume, node_causes, pauses, reasons,
-    repeats, roles, targets, unseen,
+    Absence, Cause, Confidence, Exit, RootCause, STATEMENTS_MAX, copies, lost_volume, node_causes, order,
+    pauses, reasons, repeats, roles, targets, unseen,
 };
-use crate::events::Time;
-use crate::inventory::{Inventory, Kind};
+use crate::inventory::Inventory;
 
 pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) -> Vec<Cause> {
     let pauses = pauses::all(&timeline.all);
@@ -24,6 +21,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     for cause in causes.clone() {
         repeats::fold_flapping(timeline, &mut causes, &cause.on, left);
     }
+    let strandings = Stranding::all(timeline, left);
     type Classify = fn(&Timeline<'_>, &Burst<'_>) -> Cause;
     let layers: [(&[&str], Classify); 4] = [
         (STORAGE, layers::diagnose_storage),
@@ -35,6 +33,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
         let open: Vec<_> = timeline
             .of_kinds(kinds)
             .filter(|entry| !is_pause_for_quorum(entry, losses))
+            .filter(|entry| !strandings.iter().any(|it| it.explains(entry)))
             .filter(|entry| {
                 ![ROLES, STORAGE].contains(&kinds) || !copies::fails_with_exit(timeline, left, entry)
             })
@@ -46,7 +45,11 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
             .collect();
         let split =
             |it| if kinds == ROLES { roles::independent(timeline, it) } else { layers::split_at_outage(it) };
-        for burst in open.chunk_by(|a, b| is_within(a.at, b.at, QUIET)).flat_map(split).take(STATEMENTS_MAX) {
+        for burst in open
+            .chunk_by(|a, b| is_within(a.at, b.at, QUIET) && !layers::was_repaired_between(timeline, a, b))
+            .flat_map(split)
+            .take(STATEMENTS_MAX)
+        {
             let is_retry = roles::is_retry(timeline, &burst)
                 || layers::is_retry_of_volume(timeline, &burst)
                 || !causes.is_empty() && lost_volume::behind(timeline, &burst).is_some()
@@ -74,26 +77,17 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
         cause.claim.sentence.extend(reason.map(|it| format!(" There was no target: {it}.")));
     }
     for cause in causes.iter_mut().filter(|it| it.trouble == RootCause::RoleFailed) {
-        let reason = targets::others_away(timeline, left, cause, "");
+        let reason = targets::others_away(timeline, left, cause.from, "");
         cause.claim.sentence.extend(reason.map(|it| format!(" No node could take a role then: {it}.")));
     }
     let drains =
         pauses.iter().filter_map(|it| it.cause(left).or_else(|| it.cause_of_lost_volume(timeline, left)));
     causes.extend(drains);
-    sort(timeline, left, losses, &mut causes);
-    copies::put_early_drive_last(timeline, left, &mut causes);
-    put_failed_drain_first(left, &mut causes);
-    put_unrelated_failure_first(timeline, left, &mut causes);
-    pauses.iter().for_each(|pause| pause.precede_storage_fault(left, &mut causes));
-    if let Some(overlap) = Overlap::find(timeline, left) {
-        overlap.blame(&mut causes);
-    }
-    if timeline.has_two_clocks() {
-        causes.iter_mut().for_each(|cause| cause.claim.sure = Confidence::Likely);
-    } else {
-        unseen::add_restarts(timeline, left, &mut causes);
-        date_work(timeline, left, &pauses, &mut causes);
-        mark_later_work(timeline, left, &mut causes);
+    order::arrange(timeline, left, losses, &pauses, &mut causes);
+    for Stranding { exit, sentence } in &strandings {
+        if let Some(own) = copies::cause_of(exit, &causes) {
+            causes[own].claim.sentence += sentence;
+        }
     }
     causes
 }
@@ -124,178 +118,6 @@ fn blame_drive(drive: Cause, left: &[Absence], causes: &mut Vec<Cause>) {
         !is_of_volume || !blows.iter().any(|at| is_within(*at, it.from, EPISODE))
     });
     causes.push(drive);
-}
-
-/// A drain that failed comes before the exit that followed it, although that work began with the drain.
-fn put_failed_drain_first(left: &[Absence], causes: &mut [Cause]) {
-    let [work, failure, ..] = causes else { return };
-    let exit = left.iter().find(|it| work.on.contains(&it.node) && work.from <= it.at);
-    if let Some(exit) = exit.filter(|it| failure.from.plus(EPISODE) < it.at)
-        && (work.trouble, failure.trouble) == (RootCause::Planned, RootCause::MoveFailed)
-    {
-        work.claim.sentence += &format!(" It left{}, after the failed move.", exit.at.clause());
-        std::mem::swap(work, failure);
-    }
-}
-
-/// Work on a node does not explain a role that it has not touched, and that was back at once. Nor does it explain a later
-/// loss of the array, or of a network or the witness that the cluster could do without.
-fn put_unrelated_failure_first(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
-    let at = causes.iter().take_while(|it| it.trouble == RootCause::Planned).count();
-    let ([first, ..], [failure, rest @ ..]) = causes.split_at(at) else { return };
-    let mut since = timeline.since(first.from).take_while(|it| it.at <= failure.from.plus(EPISODE));
-    let is_near = |at| is_within(at, failure.from, 60);
-    let is_touched = since
-        .any(|it| it.is_move() && (is_near(it.at) || failure.on.iter().any(|role| it.is_about(role))))
-        || left.iter().any(|it| is_near(it.at));
-    let is_unrelated = match failure.trouble {
-        RootCause::RoleFailed => !is_touched && is_back_before(timeline, failure, failure.from.plus(EPISODE)),
-        RootCause::StorageDown => is_array_lost_during_work(timeline, left, failure),
-        RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::WitnessLost => {
-            let is_aside = |it: &Absence| {
-                it.exit == Exit::InOrder && !failure.on.contains(&it.node) && !it.back.is_some_and(is_near)
-            };
-            !is_touched && left.iter().all(is_aside) && last_harm(timeline).is_none()
-        }
-        _ => false,
-    };
-    if is_unrelated && rest.iter().all(|it| it.trouble == RootCause::Planned) {
-        causes[..at].iter_mut().for_each(|it| it.claim.sentence += " The files show no link to the failure.");
-        causes[..=at].rotate_right(1);
-    }
-}
-
-/// Whether several nodes lost an array at a time when no node had just left.
-fn is_array_lost_during_work(timeline: &Timeline<'_>, left: &[Absence], failure: &Cause) -> bool {
-    let losses = timeline.around(failure.from, 0, 30).take(5000).filter(|it| it.says == "csv-lost");
-    let has_array = (timeline.findings.inventory.of(Kind::Node).next().is_some()
-        || timeline
-            .around(failure.from, 0, 30)
-            .take(5000)
-            .any(|it| it.source.text.contains("Cluster Disk ")))
-        && timeline.findings.inventory.storage_spaces_direct().is_none()
-        && !timeline.all.iter().any(|it| it.is_of_drive() || it.source.text.contains("Cluster Virtual Disk"));
-    has_array
-        && distinct(losses.map(|it| it.host())).len() > 1
-        && !timeline.of_kinds(&["csv-redirected"]).any(|it| it.at.plus(35) < failure.from)
-        && !left.iter().any(|it| (failure.from.plus(-EPISODE)..=failure.from.plus(35)).contains(&it.at))
-}
-
-/// For how many seconds after its end planned work may still do harm. A node that is back takes roles at once, and an
-/// updating run drains the next one just then.
-fn settling_time(causes: &[Cause]) -> i64 {
-    let is_of_drain = |it: &Cause| matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
-    if causes.iter().all(is_of_drain) { 0 } else { EPISODE }
-}
-
-/// Work on a node that was a member when the first failure began must not read as if the node had been out. It may have
-/// mattered all the same: the logs do not always show that a node stayed paused, or that its storage was being repaired.
-fn date_work(timeline: &Timeline<'_>, left: &[Absence], pauses: &[pauses::Pause<'_>], causes: &mut [Cause]) {
-    let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
-    let Some(fault) = faults.map(|it| it.from).min().filter(|it| it.is_known()) else { return };
-    let settling = settling_time(causes);
-    for work in causes.iter_mut().filter(|it| it.trouble == RootCause::Planned && it.from <= fault) {
-        let exit = orderly_exit(timeline, left, pauses, work).filter(|it| it.misses(fault));
-        let is_back = work.until.is_some_and(|until| until.is_known() && until.plus(settling) < fault)
-            || work.on.len() == 1 && exit.is_some_and(|it| it.at < fault);
-        let sentence = &mut work.claim.sentence;
-        if is_back {
-            let verb = if work.on.len() > 1 { "were" } else { "was" };
-            let is_paused = work.on.iter().any(|node| pauses::is_paused(timeline, pauses, node, fault));
-            let but = if is_paused { ", but still paused" } else { "" };
-            *sentence +=
-                &format!(" {} {verb} back before the failure began{but}.", lab_text::listed(&work.on, "It"));
-        } else if let Some(exit) = exit
-            .filter(|it| work.from.plus(1) < fault && fault < it.at && !sentence.contains(&it.at.clause()))
-        {
-            *sentence += &format!(
-                " That work began before the failure, but {} left only{}.",
-                exit.node,
-                exit.at.clause()
-            );
-        }
-    }
-}
-
-/// When a move, a role, a volume or the quorum last failed.
-fn last_harm(timeline: &Timeline<'_>) -> Option<Time> {
-    let harms = [MOVES, ROLES, &["csv-lost", "quorum-lost-here"]].concat();
-    timeline.of_kinds(&harms).rfind(|it| !it.is(ROLES) || !is_of_witness(it)).map(|it| it.at)
-}
-
-/// Work that began after the last failure did not cause it. It stays in the list, because a replay must play it.
-fn mark_later_work(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
-    let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
-    let Some(fault) = faults.map(|it| it.from).max() else { return };
-    let last = last_harm(timeline).map_or(fault, |harm| harm.max(fault));
-    let stop = last_to_leave(timeline, left);
-    for work in causes.iter_mut().filter(|it| last.is_known() && last < it.from) {
-        let mut exits = left.iter().filter(|it| work.claim.facts.contains(&it.facts[0]));
-        if stop.is_some_and(|stop| exits.any(|it| is_within(it.at, stop.at, 5))) {
-            work.claim.sentence += " Probably no node ran after that, so every role stopped.";
-            continue;
-        }
-        let lost = left
-            .iter()
-            .filter(|it| it.exit != Exit::InOrder && !work.on.contains(&it.node) && it.covers(work.from));
-        let but =
-            few(lost.map(|it| &it.node)).map(|who| format!(", but the cluster was still without {who}"));
-        work.claim.sentence +=
-            &format!(" This began after the failure and did not cause it{}.", but.unwrap_or_default());
-    }
-}
-
-/// By time. But a problem that ended well before the first harm did not cause it, and a role takes no node down.
-/// A lost path that redirection bridged comes after the loss of the disks.
-/// Planned work shares the blame for a lost node only if the quorum or a volume went too.
-fn sort(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss], causes: &mut [Cause]) {
-    let loss = left.iter().filter(|absence| absence.exit != Exit::InOrder).map(|absence| absence.at).min();
-    let harms = timeline.of_kinds(&["role-given-up", "csv-lost", "drain-failed"]).map(|entry| entry.at);
-    let harm = harms.chain(loss).min();
-    let failed_role = causes.iter().filter(|it| it.trouble == RootCause::RoleFailed).map(|it| it.from).min();
-    let took_a_node = |cause: &Cause| {
-        cause.trouble != RootCause::Planned
-            && left.iter().any(|it| it.exit != Exit::InOrder && cause.on.contains(&it.node))
-    };
-    let is_work_aside = causes.iter().any(took_a_node)
-        && losses.iter().all(|loss| loss.others_kept() == Some(true))
-        && timeline.of_kinds(&["csv-lost"]).next().is_none();
-    let outage = causes.iter().filter(|it| it.trouble == RootCause::StorageDown).map(|it| it.from).min();
-    let has_quorum = losses.is_empty() && timeline.of_kinds(KEPT_OUT).next().is_none();
-    let settling = settling_time(causes);
-    causes.sort_by_key(|cause| {
-        let is_bridged = cause.trouble == RootCause::StoragePath
-            && outage.is_some_and(|outage| cause.from < outage && harm.is_none_or(|harm| outage <= harm))
-            && timeline.cited(&cause.claim).any(|it| it.says == "csv-redirected");
-        let margin = if cause.trouble == RootCause::Planned { settling } else { QUIET / 6 };
-        let is_over =
-            cause.until.zip(harm.or(failed_role)).is_some_and(|(until, harm)| until.plus(margin) < harm);
-        // A resource that hangs for 20 minutes does: the cluster then stops the host.
-        let is_hung = timeline.cited(&cause.claim).any(|it| it.says == "resource-hung");
-        let is_aside = cause.trouble == RootCause::RoleFailed
-            && !is_hung
-            && (loss == harm && loss.is_some_and(|loss| cause.from.plus(QUIET / 3) < loss)
-                || harm.is_some_and(|harm| is_back_before(timeline, cause, harm.plus(-EPISODE))));
-        // A witness matters only to the quorum.
-        let is_spare = cause.trouble == RootCause::WitnessLost
-            && has_quorum
-            && harm.or(failed_role).is_some_and(|harm| cause.from.plus(margin) < harm);
-        (
-            is_over
-                || is_spare
-                || is_aside
-                || is_bridged
-                || is_work_aside && cause.trouble == RootCause::Planned,
-            cause.from,
-        )
-    });
-}
-
-/// Whether the role of a failure was online again by then.
-fn is_back_before(timeline: &Timeline<'_>, failure: &Cause, time: Time) -> bool {
-    let last = timeline.cited(&failure.claim).map(|it| it.at).max().unwrap_or(failure.from);
-    let mut later = timeline.since(last).take_while(|it| it.at < time).take(5000);
-    later.any(|it| it.says == "resource-online" && failure.on.iter().any(|role| it.is_about(role)))
 }
 
 /// A network is down once no member has a working interface on it. That must not read as a failed switch.

@@ -1,6 +1,7 @@
 //! Storage Spaces Direct survives the first node that leaves. The one to blame is the node that leaves while the copies
 //! of another are missing or stale (facts: s2d R11, M1).
 
+use super::pauses::{self, Pause};
 use super::timeline::{Entry, HOUR, QUIET, Timeline, distinct, is_within, text};
 use super::title::few;
 use super::{Absence, Cause, Confidence, Exit, RootCause};
@@ -30,10 +31,9 @@ impl<'a> Overlap<'a> {
         let earlier = others.max_by_key(|it| it.back.map_or(i64::MAX, |back| back.millis))?;
         let is_by_later_drive = last.at.plus(5) < loss.at
             && timeline.around(loss.at, 1, 1).take(200).any(|it| it.is_of_drive() && !is_loss(it));
-        let is_paused = super::pauses::all(&timeline.all)
-            .iter()
-            .any(|it| it.start.is_about(&earlier.node) && it.is_drained_at(last.at))
-            && super::pauses::unseen_resume(timeline).is_none();
+        let is_paused = pauses::of(&pauses::all(&timeline.all), &earlier.node, last.at)
+            .is_some_and(Pause::is_drained)
+            && pauses::unseen_resume(timeline).is_none();
         // Stale copies take a volume down at once, and do not cost the pool its votes.
         let explains = earlier.covers(last.at)
             || !is_by_later_drive && (is_paused || !matches!(loss.id, Some(102 | 302)));
@@ -127,9 +127,8 @@ pub(super) fn put_early_drive_last(
 
 /// Without a drain, no known line dates the maintenance of drives. Only the inventory points to it.
 pub(super) fn undated_maintenance(timeline: &Timeline<'_>) -> Option<String> {
-    let (loss, pauses) = (timeline.all.iter().find(|it| is_loss(it))?, super::pauses::all(&timeline.all));
-    let is_dated =
-        |node: &String| pauses.iter().any(|it| it.start.is_about(node) && it.is_drained_at(loss.at));
+    let (loss, pauses) = (timeline.all.iter().find(|it| is_loss(it))?, pauses::all(&timeline.all));
+    let is_dated = |node: &String| pauses::of(&pauses, node, loss.at).is_some_and(Pause::is_drained);
     let drives = timeline.findings.inventory.of(Kind::Drive);
     let out = drives.filter(|it| it.list("status").iter().any(|it| it == "In Maintenance Mode"));
     let nodes = Vec::from_iter(out.map(|it| text(it, "node").unwrap_or("a node").to_owned()));
@@ -150,8 +149,13 @@ pub(super) fn is_loss(entry: &Entry<'_>) -> bool {
         || entry.is(&["csv-lost", "resource-failed"]) && is_virtual_disk()
 }
 
-fn cause_of(absence: &Absence, causes: &[Cause]) -> Option<usize> {
+pub(super) fn cause_of(absence: &Absence, causes: &[Cause]) -> Option<usize> {
     let own =
         causes.iter().enumerate().filter(|(_, it)| it.on.contains(&absence.node) && it.from <= absence.at);
-    own.filter(|(_, it)| !it.trouble.is_of_storage()).max_by_key(|(_, it)| it.from).map(|(index, _)| index)
+    // A node that stops for lack of quorum has no cause of its own, and its earlier restart is none.
+    let fits = |it: &Cause| match it.trouble {
+        RootCause::Planned => absence.exit == Exit::InOrder,
+        other => !other.is_of_storage() && it.until.is_none_or(|until| absence.at <= until.plus(REACH)),
+    };
+    own.filter(|(_, it)| fits(it)).max_by_key(|(_, it)| it.from).map(|(index, _)| index)
 }

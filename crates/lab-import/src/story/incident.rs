@@ -259,12 +259,14 @@ impl<'a> Group<'a> {
             .unwrap_or_else(|| title::headline(&sentence))
             + &title::lost_together(timeline, &story).unwrap_or_default();
         let parts = [
-            title::missing_spares(timeline, &story, &pauses, &lead).filter(|_| harm >= Harm::NodeLost),
+            title::missing_spares(timeline, &story, &pauses, &lead)
+                .filter(|it| harm >= Harm::NodeLost && !it.is_empty())
+                .or_else(|| title::stranded_roles(timeline, &story)),
             title::failure_after_work(&story).or_else(|| title::lost_witness(&story)),
             title::stop_after_loss(timeline, &story)
                 .or_else(|| title::end_of_detour(timeline, &story, &self.entries)),
             title::later_roles(&story),
-            title::other_network(&story),
+            title::other_fault(&story),
             title::failed_drains(&story, &pauses, &lead).filter(|_| harm < Harm::NodeLost),
             title::quarantined(&story),
             Some(title::stopped_roles(&story, &stops)),
@@ -352,7 +354,7 @@ impl<'a> Group<'a> {
             Harm::Degraded | Harm::Warning if is_orderly && has_only_exits => Harm::Planned,
             Harm::NodeLost if is_orderly => Harm::Planned,
             Harm::NodeLost if story.quorum_kept == Some(false) => Harm::QuorumLost,
-            Harm::NodeLost if has_lost_pool => Harm::StorageLost,
+            Harm::NodeLost | Harm::RoleFailed if has_lost_pool => Harm::StorageLost,
             Harm::RoleFailed if is_only_witness => Harm::Degraded,
             other => other,
         });
@@ -447,9 +449,10 @@ fn joined<'a>(
         if burst.entries.iter().all(|it| it.says != "node-resumed") {
             paused.retain(|node, _| burst.entries.iter().all(|it| pauses::taker(it) != *node));
         }
-        // An orderly exit strands its roles just as well.
+        // An orderly exit strands its roles just as well, if all other nodes are paused.
         let needs_spare = is_loss
-            || troubles.iter().any(|it| it.is(ROLES) || it.is(MOVES))
+            || paused.len() + away.len() + 1 >= timeline.writers.len()
+                && troubles.iter().any(|it| it.is(ROLES) || it.is(MOVES))
                 && burst
                     .entries
                     .iter()

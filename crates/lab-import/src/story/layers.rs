@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lab_text::listed;
 
 use super::roles::role_of;
-use super::timeline::{EPISODE, Entry, Timeline, UNHEARD, WITNESS_AWAY, distinct, is_within};
+use super::timeline::{EPISODE, Entry, QUIET, Timeline, UNHEARD, WITNESS_AWAY, distinct, is_within};
 use super::{Cause, Claim, Confidence, RootCause, STATEMENTS_MAX, reasons};
 use crate::events::{Time, short_name};
 use crate::inventory::Inventory;
@@ -189,6 +189,16 @@ pub(super) fn is_retry_of_witness(
             .is_some_and(|last| !timeline.all[last.index..first.index].iter().any(is_back))
 }
 
+/// Whether the witness or a path worked for five minutes between two errors. They are then two faults.
+pub(super) fn was_repaired_between(timeline: &Timeline<'_>, earlier: &Entry<'_>, later: &Entry<'_>) -> bool {
+    let mut between =
+        timeline.all[earlier.index..later.index].iter().take_while(|it| it.at.plus(QUIET / 6) < later.at);
+    between.any(|it| {
+        earlier.is(WITNESS_AWAY) && it.says == "witness-won"
+            || earlier.says == "csv-redirected" && it.is_from(&earlier.writer, &["csv-normal"])
+    })
+}
+
 /// Whether the failure moved the disk to a node on which it came online.
 fn works_elsewhere(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
     let mut later = timeline.around(failure.at, 0, 2).take(500).filter(|it| it.index > failure.index);
@@ -284,7 +294,7 @@ pub(super) fn diagnose_witness(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let cause = new_cause(burst, RootCause::WitnessLost, is_proved && is_alone, on, sentence);
     let won = timeline.since(burst[burst.len() - 1].at).find(|it| it.says == "witness-won");
     Cause {
-        until: recovery_time(timeline, burst, "witness-won").or(won.map(|it| it.at)),
+        until: won.map(|it| it.at).or_else(|| recovery_time(timeline, burst, "witness-won")),
         ..with_reasons(timeline, burst[0], cause)
     }
 }

@@ -15,6 +15,7 @@ mod missing;
 mod mixed;
 mod node_causes;
 mod nodes;
+mod order;
 mod pauses;
 mod quorum;
 mod reasons;
@@ -142,7 +143,7 @@ fn tell(findings: &Findings, nodes: &Nodes, facts: &[usize]) -> Story {
     let roles = roles::outcomes(&timeline, &losses, &left);
     claims.extend(left.iter().map(|absence| absence.claim(&timeline, &left)));
     claims.extend(roles.iter().map(|outcome| outcome.claim.clone()));
-    claims.extend(pauses::all(&timeline.all).iter().map(pauses::Pause::claim));
+    claims.extend(pauses::all(&timeline.all).iter().map(|pause| pause.claim(&left)));
     claims.extend(roles::stops(timeline.all.iter()).iter().map(|it| it.claim(&timeline)));
     claims.extend(roles::without_volume(&timeline));
     let mut story = Story { causes, quorum_kept, claims, missing: Vec::new(), left, quorum, roles };

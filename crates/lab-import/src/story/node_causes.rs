@@ -290,8 +290,12 @@ impl<'a> Diagnosis<'a> {
                     || self.pauses.iter().any(|own| own.covers(self.absence) && !own.lasts_at(it.at));
                 it.is(&["node-paused", "node-draining"]) && (own.is_empty() || is_resumed())
             };
+            // A failover may be logged just before the removal that it follows.
+            let lost = self.left.iter().find(|it| it.exit != Exit::InOrder && back < it.at);
+            let is_loss =
+                |it: &Entry<'_>| it.is(&losses) || lost.is_some_and(|lost| lost.at <= it.at.plus(1));
             let calm =
-                self.timeline.around(back, 0, HOUR).take_while(|it| !it.is(&losses) && !is_next_drain(it));
+                self.timeline.around(back, 0, HOUR).take_while(|it| !is_loss(it) && !is_next_drain(it));
             calm.filter(|entry| entry.is_move() && self.is_node(entry.to.as_deref()))
                 .filter(|entry| {
                     own.is_empty() || entry.about.as_ref().is_some_and(|it| own.binary_search(it).is_ok())

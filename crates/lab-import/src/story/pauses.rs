@@ -56,11 +56,15 @@ pub(super) fn taker<'a>(entry: &'a Entry<'a>) -> Option<&'a str> {
     entry.to.as_deref().filter(|_| moves && entry.about.as_ref().is_some_and(is_role))
 }
 
+/// The pause of a node at that time. It may have ended in a log that is missing.
+pub(super) fn of<'p, 'a>(pauses: &'p [Pause<'a>], node: &str, at: Time) -> Option<&'p Pause<'a>> {
+    pauses.iter().find(|it| it.start.is_about(node) && it.lasts_at(at))
+}
+
 /// Whether the files leave no doubt that the node was paused then.
 pub(super) fn is_paused(timeline: &Timeline<'_>, pauses: &[Pause<'_>], node: &str, at: Time) -> bool {
     let has_all_logs = || timeline.nodes().all(|node| timeline.writers.contains(node));
-    let mut own = pauses.iter().filter(|it| it.start.is_about(node) && it.lasts_at(at));
-    own.any(|it| !it.ended_unseen() && (it.resumed.is_some() || has_all_logs()))
+    of(pauses, node, at).is_some_and(|it| !it.ended_unseen() && (it.resumed.is_some() || has_all_logs()))
 }
 
 /// The question that a pause without an end leaves open, if the log of a node is missing.
@@ -77,8 +81,8 @@ impl Pause<'_> {
         self.start.at <= at && self.resumed.is_none_or(|end| at <= end.at)
     }
 
-    pub(super) fn is_drained_at(&self, at: Time) -> bool {
-        self.drained.is_some() && self.lasts_at(at)
+    pub(super) fn is_drained(&self) -> bool {
+        self.drained.is_some()
     }
 
     pub(super) fn has_failed_drain(&self) -> bool {
@@ -107,10 +111,16 @@ impl Pause<'_> {
             .map(|entry| entry.index)
     }
 
-    pub(super) fn claim(&self) -> Claim {
+    pub(super) fn claim(&self, left: &[Absence]) -> Claim {
+        // The cluster also calls a drain complete once the roles of a lost node have failed over.
+        let loss = left.iter().find(|it| it.exit != Exit::InOrder && self.covers(it));
+        let end = |drained: &Entry<'_>| match loss.filter(|it| it.covers(drained.at)) {
+            Some(_) => ", and was lost before its drain was complete".to_owned(),
+            None => format!(", and its drain was complete{}", drained.at.clause()),
+        };
         let drained = self
             .drained
-            .map(|it| format!(", and its drain was complete{}", it.at.clause()))
+            .map(end)
             .or(self.failed.map(|it| format!(", and its drain failed{}", it.at.clause())))
             .unwrap_or_default();
         let how = if self.ended_unseen() { "took a role again" } else { "was resumed" };

@@ -2,8 +2,11 @@
 
 use lab_text::listed;
 
+use super::layers::{ROLES, is_of_witness};
 use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
-use super::{Absence, Cause, pauses};
+use super::title::few;
+use super::{Absence, Cause, Exit, pauses};
+use crate::events::Time;
 
 pub(super) fn why_none(timeline: &Timeline<'_>, left: &[Absence], cause: &Cause) -> Option<String> {
     // A migration that was tried had a target.
@@ -11,7 +14,7 @@ pub(super) fn why_none(timeline: &Timeline<'_>, left: &[Absence], cause: &Cause)
         return None;
     }
     let source = own_drain(timeline, cause)?.about.as_deref()?;
-    only_owner(timeline, cause, source).or_else(|| others_away(timeline, left, cause, source))
+    only_owner(timeline, cause, source).or_else(|| others_away(timeline, left, cause.from, source))
 }
 
 /// The failure of the drain that was under way when the move failed.
@@ -20,8 +23,7 @@ fn own_drain<'a>(timeline: &'a Timeline<'_>, cause: &Cause) -> Option<&'a Entry<
     let mut later = timeline.since(cause.from).take(5000).take_while(|it| !is_next_drain(it));
     let drain = later.find(|it| it.says == "drain-failed")?;
     let node = drain.about.as_ref()?;
-    let was_paused =
-        pauses::all(&timeline.all).iter().any(|it| it.start.is_about(node) && it.lasts_at(cause.from));
+    let was_paused = pauses::of(&pauses::all(&timeline.all), node, cause.from).is_some();
     (was_paused || is_within(cause.from, drain.at, EPISODE)).then_some(drain)
 }
 
@@ -37,19 +39,55 @@ fn only_owner(timeline: &Timeline<'_>, cause: &Cause, source: &str) -> Option<St
 pub(super) fn others_away(
     timeline: &Timeline<'_>,
     left: &[Absence],
-    cause: &Cause,
+    at: Time,
     source: &str,
 ) -> Option<String> {
     let pauses = pauses::all(&timeline.all);
-    let state = |node: &String| {
-        if pauses.iter().any(|it| it.start.is_about(node) && it.lasts_at(cause.from)) {
-            return Some(format!("{node} was paused"));
-        }
-        left.iter().any(|it| it.node == *node && it.covers(cause.from)).then(|| format!("{node} was out"))
-    };
     let nodes = distinct(timeline.nodes());
-    let states: Vec<_> =
-        nodes.iter().filter(|it| !it.eq_ignore_ascii_case(source)).map(state).collect::<Option<_>>()?;
+    let others = nodes.iter().filter(|it| !it.eq_ignore_ascii_case(source)).cloned();
+    let (paused, out): (Vec<_>, Vec<_>) = others.partition(|node| pauses::of(&pauses, node, at).is_some());
+    out.iter().all(|node| left.iter().any(|it| it.node == *node && it.covers(at))).then_some(())?;
+    let clause = |nodes: &[String], state: &str| {
+        few(nodes.iter()).map(|who| format!("{who} {} {state}", if nodes.len() > 1 { "were" } else { "was" }))
+    };
+    let states = Vec::from_iter(clause(&paused, "paused").into_iter().chain(clause(&out, "out")));
     let limit = if timeline.are_all_nodes(&nodes) { "" } else { ", and the files name no other node" };
-    (!states.is_empty()).then(|| listed(&states, "") + limit)
+    let doubt =
+        if are_pauses_sure(timeline, at) { "" } else { ", but a resume may be in a log that is missing" };
+    (!states.is_empty()).then(|| listed(&states, "") + limit + doubt)
+}
+
+fn are_pauses_sure(timeline: &Timeline<'_>, at: Time) -> bool {
+    let pauses = pauses::all(&timeline.all);
+    let mut paused = pauses.iter().filter(|it| it.lasts_at(at)).flat_map(|it| &it.start.about);
+    paused.all(|node| pauses::is_paused(timeline, &pauses, node, at))
+}
+
+/// An orderly exit at which roles failed, because no other node could take them.
+pub(super) struct Stranding<'a> {
+    pub(super) exit: &'a Absence,
+    pub(super) sentence: String,
+}
+
+impl<'a> Stranding<'a> {
+    pub(super) fn all(timeline: &Timeline<'_>, left: &'a [Absence]) -> Vec<Self> {
+        let stranding = |exit: &'a Absence| {
+            timeline.around(exit.at, 5, 5).take(500).find(|it| fails_at(exit, it))?;
+            let others = others_away(timeline, left, exit.at, &exit.node)
+                .filter(|_| are_pauses_sure(timeline, exit.at))?;
+            Some(Self {
+                exit,
+                sentence: format!(" No node could take the roles of {}: {others}.", exit.node),
+            })
+        };
+        left.iter().filter(|it| it.exit == Exit::InOrder && it.at.is_known()).filter_map(stranding).collect()
+    }
+
+    pub(super) fn explains(&self, entry: &Entry<'_>) -> bool {
+        fails_at(self.exit, entry)
+    }
+}
+
+fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {
+    entry.is(ROLES) && !is_of_witness(entry) && is_within(exit.at, entry.at, 5)
 }

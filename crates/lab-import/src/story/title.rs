@@ -8,6 +8,7 @@ use super::incident::returners;
 use super::node_causes::{GRACEFULLY, ON_PURPOSE};
 use super::pauses::{self, Pause};
 use super::roles::Stop;
+use super::targets::Stranding;
 use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
 use super::{Absence, Cause, Exit, Nodes, RootCause, STATEMENTS_MAX, Story, copies, missing};
 
@@ -118,6 +119,11 @@ pub(super) fn unseen_exit(timeline: &Timeline<'_>, story: &Story) -> Option<Stri
     few(nodes.iter()).map(|who| format!(" The files do not show when {who} left."))
 }
 
+/// Two restarts in turn look harmless, unless the first node was left paused.
+pub(super) fn stranded_roles(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
+    Stranding::all(timeline, &story.left).into_iter().next().map(|it| it.sentence)
+}
+
 /// A title that names only planned work would hide the failure.
 pub(super) fn failure_after_work(story: &Story) -> Option<String> {
     let work = story.causes.first().filter(|it| it.trouble == RootCause::Planned)?;
@@ -174,13 +180,15 @@ pub(super) fn later_roles(story: &Story) -> Option<String> {
         .map(|who| format!(" Later {who} failed."))
 }
 
-/// A network that cost no node may still have cut the users off.
-pub(super) fn other_network(story: &Story) -> Option<String> {
+/// A network that cost no node may still have cut the users off, and a lost path may still need repair.
+pub(super) fn other_fault(story: &Story) -> Option<String> {
     let first = story.causes.first().filter(|it| it.trouble != RootCause::Planned)?;
-    let outage = story
-        .causes
-        .iter()
-        .find(|it| it.trouble == RootCause::NetworkDown && it.on != first.on && story.left.is_empty())?;
+    let other = |kind| {
+        story.causes.iter().find(|it| it.trouble == kind && it.on != first.on && story.left.is_empty())
+    };
+    let outage = [RootCause::NetworkDown, RootCause::NodeCutOff, RootCause::StoragePath]
+        .into_iter()
+        .find_map(other)?;
     let when = match () {
         () if is_within(outage.from, first.from, 5) => "Also,",
         () if outage.from < first.from => "Earlier",

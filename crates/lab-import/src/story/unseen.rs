@@ -84,11 +84,17 @@ pub(super) fn lost_drive(timeline: &Timeline<'_>, left: &[Absence]) -> Option<Ca
     });
     let (first, node) = lost.next()?;
     let mut cause = new_cause(&[first], RootCause::StoragePath, true, vec![node.clone()], first.sentence());
-    let others = distinct(
-        lost.take_while(|it| is_within(first.at, it.0.at, EPISODE)).map(|it| it.1).filter(|it| *it != node),
-    );
+    let (together, later): (Vec<_>, Vec<_>) =
+        lost.take(5000).filter(|it| it.1 != node).partition(|it| is_within(first.at, it.0.at, 5));
+    let mut others = distinct(together.iter().map(|it| it.1));
     if !others.is_empty() {
         cause.claim.sentence += &format!(" {} lost drives then too.", listed(&others, ""));
+    }
+    for (entry, node) in later {
+        if !others.contains(node) {
+            others.push(node.clone());
+            cause.claim.add(&format!("A drive of {node} followed{}.", entry.at.clause()), entry.index);
+        }
     }
     Some(cause)
 }

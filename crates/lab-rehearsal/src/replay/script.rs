@@ -89,6 +89,12 @@ pub(super) fn play(
     let (node, mut note) = stand_in(world, cause, facts).unzip();
     let cause = Cause { on: node.map_or_else(|| cause.on.clone(), |it| vec![it]), ..cause.clone() };
     let commands = timed_commands(world, &cause, story, facts);
+    if needs_scan(&cause, facts) {
+        note = Some(
+            "The lab fills the dirty region log of its oldest volume; in reality it may have been another."
+                .into(),
+        );
+    }
     if commands.is_empty() {
         let what = cause.claim.sentence;
         note =
@@ -122,6 +128,12 @@ fn is_of_drives(world: &World, cause: &Cause, facts: &[Fact]) -> bool {
     cause.trouble == RootCause::StoragePath
         && world.spaces().is_some()
         && cited(cause, facts).any(Fact::is_of_drive)
+}
+
+/// Facts: s2d T3.
+fn needs_scan(cause: &Cause, facts: &[Fact]) -> bool {
+    matches!(cause.trouble, RootCause::StoragePath | RootCause::StorageDown)
+        && cited(cause, facts).any(|it| it.says == "storage-error" && it.id == Some(311))
 }
 
 /// The networks and adapters that failed for a node that stayed in the cluster.
@@ -168,6 +180,7 @@ fn timed_commands(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -
     let InjectedCause { inject, clear } = match (cause.trouble, failed_links(cause, story, facts)) {
         (RootCause::NodeCutOff, _) if has_no_link => InjectedCause::disable_adapters(world, &cause.on),
         (RootCause::NodeCutOff, Some(links)) => InjectedCause::disable_named(world, &cause.on, &links),
+        _ if needs_scan(cause, facts) => InjectedCause::fill_dirty_region_log(world),
         _ if is_of_drives(world, cause, facts) => InjectedCause::pull_drives(world, &cause.on),
         (other, _) => InjectedCause::of(world, other, &cause.on),
     };

@@ -99,7 +99,10 @@ fn why_gives_the_work_its_true_share() {
         "run (which only made the outage longer) and",
     );
     assert_has(&why(PAIR, &night("VmStuck VM1", 2))("VM1"), "began to hang and the node N1 was resumed.");
-    assert_has(&why(PAIR, &night("HostPowerLost N2", 3))("VM1"), "The drained node was still paused");
+    assert_has(
+        &why(PAIR, &night("HostPowerLost N2", 3))("VM1"),
+        "No other node could take VM1: N1 was paused.",
+    );
     let crash = updating("GuestCrash VM1");
     let mut answer = why(PAIR, &crash);
     assert_has(&answer("VM1"), "the VM went down during the copy");
@@ -124,11 +127,112 @@ fn what_was_over_in_time_is_not_blamed() {
         PAIR,
         &format!("{drain}; Wait-Lab 3m; Stop-LabHost N2 -TurnOff; Wait-Lab 1m; Resume-ClusterNode N1"),
     )("VM1");
-    assert!(answer.contains("because of it") && !answer.contains("still paused"), "{answer}");
+    assert!(answer.contains("because of it") && !answer.contains("N1 was paused"), "{answer}");
 }
 
 #[test]
 fn a_forgotten_resume_belongs_to_the_restart_that_strands_the_roles() {
     let night = "Suspend-ClusterNode N1 -Drain -Wait; Wait-Lab 3h; Restart-Computer N2 -Force";
     assert_has(&imported(PAIR, night).1, "N1 was drained, and was still paused when N2 left.");
+}
+
+#[test]
+fn a_restart_without_a_spare_node_says_so() {
+    let first = "Suspend-ClusterNode N1 -Drain -Wait; Restart-Computer N1 -Force; Wait-Lab";
+    for (before, state) in [
+        (&*format!("{first} 8m"), "paused"),
+        ("Suspend-ClusterNode N1; Wait-Lab 5m", "paused"),
+        (&format!("{first} 20s"), "not up"),
+    ] {
+        let night = format!("{before}; Restart-Computer N2 -Force");
+        let (causes, words) = imported(PAIR, &night);
+        assert_eq!(causes, [], "{words}");
+        assert_has(
+            words.lines().next().unwrap_or_default(),
+            "No node could take the roles of N2: N1 was paused.",
+        );
+        assert_has(&why(PAIR, &night)("VM2"), &format!("No other node could take VM2: N1 was {state}."));
+    }
+    let bound = "Set-ClusterOwnerNode -Resource 'Virtual Machine VM1' -Owners N1; Restart-Computer N1 -Force";
+    assert_has(&why(PAIR, bound)("VM1"), "N2 was not among its possible owners.");
+    assert_has(
+        &imported("s2d -Nodes 2", &format!("{first} 8m; Restart-Computer N2 -Force")).1,
+        "Storage lost: ",
+    );
+}
+
+#[test]
+fn a_failure_between_the_drain_and_the_restart_leads() {
+    for (preset, fault, title) in [
+        (PAIR, "GuestCrash VM1", "Role failed: VM1 failed."),
+        ("s2d", "DirtyRegionLogFull CLUSTER1", "Storage lost: All nodes lost Volume1."),
+        ("s2d", "DriveFailed WP0005", "Warning: N1 reported that a drive failed"),
+    ] {
+        let words = imported(preset, &night(fault, 1)).1;
+        assert_has(&words, title);
+        assert_has(&words, "do not show whether that work had a part");
+    }
+}
+
+#[test]
+fn a_drain_that_a_power_cut_ends_is_not_complete() {
+    let night = "Suspend-ClusterNode N1 -Drain; Wait-Lab 2s; Stop-LabHost N1 -TurnOff; Wait-Lab 10m; Start-LabHost N1";
+    assert_has(&imported(TRIO, night).1, "and was lost before its drain was complete");
+}
+
+#[test]
+fn a_later_drive_has_its_own_time() {
+    let night = "Suspend-ClusterNode N4 -Drain -Wait; Invoke-LabFault DriveLost WP0001; Wait-Lab 1m; Invoke-LabFault DriveLost WP0009";
+    assert_has(&imported("s2d -Nodes 4", night).1, "A drive of N3 followed at ");
+}
+
+#[test]
+fn s2d_t3_a_full_dirty_region_log_is_replayed() {
+    let mut lab =
+        lab_after("Use-LabPreset s2d; Wait-Lab 1h; Invoke-LabFault DirtyRegionLogFull CLUSTER1; Wait-Lab 9m");
+    let differences =
+        crate::incidents::replay_of(&crate::read(&files_of(&mut lab, &[COLLECTOR]))).differences.join("\n");
+    assert_has(&differences, "The lab fills the dirty region log");
+    assert!(!differences.contains("but not in the lab"), "{differences}");
+}
+
+#[test]
+fn what_did_no_harm_does_not_lead() {
+    let title = |preset, night: &str| imported(preset, night).1.lines().next().unwrap_or_default().to_owned();
+    let drain = "Suspend-ClusterNode N1 -Drain -Wait; Wait-Lab";
+    let witness = format!(
+        "{drain} 3m; Invoke-LabFault WitnessLost; Wait-Lab 30s; Clear-LabFault; Wait-Lab 3m; Restart-Computer N2 -Force"
+    );
+    assert_has(&title(PAIR, &witness), "Role failed: N1 was drained");
+    let stuck = title(TRIO, &format!("{drain} 5h; Invoke-LabFault VmStuck VM2; Restart-Computer N2 -Force"));
+    assert!(!stuck.contains("N1"), "{stuck}");
+    let after_update = "Invoke-CauRun -Force; Wait-Lab 5m; Stop-LabHost N1 -TurnOff; Wait-Lab 2m
+        Invoke-LabFault WitnessLost; Wait-Lab 5m; Clear-LabFault; Start-LabHost N1";
+    assert_has(&title("s2d -Nodes 2", after_update), "Quorum lost: N1 crashed");
+}
+
+#[test]
+fn each_outage_has_its_own_share_of_the_users() {
+    let night = "Add-ClusterScaleOutFileServerRole SOFS; Wait-Lab 5m; Stop-Cluster -Force; Wait-Lab 10m; Start-Cluster
+        Wait-Lab 1h; Stop-LabHost N3 -TurnOff; Wait-Lab 5m";
+    let answer = why("s2d", night)("SOFS");
+    assert_has(&answer, "Users could not reach SOFS for 10");
+    assert_has(&answer, "34 % of the users could not reach SOFS");
+}
+
+#[test]
+fn an_earlier_repair_or_update_does_not_take_the_title() {
+    let blip = "Invoke-LabFault WitnessLost; Wait-Lab 2m; Clear-LabFault; Wait-Lab 20m";
+    let both = "Stop-LabHost N2 -TurnOff; Wait-Lab 3m; Invoke-LabFault WitnessLost; Wait-Lab 6m; Clear-LabFault; Start-LabHost N2";
+    for (before, fault, title) in [
+        (blip, both, "Quorum lost: N2 crashed"),
+        (blip, "Invoke-LabFault StoragePathLost N2", "Later N2 lost direct access"),
+        (
+            "Invoke-CauRun -Force; Wait-Lab 6m",
+            "Disable-NetAdapter Public -CimSession N2",
+            "Degraded: The interface of N2",
+        ),
+    ] {
+        assert_has(&imported(PAIR, &format!("{before}; {fault}")).1, title);
+    }
 }

@@ -1,0 +1,259 @@
+//! Decides which cause comes first, and says what planned work had to do with a failure (facts: import §5).
+
+use super::copies::{self, Overlap};
+use super::layers::{MOVES, ROLES, is_of_witness};
+use super::pauses::{self, Pause};
+use super::quorum::Loss;
+use super::standstill::last_to_leave;
+use super::targets::Stranding;
+use super::timeline::{EPISODE, Entry, KEPT_OUT, QUIET, Timeline, distinct, is_within};
+use super::title::{few, orderly_exit};
+use super::{Absence, Cause, Confidence, Exit, RootCause, unseen};
+use crate::events::Time;
+use crate::inventory::Kind;
+
+pub(super) fn arrange(
+    timeline: &Timeline<'_>,
+    left: &[Absence],
+    losses: &[Loss],
+    pauses: &[Pause<'_>],
+    causes: &mut [Cause],
+) {
+    let stranded = Stranding::all(timeline, left).first().map(|it| it.exit.at);
+    sort(timeline, left, losses, stranded, causes);
+    copies::put_early_drive_last(timeline, left, causes);
+    put_failed_drain_first(left, causes);
+    if stranded.is_none() {
+        put_unrelated_failure_first(timeline, left, causes);
+    }
+    pauses.iter().for_each(|pause| pause.precede_storage_fault(left, causes));
+    let is_blamed = Overlap::find(timeline, left).and_then(|it| it.blame(causes)).is_some();
+    if !is_blamed && stranded.is_none() {
+        put_lone_failure_first(timeline, left, pauses, causes);
+    }
+    if timeline.has_two_clocks() {
+        causes.iter_mut().for_each(|cause| cause.claim.sure = Confidence::Likely);
+    } else {
+        unseen::add_restarts(timeline, left, causes);
+        date_work(timeline, left, pauses, causes);
+        mark_later_work(timeline, left, causes);
+    }
+}
+
+/// A drain that failed comes before the exit that followed it, although that work began with the drain.
+fn put_failed_drain_first(left: &[Absence], causes: &mut [Cause]) {
+    let [work, failure, ..] = causes else { return };
+    let exit = left.iter().find(|it| work.on.contains(&it.node) && work.from <= it.at);
+    if let Some(exit) = exit.filter(|it| failure.from.plus(EPISODE) < it.at)
+        && (work.trouble, failure.trouble) == (RootCause::Planned, RootCause::MoveFailed)
+    {
+        work.claim.sentence += &format!(" It left{}, after the failed move.", exit.at.clause());
+        std::mem::swap(work, failure);
+    }
+}
+
+/// Work on a node does not explain a role that it has not touched, and that was back at once. Nor does it explain a later
+/// loss of the array, or of a network or the witness that the cluster could do without.
+fn put_unrelated_failure_first(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
+    let at = causes.iter().take_while(|it| it.trouble == RootCause::Planned).count();
+    let ([first, ..], [failure, rest @ ..]) = causes.split_at(at) else { return };
+    let mut since = timeline.since(first.from).take_while(|it| it.at <= failure.from.plus(EPISODE));
+    let is_near = |at| is_within(at, failure.from, 60);
+    let is_touched = since
+        .any(|it| it.is_move() && (is_near(it.at) || failure.on.iter().any(|role| it.is_about(role))))
+        || left.iter().any(|it| is_near(it.at));
+    let is_unrelated = match failure.trouble {
+        RootCause::RoleFailed => !is_touched && is_back_before(timeline, failure, failure.from.plus(EPISODE)),
+        RootCause::StorageDown => is_array_lost_during_work(timeline, left, failure),
+        RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::WitnessLost => {
+            let is_aside = |it: &Absence| {
+                it.exit == Exit::InOrder && !failure.on.contains(&it.node) && !it.back.is_some_and(is_near)
+            };
+            !is_touched && left.iter().all(is_aside) && harms(timeline).next().is_none()
+        }
+        _ => false,
+    };
+    if is_unrelated && rest.iter().all(|it| it.trouble == RootCause::Planned) {
+        causes[..at].iter_mut().for_each(|it| it.claim.sentence += " The files show no link to the failure.");
+        causes[..=at].rotate_right(1);
+    }
+}
+
+/// Work does its harm as roles move or a node leaves. A failure that came at neither time leads, although the work may
+/// have prepared it. Only a drive that takes a volume down is known to need a drained node (facts: s2d M2).
+fn put_lone_failure_first(
+    timeline: &Timeline<'_>,
+    left: &[Absence],
+    pauses: &[Pause<'_>],
+    causes: &mut [Cause],
+) {
+    let at = causes.iter().take_while(|it| it.trouble == RootCause::Planned).count();
+    let (work @ [_, ..], [failure, ..]) = causes.split_at_mut(at) else { return };
+    let near = |before, after| timeline.around(failure.from, before, after).take(5000);
+    let is_calm = failure.from.is_known()
+        && !timeline.has_two_clocks()
+        && !near(60, -5).any(|it| it.is_move() || it.is(&["node-paused", "node-drained", "node-resumed"]))
+        && left.iter().all(|it| it.misses(failure.from) || failure.claim.facts.contains(&it.facts[0]));
+    let can_be_alone = match failure.trouble {
+        RootCause::RoleFailed => true,
+        // A witness matters only to the quorum.
+        RootCause::WitnessLost => {
+            harms(timeline).next().is_none() || timeline.of_kinds(&["quorum-lost-here"]).next().is_some()
+        }
+        RootCause::StoragePath | RootCause::StorageDown => {
+            !(near(EPISODE, 5).any(|it| it.is_of_drive()) && timeline.all.iter().any(copies::is_loss))
+        }
+        RootCause::MoveFailed => false,
+        // A paused node cannot step in for one that is lost.
+        _ => !pauses.iter().any(|it| it.lasts_at(failure.from)),
+    };
+    // Work that had done harm of its own by then stays first.
+    let is_first_harm = || harms(timeline).next().is_none_or(|it| failure.from <= it.plus(35));
+    if is_calm && can_be_alone && is_first_harm() {
+        for it in work.iter_mut().filter(|it| it.from <= failure.from) {
+            it.claim.sentence += " The files do not show whether that work had a part in the failure.";
+        }
+        causes[..=at].rotate_right(1);
+    }
+}
+
+/// Whether several nodes lost an array at a time when no node had just left.
+fn is_array_lost_during_work(timeline: &Timeline<'_>, left: &[Absence], failure: &Cause) -> bool {
+    let losses = timeline.around(failure.from, 0, 30).take(5000).filter(|it| it.says == "csv-lost");
+    let has_array = (timeline.findings.inventory.of(Kind::Node).next().is_some()
+        || timeline
+            .around(failure.from, 0, 30)
+            .take(5000)
+            .any(|it| it.source.text.contains("Cluster Disk ")))
+        && timeline.findings.inventory.storage_spaces_direct().is_none()
+        && !timeline.all.iter().any(|it| it.is_of_drive() || it.source.text.contains("Cluster Virtual Disk"));
+    has_array
+        && distinct(losses.map(|it| it.host())).len() > 1
+        && !timeline.of_kinds(&["csv-redirected"]).any(|it| it.at.plus(35) < failure.from)
+        && !left.iter().any(|it| (failure.from.plus(-EPISODE)..=failure.from.plus(35)).contains(&it.at))
+}
+
+/// For how many seconds after its end planned work may still do harm. A node that is back takes roles at once, and an
+/// updating run drains the next one just then.
+fn settling_time(causes: &[Cause]) -> i64 {
+    let is_of_drain = |it: &Cause| matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
+    if causes.iter().all(is_of_drain) { 0 } else { EPISODE }
+}
+
+/// Work on a node that was a member when the first failure began must not read as if the node had been out. It may have
+/// mattered all the same: the logs do not always show that a node stayed paused, or that its storage was being repaired.
+fn date_work(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_>], causes: &mut [Cause]) {
+    let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
+    let Some(fault) = faults.map(|it| it.from).min().filter(|it| it.is_known()) else { return };
+    let settling = settling_time(causes);
+    for work in causes.iter_mut().filter(|it| it.trouble == RootCause::Planned && it.from <= fault) {
+        let exit = orderly_exit(timeline, left, pauses, work).filter(|it| it.misses(fault));
+        let is_back = work.until.is_some_and(|until| until.is_known() && until.plus(settling) < fault)
+            || work.on.len() == 1 && exit.is_some_and(|it| it.at < fault);
+        let sentence = &mut work.claim.sentence;
+        if is_back {
+            let verb = if work.on.len() > 1 { "were" } else { "was" };
+            let is_paused = work.on.iter().any(|node| pauses::is_paused(timeline, pauses, node, fault));
+            let but = if is_paused { ", but still paused" } else { "" };
+            *sentence +=
+                &format!(" {} {verb} back before the failure began{but}.", lab_text::listed(&work.on, "It"));
+        } else if let Some(exit) = exit
+            .filter(|it| work.from.plus(1) < fault && fault < it.at && !sentence.contains(&it.at.clause()))
+        {
+            *sentence += &format!(
+                " That work began before the failure, but {} left only{}.",
+                exit.node,
+                exit.at.clause()
+            );
+        }
+    }
+}
+
+/// The times at which a move, a role, a volume or the quorum failed.
+fn harms(timeline: &Timeline<'_>) -> impl DoubleEndedIterator<Item = Time> {
+    let is_harm = |it: &&Entry<'_>| {
+        it.is(MOVES) || it.is(ROLES) && !is_of_witness(it) || it.is(&["csv-lost", "quorum-lost-here"])
+    };
+    timeline.all.iter().filter(is_harm).map(|it| it.at)
+}
+
+/// Work that began after the last failure did not cause it. It stays in the list, because a replay must play it.
+fn mark_later_work(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
+    let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
+    let Some(fault) = faults.map(|it| it.from).max() else { return };
+    let last = harms(timeline).next_back().map_or(fault, |harm| harm.max(fault));
+    let stop = last_to_leave(timeline, left);
+    for work in causes.iter_mut().filter(|it| last.is_known() && last < it.from) {
+        let mut exits = left.iter().filter(|it| work.claim.facts.contains(&it.facts[0]));
+        if stop.is_some_and(|stop| exits.any(|it| is_within(it.at, stop.at, 5))) {
+            work.claim.sentence += " Probably no node ran after that, so every role stopped.";
+            continue;
+        }
+        let lost = left
+            .iter()
+            .filter(|it| it.exit != Exit::InOrder && !work.on.contains(&it.node) && it.covers(work.from));
+        let but =
+            few(lost.map(|it| &it.node)).map(|who| format!(", but the cluster was still without {who}"));
+        work.claim.sentence +=
+            &format!(" This began after the failure and did not cause it{}.", but.unwrap_or_default());
+    }
+}
+
+/// By time. But a problem that ended well before the first harm did not cause it, and a role takes no node down.
+/// A lost path that redirection bridged comes after the loss of the disks.
+/// Planned work shares the blame for a lost node only if the quorum or a volume went too.
+fn sort(
+    timeline: &Timeline<'_>,
+    left: &[Absence],
+    losses: &[Loss],
+    stranded: Option<Time>,
+    causes: &mut [Cause],
+) {
+    let loss = left.iter().filter(|absence| absence.exit != Exit::InOrder).map(|absence| absence.at).min();
+    let harms = timeline.of_kinds(&["role-given-up", "csv-lost", "drain-failed"]).map(|entry| entry.at);
+    let harm = harms.chain(loss).chain(stranded).min();
+    let failed_role = causes.iter().filter(|it| it.trouble == RootCause::RoleFailed).map(|it| it.from).min();
+    let took_a_node = |cause: &Cause| {
+        cause.trouble != RootCause::Planned
+            && left.iter().any(|it| it.exit != Exit::InOrder && cause.on.contains(&it.node))
+    };
+    let is_work_aside = causes.iter().any(took_a_node)
+        && losses.iter().all(|loss| loss.others_kept() == Some(true))
+        && timeline.of_kinds(&["csv-lost"]).next().is_none();
+    let outage = causes.iter().filter(|it| it.trouble == RootCause::StorageDown).map(|it| it.from).min();
+    let has_quorum = losses.is_empty() && timeline.of_kinds(KEPT_OUT).next().is_none();
+    let settling = settling_time(causes);
+    causes.sort_by_key(|cause| {
+        let is_bridged = cause.trouble == RootCause::StoragePath
+            && outage.is_some_and(|outage| cause.from < outage && harm.is_none_or(|harm| outage <= harm))
+            && timeline.cited(&cause.claim).any(|it| it.says == "csv-redirected");
+        let margin = if cause.trouble == RootCause::Planned { settling } else { QUIET / 6 };
+        let is_over =
+            cause.until.zip(harm.or(failed_role)).is_some_and(|(until, harm)| until.plus(margin) < harm);
+        // A resource that hangs for 20 minutes does: the cluster then stops the host.
+        let is_hung = timeline.cited(&cause.claim).any(|it| it.says == "resource-hung");
+        let is_aside = cause.trouble == RootCause::RoleFailed
+            && !is_hung
+            && (loss == harm && loss.is_some_and(|loss| cause.from.plus(QUIET / 3) < loss)
+                || harm.is_some_and(|harm| is_back_before(timeline, cause, harm.plus(-EPISODE))));
+        // A witness matters only to the quorum.
+        let is_spare = cause.trouble == RootCause::WitnessLost
+            && has_quorum
+            && harm.or(failed_role).is_some_and(|harm| cause.from.plus(margin) < harm);
+        (
+            is_over
+                || is_spare
+                || is_aside
+                || is_bridged
+                || is_work_aside && cause.trouble == RootCause::Planned,
+            cause.from,
+        )
+    });
+}
+
+/// Whether the role of a failure was online again by then.
+fn is_back_before(timeline: &Timeline<'_>, failure: &Cause, time: Time) -> bool {
+    let last = timeline.cited(&failure.claim).map(|it| it.at).max().unwrap_or(failure.from);
+    let mut later = timeline.since(last).take_while(|it| it.at < time).take(5000);
+    later.any(|it| it.says == "resource-online" && failure.on.iter().any(|role| it.is_about(role)))
+}
