@@ -240,7 +240,11 @@ fn past_of_service(lab: &Lab<'_>, id: ServiceId) -> Past {
             () => Ping::Answered,
         }
     };
-    let offline = downtime.gaps.iter().rfind(|gap| gap.outage.cause == OutageCause::Offline);
+    // A preset may move the service into place, before it has any users.
+    let offline = downtime
+        .gaps
+        .iter()
+        .rfind(|gap| gap.outage.cause == OutageCause::Offline || gap.until < lab.session.origin());
     let lost = downtime.gaps.iter().filter(|gap| gap.outage.cause != OutageCause::Offline);
     Past {
         began: offline.map(|gap| gap.until).or(downtime.up.map(|(_, first)| first)).unwrap_or(SimTime::ZERO),

@@ -357,6 +357,12 @@ fn a_phone_has_the_caption_of_a_pass_through_disk_only_with_that_disk() {
 }
 
 #[test]
+fn a_fresh_guest_cluster_has_lost_no_ping() {
+    let pings = &plain(&play("Use-LabPreset guest-cluster -Era 2012R2")).users[0].pings;
+    assert!(!pings.is_empty() && !pings.contains(&Ping::Lost));
+}
+
+#[test]
 fn a_service_has_the_users_of_its_guests() {
     let session = situation("guest-failover");
     let scene = selecting(&session, "APP1");
