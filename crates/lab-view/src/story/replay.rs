@@ -258,7 +258,14 @@ pub(super) struct Trials<'a> {
     proof: Option<(usize, Engine<World>)>,
     /// When each fault struck that had waited for a migration.
     strikes: Vec<(SimTime, Fault)>,
-    /// The causes of the last search that came before the outage, and only made it longer.
+}
+
+/// The commands that caused an effect, as indices into the journal.
+#[derive(Default)]
+pub(super) struct Proven {
+    /// Ascending. Empty if no suspect did.
+    pub(super) all: Vec<usize>,
+    /// Those that came before the outage, and only made it longer.
     pub(super) minor: Vec<usize>,
 }
 
@@ -268,13 +275,7 @@ impl<'a> Trials<'a> {
     }
 
     pub(super) fn for_several(session: &'a Session, explanations: u64) -> Self {
-        Self {
-            session,
-            budget: BUDGET * explanations,
-            proof: None,
-            strikes: strikes(session),
-            minor: Vec::new(),
-        }
+        Self { session, budget: BUDGET * explanations, proof: None, strikes: strikes(session) }
     }
 
     /// True if, without this command, users are served at the moment when the outage began.
@@ -287,10 +288,9 @@ impl<'a> Trials<'a> {
             })
     }
 
-    /// The commands that caused an effect, as ascending indices into the journal. Empty if no suspect did.
-    pub(super) fn causes(&mut self, effect: &Effect<'_>) -> Option<Vec<usize>> {
+    pub(super) fn causes(&mut self, effect: &Effect<'_>) -> Option<Proven> {
         let (mut causes, mut innocent, mut trigger) = (Vec::new(), Vec::new(), None);
-        self.minor.clear();
+        let mut minor = Vec::new();
         for (index, kind) in self.suspects(effect) {
             let is_before = self.session.journal()[index].time <= effect.start() + AT_ONCE;
             if kind == Suspect::Order && !self.may_blame_order(effect, index, trigger.is_some()) {
@@ -313,7 +313,7 @@ impl<'a> Trials<'a> {
                 }
                 causes.push(index);
                 if trigger.is_some() && effect.is_only_shorter_in(&replay.engine) {
-                    self.minor.push(index);
+                    minor.push(index);
                 }
                 trigger = trigger.or(is_before.then_some(index));
                 self.proof = Some((index, replay.engine));
@@ -329,7 +329,7 @@ impl<'a> Trials<'a> {
             causes.extend(self.earliest_sufficient(effect, &innocent, trigger).unwrap_or_default());
         }
         causes.sort_unstable();
-        Some(causes)
+        Some(Proven { all: causes, minor })
     }
 
     /// Two commands that take the same thing away hide each other, such as a stop of a node and then a cut of its power.
@@ -447,6 +447,10 @@ impl<'a> Trials<'a> {
     /// True for a step of an updating run, and for a move or a drain that failed.
     fn is_of_updating(&self, effect: &Effect<'_>) -> bool {
         let Effect::Event(record) = effect else { return false };
+        // Like an outage, the loss of a volume at a later node's turn is another one.
+        if is_loss_of_volume(self.session.world(), &record.event) {
+            return false;
+        }
         let root = root_cause(self.session.world(), self.session.log(), record.id);
         [Some(*record), root].into_iter().flatten().any(|it| {
             matches!(

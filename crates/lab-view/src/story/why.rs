@@ -20,7 +20,7 @@ use self::downtime::{Downtime, apart_sentence, total_sentence, unrelated_sentenc
 use self::trace::placement_sentence;
 pub(super) use self::trace::trace_root;
 use super::cause::{AT_ONCE, Suspect, ends_pause, fails_back_to, is_maintenance, order_in, suspect};
-use super::replay::{Effect, Trials, comes_of_updating};
+use super::replay::{Effect, Proven, Trials, comes_of_updating};
 use super::{Cause, Impact, Service, State, disk_io, drain, impact_of, sentences};
 use crate::availability::Reason;
 use crate::explain::copies::spaces_event;
@@ -221,7 +221,8 @@ fn find_causes(
     let set_up = traced.take_if(|cause| cause.event.is_some_and(|id| is_set_up(session, id)));
     let command = traced.as_ref().and_then(|cause| Some(&*session.journal()[cause.command?].command));
     let needs_replay = is_harm(session, &effect, command.and_then(suspect));
-    let mut confirmed = if needs_replay { trials.causes(&effect).unwrap_or_default() } else { Vec::new() };
+    let Proven { all: mut confirmed, minor } =
+        needs_replay.then(|| trials.causes(&effect)).flatten().unwrap_or_default();
     // The search leaves no resume out. It also misses the start of an outage that a later failure would have caused too.
     let is_resume = command.is_some_and(|it| is_maintenance(it) && suspect(it).is_none());
     if let Some((outage, first)) = outage.zip(confirmed.first())
@@ -240,7 +241,7 @@ fn find_causes(
         traced.into_iter().collect()
     } else {
         let cause = |index: &usize| match Cause::of_command(session, *index) {
-            cause if trials.minor.contains(index) => cause.into_minor(),
+            cause if minor.contains(index) => cause.into_minor(),
             cause => cause,
         };
         confirmed.iter().map(cause).collect()

@@ -94,6 +94,7 @@ fn keep_joint_outages(
         !is_blackout(session, outage)
             && trials
                 .causes(&Effect::Outage(outage))
+                .map(|it| it.all)
                 .is_some_and(|own| commands.iter().all(|it| own.contains(it)))
     };
     // Outages that began alike share one answer, because each answer costs replays.
@@ -124,7 +125,7 @@ fn further_causes(
     felt: &[Impact],
 ) -> Option<Vec<Cause>> {
     let worst = Effect::Outage(felt.iter().max_by_key(|it| severity(it))?);
-    let mut own = is_harm(session, &worst, None).then(|| trials.causes(&worst))??;
+    let mut own = is_harm(session, &worst, None).then(|| trials.causes(&worst))??.all;
     own.retain(|index| !commands.contains(index));
     // An old drain is a cause only for the VM that it brought to the host.
     let sample = || felt.iter().take(MAX_COMPARED);
