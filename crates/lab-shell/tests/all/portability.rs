@@ -19,7 +19,7 @@ fn a_file_is_told_that_dates_have_no_zone() {
 fn a_file_is_told_where_windows_powershell_reads_json_differently() {
     let file = |line: &str| format!("Set-Content a.ps1 {{ {line} }}.ToString(); ./a.ps1");
     assert_says(&file(r#"'["2026-01-05T00:06:11"]' | ConvertFrom-Json"#), "Reading an ISO date");
-    assert_says(&file("'[1, 2]' | ConvertFrom-Json | Measure-Object"), "Piping the items of a JSON array");
+    assert_says(&file("'[1, 2]' | ConvertFrom-Json | Measure-Object"), "5.1 pipes the array whole");
 }
 
 #[test]

@@ -110,9 +110,7 @@ fn read(run: &mut Invocation<'_>) -> Done {
         match value {
             list @ Value::List(_) if !run.flag("NoEnumerate") => {
                 if run.is_in_file() && run.is_piped_on() {
-                    run.machine.warn_of_newer(
-                        "Piping the items of a JSON array without ( ) around ConvertFrom-Json",
-                    );
+                    run.warn_once("Here ConvertFrom-Json pipes each item of an array. Windows PowerShell 5.1 pipes the array whole.".into());
                 }
                 list.into_items().into_iter().for_each(|each| run.emit(each))
             }
