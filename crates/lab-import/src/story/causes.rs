@@ -46,7 +46,8 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
         let split =
             |it| if kinds == ROLES { roles::independent(timeline, it) } else { layers::split_at_outage(it) };
         for burst in open
-            .chunk_by(|a, b| is_within(a.at, b.at, QUIET) && !layers::was_repaired_between(timeline, a, b))
+            .chunk_by(|a, b| is_within(a.at, b.at, QUIET))
+            .flat_map(|it| layers::split_at_last_repair(timeline, it))
             .flat_map(split)
             .take(STATEMENTS_MAX)
         {
@@ -55,7 +56,9 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
                 || !causes.is_empty() && lost_volume::behind(timeline, &burst).is_some()
                 || layers::is_retry_of_witness(timeline, &open, &burst);
             let cause = (!is_retry).then(|| classify(timeline, &burst));
-            causes.extend(cause.filter(|it| !is_known_path(&causes, it)));
+            causes.extend(
+                cause.filter(|it| !is_known_path(&causes, it) && !ends_detour(timeline, left, &causes, it)),
+            );
         }
     }
     causes.extend(layers::earlier_error(timeline, &causes));
@@ -97,6 +100,18 @@ fn is_known_path(causes: &[Cause], new: &Cause) -> bool {
     let is_same = |old: &&Cause| old.trouble == new.trouble && old.on == new.on;
     new.trouble == RootCause::StoragePath
         && causes.iter().filter(is_same).any(|old| old.until.is_some_and(|until| new.from < until))
+}
+
+/// Hosts that lack their paths lose the volumes when the node that carried their I/O leaves. The storage itself works.
+fn ends_detour(timeline: &Timeline<'_>, left: &[Absence], causes: &[Cause], new: &Cause) -> bool {
+    let is_redirected = |host: &String| {
+        let mut paths =
+            causes.iter().filter(|it| it.trouble == RootCause::StoragePath && it.on.contains(host));
+        paths.any(|it| it.until.is_none_or(|until| new.from < until))
+    };
+    new.trouble == RootCause::StorageDown
+        && timeline.cited(&new.claim).all(|it| is_redirected(it.host()))
+        && left.iter().any(|it| is_within(it.at, new.from, 35) && !is_redirected(&it.node))
 }
 
 /// A lost drive is a cause of its own, and a volume that fails with it, or with a later exit, is none.

@@ -10,7 +10,7 @@ use super::layers::{MOVES, ROLES, is_of_witness};
 use super::pauses;
 use super::timeline::{BACK, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, UNHEARD, WITNESS_AWAY, is_within};
 use super::title;
-use super::{Cause, Exit, Nodes, RootCause, Story, copies, lost_volume, mixed, roles, tell};
+use super::{Cause, Exit, Nodes, RootCause, Story, copies, lost_volume, mixed, roles, targets, tell};
 use crate::Findings;
 use crate::events::Time;
 
@@ -449,9 +449,13 @@ fn joined<'a>(
         if burst.entries.iter().all(|it| it.says != "node-resumed") {
             paused.retain(|node, _| burst.entries.iter().all(|it| pauses::taker(it) != *node));
         }
-        // An orderly exit strands its roles just as well, if all other nodes are paused.
+        // An orderly exit strands its roles just as well, if no other node can take them.
+        let lacks_target = || {
+            paused.len() + away.len() + 1 >= timeline.writers.len()
+                || paused.keys().flatten().any(|node| targets::may_need(timeline, node, &troubles))
+        };
         let needs_spare = is_loss
-            || paused.len() + away.len() + 1 >= timeline.writers.len()
+            || lacks_target()
                 && troubles.iter().any(|it| it.is(ROLES) || it.is(MOVES))
                 && burst
                     .entries

@@ -189,8 +189,17 @@ pub(super) fn is_retry_of_witness(
             .is_some_and(|last| !timeline.all[last.index..first.index].iter().any(is_back))
 }
 
-/// Whether the witness or a path worked for five minutes between two errors. They are then two faults.
-pub(super) fn was_repaired_between(timeline: &Timeline<'_>, earlier: &Entry<'_>, later: &Entry<'_>) -> bool {
+/// The last time that a fault came back may be the one that mattered. The earlier times stay one cause.
+pub(super) fn split_at_last_repair<'b, 'a>(
+    timeline: &Timeline<'_>,
+    burst: &'b Burst<'a>,
+) -> Vec<&'b Burst<'a>> {
+    let place = burst.windows(2).rposition(|pair| was_repaired_between(timeline, pair[0], pair[1]));
+    place.map_or(vec![burst], |at| vec![&burst[..=at], &burst[at + 1..]])
+}
+
+/// Whether the witness or a path worked for five minutes between two errors.
+fn was_repaired_between(timeline: &Timeline<'_>, earlier: &Entry<'_>, later: &Entry<'_>) -> bool {
     let mut between =
         timeline.all[earlier.index..later.index].iter().take_while(|it| it.at.plus(QUIET / 6) < later.at);
     between.any(|it| {
@@ -343,7 +352,8 @@ pub(super) fn diagnose_role(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
     let of_resource =
         burst.iter().find(|it| it.says.starts_with("resource") && is_within(it.at, burst[0].at, 2));
     let first = of_resource.unwrap_or(&burst[0]);
-    let on: Vec<_> = role_of(timeline, first).into_iter().collect();
+    let together = burst.iter().take_while(|it| is_within(it.at, first.at, 2));
+    let on = Vec::from_iter([first].into_iter().chain(together).find_map(|it| role_of(timeline, it)));
     let is_hung = first.says == "resource-hung";
     let lead = format!("{} {}.", listed(&on, "A role"), if is_hung { "hung" } else { "failed" });
     let is_only_one = subjects(burst, &["resource-failed"]).len() == 1 && !is_of_witness(first);

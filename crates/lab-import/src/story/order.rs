@@ -20,7 +20,7 @@ pub(super) fn arrange(
     causes: &mut [Cause],
 ) {
     let stranded = Stranding::all(timeline, left).first().map(|it| it.exit.at);
-    sort(timeline, left, losses, stranded, causes);
+    sort(timeline, left, losses, pauses, stranded, causes);
     copies::put_early_drive_last(timeline, left, causes);
     put_failed_drain_first(left, causes);
     if stranded.is_none() {
@@ -35,7 +35,7 @@ pub(super) fn arrange(
         causes.iter_mut().for_each(|cause| cause.claim.sure = Confidence::Likely);
     } else {
         unseen::add_restarts(timeline, left, causes);
-        date_work(timeline, left, pauses, causes);
+        date_work(timeline, left, pauses, stranded, causes);
         mark_later_work(timeline, left, causes);
     }
 }
@@ -142,9 +142,16 @@ fn settling_time(causes: &[Cause]) -> i64 {
 
 /// Work on a node that was a member when the first failure began must not read as if the node had been out. It may have
 /// mattered all the same: the logs do not always show that a node stayed paused, or that its storage was being repaired.
-fn date_work(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_>], causes: &mut [Cause]) {
+fn date_work(
+    timeline: &Timeline<'_>,
+    left: &[Absence],
+    pauses: &[Pause<'_>],
+    stranded: Option<Time>,
+    causes: &mut [Cause],
+) {
     let faults = causes.iter().filter(|it| it.trouble != RootCause::Planned);
     let Some(fault) = faults.map(|it| it.from).min().filter(|it| it.is_known()) else { return };
+    let fault = stranded.map_or(fault, |it| it.min(fault));
     let settling = settling_time(causes);
     for work in causes.iter_mut().filter(|it| it.trouble == RootCause::Planned && it.from <= fault) {
         let exit = orderly_exit(timeline, left, pauses, work).filter(|it| it.misses(fault));
@@ -206,12 +213,15 @@ fn sort(
     timeline: &Timeline<'_>,
     left: &[Absence],
     losses: &[Loss],
+    pauses: &[Pause<'_>],
     stranded: Option<Time>,
     causes: &mut [Cause],
 ) {
     let loss = left.iter().filter(|absence| absence.exit != Exit::InOrder).map(|absence| absence.at).min();
-    let harms = timeline.of_kinds(&["role-given-up", "csv-lost", "drain-failed"]).map(|entry| entry.at);
-    let harm = harms.chain(loss).chain(stranded).min();
+    let harms = timeline.of_kinds(&["role-given-up", "drain-failed"]).map(|entry| entry.at);
+    // The incident is named after its worst harm, so its first cause must be a cause of that.
+    let worst = timeline.of_kinds(&["csv-lost"]).map(|entry| entry.at).chain(loss).min();
+    let harm = worst.or(harms.chain(stranded).min());
     let failed_role = causes.iter().filter(|it| it.trouble == RootCause::RoleFailed).map(|it| it.from).min();
     let took_a_node = |cause: &Cause| {
         cause.trouble != RootCause::Planned
@@ -223,13 +233,22 @@ fn sort(
     let outage = causes.iter().filter(|it| it.trouble == RootCause::StorageDown).map(|it| it.from).min();
     let has_quorum = losses.is_empty() && timeline.of_kinds(KEPT_OUT).next().is_none();
     let settling = settling_time(causes);
+    let is_resumed = worst.is_some_and(|at| {
+        !distinct(timeline.nodes()).iter().any(|node| pauses::is_paused(timeline, pauses, node, at))
+    });
     causes.sort_by_key(|cause| {
         let is_bridged = cause.trouble == RootCause::StoragePath
             && outage.is_some_and(|outage| cause.from < outage && harm.is_none_or(|harm| outage <= harm))
             && timeline.cited(&cause.claim).any(|it| it.says == "csv-redirected");
         let margin = if cause.trouble == RootCause::Planned { settling } else { QUIET / 6 };
-        let is_over =
-            cause.until.zip(harm.or(failed_role)).is_some_and(|(until, harm)| until.plus(margin) < harm);
+        // A failed move leaves nothing broken, unless its node stays paused.
+        let tries =
+            timeline.cited(&cause.claim).filter(|_| cause.trouble == RootCause::MoveFailed && is_resumed);
+        let is_over = cause
+            .until
+            .or(tries.map(|it| it.at).max())
+            .zip(harm.or(failed_role))
+            .is_some_and(|(until, harm)| until.plus(margin) < harm);
         // A resource that hangs for 20 minutes does: the cluster then stops the host.
         let is_hung = timeline.cited(&cause.claim).any(|it| it.says == "resource-hung");
         let is_aside = cause.trouble == RootCause::RoleFailed
@@ -239,7 +258,8 @@ fn sort(
         // A witness matters only to the quorum.
         let is_spare = cause.trouble == RootCause::WitnessLost
             && has_quorum
-            && harm.or(failed_role).is_some_and(|harm| cause.from.plus(margin) < harm);
+            && (harm.or(failed_role).is_some_and(|harm| cause.from.plus(margin) < harm)
+                || failed_role.is_some_and(|at| is_within(at, cause.from, 35)));
         (
             is_over
                 || is_spare

@@ -54,7 +54,7 @@ pub(super) fn others_away(
     let limit = if timeline.are_all_nodes(&nodes) { "" } else { ", and the files name no other node" };
     let doubt =
         if are_pauses_sure(timeline, at) { "" } else { ", but a resume may be in a log that is missing" };
-    (!states.is_empty()).then(|| listed(&states, "") + limit + doubt)
+    (!states.is_empty()).then(|| states.join("; ") + limit + doubt)
 }
 
 fn are_pauses_sure(timeline: &Timeline<'_>, at: Time) -> bool {
@@ -90,4 +90,17 @@ impl<'a> Stranding<'a> {
 
 fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {
     entry.is(ROLES) && !is_of_witness(entry) && is_within(exit.at, entry.at, 5)
+}
+
+/// Whether the roles that fail in these lines may have needed a paused node, although others were up.
+pub(super) fn may_need(timeline: &Timeline<'_>, node: &str, failures: &[&Entry<'_>]) -> bool {
+    let roles = timeline.findings.inventory.workloads();
+    let bound = roles
+        .iter()
+        .filter(|it| it.possible_owners.as_ref().is_some_and(|owners| owners.0.iter().any(|it| *it == node)));
+    let names = Vec::from_iter(bound.map(|it| it.name()));
+    failures.iter().take(500).any(|it| {
+        it.source.text.contains("memory")
+            || super::roles::role_of(timeline, it).is_some_and(|role| names.contains(&&*role))
+    })
 }

@@ -121,7 +121,9 @@ pub(super) fn unseen_exit(timeline: &Timeline<'_>, story: &Story) -> Option<Stri
 
 /// Two restarts in turn look harmless, unless the first node was left paused.
 pub(super) fn stranded_roles(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
-    Stranding::all(timeline, &story.left).into_iter().next().map(|it| it.sentence)
+    let Stranding { exit, sentence } = Stranding::all(timeline, &story.left).into_iter().next()?;
+    let is_earlier = story.causes.first().is_some_and(|it| exit.at < it.from);
+    Some(if is_earlier { sentence.replacen("No node", "Earlier, no node", 1) } else { sentence })
 }
 
 /// A title that names only planned work would hide the failure.
@@ -264,7 +266,9 @@ pub(super) fn missing_spares(
     pauses: &[Pause<'_>],
     title: &str,
 ) -> Option<String> {
-    let is_survivable = |it: &&Cause| !matches!(it.trouble, RootCause::Planned | RootCause::StorageDown);
+    let is_survivable = |it: &&Cause| {
+        !matches!(it.trouble, RootCause::Planned | RootCause::StorageDown | RootCause::MoveFailed)
+    };
     let failure = story.causes.first().filter(|it| is_survivable(it) && it.from.is_known())?;
     let is_out = |node: &String| {
         story.left.iter().any(|it| it.node == *node && it.exit == Exit::InOrder && it.covers(failure.from))

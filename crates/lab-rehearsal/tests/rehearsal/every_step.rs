@@ -133,7 +133,15 @@ fn what_was_over_in_time_is_not_blamed() {
 #[test]
 fn a_forgotten_resume_belongs_to_the_restart_that_strands_the_roles() {
     let night = "Suspend-ClusterNode N1 -Drain -Wait; Wait-Lab 3h; Restart-Computer N2 -Force";
-    assert_has(&imported(PAIR, night).1, "N1 was drained, and was still paused when N2 left.");
+    let bound = format!("Set-ClusterOwnerNode -Resource 'Virtual Machine VM2' -Owners N1, N2; {night}");
+    for (preset, night) in [(PAIR, night), (TRIO, &bound)] {
+        assert_has(&imported(preset, night).1, "N1 was drained, and was still paused when N2 left.");
+    }
+    let later =
+        format!("{night}; Wait-Lab 5m; Resume-ClusterNode N1; Wait-Lab 8m; Invoke-LabFault ArrayDown ARRAY1");
+    let words = imported(PAIR, &later).1;
+    assert_has(&words, "Earlier, no node could take the roles of N2");
+    assert!(!words.contains("back before the failure"), "{words}");
 }
 
 #[test]
@@ -225,6 +233,11 @@ fn an_earlier_repair_or_update_does_not_take_the_title() {
     let blip = "Invoke-LabFault WitnessLost; Wait-Lab 2m; Clear-LabFault; Wait-Lab 20m";
     let both = "Stop-LabHost N2 -TurnOff; Wait-Lab 3m; Invoke-LabFault WitnessLost; Wait-Lab 6m; Clear-LabFault; Start-LabHost N2";
     for (before, fault, title) in [
+        (
+            "Invoke-LabFault BackupRunning VM1; Suspend-ClusterNode N1 -Drain -Wait -ea 0; Resume-ClusterNode N1; Wait-Lab 20m",
+            "Stop-LabHost N2 -TurnOff",
+            "Node lost: N2",
+        ),
         (blip, both, "Quorum lost: N2 crashed"),
         (blip, "Invoke-LabFault StoragePathLost N2", "Later N2 lost direct access"),
         (
@@ -235,4 +248,36 @@ fn an_earlier_repair_or_update_does_not_take_the_title() {
     ] {
         assert_has(&imported(PAIR, &format!("{before}; {fault}")).1, title);
     }
+}
+
+#[test]
+fn two_updating_runs_share_the_loss_of_a_guest_volume() {
+    let night = r"1..3 | % {
+            New-VM G$_ 4GB -ComputerName N$_ -Path C:\ClusterStorage\Volume1 -SwitchName 'Public Virtual Network' `
+                -NewVHDPath C:\ClusterStorage\Volume1\G$_.vhdx -NewVHDSizeBytes 60GB
+            (Add-ClusterVirtualMachineRole -VMName G$_).Priority = 1000
+            Start-ClusterGroup G$_; Install-LabGuest G$_ -Booted -Era 2022; Wait-Lab 2m
+            Install-WindowsFeature Failover-Clustering -ComputerName G$_
+        }
+        New-Cluster GC -Node G1, G2, G3 -NoStorage; Add-LabDrive G1, G2, G3 -Media SSD -Size 200GB -Count 4
+        Enable-ClusterS2D -CimSession GC -Confirm:$false; New-Volume -CimSession GC -FriendlyName GData -Size 100GB
+        Add-ClusterScaleOutFileServerRole SOFS -Cluster GC
+        Wait-Lab 1h; Invoke-CauRun GC -Force -AsJob; Wait-Lab 1m; Invoke-CauRun CLUSTER1 -Force";
+    let answer = why("datacenter -Nodes 3 -VMs 3 -Era 2022", night)("GData");
+    let failure = answer.split_once("GData was in the failed state").expect("it fails").1;
+    assert_has(failure.split('[').next().unwrap_or_default(), "Two things together caused it");
+}
+
+#[test]
+fn a_fault_that_keeps_returning_is_listed_at_most_twice() {
+    let night = "1..4 | % { Invoke-LabFault WitnessLost; Wait-Lab 1m; Clear-LabFault; Wait-Lab 9m }";
+    assert_eq!(imported(PAIR, night).0, [RootCause::WitnessLost; 2]);
+}
+
+#[test]
+fn lost_paths_are_the_cause_when_the_last_node_with_one_leaves() {
+    let night = "Invoke-LabFault StoragePathLost N2, N3; Wait-Lab 2h; Restart-Computer N1 -Force";
+    let (causes, words) = imported(TRIO, night);
+    assert_eq!(causes, [RootCause::StoragePath], "{words}");
+    assert_has(&words, "All access was lost when N1 left.");
 }
