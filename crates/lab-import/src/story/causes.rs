@@ -87,6 +87,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
         pauses.iter().filter_map(|it| it.cause(left).or_else(|| it.cause_of_lost_volume(timeline, left)));
     causes.extend(drains);
     order::arrange(timeline, left, losses, &pauses, &mut causes);
+    causes.splice(..0, copies::recent_drain(timeline, left));
     for Stranding { exit, sentence } in &strandings {
         if let Some(own) = copies::cause_of(exit, &causes) {
             causes[own].claim.sentence += sentence;

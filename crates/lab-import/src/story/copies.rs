@@ -5,10 +5,13 @@ use super::pauses::{self, Pause};
 use super::timeline::{Entry, HOUR, QUIET, Timeline, distinct, is_within, text};
 use super::title::few;
 use super::{Absence, Cause, Confidence, Exit, RootCause};
+use crate::events::Time;
 use crate::inventory::Kind;
 
 /// Seconds between the loss of a volume and the exit that caused it. Drives are missed before heartbeats are.
 const REACH: i64 = 35;
+
+const TOO_SOON: &str = "probably before the storage was repaired";
 
 /// Two exits that together took a volume offline.
 pub(super) struct Overlap<'a> {
@@ -19,6 +22,8 @@ pub(super) struct Overlap<'a> {
     away: Vec<String>,
     /// The earlier node was drained and not yet resumed.
     is_paused: bool,
+    /// When it was resumed after its return. From 2022 on, its repair begins only then (facts: s2d M2).
+    resumed: Option<Time>,
 }
 
 impl<'a> Overlap<'a> {
@@ -31,8 +36,12 @@ impl<'a> Overlap<'a> {
         let earlier = others.max_by_key(|it| it.back.map_or(i64::MAX, |back| back.millis))?;
         let is_by_later_drive = last.at.plus(5) < loss.at
             && timeline.around(loss.at, 1, 1).take(200).any(|it| it.is_of_drive() && !is_loss(it));
-        let is_paused = pauses::of(&pauses::all(&timeline.all), &earlier.node, last.at)
-            .is_some_and(Pause::is_drained)
+        let pauses = pauses::all(&timeline.all);
+        let resumed = earlier
+            .back
+            .and_then(|back| pauses::of(&pauses, &earlier.node, back)?.end_of_drain())
+            .filter(|it| *it <= last.at);
+        let is_paused = pauses::of(&pauses, &earlier.node, last.at).is_some_and(Pause::is_drained)
             && pauses::unseen_resume(timeline).is_none();
         // Stale copies take a volume down at once, and do not cost the pool its votes.
         let explains = earlier.covers(last.at)
@@ -43,14 +52,13 @@ impl<'a> Overlap<'a> {
             loss,
             away,
             is_paused,
+            resumed,
         })
     }
 
-    /// For how long the earlier node had been back. A crashed node is removed later than its drives are missed.
+    /// For how long the earlier node had been back.
     fn gap(&self) -> Option<String> {
-        let millis =
-            u64::try_from(self.last.at.millis.min(self.loss.at.millis) - self.earlier.back?.millis).ok()?;
-        Some(lab_text::duration(((millis + 500) / 1000).saturating_mul(1_000_000_000)))
+        time_before(self.earlier.back?, self.last, self.loss)
     }
 
     /// Puts the cause of the last exit before that of the earlier one, and says how they are connected.
@@ -64,7 +72,12 @@ impl<'a> Overlap<'a> {
                 "{node} left while {other} was still paused, {gap} after its return. Since Windows Server 2022, the drives of a drained node are out of use. On an older version, suspect an unfinished repair."
             ),
             Some(gap) => {
-                format!("{node} left {gap} after {other} was back, probably before the storage was repaired.")
+                let late =
+                    self.resumed.filter(|at| self.earlier.back.is_some_and(|back| back.plus(60) < *at));
+                let since = late.and_then(|at| time_before(at, self.last, self.loss));
+                let resumed =
+                    since.map(|it| format!(" and {it} after {other} was resumed")).unwrap_or_default();
+                format!("{node} left {gap} after {other} was back{resumed}, {TOO_SOON}.")
             }
             None if is_planned(last) && self.away.len() > 1 => {
                 format!(
@@ -98,6 +111,32 @@ impl<'a> Overlap<'a> {
             self.last.node
         ))
     }
+}
+
+/// From a moment to an exit, in words. A crashed node is removed later than its drives are missed.
+fn time_before(from: Time, exit: &Absence, loss: &Entry<'_>) -> Option<String> {
+    let millis = u64::try_from(exit.at.millis.min(loss.at.millis) - from.millis).ok()?;
+    Some(lab_text::duration(((millis + 500) / 1000).saturating_mul(1_000_000_000)))
+}
+
+/// A drain leaves stale copies even without a restart (facts: s2d M2). Returns the drain that explains the loss of a volume
+/// at the only exit. A lost drive would explain it better.
+pub(super) fn recent_drain(timeline: &Timeline<'_>, left: &[Absence]) -> Option<Cause> {
+    let loss = timeline.all.iter().find(|it| is_loss(it)).filter(|it| !matches!(it.id, Some(102 | 302)))?;
+    let exit = left.first().filter(|it| it.at.is_known() && is_within(it.at, loss.at, REACH))?;
+    let is_alone = left.get(1).is_none_or(|it| it.misses(loss.at))
+        && super::unseen::lost_drive(timeline, left).is_none();
+    let pauses = pauses::all(&timeline.all);
+    let mut others = pauses.iter().rev().filter(|it| is_alone && !it.start.is_about(&exit.node));
+    others.find_map(|pause| {
+        let gap = time_before(pause.end_of_drain()?, exit, loss)?;
+        let sentence = format!(
+            "{} left {gap} after the drained node {} was resumed, {TOO_SOON}.",
+            exit.node,
+            pause.start.about.as_ref()?
+        );
+        Some(pause.new_cause(Confidence::Likely, sentence))
+    })
 }
 
 /// A drive takes no node down, and its repair leaves no line that the import knows. So one that failed well before the loss

@@ -85,6 +85,11 @@ impl Pause<'_> {
         self.drained.is_some()
     }
 
+    /// The logged resume after a complete drain.
+    pub(super) fn end_of_drain(&self) -> Option<Time> {
+        self.resumed.filter(|_| self.is_drained() && !self.ended_unseen()).map(|it| it.at)
+    }
+
     pub(super) fn has_failed_drain(&self) -> bool {
         self.failed.is_some() && self.drained.is_none()
     }
@@ -197,7 +202,7 @@ impl Pause<'_> {
         (Confidence::shown_if(self.resumed.is_some() && !self.ended_unseen()), sentence)
     }
 
-    fn new_cause(&self, sure: Confidence, sentence: String) -> Cause {
+    pub(super) fn new_cause(&self, sure: Confidence, sentence: String) -> Cause {
         let (on, claim) = (vec![self.node.to_owned()], Claim::new(sure, sentence, self.facts()));
         Cause {
             trouble: RootCause::Planned,

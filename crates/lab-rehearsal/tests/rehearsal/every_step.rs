@@ -281,3 +281,17 @@ fn lost_paths_are_the_cause_when_the_last_node_with_one_leaves() {
     assert_eq!(causes, [RootCause::StoragePath], "{words}");
     assert_has(&words, "All access was lost when N1 left.");
 }
+
+#[test]
+fn s2d_m2_the_time_for_the_repair_counts_from_the_resume() {
+    for (work, words) in [
+        ("Restart-Computer N2 -Force", "min after N2 was resumed, probably"),
+        ("", "min after the drained node N2 was resumed, probably"),
+    ] {
+        let night = format!(
+            "Suspend-ClusterNode N2 -Drain -Wait; {work}
+            Wait-Lab 3h; Resume-ClusterNode N2; Wait-Lab 3m; Restart-Computer N1 -Force"
+        );
+        assert_has(&imported("s2d -Nodes 2", &night).1, words);
+    }
+}
