@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use lab_cluster::{ClusterEvent, GroupState};
+use lab_cluster::{ClusterEvent, GroupState, Order};
 use lab_kernel::{Advance, Engine, Log, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::COPY;
@@ -13,7 +13,7 @@ use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Command, Event, Refusal, World};
 
 use super::cause::{
-    AT_ONCE, Suspect, ends_pause, is_planned_stop, starts_maintenance, starts_vm, stops_vm, suspect,
+    AT_ONCE, Suspect, ends_pause, is_planned_stop, order_in, starts_maintenance, starts_vm, stops_vm, suspect,
 };
 use super::why::lacks_storage;
 use super::{Impact, Service, State, impact_of};
@@ -370,15 +370,18 @@ impl<'a> Trials<'a> {
     /// An order can begin an outage. If an order merely fails, the cause is whatever made it fail.
     fn may_blame_order(&self, effect: &Effect<'_>, index: usize, has_trigger: bool) -> bool {
         let time = self.session.journal()[index].time;
+        if matches!(effect, Effect::Event(_)) {
+            // A volume stays offline, and holds its VMs where they are.
+            let order = order_in(&self.session.journal()[index].command);
+            return self.session.world().csvs.values().any(|it| order == Some(&Order::Offline(it.group)));
+        }
         let is_at_start = effect.start().since(time.min(effect.start())) <= AT_ONCE;
         // A service has lost its spare machine until that VM is started again. Any later start may be that one.
         let mut since = self.session.journal()[index..].iter().take_while(|it| it.time <= effect.start());
         let takes_spare = matches!(effect, Effect::Outage(Impact { who: Service::Application(_), .. }))
             && stops_vm(&self.session.journal()[index].command)
             && !since.any(|it| starts_vm(&it.command));
-        matches!(effect, Effect::Outage(_))
-            && time <= effect.start() + AT_ONCE
-            && (is_at_start || !has_trigger || takes_spare)
+        time <= effect.start() + AT_ONCE && (is_at_start || !has_trigger || takes_spare)
     }
 
     /// If each of two failures would have done the harm alone, no single replay finds a cause. This removes failures,
