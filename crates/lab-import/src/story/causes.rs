@@ -47,7 +47,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
             |it| if kinds == ROLES { roles::independent(timeline, it) } else { layers::split_at_outage(it) };
         for burst in open
             .chunk_by(|a, b| is_within(a.at, b.at, QUIET))
-            .flat_map(|it| layers::split_at_last_repair(timeline, it))
+            .flat_map(|it| layers::split_at_repairs(timeline, it))
             .flat_map(split)
             .take(STATEMENTS_MAX)
         {
@@ -86,6 +86,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     let drains =
         pauses.iter().filter_map(|it| it.cause(left).or_else(|| it.cause_of_lost_volume(timeline, left)));
     causes.extend(drains);
+    causes.extend(lost_volume::stopped_before_move(timeline, &causes));
     order::arrange(timeline, left, losses, &pauses, &mut causes);
     causes.splice(..0, copies::recent_drain(timeline, left));
     for Stranding { exit, sentence } in &strandings {
@@ -110,7 +111,7 @@ fn ends_detour(timeline: &Timeline<'_>, left: &[Absence], causes: &[Cause], new:
             causes.iter().filter(|it| it.trouble == RootCause::StoragePath && it.on.contains(host));
         paths.any(|it| it.until.is_none_or(|until| new.from < until))
     };
-    new.trouble == RootCause::StorageDown
+    new.trouble.is_of_storage()
         && timeline.cited(&new.claim).all(|it| is_redirected(it.host()))
         && left.iter().any(|it| is_within(it.at, new.from, 35) && !is_redirected(&it.node))
 }

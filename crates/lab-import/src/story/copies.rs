@@ -11,8 +11,6 @@ use crate::inventory::Kind;
 /// Seconds between the loss of a volume and the exit that caused it. Drives are missed before heartbeats are.
 const REACH: i64 = 35;
 
-const TOO_SOON: &str = "probably before the storage was repaired";
-
 /// Two exits that together took a volume offline.
 pub(super) struct Overlap<'a> {
     earlier: &'a Absence,
@@ -77,7 +75,9 @@ impl<'a> Overlap<'a> {
                 let since = late.and_then(|at| time_before(at, self.last, self.loss));
                 let resumed =
                     since.map(|it| format!(" and {it} after {other} was resumed")).unwrap_or_default();
-                format!("{node} left {gap} after {other} was back{resumed}, {TOO_SOON}.")
+                format!(
+                    "{node} left {gap} after {other} was back{resumed}, probably before the storage was repaired."
+                )
             }
             None if is_planned(last) && self.away.len() > 1 => {
                 format!(
@@ -131,9 +131,9 @@ pub(super) fn recent_drain(timeline: &Timeline<'_>, left: &[Absence]) -> Option<
     others.find_map(|pause| {
         let gap = time_before(pause.end_of_drain()?, exit, loss)?;
         let sentence = format!(
-            "{} left {gap} after the drained node {} was resumed, {TOO_SOON}.",
-            exit.node,
-            pause.start.about.as_ref()?
+            "{} was drained, and was resumed {gap} before {} left, so its copies were probably stale.",
+            pause.start.about.as_ref()?,
+            exit.node
         );
         Some(pause.new_cause(Confidence::Likely, sentence))
     })

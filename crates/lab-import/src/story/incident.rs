@@ -465,7 +465,8 @@ fn joined<'a>(
             paused.values().filter(|it| needs_spare && is_within(groups[**it].last().at, at, AWAY_MAX));
         let again =
             BTreeSet::from_iter(again).into_iter().filter(|it| !is_loss || !is_repaired(&groups[**it]));
-        let of_volume = lost_volume::behind(timeline, &troubles).and_then(|loss| {
+        let path = || lost_volume::path_to_witness(timeline, &troubles).filter(|_| lacks_votes);
+        let of_volume = lost_volume::behind(timeline, &troubles).or_else(path).and_then(|loss| {
             groups.iter().rposition(|group| group.entries.iter().any(|it| it.index == loss.index))
         });
         // A burst may end just after a new fault began. The warnings and the repair that follow belong to it too.

@@ -189,13 +189,28 @@ pub(super) fn is_retry_of_witness(
             .is_some_and(|last| !timeline.all[last.index..first.index].iter().any(is_back))
 }
 
-/// The last time that a fault came back may be the one that mattered. The earlier times stay one cause.
-pub(super) fn split_at_last_repair<'b, 'a>(
-    timeline: &Timeline<'_>,
-    burst: &'b Burst<'a>,
-) -> Vec<&'b Burst<'a>> {
-    let place = burst.windows(2).rposition(|pair| was_repaired_between(timeline, pair[0], pair[1]));
-    place.map_or(vec![burst], |at| vec![&burst[..=at], &burst[at + 1..]])
+/// Of a fault that keeps coming back, the last time is a cause of its own, and so is each that cost a volume or the quorum.
+pub(super) fn split_at_repairs<'b, 'a>(timeline: &Timeline<'_>, burst: &'b Burst<'a>) -> Vec<&'b Burst<'a>> {
+    let last = burst
+        .windows(2)
+        .rfind(|pair| was_repaired_between(timeline, pair[0], pair[1]))
+        .map(|pair| pair[1].index);
+    let is_near = |entry: &Entry<'_>, harm, reach| {
+        timeline.around(entry.at, reach, reach).take(5000).any(|it| it.says == harm)
+    };
+    let begins_anew = |earlier: &Entry<'_>, later: &Entry<'_>| {
+        let is_disk_back = |it: &Entry<'_>| {
+            it.says == "resource-online" && it.about.as_deref().is_some_and(Inventory::is_disk_name)
+        };
+        let has_worked = earlier.says == "csv-redirected"
+            || earlier.is(STORAGE) && timeline.all[earlier.index..later.index].iter().any(is_disk_back);
+        let is_new_outage = has_worked && is_near(later, "csv-lost", EPISODE);
+        let is_at_harm = [earlier, later].iter().any(|it| is_near(it, "quorum-lost-here", QUIET / 3));
+        is_new_outage
+            || Some(later.index) == last
+            || is_at_harm && was_repaired_between(timeline, earlier, later)
+    };
+    burst.chunk_by(|a, b| is_within(a.at, b.at, QUIET / 6) || !begins_anew(a, b)).collect()
 }
 
 /// Whether the witness or a path worked for five minutes between two errors.

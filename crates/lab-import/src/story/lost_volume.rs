@@ -1,11 +1,12 @@
 //! A volume that stays failed goes on causing errors: the cluster tries it again, and VMs give up waiting for it. They
-//! belong to its incident, and are not causes.
+//! belong to its incident, and are not causes. The same holds for a volume that stays offline, and a path that stays lost.
 
 use std::collections::BTreeSet;
 
-use super::layers::{Burst, STORAGE};
-use super::timeline::{EPISODE, Entry, HOUR, Timeline};
-use super::{copies, reasons};
+use super::consequences::needs_array;
+use super::layers::{Burst, STORAGE, new_cause};
+use super::timeline::{EPISODE, Entry, HOUR, Timeline, WITNESS_AWAY};
+use super::{Cause, RootCause, copies, reasons, roles};
 use crate::inventory::Inventory;
 
 /// The last report of the loss, if a burst has only such errors.
@@ -37,6 +38,31 @@ pub(super) fn behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Optio
     let mut errors =
         burst.iter().take(500).filter(|it| !it.is(&["role-incomplete", "role-given-up"])).peekable();
     (errors.peek().is_some() && errors.all(is_sequel)).then_some(loss)
+}
+
+/// The report of a path that a node still lacked when it could not use a witness disk. Redirection does not serve a witness.
+pub(super) fn path_to_witness<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Option<&'a Entry<'a>> {
+    let miss = burst.iter().find(|it| it.is(WITNESS_AWAY) && needs_array(it))?;
+    let mut earlier = timeline.all[..miss.index].iter().rev().take(5000);
+    let last = earlier.find(|it| {
+        it.is_from(&miss.writer, &["csv-redirected", "csv-normal", "witness-won", "service-running"])
+    })?;
+    (last.id == Some(5121)).then_some(last)
+}
+
+/// A volume that somebody took offline logs no failure, but no VM on it can move.
+pub(super) fn stopped_before_move(timeline: &Timeline<'_>, causes: &[Cause]) -> Option<Cause> {
+    let lacks_files =
+        |it: &&Cause| it.trouble == RootCause::MoveFailed && timeline.cited(&it.claim).any(blames_storage);
+    let failure = causes.iter().find(lacks_files)?;
+    let stop = roles::stops(timeline.all.iter()).into_iter().find(|it| {
+        is_disk(timeline, it.name)
+            && it.start.at.plus(5) < failure.from
+            && it.end.is_none_or(|end| failure.from < end.at)
+    })?;
+    let sentence = format!("{} went offline, probably on request.", stop.name);
+    let cause = new_cause(&[stop.start], RootCause::Planned, false, Vec::new(), sentence);
+    Some(Cause { until: stop.end.map(|it| it.at), ..cause })
 }
 
 pub(super) fn blames_storage(error: &Entry<'_>) -> bool {

@@ -100,7 +100,7 @@ pub(super) struct Stop<'a> {
     pub(super) start: &'a Entry<'a>,
     /// The report that it is offline, or has moved.
     sign: &'a Entry<'a>,
-    end: Option<&'a Entry<'a>>,
+    pub(super) end: Option<&'a Entry<'a>>,
 }
 
 impl Stop<'_> {

@@ -238,6 +238,7 @@ fn an_earlier_repair_or_update_does_not_take_the_title() {
             "Stop-LabHost N2 -TurnOff",
             "Node lost: N2",
         ),
+        (blip, &format!("{both}; Wait-Lab 15m; {blip}"), "Quorum lost: N2 crashed"),
         (blip, both, "Quorum lost: N2 crashed"),
         (blip, "Invoke-LabFault StoragePathLost N2", "Later N2 lost direct access"),
         (
@@ -280,13 +281,16 @@ fn lost_paths_are_the_cause_when_the_last_node_with_one_leaves() {
     let (causes, words) = imported(TRIO, night);
     assert_eq!(causes, [RootCause::StoragePath], "{words}");
     assert_has(&words, "All access was lost when N1 left.");
+    let (causes, words) = imported(TRIO, &format!("{night}; Wait-Lab 20m; Invoke-LabFault ArrayDown ARRAY1"));
+    assert!(causes.contains(&RootCause::StorageDown), "{words}");
+    assert_has(&imported(PAIR, &night.replace(", N3", "")).1, "Quorum lost: N2 lost direct access");
 }
 
 #[test]
 fn s2d_m2_the_time_for_the_repair_counts_from_the_resume() {
     for (work, words) in [
         ("Restart-Computer N2 -Force", "min after N2 was resumed, probably"),
-        ("", "min after the drained node N2 was resumed, probably"),
+        ("", "min before N1 left, so its copies were probably stale"),
     ] {
         let night = format!(
             "Suspend-ClusterNode N2 -Drain -Wait; {work}
@@ -294,4 +298,14 @@ fn s2d_m2_the_time_for_the_repair_counts_from_the_resume() {
         );
         assert_has(&imported("s2d -Nodes 2", &night).1, words);
     }
+}
+
+#[test]
+fn an_offline_volume_is_a_cause_of_the_drain_that_it_stops() {
+    let night = "Get-ClusterSharedVolume | Stop-ClusterResource; Wait-Lab 30s; Suspend-ClusterNode N1 -Drain -Wait -ea 0";
+    assert_has(
+        &imported("s2d", night).1,
+        "(Volume1) went offline, probably on request. SQL1 could not be moved.",
+    );
+    assert_has(&why("s2d", night)("N1"), "(Volume1) offline and an administrator ordered a drain");
 }
