@@ -95,9 +95,8 @@ fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {
 /// Whether the roles that fail in these lines may have needed a paused node, although others were up.
 pub(super) fn may_need(timeline: &Timeline<'_>, node: &str, failures: &[&Entry<'_>]) -> bool {
     let roles = timeline.findings.inventory.workloads();
-    let bound = roles
-        .iter()
-        .filter(|it| it.possible_owners.as_ref().is_some_and(|owners| owners.0.iter().any(|it| *it == node)));
+    let bound =
+        roles.iter().filter(|it| it.possible_owners.as_ref().is_some_and(|owners| owners.0.contains(&node)));
     let names = Vec::from_iter(bound.map(|it| it.name()));
     failures.iter().take(500).any(|it| {
         it.source.text.contains("memory")
