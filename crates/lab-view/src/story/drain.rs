@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use lab_cluster::{
     CORE_GROUP, ClusterEvent, Criterion, Drain, MoveKind, Occasion, Placement, Property, Verdict,
 };
-use lab_kernel::{Engine, Record, SimDuration};
+use lab_kernel::{Engine, Record, SimDuration, SimTime};
 use lab_session::Session;
-use lab_units::{GroupId, NodeId};
+use lab_units::{GroupId, NodeId, VmId};
 use lab_world::{Command, Event, World};
 
 use crate::availability::Reason;
@@ -34,8 +34,8 @@ pub(super) fn failure_sentence(session: &Session, steps: &[Step]) -> Option<Stri
 }
 
 /// If a drain saved a VM because of its priority, names the two settings (facts: maintenance D3).
-pub(super) fn quick_move_sentence(session: &Session, steps: &[Step]) -> Option<String> {
-    let mut records = steps.iter().filter_map(|step| session.event(step.event.id));
+pub(super) fn quick_move_sentence(session: &Session, answer: &Explanation) -> Option<String> {
+    let mut records = answer.steps.iter().filter_map(|step| session.event(step.event.id));
     let is_shutdown = |it: &Record<Event>| matches!(it.event, Event::HostShuttingDown(_));
     let drain = records.find(|it| {
         is_shutdown(it) || matches!(note(it), Some(ClusterEvent::NodeDrain { drain: Drain::InProgress, .. }))
@@ -47,6 +47,7 @@ pub(super) fn quick_move_sentence(session: &Session, steps: &[Step]) -> Option<S
         return None;
     }
     let past = lab_at(session, drain);
+    let vm = saved_server(session, drain, answer).unwrap_or(vm);
     let world = past.model().about(past.model().cluster_of_vm(vm));
     let (database, vm) = (world.database()?, world.vms.get(vm)?);
     let role = database.groups.get(&vm.group?)?;
@@ -118,6 +119,21 @@ fn lab_at(session: &Session, record: &Record<Event>) -> Engine<World> {
         past.seek(record.time);
         past.fork()
     })
+}
+
+/// Of several guests that were saved, the one that ran the service. The steps may lead to another.
+fn saved_server(session: &Session, drain: &Record<Event>, answer: &Explanation) -> Option<VmId> {
+    let outage = answer.outage.as_ref()?;
+    let Service::Application(id) = outage.who else { return None };
+    let mut before = session.clone();
+    before
+        .seek(SimTime::ZERO + outage.from().since(SimTime::ZERO).saturating_sub(SimDuration::from_millis(1)));
+    let past = before.world();
+    let servers =
+        Vec::from_iter(past.serving(past.services.get(id)?).into_iter().filter_map(|it| past.vm_of(it)));
+    let events = session.log().iter_from(drain.id.0 as usize).take_while(|it| it.time <= outage.from());
+    let saved = events.filter_map(|it| if let Event::VmSaving(vm) = it.event { Some(vm) } else { None });
+    saved.filter(|vm| servers.contains(vm)).last()
 }
 
 /// If a VM was down because no other node could take it, says what ruled them out.

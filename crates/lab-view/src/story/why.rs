@@ -168,7 +168,7 @@ pub(super) fn answer(
         placement_sentence(session, &answer),
         drain::no_owner_sentence(session, &answer),
         failed_drain,
-        drain::quick_move_sentence(session, &answer.steps),
+        drain::quick_move_sentence(session, &answer),
         apart_sentence(&apart),
         total_sentence(session, &felt).filter(|_| place == Place::Alone),
     ];
