@@ -77,6 +77,14 @@ pub(super) fn event(record: &EventRecord, at: Time) -> Option<Fact> {
         }
         _ => None,
     });
+    // The lab's messages quote no names, and most exports drop an event's values.
+    if fact.about.is_none()
+        && quoted.is_empty()
+        && !message.contains("resource")
+        && let Some(own) = line_of_lab(&format!(" [{id}] {message}"), at).filter(|it| it.says == fact.says)
+    {
+        fact = Fact { about: own.about, from: fact.from.or(own.from), to: fact.to.or(own.to), ..fact };
+    }
     with_kind_of_link(fact, &record.provider, &message)
 }
 

@@ -309,3 +309,18 @@ fn an_offline_volume_is_a_cause_of_the_drain_that_it_stops() {
     );
     assert_has(&why("s2d", night)("N1"), "(Volume1) offline and an administrator ordered a drain");
 }
+
+#[test]
+fn of_two_saved_guests_the_one_with_the_service_is_named() {
+    let night =
+        "Move-ClusterVirtualMachineRole G2 N1; 'G1', 'G2' | % { (Get-ClusterGroup $_).Priority = 1000 }
+        Wait-Lab 5m; Suspend-ClusterNode N1 -Drain -Wait";
+    assert_has(&why("guest-cluster", night)("APP1"), "G2 was not moved live");
+}
+
+#[test]
+fn an_export_of_the_labs_messages_keeps_the_names() {
+    let events = "TimeCreated,MachineName,ProviderName,Id,Message\n\
+        2026-01-05T01:06:24Z,N1,Microsoft-Windows-FailoverClustering,1135,The node N3 was removed from the active membership.\n";
+    assert_eq!(crate::read(&[("events.csv", events)]).events[0].about.as_deref(), Some("N3"));
+}
