@@ -1,8 +1,8 @@
 //! Input that comes faster than the page draws. Each burst is one browser task, so no render comes in between.
 
-use lab_tests::browser::{Key, Tab, in_browser};
+use lab_tests::browser::{Key, Setup, Tab, in_browser, in_browser_with};
 
-use super::helpers::{EXERCISE, press, stored, type_line, wait_for_parts};
+use super::helpers::{EXERCISE, html, press, stored, type_line, wait_for_parts};
 
 /// What a burst can do. `type` appends to a field, and `key` has Enter's default effect, as a keyboard would.
 const HANDS: &str = "
@@ -248,5 +248,18 @@ fn the_authors_page_saves_every_field_as_it_is_now() {
         );
         tab.wait_for_script("window.saved");
         assert!(burst(tab, "return saved").contains("SQL1 is late"));
+    });
+}
+
+#[test]
+fn the_click_of_a_test_follows_a_button_that_moves_under_the_pointer() {
+    in_browser_with(Setup::unvisited(), |tab| {
+        let page = html(
+            "<button onpointerdown=\"style.marginTop = '99px'\" onclick=\"textContent += ' hit'\">Aim</button>",
+        );
+        tab.site.behave(move |name, usual| Some(if name == "moving" { page.clone() } else { usual }));
+        tab.goto("moving");
+        tab.find("button", "Aim").click();
+        assert_eq!(tab.text(), "Aim hit");
     });
 }

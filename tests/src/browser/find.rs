@@ -38,15 +38,6 @@ const CANDIDATES: &str = r"
             || element.computedRole === role && (name === null || element.computedName === name));
 ";
 
-/// The centre of an element or of a selector's first match, if a click there reaches it without scrolling.
-const FREE_CENTRE: &str = r"
-    const element = typeof arguments[0] === 'string' ? document.querySelector(arguments[0]) : arguments[0];
-    const box = element?.getClientRects()[0];
-    if (!box || window !== top) return null;
-    const centre = [box.left + box.width / 2, box.top + box.height / 2];
-    return element.contains(document.elementFromPoint(...centre)) ? centre : null;
-";
-
 pub struct PageElement<'a> {
     tab: &'a Tab,
     element: Element,
@@ -157,7 +148,8 @@ impl<'a> PageElement<'a> {
 
     fn free_centre(&self) -> Option<[f64; 2]> {
         let target = self.selector.as_ref().map_or_else(|| self.as_argument(), |selector| json!(selector));
-        serde_json::from_value((!is_firefox()).then(|| self.tab.script(FREE_CENTRE, &[target]))?).ok()
+        let aim = include_str!("aim.js").replace("export ", "") + "return aim(arguments[0])";
+        serde_json::from_value((!is_firefox()).then(|| self.tab.script(&aim, &[target]))?).ok()
     }
 
     /// The driver deals with frames and scrolling, but sends Chromium sixty messages for one click.

@@ -87,7 +87,11 @@ pub(crate) fn ThisRun(props: &ThisRunProps) -> Html {
     let warning = |row: &Row, trap| html! { <p class="status-line">{ dot(Mark::Warn) }{ format!("{}: {trap}", row.name) }</p> };
     html! {
         <div class="contrast">
-            <h2>{ "Services in this run" }</h2>
+            // Above the table, whose rows grow while the lab runs.
+            <div class="card-head">
+                <h2>{ "Services in this run" }</h2>
+                { compare_buttons(&lab, other_branch.as_deref()) }
+            </div>
             <div class="wide-table" tabindex="0" role="group" aria-label="Services in this run">
                 <table class="table">
                     <thead><tr>
@@ -104,7 +108,6 @@ pub(crate) fn ThisRun(props: &ThisRunProps) -> Html {
                 </table>
             </div>
             { for rows.iter().flat_map(|row| row.traps.iter().map(move |trap| warning(row, trap))) }
-            { compare_buttons(&lab, other_branch.as_deref()) }
         </div>
     }
 }
@@ -137,5 +140,5 @@ fn compare_buttons(lab: &Store<Lab>, other_branch: Option<&str>) -> Html {
         Button { pressed: Some(is_on), ..Button::text(label, onpress) }.html()
     };
     let others = lab.read(|lab| lab.session.branches()).into_iter().filter(|branch| !branch.current);
-    html! { <p class="row-tools">{ for others.map(|branch| button(branch.name)) }</p> }
+    html! { <p class="card-tools">{ for others.map(|branch| button(branch.name)) }</p> }
 }
