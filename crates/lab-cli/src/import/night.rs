@@ -48,8 +48,10 @@ impl<'a> Night<'a> {
                 if cause.from.is_known() { format!(" ({})", cause.from.spoken()) } else { String::new() };
             self.claim(&cause.claim, &time)
         };
+        let (causes, work) = story.causes_and_work();
         section("incidents", self.list())
-            + &section("causes", story.causes.iter().map(cause))
+            + &section("causes", causes.into_iter().map(cause))
+            + &section("planned work", work.into_iter().map(cause))
             + &leads
             + &section("what followed", story.claims.iter().map(|claim| self.claim(claim, "")))
             + &section("missing evidence", story.missing)

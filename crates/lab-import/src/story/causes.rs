@@ -88,7 +88,6 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     causes.extend(drains);
     causes.extend(lost_volume::stopped_before_move(timeline, &causes));
     order::arrange(timeline, left, losses, &pauses, &mut causes);
-    causes.splice(..0, copies::recent_drain(timeline, left));
     for Stranding { exit, sentence } in &strandings {
         if let Some(own) = copies::cause_of(exit, &causes) {
             causes[own].claim.sentence += sentence;

@@ -259,9 +259,8 @@ impl<'a> Group<'a> {
             .unwrap_or_else(|| title::headline(&sentence))
             + &title::lost_together(timeline, &story).unwrap_or_default();
         let parts = [
-            title::missing_spares(timeline, &story, &pauses, &lead)
-                .filter(|it| harm >= Harm::NodeLost && !it.is_empty())
-                .or_else(|| title::stranded_roles(timeline, &story)),
+            title::stranded_roles(timeline, &story)
+                .or_else(|| title::missing_spares(timeline, &story, &pauses, &lead)),
             title::failure_after_work(&story).or_else(|| title::lost_witness(&story)),
             title::stop_after_loss(timeline, &story)
                 .or_else(|| title::end_of_detour(timeline, &story, &self.entries)),

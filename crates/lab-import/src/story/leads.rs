@@ -58,7 +58,11 @@ impl Story {
         let claims = self.causes.iter().map(|cause| &cause.claim).chain(&self.claims);
         let told: String = claims.map(|claim| spaced(&claim.sentence)).collect();
         let reasons = findings.events.iter().filter(|it| it.says.ends_with("-error") || it.id == Some(21502));
-        let reasons = reasons.filter(|it| !self.is_expected(it));
+        // Only times in UTC prove that an error belongs to another incident.
+        let is_foreign = |at: Time| {
+            incident.is_some_and(|it| at.is_utc && it.from.is_utc && !(it.first..=it.until).contains(&at))
+        };
+        let reasons = reasons.filter(|it| !self.is_expected(it) && !is_foreign(it.at));
         let reasons: BTreeSet<_> = reasons.map(|fact| (fact.source.file, fact.source.line)).collect();
         let mut lines = passages(indices.into_iter().map(|index| log.line(index)));
         lines.retain(|line| adds_to(&told, line, reasons.contains(&(line.file, line.number))));

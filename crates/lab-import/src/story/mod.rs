@@ -167,6 +167,13 @@ impl Claim {
 }
 
 impl Story {
+    /// The causes as a reader gets them: if a fault comes first, the planned work is a list of its own.
+    pub fn causes_and_work(&self) -> (Vec<&Cause>, Vec<&Cause>) {
+        let is_work = |cause: &Cause| cause.trouble == RootCause::Planned;
+        let does_work_lead = self.causes.first().is_some_and(is_work);
+        self.causes.iter().partition(|it| does_work_lead || !is_work(it))
+    }
+
     /// What came before the cause must not pass for its consequence. It is told last, because a move may uncover a fault.
     fn mark_earlier_claims(&mut self, timeline: &Timeline<'_>) {
         let Some(cause) = self.causes.first() else { return };

@@ -10,26 +10,22 @@ use super::timeline::{EPISODE, Entry, KEPT_OUT, QUIET, Timeline, distinct, is_wi
 use super::title::{few, orderly_exit};
 use super::{Absence, Cause, Confidence, Exit, RootCause, unseen};
 use crate::events::Time;
-use crate::inventory::Kind;
 
 pub(super) fn arrange(
     timeline: &Timeline<'_>,
     left: &[Absence],
     losses: &[Loss],
     pauses: &[Pause<'_>],
-    causes: &mut [Cause],
+    causes: &mut Vec<Cause>,
 ) {
     let stranded = Stranding::all(timeline, left).first().map(|it| it.exit.at);
     sort(timeline, left, losses, pauses, stranded, causes);
     copies::put_early_drive_last(timeline, left, causes);
     put_failed_drain_first(left, causes);
-    if stranded.is_none() {
-        put_unrelated_failure_first(timeline, left, causes);
-    }
-    pauses.iter().for_each(|pause| pause.precede_storage_fault(left, causes));
     let is_blamed = Overlap::find(timeline, left).and_then(|it| it.blame(causes)).is_some();
     if !is_blamed && stranded.is_none() {
-        put_lone_failure_first(timeline, left, pauses, causes);
+        put_fault_first(timeline, left, pauses, causes);
+        pauses.iter().for_each(|pause| pause.precede_storage_fault(left, causes));
     }
     if timeline.has_two_clocks() {
         causes.iter_mut().for_each(|cause| cause.claim.sure = Confidence::Likely);
@@ -38,6 +34,7 @@ pub(super) fn arrange(
         date_work(timeline, left, pauses, stranded, causes);
         mark_later_work(timeline, left, causes);
     }
+    causes.splice(..0, copies::recent_drain(timeline, left));
 }
 
 /// A drain that failed comes before the exit that followed it, although that work began with the drain.
@@ -52,85 +49,42 @@ fn put_failed_drain_first(left: &[Absence], causes: &mut [Cause]) {
     }
 }
 
-/// Work on a node does not explain a role that it has not touched, and that was back at once. Nor does it explain a later
-/// loss of the array, or of a network or the witness that the cluster could do without.
-fn put_unrelated_failure_first(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
+/// A fault comes before planned work, unless the files link that work to the harm.
+fn put_fault_first(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_>], causes: &mut [Cause]) {
     let at = causes.iter().take_while(|it| it.trouble == RootCause::Planned).count();
-    let ([first, ..], [failure, rest @ ..]) = causes.split_at(at) else { return };
-    let mut since = timeline.since(first.from).take_while(|it| it.at <= failure.from.plus(EPISODE));
-    let is_near = |at| is_within(at, failure.from, 60);
-    let is_touched = since
-        .any(|it| it.is_move() && (is_near(it.at) || failure.on.iter().any(|role| it.is_about(role))))
-        || left.iter().any(|it| is_near(it.at));
-    let is_unrelated = match failure.trouble {
-        RootCause::RoleFailed => !is_touched && is_back_before(timeline, failure, failure.from.plus(EPISODE)),
-        RootCause::StorageDown => is_array_lost_during_work(timeline, left, failure),
-        RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::WitnessLost => {
-            let is_aside = |it: &Absence| {
-                it.exit == Exit::InOrder && !failure.on.contains(&it.node) && !it.back.is_some_and(is_near)
-            };
-            !is_touched && left.iter().all(is_aside) && harms(timeline).next().is_none()
-        }
-        _ => false,
-    };
-    if is_unrelated && rest.iter().all(|it| it.trouble == RootCause::Planned) {
-        causes[..at].iter_mut().for_each(|it| it.claim.sentence += " The files show no link to the failure.");
-        causes[..=at].rotate_right(1);
+    let (work @ [_, ..], [fault, ..]) = causes.split_at_mut(at) else { return };
+    if !fault.from.is_known() || timeline.has_two_clocks() || has_work_a_part(timeline, left, pauses, fault) {
+        return;
     }
+    for it in work.iter_mut().filter(|it| it.from <= fault.from) {
+        it.claim.sentence += " The files do not show whether that work had a part in the failure.";
+    }
+    causes[..=at].rotate_right(1);
 }
 
-/// Work does its harm as roles move or a node leaves. A failure that came at neither time leads, although the work may
-/// have prepared it. Only a drive that takes a volume down is known to need a drained node (facts: s2d M2).
-fn put_lone_failure_first(
-    timeline: &Timeline<'_>,
-    left: &[Absence],
-    pauses: &[Pause<'_>],
-    causes: &mut [Cause],
-) {
-    let at = causes.iter().take_while(|it| it.trouble == RootCause::Planned).count();
-    let (work @ [_, ..], [failure, ..]) = causes.split_at_mut(at) else { return };
-    let near = |before, after| timeline.around(failure.from, before, after).take(5000);
-    let is_calm = failure.from.is_known()
-        && !timeline.has_two_clocks()
-        && !near(60, -5).any(|it| it.is_move() || it.is(&["node-paused", "node-drained", "node-resumed"]))
-        && left.iter().all(|it| it.misses(failure.from) || failure.claim.facts.contains(&it.facts[0]));
-    let can_be_alone = match failure.trouble {
-        RootCause::RoleFailed => true,
-        // A witness matters only to the quorum.
-        RootCause::WitnessLost => {
-            harms(timeline).next().is_none() || timeline.of_kinds(&["quorum-lost-here"]).next().is_some()
+/// Whether the work had done harm of its own before the fault, or had taken away a vote or a copy that was then missed.
+fn has_work_a_part(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_>], fault: &Cause) -> bool {
+    let exits = || left.iter().filter(|it| it.exit == Exit::InOrder);
+    let is_at_exit = |seconds| exits().any(|it| is_within(it.at, fault.from, seconds));
+    let is_out = exits().any(|it| !it.misses(fault.from));
+    let is_paused = pauses.iter().any(|it| it.lasts_at(fault.from));
+    let has = |kind| timeline.of_kinds(&[kind]).next().is_some();
+    let has_lost_copies = timeline.all.iter().any(copies::is_loss);
+    let first_harm = harms(timeline).next();
+    first_harm.is_some_and(|it| it.plus(35) < fault.from)
+        || match fault.trouble {
+            RootCause::MoveFailed => true,
+            RootCause::RoleFailed => is_at_exit(60),
+            // A witness matters only to the quorum, so it explains no other harm.
+            RootCause::WitnessLost if !has("quorum-lost-here") => first_harm.is_some(),
+            RootCause::StoragePath | RootCause::StorageDown => {
+                let mut near = timeline.around(fault.from, EPISODE, 5).take(5000);
+                // The node that left may have carried the I/O of the others.
+                has("csv-lost") && is_at_exit(35)
+                    || has_lost_copies && (is_out || near.any(|it| it.is_of_drive()))
+            }
+            _ => is_out && (has("quorum-lost-here") || has("csv-lost")) || is_paused && has_lost_copies,
         }
-        RootCause::StoragePath | RootCause::StorageDown => {
-            !(near(EPISODE, 5).any(|it| it.is_of_drive()) && timeline.all.iter().any(copies::is_loss))
-        }
-        RootCause::MoveFailed => false,
-        // A paused node cannot step in for one that is lost.
-        _ => !pauses.iter().any(|it| it.lasts_at(failure.from)),
-    };
-    // Work that had done harm of its own by then stays first.
-    let is_first_harm = || harms(timeline).next().is_none_or(|it| failure.from <= it.plus(35));
-    if is_calm && can_be_alone && is_first_harm() {
-        for it in work.iter_mut().filter(|it| it.from <= failure.from) {
-            it.claim.sentence += " The files do not show whether that work had a part in the failure.";
-        }
-        causes[..=at].rotate_right(1);
-    }
-}
-
-/// Whether several nodes lost an array at a time when no node had just left.
-fn is_array_lost_during_work(timeline: &Timeline<'_>, left: &[Absence], failure: &Cause) -> bool {
-    let losses = timeline.around(failure.from, 0, 30).take(5000).filter(|it| it.says == "csv-lost");
-    let has_array = (timeline.findings.inventory.of(Kind::Node).next().is_some()
-        || timeline
-            .around(failure.from, 0, 30)
-            .take(5000)
-            .any(|it| it.source.text.contains("Cluster Disk ")))
-        && timeline.findings.inventory.storage_spaces_direct().is_none()
-        && !timeline.all.iter().any(|it| it.is_of_drive() || it.source.text.contains("Cluster Virtual Disk"));
-    has_array
-        && distinct(losses.map(|it| it.host())).len() > 1
-        && !timeline.of_kinds(&["csv-redirected"]).any(|it| it.at.plus(35) < failure.from)
-        && !left.iter().any(|it| (failure.from.plus(-EPISODE)..=failure.from.plus(35)).contains(&it.at))
 }
 
 /// For how many seconds after its end planned work may still do harm. A node that is back takes roles at once, and an

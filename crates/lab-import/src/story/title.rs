@@ -130,14 +130,7 @@ pub(super) fn stranded_roles(timeline: &Timeline<'_>, story: &Story) -> Option<S
 pub(super) fn failure_after_work(story: &Story) -> Option<String> {
     let work = story.causes.first().filter(|it| it.trouble == RootCause::Planned)?;
     let failure = story.causes.iter().find(|it| it.trouble != RootCause::Planned && work.from <= it.from)?;
-    let is_apart = failure.trouble == RootCause::StorageDown
-        && failure.from.is_known()
-        && story.left.iter().all(|it| it.misses(failure.from));
-    let nodes = few(story.left.iter().filter(|_| is_apart).map(|it| &it.node));
-    let apart = nodes
-        .map(|who| format!(" At that time the cluster had {who} among its members."))
-        .unwrap_or_default();
-    Some(format!(" {}{apart}", headline(&failure.claim.sentence)))
+    Some(format!(" {}", headline(&failure.claim.sentence)))
 }
 
 /// The exit of the last node does more harm than the failure before it.
@@ -266,10 +259,8 @@ pub(super) fn missing_spares(
     pauses: &[Pause<'_>],
     title: &str,
 ) -> Option<String> {
-    let is_survivable = |it: &&Cause| {
-        !matches!(it.trouble, RootCause::Planned | RootCause::StorageDown | RootCause::MoveFailed)
-    };
-    let failure = story.causes.first().filter(|it| is_survivable(it) && it.from.is_known())?;
+    let is_fault = |it: &&Cause| !matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
+    let failure = story.causes.first().filter(|it| is_fault(it) && it.from.is_known())?;
     let is_out = |node: &String| {
         story.left.iter().any(|it| it.node == *node && it.exit == Exit::InOrder && it.covers(failure.from))
     };

@@ -66,7 +66,14 @@ fn the_story_says_how_far_the_work_had_come() {
         ("s2d", "HostPowerLost N2", 0, "were missing. Access to Volume1 was lost."),
         (PAIR, "NetworkDown Public", 0, "no node could use it. Also, N1 could not be drained."),
         (PAIR, "NetworkDown Public", 2, "N2 was the only member"),
-        (PAIR, "NetworkDown Public", 3, "Degraded: The network Public was down: no node could use it.\n"),
+        (
+            PAIR,
+            "NetworkDown Public",
+            3,
+            "Degraded: The network Public was down: no node could use it. N1 was paused at the time.\n",
+        ),
+        (TRIO, "WitnessLost", 2, "Degraded: The witness could not be used. N1 was out"),
+        (TRIO, "StoragePathLost N2", 2, "Storage lost: N2 lost direct access"),
         (TRIO, "ArrayDown ARRAY1", 1, "Storage lost: All nodes lost"),
         (PAIR, "VmStuck VM1", 3, "Warning: A resource reported: “VM1 could not be moved to N1"),
     ] {

@@ -36,7 +36,7 @@ fn a_shutdown_does_not_hide_the_lost_drive_of_another_node() {
     assert!(
         incidents(&all)[0]
             .title
-            .ends_with("on purpose. N1 reported that a drive was lost. The incident may have lasted longer.")
+            .ends_with("N1 reported that a drive was lost. N3 was out of the cluster at the time. The incident may have lasted longer.")
     );
 }
 

@@ -86,7 +86,8 @@ pub(super) fn explanation(state: &State, findings: &Findings, story: &Story, quo
         Some(false) => "The cluster lost its quorum.",
         None => "The files do not say whether the cluster kept its quorum.",
     };
-    let causes = story.causes.iter().map(|it| (&it.claim, Some(it.from)));
+    let (causes, work) = story.causes_and_work();
+    let [causes, work] = [causes, work].map(|list| list.into_iter().map(|it| (&it.claim, Some(it.from))));
     let (earlier, later) = story.claims.iter().map(|it| (it, None)).partition(|(it, _)| it.is_before_cause());
     html! {
         <section class="card stack">
@@ -97,6 +98,7 @@ pub(super) fn explanation(state: &State, findings: &Findings, story: &Story, quo
                 <p>{ quorum }</p>
             </div>
             { list("Further causes", causes.skip(1).collect()) }
+            { list("Planned work", work.collect()) }
             { list("What followed", later) }
             { list("What came before", earlier) }
             { points("What is missing", &story.missing) }
