@@ -224,8 +224,11 @@ impl<'a> Group<'a> {
     /// Whether it cost no node and each of its causes is over. It then has no part in a later loss.
     fn is_repaired(&self, findings: &Findings, nodes: &Nodes) -> bool {
         let story = tell(findings, nodes, &Vec::from_iter(self.entries.iter().map(|entry| entry.index)));
-        let is_over = |it: &Cause| it.trouble != RootCause::Planned && it.until.is_some();
-        story.left.is_empty() && !story.causes.is_empty() && story.causes.iter().all(is_over)
+        // A failed move leaves nothing broken.
+        let is_over = |it: &Cause| it.until.is_some() || it.trouble == RootCause::MoveFailed;
+        story.left.iter().all(|it| it.exit == Exit::InOrder && it.back.is_some())
+            && story.causes.iter().any(|it| it.trouble != RootCause::Planned)
+            && story.causes.iter().all(is_over)
     }
 
     /// The facts that are neither routine nor the exit of a node that was asked to leave.
@@ -294,7 +297,8 @@ impl<'a> Group<'a> {
         Incident { title, harm, from, until, facts, is_chronic, first, unlisted, doubt: None }
     }
 
-    /// A network, a path or a drive complains only as it fails, so its last line must not pass for its repair.
+    /// A network, a path or a drive complains only as it fails, so its last line must not pass for its repair. Nor must
+    /// that of a quarantine.
     fn is_open(&self, story: &Story, harm: Harm) -> bool {
         let lasts = |it: &Cause| {
             it.trouble.is_of_storage()
@@ -311,7 +315,10 @@ impl<'a> Group<'a> {
         let has_lost_node = story.left.iter().any(|it| it.exit != Exit::InOrder);
         let mut faults =
             story.causes.iter().filter(|it| !has_lost_node || it.trouble == RootCause::StorageDown);
-        !self.is_chronic && !has_end && faults.any(|it| lasts(it) && it.until.is_none() && it.from.is_known())
+        story.left.iter().any(|it| it.quarantine.is_some() && it.back.is_none())
+            || !self.is_chronic
+                && !has_end
+                && faults.any(|it| lasts(it) && it.until.is_none() && it.from.is_known())
     }
 
     /// The story knows better than single facts whether a node left gracefully, and whether others kept the quorum.

@@ -269,7 +269,7 @@ fn outcome(timeline: &Timeline<'_>, entry: &Entry<'_>, losses: &[Loss], left: &[
         let claim = Claim::new(Confidence::Likely, format!("{role} {how}."), [entry.index, loss.fact]);
         return Some(Outcome { role, from, to, at: None, how, claim });
     }
-    let is_concluded = leaves_lost_node(entry, left);
+    let is_concluded = leaves_lost_node(entry, left) && !is_handed_over(timeline, entry);
     let how = if is_concluded { NODE_LOST } else { how(timeline, entry) };
     let route: String = from
         .iter()
@@ -344,6 +344,12 @@ fn leaves_lost_node(entry: &Entry<'_>, left: &[Absence]) -> bool {
     lost.any(|it| {
         it.covers(entry.at) && it.back != Some(entry.at) && is_within(it.at, entry.at, FAILOVER_MAX)
     })
+}
+
+/// A node that logs the end of a move was a member then, as one is that joins to be drained before its quarantine.
+fn is_handed_over(timeline: &Timeline<'_>, moved: &Entry<'_>) -> bool {
+    let mut ends = timeline.around(moved.at, 2, 2).take(500).filter(|it| it.is_end_of_move());
+    ends.any(|it| Some(&it.writer) == moved.from.as_ref() && (&it.about, &it.to) == (&moved.about, &moved.to))
 }
 
 fn how(timeline: &Timeline<'_>, entry: &Entry<'_>) -> &'static str {

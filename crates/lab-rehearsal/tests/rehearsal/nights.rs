@@ -189,7 +189,11 @@ fn the_drain_of_a_quarantine_is_no_planned_work() {
     );
     assert_tells(&all, &["the quarantine kept it out", "NAME -ClearQuarantine"], &["gracefully"]);
     assert_tells(&all, &["service ended. Then at", "only to be drained"], &[": it was quarantined"]);
-    assert!(incidents(&all)[0].title.ends_with("The cluster quarantined N2."));
+    assert!(
+        incidents(&all)[0]
+            .title
+            .ends_with("The cluster quarantined N2. The incident may have lasted longer.")
+    );
 }
 
 #[test]
