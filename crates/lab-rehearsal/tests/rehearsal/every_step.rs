@@ -331,3 +331,62 @@ fn an_export_of_the_labs_messages_keeps_the_names() {
         2026-01-05T01:06:24Z,N1,Microsoft-Windows-FailoverClustering,1135,The node N3 was removed from the active membership.\n";
     assert_eq!(crate::read(&[("events.csv", events)]).events[0].about.as_deref(), Some("N3"));
 }
+
+const BLOCKED_DRAIN: &str = "Invoke-LabFault BackupRunning VM2; Suspend-ClusterNode N2 -Drain -Wait -ErrorAction Ignore; Clear-LabFault";
+
+#[test]
+fn an_old_failed_drain_has_no_part_in_a_later_outage() {
+    for rest in ["", "Suspend-ClusterNode N2 -Drain -Wait; Restart-Computer N2 -Force -Wait; Wait-Lab 1m"] {
+        let night = format!(
+            "{BLOCKED_DRAIN}\n{rest}\nResume-ClusterNode N2; Wait-Lab 2h; Invoke-LabFault ArrayDown ARRAY1"
+        );
+        let (causes, words) = imported(TRIO, &night);
+        assert_eq!(causes, [RootCause::StorageDown, RootCause::MoveFailed]);
+        assert!(!words.contains("backup"), "{words}");
+    }
+}
+
+#[test]
+fn a_lead_does_not_come_from_another_incident() {
+    let night = "Resume-ClusterNode N2; Wait-Lab 2h; Invoke-LabFault ClusterServiceKilled N3; Wait-Lab 5m";
+    let mut lab = lab_after(&format!("Use-LabPreset {TRIO}; {BLOCKED_DRAIN}; {night}"));
+    let mut reader = lab_import::Reader::default();
+    for (name, text) in files_of(&mut lab, &[COLLECTOR]) {
+        reader.open(&name);
+        reader.feed(text.as_bytes());
+    }
+    let (findings, log) = reader.finish_with_log();
+    let all = incidents(&findings);
+    assert_has(&text(&all[1].story(&findings)), "backup");
+    assert_eq!(all[0].story(&findings).leads(&findings, &log, all.first()), []);
+}
+
+#[test]
+fn the_drain_before_a_quarantine_is_no_failover() {
+    let mut lab = lab_after(&format!(
+        "Use-LabPreset {TRIO}; 1..3 | % {{ Invoke-LabFault ClusterServiceKilled N3; Wait-Lab 8m }}"
+    ));
+    let findings = crate::read(&files_of(&mut lab, &[COLLECTOR]));
+    let incident = &incidents(&findings)[0];
+    assert_has(&incident.title, "quarantined N3. The incident may have lasted longer.");
+    assert_eq!(Vec::from_iter(incident.story(&findings).roles.iter().map(|it| &it.how)), ["moved"]);
+}
+
+#[test]
+fn a_repair_that_delays_an_updating_run_is_no_cause_of_what_its_move_does() {
+    let night = "Set-VMNetworkAdapterVlan -VMName SQL1 -ComputerName N1 -Access -VlanId 30
+        Set-LabSwitchPort N2, N3 NIC1, NIC2 -Vlan 711, 712; Invoke-LabFault DriveFailed WP0005; Invoke-CauRun -Force";
+    assert_has(
+        &why("s2d -Era 2025", night)("SQL1"),
+        "(711, 712) and an administrator started an updating run.",
+    );
+}
+
+#[test]
+fn the_failback_after_a_failed_turn_is_the_work_of_the_updating_run() {
+    let answer = why(
+        "datacenter -Nodes 4 -VMs 8",
+        "Invoke-LabFault BackupRunning VM2; Invoke-CauRun -Force -ErrorAction Ignore",
+    )("VM6");
+    assert!(answer.contains("updating run") && !answer.contains("The cause: a backup"), "{answer}");
+}

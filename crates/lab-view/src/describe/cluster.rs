@@ -298,8 +298,12 @@ fn view_installed(event: Description<'_>, members: NodeSet, votes: u32, total: u
 }
 
 fn with_vote_count(event: Description<'_>, votes: u32, total: u32, adjusting: bool) -> Description<'_> {
-    // Adjusted votes count only after a majority of the old votes has confirmed them.
-    let old = if adjusting { " (the old count, because no majority confirmed the adjustment)" } else { "" };
+    // The figures are those of the count that it misses, which may be either.
+    let old = if adjusting {
+        " (no majority confirmed the adjustment, so the old and the new count both apply)"
+    } else {
+        ""
+    };
     let witness = if event.world.configured_witness().is_some() { ", none from a witness," } else { "" };
     event
         .field("votes", &votes)

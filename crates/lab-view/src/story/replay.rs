@@ -87,7 +87,7 @@ impl Effect<'_> {
         }
     }
 
-    /// True if this is the outage of a move or the routine of an updating run, and by its end another run has had as many of those.
+    /// True if this outage began with a move or is the routine of an updating run, and by its end another run has had as many of those.
     fn comes_sooner_in(&self, session: &Session, run: &Engine<World>) -> bool {
         let outage = match self {
             Self::Outage(outage) => outage,
@@ -98,13 +98,19 @@ impl Effect<'_> {
             it.is_move()
                 || matches!(it.who, Service::Application(_)) && it.state.is_none() && it.lost() < HANDOVER
         };
+        let states = |it: &Impact| Vec::from_iter(it.phases.iter().map(|phase| phase.state));
+        let is_same_kind =
+            |it: &Impact| if is_move(outage) { is_move(it) } else { states(it) == states(outage) };
+        let begins_with_move =
+            outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::LastCopy));
         let count = |world, log, now| {
             let all = impact_of(world, log, outage.who, now);
-            let is_alike =
-                |it: &Impact| is_move(it) && it.from() < outage.until() && it.lost() + SLACK >= outage.lost();
+            let is_alike = |it: &Impact| {
+                is_same_kind(it) && it.from() < outage.until() && it.lost() + SLACK >= outage.lost()
+            };
             all.map_or(0, |all| all.outages().filter(is_alike).count())
         };
-        is_move(outage)
+        (is_move(outage) || begins_with_move)
             && count(run.model(), run.log(), run.now())
                 >= count(session.world(), session.log(), session.now())
     }

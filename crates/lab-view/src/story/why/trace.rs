@@ -24,11 +24,12 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
     let main = steps.iter().filter(|step| step.further == Further::Not);
     let mut main = main.filter_map(|step| session.event(step.event.id));
     let root = main.clone().next_back()?;
+    let is_move = main.clone().any(|it| matches!(it.event, Event::MigrationStarted { .. }));
     let command = main
         .find_map(|record| {
             pending_move(session, record)
                 .or_else(|| pending_stop(session, record))
-                .or_else(|| step_of_run(session, record))
+                .or_else(|| step_of_run(session, record, is_move))
         })
         .or_else(|| earlier_order(session, root))
         .or_else(|| command_at(session, root));
@@ -69,13 +70,12 @@ fn earlier_order(session: &Session, root: &Record<Event>) -> Option<usize> {
     }
 }
 
-/// An updating run restarts a node and brings its roles back, whatever it had to wait for before.
-fn step_of_run(session: &Session, record: &Record<Event>) -> Option<usize> {
-    matches!(
-        record.event,
-        Event::Upkeep(UpkeepEvent::Updating(_, Stage::Installing | Stage::Restarting | Stage::Resuming))
-    )
-    .then(|| earlier_order(session, record))?
+/// An updating run restarts a node and brings its roles back, whatever it had to wait for before. It brings them back
+/// after a failure too, but that failure has a cause of its own.
+fn step_of_run(session: &Session, record: &Record<Event>, is_move: bool) -> Option<usize> {
+    let Event::Upkeep(UpkeepEvent::Updating(_, stage)) = record.event else { return None };
+    let is_routine = matches!(stage, Stage::Installing | Stage::Restarting | Stage::Resuming);
+    (is_routine || is_move && stage == Stage::Failed).then(|| earlier_order(session, record))?
 }
 
 /// An order to move a VM logs nothing. If it has to wait, the log blames what it waited for.
