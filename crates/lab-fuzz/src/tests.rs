@@ -11,7 +11,7 @@ use crate::seal::seal;
 use crate::target::{imports, lessons, links, scripts, stored};
 use crate::{Target, corpus};
 
-/// A page's stack.
+/// A quarter of the page's stack, for a margin.
 const STACK_BYTES: usize = 1 << 20;
 
 fn mutations(target: &Target, count: usize) -> Vec<Vec<u8>> {

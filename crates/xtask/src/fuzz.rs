@@ -16,7 +16,7 @@ const COUNTERS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-l
 const LIMITS: [&str; 4] = ["-timeout=60", "-report_slow_units=60", "-rss_limit_mb=1024", "-max_len=8192"];
 /// An input is new if it reaches a new edge. Counts of how often each edge runs triple what libFuzzer has to track.
 const EDGES_ONLY: &str = "-use_counters=0";
-/// Gives a program a page's stack, and prints its CPU time at the end.
+/// Gives a program a stack of 1 MB, and prints its CPU time at the end.
 const SHELL: &str = r#"ulimit -s 1024; "$@"; code=$?; times; exit $code"#;
 
 /// What to do with each target.

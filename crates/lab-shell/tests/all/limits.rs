@@ -9,7 +9,7 @@ use lab_session::{Session, Start};
 use lab_shell::Shell;
 use lab_world::preset::Preset;
 
-/// A page's stack.
+/// A quarter of the page's stack, for a margin.
 const STACK_BYTES: usize = 1 << 20;
 
 fn lab() -> Session {
