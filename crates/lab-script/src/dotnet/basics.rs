@@ -76,8 +76,11 @@ pub(super) static SWITCH: Class = Class {
 
 pub(super) static CUSTOM_OBJECT: Class =
     Class { short: &["pscustomobject"], ..Class::new("System.Management.Automation.PSCustomObject") };
-pub(super) static PS_OBJECT: Class =
-    Class { short: &["psobject"], ..Class::new("System.Management.Automation.PSObject") };
+pub(super) static PS_OBJECT: Class = Class {
+    short: &["psobject"],
+    statics: &[method("new", 0, 1, |c| if c.args.is_empty() { new(c) } else { Ok(c.arg(0)) })],
+    ..Class::new("System.Management.Automation.PSObject")
+};
 pub(super) static SCRIPT_BLOCK: Class =
     Class { short: &["scriptblock"], ..Class::new("System.Management.Automation.ScriptBlock") };
 pub(super) static NULLABLE: Class = Class::new("System.Nullable`1");

@@ -569,3 +569,18 @@ fn a_vm_that_is_removed_from_a_station_leaves_its_folder() {
         "True|False",
     )]);
 }
+
+#[test]
+fn plain_objects_are_all_alike_and_a_psobject_wraps_its_argument() {
+    assert_answers(&[
+        ("@(1, 2 | % { New-Object Object | Add-Member A $_ -PassThru } | select -Unique).Count", "1"),
+        ("(New-Object PSObject -ArgumentList @{ A = 1 }).GetType().Name", "Hashtable"),
+    ]);
+}
+
+#[test]
+fn a_cmdlet_of_powershell_7_and_a_stand_alone_pool_are_told() {
+    assert!(output("'1, 2 | Join-String' > a.ps1; ./a.ps1").contains("not in Windows PowerShell 5.1"));
+    let pool = "try { New-StoragePool 'Windows Storage*' -FriendlyName P -PhysicalDisks (Get-PhysicalDisk) } catch { }";
+    assert!(output(pool).ends_with("NotModelled"), "{}", output(pool));
+}

@@ -258,7 +258,12 @@ pub(super) fn whole_key(item: &Value) -> Value {
     let object = object.borrow();
     let has_text =
         object.text.is_some() || object.methods.iter().any(|it| it.0.eq_ignore_ascii_case("ToString"));
-    if object.is_custom() && !has_text { "".into() } else { item.clone() }
+    match object.type_name() {
+        _ if has_text => item.clone(),
+        _ if object.is_custom() => "".into(),
+        name @ "System.Object" => name.into(),
+        _ => item.clone(),
+    }
 }
 
 /// The other names of its properties, such as VMName. A list of all properties does not repeat them.

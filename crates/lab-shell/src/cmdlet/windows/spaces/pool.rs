@@ -11,6 +11,7 @@ use super::subsystem::{SUBSYSTEM_NAME, named_subsystem};
 use super::thing::Thing;
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::is_like;
+use crate::cmdlet::windows::system::arguments::not_modelled;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::find;
@@ -145,6 +146,12 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
 };
 
 fn create(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
+    Scope::one(run)?.check_enabled().map_err(|_| {
+        not_modelled(
+            "The lab has pools only with Storage Spaces Direct.",
+            "Run Enable-ClusterS2D -Autoconfig $false first.",
+        )
+    })?;
     check_defaults(run)?;
     check_fixed(run, WRITE_CACHE.name, "0", "Enable-ClusterS2D chooses the cache.")?;
     let (scope, name) = (named_subsystem(run)?, run.word("FriendlyName"));
