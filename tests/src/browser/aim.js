@@ -16,7 +16,7 @@ export function aim(target) {
 
 /**
  * A running lab can move the element before the click arrives. The click then goes to it, and not to what took its
- * place. An element that was covered or hidden meanwhile is still missed.
+ * place. One that was replaced or hidden meanwhile is still missed.
  * @type {(element: HTMLElement, x: number, y: number) => void}
  */
 function follow(element, x, y) {
@@ -35,7 +35,7 @@ function follow(element, x, y) {
       element.click();
     }
   };
-  for (const type of ["pointerdown", "mousedown", "click"]) window.addEventListener(type, guard, options);
+  for (const type of ["pointerdown", "mousedown", "mouseup", "click"]) window.addEventListener(type, guard, options);
   // Not every press ends in a click.
   window.addEventListener("pointerup", () => setTimeout(() => done.abort()), options);
 }

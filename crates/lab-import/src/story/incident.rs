@@ -206,6 +206,10 @@ impl<'a> Group<'a> {
         self.entries.iter().filter_map(|entry| harm_of(entry))
     }
 
+    fn has_lost_node(&self) -> bool {
+        self.troubles().iter().any(|it| !it.gone.is_empty())
+    }
+
     /// Whether the logs begin with it, and it is only one start of the cluster.
     fn is_first_start(&self) -> bool {
         let mut started = BTreeMap::new();
@@ -271,6 +275,7 @@ impl<'a> Group<'a> {
             title::other_fault(&story),
             title::failed_drains(&story, &pauses, &lead).filter(|_| harm < Harm::NodeLost),
             title::quarantined(&story),
+            title::stop_after_work(timeline, &story).filter(|_| harm == Harm::Planned),
             Some(title::stopped_roles(&story, &stops)),
             title::unexplained_stop(timeline, &story)
                 .or_else(|| title::left_behind(timeline, &story))
@@ -469,8 +474,14 @@ fn joined<'a>(
                     .any(|it| it.is(&["shutdown-in-order", "service-stopped", "node-left"]));
         let unfinished =
             paused.values().filter(|it| needs_spare && is_within(groups[**it].last().at, at, AWAY_MAX));
-        let again =
-            BTreeSet::from_iter(again).into_iter().filter(|it| !is_loss || !is_repaired(&groups[**it]));
+        // A lost node upsets drives, networks and the witness. Once it is back, a fault of those is a new one.
+        let is_slight = !troubles.is_empty()
+            && troubles.iter().all(|it| harm_of(it) <= Some(Harm::Degraded) || is_of_witness(it));
+        let is_over = |place: usize| match is_loss {
+            true => is_repaired(&groups[place]),
+            false => is_slight && groups[place].has_lost_node() && away.values().all(|it| *it != place),
+        };
+        let again = BTreeSet::from_iter(again).into_iter().filter(|it| !is_over(**it));
         let path = || lost_volume::path_to_witness(timeline, &troubles).filter(|_| lacks_votes);
         let of_volume = lost_volume::behind(timeline, &troubles).or_else(path).and_then(|loss| {
             groups.iter().rposition(|group| group.entries.iter().any(|it| it.index == loss.index))

@@ -167,11 +167,12 @@ impl Claim {
 }
 
 impl Story {
-    /// The causes as a reader gets them: if a fault comes first, the planned work is a list of its own.
+    /// Splits [`Self::causes`]. The second list is the planned work that nothing links to the first cause, by its start.
     pub fn causes_and_work(&self) -> (Vec<&Cause>, Vec<&Cause>) {
-        let is_work = |cause: &Cause| cause.trouble == RootCause::Planned;
-        let does_work_lead = self.causes.first().is_some_and(is_work);
-        self.causes.iter().partition(|it| does_work_lead || !is_work(it))
+        let (mut work, causes): (Vec<_>, _) =
+            self.causes.iter().partition(|it| order::is_beside(it, &self.causes[0]));
+        work.sort_by_key(|it| it.from);
+        (causes, work)
     }
 
     /// What came before the cause must not pass for its consequence. It is told last, because a move may uncover a fault.

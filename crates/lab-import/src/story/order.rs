@@ -5,11 +5,25 @@ use super::layers::{MOVES, ROLES, is_of_witness};
 use super::pauses::{self, Pause};
 use super::quorum::Loss;
 use super::standstill::last_to_leave;
-use super::targets::Stranding;
+use super::targets::{Stranding, fails_at};
 use super::timeline::{EPISODE, Entry, KEPT_OUT, QUIET, Timeline, distinct, is_within};
 use super::title::{few, orderly_exit};
-use super::{Absence, Cause, Confidence, Exit, RootCause, unseen};
+use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, unseen};
 use crate::events::Time;
+
+const UNLINKED: &str = " The files do not show whether that work had a part in the failure.";
+const LATER: &str = " This began after the failure and did not cause it";
+const EARLIER: &str = "back before the failure began";
+
+/// Whether this is planned work that nothing links to the first cause.
+pub(super) fn is_beside(work: &Cause, first: &Cause) -> bool {
+    let Claim { sentence, facts, .. } = &work.claim;
+    let ends_with = |words| sentence.strip_suffix('.').is_some_and(|it| it.ends_with(words));
+    work.trouble == RootCause::Planned
+        && first.trouble != RootCause::Planned
+        && (sentence.contains(UNLINKED) || ends_with(LATER) || ends_with(EARLIER))
+        && !facts.iter().any(|it| first.claim.facts.contains(it))
+}
 
 pub(super) fn arrange(
     timeline: &Timeline<'_>,
@@ -57,12 +71,12 @@ fn put_fault_first(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_
         return;
     }
     for it in work.iter_mut().filter(|it| it.from <= fault.from) {
-        it.claim.sentence += " The files do not show whether that work had a part in the failure.";
+        it.claim.sentence += UNLINKED;
     }
     causes[..=at].rotate_right(1);
 }
 
-/// Whether the work had done harm of its own before the fault, or had taken away a vote or a copy that was then missed.
+/// Whether the work did harm of its own, or had taken away a vote or a copy that was then missed.
 fn has_work_a_part(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_>], fault: &Cause) -> bool {
     let exits = || left.iter().filter(|it| it.exit == Exit::InOrder);
     let is_at_exit = |seconds| exits().any(|it| is_within(it.at, fault.from, seconds));
@@ -71,7 +85,11 @@ fn has_work_a_part(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_
     let has = |kind| timeline.of_kinds(&[kind]).next().is_some();
     let has_lost_copies = timeline.all.iter().any(copies::is_loss);
     let first_harm = harms(timeline).next();
+    let lacks_spare = has("quorum-lost-here") || has("form-failed") || has("csv-lost");
+    let strands = |exit: &Absence| timeline.around(exit.at, 5, 5).take(500).any(|it| fails_at(exit, it));
     first_harm.is_some_and(|it| it.plus(35) < fault.from)
+        || last_to_leave(timeline, left).is_some_and(|it| it.exit == Exit::InOrder && it.at <= fault.from)
+        || !lacks_spare && exits().any(strands)
         || match fault.trouble {
             RootCause::MoveFailed => true,
             RootCause::RoleFailed => is_at_exit(60),
@@ -83,7 +101,7 @@ fn has_work_a_part(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_
                 has("csv-lost") && is_at_exit(35)
                     || has_lost_copies && (is_out || near.any(|it| it.is_of_drive()))
             }
-            _ => is_out && (has("quorum-lost-here") || has("csv-lost")) || is_paused && has_lost_copies,
+            _ => is_out && lacks_spare || is_paused && has_lost_copies,
         }
 }
 
@@ -116,8 +134,7 @@ fn date_work(
             let verb = if work.on.len() > 1 { "were" } else { "was" };
             let is_paused = work.on.iter().any(|node| pauses::is_paused(timeline, pauses, node, fault));
             let but = if is_paused { ", but still paused" } else { "" };
-            *sentence +=
-                &format!(" {} {verb} back before the failure began{but}.", lab_text::listed(&work.on, "It"));
+            *sentence += &format!(" {} {verb} {EARLIER}{but}.", lab_text::listed(&work.on, "It"));
         } else if let Some(exit) = exit
             .filter(|it| work.from.plus(1) < fault && fault < it.at && !sentence.contains(&it.at.clause()))
         {
@@ -155,8 +172,7 @@ fn mark_later_work(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Caus
             .filter(|it| it.exit != Exit::InOrder && !work.on.contains(&it.node) && it.covers(work.from));
         let but =
             few(lost.map(|it| &it.node)).map(|who| format!(", but the cluster was still without {who}"));
-        work.claim.sentence +=
-            &format!(" This began after the failure and did not cause it{}.", but.unwrap_or_default());
+        work.claim.sentence += &format!("{LATER}{}.", but.unwrap_or_default());
     }
 }
 
@@ -195,9 +211,12 @@ fn sort(
             && outage.is_some_and(|outage| cause.from < outage && harm.is_none_or(|harm| outage <= harm))
             && timeline.cited(&cause.claim).any(|it| it.says == "csv-redirected");
         let margin = if cause.trouble == RootCause::Planned { settling } else { QUIET / 6 };
-        // A failed move leaves nothing broken, unless its node stays paused.
-        let tries =
-            timeline.cited(&cause.claim).filter(|_| cause.trouble == RootCause::MoveFailed && is_resumed);
+        // A failed move leaves nothing broken, unless its node stays half drained.
+        let is_drained =
+            || timeline.of_kinds(&["node-drained"]).any(|it| cause.from < it.at && Some(it.at) < worst);
+        let tries = timeline
+            .cited(&cause.claim)
+            .filter(|_| cause.trouble == RootCause::MoveFailed && (is_resumed || is_drained()));
         let is_over = cause
             .until
             .or(tries.map(|it| it.at).max())

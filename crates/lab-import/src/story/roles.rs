@@ -321,7 +321,9 @@ fn isolation_before<'a>(
     let exit = left.iter().rfind(|it| Some(&it.node) == moved.from.as_ref() && it.covers(moved.at))?;
     let mut isolations = timeline.around(exit.at, 35, 35).take(5000).filter(|it| it.says == "node-isolated");
     let first = isolations.find(|it| it.is_about(&exit.node) || it.gone.contains(&exit.node))?;
-    (first.at.plus(10) < moved.at && moved.at < first.at.plus(FAILOVER_MAX)).then_some(first)
+    // A role that moves as a node is resumed had waited for that.
+    let is_at_resume = timeline.around(moved.at, 1, 1).take(500).any(|it| it.says == "node-resumed");
+    (!is_at_resume && first.at.plus(10) < moved.at && moved.at < first.at.plus(FAILOVER_MAX)).then_some(first)
 }
 
 /// Until its heartbeats run out, a dead node is still chosen as an owner.

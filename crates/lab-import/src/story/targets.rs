@@ -88,7 +88,7 @@ impl<'a> Stranding<'a> {
     }
 }
 
-fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {
+pub(super) fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {
     entry.is(ROLES) && !is_of_witness(entry) && is_within(exit.at, entry.at, 5)
 }
 

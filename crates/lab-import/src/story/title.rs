@@ -149,6 +149,13 @@ pub(super) fn stop_after_loss(timeline: &Timeline<'_>, story: &Story) -> Option<
     few(work.map(|it| &it.node)).map(|who| format!(" Then {who} left, and the cluster stopped."))
 }
 
+/// Otherwise the roles that stop with the cluster would read as victims of the restarts before.
+pub(super) fn stop_after_work(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
+    let last = super::standstill::last_to_leave(timeline, &story.left)?;
+    let is_apart = story.left.iter().any(|it| it.at < last.at && it.misses(last.at));
+    is_apart.then(|| format!(" The whole cluster was stopped{}.", last.at.clause()))
+}
+
 /// Redirection hides a lost path, until the node that carries the I/O leaves.
 pub(super) fn end_of_detour(
     timeline: &Timeline<'_>,

@@ -390,3 +390,51 @@ fn the_failback_after_a_failed_turn_is_the_work_of_the_updating_run() {
     )("VM6");
     assert!(answer.contains("updating run") && !answer.contains("The cause: a backup"), "{answer}");
 }
+
+#[test]
+fn work_that_did_harm_of_its_own_stays_first() {
+    let bound =
+        "Set-ClusterOwnerNode -Resource 'Virtual Machine VM1' -Owners N1, N2; Stop-LabHost N1; Wait-Lab 2m
+        Invoke-LabFault StoragePathLost N4; Wait-Lab 4m; Stop-LabHost N2";
+    for (preset, night) in [
+        (
+            TRIO,
+            "Stop-Cluster -Force; Wait-Lab 10m; Start-ClusterNode N1 -ErrorAction Ignore; Wait-Lab 5m; Start-ClusterNode N2, N3",
+        ),
+        (
+            "s2d",
+            "Stop-Cluster -Force; Wait-Lab 10m; Start-Cluster; Wait-Lab 3m; Invoke-LabFault DriveFailed WP0005",
+        ),
+        ("datacenter -Nodes 4 -VMs 4", bound),
+    ] {
+        assert_has(imported(preset, night).1.split('.').next().unwrap_or_default(), "left the cluster");
+    }
+}
+
+#[test]
+fn a_slight_fault_hours_after_the_return_of_a_node_is_a_new_incident() {
+    for fault in ["DriveFailed WP0006", "WitnessLost"] {
+        let night = format!(
+            "Disable-LabNic N1 NIC1, NIC2; Wait-Lab 10m; Enable-LabNic N1 NIC1, NIC2; Wait-Lab 5h; Invoke-LabFault {fault}"
+        );
+        let (causes, words) = imported("s2d -Nodes 4", &night);
+        assert!(causes.len() == 2 && !words.contains(" 06:"), "{words}");
+    }
+}
+
+#[test]
+fn a_volume_that_waits_for_a_resume_does_not_wait_for_the_isolated_node() {
+    let night =
+        "Suspend-ClusterNode N2 -Drain -Wait; Stop-LabHost N1 -TurnOff; Wait-Lab 3m; Resume-ClusterNode N2";
+    let words = imported(PAIR, night).1;
+    let waits = words.lines().filter(|it| it.contains("for the isolated node"));
+    assert_eq!(Vec::from_iter(waits.map(|it| &it[..3])), ["VM1", "VM2"], "{words}");
+}
+
+#[test]
+fn the_title_dates_a_stop_of_the_cluster_after_an_updating_run() {
+    let words =
+        imported(TRIO, "Invoke-CauRun -Force; Wait-Lab 1h; Stop-Cluster -Force; Wait-Lab 9m; Start-Cluster")
+            .1;
+    assert_has(words.lines().next().unwrap_or_default(), "The whole cluster was stopped at 2026-01-05 02:");
+}

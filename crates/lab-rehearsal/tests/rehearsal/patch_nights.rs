@@ -548,7 +548,7 @@ fn a_hung_guest_is_not_blamed_on_the_drain_of_another_node() {
     let story =
         lab_import::story::explain(&crate::read(&files_of(&mut lab, &["Get-ClusterLog -Destination ."])));
     assert_has(&story.causes[0].claim.sentence, "SQL1 failed");
-    assert_has(&story.causes_and_work().1[0].claim.sentence, "do not show whether that work had a part");
+    assert_has(&story.causes_and_work().1[1].claim.sentence, "do not show whether that work had a part");
 }
 
 #[test]
