@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::layers::{MOVES, ROLES, is_of_witness};
 use super::pauses;
+use super::sequel::Part;
 use super::timeline::{BACK, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, UNHEARD, WITNESS_AWAY, is_within};
 use super::title;
 use super::{Cause, Exit, Nodes, RootCause, Story, copies, lost_volume, mixed, roles, targets, tell};
@@ -170,7 +171,7 @@ pub fn incidents(findings: &Findings) -> Vec<Incident> {
         return vec![all];
     }
     let (bursts, chronic) = bursts(&timeline);
-    let mut groups = joined(&timeline, bursts, |group| group.is_repaired(findings, &nodes));
+    let mut groups = joined(&timeline, &nodes, bursts);
     add_recoveries(&timeline, &mut groups);
     groups.extend(chronic);
     // Alone it stays, because it may be the only sign of an outage.
@@ -206,10 +207,6 @@ impl<'a> Group<'a> {
         self.entries.iter().filter_map(|entry| harm_of(entry))
     }
 
-    fn has_lost_node(&self) -> bool {
-        self.troubles().iter().any(|it| !it.gone.is_empty())
-    }
-
     /// Whether the logs begin with it, and it is only one start of the cluster.
     fn is_first_start(&self) -> bool {
         let mut started = BTreeMap::new();
@@ -225,14 +222,9 @@ impl<'a> Group<'a> {
             && !started.is_empty()
     }
 
-    /// Whether it cost no node and each of its causes is over. It then has no part in a later loss.
-    fn is_repaired(&self, findings: &Findings, nodes: &Nodes) -> bool {
-        let story = tell(findings, nodes, &Vec::from_iter(self.entries.iter().map(|entry| entry.index)));
-        // A failed move leaves nothing broken.
-        let is_over = |it: &Cause| it.until.is_some() || it.trouble == RootCause::MoveFailed;
-        story.left.iter().all(|it| it.exit == Exit::InOrder && it.back.is_some())
-            && story.causes.iter().any(|it| it.trouble != RootCause::Planned)
-            && story.causes.iter().all(is_over)
+    fn as_part(&self, timeline: &Timeline<'_>, nodes: &Nodes) -> Part<'_> {
+        let facts = Vec::from_iter(self.entries.iter().map(|entry| entry.index));
+        Part { entries: &self.entries, story: tell(timeline.findings, nodes, &facts) }
     }
 
     /// The facts that are neither routine nor the exit of a node that was asked to leave.
@@ -424,11 +416,7 @@ fn chronic<'a>(timeline: &'a Timeline<'a>) -> Vec<Group<'a>> {
 }
 
 /// Joins each burst to the earlier one that it continues.
-fn joined<'a>(
-    timeline: &'a Timeline<'a>,
-    bursts: Vec<Group<'a>>,
-    is_repaired: impl Fn(&Group<'_>) -> bool,
-) -> Vec<Group<'a>> {
+fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &Nodes, bursts: Vec<Group<'a>>) -> Vec<Group<'a>> {
     let mut groups: Vec<Group<'_>> = Vec::new();
     // The group in which each thing was last in trouble, and the one since which a node or the witness is away.
     let (mut troubled, mut away) = (BTreeMap::<&str, usize>::new(), BTreeMap::<&str, usize>::new());
@@ -474,14 +462,9 @@ fn joined<'a>(
                     .any(|it| it.is(&["shutdown-in-order", "service-stopped", "node-left"]));
         let unfinished =
             paused.values().filter(|it| needs_spare && is_within(groups[**it].last().at, at, AWAY_MAX));
-        // A lost node upsets drives, networks and the witness. Once it is back, a fault of those is a new one.
-        let is_slight = !troubles.is_empty()
-            && troubles.iter().all(|it| harm_of(it) <= Some(Harm::Degraded) || is_of_witness(it));
-        let is_over = |place: usize| match is_loss {
-            true => is_repaired(&groups[place]),
-            false => is_slight && groups[place].has_lost_node() && away.values().all(|it| *it != place),
-        };
-        let again = BTreeSet::from_iter(again).into_iter().filter(|it| !is_over(**it));
+        let again = BTreeSet::from_iter(again).into_iter().filter(|it| {
+            !burst.as_part(timeline, nodes).begins_anew(&groups[**it].as_part(timeline, nodes), timeline)
+        });
         let path = || lost_volume::path_to_witness(timeline, &troubles).filter(|_| lacks_votes);
         let of_volume = lost_volume::behind(timeline, &troubles).or_else(path).and_then(|loss| {
             groups.iter().rposition(|group| group.entries.iter().any(|it| it.index == loss.index))

@@ -22,6 +22,7 @@ mod reasons;
 mod remarks;
 mod repeats;
 mod roles;
+mod sequel;
 mod standstill;
 mod targets;
 #[cfg(test)]

@@ -438,3 +438,16 @@ fn the_title_dates_a_stop_of_the_cluster_after_an_updating_run() {
             .1;
     assert_has(words.lines().next().unwrap_or_default(), "The whole cluster was stopped at 2026-01-05 02:");
 }
+
+#[test]
+fn what_was_over_hours_ago_is_another_incident_unless_it_comes_again() {
+    let fault = |name| format!("Invoke-LabFault {name}; Wait-Lab 6m; Clear-LabFault");
+    let crash = "Stop-LabHost N2 -TurnOff; Wait-Lab 6m; Start-LabHost N2".to_owned();
+    let faults = [crash, fault("ArrayDown ARRAY1"), fault("NetworkDown Public")];
+    for first in &faults {
+        for second in faults.iter().chain([&STEPS.join("; ")]) {
+            let words = imported(TRIO, &format!("{first}; Wait-Lab 3h; {second}")).1;
+            assert_eq!(words.contains(" 01:") && words.contains(" 04:"), first == second, "{words}");
+        }
+    }
+}
