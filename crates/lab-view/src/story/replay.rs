@@ -99,8 +99,13 @@ impl Effect<'_> {
                 || matches!(it.who, Service::Application(_)) && it.state.is_none() && it.lost() < HANDOVER
         };
         let states = |it: &Impact| Vec::from_iter(it.phases.iter().map(|phase| phase.state));
-        let is_same_kind =
-            |it: &Impact| if is_move(outage) { is_move(it) } else { states(it) == states(outage) };
+        let is_same_kind = |it: &Impact| {
+            if is_move(outage) {
+                is_move(it) && it.is_move() == outage.is_move()
+            } else {
+                states(it) == states(outage)
+            }
+        };
         let begins_with_move =
             outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::LastCopy));
         let count = |world, log, now| {
@@ -165,16 +170,19 @@ pub(super) fn comes_of_updating(session: &Session, record: &Record<Event>) -> bo
         .is_some_and(|it| matches!(it.event, Event::Upkeep(UpkeepEvent::Updating(..))))
 }
 
-/// An updating run does the same to a volume at each node's turn, so only the count tells these events apart.
+/// An updating run does the same to a volume at each node's turn, and tries a failed move again. Only the count tells
+/// these events apart.
 fn has_as_many_turns(run: &Engine<World>, session: &Session, record: &Record<Event>) -> bool {
-    let wanted = comparable_entry(session.world(), &record.event);
+    let (wanted, filing) = (comparable_entry(session.world(), &record.event), record.event.filing());
     let count = |world: &World, log: &Log<Record<Event>>| {
-        let earlier = log.iter().filter(|it| it.time <= record.time && matches!(it.event, Event::Spaces(_)));
+        let earlier = log.iter().filter(|it| it.time <= record.time && it.event.filing() == filing);
         earlier.filter(|it| comparable_entry(world, &it.event) == wanted).count()
     };
-    matches!(record.event, Event::Spaces(_))
-        && comes_of_updating(session, record)
-        && count(run.model(), run.log()) >= count(session.world(), session.log())
+    let is_repeated = match cluster_event_of(&record.event) {
+        Some(ClusterEvent::MoveFailed { .. } | ClusterEvent::DrainMoveFailed { .. }) => true,
+        _ => matches!(record.event, Event::Spaces(_)) && comes_of_updating(session, record),
+    };
+    is_repeated && count(run.model(), run.log()) >= count(session.world(), session.log())
 }
 
 /// A join after a crash is not the join after a planned restart, although both read the same.
@@ -211,14 +219,15 @@ fn has_event(run: &Engine<World>, session: &Session, record: &Record<Event>) -> 
 
 /// An event without its measurements. Which node reports news about a role or a node does not matter either.
 fn comparable_entry(world: &World, event: &Event) -> Entry {
-    use lab_cluster::VmFailure::{LocalMedia, Locked, StaleConfiguration, Stuck};
+    use lab_cluster::VmFailure::{LocalMedia, Locked, NoDirectory, StaleConfiguration, Stuck};
     let mut entry = entry(world, event);
     // A name may be a number too.
     let names = ["vm", "group", "role", "service", "lun", "volume", "network", "target"];
     entry.fields.retain(|(key, value)| names.contains(key) || value.parse::<f64>().is_err());
     // What holds a VM would have held it on the way to any node.
     if let Some(ClusterEvent::MoveFailed {
-        failure: Locked | LocalMedia | StaleConfiguration | Stuck, ..
+        failure: Locked | LocalMedia | NoDirectory | StaleConfiguration | Stuck,
+        ..
     }) = cluster_event_of(event)
     {
         entry.fields.retain(|(key, _)| *key != "to");
