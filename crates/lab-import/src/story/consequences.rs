@@ -149,8 +149,11 @@ pub(super) fn is_beside_work(
         let mut soon = timeline.around(entry.at, 0, EPISODE).take(5000);
         entry.id == Some(5121) && !soon.any(|it| it.is_from(&entry.writer, &["csv-normal"]))
     };
+    // A pool needs the drives of the nodes that are still starting. An array does not.
+    let is_of_array = || entry.source.text.contains("Cluster Disk ");
     work.trouble == RootCause::Planned
-        && (entry.is(&["csv-lost", "disk-missing"]) && comes_after(5) || is_member() && stays_redirected())
+        && (entry.is(&["csv-lost", "disk-missing"]) && (comes_after(5) || comes_after(-5) && is_of_array())
+            || is_member() && stays_redirected())
 }
 
 /// A volume pauses when its coordinator goes, which is up to a heartbeat limit before the quorum does.

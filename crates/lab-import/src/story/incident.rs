@@ -462,8 +462,10 @@ fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &Nodes, bursts: Vec<Group<'a>>)
                     .any(|it| it.is(&["shutdown-in-order", "service-stopped", "node-left"]));
         let unfinished =
             paused.values().filter(|it| needs_spare && is_within(groups[**it].last().at, at, AWAY_MAX));
+        let own = std::cell::OnceCell::new();
         let again = BTreeSet::from_iter(again).into_iter().filter(|it| {
-            !burst.as_part(timeline, nodes).begins_anew(&groups[**it].as_part(timeline, nodes), timeline)
+            !own.get_or_init(|| burst.as_part(timeline, nodes))
+                .begins_anew(&groups[**it].as_part(timeline, nodes), timeline)
         });
         let path = || lost_volume::path_to_witness(timeline, &troubles).filter(|_| lacks_votes);
         let of_volume = lost_volume::behind(timeline, &troubles).or_else(path).and_then(|loss| {
@@ -482,6 +484,7 @@ fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &Nodes, bursts: Vec<Group<'a>>)
             .min()
             .copied()
             .unwrap_or(groups.len());
+        drop(own);
         last_fault = troubles.iter().rfind(|it| harm_of(it) >= Some(Harm::Degraded)).map(|it| (place, it.at));
         if !burst.is_first_start() {
             named.extend(things.into_iter().map(|thing| (thing, place)));

@@ -1,8 +1,9 @@
 //! Decides whether later lines continue an incident. That they name the same nodes, roles or disks proves little, because
 //! most faults and all planned work touch those.
 
-use super::timeline::{Entry, Timeline, distinct};
-use super::{Cause, Exit, RootCause, Story, copies};
+use super::layers::{MOVES, ROLES, is_of_witness};
+use super::timeline::{Entry, Timeline, WITNESS_AWAY, distinct};
+use super::{Absence, Cause, Exit, RootCause, Story, copies};
 
 /// Some lines, and the story that they tell by themselves.
 pub(super) struct Part<'a> {
@@ -21,7 +22,11 @@ impl Part<'_> {
         distinct(lost.filter(|node| self.faults().any(|it| it.on.contains(node)))).len()
     }
 
-    /// Whether the faults of `earlier` were over, and this is neither one of them again nor more of the same work.
+    fn has(&self, kinds: &[&str]) -> bool {
+        self.entries.iter().any(|it| it.is(kinds))
+    }
+
+    /// Whether this is neither a fault of `earlier` again, nor more of its work, nor harm that it may have prepared.
     pub(super) fn begins_anew(&self, earlier: &Part<'_>, timeline: &Timeline<'_>) -> bool {
         let is_work = |it: &Cause| matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
         let is_news = match self.faults().next() {
@@ -29,17 +34,53 @@ impl Part<'_> {
                 (self.lost_nodes() > 0) != (earlier.lost_nodes() > 0)
                     || !earlier.faults().any(|old| is_repeat(old, new))
             }
-            _ => !self.story.left.is_empty() && !earlier.story.causes.iter().any(is_work),
+            _ => {
+                (!self.story.left.is_empty() || self.has(&["node-paused"]))
+                    && !earlier.story.causes.iter().any(is_work)
+            }
         };
-        // No known line says when the copies of a lost node or drive were repaired. Two lost nodes need no such help.
-        let may_lack_copies = self.lost_nodes() < 2
-            && self.entries.iter().any(|it| copies::is_loss(it))
-            && (!earlier.story.left.is_empty() || earlier.entries.iter().any(|it| it.is_of_drive()));
         is_news
-            && !may_lack_copies
+            && !self.may_lack_copies(earlier)
             && earlier.faults().next().is_some()
-            && earlier.story.left.iter().all(|it| it.back.is_some())
-            && earlier.faults().all(|it| earlier.is_over(it, timeline))
+            && earlier.story.left.iter().all(|it| earlier.is_back(it))
+            && earlier.faults().all(|it| earlier.is_over(it, timeline) || !self.may_follow_from(it))
+    }
+
+    /// No known line says when copies were repaired. A node that is back is assumed not to matter if two more are lost.
+    fn may_lack_copies(&self, earlier: &Part<'_>) -> bool {
+        let has_lost_drive = earlier.faults().any(|it| it.trouble.is_of_storage())
+            && earlier.entries.iter().any(|it| it.is_of_drive());
+        self.entries.iter().any(|it| copies::is_loss(it))
+            && (has_lost_drive || !earlier.story.left.is_empty() && self.lost_nodes() < 2)
+    }
+
+    /// Whether a fault that still lasted could have done this harm. A System log shows the end of few faults.
+    fn may_follow_from(&self, fault: &Cause) -> bool {
+        let has_failure = self.has(MOVES)
+            || self.has(&["csv-lost", "disk-missing", "resource-error"])
+            || self.entries.iter().any(|it| it.is(ROLES) && !is_of_witness(it));
+        let is_stop = |it: &Cause| matches!(it.trouble, RootCause::PowerLost | RootCause::ServiceEnded);
+        let may_be_cut_off =
+            self.story.left.iter().any(|it| it.exit != Exit::InOrder) && !self.faults().all(is_stop);
+        match fault.trouble {
+            RootCause::WitnessLost => self.has(&["quorum-lost-here", "form-failed"]),
+            RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::Flapping => {
+                has_failure || may_be_cut_off
+            }
+            RootCause::StoragePath | RootCause::StorageDown => has_failure || self.has(WITNESS_AWAY),
+            RootCause::RoleFailed => has_failure,
+            _ => false,
+        }
+    }
+
+    /// A System log shows no join, only the start of the service. A node without quorum waits for that of another.
+    fn is_back(&self, exit: &Absence) -> bool {
+        let kinds = ["service-running", "service-stopped", "service-crashed", "join-failed", "form-failed"];
+        let last = self.entries.iter().rfind(|it| {
+            exit.at < it.at && it.is(&kinds) && (it.writer == exit.node || exit.exit == Exit::QuorumLost)
+        });
+        exit.back.is_some()
+            || exit.quarantine.is_none() && last.is_some_and(|it| it.says == "service-running")
     }
 
     fn is_over(&self, fault: &Cause, timeline: &Timeline<'_>) -> bool {
@@ -49,7 +90,6 @@ impl Part<'_> {
         };
         fault.until.is_some()
             || match fault.trouble {
-                RootCause::MoveFailed => true,
                 RootCause::RoleFailed | RootCause::StorageDown => is_online_again(),
                 _ => timeline.cited(&fault.claim).all(|it| it.is_of_drive()),
             }

@@ -451,3 +451,51 @@ fn what_was_over_hours_ago_is_another_incident_unless_it_comes_again() {
         }
     }
 }
+
+#[test]
+fn a_fault_without_a_known_end_stays_only_with_harm_that_it_could_explain() {
+    for (preset, first, second, count) in [
+        (TRIO, "Invoke-LabFault NetworkDown Heartbeat; Wait-Lab 6m; Clear-LabFault", &*STEPS.join("; "), 2),
+        (
+            TRIO,
+            "Invoke-LabFault WitnessLost",
+            "Stop-LabHost N1, N3 -TurnOff; Wait-Lab 6m; Start-LabHost N1, N3",
+            1,
+        ),
+        (
+            "s2d -Nodes 5",
+            "Get-LabDrive N2 | % { Invoke-LabFault DriveLost $_.SerialNumber }",
+            "Stop-LabHost N3, N4 -TurnOff; Wait-Lab 6m; Start-LabHost N3, N4",
+            1,
+        ),
+    ] {
+        let mut lab = lab_after(&format!(
+            "Use-LabPreset {preset}; Wait-Lab 1h; {first}; Wait-Lab 3h; {second}; Wait-Lab 9m"
+        ));
+        let all = incidents(&crate::read(&files_of(&mut lab, &[COLLECTOR])));
+        assert_eq!(all.len(), count, "{all:?}");
+    }
+}
+
+#[test]
+fn an_array_that_is_missing_at_the_start_of_the_cluster_is_a_cause() {
+    let night =
+        "Stop-Cluster -Force; Wait-Lab 5m; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 10m; Start-Cluster";
+    assert_eq!(imported(TRIO, night).0, [RootCause::StorageDown]);
+}
+
+#[test]
+fn the_retries_of_a_move_have_the_causes_of_its_first_try() {
+    let night =
+        "$ErrorActionPreference = 'SilentlyContinue'; Invoke-LabFault BackupRunning VM2; Invoke-CauRun -Force
+        Clear-LabFault; Wait-Lab 2h; Invoke-LabFault DirectoryDown CLUSTER1; Invoke-CauRun -Force";
+    let answer = why("datacenter -Nodes 4 -VMs 8", night)("VM1");
+    assert!(answer.contains("no domain controller") && !answer.contains("backup"), "{answer}");
+}
+
+#[test]
+fn the_updating_run_of_the_hosts_is_no_cause_of_a_move_among_the_guests() {
+    let night = "Invoke-CauRun CLUSTER1 -Force -AsJob; Invoke-CauRun GUEST1 -Force";
+    let answer = why("guest-cluster -Era 2022", night)("APP1");
+    assert!(answer.contains("run of GUEST1") && !answer.contains("together"), "{answer}");
+}
