@@ -495,7 +495,27 @@ fn the_retries_of_a_move_have_the_causes_of_its_first_try() {
 
 #[test]
 fn the_updating_run_of_the_hosts_is_no_cause_of_a_move_among_the_guests() {
-    let night = "Invoke-CauRun CLUSTER1 -Force -AsJob; Invoke-CauRun GUEST1 -Force";
-    let answer = why("guest-cluster -Era 2022", night)("APP1");
-    assert!(answer.contains("run of GUEST1") && !answer.contains("together"), "{answer}");
+    let night = r"Enter-PSSession N1; $at = 'C:\ClusterStorage\Volume1'
+        'G1', 'G2' | % {
+            New-VM $_ -MemoryStartupBytes 4GB -Path $at -NewVHDPath $at\$_.vhdx -NewVHDSizeBytes 40GB -SwitchName 'Public Virtual Network'
+            Add-ClusterVirtualMachineRole -VMName $_; Start-VM $_; Install-LabGuest $_ -Booted -Era 2022
+            Install-WindowsFeature Failover-Clustering -ComputerName $_
+        }
+        Move-ClusterVirtualMachineRole G2 -Node N2; Exit-PSSession
+        New-Cluster GC -Node G1, G2 -NoStorage; Set-ClusterQuorum -Cluster GC -CloudWitness -AccountName a -AccessKey b
+        Add-ClusterGenericServiceRole -Cluster GC -Name APP -ServiceName Spooler; Wait-Lab 1h
+        Invoke-CauRun CLUSTER1 -Force -AsJob; Invoke-CauRun GC -Force";
+    let answer = why("s2d -Era 2022", night)("APP");
+    assert!(answer.contains("run of GC") && !answer.contains("together"), "{answer}");
+}
+
+#[test]
+fn an_old_cause_says_what_it_left_behind() {
+    for old in [
+        "Suspend-ClusterNode N1 -Drain -Wait; Resume-ClusterNode N1",
+        "Stop-LabHost N1 -TurnOff; Wait-Lab 8m; Start-LabHost N1",
+    ] {
+        let night = format!("{old}; Wait-Lab 5h; Stop-LabHost N2, N3 -TurnOff");
+        assert_has(&why(TRIO, &night)("CLUSTER1"), "its effects remained: for one, VM1 had not moved back.");
+    }
 }
