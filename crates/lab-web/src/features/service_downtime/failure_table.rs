@@ -77,6 +77,9 @@ pub(super) fn Table() -> Html {
                         <tbody>{ for view.rows.iter().map(row) }</tbody>
                     </table>
                 </div>
+                if view.rows.iter().any(|(_, trial)| trial.costs.len() < view.columns.len()) {
+                    <p class="quiet small">{ "Not tested: the service was already down in whole or in part, was tested on another host, or cannot have that failure." }</p>
+                }
                 <p class="quiet small">{ lab_view::service::contrast::LEFT_OUT }</p>
             }
             { notice(&view, lab.clone()) }
