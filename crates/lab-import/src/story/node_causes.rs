@@ -260,6 +260,15 @@ impl<'a> Diagnosis<'a> {
                 .iter()
                 .any(|it| it.node == *to && it.exit == Exit::InOrder && is_within(it.at, self.absence.at, 5))
         };
+        // The cluster balances its volumes as other nodes come and go, and a resume takes roles back.
+        let is_of_earlier_work = |moved: &Entry<'_>| {
+            let mut changes = self.left.iter().flat_map(|it| it.back.into_iter().chain([it.at]));
+            let mut just_before = self.timeline.around(moved.at, EPISODE, 0).take(500);
+            pause.is_none()
+                && moved.at.plus(EPISODE) < self.absence.at
+                && (changes.any(|at| is_within(at, moved.at, 5))
+                    || just_before.any(|it| it.says == "node-resumed" && it.about == moved.to))
+        };
         let is_handover = |it: &Entry<'_>| {
             it.is_move()
                 && (pause.is_some() || !it.to.as_ref().is_some_and(is_stopped_too))
@@ -268,6 +277,7 @@ impl<'a> Diagnosis<'a> {
                 && !(is_seen_late && it.at == self.noticed)
                 && pause.or(arrival).is_none_or(|earliest| earliest.at <= it.at)
                 && !super::roles::follows_failure(self.timeline, it)
+                && !is_of_earlier_work(it)
         };
         let steps = before.filter(|it| is_handover(it) || it.is_from(node, &["restart-asked", "stop-asked"]));
         pause.into_iter().chain(steps).filter(|it| start.is_none_or(|start| start.index < it.index)).collect()
