@@ -519,3 +519,28 @@ fn an_old_cause_says_what_it_left_behind() {
         assert_has(&why(TRIO, &night)("CLUSTER1"), "its effects remained: for one, VM1 had not moved back.");
     }
 }
+
+#[test]
+fn after_a_cold_start_the_running_nodes_are_not_blamed_for_missing_copies() {
+    let night = "Stop-Cluster -Force; Stop-Computer N1, N2, N3 -Force; Wait-Lab 1h; Start-LabHost N1, N2";
+    assert_has(
+        &why("s2d", night)("Volume1"),
+        "still lacks some. The cause: an administrator stopped the cluster.",
+    );
+}
+
+#[test]
+fn where_a_vm_had_moved_does_not_explain_stale_copies() {
+    let night = "Set-LabVMDiskLoad SQL1 2Gbps; Stop-Computer N1 -Force; Wait-Lab 40m; Start-LabHost N1; Wait-Lab 2m; Restart-Computer N2 -Force";
+    let answer = why("s2d -Nodes 2 -Era 2019", night)("SQL1");
+    assert!(answer.contains("shut N1 down and") && !answer.contains("because of it"), "{answer}");
+}
+
+#[test]
+fn a_restart_is_not_dated_by_the_moves_of_earlier_work() {
+    let night = "Suspend-ClusterNode N3 -Drain -Wait; Restart-Computer N3 -Force -Wait; Wait-Lab 2m
+        Resume-ClusterNode N3 -Failback Immediate; Wait-Lab 10m; Restart-Computer N1 -Force";
+    let mut lab = lab_after(&format!("Use-LabPreset {TRIO}; Wait-Lab 1h; {night}; Wait-Lab 10m"));
+    let findings = crate::read(&files_of(&mut lab, &[COLLECTOR, "Get-ClusterLog -Destination ."]));
+    assert_has(&lab_import::story::explain(&findings).causes[1].from.spoken(), " 01:19:");
+}

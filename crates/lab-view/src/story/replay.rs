@@ -80,6 +80,7 @@ impl Effect<'_> {
                 let slack = SimDuration::from_nanos(until.since(from).as_nanos() / 2).min(SLACK);
                 !down.is_zero() && down + slack >= until.since(from)
             }
+            Self::Event(record) if stays_stopped_in(run, record) => true,
             Self::Event(record) => [*record]
                 .into_iter()
                 .chain(stop_before_join(session, record))
@@ -159,6 +160,16 @@ fn is_loss_of_volume(world: &World, event: &Event) -> bool {
         }
         _ => matches!(event, Event::CsvFailed(_)),
     }
+}
+
+/// Whether a volume comes back here with too few copies, and its cluster not at all in another run. A host that was never
+/// shut down is not switched on there, so its stopped service does not start.
+fn stays_stopped_in(run: &Engine<World>, record: &Record<Event>) -> bool {
+    let (world, Some(Spaces::Volume(name, state))) = (run.model(), spaces_event(&record.event)) else {
+        return false;
+    };
+    let mut volumes = world.csvs.values().filter(|it| it.folder == *name);
+    state.is_online() && volumes.any(|it| world.database_of(it.cluster).is_none())
 }
 
 fn is_updating(world: &World) -> bool {

@@ -182,9 +182,9 @@ fn before_next_suspect(session: &Session, record: &Record<Event>, causes: &[usiz
     Some(SimTime::from_nanos(next.time.as_nanos().saturating_sub(1)))
 }
 
-/// Whether it began so. A VM of a lost host may have to wait for its storage later.
+/// Whether it began so, or right after a live migration. A VM of a lost host may have to wait for its storage later.
 pub(in crate::story) fn lacks_storage(outage: &Impact) -> bool {
-    let first = outage.phases.first().map(|it| it.state);
+    let first = outage.phases.iter().map(|it| it.state).find(|it| *it != State::Vm(Reason::LastCopy));
     matches!(first, Some(State::Vm(Reason::NoDisk) | State::Service(OutageCause::NoStorage)))
 }
 
