@@ -425,6 +425,8 @@ fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &Nodes, bursts: Vec<Group<'a>>)
     // The planned work that has left a node paused. It is not over, so the next loss continues it.
     let mut paused = BTreeMap::<Option<&str>, usize>::new();
     let mut last_fault = None::<(usize, Time)>;
+    // Each new group that names a thing of an earlier one, with that one.
+    let mut parted = Vec::new();
     for burst in bursts {
         let troubles = burst.troubles();
         let (at, things) =
@@ -463,7 +465,9 @@ fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &Nodes, bursts: Vec<Group<'a>>)
         let unfinished =
             paused.values().filter(|it| needs_spare && is_within(groups[**it].last().at, at, AWAY_MAX));
         let own = std::cell::OnceCell::new();
-        let again = BTreeSet::from_iter(again).into_iter().filter(|it| {
+        let again = BTreeSet::from_iter(again);
+        let namesake = again.last().map(|it| **it);
+        let again = again.into_iter().filter(|it| {
             !own.get_or_init(|| burst.as_part(timeline, nodes))
                 .begins_anew(&groups[**it].as_part(timeline, nodes), timeline)
         });
@@ -485,6 +489,7 @@ fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &Nodes, bursts: Vec<Group<'a>>)
             .copied()
             .unwrap_or(groups.len());
         drop(own);
+        parted.extend(namesake.filter(|_| place == groups.len()).map(|earlier| (earlier, place)));
         last_fault = troubles.iter().rfind(|it| harm_of(it) >= Some(Harm::Degraded)).map(|it| (place, it.at));
         if !burst.is_first_start() {
             named.extend(things.into_iter().map(|thing| (thing, place)));
@@ -511,6 +516,7 @@ fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &Nodes, bursts: Vec<Group<'a>>)
             None => groups.push(burst),
         }
     }
+    rejoin(timeline, nodes, &parted, &mut groups);
     // Lines without a date belong to the only incident that has one.
     if groups.len() > 1 && groups.iter().filter(|group| group.first().at.has_date()).count() <= 1 {
         groups = vec![Group {
@@ -520,6 +526,20 @@ fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &Nodes, bursts: Vec<Group<'a>>)
     }
     groups.iter_mut().for_each(|group| group.entries.sort_by_key(|entry| entry.index));
     groups
+}
+
+/// A second fault may look harmless until a third shows that the first had mattered too.
+fn rejoin(timeline: &Timeline<'_>, nodes: &Nodes, parted: &[(usize, usize)], groups: &mut Vec<Group<'_>>) {
+    for &(earlier, later) in parted.iter().rev() {
+        let (old, new) = (&groups[earlier], &groups[later]);
+        let has_grown = !is_within(new.first().at, new.last().at, QUIET);
+        if has_grown && new.as_part(timeline, nodes).may_need(&old.as_part(timeline, nodes), timeline) {
+            let entries = std::mem::take(&mut groups[later].entries);
+            groups[earlier].entries.extend(entries);
+            groups[earlier].entries.sort_by_key(|entry| entry.index);
+        }
+    }
+    groups.retain(|group| !group.entries.is_empty());
 }
 
 /// A failed or stopped role may come online long after its last line.

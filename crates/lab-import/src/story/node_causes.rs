@@ -129,11 +129,12 @@ impl<'a> Diagnosis<'a> {
         let trouble = match first.id {
             // These say only that nobody answered.
             Some(1652 | 1653) => return None,
-            Some(1572) => RootCause::NodeCutOff,
+            Some(1553 | 1572) => RootCause::NodeCutOff,
             Some(1573) => RootCause::WitnessLost,
             _ => RootCause::ServiceEnded,
         };
-        first.is(OWN_WORDS).then(|| self.new_cause(trouble, Confidence::Shown, first.sentence(), &[]))
+        (first.is(OWN_WORDS) || first.id == Some(1553) && self.absence.exit == Exit::InOrder)
+            .then(|| self.new_cause(trouble, Confidence::Shown, first.sentence(), &[]))
     }
 
     /// A node that only one other has missed may be healthy, and that other one at fault.

@@ -43,7 +43,12 @@ impl Part<'_> {
             && !self.may_lack_copies(earlier)
             && earlier.faults().next().is_some()
             && earlier.story.left.iter().all(|it| earlier.is_back(it))
-            && earlier.faults().all(|it| earlier.is_over(it, timeline) || !self.may_follow_from(it))
+            && !self.may_need(earlier, timeline)
+    }
+
+    /// Whether a fault of `earlier` may have lasted, and could explain this harm.
+    pub(super) fn may_need(&self, earlier: &Part<'_>, timeline: &Timeline<'_>) -> bool {
+        earlier.faults().any(|it| !earlier.is_over(it, timeline) && self.may_follow_from(it))
     }
 
     /// No known line says when copies were repaired. A node that is back is assumed not to matter if two more are lost.

@@ -12,7 +12,7 @@ use crate::inventory::{Datum, Inventory, Kind, Row};
 pub(super) const BACK: &[&str] = &["joined-here", "cluster-formed"];
 /// A host writes these when it starts after a crash.
 pub(super) const BOOT: &[&str] = &["restarted-unexpectedly", "stop-error"];
-pub(super) const KEPT_OUT: &[&str] = &["form-failed", "join-failed", "newer-data-elsewhere"];
+pub(super) const KEPT_OUT: &[&str] = &["cut-off", "form-failed", "join-failed", "newer-data-elsewhere"];
 /// With each of these, a service stops by itself.
 pub(super) const FATAL: &[&str] =
     &["service-crashed", "quorum-lost-here", "cut-off", "join-failed", "form-failed", "node-quarantined"];
