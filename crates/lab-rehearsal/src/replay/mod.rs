@@ -81,7 +81,10 @@ impl Replaying {
         let facts = findings.events.clone();
         // Planned work sets the scene for the failure, even if it is not to blame.
         let work = story.causes.iter().filter(|it| it.trouble == RootCause::Planned && it.from.is_known());
-        let open = work.filter(|it| it.until.is_none_or(|until| first.from <= until));
+        let open = work.filter(|it| {
+            it.until.is_none_or(|until| first.from <= until)
+                || planned::logged_resume(it, &facts) >= Some(first.from.millis)
+        });
         // So does what the first cause cites, such as an exit that left stale copies behind.
         let cited = story.causes.iter().filter(|it| {
             it.from.is_known() && it.claim.facts.iter().any(|fact| first.claim.facts.contains(fact))

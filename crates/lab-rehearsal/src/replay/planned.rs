@@ -42,6 +42,7 @@ pub(super) fn work(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) 
         Some(absence) => absence.back.map(|it| it.millis),
         None => time_of(&["node-resumed"]).or(cause.until.map(|it| it.millis)).map(|it| it - SETTLE),
     };
+    let resume = logged_resume(cause, facts).unwrap_or(i64::MIN);
     let drain = commands.last().map_or(cause.from.millis, |(time, _)| left.min(time + SETTLE));
     for host in hosts_named(world, &cause.on) {
         let Some(node) = world.node_of(host) else { continue };
@@ -51,12 +52,28 @@ pub(super) fn work(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) 
         for back in back.into_iter().flat_map(|back| [1_000, MINUTE / 2, 2 * MINUTE].map(|late| back + late))
         {
             commands.extend(absence.map(|_| (back - BOOT, Command::PowerOn(vec![host]))));
-            commands.push((back + SETTLE, Command::Cluster(Order::Resume(node))));
+            commands.push((resume.max(back + SETTLE), Command::Cluster(Order::Resume(node))));
         }
     }
     let resumed = back.map_or(i64::MIN, |back| back + 2 * SETTLE);
     commands.extend(returns.into_iter().map(|(time, it)| (time.max(resumed), it)));
     commands
+}
+
+/// The end of the pause with which this work began. It may come long after the node is back, or never.
+pub(super) fn logged_resume(cause: &Cause, facts: &[Fact]) -> Option<i64> {
+    let mut changes = facts.iter().filter(|it| {
+        cause.from <= it.at
+            && matches!(it.says, "node-paused" | "node-resumed")
+            && it.about.as_ref().is_some_and(|node| is_target(cause, node))
+    });
+    let is_own_pause = |it: &Fact| it.says == "node-paused" && cause.until.is_none_or(|until| it.at <= until);
+    changes.next().filter(|it| is_own_pause(it))?;
+    match changes.find(|it| !is_own_pause(it)) {
+        Some(next) => (next.says == "node-resumed").then_some(next.at.millis),
+        // Only the story knows whether a log that would hold the resume is missing.
+        None => cause.claim.sentence.contains("but still paused").then_some(i64::MAX),
+    }
 }
 
 /// A move is logged when it ends. The start of a live migration may be in the files too.
