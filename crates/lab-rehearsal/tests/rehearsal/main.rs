@@ -1,6 +1,7 @@
 //! From files to a lab, its report and its incidents. One program, because each takes seconds to link.
 
 mod drains;
+mod earlier_events;
 mod every_step;
 mod incidents;
 mod nights;

@@ -20,8 +20,13 @@ impl Lab<'_> {
             TeamStatus::Down => self.lost_team(worst),
             _ => Finding { headline: self.loss(worst, hit.len())?, detail: self.redundancy(worst)? },
         };
+        let is_only_one_down = hit.iter().filter(|it| it.status() == TeamStatus::Down).count() == 1;
         match hit.len() - 1 {
             0 => (),
+            1 if is_only_one_down => finding.detail += " One more team has lost a member, but still works.",
+            count if is_only_one_down => {
+                finding.detail += &format!(" {count} more teams have lost a member, but still work.")
+            }
             1 => finding.detail += " One more team is affected.",
             count => finding.detail += &format!(" {count} more teams are affected."),
         }

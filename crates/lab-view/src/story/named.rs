@@ -40,7 +40,7 @@ pub fn why_named(session: &Session, name: &str) -> Option<NamedAnswer> {
     let has_timeline = !news.is_set_up(session) && entries.tell_more_than(&news);
     let place = if has_timeline { Place::InTimeline } else { Place::Alone };
     let mut answer = answer(session, news.record, news.outage.clone(), &news.sequels, place);
-    answer.now = news.now.clone().or(answer.now);
+    answer.now = news.now.clone().or(answer.now).or_else(|| disabled_service(world, &thing));
     if has_timeline {
         entries.explain(session, &news, &answer);
         return Some(NamedAnswer {
@@ -87,6 +87,22 @@ impl<'a> Thing<'a> {
                 .map(|it| it.0),
         }
     }
+}
+
+/// A setting is never tried as a cause, but this one keeps a node out after any restart.
+fn disabled_service(world: &World, thing: &Thing<'_>) -> Option<String> {
+    let is_meant =
+        |host| thing.host == Some(host) || thing.cluster.is_some() && thing.cluster == world.cluster_of(host);
+    let host = world
+        .hosts
+        .with_guests()
+        .iter()
+        .map(|it| it.0)
+        .find(|it| is_meant(*it) && world.is_service_disabled(*it))?;
+    Some(format!(
+        "The startup type of the cluster service on {} is Disabled, so that node stays out after a restart.",
+        world.host_name(host)
+    ))
 }
 
 /// The verdict on a VM or a service that has been running all the time.

@@ -338,7 +338,8 @@ impl<'a> Trials<'a> {
                     continue;
                 }
                 causes.push(index);
-                if trigger.is_some() && effect.is_only_shorter_in(&replay.engine) {
+                let is_older = self.session.journal()[index].time + AT_ONCE < effect.start();
+                if trigger.is_some() && is_older && effect.is_only_shorter_in(&replay.engine) {
                     minor.push(index);
                 }
                 trigger = trigger.or(is_before.then_some(index));

@@ -1,24 +1,16 @@
 //! One entry of a timeline, and its words.
 
-use std::ops::Range;
-
-use lab_cluster::ClusterEvent;
 use lab_kernel::{EventId, Record, SimDuration, SimTime};
 use lab_session::Session;
-use lab_units::Name;
 use lab_world::Event;
 
 use super::faults::repair_of;
 use super::is_warning;
 use super::news::News;
 use super::outages::Outages;
-use crate::explain::cluster_event_of;
 use crate::story::cause::ends_pause;
 use crate::story::why::{cause_sentence, subject};
 use crate::story::{AT_ONCE, Cause, Impact, State};
-
-/// Until then, stale copies are as likely an effect of a failure as moved roles (assumed).
-const SETTLED: SimDuration = SimDuration::from_secs(3_600);
 
 /// An outage, a failure, or a time in which a node or a volume was away.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -155,10 +147,7 @@ impl<'a> Entry<'a> {
         let [first, second, ..] = &self.causes[..] else { return None };
         let end = end_of(session, first)
             .filter(|end| *end < second.time.min(self.time) && first.sentence != second.sentence)?;
-        let is_settled = end + SETTLED < second.time;
-        let example = displaced_vm(session, first.time..end, second.time).filter(|_| is_settled);
-        let example = example.map(|vm| format!(": for one, {vm} had not moved back")).unwrap_or_default();
-        Some(format!("The first had ended at {}, but its effects remained{example}.", clock(end)))
+        Some(format!("The first had ended at {}, but its effects remained.", clock(end)))
     }
 
     pub(super) fn line(&self, session: &Session, previous: Option<&Self>, in_full: bool) -> Line {
@@ -210,18 +199,4 @@ fn end_of(session: &Session, cause: &Cause) -> Option<SimTime> {
         resumes.find(|it| cluster(&it.command) == cluster(&pause.command)).map(|it| it.time)
     };
     repair_of(session, session.event(cause.event?)?).map(|it| it.time).or_else(resume)
-}
-
-/// A VM that moved once during `period`, and not again until `until`.
-fn displaced_vm(session: &Session, period: Range<SimTime>, until: SimTime) -> Option<&Name> {
-    let since = session.log().iter().filter(|it| (period.start..until).contains(&it.time));
-    let moves = Vec::from_iter(since.filter_map(|it| match cluster_event_of(&it.event)? {
-        ClusterEvent::GroupOwner { group, .. } => Some((it.time, *group)),
-        _ => None,
-    }));
-    let is_only = |group| moves.iter().filter(|it| it.1 == group).count() == 1;
-    let mut lasting = moves.iter().filter(|(time, group)| *time <= period.end && is_only(*group));
-    lasting
-        .find_map(|(_, group)| session.world().vms_of(*group).next())
-        .map(|vm| &session.world().vms[vm].name)
 }
