@@ -322,8 +322,9 @@ impl<'a> Group<'a> {
     fn harm(&self, story: &Story) -> Harm {
         let is_kept_out = (self.entries.iter().filter(|it| it.is(KEPT_OUT)))
             .any(|entry| story.causes.iter().any(|it| it.claim.facts.first() == Some(&entry.index)));
-        let is_orderly =
-            !is_kept_out && !story.left.is_empty() && story.left.iter().all(|it| it.exit == Exit::InOrder);
+        let have_all_left_in_order =
+            !story.left.is_empty() && story.left.iter().all(|it| it.exit == Exit::InOrder);
+        let is_orderly = have_all_left_in_order && !is_kept_out;
         let is_drain = |cause: &Cause| {
             cause.trouble == RootCause::Planned && story.left.iter().all(|it| !cause.on.contains(&it.node))
         };
@@ -356,7 +357,7 @@ impl<'a> Group<'a> {
             Harm::QuorumLost if story.quorum_kept.is_none() && has_met_others => Harm::NodeLost,
             Harm::Degraded | Harm::Warning if is_orderly && has_only_exits => Harm::Planned,
             Harm::NodeLost if is_orderly => Harm::Planned,
-            Harm::NodeLost if story.quorum_kept == Some(false) => Harm::QuorumLost,
+            Harm::NodeLost if story.quorum_kept == Some(false) && !have_all_left_in_order => Harm::QuorumLost,
             Harm::NodeLost | Harm::RoleFailed if has_lost_pool => Harm::StorageLost,
             Harm::RoleFailed if is_only_witness => Harm::Degraded,
             other => other,

@@ -273,3 +273,9 @@ fn only_the_team_that_already_lacked_a_member_goes_down_with_the_switch() {
     let night = "Disable-LabNic N1 NIC1; Wait-Lab 1h; Invoke-LabFault NetworkDown Switch2; Wait-Lab 8m; Clear-LabFault";
     assert_has(&why("s2d -Nodes 4", night)("N1"), "3 more teams have lost a member, but still work.");
 }
+
+#[test]
+fn a_node_that_stays_out_after_a_stop_of_the_cluster_costs_no_quorum() {
+    let night = "Stop-Cluster -Force; Disable-LabNic N2 (Get-NetAdapter -CimSession N2 -Physical).Name; Wait-Lab 5m; Start-Cluster";
+    assert_has(&imported(TRIO, night).1, "Node lost: ");
+}

@@ -93,15 +93,12 @@ impl<'a> Thing<'a> {
 fn disabled_service(world: &World, thing: &Thing<'_>) -> Option<String> {
     let is_meant =
         |host| thing.host == Some(host) || thing.cluster.is_some() && thing.cluster == world.cluster_of(host);
-    let host = world
-        .hosts
-        .with_guests()
-        .iter()
-        .map(|it| it.0)
-        .find(|it| is_meant(*it) && world.is_service_disabled(*it))?;
+    let hosts =
+        world.hosts.with_guests().iter().filter(|it| is_meant(it.0) && world.is_service_disabled(it.0));
+    let names = Some(Vec::from_iter(hosts.map(|it| it.1.name.to_string()))).filter(|it| !it.is_empty())?;
+    let who = crate::text::listed(names);
     Some(format!(
-        "The startup type of the cluster service on {} is Disabled, so that node stays out after a restart.",
-        world.host_name(host)
+        "The startup type of the cluster service on {who} is Disabled, which keeps a node out after a restart."
     ))
 }
 
