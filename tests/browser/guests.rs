@@ -59,6 +59,9 @@ fn two_failures_are_played_against_three_designs_and_compared() {
         tab.wait_for_text("Tested on copies");
         tab.find("button", "Guest crash").click();
         tab.find("button", "Host power cut").click();
+        // Below the growing rows it would slide away from a user's pointer, although a test's click follows it.
+        let top = |it| format!("document.querySelector('#this-run {it}')?.getBoundingClientRect().top");
+        tab.wait_for_script(&format!("{} < {}", top("[aria-pressed]"), top("table")));
         tab.find("button", "Compare with Guest crash").click();
         tab.wait_until("the other branch is played to its end", |tab| {
             tab.css("#this-run").text().contains("34.5")

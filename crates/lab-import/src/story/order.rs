@@ -76,7 +76,7 @@ fn put_fault_first(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_
     causes[..=at].rotate_right(1);
 }
 
-/// Whether the work did harm of its own, or had taken away a vote or a copy that was then missed.
+/// Whether the work did harm of its own, or had taken away a vote or a copy that was then missed (facts: s2d M2).
 fn has_work_a_part(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_>], fault: &Cause) -> bool {
     let exits = || left.iter().filter(|it| it.exit == Exit::InOrder);
     let is_at_exit = |seconds| exits().any(|it| is_within(it.at, fault.from, seconds));

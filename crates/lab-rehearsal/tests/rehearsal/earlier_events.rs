@@ -198,6 +198,7 @@ fn an_old_cause_says_when_it_ended() {
 #[test]
 fn after_a_cold_start_the_running_nodes_are_not_blamed_for_missing_copies() {
     let night = "Stop-Cluster -Force; Stop-Computer N1, N2, N3 -Force; Wait-Lab 1h; Start-LabHost N1, N2";
+    // WRONG: the copies are missing because N3 is still off.
     assert_has(
         &why("s2d", night)("Volume1"),
         "still lacks some. The cause: an administrator stopped the cluster.",
@@ -278,4 +279,17 @@ fn only_the_team_that_already_lacked_a_member_goes_down_with_the_switch() {
 fn a_node_that_stays_out_after_a_stop_of_the_cluster_costs_no_quorum() {
     let night = "Stop-Cluster -Force; Disable-LabNic N2 (Get-NetAdapter -CimSession N2 -Physical).Name; Wait-Lab 5m; Start-Cluster";
     assert_has(&imported(TRIO, night).1, "Node lost: ");
+}
+
+#[test]
+fn a_repaired_array_fault_takes_the_place_of_a_path_that_is_still_lost() {
+    let night =
+        "Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 6m; Clear-LabFault; Invoke-LabFault StoragePathLost N2
+        Wait-Lab 3h; Restart-Computer N1 -Force";
+    let words = imported(PAIR, night).1;
+    // WRONG: the outage at the restart belongs with the lost path of N2, not with the array fault at 01:06.
+    assert!(
+        words.contains(" 01:06:") && words.contains(" 04:12:") && !words.contains("N2 lost direct access"),
+        "{words}"
+    );
 }

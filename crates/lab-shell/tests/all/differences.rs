@@ -582,5 +582,9 @@ fn plain_objects_are_all_alike_and_a_psobject_wraps_its_argument() {
 fn a_cmdlet_of_powershell_7_and_a_stand_alone_pool_are_told() {
     assert!(output("'1, 2 | Join-String' > a.ps1; ./a.ps1").contains("not in Windows PowerShell 5.1"));
     let pool = "try { New-StoragePool 'Windows Storage*' -FriendlyName P -PhysicalDisks (Get-PhysicalDisk) } catch { }";
-    assert!(output(pool).ends_with("NotModelled"), "{}", output(pool));
+    let said = output(pool);
+    assert!(
+        said.contains("pools only with Storage Spaces Direct") && said.ends_with("NotModelled"),
+        "{said}"
+    );
 }
