@@ -7,6 +7,7 @@ mod cause;
 pub(crate) mod copies;
 mod disk_io;
 mod drain;
+mod effect;
 mod impact;
 mod live_migration;
 mod named;
@@ -24,8 +25,8 @@ use lab_world::World;
 
 use crate::availability::Ledger;
 pub use crate::weak_point::Service;
-pub use cause::Cause;
 pub(crate) use cause::{AT_ONCE, Suspect};
+pub use cause::{Cause, Part};
 pub use impact::{Impact, Phase, State, impact_of, impacts};
 pub use named::{Line, NamedAnswer, Timeline, why_named};
 pub use segment::{End, Segment, Timing};

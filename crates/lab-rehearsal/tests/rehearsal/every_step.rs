@@ -103,7 +103,7 @@ fn why_gives_the_work_its_true_share() {
     let array = updating("ArrayDown ARRAY1") + "; Clear-LabFault ArrayDown ARRAY1";
     assert_has(
         &why("datacenter -Nodes 2 -VMs 4 -Era 2022", &array)("VM1"),
-        "run (which only made the outage longer) and",
+        "went down. Earlier, an administrator started an updating run at 00:06:01, which only made the outage longer.",
     );
     assert_has(&why(PAIR, &night("VmStuck VM1", 2))("VM1"), "began to hang and the node N1 was resumed.");
     assert_has(

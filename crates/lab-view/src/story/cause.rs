@@ -28,6 +28,19 @@ pub struct Cause {
     pub event: Option<EventId>,
     /// What happened, as a sentence.
     pub sentence: String,
+    /// Its part in the effect.
+    pub part: Part,
+}
+
+/// How much of an effect is due to a cause.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Part {
+    Direct,
+    /// It came earlier, and only decided where the roles ran when a later cause came.
+    PlacedRoles,
+    /// It came earlier, and only made the outage longer, such as by shifting the cluster's retries.
+    Prolonged,
 }
 
 /// How a command can be a cause.
@@ -168,13 +181,6 @@ pub(super) fn leads_to_updating_run(command: &Command) -> bool {
 }
 
 impl Cause {
-    /// Earlier work can shift the cluster's retries. It must not read as half the reason for the outage.
-    pub(super) fn into_minor(self) -> Self {
-        let sentence =
-            format!("{} (which only made the outage longer).", self.sentence.trim_end_matches('.'));
-        Self { sentence, ..self }
-    }
-
     pub(super) fn of_command(session: &Session, index: usize) -> Self {
         let entry = &session.journal()[index];
         let first = session.log().get(session.before_command(index).log().len());
@@ -189,6 +195,7 @@ impl Cause {
             time: entry.time,
             event: first.map(|record| record.id),
             sentence: sentence.unwrap_or_else(|| "An administrator gave a command.".to_owned()),
+            part: Part::Direct,
         }
     }
 

@@ -15,6 +15,7 @@ use lab_world::event::Level;
 use lab_world::{Event, World};
 
 pub use self::entry::Line;
+pub(super) use self::entry::clock;
 use self::news::News;
 pub use self::timeline::Timeline;
 use super::why::{Explanation, Place, answer};

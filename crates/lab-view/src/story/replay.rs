@@ -2,251 +2,88 @@
 
 use std::collections::VecDeque;
 
-use lab_cluster::{ClusterEvent, GroupState, Order};
-use lab_kernel::{Advance, Engine, Log, Record, SimDuration, SimTime};
+use lab_cluster::{ClusterEvent, Drain, MoveKind, Order, StopReason};
+use lab_kernel::{Advance, Engine, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::COPY;
+use lab_units::HostId;
+use lab_units::map::Map;
 use lab_world::fault::Fault;
-use lab_world::spaces::Event as Spaces;
 use lab_world::state::MigrationState;
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Command, Event, Refusal, World};
 
 use super::cause::{
-    AT_ONCE, Suspect, ends_pause, is_planned_stop, order_in, starts_maintenance, starts_vm, stops_vm, suspect,
+    AT_ONCE, Suspect, ends_pause, is_planned_stop, leads_to_updating_run, order_in, starts_maintenance,
+    starts_vm, stops_vm, suspect,
 };
-use super::why::lacks_storage;
-use super::{Impact, Service, State, impact_of};
-use crate::availability::Reason;
-use crate::explain::copies::spaces_event;
-use crate::explain::{cluster_event_of, root_cause};
-use crate::record::{Entry, entry};
+use super::effect::{Effect, LATER, SLACK, is_loss_of_volume, may_have_taken_spare};
+use super::{Impact, Part, Service, impact_of};
+use crate::explain::root_cause;
 
 /// Only this many suspects are tried, the newest first.
 const MAX_SUSPECTS: usize = 24;
 /// The due entries that all replays of one explanation may take: about half a second in a browser.
 const BUDGET: u64 = 1_000_000;
-/// A failure that has nothing to do with an effect can still shift it: a message takes another network, or a timer
-/// starts at another moment. A change by less than this does not make it a cause.
-const SLACK: SimDuration = SimDuration::from_secs(15);
-/// How much later an event may come in a replay: a host that has to move its VMs first takes this long to stop.
-const LATER: SimDuration = SimDuration::from_secs(120);
-/// The same for the turn of a node in an updating run.
+/// How much later the turn of a node in an updating run may come in a replay.
 const LATER_IN_UPDATING: SimDuration = SimDuration::from_secs(3_600);
-/// No failure is detected and made up for this fast.
-const HANDOVER: SimDuration = SimDuration::from_secs(1);
-/// With default settings a failover takes less, even after the wait for an isolated node.
-const FAILOVER: SimDuration = SimDuration::from_secs(360);
+/// A replay gets at least and at most this long to move the roles to where they really were.
+const TIME_TO_MOVE: (SimDuration, SimDuration) = (SimDuration::from_secs(60), SimDuration::from_secs(1_800));
 
-/// What is to be explained.
-pub(super) enum Effect<'a> {
-    /// One unbroken outage.
-    Outage(&'a Impact),
-    Event(&'a Record<Event>),
-}
+/// For each cause, the roles are moved in at most this many replays.
+const MAX_PLACINGS: usize = 3;
 
-impl Effect<'_> {
-    pub(super) fn start(&self) -> SimTime {
-        match self {
-            Self::Outage(outage) => outage.from(),
-            Self::Event(record) => record.time,
+const fn is_failed_drain(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Cluster {
+            note: ClusterEvent::NodeDrain { drain: Drain::Failed, .. } | ClusterEvent::DrainMoveFailed { .. },
+            ..
         }
-    }
-
-    fn end(&self) -> SimTime {
-        match self {
-            Self::Outage(outage) => outage.until(),
-            Self::Event(record) => record.time,
-        }
-    }
-
-    /// True if another run has this effect too. `session` is the run in which it really happened.
-    pub(super) fn occurs_in(&self, session: &Session, run: &Engine<World>) -> bool {
-        match self {
-            Self::Outage(outage) => {
-                let (from, until) = (outage.from(), outage.until());
-                let other = impact_of(run.model(), run.log(), outage.who, run.now());
-                let is_alike = |other: &Impact| {
-                    !self.is_requested() || !other.time(from, until, |it| !it.state.is_lost()).is_zero()
-                };
-                // A drain may have kept the VM down just as long. It must not hide what cost the quorum.
-                let no_quorum = |it: &Impact| without_quorum(it, outage);
-                let is_alike = |other: &Impact| {
-                    is_alike(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
-                };
-                let down = other
-                    .filter(is_alike)
-                    .map_or(SimDuration::ZERO, |other| other.time(from, until, |_| true));
-                let slack = SimDuration::from_nanos(until.since(from).as_nanos() / 2).min(SLACK);
-                !down.is_zero() && down + slack >= until.since(from)
-            }
-            Self::Event(record) if stays_stopped_in(run, record) => true,
-            Self::Event(record) => [*record]
-                .into_iter()
-                .chain(stop_before_join(session, record))
-                .all(|it| has_event(run, session, it)),
-        }
-    }
-
-    /// True if this outage began with a move or is the routine of an updating run, and by its end another run has had as many of those.
-    fn comes_sooner_in(&self, session: &Session, run: &Engine<World>) -> bool {
-        let outage = match self {
-            Self::Outage(outage) => outage,
-            Self::Event(record) => return has_as_many_turns(run, session, record),
-        };
-        // The clients of a scale-out service are handed on in a moment, although no role moves.
-        let is_move = |it: &Impact| {
-            it.is_move()
-                || matches!(it.who, Service::Application(_)) && it.state.is_none() && it.lost() < HANDOVER
-        };
-        let states = |it: &Impact| Vec::from_iter(it.phases.iter().map(|phase| phase.state));
-        let is_same_kind = |it: &Impact| {
-            if is_move(outage) {
-                is_move(it) && it.is_move() == outage.is_move()
-            } else {
-                states(it) == states(outage)
-            }
-        };
-        let begins_with_move =
-            outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::LastCopy));
-        let count = |world, log, now| {
-            let all = impact_of(world, log, outage.who, now);
-            let is_alike = |it: &Impact| {
-                is_same_kind(it) && it.from() < outage.until() && it.lost() + SLACK >= outage.lost()
-            };
-            all.map_or(0, |all| all.outages().filter(is_alike).count())
-        };
-        (is_move(outage) || begins_with_move)
-            && count(run.model(), run.log(), run.now())
-                >= count(session.world(), session.log(), session.now())
-    }
-
-    /// True if in another run the VM lacks its storage as this outage begins, and for at least half of it.
-    fn is_only_shorter_in(&self, run: &Engine<World>) -> bool {
-        let Self::Outage(outage) = self else { return false };
-        let Some(other) = impact_of(run.model(), run.log(), outage.who, run.now()) else { return false };
-        let (from, until) = (outage.from(), outage.until());
-        let without_disk = |end| other.time(from, end, |it| it.state == State::Vm(Reason::NoDisk));
-        !without_disk(from + SLACK * 2).is_zero() && without_disk(until) * 2 >= until.since(from)
-    }
-
-    /// True for an outage that began with a request to stop.
-    fn is_requested(&self) -> bool {
-        matches!(self, Self::Outage(outage) if outage.phases.first().is_some_and(|it| !it.state.is_lost()))
-    }
-}
-
-/// Any fault may take a spare path or copy of the storage. For a vote or a place to fail over to,
-/// only commands that take a whole node away are tried.
-fn may_have_taken_spare(work: &Command, outage: &Impact) -> bool {
-    let ends_without_disk = outage.phases.last().is_some_and(|it| it.state == State::Vm(Reason::NoDisk));
-    let takes_node =
-        starts_maintenance(work) || is_planned_stop(work) || matches!(work.inner(), Command::CutPower(_));
-    let lacks_node = !without_quorum(outage, outage).is_zero() || outage.lost() > FAILOVER;
-    lacks_storage(outage) || ends_without_disk || takes_node && lacks_node
-}
-
-/// For how long `impact` lacked a cluster during `outage`.
-fn without_quorum(impact: &Impact, outage: &Impact) -> SimDuration {
-    let lacks_it = |state| matches!(state, State::Vm(Reason::QuorumLost | Reason::NoService));
-    impact.time(outage.from(), outage.until(), |it| lacks_it(it.state))
-}
-
-fn is_loss_of_volume(world: &World, event: &Event) -> bool {
-    match (spaces_event(event), cluster_event_of(event)) {
-        (Some(Spaces::Volume(_, state)), _) => !state.is_online(),
-        (_, Some(ClusterEvent::GroupState { group, state: GroupState::Failed })) => {
-            world.csvs.values().any(|it| it.group == *group)
-        }
-        _ => matches!(event, Event::CsvFailed(_)),
-    }
-}
-
-/// Whether a volume comes back here with too few copies, and its cluster not at all in another run. A host that was never
-/// shut down is not switched on there, so its stopped service does not start.
-fn stays_stopped_in(run: &Engine<World>, record: &Record<Event>) -> bool {
-    let (world, Some(Spaces::Volume(name, state))) = (run.model(), spaces_event(&record.event)) else {
-        return false;
-    };
-    let mut volumes = world.csvs.values().filter(|it| it.folder == *name);
-    state.is_online() && volumes.any(|it| world.database_of(it.cluster).is_none())
+    )
 }
 
 fn is_updating(world: &World) -> bool {
     world.clusters.values().flat_map(|it| &it.updating).any(|run| run.is_running())
 }
 
-pub(super) fn comes_of_updating(session: &Session, record: &Record<Event>) -> bool {
-    root_cause(session.world(), session.log(), record.id)
-        .is_some_and(|it| matches!(it.event, Event::Upkeep(UpkeepEvent::Updating(..))))
-}
-
-/// An updating run does the same to a volume at each node's turn, and tries a failed move again. Only the count tells
-/// these events apart.
-fn has_as_many_turns(run: &Engine<World>, session: &Session, record: &Record<Event>) -> bool {
-    let (wanted, filing) = (comparable_entry(session.world(), &record.event), record.event.filing());
-    let count = |world: &World, log: &Log<Record<Event>>| {
-        let earlier = log.iter().filter(|it| it.time <= record.time && it.event.filing() == filing);
-        earlier.filter(|it| comparable_entry(world, &it.event) == wanted).count()
-    };
-    let is_repeated = match cluster_event_of(&record.event) {
-        Some(ClusterEvent::MoveFailed { .. } | ClusterEvent::DrainMoveFailed { .. }) => true,
-        _ => matches!(record.event, Event::Spaces(_)) && comes_of_updating(session, record),
-    };
-    is_repeated && count(run.model(), run.log()) >= count(session.world(), session.log())
-}
-
-/// A join after a crash is not the join after a planned restart, although both read the same.
-fn stop_before_join<'s>(session: &'s Session, record: &Record<Event>) -> Option<&'s Record<Event>> {
-    let Event::Cluster { host, note: ClusterEvent::NodeJoined(node) } = record.event else { return None };
-    let joiner = session.world().about(session.world().cluster_of(host)).host_of(node)?;
-    let mut earlier =
-        (session.events_at_origin()..record.id.0 as usize).rev().filter_map(|at| session.log().get(at));
-    earlier.find(|it| matches!(it.event, Event::ServiceStopped { host, .. } if host == joiner))
-}
-
-/// True if another run has this event, however much earlier: what only delays an event is not its cause. The search ends
-/// where the session had the same event before.
-fn has_event(run: &Engine<World>, session: &Session, record: &Record<Event>) -> bool {
-    let wanted = comparable_entry(session.world(), &record.event);
-    let is_same = |world: &World, other: &Record<Event>| {
-        other.event.filing() == record.event.filing() && comparable_entry(world, &other.event) == wanted
-    };
-    let mut since_set_up = run.log().iter().rev().take_while(|it| it.time >= session.origin());
-    since_set_up.find(|it| is_same(run.model(), it)).is_some_and(|found| {
-        let earlier = (0..record.id.0 as usize).rev().filter_map(|at| session.log().get(at));
-        let mut between = earlier.take_while(|it| it.time + SLACK >= found.time);
-        let is_earlier_one =
-            |it: &Record<Event>| match (cluster_event_of(&record.event), cluster_event_of(&it.event)) {
-                // Each new leader refuses a node again, for the same quarantine.
-                (Some(ClusterEvent::JoinRefused(node)), other) => {
-                    other == Some(&ClusterEvent::NodeQuarantined(*node))
-                }
-                _ => is_same(session.world(), it),
-            };
-        found.time + SLACK >= record.time || !between.any(is_earlier_one)
-    })
-}
-
-/// An event without its measurements. Which node reports news about a role or a node does not matter either.
-fn comparable_entry(world: &World, event: &Event) -> Entry {
-    use lab_cluster::VmFailure::{LocalMedia, Locked, NoDirectory, StaleConfiguration, Stuck};
-    let mut entry = entry(world, event);
-    // A name may be a number too.
-    let names = ["vm", "group", "role", "service", "lun", "volume", "network", "target"];
-    entry.fields.retain(|(key, value)| names.contains(key) || value.parse::<f64>().is_err());
-    // What holds a VM would have held it on the way to any node.
-    if let Some(ClusterEvent::MoveFailed {
-        failure: Locked | LocalMedia | NoDirectory | StaleConfiguration | Stuck,
-        ..
-    }) = cluster_event_of(event)
-    {
-        entry.fields.retain(|(key, _)| *key != "to");
+/// The moves that give each role of `world` the owner that it has in `wanted`.
+fn moves_towards(wanted: &World, world: &World) -> Vec<Command> {
+    let mut moves = Vec::new();
+    for cluster in wanted.clusters.ids() {
+        let Some((goal, present)) = wanted.database_of(cluster).zip(world.database_of(cluster)) else {
+            continue;
+        };
+        for (&group, role) in goal.groups.iter() {
+            if present.groups.get(&group).is_some_and(|it| it.owner != role.owner) {
+                let kind =
+                    if world.vms_of(group).next().is_some() { MoveKind::Live } else { MoveKind::Quick };
+                let order = Order::MoveAlone { group, to: role.owner, kind };
+                moves.push(world.about(Some(cluster)).address(Command::Cluster(order)));
+            }
+        }
     }
-    if entry.fields.iter().any(|(key, _)| matches!(*key, "group" | "node")) {
-        entry.who = "".into();
+    moves
+}
+
+/// Without its shutdown a host is still on, and the command to switch it on is refused. The other hosts of that command must
+/// start all the same. So must a cluster service that was stopped before the shutdown, and no sooner than after a boot.
+fn start_each(run: &mut Engine<World>, refused: &Command) {
+    let Command::PowerOn(hosts) = refused.inner() else { return };
+    for &host in hosts {
+        if run.replay(Command::PowerOn(vec![host])).is_err() && was_stopped_on_request(run, host) {
+            _ = run.replay(Command::Restart(host));
+        }
     }
-    entry
+}
+
+fn was_stopped_on_request(run: &Engine<World>, host: HostId) -> bool {
+    let last_change = run.log().iter().rev().find_map(|it| match it.event {
+        Event::ServiceStopped { host: its, reason } if its == host => Some(Some(reason)),
+        Event::ServiceStarted(its) if its == host => Some(None),
+        _ => None,
+    });
+    last_change.flatten() == Some(StopReason::Ordered)
 }
 
 fn strikes(session: &Session) -> Vec<(SimTime, Fault)> {
@@ -270,6 +107,9 @@ fn strikes(session: &Session) -> Vec<(SimTime, Fault)> {
 /// The run, played again without some commands.
 pub(super) struct Replay {
     pub(super) engine: Engine<World>,
+    to_play: VecDeque<usize>,
+    /// [`start_each`] shifts a cold start by seconds. That would pass for a cause of an outage, but not of an event.
+    may_start_each: bool,
     /// The later commands that were refused in this replay.
     refused: Vec<usize>,
     /// When it failed to build the lab, as without the restart that installs Hyper-V. From then on it proves nothing.
@@ -291,8 +131,8 @@ pub(super) struct Trials<'a> {
 pub(super) struct Proven {
     /// Ascending. Empty if no suspect did.
     pub(super) all: Vec<usize>,
-    /// Those that came before the outage, and only made it longer.
-    pub(super) minor: Vec<usize>,
+    /// Those of them that had only a lesser part.
+    pub(super) indirect: Map<usize, Part>,
 }
 
 impl<'a> Trials<'a> {
@@ -316,7 +156,7 @@ impl<'a> Trials<'a> {
 
     pub(super) fn causes(&mut self, effect: &Effect<'_>) -> Option<Proven> {
         let (mut causes, mut innocent, mut trigger) = (Vec::new(), Vec::new(), None);
-        let mut minor = Vec::new();
+        let mut indirect = Map::new();
         for (index, kind) in self.suspects(effect) {
             let is_before = self.session.journal()[index].time <= effect.start() + AT_ONCE;
             if kind == Suspect::Order && !self.may_blame_order(effect, index, trigger.is_some()) {
@@ -340,7 +180,7 @@ impl<'a> Trials<'a> {
                 causes.push(index);
                 let is_older = self.session.journal()[index].time + AT_ONCE < effect.start();
                 if trigger.is_some() && is_older && effect.is_only_shorter_in(&replay.engine) {
-                    minor.push(index);
+                    indirect.insert(index, Part::Prolonged);
                 }
                 trigger = trigger.or(is_before.then_some(index));
                 self.proof = Some((index, replay.engine));
@@ -348,6 +188,7 @@ impl<'a> Trials<'a> {
                 innocent.push(index);
             }
         }
+        let proven_alone = causes.clone();
         if trigger.is_none() {
             causes.extend(self.earliest_sufficient(effect, &innocent, trigger)?);
         } else {
@@ -356,7 +197,43 @@ impl<'a> Trials<'a> {
             causes.extend(self.earliest_sufficient(effect, &innocent, trigger).unwrap_or_default());
         }
         causes.sort_unstable();
-        Some(Proven { all: causes, minor })
+        for cause in proven_alone {
+            if !indirect.contains_key(&cause) && self.only_places_roles(cause, &causes, effect) {
+                indirect.insert(cause, Part::PlacedRoles);
+            }
+        }
+        Some(Proven { all: causes, indirect })
+    }
+
+    /// True if the effect comes without this cause too, once the roles are moved to where a later cause found them. An
+    /// updating run moves them itself, so its start is tried as well.
+    fn only_places_roles(&mut self, cause: usize, causes: &[usize], effect: &Effect<'_>) -> bool {
+        let journal = self.session.journal();
+        let span = journal[cause].time + TIME_TO_MOVE.0 * 2..=effect.start() + AT_ONCE;
+        let is_later = |index: &usize| span.contains(&journal[*index].time);
+        let Some(last) = causes.iter().copied().rfind(is_later) else { return false };
+        let turns = (cause..=last).rev().filter(is_later);
+        let turns = turns.filter(|it| causes.contains(it) || leads_to_updating_run(&journal[*it].command));
+        turns.take(MAX_PLACINGS).any(|next| self.occurs_with_roles_as_at(next, cause, effect) == Some(true))
+    }
+
+    fn occurs_with_roles_as_at(&mut self, next: usize, left_out: usize, effect: &Effect<'_>) -> Option<bool> {
+        let [from, until] = [left_out, next].map(|index| self.session.journal()[index].time);
+        let gap = until.since(from);
+        let time_to_move = SimDuration::from_nanos(gap.as_nanos() / 2).min(TIME_TO_MOVE.1);
+        let mut replay = self.without(&[left_out], from + gap.saturating_sub(time_to_move))?;
+        let real = self.session.before_command(next);
+        let moves = moves_towards(real.model(), replay.engine.model());
+        if moves.is_empty() || moves.into_iter().any(|it| replay.engine.replay(it).is_err()) {
+            return Some(false);
+        }
+        self.play(&mut replay, next, until)?;
+        // Otherwise the moves themselves might pass for the effect.
+        if !moves_towards(real.model(), replay.engine.model()).is_empty() {
+            return Some(false);
+        }
+        self.play_to_effect(&mut replay, effect)?;
+        Some(effect.occurs_in(self.session, &replay.engine))
     }
 
     /// Two commands that take the same thing away hide each other, such as a stop of a node and then a cut of its power.
@@ -372,6 +249,10 @@ impl<'a> Trials<'a> {
                     || may_have_taken_spare(work, outage)
             }
             Effect::Outage(outage) => may_have_taken_spare(work, outage),
+            Effect::Event(record) if is_failed_drain(&record.event) => {
+                // Two obstacles to one move hide each other too.
+                matches!(work.inner(), Command::Inject(_))
+            }
             Effect::Event(record) => world.spaces().is_some() && is_loss_of_volume(world, &record.event),
         };
         lacks_spare || starts_maintenance(work) && world.spaces().is_some()
@@ -455,12 +336,20 @@ impl<'a> Trials<'a> {
             .collect()
     }
 
-    /// The replay in which to look for an effect. An event may come later there, but not from a later command.
+    /// The replay in which to look for an effect.
     fn trial(&mut self, left_out: &[usize], effect: &Effect<'_>) -> Option<Replay> {
+        let mut replay = self.begin(left_out)?;
+        self.play_to_effect(&mut replay, effect)?;
+        Some(replay)
+    }
+
+    /// An event may come later in a replay, but not from a later command.
+    fn play_to_effect(&mut self, replay: &mut Replay, effect: &Effect<'_>) -> Option<()> {
         if matches!(effect, Effect::Outage(_)) {
-            return self.without(left_out, effect.end() + SLACK);
+            return self.play(replay, self.session.played(), effect.end() + SLACK);
         }
-        let mut replay = self.without(left_out, effect.end())?;
+        replay.may_start_each = true;
+        self.play(replay, self.session.played(), effect.end())?;
         self.advance(&mut replay.engine, effect.end() + LATER)?;
         // A run that gives up one node reaches the next sooner. That is not why it drains or restarts that one.
         while is_updating(replay.engine.model())
@@ -471,7 +360,7 @@ impl<'a> Trials<'a> {
             let next = replay.engine.now() + LATER;
             self.advance(&mut replay.engine, next)?;
         }
-        Some(replay)
+        Some(())
     }
 
     /// True for a step of an updating run, and for a move or a drain that failed.
@@ -500,12 +389,29 @@ impl<'a> Trials<'a> {
 
     /// Plays the run without these commands, up to `end` or the present.
     pub(super) fn without(&mut self, left_out: &[usize], end: SimTime) -> Option<Replay> {
-        let (first, end) = (*left_out.iter().min()?, end.min(self.session.now()));
+        let mut replay = self.begin(left_out)?;
+        self.play(&mut replay, self.session.played(), end)?;
+        Some(replay)
+    }
+
+    fn begin(&mut self, left_out: &[usize]) -> Option<Replay> {
+        let first = *left_out.iter().min()?;
         self.budget = self.budget.checked_sub(COPY)?;
-        let mut replay =
-            Replay { engine: self.session.before_command(first), refused: Vec::new(), unbuilt_at: None };
-        let played = self.session.journal()[..self.session.played()].iter().enumerate().skip(first);
-        for (index, entry) in played.filter(|(index, entry)| entry.time <= end && !left_out.contains(index)) {
+        let to_play = (first..self.session.played()).filter(|index| !left_out.contains(index)).collect();
+        Some(Replay {
+            engine: self.session.before_command(first),
+            to_play,
+may_start_each: false,
+            refused: Vec::new(),
+            unbuilt_at: None,
+        })
+    }
+
+    /// Plays the commands before the one at `limit`, up to `end` or the present.
+    fn play(&mut self, replay: &mut Replay, limit: usize, end: SimTime) -> Option<()> {
+        let (journal, end) = (self.session.journal(), end.min(self.session.now()));
+        while let Some(index) = replay.to_play.pop_front_if(|it| *it < limit && journal[*it].time <= end) {
+            let entry = &journal[index];
             self.advance(&mut replay.engine, entry.time)?;
             self.budget = self.budget.checked_sub(COPY)?;
             if let Err(refusal) = replay.engine.replay((*entry.command).clone()) {
@@ -518,10 +424,12 @@ impl<'a> Trials<'a> {
                     replay.unbuilt_at.get_or_insert(entry.time);
                 }
                 replay.refused.push(index);
+                if replay.may_start_each && self.session.refused().iter().all(|(other, _)| *other != index) {
+                    start_each(&mut replay.engine, &entry.command);
+                }
             }
         }
-        self.advance(&mut replay.engine, end)?;
-        Some(replay)
+        self.advance(&mut replay.engine, end)
     }
 
     /// As [`Self::without`], but reuses the replay that has confirmed a single cause. That one may go on beyond `end`.

@@ -20,8 +20,10 @@ use self::downtime::{Downtime, apart_sentence, total_sentence, unrelated_sentenc
 use self::trace::placement_sentence;
 pub(super) use self::trace::trace_root;
 use super::cause::{AT_ONCE, Suspect, ends_pause, fails_back_to, is_maintenance, order_in, suspect};
-use super::replay::{Effect, Proven, Trials, comes_of_updating};
-use super::{Cause, Impact, Service, State, disk_io, drain, impact_of, sentences};
+use super::effect::{Effect, comes_of_updating};
+use super::named::clock;
+use super::replay::{Proven, Trials};
+use super::{Cause, Impact, Part, Service, State, disk_io, drain, impact_of, sentences};
 use crate::availability::Reason;
 use crate::explain::copies::spaces_event;
 use crate::explain::{Further, Step, chain, cluster_event_of, group_in, is_hidden, sentence, vm_in};
@@ -221,7 +223,7 @@ fn find_causes(
     let set_up = traced.take_if(|cause| cause.event.is_some_and(|id| is_set_up(session, id)));
     let command = traced.as_ref().and_then(|cause| Some(&*session.journal()[cause.command?].command));
     let needs_replay = is_harm(session, &effect, command.and_then(suspect));
-    let Proven { all: mut confirmed, minor } =
+    let Proven { all: mut confirmed, indirect } =
         needs_replay.then(|| trials.causes(&effect)).flatten().unwrap_or_default();
     // The search leaves no resume out. It also misses the start of an outage that a later failure would have caused too.
     let is_resume = command.is_some_and(|it| is_maintenance(it) && suspect(it).is_none());
@@ -240,9 +242,9 @@ fn find_causes(
     let causes: Vec<Cause> = if confirmed.is_empty() {
         traced.into_iter().collect()
     } else {
-        let cause = |index: &usize| match Cause::of_command(session, *index) {
-            cause if minor.contains(index) => cause.into_minor(),
-            cause => cause,
+        let cause = |index: &usize| Cause {
+            part: indirect.get(index).copied().unwrap_or(Part::Direct),
+            ..Cause::of_command(session, *index)
         };
         confirmed.iter().map(cause).collect()
     };
@@ -341,6 +343,20 @@ pub(crate) fn outage_of(
 }
 
 pub(super) fn cause_sentence(causes: &[Cause], start: SimTime, caused: &str) -> String {
+    let with = |part| causes.iter().filter(move |it| it.part == part);
+    let mut sentence = direct_cause_sentence(&Vec::from_iter(with(Part::Direct).cloned()), start, caused);
+    for (part, result) in
+        [(Part::Prolonged, "made the outage longer"), (Part::PlacedRoles, "decided where the roles ran")]
+    {
+        let earlier = Vec::from_iter(with(part).map(|it| format!("{} at {}", it.clause(), clock(it.time))));
+        if !earlier.is_empty() {
+            sentence += &format!(" Earlier, {}, which only {result}.", listed(earlier));
+        }
+    }
+    sentence
+}
+
+fn direct_cause_sentence(causes: &[Cause], start: SimTime, caused: &str) -> String {
     let (first, later) = causes.split_at(causes.partition_point(|cause| cause.time <= start + AT_ONCE));
     let longer = if later.is_empty() {
         String::new()

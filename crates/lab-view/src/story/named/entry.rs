@@ -10,7 +10,7 @@ use super::news::News;
 use super::outages::Outages;
 use crate::story::cause::ends_pause;
 use crate::story::why::{cause_sentence, subject};
-use crate::story::{AT_ONCE, Cause, Impact, State};
+use crate::story::{AT_ONCE, Cause, Impact, Part, State};
 
 /// An outage, a failure, or a time in which a node or a volume was away.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -142,10 +142,11 @@ impl<'a> Entry<'a> {
         true
     }
 
-    /// A failure that is long over can be a cause, such as by where it left the roles. That must not read as a double failure.
+    /// A failure that is long over can be a cause, such as by the copies that it left stale. That must not read as a double failure.
     fn aftermath_sentence(&self, session: &Session) -> Option<String> {
         let [first, second, ..] = &self.causes[..] else { return None };
         let end = end_of(session, first)
+            .filter(|_| self.causes.iter().all(|it| it.part == Part::Direct))
             .filter(|end| *end < second.time.min(self.time) && first.sentence != second.sentence)?;
         Some(format!("The first had ended at {}, but its effects remained.", clock(end)))
     }
@@ -184,7 +185,7 @@ pub(super) fn joined(sentences: impl IntoIterator<Item = String>) -> String {
 }
 
 /// A time in whole seconds, with days as the console's tables write them.
-pub(super) fn clock(time: SimTime) -> String {
+pub(in crate::story) fn clock(time: SimTime) -> String {
     let seconds = time.as_nanos() / 1_000_000_000;
     let day = if seconds < 86_400 { String::new() } else { format!("{}.", seconds / 86_400) };
     format!("{day}{:02}:{:02}:{:02}", seconds / 3600 % 24, seconds / 60 % 60, seconds % 60)

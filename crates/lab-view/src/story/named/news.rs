@@ -91,7 +91,9 @@ fn newest<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
         None => {
             let failure = failed_update(session, name, news)
                 .or_else(|| pause_behind(session, &periods, news))
-                .or_else(|| failure_behind(session, news))
+                .or_else(|| {
+                    failure_behind(session, news).map(|it| own_exit(thing, &periods, it).unwrap_or(it))
+                })
                 .unwrap_or(news);
             (earlier_outage(session, thing, failure).unwrap_or(failure), Some(news))
         }
@@ -100,6 +102,17 @@ fn newest<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
     let sequels = later.flat_map(Period::events).chain(sequel.map(|it| it.id)).collect();
     let news = News::new(session, failure);
     Some(News { sequels, outage: news.outage.filter(|_| !is_set_up(session, failure.id)), ..news })
+}
+
+/// After a cold start a node's return may follow from that of another. Its own exit is what the question is about.
+fn own_exit<'a>(
+    thing: &Thing<'_>,
+    periods: &[Period<'a>],
+    failure: &Record<Event>,
+) -> Option<&'a Record<Event>> {
+    let Event::HostOff(host) = failure.event else { return None };
+    let is_open = |it: &&Period<'_>| it.start.id < failure.id && it.end.is_none_or(|end| failure.id < end.id);
+    periods.iter().rfind(is_open).filter(|_| thing.host != Some(host)).map(|it| it.start)
 }
 
 /// If the news of a host follows from an updating run that gave it up, the event with which it did.

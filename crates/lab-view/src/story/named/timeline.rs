@@ -14,7 +14,7 @@ use crate::story::cause::leads_to_updating_run;
 use crate::story::replay::Trials;
 use crate::story::sentences::{Subject, total_sentence};
 use crate::story::why::{Explanation, causes_of};
-use crate::story::{Impact, State};
+use crate::story::{Impact, Part, State};
 
 /// Only this many groups of outages are examined, and as many other entries, because each costs replays.
 const MAX_ENTRIES: usize = 24;
@@ -175,7 +175,8 @@ fn drop_unrelated_outages(session: &Session, entries: &mut Vec<Entry<'_>>) {
         .flat_map(|it| &it.causes);
     let own = Vec::from_iter(own.filter_map(|it| it.command));
     entries.retain(|entry| {
-        let mut commands = entry.causes.iter().filter_map(|it| it.command);
+        let mut commands =
+            entry.causes.iter().filter(|it| it.part != Part::PlacedRoles).filter_map(|it| it.command);
         let is_by_update = commands.clone().all(|at| leads_to_updating_run(&session.journal()[at].command));
         entry.outages().is_none_or(|it| it.are_own) || !is_by_update && commands.any(|at| own.contains(&at))
     });

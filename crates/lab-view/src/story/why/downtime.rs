@@ -12,8 +12,9 @@ use super::{find_causes, is_blackout, is_harm, trace_root};
 use crate::availability::{Ledger, Reason};
 use crate::explain::root_cause;
 use crate::story::cause::suspect;
+use crate::story::effect::Effect;
 use crate::story::impact::drop_members;
-use crate::story::replay::{Effect, Trials};
+use crate::story::replay::Trials;
 use crate::story::{Cause, Impact, Service, State, Story, impacts, sentences};
 use crate::text::span;
 

@@ -12,7 +12,8 @@ use crate::availability::Reason;
 use crate::explain::{Further, chain, root_cause, sentence};
 use crate::record::cluster_of_reporter;
 use crate::story::cause::{AT_ONCE, leads_to_updating_run, order_in, suspect};
-use crate::story::{Cause, State};
+use crate::story::named::clock;
+use crate::story::{Cause, Part, State};
 use crate::text::span;
 
 /// An order waits at most this long for a change of membership to end (assumed).
@@ -39,7 +40,7 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
         }
         _ => {
             let sentence = sentence(session.world(), &root.event);
-            Cause { command, time: root.time, event: Some(root.id), sentence }
+            Cause { command, time: root.time, event: Some(root.id), sentence, part: Part::Direct }
         }
     })
 }
@@ -153,7 +154,11 @@ pub(super) fn placement_sentence(session: &Session, answer: &Explanation) -> Opt
         before.filter(|it| matches!(it.event, Event::Cluster { note: ClusterEvent::GroupOwner { .. }, .. }));
     let last = moves.filter(|it| subject(world, &it.event) == Some(outage.who)).last()?;
     (Some(root_cause(world, log, last.id)?.id) == first.event).then(|| {
-        let ago = span(outage.from().since(first.time));
-        format!("The first came {ago} earlier, and because of it {}", sentence(world, &last.event))
+        let (ago, moved) = (span(outage.from().since(first.time)), sentence(world, &last.event));
+        if answer.causes.iter().any(|it| it.part != Part::Direct) {
+            format!("At {}, {moved}", clock(last.time))
+        } else {
+            format!("The first came {ago} earlier, and because of it {moved}")
+        }
     })
 }

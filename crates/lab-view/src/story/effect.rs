@@ -1,0 +1,222 @@
+//! An outage or an event that is to be explained, and whether another run has it too.
+
+use lab_cluster::{ClusterEvent, GroupState};
+use lab_kernel::{Engine, Log, Record, SimDuration, SimTime};
+use lab_session::Session;
+use lab_world::spaces::Event as Spaces;
+use lab_world::upkeep::UpkeepEvent;
+use lab_world::{Command, Event, World};
+
+use super::cause::{is_planned_stop, starts_maintenance};
+use super::why::lacks_storage;
+use super::{Impact, Service, State, impact_of};
+use crate::availability::Reason;
+use crate::explain::copies::spaces_event;
+use crate::explain::{cluster_event_of, root_cause};
+use crate::record::{Entry, entry};
+
+/// A failure that has nothing to do with an effect can still shift it: a message takes another network, or a timer
+/// starts at another moment. A change by less than this does not make it a cause.
+pub(super) const SLACK: SimDuration = SimDuration::from_secs(15);
+/// How much later an event may come in a replay: a host that has to move its VMs first takes this long to stop.
+pub(super) const LATER: SimDuration = SimDuration::from_secs(120);
+/// No failure is detected and made up for this fast.
+const HANDOVER: SimDuration = SimDuration::from_secs(1);
+/// With default settings a failover takes less, even after the wait for an isolated node.
+const FAILOVER: SimDuration = SimDuration::from_secs(360);
+
+/// What is to be explained.
+pub(super) enum Effect<'a> {
+    /// One unbroken outage.
+    Outage(&'a Impact),
+    Event(&'a Record<Event>),
+}
+
+impl Effect<'_> {
+    pub(super) fn start(&self) -> SimTime {
+        match self {
+            Self::Outage(outage) => outage.from(),
+            Self::Event(record) => record.time,
+        }
+    }
+
+    pub(super) fn end(&self) -> SimTime {
+        match self {
+            Self::Outage(outage) => outage.until(),
+            Self::Event(record) => record.time,
+        }
+    }
+
+    /// True if another run has this effect too. `session` is the run in which it really happened.
+    pub(super) fn occurs_in(&self, session: &Session, run: &Engine<World>) -> bool {
+        match self {
+            Self::Outage(outage) => {
+                let (from, until) = (outage.from(), outage.until());
+                let other = impact_of(run.model(), run.log(), outage.who, run.now());
+                let is_alike = |other: &Impact| {
+                    !self.is_requested() || !other.time(from, until, |it| !it.state.is_lost()).is_zero()
+                };
+                // A drain may have kept the VM down just as long. It must not hide what cost the quorum.
+                let no_quorum = |it: &Impact| without_quorum(it, outage);
+                let is_alike = |other: &Impact| {
+                    is_alike(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
+                };
+                let down = other
+                    .filter(is_alike)
+                    .map_or(SimDuration::ZERO, |other| other.time(from, until, |_| true));
+                let slack = SimDuration::from_nanos(until.since(from).as_nanos() / 2).min(SLACK);
+                !down.is_zero() && down + slack >= until.since(from)
+            }
+            Self::Event(record) => [*record]
+                .into_iter()
+                .chain(stop_before_join(session, record))
+                .all(|it| has_event(run, session, it)),
+        }
+    }
+
+    /// True if this outage began with a move or is the routine of an updating run, and by its end another run has had as many of those.
+    pub(super) fn comes_sooner_in(&self, session: &Session, run: &Engine<World>) -> bool {
+        let outage = match self {
+            Self::Outage(outage) => outage,
+            Self::Event(record) => return has_as_many_turns(run, session, record),
+        };
+        // The clients of a scale-out service are handed on in a moment, although no role moves.
+        let is_move = |it: &Impact| {
+            it.is_move()
+                || matches!(it.who, Service::Application(_)) && it.state.is_none() && it.lost() < HANDOVER
+        };
+        let states = |it: &Impact| Vec::from_iter(it.phases.iter().map(|phase| phase.state));
+        let is_same_kind = |it: &Impact| {
+            if is_move(outage) {
+                is_move(it) && it.is_move() == outage.is_move()
+            } else {
+                states(it) == states(outage)
+            }
+        };
+        let begins_with_move =
+            outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::LastCopy));
+        let count = |world, log, now| {
+            let all = impact_of(world, log, outage.who, now);
+            let is_alike = |it: &Impact| {
+                is_same_kind(it) && it.from() < outage.until() && it.lost() + SLACK >= outage.lost()
+            };
+            all.map_or(0, |all| all.outages().filter(is_alike).count())
+        };
+        (is_move(outage) || begins_with_move)
+            && count(run.model(), run.log(), run.now())
+                >= count(session.world(), session.log(), session.now())
+    }
+
+    /// True if in another run the VM lacks its storage as this outage begins, and for at least half of it.
+    pub(super) fn is_only_shorter_in(&self, run: &Engine<World>) -> bool {
+        let Self::Outage(outage) = self else { return false };
+        let Some(other) = impact_of(run.model(), run.log(), outage.who, run.now()) else { return false };
+        let (from, until) = (outage.from(), outage.until());
+        let without_disk = |end| other.time(from, end, |it| it.state == State::Vm(Reason::NoDisk));
+        !without_disk(from + SLACK * 2).is_zero() && without_disk(until) * 2 >= until.since(from)
+    }
+
+    /// True for an outage that began with a request to stop.
+    pub(super) fn is_requested(&self) -> bool {
+        matches!(self, Self::Outage(outage) if outage.phases.first().is_some_and(|it| !it.state.is_lost()))
+    }
+}
+
+/// Any fault may take a spare path or copy of the storage. For a vote or a place to fail over to,
+/// only commands that take a whole node away are tried.
+pub(super) fn may_have_taken_spare(work: &Command, outage: &Impact) -> bool {
+    let ends_without_disk = outage.phases.last().is_some_and(|it| it.state == State::Vm(Reason::NoDisk));
+    let takes_node =
+        starts_maintenance(work) || is_planned_stop(work) || matches!(work.inner(), Command::CutPower(_));
+    let lacks_node = !without_quorum(outage, outage).is_zero() || outage.lost() > FAILOVER;
+    lacks_storage(outage) || ends_without_disk || takes_node && lacks_node
+}
+
+/// For how long `impact` lacked a cluster during `outage`.
+fn without_quorum(impact: &Impact, outage: &Impact) -> SimDuration {
+    let lacks_it = |state| matches!(state, State::Vm(Reason::QuorumLost | Reason::NoService));
+    impact.time(outage.from(), outage.until(), |it| lacks_it(it.state))
+}
+
+pub(super) fn is_loss_of_volume(world: &World, event: &Event) -> bool {
+    match (spaces_event(event), cluster_event_of(event)) {
+        (Some(Spaces::Volume(_, state)), _) => !state.is_online(),
+        (_, Some(ClusterEvent::GroupState { group, state: GroupState::Failed })) => {
+            world.csvs.values().any(|it| it.group == *group)
+        }
+        _ => matches!(event, Event::CsvFailed(_)),
+    }
+}
+
+pub(super) fn comes_of_updating(session: &Session, record: &Record<Event>) -> bool {
+    root_cause(session.world(), session.log(), record.id)
+        .is_some_and(|it| matches!(it.event, Event::Upkeep(UpkeepEvent::Updating(..))))
+}
+
+/// An updating run does the same to a volume at each node's turn, and tries a failed move again. Only the count tells
+/// these events apart.
+fn has_as_many_turns(run: &Engine<World>, session: &Session, record: &Record<Event>) -> bool {
+    let (wanted, filing) = (comparable_entry(session.world(), &record.event), record.event.filing());
+    let count = |world: &World, log: &Log<Record<Event>>| {
+        let earlier = log.iter().filter(|it| it.time <= record.time && it.event.filing() == filing);
+        earlier.filter(|it| comparable_entry(world, &it.event) == wanted).count()
+    };
+    let is_repeated = match cluster_event_of(&record.event) {
+        Some(ClusterEvent::MoveFailed { .. } | ClusterEvent::DrainMoveFailed { .. }) => true,
+        _ => matches!(record.event, Event::Spaces(_)) && comes_of_updating(session, record),
+    };
+    is_repeated && count(run.model(), run.log()) >= count(session.world(), session.log())
+}
+
+/// A join after a crash is not the join after a planned restart, although both read the same.
+fn stop_before_join<'s>(session: &'s Session, record: &Record<Event>) -> Option<&'s Record<Event>> {
+    let Event::Cluster { host, note: ClusterEvent::NodeJoined(node) } = record.event else { return None };
+    let joiner = session.world().about(session.world().cluster_of(host)).host_of(node)?;
+    let mut earlier =
+        (session.events_at_origin()..record.id.0 as usize).rev().filter_map(|at| session.log().get(at));
+    earlier.find(|it| matches!(it.event, Event::ServiceStopped { host, .. } if host == joiner))
+}
+
+/// True if another run has this event, however much earlier: what only delays an event is not its cause. The search ends
+/// where the session had the same event before.
+fn has_event(run: &Engine<World>, session: &Session, record: &Record<Event>) -> bool {
+    let wanted = comparable_entry(session.world(), &record.event);
+    let is_same = |world: &World, other: &Record<Event>| {
+        other.event.filing() == record.event.filing() && comparable_entry(world, &other.event) == wanted
+    };
+    let mut since_set_up = run.log().iter().rev().take_while(|it| it.time >= session.origin());
+    since_set_up.find(|it| is_same(run.model(), it)).is_some_and(|found| {
+        let earlier = (0..record.id.0 as usize).rev().filter_map(|at| session.log().get(at));
+        let mut between = earlier.take_while(|it| it.time + SLACK >= found.time);
+        let is_earlier_one =
+            |it: &Record<Event>| match (cluster_event_of(&record.event), cluster_event_of(&it.event)) {
+                // Each new leader refuses a node again, for the same quarantine.
+                (Some(ClusterEvent::JoinRefused(node)), other) => {
+                    other == Some(&ClusterEvent::NodeQuarantined(*node))
+                }
+                _ => is_same(session.world(), it),
+            };
+        found.time + SLACK >= record.time || !between.any(is_earlier_one)
+    })
+}
+
+/// An event without its measurements. Which node reports news about a role or a node does not matter either.
+fn comparable_entry(world: &World, event: &Event) -> Entry {
+    use lab_cluster::VmFailure::{LocalMedia, Locked, NoDirectory, StaleConfiguration, Stuck};
+    let mut entry = entry(world, event);
+    // A name may be a number too.
+    let names = ["vm", "group", "role", "service", "lun", "volume", "network", "target"];
+    entry.fields.retain(|(key, value)| names.contains(key) || value.parse::<f64>().is_err());
+    // What holds a VM would have held it on the way to any node.
+    if let Some(ClusterEvent::MoveFailed {
+        failure: Locked | LocalMedia | NoDirectory | StaleConfiguration | Stuck,
+        ..
+    }) = cluster_event_of(event)
+    {
+        entry.fields.retain(|(key, _)| *key != "to");
+    }
+    if entry.fields.iter().any(|(key, _)| matches!(*key, "group" | "node")) {
+        entry.who = "".into();
+    }
+    entry
+}
