@@ -1,7 +1,7 @@
 //! Separates causes from consequences, layer by layer: nodes, networks, storage, witness, moves, roles. A fact that a
 //! lower layer explains is not a cause itself.
 
-use super::consequences::{explains, is_beside_work, is_pause_for_quorum};
+use super::consequences::{explains, has_started_again, is_beside_work, is_pause_for_quorum};
 use super::layers::{self, Burst, MOVES, NETWORK, ROLES, STORAGE};
 use super::quorum::Loss;
 use super::targets::Stranding;
@@ -191,8 +191,12 @@ fn add_networks(timeline: &Timeline<'_>, left: &[Absence], causes: &mut Vec<Caus
             let mut own = left.iter().filter(|it| old.on.contains(&it.node));
             old.trouble == RootCause::Planned && own.all(|it| it.misses(cause.from))
         };
-        let is_near =
-            |old: &Cause| is_within(old.from, cause.from, 45) && !is_apart(old) && !is_only_drain(old);
+        let is_over = |old: &Cause| {
+            cause.trouble == RootCause::NetworkDown && has_started_again(timeline, old, burst[0])
+        };
+        let is_near = |old: &Cause| {
+            is_within(old.from, cause.from, 45) && !is_apart(old) && !is_only_drain(old) && !is_over(old)
+        };
         let is_guess = |old: &Cause| {
             old.claim.sure == Confidence::Likely
                 && matches!(old.trouble, RootCause::NodeLost | RootCause::NodeCutOff | RootCause::NetworkDown)

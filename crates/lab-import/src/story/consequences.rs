@@ -2,7 +2,7 @@
 
 use super::layers::{MOVES, ROLES, STORAGE, is_of_witness};
 use super::quorum::Loss;
-use super::timeline::{EPISODE, Entry, QUIET, Timeline, WITNESS_AWAY, is_within, text};
+use super::timeline::{EPISODE, Entry, KEPT_OUT, QUIET, Timeline, WITNESS_AWAY, is_within, text};
 use super::{Absence, Cause, RootCause, lost_volume};
 use crate::inventory::{Inventory, Kind};
 
@@ -13,6 +13,7 @@ pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>
     let is_soon = cause.from.plus(-35) <= entry.at && entry.at <= cause.from.plus(3 * EPISODE);
     let is_victim = || is_during && cause.on.contains(entry.host());
     match cause.trouble {
+        _ if (is_during || is_soon) && is_found_on_return(timeline, cause, entry) => false,
         RootCause::NetworkDown | RootCause::StoragePath if fails_by_itself(timeline, cause, entry) => false,
         RootCause::NetworkDown | RootCause::StoragePath if is_later_witness_fault(timeline, cause, entry) => {
             false
@@ -145,15 +146,43 @@ pub(super) fn is_beside_work(
     let comes_after =
         |seconds| exit().and_then(|it| it.back).is_some_and(|back| back.plus(seconds) < entry.at);
     let is_member = || comes_after(-5) || exit().is_some_and(|it| entry.at.plus(30) < it.at);
-    let stays_redirected = || {
-        let mut soon = timeline.around(entry.at, 0, EPISODE).take(5000);
-        entry.id == Some(5121) && !soon.any(|it| it.is_from(&entry.writer, &["csv-normal"]))
-    };
-    // A pool needs the drives of the nodes that are still starting. An array does not.
-    let is_of_array = || entry.source.text.contains("Cluster Disk ");
     work.trouble == RootCause::Planned
-        && (entry.is(&["csv-lost", "disk-missing"]) && (comes_after(5) || comes_after(-5) && is_of_array())
-            || is_member() && stays_redirected())
+        && (entry.is(&["csv-lost", "disk-missing"])
+            && (comes_after(5) || comes_after(-5) && is_of_array(entry))
+            || is_member() && stays_redirected(timeline, entry))
+}
+
+fn stays_redirected(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
+    let mut soon = timeline.around(entry.at, 0, EPISODE).take(5000);
+    entry.id == Some(5121) && !soon.any(|it| it.is_from(&entry.writer, &["csv-normal"]))
+}
+
+/// A pool needs the drives of the nodes that are still starting. An array does not.
+fn is_of_array(entry: &Entry<'_>) -> bool {
+    entry.source.text.contains("Cluster Disk ")
+}
+
+/// A node that starts again should find its array and the witness. If it does not, they have a fault of their own.
+fn is_found_on_return(timeline: &Timeline<'_>, exit: &Cause, entry: &Entry<'_>) -> bool {
+    let near = |before| timeline.around(entry.at, before, EPISODE).take(5000);
+    let is_fault = match entry.says {
+        "csv-lost" | "disk-missing" => timeline.around(entry.at, 5, 5).take(500).any(is_of_array),
+        "csv-redirected" => stays_redirected(timeline, entry),
+        "witness-unhealthy" => near(0).all(|it| it.says != "witness-won"),
+        _ => false,
+    };
+    is_fault
+        && has_started_again(timeline, exit, entry)
+        && !near(EPISODE).any(|it| it.is_from(&entry.writer, KEPT_OUT))
+}
+
+/// Whether this cause stopped a node, and by the time of the entry that node runs again and no other has just gone.
+pub(super) fn has_started_again(timeline: &Timeline<'_>, exit: &Cause, entry: &Entry<'_>) -> bool {
+    let mut since = timeline.since(exit.from.plus(-5)).take(5000).take_while(|it| it.at <= entry.at.plus(35));
+    matches!(exit.trouble, RootCause::Planned | RootCause::PowerLost)
+        && entry.at.is_known()
+        && since.any(|it| it.says == "service-running" && exit.on.contains(&it.writer))
+        && !is_near_lost_node(timeline, entry)
 }
 
 /// A volume pauses when its coordinator goes, which is up to a heartbeat limit before the quorum does.

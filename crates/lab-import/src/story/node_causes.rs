@@ -112,14 +112,24 @@ impl<'a> Diagnosis<'a> {
         })
     }
 
-    /// The exit was planned, but staying out was not.
+    /// Neither planned work nor a crash explains why a node stays out once it runs again.
     fn failed_return(&self) -> Option<Cause> {
-        let Absence { node, at, back, exit: Exit::InOrder, quarantine: None, .. } = self.absence else {
+        let Absence {
+            node, at, back, exit: exit @ (Exit::InOrder | Exit::Crashed), quarantine: None, ..
+        } = self.absence
+        else {
             return None;
         };
         let later = self.timeline.since(at.plus(1)).take(5000);
-        let out = later.take_while(|it| back.is_none_or(|back| it.at.plus(EPISODE) < back));
-        out.filter(|it| it.is_from(node, KEPT_OUT)).find_map(|it| {
+        // In a System log, the return after a crash is only the start of the host.
+        let is_out = |at: Time, back| at.plus(EPISODE) < back || *exit == Exit::Crashed && back <= at;
+        let out = later
+            .take_while(|it| back.is_none_or(|back| it.at <= back.plus(10)))
+            .filter(|it| back.is_none_or(|back| is_out(it.at, back)));
+        let refusals = out.filter(|it| it.is_from(node, KEPT_OUT));
+        // A node that cannot reach the others also fails to form a cluster. After a crash it may only wait for their votes.
+        let cut_off = refusals.clone().filter(|it| matches!(it.id, Some(1553 | 1572)));
+        cut_off.chain(refusals.filter(|_| *exit == Exit::InOrder)).find_map(|it| {
             let cause = self.in_own_words(it)?;
             Some(Cause { from: it.at, claim: Claim { facts: vec![it.index], ..cause.claim }, ..cause })
         })
@@ -133,7 +143,7 @@ impl<'a> Diagnosis<'a> {
             Some(1573) => RootCause::WitnessLost,
             _ => RootCause::ServiceEnded,
         };
-        (first.is(OWN_WORDS) || first.id == Some(1553) && self.absence.exit == Exit::InOrder)
+        (first.is(OWN_WORDS) || first.id == Some(1553) && first.index != self.first.index)
             .then(|| self.new_cause(trouble, Confidence::Shown, first.sentence(), &[]))
     }
 

@@ -2,71 +2,81 @@
 //! most faults and all planned work touch those.
 
 use super::layers::{MOVES, ROLES, is_of_witness};
-use super::timeline::{Entry, Timeline, WITNESS_AWAY, distinct};
-use super::{Absence, Cause, Exit, RootCause, Story, copies};
+use super::timeline::{Timeline, WITNESS_AWAY, distinct};
+use super::{Absence, Cause, Exit, RootCause, absence, causes, copies, quorum};
 
-/// Some lines, and the story that they tell by themselves.
+/// Some lines, and the exits and causes that they show by themselves.
 pub(super) struct Part<'a> {
-    pub(super) entries: &'a [&'a Entry<'a>],
-    pub(super) story: Story,
+    timeline: Timeline<'a>,
+    left: Vec<Absence>,
+    causes: Vec<Cause>,
 }
 
-impl Part<'_> {
+impl<'a> Part<'a> {
+    pub(super) fn new(timeline: Timeline<'a>) -> Self {
+        let losses = quorum::losses(&timeline);
+        let left = absence::all(&timeline, &losses);
+        Self { causes: causes::all(&timeline, &left, &losses), left, timeline }
+    }
+
     fn faults(&self) -> impl Iterator<Item = &Cause> {
-        self.story.causes.iter().filter(|it| it.trouble != RootCause::Planned)
+        self.causes.iter().filter(|it| it.trouble != RootCause::Planned)
     }
 
     /// Without those that only stopped for lack of quorum.
     fn lost_nodes(&self) -> usize {
-        let lost = self.story.left.iter().filter(|it| it.exit != Exit::InOrder).map(|it| &it.node);
+        let lost = self.left.iter().filter(|it| it.exit != Exit::InOrder).map(|it| &it.node);
         distinct(lost.filter(|node| self.faults().any(|it| it.on.contains(node)))).len()
     }
 
     fn has(&self, kinds: &[&str]) -> bool {
-        self.entries.iter().any(|it| it.is(kinds))
+        self.timeline.all.iter().any(|it| it.is(kinds))
     }
 
     /// Whether this is neither a fault of `earlier` again, nor more of its work, nor harm that it may have prepared.
-    pub(super) fn begins_anew(&self, earlier: &Part<'_>, timeline: &Timeline<'_>) -> bool {
+    pub(super) fn begins_anew(&self, earlier: &Part<'_>) -> bool {
         let is_work = |it: &Cause| matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
         let is_news = match self.faults().next() {
             Some(new) if !is_work(new) => {
                 (self.lost_nodes() > 0) != (earlier.lost_nodes() > 0)
                     || !earlier.faults().any(|old| is_repeat(old, new))
             }
-            _ => {
-                (!self.story.left.is_empty() || self.has(&["node-paused"]))
-                    && !earlier.story.causes.iter().any(is_work)
-            }
+            _ => (!self.left.is_empty() || self.has(&["node-paused"])) && !earlier.causes.iter().any(is_work),
         };
         is_news
             && !self.may_lack_copies(earlier)
             && earlier.faults().next().is_some()
-            && earlier.story.left.iter().all(|it| earlier.is_back(it))
-            && !self.may_need(earlier, timeline)
+            && earlier.left.iter().all(|it| earlier.is_back(it))
+            && !self.may_need(earlier)
+    }
+
+    /// Whether both begin with the same fault.
+    pub(super) fn repeats(&self, earlier: &Part<'_>) -> bool {
+        let firsts = earlier.faults().next().zip(self.faults().next());
+        firsts.is_some_and(|(old, new)| old.trouble == new.trouble && is_repeat(old, new))
     }
 
     /// Whether a fault of `earlier` may have lasted, and could explain this harm.
-    pub(super) fn may_need(&self, earlier: &Part<'_>, timeline: &Timeline<'_>) -> bool {
-        earlier.faults().any(|it| !earlier.is_over(it, timeline) && self.may_follow_from(it))
+    pub(super) fn may_need(&self, earlier: &Part<'_>) -> bool {
+        earlier.faults().any(|it| !earlier.is_over(it) && self.may_follow_from(it))
     }
 
     /// No known line says when copies were repaired. A node that is back is assumed not to matter if two more are lost.
     fn may_lack_copies(&self, earlier: &Part<'_>) -> bool {
         let has_lost_drive = earlier.faults().any(|it| it.trouble.is_of_storage())
-            && earlier.entries.iter().any(|it| it.is_of_drive());
-        self.entries.iter().any(|it| copies::is_loss(it))
-            && (has_lost_drive || !earlier.story.left.is_empty() && self.lost_nodes() < 2)
+            && earlier.timeline.all.iter().any(|it| it.is_of_drive());
+        self.timeline.all.iter().any(copies::is_loss)
+            && (has_lost_drive || !earlier.left.is_empty() && self.lost_nodes() < 2)
     }
 
     /// Whether a fault that still lasted could have done this harm. A System log shows the end of few faults.
     fn may_follow_from(&self, fault: &Cause) -> bool {
         let has_failure = self.has(MOVES)
             || self.has(&["csv-lost", "disk-missing", "resource-error"])
-            || self.entries.iter().any(|it| it.is(ROLES) && !is_of_witness(it));
+            || self.timeline.all.iter().any(|it| it.is(ROLES) && !is_of_witness(it));
         let is_stop = |it: &Cause| matches!(it.trouble, RootCause::PowerLost | RootCause::ServiceEnded);
         let may_be_cut_off =
-            self.story.left.iter().any(|it| it.exit != Exit::InOrder) && !self.faults().all(is_stop);
+            self.left.iter().any(|it| it.exit != Exit::InOrder) && !self.faults().all(is_stop);
         match fault.trouble {
             RootCause::WitnessLost => self.has(&["quorum-lost-here", "form-failed"]),
             RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::Flapping => {
@@ -81,22 +91,22 @@ impl Part<'_> {
     /// A System log shows no join, only the start of the service. A node without quorum waits for that of another.
     fn is_back(&self, exit: &Absence) -> bool {
         let kinds = ["service-running", "service-stopped", "service-crashed", "join-failed", "form-failed"];
-        let last = self.entries.iter().rfind(|it| {
+        let last = self.timeline.all.iter().rfind(|it| {
             exit.at < it.at && it.is(&kinds) && (it.writer == exit.node || exit.exit == Exit::QuorumLost)
         });
         exit.back.is_some()
             || exit.quarantine.is_none() && last.is_some_and(|it| it.says == "service-running")
     }
 
-    fn is_over(&self, fault: &Cause, timeline: &Timeline<'_>) -> bool {
+    fn is_over(&self, fault: &Cause) -> bool {
         let is_online_again = || {
             let kinds = ["resource-online", "resource-failed", "role-given-up", "csv-lost", "disk-missing"];
-            self.entries.iter().rfind(|it| it.is(&kinds)).is_some_and(|it| it.says == "resource-online")
+            self.timeline.all.iter().rfind(|it| it.is(&kinds)).is_some_and(|it| it.says == "resource-online")
         };
         fault.until.is_some()
             || match fault.trouble {
                 RootCause::RoleFailed | RootCause::StorageDown => is_online_again(),
-                _ => timeline.cited(&fault.claim).all(|it| it.is_of_drive()),
+                _ => self.timeline.cited(&fault.claim).all(|it| it.is_of_drive()),
             }
     }
 }

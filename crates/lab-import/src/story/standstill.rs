@@ -56,8 +56,9 @@ pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool
     let is_out = |node: &String| {
         is_unproved && nodes.contains(node) || left.iter().any(|it| it.node == *node && it.back.is_none())
     };
-    let is_doubtful =
-        timeline.of_kinds(&["form-failed"]).next().is_some() || !timeline.findings.describes_cluster();
+    let is_doubtful = timeline.of_kinds(&["form-failed"]).next().is_some()
+        && !has_steady_half(timeline, left)
+        || !timeline.findings.describes_cluster();
     if is_doubtful || is_sudden || timeline.writers.iter().all(is_out) || may_all_be_out(timeline, left) {
         return None;
     }
@@ -69,6 +70,20 @@ pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool
         "The cluster kept its quorum: no node reports losing it in these files."
     };
     Some((true, Claim::new(Confidence::Likely, why.to_owned(), proof.take(3).map(|entry| entry.index))))
+}
+
+/// Whether the logs of half the nodes show no exit, and the inventory has them up. A node that is cut off from those then tries
+/// in vain to form a cluster of its own.
+fn has_steady_half(timeline: &Timeline<'_>, left: &[Absence]) -> bool {
+    let is_up = |node: &&String| {
+        timeline.findings.inventory.named(Kind::Node, node).is_some_and(|it| text(it, "state") == Some("Up"))
+    };
+    let has_stayed = |node: &&String| {
+        left.iter().all(|it| it.node != **node)
+            && !timeline.all.iter().any(|it| it.is_from(node, &["service-running"]))
+    };
+    timeline.are_all_nodes(timeline.writers)
+        && timeline.writers.iter().filter(is_up).filter(has_stayed).count() * 2 >= timeline.writers.len()
 }
 
 /// Nobody removes the last node. If it is frozen, one that starts takes its core group, and it stops only when it wakes.

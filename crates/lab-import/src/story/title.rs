@@ -60,7 +60,7 @@ pub(super) fn work_on_several(
     })
 }
 
-/// The other nodes that stopped with the first, or that started with it if nobody saw them stop.
+/// The other nodes that stopped with the first, or that nobody saw stop either.
 pub(super) fn lost_together(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
     let is_stop = |it: &&Cause| {
         matches!(it.trouble, RootCause::NodeLost | RootCause::PowerLost | RootCause::ServiceEnded)
@@ -69,7 +69,10 @@ pub(super) fn lost_together(timeline: &Timeline<'_>, story: &Story) -> Option<St
     let is_start = |cause: &Cause| {
         story.left.iter().any(|it| it.is_unnoticed(timeline) && cause.claim.facts.contains(&it.facts[0]))
     };
-    let near = story.causes.iter().filter(|it| is_stop(it) && is_within(it.from, first.from, 5));
+    let near = story
+        .causes
+        .iter()
+        .filter(|it| is_stop(it) && (is_start(first) || is_within(it.from, first.from, 5)));
     let together = near.filter(|it| is_start(it) == is_start(first));
     let others = distinct(together.flat_map(|it| &it.on).filter(|node| !first.on.contains(node)));
     if is_start(first) {

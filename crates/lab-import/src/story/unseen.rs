@@ -80,7 +80,8 @@ pub(super) fn lost_drive(timeline: &Timeline<'_>, left: &[Absence]) -> Option<Ca
                     || is_within(it.at, entry.at, EPISODE)
                     || had_crashed(timeline, it, entry))
         };
-        (!left.iter().any(is_out)).then_some((entry, node))
+        // A drive that reports on its media is still reached.
+        (entry.source.text.contains("failed media") || !left.iter().any(is_out)).then_some((entry, node))
     });
     let (first, node) = lost.next()?;
     let mut cause = new_cause(&[first], RootCause::StoragePath, true, vec![node.clone()], first.sentence());

@@ -1,0 +1,343 @@
+//! Decides which facts belong to one incident.
+//!
+//! The gravest facts gather the lesser ones around them, so routine never chains two incidents together. An error that
+//! repeats for days is an incident of its own, and is not taken for the cause of another.
+
+use std::cell::LazyCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Group, Harm, harm_of};
+use crate::events::Time;
+use crate::story::layers::{Burst, MOVES, ROLES};
+use crate::story::sequel::Part;
+use crate::story::timeline::{BACK, EPISODE, Entry, QUIET, Timeline, UNHEARD, WITNESS_AWAY, is_within};
+use crate::story::{Nodes, lost_volume, pauses, targets};
+
+const DAY: i64 = 86_400;
+/// Trouble with the same thing within this many seconds is one incident.
+const NIGHT: i64 = DAY / 2;
+/// A node or witness that is not seen to return counts as away for this long.
+const AWAY_MAX: i64 = 7 * DAY;
+/// An error is chronic if it comes in this many different hours, over more than a day.
+const CHRONIC_HOURS: usize = 6;
+/// Of the earlier troubles of one thing, only the last ones are compared with a new one.
+const NAMESAKES_MAX: usize = 3;
+
+pub(super) fn all<'a>(timeline: &'a Timeline<'a>, nodes: &'a Nodes) -> Vec<Group<'a>> {
+    let (bursts, chronic) = bursts(timeline);
+    let mut groups = joined(timeline, nodes, bursts);
+    add_recoveries(timeline, &mut groups);
+    groups.extend(chronic);
+    groups
+}
+
+impl<'a> Group<'a> {
+    fn as_part(&self, timeline: &Timeline<'a>, nodes: &'a Nodes) -> Part<'a> {
+        Part::new(Timeline::new(timeline.findings, nodes, self.entries.iter().map(|it| it.index)))
+    }
+
+    fn lacks_votes(&self) -> bool {
+        self.harms().any(|harm| harm == Harm::QuorumLost)
+    }
+
+    /// The facts that are neither routine nor the exit of a node that was asked to leave.
+    fn troubles(&self) -> Vec<&'a Entry<'a>> {
+        let (mut asked, mut troubles) = (BTreeSet::new(), Vec::new());
+        for &entry in &self.entries {
+            match entry.says {
+                "restart-asked" => _ = asked.insert(&entry.writer),
+                "shutdown-in-order" | "node-left" | "node-evicted" => asked.extend(&entry.about),
+                "service-running" if !entry.is_sudden_start => _ = asked.remove(&entry.writer),
+                "service-stopped" => (),
+                _ if (entry.is_of_drive() || entry.is(UNHEARD)) && !asked.is_empty() => (),
+                _ if !entry.gone.is_empty() && entry.gone.iter().all(|node| asked.contains(node)) => (),
+                _ => troubles.extend((harm_of(entry) > Some(Harm::Planned)).then_some(entry)),
+            }
+        }
+        troubles
+    }
+}
+
+/// Facts that are close in time, and the chronic errors.
+fn bursts<'a>(timeline: &'a Timeline<'a>) -> (Vec<Group<'a>>, Vec<Group<'a>>) {
+    let mut chronic = chronic(timeline);
+    let (mut is_taken, mut is_chronic) = (vec![false; timeline.all.len()], vec![false; timeline.all.len()]);
+    chronic.iter().flat_map(|group| &group.entries).for_each(|entry| is_chronic[entry.index] = true);
+    let mut bursts = Vec::new();
+    for least in [Harm::NodeLost, Harm::Degraded, Harm::Warning, Harm::Planned] {
+        let is_seed =
+            |it: &&Entry<'_>| !is_taken[it.index] && !is_chronic[it.index] && harm_of(it) >= Some(least);
+        let seeds: Vec<_> = timeline.all.iter().filter(is_seed).collect();
+        for seeds in seeds.chunk_by(|a, b| is_within(a.at, b.at, QUIET)) {
+            let is_close = |entry: &Entry<'_>| {
+                let next = seeds.get(seeds.partition_point(|seed| seed.at.plus(EPISODE) < entry.at));
+                least > Harm::Warning && next.is_some_and(|seed| seed.at.plus(-30) <= entry.at)
+            };
+            let end = seeds[seeds.len() - 1].at.plus(QUIET / 2);
+            let near =
+                timeline.since(seeds[0].at.plus(-QUIET)).take_while(|entry| entry.at.millis <= end.millis);
+            let entries: Vec<_> =
+                near.filter(|it| !is_taken[it.index] && (!is_chronic[it.index] || is_close(it))).collect();
+            entries.iter().for_each(|entry| is_taken[entry.index] = true);
+            bursts.push(Group { entries, is_chronic: false });
+        }
+    }
+    chronic.retain(|group| group.entries.iter().any(|entry| !is_taken[entry.index]));
+    bursts.sort_by_key(|burst| burst.first().index);
+    (bursts, chronic)
+}
+
+/// One group for each thing that keeps failing.
+fn chronic<'a>(timeline: &'a Timeline<'a>) -> Vec<Group<'a>> {
+    let mut kinds: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    let is_error =
+        |it: &&Entry<'_>| harm_of(it).is_some_and(|harm| (Harm::Warning..Harm::NodeLost).contains(&harm));
+    // A witness that keeps failing is the cause when the quorum goes.
+    for entry in timeline.all.iter().filter(is_error).filter(|it| it.at.has_date() && !it.is(WITNESS_AWAY)) {
+        kinds.entry((entry.says, &entry.about, entry.id)).or_default().push(entry);
+    }
+    let groups = kinds.into_values().map(|entries| Group { entries, is_chronic: true });
+    let hours = |group: &Group<'_>| {
+        group.entries.chunk_by(|a, b| a.at.millis / 3_600_000 == b.at.millis / 3_600_000).count()
+    };
+    groups.filter(|it| hours(it) >= CHRONIC_HOURS && !is_within(it.first().at, it.last().at, DAY)).collect()
+}
+
+/// Joins each burst to the earlier one that it continues.
+fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &'a Nodes, bursts: Vec<Group<'a>>) -> Vec<Group<'a>> {
+    let mut so_far = SoFar::default();
+    // Each new group that names a thing of an earlier one, with that one.
+    let mut parted = Vec::new();
+    for burst in bursts {
+        let troubles = burst.troubles();
+        so_far.note_unseen_resumes(&burst);
+        let namesakes = so_far.namesakes(&burst, &troubles, 1);
+let own = LazyCell::new(|| burst.as_part(timeline, nodes));
+let part = |place: &usize| so_far.groups[*place].as_part(timeline, nodes);
+        let earlier = [
+            namesakes.iter().copied().find(|it| !own.begins_anew(&part(it))),
+            so_far.awaiting(&burst),
+            so_far.unfinished_work(timeline, &burst, &troubles),
+            so_far.with_lost_volume(timeline, &burst, &troubles),
+            so_far.cut_short(&burst, &troubles),
+        ];
+        // A fault may come back after another one has troubled the same things.
+        let older = &so_far.namesakes(&burst, &troubles, NAMESAKES_MAX) - &namesakes;
+        let repeated = || older.into_iter().find(|it| own.repeats(&part(it)));
+        let place = earlier.into_iter().flatten().min().or_else(repeated).unwrap_or_else(|| {
+            parted.extend(namesakes.last().map(|earlier| (*earlier, so_far.groups.len())));
+            so_far.groups.len()
+        });
+        drop(own);
+        so_far.add(burst, &troubles, place);
+    }
+    let mut groups = so_far.groups;
+    rejoin(timeline, nodes, &parted, &mut groups);
+    // Lines without a date belong to the only incident that has one.
+    if groups.len() > 1 && groups.iter().filter(|group| group.first().at.has_date()).count() <= 1 {
+        groups = vec![Group {
+            entries: groups.into_iter().flat_map(|group| group.entries).collect(),
+            is_chronic: false,
+        }];
+    }
+    groups.iter_mut().for_each(|group| group.entries.sort_by_key(|entry| entry.index));
+    groups
+}
+
+/// The groups up to some time, and what they have left open. The numbers are indices into `groups`.
+#[derive(Default)]
+struct SoFar<'a> {
+    groups: Vec<Group<'a>>,
+    /// The groups in which each thing was in trouble, the latest last.
+    troubled: BTreeMap<&'a str, Vec<usize>>,
+    /// The group since which a node or the witness is away.
+    away: BTreeMap<&'a str, usize>,
+    /// The group that last named each thing, if only in routine work.
+    named: BTreeMap<&'a str, usize>,
+    /// The planned work that has left a node paused.
+    paused: BTreeMap<Option<&'a str>, usize>,
+    last_fault: Option<(usize, Time)>,
+}
+
+impl<'a> SoFar<'a> {
+    /// A node that takes a role without a resume was resumed before.
+    fn note_unseen_resumes(&mut self, burst: &Group<'a>) {
+        if burst.entries.iter().all(|it| it.says != "node-resumed") {
+            self.paused.retain(|node, _| burst.entries.iter().all(|it| pauses::taker(it) != *node));
+        }
+    }
+
+    /// The groups of this night that are about the same things. Of each thing, only the last `depth` troubles count.
+    fn namesakes(&self, burst: &Group<'a>, troubles: &Burst<'a>, depth: usize) -> BTreeSet<usize> {
+        let named = burst.entries.iter().flat_map(|it| things(it)).filter_map(|it| self.named.get(it));
+        // New trouble does not continue what is over merely because a role moves between the same nodes.
+        let named = named.filter(|it| troubles.is_empty() || self.away.values().any(|open| open == *it));
+        let troubled = victims(troubles).into_iter().filter_map(|it| self.troubled.get(it));
+        let all = named.chain(troubled.flat_map(|it| it.iter().rev().take(depth))).copied();
+        all.filter(|it| is_within(self.groups[*it].first().at, burst.first().at, NIGHT)).collect()
+    }
+
+    /// The group that lost a node or the witness, if this burst brings it back or lacks its vote.
+    fn awaiting(&self, burst: &Group<'a>) -> Option<usize> {
+        let returned =
+            burst.entries.iter().take_while(|it| leavers(it).is_empty()).flat_map(|it| returners(it));
+        let lacks_votes = burst.lacks_votes();
+        let awaited = returned.chain(lacks_votes.then_some(WITNESS)).filter_map(|it| self.away.get(it));
+        let still_out = self.away.values().filter(|it| lacks_votes && self.ended_within(**it, burst, NIGHT));
+        awaited.chain(still_out).copied().filter(|it| self.ended_within(*it, burst, AWAY_MAX)).min()
+    }
+
+    /// Work that has left a node paused is not over, so the next loss continues it.
+    fn unfinished_work(
+        &self,
+        timeline: &Timeline<'_>,
+        burst: &Group<'a>,
+        troubles: &Burst<'a>,
+    ) -> Option<usize> {
+        let work =
+            self.paused.values().copied().filter(|it| self.ended_within(*it, burst, AWAY_MAX)).min()?;
+        let lacks_target = self.paused.len() + self.away.len() + 1 >= timeline.writers.len()
+            || self.paused.keys().flatten().any(|node| targets::may_need(timeline, node, troubles));
+        // An orderly exit strands its roles just as well, if no other node can take them.
+        let strands_roles = lacks_target
+            && troubles.iter().any(|it| it.is(ROLES) || it.is(MOVES))
+            && burst.entries.iter().any(|it| it.is(&["shutdown-in-order", "service-stopped", "node-left"]));
+        (has_loss(troubles) || strands_roles).then_some(work)
+    }
+
+    fn with_lost_volume(
+        &self,
+        timeline: &'a Timeline<'a>,
+        burst: &Group<'a>,
+        troubles: &Burst<'a>,
+    ) -> Option<usize> {
+        let path = || lost_volume::path_to_witness(timeline, troubles).filter(|_| burst.lacks_votes());
+        let loss = lost_volume::behind(timeline, troubles).or_else(path)?;
+        self.groups.iter().rposition(|group| group.entries.iter().any(|it| it.index == loss.index))
+    }
+
+    /// A burst may end just after a new fault began. The warnings and the repair that follow belong to it too.
+    fn cut_short(&self, burst: &Group<'a>, troubles: &Burst<'a>) -> Option<usize> {
+        let (place, time) = self.last_fault?;
+        let is_mild = troubles.iter().all(|it| harm_of(it) <= Some(Harm::Warning));
+        (is_mild && is_within(time, burst.first().at, QUIET / 2)).then_some(place)
+    }
+
+    fn ended_within(&self, place: usize, burst: &Group<'a>, seconds: i64) -> bool {
+        is_within(self.groups[place].last().at, burst.first().at, seconds)
+    }
+
+    fn add(&mut self, burst: Group<'a>, troubles: &Burst<'a>, place: usize) {
+        self.last_fault =
+            troubles.iter().rfind(|it| harm_of(it) >= Some(Harm::Degraded)).map(|it| (place, it.at));
+        if !burst.is_first_start() {
+            self.named.extend(burst.entries.iter().flat_map(|it| things(it)).map(|thing| (thing, place)));
+        }
+        for thing in troubles.iter().flat_map(|it| things(it)) {
+            let places = self.troubled.entry(thing).or_default();
+places.extend((places.last() != Some(&place)).then_some(place));
+        }
+        for entry in &burst.entries {
+            match entry.says {
+                "node-paused" => _ = self.paused.insert(entry.about.as_deref(), place),
+                _ if let Some(node) = pauses::taker(entry) => _ = self.paused.remove(&Some(node)),
+                "node-resumed" => _ = self.paused.remove(&entry.about.as_deref()),
+                "service-running" if troubles.is_empty() => _ = self.away.remove(entry.writer.as_str()),
+                _ => (),
+            }
+            returners(entry).into_iter().for_each(|node| _ = self.away.remove(node));
+            self.away.extend(leavers(entry).into_iter().map(|node| (node, place)));
+        }
+        if has_loss(troubles) {
+            self.paused.clear();
+        }
+        match self.groups.get_mut(place) {
+            Some(group) => group.entries.extend(burst.entries),
+            None => self.groups.push(burst),
+        }
+    }
+}
+
+fn has_loss(troubles: &Burst<'_>) -> bool {
+    troubles.iter().any(|it| harm_of(it) >= Some(Harm::NodeLost))
+}
+
+/// A second fault may look harmless until a third shows that the first had mattered too.
+fn rejoin(timeline: &Timeline<'_>, nodes: &Nodes, parted: &[(usize, usize)], groups: &mut Vec<Group<'_>>) {
+    for &(earlier, later) in parted.iter().rev() {
+        let (old, new) = (&groups[earlier], &groups[later]);
+        let has_grown = !is_within(new.first().at, new.last().at, QUIET);
+        if has_grown && new.as_part(timeline, nodes).may_need(&old.as_part(timeline, nodes)) {
+            let entries = std::mem::take(&mut groups[later].entries);
+            groups[earlier].entries.extend(entries);
+            groups[earlier].entries.sort_by_key(|entry| entry.index);
+        }
+    }
+    groups.retain(|group| !group.entries.is_empty());
+}
+
+/// A failed or stopped role may come online long after its last line.
+fn add_recoveries<'a>(timeline: &'a Timeline<'a>, groups: &mut [Group<'a>]) {
+    let (mut places, mut failed) = (vec![None; timeline.all.len()], BTreeMap::new());
+    for (place, group) in groups.iter().enumerate() {
+        group.entries.iter().for_each(|entry| places[entry.index] = Some(place));
+    }
+    for entry in timeline.all.iter().filter(|it| it.about.is_some()) {
+        if entry.is(ROLES) || entry.is_stop {
+            failed.insert(&entry.about, (places[entry.index], entry.at));
+        } else if entry.says == "resource-online"
+            && let Some((Some(place), at)) = failed.remove(&entry.about)
+            && places[entry.index].is_none()
+            && is_within(at, entry.at, NIGHT)
+        {
+            let entries = &mut groups[place].entries;
+            entries.insert(entries.partition_point(|it| it.index < entry.index), entry);
+        }
+    }
+}
+
+const WITNESS: &str = "the witness";
+
+/// The nodes that were lost, or else all that is in trouble: the loss of any node troubles the same volumes and roles.
+fn victims<'a>(troubles: &[&'a Entry<'a>]) -> Vec<&'a str> {
+    let lost: Vec<_> = troubles.iter().flat_map(|it| leavers(it)).collect();
+    if lost.iter().all(|it| *it == WITNESS) {
+        troubles.iter().flat_map(|it| things(it)).collect()
+    } else {
+        lost
+    }
+}
+
+/// What a fact is about.
+fn things<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
+    let is_of_host = entry.says.starts_with("storage-") || entry.is(&["restart-asked", "service-running"]);
+    let named = [&entry.about, &entry.from, &entry.to]
+        .into_iter()
+        .flatten()
+        .chain(is_of_host.then_some(&entry.writer));
+    named
+        .filter(|_| harm_of(entry).is_some())
+        .map(String::as_str)
+        .chain(leavers(entry))
+        .chain(returners(entry))
+        .collect()
+}
+
+fn leavers<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
+    match entry.says {
+        "quorum-lost-here" | "service-stopped" | "service-crashed" | "join-failed" | "form-failed" => {
+            entry.gone.iter().chain([&entry.writer]).map(String::as_str).collect()
+        }
+        "shutdown-in-order" => Vec::from_iter(entry.about.as_deref()),
+        _ if entry.is(WITNESS_AWAY) => vec![WITNESS],
+        _ => entry.gone.iter().map(String::as_str).collect(),
+    }
+}
+
+pub(in crate::story) fn returners<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
+    match entry.says {
+        "witness-won" => vec![WITNESS],
+        _ if entry.is(BACK) || entry.says == "restarted-unexpectedly" => vec![&entry.writer],
+        _ => entry.present.iter().filter(|_| entry.gone.is_empty()).map(String::as_str).collect(),
+    }
+}
