@@ -9,6 +9,7 @@ pub(crate) static ALL: &[&Words] = &[
     &NODE_INFORMATION,
     &NODE_TYPE,
     &RESILIENCY_LEVEL,
+    &MIGRATION_TYPE,
     &GROUP_STATE,
     &GROUP_TYPE,
     &RESOURCE_STATE,
@@ -76,6 +77,12 @@ pub(crate) static NODE_TYPE: Words = Words {
 pub(crate) static RESILIENCY_LEVEL: Words = Words {
     name: "Microsoft.FailoverClusters.PowerShell.ResiliencyLevel",
     words: &[("IsolateOnSpecialHeartbeat", 1), ("AlwaysIsolate", 2)],
+};
+
+/// In the order in which the help of `Move-ClusterVirtualMachineRole` lists them.
+static MIGRATION_TYPE: Words = Words {
+    name: "Microsoft.FailoverClusters.NativeHelp.NativeGroupHelp+VmMigrationType",
+    words: &[("TurnOff", 0), ("Quick", 1), ("Shutdown", 2), ("ShutdownForce", 3), ("Live", 4)],
 };
 
 pub(crate) static GROUP_STATE: Words = Words {

@@ -122,7 +122,7 @@ refusals! {
         DiskOffline(disk: u32) => "Disk {disk} is offline.",
             remedy "Bring it online with Set-Disk -IsOffline $false.", rule "S1-36";
         DiskClustered(lun: Name) => "The disk {lun} is in the cluster, which controls where it is online.",
-            remedy "Work on it through the cluster, on the node that owns it.",
+            remedy "Work on it through the cluster, on the node that owns it, once it is online there.",
             rule "S1-38, facts: storage §4";
         DiskInitialized(disk: u32) => "Disk {disk} has a partition table already.",
             remedy "Go on with New-Partition.", rule "facts: powershell §1";
