@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lab_cluster::StopReason;
 use lab_kernel::{Record, SimTime};
-use lab_units::{CsvId, HostId, NetworkId, NodeSet};
+use lab_units::{CsvId, HostId, MigrationId, NetworkId, NodeSet};
 use lab_view::contacts::Contacts;
 use lab_world::event::Level::{self, Critical, Error, Information, Warning};
 use lab_world::event::VmStop;
@@ -122,6 +122,8 @@ impl<'a> LogWriter<'a> {
                     self.write_event(host, Warning, CLUSTERING, 5120, &message);
                 }
             }
+            Event::CsvFailed(csv) => self.on_csv_failure(csv),
+            Event::MigrationFailed { migration, .. } => self.on_failed_migration(migration),
             Event::VmStopped { vm, host, why: VmStop::GuestCrashed } => {
                 let name = self.world.vms.get(vm).map_or("", |vm| vm.name.as_str());
                 let text =
@@ -199,6 +201,23 @@ impl<'a> LogWriter<'a> {
             format!("Cluster Shared Volume '{}' ('{}')", csv.folder, self.world.group_name(csv.group))
         });
         named.unwrap_or_default()
+    }
+
+    /// The lab does not record which node gave the volume up, so the first member reports it.
+    fn on_csv_failure(&mut self, csv: CsvId) {
+        let Some((volume, &host)) = self.world.csvs.get(csv).zip(self.views.keys().next()) else { return };
+        let name = self.world.group_name(volume.group);
+        let text = format!(
+            "Cluster physical disk resource '{name}' failed. The Cluster Shared Volume was put in failed state."
+        );
+        self.write_event(host, Error, CLUSTERING, 5150, &text);
+    }
+
+    fn on_failed_migration(&mut self, migration: MigrationId) {
+        let Some(migration) = self.world.migrations.get(migration) else { return };
+        let Some(vm) = self.world.vms.get(migration.vm) else { return };
+        let text = format!("Live migration of '{}' failed.", vm.name);
+        self.write_event(migration.from, Error, "Microsoft-Windows-Hyper-V-High-Availability", 21111, &text);
     }
 
     fn on_csv_mode(&mut self, host: HostId, csv: CsvId, mode: CsvMode) {

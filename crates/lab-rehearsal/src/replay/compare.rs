@@ -64,7 +64,7 @@ const OUTCOMES: [Outcome; 7] = [
         says: &["drain-move-failed", "migration-failed"],
         phrase: "could not be moved",
         only_real: "The lab does not repeat the reason. If the files give none, compare virtual switches, processors and free memory.",
-        only_lab: "The real hosts may have more memory than the plan.",
+        only_lab: "Open the lab's run and ask “Why?” for its reason, such as too little memory in the plan.",
     },
 ];
 
@@ -162,6 +162,9 @@ impl Outcome {
     /// The subjects that have this outcome on one side only.
     fn describe_one_sided<'a>(&self, side: impl Iterator<Item = &'a Fact>, other: &[Fact]) -> Option<String> {
         let others = self.subjects(other.iter());
+        // A failed volume is lost to every node, whichever reports it.
+        let has_failed_volume = other.iter().any(|it| it.id == Some(5150));
+        let side = side.filter(|it| !(has_failed_volume && it.id == Some(5150)));
         // A volume pauses in every failover. A pause matches a loss on the other side, but is not reported
         // itself.
         let alone = self

@@ -9,6 +9,7 @@ use lab_import::story::{Cause, RootCause, Story, incidents};
 use lab_import::{Findings, Reader};
 use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
+use lab_world::World;
 
 use crate::evidence::{Clock, Evidence, ExportFormat};
 use crate::plan::{Building, Step};
@@ -17,6 +18,8 @@ const MINUTE: i64 = 60_000;
 /// An error can repeat for months.
 const MOST_DAYS: i64 = 10;
 const DAY: i64 = 24 * 60 * MINUTE;
+/// What ended longer than this before the first cause is not played.
+const LONGEST_PRELUDE: i64 = DAY / 2;
 /// The time allowed for nodes to return, and for roles to move to where they were before the incident.
 const PREPARATION: SimDuration = SimDuration::from_secs(900);
 
@@ -32,7 +35,7 @@ pub struct Pair {
 }
 
 pub struct Replay {
-    /// The lab's run, from a minute before the first cause or the planned work that it interrupted.
+    /// The lab's run, from a minute before the first cause or the work and faults that led up to it.
     pub session: Session,
     /// In order of time.
     pub pairs: Vec<Pair>,
@@ -66,6 +69,8 @@ pub struct Replaying {
     facts: Vec<Fact>,
     /// What is not played, or played on a stand-in. It comes first, because it may explain the other differences.
     notes: Vec<String>,
+    /// What the files leave open. It is said only if something differs.
+    doubt: Option<String>,
 }
 
 impl Replaying {
@@ -79,30 +84,24 @@ impl Replaying {
             return Err("Lines without times cannot be played; add the log that they come from.".into());
         }
         let facts = findings.events.clone();
-        // Planned work sets the scene for the failure, even if it is not to blame.
-        let work = story.causes.iter().filter(|it| it.trouble == RootCause::Planned && it.from.is_known());
-        let open = work.filter(|it| {
-            it.until.is_none_or(|until| first.from <= until)
-                || planned::logged_resume(it, &facts) >= Some(first.from.millis)
-        });
-        // So does what the first cause cites, such as an exit that left stale copies behind.
-        let cited = story.causes.iter().filter(|it| {
-            it.from.is_known() && it.claim.facts.iter().any(|fact| first.claim.facts.contains(fact))
-        });
-        let start = open.chain(cited).map(|it| it.from.millis).fold(first.from.millis, i64::min);
-        let from = Time { millis: start - MINUTE, ..first.from };
-        let last = end_of_incident(findings, first).millis;
-        let until = (last + 2 * MINUTE).min(from.millis + MOST_DAYS * DAY);
-        let window = Window { from, until, start: lab.now() + PREPARATION };
-        let (mut timed_commands, mut notes) = (Vec::new(), Vec::new());
-        for cause in story.causes.iter().filter(|cause| window.contains(cause.from.millis)) {
+        let (start, last) = span_of(findings, story, first);
+        let until = (last + 2 * MINUTE).min(start + MOST_DAYS * DAY);
+        let is_played = |time: i64| (start - MINUTE..=until).contains(&time);
+        let played = Vec::from_iter(facts.iter().filter(|it| is_played(it.at.millis)).cloned());
+        let (mut timed_commands, mut notes) = (planned::work(lab.world(), story, &played), Vec::new());
+        timed_commands.retain(|(at, _)| is_played(*at));
+        for cause in
+            story.causes.iter().filter(|it| is_played(it.from.millis) && script::is_fault(it, &facts))
+        {
             let (own, note) = script::play(lab.world(), cause, story, &facts);
-            notes.extend(note);
+            notes.extend(note.filter(|it| !notes.contains(it)));
             timed_commands.extend(own.into_iter().filter(|(at, _)| *at <= until));
         }
-        if timed_commands.is_empty() {
+        let Some(first_command) = timed_commands.iter().map(|it| it.0).min() else {
             return Err("The lab can play none of the causes; the collector's file or the logs of the other nodes may help.".into());
-        }
+        };
+        let from = Time { millis: (start - MINUTE).min(first_command), ..first.from };
+        let window = Window { from, until, start: lab.now() + PREPARATION };
         if last > until {
             notes.push(format!("Only the first {MOST_DAYS} days of the incident are played."));
         }
@@ -110,24 +109,23 @@ impl Replaying {
         let mut steps = script::repairs(lab.world(), story);
         steps.extend(script::preparation(&facts, window));
         steps.extend(
-            timed_commands
-                .into_iter()
-                .flat_map(|(at, command)| [Step::Until(window.in_lab(at)), Step::May(command)]),
+            timed_commands.into_iter().flat_map(|(at, command)| {
+                [Step::Until(window.in_lab(at)), script::step(lab.world(), command)]
+            }),
         );
         steps.push(Step::Until(window.in_lab(until)));
-        Ok(Self { building: Building::new(lab, steps), window, facts, notes })
+        let doubt = doubt(lab.world(), story, &facts);
+        Ok(Self { building: Building::new(lab, steps), window, facts, notes, doubt })
     }
 
     /// Works for a few milliseconds.
     pub fn advance(&mut self) -> Option<Replay> {
         let session = self.building.advance()?.expect("a replay has no step that must succeed");
         let own = facts_of(&session, self.window);
-        let differences = [
-            self.notes.clone(),
-            compare::differences(&self.facts, &own, self.window),
-            compare::other_course(session.world(), &self.facts, &own, self.window),
-        ]
-        .concat();
+        let mut found = compare::differences(&self.facts, &own, self.window);
+        found.extend(compare::other_course(session.world(), &self.facts, &own, self.window));
+        found.extend(self.doubt.clone().filter(|_| !found.is_empty()));
+        let differences = [self.notes.clone(), found].concat();
         Some(Replay { pairs: compare::pairs(&self.facts, &own), differences, session })
     }
 
@@ -137,11 +135,33 @@ impl Replaying {
     }
 }
 
-fn end_of_incident(findings: &Findings, cause: &Cause) -> Time {
-    let own = incidents(findings)
+/// With a single cause, it hardly matters when that ended.
+fn doubt(world: &World, story: &Story, facts: &[Fact]) -> Option<String> {
+    (story.causes.len() > 1 && !planned::has_all_cluster_logs(world, facts)).then(|| {
+        "Missing files may explain this: events seldom show when a node was paused or a fault ended. Add the cluster.log of every node.".to_owned()
+    })
+}
+
+/// The start and the end of what is played. Earlier work and faults set the scene, even if they are not to blame. But a fault
+/// without a known end would never end in the lab, so it counts only if the first cause cites it.
+fn span_of(findings: &Findings, story: &Story, first: &Cause) -> (i64, i64) {
+    let incident = incidents(findings)
         .into_iter()
-        .find(|it| cause.claim.facts.iter().all(|fact| it.facts.contains(fact)));
-    own.map_or(cause.from, |incident| incident.until)
+        .find(|it| first.claim.facts.iter().all(|fact| it.facts.contains(fact)));
+    let is_recent = |time: &Time| first.from.millis - time.millis <= LONGEST_PRELUDE;
+    let sets_scene = |it: &&Cause| match it.until {
+        _ if it.claim.facts.iter().any(|fact| first.claim.facts.contains(fact)) => true,
+        Some(until) => is_recent(&until),
+        None => {
+            it.trouble == RootCause::Planned || it.trouble == RootCause::MoveFailed && is_recent(&it.from)
+        }
+    };
+    let causes = story.causes.iter().filter(|it| it.from.is_known()).filter(sets_scene).map(|it| it.from);
+    let facts = incident.iter().flat_map(|it| &it.facts).map(|it| &findings.events[*it]);
+    let pauses = facts.filter(|it| planned::PAUSES.contains(&it.says) && it.at.is_known()).map(|it| it.at);
+    let start =
+        causes.chain(pauses).map(|it| it.millis).filter(|it| first.from.millis - it < (MOST_DAYS - 1) * DAY);
+    (start.fold(first.from.millis, i64::min), incident.map_or(first.from, |it| it.until).millis)
 }
 
 /// The lab writes its own logs and reads them like the real ones, so both sides yield comparable facts.

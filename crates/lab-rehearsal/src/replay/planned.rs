@@ -1,78 +1,249 @@
-//! The commands that repeat planned work: moves, drains, restarts and a stop of the whole cluster.
+//! The commands that repeat planned work: moves, pauses, drains, restarts and a stop of the whole cluster. Each follows its own
+//! lines, whether or not the story counts it among the causes.
 
-use lab_cluster::{Order, StartMode};
+use std::collections::BTreeSet;
+
+use lab_cluster::{CORE_GROUP, Order, StartMode};
 use lab_import::events::{Fact, Time};
-use lab_import::story::{Absence, Cause, Exit, Outcome, Story};
+use lab_import::story::{Absence, Cause, Exit, Outcome, RootCause, Story};
+use lab_units::{HostId, NodeId};
 use lab_world::{Command, World};
 
 use super::MINUTE;
-use super::script::{BOOT, TimedCommands, is_target, move_to};
-use crate::injected_cause::hosts_named;
+use super::script::{BOOT, TimedCommands, is_from, is_target, is_volume, move_to, next_start};
+use crate::plan::is_same_host;
 
-/// The time that a node gets to join after its start, and a role to finish its move.
+/// Lines that are this close tell of the same step. A host of the lab also takes this long to shut down.
 const SETTLE: i64 = 10_000;
+/// The time that the lab gets for a join or a resume.
+const MOMENT: i64 = 2_000;
+/// A drain or a failback is assumed to end within this time.
+const LONGEST_DRAIN: i64 = 10 * MINUTE;
+/// The later tries are for a host that takes longer to shut down or to start than the real one.
+const TRIES: [i64; 5] = [0, MINUTE / 4, MINUTE / 2, MINUTE, 2 * MINUTE];
+pub(super) const PAUSES: [&str; 4] = ["node-paused", "node-draining", "node-drained", "drain-failed"];
 
 /// Roles go where the files say, because that decides which of them a later failure hits. A drain takes the rest.
-pub(super) fn work(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -> TimedCommands {
-    let is_during = |time: &Time| cause.from <= *time && cause.until.is_none_or(|until| *time <= until);
-    let is_own = |node: &Option<String>| node.as_ref().is_some_and(|it| is_target(cause, it));
-    let absence = story.left.iter().find(|it| is_target(cause, &it.node) && is_during(&it.at));
-    if let Some(absence) = absence.filter(|it| all_leave_with(it, world, story)) {
-        return stop_of_cluster(world, cause, absence);
-    }
-    let moves = |end: fn(&Outcome) -> &Option<String>| -> TimedCommands {
-        let own = story.roles.iter().filter(|it| !it.is_failover() && is_own(end(it)));
-        own.filter_map(|it| {
-            let start = start_of_move(&it.role, it.at.filter(is_during)?, facts);
-            Some((start, move_to(world, &it.role, it.to.as_ref()?)?))
-        })
-        .collect()
+pub(super) fn work(world: &World, story: &Story, facts: &[Fact]) -> TimedCommands {
+    let nodes = Vec::from_iter(
+        world
+            .node_hosts()
+            .filter_map(|host| Some(Node { world, story, facts, host, id: world.node_of(host)? })),
+    );
+    let first_fault =
+        story.causes.iter().filter(|it| it.trouble != RootCause::Planned).map(|it| it.from).min();
+    // After a fault the cluster moves roles by itself, and so should the lab. A drain takes the volumes along.
+    let is_ordered = |it: &&Outcome| {
+        let is_before_fault =
+            first_fault.is_none_or(|fault| it.at.is_some_and(|at| at.millis + MINUTE < fault.millis));
+        !it.is_failover()
+            && !is_volume(world, &it.role)
+            && (is_before_fault || nodes.iter().any(|node| node.explains(it)))
     };
-    let time_of = |kinds: &[&str]| {
-        let mut own = facts.iter().filter(|it| is_during(&it.at) && kinds.contains(&it.says));
-        own.rfind(|it| is_own(&it.about)).map(|it| it.at.millis)
-    };
-    let (mut commands, returns) = (moves(|it| &it.from), moves(|it| &it.to));
-    let is_paused = time_of(&["node-paused", "node-draining", "node-drained"]).is_some();
-    if absence.is_none() && !is_paused {
-        return [commands, returns].concat();
-    }
-    let left = absence.map_or(i64::MAX, |it| it.at.millis);
-    let back = match absence {
-        Some(absence) => absence.back.map(|it| it.millis),
-        None => time_of(&["node-resumed"]).or(cause.until.map(|it| it.millis)).map(|it| it - SETTLE),
-    };
-    let resume = logged_resume(cause, facts).unwrap_or(i64::MIN);
-    let drain = commands.last().map_or(cause.from.millis, |(time, _)| left.min(time + SETTLE));
-    for host in hosts_named(world, &cause.on) {
-        let Some(node) = world.node_of(host) else { continue };
-        commands.push((drain, Command::Cluster(Order::Pause { node, drain: true })));
-        commands.extend(absence.map(|_| (left, Command::ShutDown(vec![host]))));
-        // The later tries are for a host that took longer to shut down than the real one.
-        for back in back.into_iter().flat_map(|back| [1_000, MINUTE / 2, 2 * MINUTE].map(|late| back + late))
-        {
-            commands.extend(absence.map(|_| (back - BOOT, Command::PowerOn(vec![host]))));
-            commands.push((resume.max(back + SETTLE), Command::Cluster(Order::Resume(node))));
-        }
-    }
-    let resumed = back.map_or(i64::MIN, |back| back + 2 * SETTLE);
-    commands.extend(returns.into_iter().map(|(time, it)| (time.max(resumed), it)));
-    commands
+    let moves = story.roles.iter().filter(is_ordered).filter_map(|it| {
+        let (start, target) =
+            (start_of_move(&it.role, it.at?, facts), nodes.iter().find(|node| node.is(&it.to))?);
+        Some((target.ready_at(start), move_to(world, &it.role, it.to.as_ref())?))
+    });
+    let of_nodes = nodes.iter().flat_map(|it| [it.pauses(), it.exits()].concat());
+    moves.chain(of_nodes).chain(failed_moves(world, facts)).collect()
 }
 
-/// The end of the pause with which this work began. It may come long after the node is back, or never.
-pub(super) fn logged_resume(cause: &Cause, facts: &[Fact]) -> Option<i64> {
-    let mut changes = facts.iter().filter(|it| {
-        cause.from <= it.at
-            && matches!(it.says, "node-paused" | "node-resumed")
-            && it.about.as_ref().is_some_and(|node| is_target(cause, node))
-    });
-    let is_own_pause = |it: &Fact| it.says == "node-paused" && cause.until.is_none_or(|until| it.at <= until);
-    changes.next().filter(|it| is_own_pause(it))?;
-    match changes.find(|it| !is_own_pause(it)) {
-        Some(next) => (next.says == "node-resumed").then_some(next.at.millis),
-        // Only the story knows whether a log that would hold the resume is missing.
-        None => cause.claim.sentence.contains("but still paused").then_some(i64::MAX),
+/// The lab tries each once. If it succeeds, that difference is reported.
+fn failed_moves(world: &World, facts: &[Fact]) -> TimedCommands {
+    let is_in_drain = |failure: &Fact| {
+        let later = facts[facts.partition_point(|it| it.at < failure.at)..].iter();
+        later
+            .take_while(|it| it.at.millis < failure.at.millis + LONGEST_DRAIN)
+            .any(|it| it.says == "drain-failed")
+    };
+    let mut seen = BTreeSet::new();
+    let failures =
+        facts.iter().filter(|it| is_failed_move(it) && seen.insert(role_of(it)) && !is_in_drain(it));
+    failures
+        .filter_map(|it| {
+            Some((start_of_move(role_of(it)?, it.at, facts), move_to(world, role_of(it)?, it.to.as_ref())?))
+        })
+        .collect()
+}
+
+pub(super) fn is_failed_move(fact: &Fact) -> bool {
+    matches!(fact.says, "drain-move-failed" | "move-failed" | "migration-failed" | "switch-missing")
+}
+
+pub(super) fn has_all_cluster_logs(world: &World, facts: &[Fact]) -> bool {
+    let has_log =
+        |host| facts.iter().any(|it| it.id.is_none() && is_from(it, world.host_name(host).as_str()));
+    world.node_hosts().all(has_log)
+}
+
+fn role_of(fact: &Fact) -> Option<&str> {
+    Some(fact.about.as_deref()?.trim_start_matches("Virtual Machine "))
+}
+
+struct Node<'a> {
+    world: &'a World,
+    story: &'a Story,
+    facts: &'a [Fact],
+    host: HostId,
+    id: NodeId,
+}
+
+impl Node<'_> {
+    fn is(&self, name: &Option<String>) -> bool {
+        name.as_ref().is_some_and(|it| self.is_named(it))
+    }
+
+    fn is_named(&self, name: &str) -> bool {
+        is_same_host(name, self.world.host_name(self.host).as_str())
+    }
+
+    fn absences(&self) -> impl Iterator<Item = &Absence> {
+        self.story.left.iter().filter(|it| self.is_named(&it.node))
+    }
+
+    /// Its pauses, drains and resumes.
+    fn changes(&self) -> impl DoubleEndedIterator<Item = &Fact> {
+        self.facts
+            .iter()
+            .filter(|it| (PAUSES.contains(&it.says) || it.says == "node-resumed") && self.is(&it.about))
+    }
+
+    /// Whether a move belongs to work on this node: to its drain, its restart or its failback.
+    fn explains(&self, role: &Outcome) -> bool {
+        let Some(at) = role.at.filter(|_| self.is(&role.from) || self.is(&role.to)) else { return false };
+        let follows_change = self.changes().rfind(|it| it.at <= at).is_some_and(|change| match change.says {
+            "node-resumed" => self.is(&role.to) && at.millis < change.at.millis + LONGEST_DRAIN,
+            _ => true,
+        });
+        let is_in_work =
+            |at: Time| self.work().any(|it| it.from <= at && it.until.is_none_or(|until| at <= until));
+        let mut departures = self.story.roles.iter().filter(|it| it.role == role.role && self.is(&it.from));
+        let is_failback = self.is(&role.to)
+            && self.changes().next().is_none()
+            && departures.any(|it| it.at.is_some_and(|left| left < at && is_in_work(left)));
+        follows_change || is_in_work(at) || is_failback
+    }
+
+    fn work(&self) -> impl Iterator<Item = &Cause> {
+        let name = self.world.host_name(self.host);
+        self.story
+            .causes
+            .iter()
+            .filter(move |it| it.trouble == RootCause::Planned && is_target(it, name.as_str()))
+    }
+
+    fn pause(&self, drain: bool) -> Command {
+        Command::Cluster(Order::Pause { node: self.id, drain })
+    }
+
+    /// A time, or a little later if the node has only just returned.
+    fn joined_at(&self, time: i64) -> i64 {
+        let returns = self.absences().filter_map(|it| {
+            let back = Some(it.back?.millis).filter(|back| *back <= time + SETTLE)?;
+            Some(if it.exit == Exit::InOrder { back.max(it.at.millis + SETTLE + BOOT) } else { back })
+        });
+        returns.map(|back| back + MOMENT).fold(time, i64::max)
+    }
+
+    /// When it can take a role that really came at this time.
+    fn ready_at(&self, time: i64) -> i64 {
+        let resume = self.changes().rfind(|it| it.says == "node-resumed" && it.at.millis <= time + MOMENT);
+        let wait = self.joined_at(time) > time || resume.is_some_and(|it| time < it.at.millis + MOMENT);
+        if wait { self.joined_at(time) + MOMENT } else { time }
+    }
+
+    fn pauses(&self) -> TimedCommands {
+        let mut changes = Vec::from_iter(self.changes());
+        // Every node logs them.
+        changes.dedup_by(|next, kept| next.says == kept.says && next.at.millis < kept.at.millis + MOMENT);
+        let mut commands = Vec::new();
+        for (index, change) in changes.iter().enumerate() {
+            let (at, next) = (change.at.millis, changes.get(index + 1));
+            let is_drain = next.is_some_and(|it| PAUSES[1..].contains(&it.says));
+            match change.says {
+                "node-resumed" => commands.extend(self.resume(at, next.map(|it| it.at.millis))),
+                "node-drained" | "drain-failed" => commands.push((at, self.pause(true))),
+                _ if is_drain => (),
+                says => commands.push((at, self.pause(says == "node-draining"))),
+            }
+        }
+        let open = changes.last().filter(|it| it.says != "node-resumed");
+        commands.extend(
+            open.and_then(|it| self.unlogged_resume(it.at)).into_iter().flat_map(|at| self.resume(at, None)),
+        );
+        commands
+    }
+
+    fn resume(&self, at: i64, next_pause: Option<i64>) -> impl Iterator<Item = (i64, Command)> {
+        let tries = TRIES.map(|late| self.joined_at(at) + late).into_iter();
+        tries
+            .filter(move |it| next_pause.is_none_or(|next| *it < next))
+            .map(|it| (it, Command::Cluster(Order::Resume(self.id))))
+    }
+
+    /// A node that takes a role other than the core group was resumed. So was one that has returned, unless the files would show that.
+    fn unlogged_resume(&self, pause: Time) -> Option<i64> {
+        let arrival = self
+            .story
+            .roles
+            .iter()
+            .filter(|it| self.is(&it.to) && !self.world.group_name(CORE_GROUP).is(&it.role))
+            .find_map(|it| {
+                Some(start_of_move(&it.role, it.at.filter(|at| pause < *at)?, self.facts) - SETTLE)
+            });
+        let is_still_paused = self.world.database().is_some_and(|it| it.paused_nodes().contains(self.id));
+        let back = self.absences().find(|it| pause <= it.at).and_then(|it| it.back);
+        back.filter(|_| !is_still_paused && !has_all_cluster_logs(self.world, self.facts))
+            .map(|it| it.millis)
+            .or(arrival)
+    }
+
+    fn exits(&self) -> TimedCommands {
+        let is_work = |exit: &&Absence| {
+            exit.exit == Exit::InOrder
+                && exit.quarantine.is_none()
+                && self.work().any(|it| it.from <= exit.at)
+        };
+        self.absences().filter(is_work).flat_map(|it| self.exit(it)).collect()
+    }
+
+    fn exit(&self, exit: &Absence) -> TimedCommands {
+        let (left, host) = (exit.at.millis, self.host);
+        let start = next_start(self.facts, &exit.node, exit.at, exit.back);
+        if all_leave_with(exit, self.world, self.story) {
+            let start = start.map(|at| (at, Command::StartService { host, mode: StartMode::Normal }));
+            // The VMs are saved before the nodes leave.
+            return start.into_iter().chain([(left - MINUTE, Command::StopCluster)]).collect();
+        }
+        let mut commands = self.assumed_drain(exit);
+        commands.push((self.start_of_shutdown(exit).unwrap_or(left), Command::ShutDown(vec![host])));
+        let tries = start.into_iter().flat_map(|at| TRIES.map(|late| at - BOOT + 1_000 + late));
+        commands.extend(tries.map(|at| (at, Command::PowerOn(vec![host]))));
+        commands
+    }
+
+    /// When the node began to stop the roles that nobody took. The lab needs time for that too.
+    fn start_of_shutdown(&self, exit: &Absence) -> Option<i64> {
+        let since = |millis| self.facts.partition_point(|it| it.at.millis < millis);
+        let before = &self.facts[since(exit.at.millis - LONGEST_DRAIN)..since(exit.at.millis)];
+        let request = before.iter().rposition(|it| it.says == "restart-asked" && self.is(&it.on))?;
+        let stop = before.iter().find(|it| it.says == "resource-stopping" && before[request].at <= it.at)?;
+        let mut moves = self.story.roles.iter().filter(|it| self.is(&it.from)).filter_map(|it| it.at);
+        (!moves.any(|at| (stop.at.millis + MOMENT..exit.at.millis - MOMENT).contains(&at.millis)))
+            .then_some(stop.at.millis + MOMENT)
+    }
+
+    /// Only a cluster.log shows pauses. Without one, the node is drained after the last move that the events show.
+    fn assumed_drain(&self, exit: &Absence) -> TimedCommands {
+        let start = self.work().map(|it| it.from).filter(|it| *it <= exit.at).max().unwrap_or(exit.at);
+        let moves = self.story.roles.iter().filter(|it| self.is(&it.from)).filter_map(|it| it.at);
+        let start = moves.filter(|it| *it <= exit.at).fold(start, Time::max);
+        if self.changes().next().is_some() || has_all_cluster_logs(self.world, self.facts) {
+            return Vec::new();
+        }
+        let resumes = exit.back.into_iter().flat_map(|back| self.resume(back.millis, None));
+        resumes.chain([(start.millis, self.pause(true))]).collect()
     }
 }
 
@@ -88,12 +259,4 @@ fn all_leave_with(absence: &Absence, world: &World, story: &Story) -> bool {
     let is_with =
         |it: &&Absence| it.exit == Exit::InOrder && (it.at.millis - absence.at.millis).abs() < SETTLE;
     story.left.iter().filter(is_with).count() >= world.node_hosts().count()
-}
-
-/// No node is left to drain to.
-fn stop_of_cluster(world: &World, cause: &Cause, absence: &Absence) -> TimedCommands {
-    let start = |host| Some((absence.back?.millis, Command::StartService { host, mode: StartMode::Normal }));
-    let starts = hosts_named(world, &cause.on).into_iter().filter_map(start);
-    // The VMs are saved before the nodes leave.
-    starts.chain([(absence.at.millis - MINUTE, Command::StopCluster)]).collect()
 }

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use lab_cluster::{CORE_GROUP, MoveKind, Order, Witness};
-use lab_import::events::Fact;
-use lab_import::story::{Cause, RootCause, Story};
+use lab_import::events::{Fact, Time};
+use lab_import::story::{Cause, Exit, RootCause, Story};
 use lab_world::{Command, World};
 
-use super::{MINUTE, Window, planned};
+use super::{LONGEST_PRELUDE, MINUTE, Window, planned};
 use crate::injected_cause::{InjectedCause, hosts_named, revive};
 use crate::plan::{Step, is_same_host};
 
@@ -18,6 +18,9 @@ const NOTICED: [&str; 6] =
 const MOST_FLAPS: usize = 20;
 /// The files say when a host ran again, not when it was switched on.
 pub(super) const BOOT: i64 = lab_world::timing::HOST_START.as_millis() as i64;
+
+/// A node reports what it lacks within this time after its start.
+const FOUND: i64 = 10_000;
 
 pub(super) type TimedCommands = Vec<(i64, Command)>;
 
@@ -46,8 +49,7 @@ pub(super) fn preparation(facts: &[Fact], window: Window) -> Vec<Step> {
     let facts = || facts.iter().filter(|fact| window.contains(fact.at.millis));
     let present: Vec<String> =
         facts().flat_map(|fact| [&fact.on, &fact.about, &fact.from]).flatten().cloned().collect();
-    let origins: Vec<(String, String)> =
-        facts().filter_map(|fact| fact.about.clone().zip(fact.from.clone())).collect();
+    let origins: Vec<(String, String)> = facts().filter_map(origin).collect();
     let failed = facts().filter(|fact| matches!(fact.says, "resource-failed" | "role-given-up"));
     let failed: BTreeSet<String> =
         failed.flat_map(|fact| [&fact.about, &fact.detail]).flatten().map(|it| it.to_lowercase()).collect();
@@ -65,18 +67,74 @@ pub(super) fn preparation(facts: &[Fact], window: Window) -> Vec<Step> {
     ]
 }
 
+/// A role and the node that had it. The node that cannot move a role off is the one that reports it.
+fn origin(fact: &Fact) -> Option<(String, String)> {
+    let owner = fact
+        .from
+        .as_ref()
+        .or(fact.on.as_ref().filter(|_| planned::is_failed_move(fact) && fact.says != "drain-move-failed"));
+    Some((fact.about.as_ref()?.trim_start_matches("Virtual Machine ").to_owned(), owner?.clone()))
+}
+
+/// A DVD holds its VM where the inventory found it, so it is taken out for the move.
 fn moves_to_origins(world: &World, origins: &[(String, String)]) -> Vec<Step> {
     let mut seen = BTreeSet::new();
     let first = origins.iter().filter(|(role, _)| seen.insert(role.to_lowercase()));
-    first.filter_map(|(role, origin)| move_to(world, role, origin)).map(Step::May).collect()
+    // A change of coordinator would break a live migration off.
+    let (volumes, roles): (Vec<_>, Vec<_>) = first.partition(|it| is_volume(world, &it.0));
+    let moves = |all: Vec<&(String, String)>, seconds| {
+        let commands = all.into_iter().filter_map(|(role, origin)| move_to(world, role, Some(origin)));
+        Vec::from_iter(commands.map(|it| Step::May(fitted(world, it))).chain([Step::wait(seconds)]))
+    };
+    let held =
+        world.vms.iter().filter(|(_, vm)| vm.dvd && seen.contains(&vm.name.to_string().to_lowercase()));
+    let held = Vec::from_iter(held.map(|it| it.0));
+    let dvds = |attached| held.iter().map(move |&vm| Step::May(Command::SetDvd { vm, attached }));
+    dvds(false).chain(moves(volumes, 30)).chain(moves(roles, 540)).chain(dvds(true)).collect()
 }
 
-pub(super) fn move_to(world: &World, role: &str, node: &String) -> Option<Command> {
+pub(super) fn is_volume(world: &World, name: &str) -> bool {
+    world.csvs.values().any(|it| world.group_name(it.group).is(name))
+}
+
+/// Without a node, the cluster chooses one.
+pub(super) fn move_to(world: &World, role: &str, node: Option<&String>) -> Option<Command> {
     let vms = world.vms.values().filter_map(|vm| Some((vm.group?, MoveKind::Live)));
-    let (group, kind) =
-        vms.chain([(CORE_GROUP, MoveKind::Quick)]).find(|(group, _)| world.group_name(*group).is(role))?;
-    let to = world.node_of(*hosts_named(world, std::slice::from_ref(node)).first()?);
+    let others = world.csvs.values().map(|it| it.group).chain([CORE_GROUP]).map(|it| (it, MoveKind::Quick));
+    let (group, kind) = vms.chain(others).find(|(group, _)| world.group_name(*group).is(role))?;
+    let to = match node {
+        Some(node) => world.node_of(*hosts_named(world, std::slice::from_ref(node)).first()?),
+        None => None,
+    };
     Some(Command::Cluster(Order::Move { group, to, kind }))
+}
+
+/// A VM that is off cannot move live.
+fn fitted(world: &World, command: Command) -> Command {
+    match command {
+        Command::Cluster(Order::Move { group, to, .. })
+            if world.vms_of(group).all(|vm| world.running_on(vm).is_empty()) =>
+        {
+            Command::Cluster(Order::Move { group, to, kind: MoveKind::Quick })
+        }
+        other => other,
+    }
+}
+
+/// A VM that is off in the inventory may run by the time of its move.
+pub(super) fn step(world: &World, command: Command) -> Step {
+    if fitted(world, command.clone()) == command {
+        Step::May(command)
+    } else {
+        Step::then(|world| vec![Step::May(fitted(world, command))])
+    }
+}
+
+/// Whether [`play`] has to bring it about. A node that lacks votes, and a move that fails, need no fault of their own.
+pub(super) fn is_fault(cause: &Cause, facts: &[Fact]) -> bool {
+    !matches!(cause.trouble, RootCause::Planned | RootCause::MoveFailed)
+        && (cause.trouble != RootCause::ServiceEnded
+            || !cited(cause, facts).all(|it| it.says == "form-failed"))
 }
 
 /// The commands for a cause, and a note if they are not quite what the files say.
@@ -94,6 +152,12 @@ pub(super) fn play(
             "The lab fills the dirty region log of its oldest volume; in reality it may have been another."
                 .into(),
         );
+    }
+    if let Some(millis) = unseen_crash(&cause, facts) {
+        let at = Time { millis, ..cause.from }.spoken();
+        note = Some(format!(
+            "The files show a crash only by the next start. The lab cuts the power at {at}; the real outage may have begun much earlier."
+        ));
     }
     if commands.is_empty() {
         let what = cause.claim.sentence;
@@ -138,10 +202,11 @@ fn needs_scan(cause: &Cause, facts: &[Fact]) -> bool {
 
 /// The networks and adapters that failed for a node that stayed in the cluster.
 fn failed_links<'a>(cause: &Cause, story: &Story, facts: &'a [Fact]) -> Option<Vec<&'a String>> {
-    let has_left = story
-        .left
-        .iter()
-        .any(|it| is_target(cause, &it.node) && (it.at.millis - cause.from.millis).abs() < 2 * MINUTE);
+    let has_left = story.left.iter().any(|it| {
+        it.exit != Exit::InOrder
+            && is_target(cause, &it.node)
+            && (it.at.millis - cause.from.millis).abs() < 2 * MINUTE
+    });
     let links = Vec::from_iter(cited(cause, facts).filter_map(|fact| match fact.says {
         "interface-failed" => Some(&fact.detail),
         "link-down" => Some(&fact.about),
@@ -170,13 +235,40 @@ fn crashes(cause: &Cause, facts: &[Fact]) -> Vec<i64> {
     [from].into_iter().chain(again.map(|it| it.at.millis)).take(MOST_FLAPS).collect()
 }
 
+/// When a node's service ran again. It may then have waited for long to join.
+pub(super) fn next_start(facts: &[Fact], node: &str, left: Time, back: Option<Time>) -> Option<i64> {
+    let later = facts[facts.partition_point(|it| it.at < left)..].iter();
+    let mut out = later.take_while(|it| back.is_none_or(|back| it.at <= back));
+    out.find(|it| it.says == "service-running" && is_from(it, node))
+        .map(|it| it.at)
+        .or(back)
+        .map(|it| it.millis)
+}
+
+pub(super) fn is_from(fact: &Fact, node: &str) -> bool {
+    fact.on.as_ref().is_some_and(|on| is_same_host(on, node))
+}
+
+/// A time for a crash that only the next start shows. It came before any other node started, or that one would have seen it.
+fn unseen_crash(cause: &Cause, facts: &[Fact]) -> Option<i64> {
+    let is_start = |it: &Fact| matches!(it.says, "service-running" | "restarted-unexpectedly" | "stop-error");
+    let node = cause.on.first().filter(|_| cause.trouble == RootCause::PowerLost)?;
+    cited(cause, facts).find(|it| is_start(it) && it.at == cause.from)?;
+    let earlier = &facts[..facts.partition_point(|it| it.at.millis < cause.from.millis - BOOT / 2)];
+    let last_line = earlier.iter().rfind(|it| is_from(it, node)).map_or(i64::MIN, |it| it.at.millis);
+    let silent_since = last_line.max(cause.from.millis - LONGEST_PRELUDE);
+    let first_start = earlier.iter().find(|it| is_start(it) && silent_since + FOUND < it.at.millis);
+    Some((first_start.map_or(cause.from, |it| it.at).millis - BOOT - MINUTE).max(last_line + 1_000))
+}
+
 /// Empty if the lab has nothing that the cause could affect.
 fn timed_commands(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -> TimedCommands {
     let (from, until) = (cause.from.millis, cause.until.map(|time| time.millis));
     let during = || facts.iter().filter(|fact| (from..=until.unwrap_or(i64::MAX)).contains(&fact.at.millis));
     let detection = world.detection_time().as_millis() as i64;
-    // 1554: the node knew that it had no network left, and did not wait for votes.
-    let has_no_link = during().any(|fact| fact.id == Some(1554) && fact.at.millis < from + MINUTE);
+    // 1553 and 1554: the node knew that it had no network left, and did not wait for votes.
+    let has_no_link =
+        during().any(|fact| matches!(fact.id, Some(1553 | 1554)) && fact.at.millis < from + MINUTE);
     let InjectedCause { inject, clear } = match (cause.trouble, failed_links(cause, story, facts)) {
         (RootCause::NodeCutOff, _) if has_no_link => InjectedCause::disable_adapters(world, &cause.on),
         (RootCause::NodeCutOff, Some(links)) => InjectedCause::disable_named(world, &cause.on, &links),
@@ -198,12 +290,26 @@ fn timed_commands(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -
         RootCause::RoleFailed => {
             crashes(cause, facts).into_iter().flat_map(|time| at(time, &inject)).collect()
         }
-        RootCause::Planned => planned::work(world, cause, story, facts),
         _ => {
             let is_late = during().any(|fact| fact.at.millis == from && NOTICED.contains(&fact.says));
-            let boot = if matches!(clear.first(), Some(Command::PowerOn(_))) { BOOT } else { 0 };
-            let ending = until.map(|until| at((until - boot).max(from), &clear)).unwrap_or_default();
-            [at(if is_late { from - detection } else { from }, &inject), ending].concat()
+            // A node that has just started finds the fault already there.
+            let is_found = facts
+                .iter()
+                .any(|it| it.says == "service-running" && (from - FOUND..=from).contains(&it.at.millis));
+            let start = match unseen_crash(cause, facts) {
+                Some(time) => time,
+                None if is_late => from - detection,
+                None if is_found && cause.trouble != RootCause::ServiceEnded => from - FOUND,
+                None => from,
+            };
+            let end = match (&cause.on[..], clear.first()) {
+                ([node], Some(Command::PowerOn(_))) => {
+                    next_start(facts, node, cause.from, cause.until).map(|it| it - BOOT)
+                }
+                (_, Some(Command::PowerOn(_))) => until.map(|it| it - BOOT),
+                _ => until,
+            };
+            [at(start, &inject), end.map(|end| at(end.max(start), &clear)).unwrap_or_default()].concat()
         }
     }
 }

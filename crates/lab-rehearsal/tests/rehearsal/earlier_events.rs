@@ -185,14 +185,35 @@ fn the_updating_run_of_the_hosts_is_no_cause_of_a_move_among_the_guests() {
 }
 
 #[test]
-fn an_old_cause_says_when_it_ended() {
+fn an_old_cause_that_only_placed_the_roles_is_no_second_fault() {
     for old in [
         "Suspend-ClusterNode N1 -Drain -Wait; Resume-ClusterNode N1",
         "Stop-LabHost N1 -TurnOff; Wait-Lab 8m; Start-LabHost N1",
     ] {
         let night = format!("{old}; Wait-Lab 5h; Stop-LabHost N2, N3 -TurnOff");
-        assert_has(&why(TRIO, &night)("CLUSTER1"), "The first had ended at 00:");
+        let answer = why(TRIO, &night)("VM1");
+        assert_has(&answer, "The cause: the power of N2 and N3 was cut. Earlier, ");
+        assert_has(&answer, "which only decided where the roles ran.");
     }
+}
+
+#[test]
+fn a_node_that_is_still_off_has_done_more_than_place_the_roles() {
+    let answer = why(PAIR, "Stop-LabHost N1 -TurnOff; Wait-Lab 5h; Stop-LabHost N2 -TurnOff")("VM1");
+    assert!(answer.contains("Two things together") && !answer.contains("only decided"), "{answer}");
+}
+
+#[test]
+fn two_obstacles_to_a_drain_do_not_hide_each_other() {
+    let night = "Invoke-LabFault DirectoryDown CLUSTER1; Wait-Lab 5m; Invoke-LabFault BackupRunning VM2; Suspend-ClusterNode N2 -Drain";
+    assert_has(&why(TRIO, night)("N2"), "stopped answering and an administrator ordered a drain");
+}
+
+#[test]
+fn a_fault_that_returns_after_another_is_one_incident() {
+    let night = "'ArrayDown', 'StoragePathLost', 'ArrayDown' | % { Invoke-LabFault $_ $(if ($_ -like 'A*') { 'ARRAY1' } else { 'N2' }); Wait-Lab 6m; Clear-LabFault; Wait-Lab 3h }";
+    let words = imported(TRIO, night).1;
+    assert!(words.contains(" 01:06:") && words.contains(" 07:18:"), "{words}");
 }
 
 #[test]

@@ -10,6 +10,7 @@ mod patch_nights;
 mod plan;
 mod replays;
 mod report;
+mod returns;
 mod round_trip;
 mod settings;
 mod spaces;

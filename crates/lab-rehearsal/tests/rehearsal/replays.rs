@@ -1,7 +1,8 @@
 //! The lab's own nights, played again from their files. The lab is the same on both sides, so nothing may differ.
 
 use crate::incidents::replay_of;
-use crate::two_faults::findings;
+use crate::round_trip::{COLLECTOR, lab_after};
+use crate::two_faults::{files_of, findings};
 
 const S2D: &str = "s2d -Nodes 3";
 const VMS: &str = "datacenter -Nodes 3 -VMs 3";
@@ -24,6 +25,48 @@ fn neither_one_move_nor_a_stop_of_the_cluster_becomes_a_drain() {
     check(VMS, "Stop-Cluster -Force; Wait-Lab 5m; Start-Cluster");
 }
 
+/// The differences after a night, with the collector's file and every cluster.log.
+fn differences(preset: &str, night: &str) -> Vec<String> {
+    let mut lab = lab_after(&format!("Use-LabPreset {preset}; Wait-Lab 1h; {night}; Wait-Lab 15m"));
+    replay_of(&crate::read(&files_of(&mut lab, &[COLLECTOR, "Get-ClusterLog -Destination ."]))).differences
+}
+
+#[test]
+fn work_follows_its_own_lines() {
+    let patch = "Suspend-ClusterNode N1 -Drain -Wait; Restart-Computer N1 -Force; Wait-Lab 8m";
+    for (preset, night) in [
+        (
+            "two-node-csv -Era 2022",
+            r"Set-VMDvdDrive -ComputerName HV1 -VMName SQL1 -Path D:\a.iso; Suspend-ClusterNode HV1 -Drain
+            Wait-Lab 2m; Stop-LabHost HV1; Wait-Lab 5m; Start-LabHost HV1",
+        ),
+        (
+            VMS,
+            "Suspend-ClusterNode N1 -Drain -Wait; Wait-Lab 1m; Stop-LabHost N1 -TurnOff; Wait-Lab 8m; Start-LabHost N1",
+        ),
+        (
+            VMS,
+            &format!(
+                "{patch}; Invoke-LabFault StoragePathLost N2; Wait-Lab 5m; Clear-LabFault; Resume-ClusterNode N1 -Failback Immediate"
+            ),
+        ),
+        (
+            VMS,
+            "Invoke-CauRun -Force -AsJob; Wait-Lab 7m; Invoke-LabFault NetworkDown Heartbeat; Wait-Lab 12m; Clear-LabFault",
+        ),
+        (S2D, "Stop-LabHost N2 -TurnOff; Wait-Lab 8m; Stop-LabHost N1; Wait-Lab 4m; Start-LabHost N1, N2"),
+    ] {
+        assert_eq!(differences(preset, night), [""; 0], "{night}");
+    }
+}
+
+#[test]
+fn a_blackout_takes_all_nodes_before_the_first_one_starts() {
+    let found =
+        differences(VMS, "Stop-LabHost N1, N2, N3 -TurnOff; 1..3 | % { Wait-Lab 4m; Start-LabHost N$_ }");
+    assert!(matches!(&found[..], [note] if note.contains("a crash only by the next start")), "{found:?}");
+}
+
 #[test]
 fn one_failed_interface_does_not_cut_its_node_off() {
     check(S2D, "Set-LabSwitchPort N1 NIC1 -Vlan 712");
@@ -37,9 +80,7 @@ fn the_others_have_not_dropped_out_because_a_node_without_quorum_misses_them() {
 
 #[test]
 fn vms_and_a_witness_that_have_stayed_failed_work_until_the_replay_fails_them() {
-    let found = replay_of(&findings(VMS, "Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 40m")[0]).differences;
-    // WRONG: the outcomes agree, but the failed VMs try the nodes in another order, which is told as a difference.
-    assert!(found.len() == 2 && found.iter().all(|it| it.contains(" moved from ")), "{found:?}");
+    check(VMS, "Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 40m");
 }
 
 #[test]

@@ -77,7 +77,7 @@ pub(super) fn absent_nodes(cluster: &Cluster<'_>) -> Vec<Problem> {
             (
                 "DrainFailed",
                 "could not be drained",
-                "Move its remaining roles, or run Resume-ClusterNode with its name.",
+                "Move any roles that are left on it, or run Resume-ClusterNode with its name.",
             ),
             ("Paused", paused, resume),
         ];

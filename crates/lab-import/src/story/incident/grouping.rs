@@ -112,8 +112,8 @@ fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &'a Nodes, bursts: Vec<Group<'a
         let troubles = burst.troubles();
         so_far.note_unseen_resumes(&burst);
         let namesakes = so_far.namesakes(&burst, &troubles, 1);
-let own = LazyCell::new(|| burst.as_part(timeline, nodes));
-let part = |place: &usize| so_far.groups[*place].as_part(timeline, nodes);
+        let own = LazyCell::new(|| burst.as_part(timeline, nodes));
+        let part = |place: &usize| so_far.groups[*place].as_part(timeline, nodes);
         let earlier = [
             namesakes.iter().copied().find(|it| !own.begins_anew(&part(it))),
             so_far.awaiting(&burst),
@@ -235,7 +235,7 @@ impl<'a> SoFar<'a> {
         }
         for thing in troubles.iter().flat_map(|it| things(it)) {
             let places = self.troubled.entry(thing).or_default();
-places.extend((places.last() != Some(&place)).then_some(place));
+            places.extend((places.last() != Some(&place)).then_some(place));
         }
         for entry in &burst.entries {
             match entry.says {
