@@ -291,7 +291,7 @@ fn sentence(world: &World, migration: &Migration, stage: Stage, live: Option<&Li
         }
         Stage::Failed(VmFailure::SourceLost) => format!(
             "{vm} went down on {from} during the copy. The memory that had already reached {to} is discarded. The cluster restarts {vm} \
-             when it notices the loss."
+             once it has given {from} up, or {from} is back."
         ),
         Stage::Failed(failure) => format!("{vm} stayed on {from}: {}", failure_sentence(failure)),
     }

@@ -88,6 +88,12 @@ impl Run {
         self.outages.iter().max_by_key(|outage| outage.lasted())
     }
 
+    /// An outage may go on beyond the end of the chart.
+    fn length_of(&self, outage: &Outage) -> String {
+        let at_least = if outage.to_ns >= self.end_ns { "at least " } else { "" };
+        format!("{at_least}{}", lab_text::duration(outage.lasted()))
+    }
+
     fn span_ns(&self) -> u64 {
         self.end_ns.saturating_sub(self.start_ns)
     }
@@ -130,10 +136,7 @@ impl Client {
         match own.worst() {
             None => out += ": the VM always answered",
             Some(worst) => {
-                out += &format!(
-                    "; the VM did not answer for {}; its TCP session ",
-                    lab_text::duration(worst.lasted())
-                );
+                out += &format!("; the VM did not answer for {}; its TCP session ", own.length_of(worst));
                 out += &self.session_outcome(worst);
             }
         }
@@ -143,7 +146,7 @@ impl Client {
                 None => "it always answered".to_owned(),
                 Some(worst) => {
                     let became = if other.broke() { "broke" } else { "held" };
-                    format!("no answer for {}, and the session {became}", lab_text::duration(worst.lasted()))
+                    format!("no answer for {}, and the session {became}", other.length_of(worst))
                 }
             };
         }

@@ -80,6 +80,13 @@ fn a_client_that_saw_nothing_yet() {
 }
 
 #[test]
+fn an_outage_that_outlasts_the_chart_has_no_exact_length() {
+    let mut chart = short();
+    chart.own.end_ns = chart.own.outages[0].to_ns;
+    assert!(chart.summary().contains("did not answer for at least 0.9 s"), "{}", chart.summary());
+}
+
+#[test]
 fn summary_names_the_numbers_that_decide() {
     assert_eq!(
         Spec::Client(short()).summary(),

@@ -104,6 +104,19 @@ fn a_stopped_cluster_is_downtime_for_each_vm_that_was_not_stopped_before() {
 }
 
 #[test]
+fn d5_the_choice_of_a_node_ignores_its_switch_and_says_so() {
+    let lab = "Use-LabPreset datacenter -Nodes 4 -VMs 8; Disable-LabNic N3 Public; Wait-Lab 3m";
+    assert_says(
+        &format!("{lab}; Get-LabPlacement VM1 -Next"),
+        "N3. It has the most free memory. A live migration would fail",
+    );
+    assert_says(
+        &format!("{lab}; Suspend-ClusterNode N1 -Drain; Wait-Lab 3m; why N1"),
+        "could not be moved to N3",
+    );
+}
+
+#[test]
 fn a_node_that_came_back_too_late_is_explained_by_its_timeout() {
     assert_says(
         "Invoke-CauRun -RebootTimeoutMinutes 1 -Force; why N2",

@@ -500,7 +500,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .detail("rate", &rate(*share))
             .text("The migration of {vm} gets {rate} of its link."),
         Event::MigrationPolicySet => {
-            new("MigrationPolicySet").text("The stop rule of live migrations was changed.")
+            new("MigrationPolicySet").text("The limits of live migrations were changed.")
         }
         Event::MigrationNetworksSet(networks) => {
             new("MigrationNetworksSet").field("networks", &network_names(world, networks)).text_either(

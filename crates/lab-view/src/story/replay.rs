@@ -401,7 +401,7 @@ impl<'a> Trials<'a> {
         Some(Replay {
             engine: self.session.before_command(first),
             to_play,
-may_start_each: false,
+            may_start_each: false,
             refused: Vec::new(),
             unbuilt_at: None,
         })

@@ -2,6 +2,7 @@
 
 use lab_kernel::{EventId, SimTime};
 use lab_session::Session;
+use lab_units::map::Map;
 use lab_world::event::Level;
 use lab_world::{Command, Event};
 
@@ -16,6 +17,9 @@ use crate::explain::{is_hidden, sentence};
 use crate::mark::Mark;
 use crate::service::cause_clause;
 use crate::text::span;
+
+/// The row has no room for more.
+const MAX_FURTHER_TRIGGERS: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
@@ -86,7 +90,7 @@ impl Story {
             segments: if mark == Mark::Off { Vec::new() } else { outage::segments(session, impact) },
             event: event_to_explain(session, impact),
             deadline: wait.map(|wait| wait.until).or(self.deadline),
-            ..Summary::new(mark, headline, trigger(session, impact).unwrap_or_default())
+            ..Summary::new(mark, headline, triggers(session, impact, &self.impacts))
         };
         let obstacle =
             crate::converged::hooks_for(session.world()).and_then(|it| (it.why_cut_off)(session, impact));
@@ -145,6 +149,18 @@ fn wait_words(session: &Session, impact: &Impact, state: String, wait: Wait) -> 
         _ => state,
     };
     (headline, format!("The cluster {has}gives {host} up to {period} to come back."))
+}
+
+/// VMs that are down together may have gone down one host after another. The first failure must not stand for all.
+fn triggers(session: &Session, worst: &Impact, all: &[Impact]) -> String {
+    let Some(first) = trigger(session, worst) else { return String::new() };
+    let alike = all.iter().filter(|it| it.state == worst.state && it.from() != worst.from());
+    let by_start = Map::from_iter(alike.map(|it| (it.from(), it)));
+    let mut sentences = vec![first];
+    for other in by_start.values().take(MAX_FURTHER_TRIGGERS) {
+        sentences.extend(trigger(session, other).filter(|it| !sentences.contains(it)));
+    }
+    sentences.join(" ")
 }
 
 /// The failure that began an ongoing outage, if both fall into one instant. Any other cause needs a replay to be certain.

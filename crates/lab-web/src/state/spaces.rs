@@ -64,7 +64,10 @@ pub(crate) fn resiliency(volume: &Volume) -> String {
 }
 
 pub(crate) fn drive_mark(spaces: &Spaces, drive: &Drive) -> (Mark, &'static str) {
-    let mut runs = spaces.volumes.iter().flat_map(|it| &it.tiers).map(|tier| tier.run(drive.id));
+    let lacks_copies = |it: &&Volume| {
+        it.tiers.iter().map(|tier| tier.run(drive.id)).any(|run| run.stale + run.unwritten > 0)
+    };
+    let behind = || spaces.volumes.iter().filter(lacks_copies);
     match spaces.drive_state(drive) {
         DriveState::Failed => (Mark::Bad, "failed"),
         DriveState::Lost => (Mark::Bad, "lost"),
@@ -73,7 +76,10 @@ pub(crate) fn drive_mark(spaces: &Spaces, drive: &Drive) -> (Mark, &'static str)
         DriveState::Slow => (Mark::Warn, "slow"),
         DriveState::Ok if !drive.is_pooled() => (Mark::Off, "not pooled"),
         DriveState::Ok if drive.retired.is_some() => (Mark::Off, "retired"),
-        DriveState::Ok if runs.any(|run| run.stale + run.unwritten > 0) => (Mark::Moving, "receiving copies"),
+        DriveState::Ok if behind().filter_map(|it| spaces.job(it)).any(|job| !job.is_suspended) => {
+            (Mark::Moving, "receiving copies")
+        }
+        DriveState::Ok if behind().next().is_some() => (Mark::Warn, "lacks copies"),
         DriveState::Ok => (Mark::Ok, "OK"),
     }
 }

@@ -23,7 +23,7 @@ impl World {
 
     /// Checks the destination of a live migration. An internal or private switch never counts as connected (facts:
     /// roles N1).
-    pub(crate) fn check_protected_network(&self, vm: VmId, host: HostId) -> Result<(), VmFailure> {
+    pub fn check_protected_network(&self, vm: VmId, host: HostId) -> Result<(), VmFailure> {
         let has_link = |switch| self.behind_switch(host, switch).is_some_and(|nic| self.has_carrier(nic));
         if !self.is_protected(vm, host) || self.switches_of(vm).all(has_link) {
             Ok(())

@@ -147,6 +147,61 @@ fn an_updating_run_tells_its_progress_and_its_end() {
 }
 
 #[test]
+fn good_news_does_not_hide_a_failed_drain_or_updating_run() {
+    let dvd = |host, vm| format!(r"Set-VMDvdDrive -ComputerName {host} -VMName {vm} -Path D:\a.iso");
+    let both = "Invoke-CauRun CLUSTER1 -Force -AsJob; Wait-Lab 5s; Invoke-CauRun GUEST1 -Force -AsJob";
+    for (script, start) in [
+        (
+            format!(
+                "two-node-csv -Era 2022; Move-ClusterVirtualMachineRole WEB1 HV1; {}; Suspend-ClusterNode HV1 -Drain",
+                dvd("HV1", "SQL1")
+            ),
+            "The node HV1 could not be drained",
+        ),
+        (
+            format!(
+                "two-node-csv -Era 2022; Invoke-CauRun -Force -AsJob; Wait-Lab 1m; {}; Wait-Lab 1h",
+                dvd("(Get-ClusterGroup SQL1).OwnerNode", "SQL1")
+            ),
+            "The updating run has ended without",
+        ),
+        (format!("guest-cluster -Era 2022; {both}; Wait-Lab 9m"), "Updating N"),
+        (
+            format!("guest-cluster -Era 2022; {}; {both}; Wait-Lab 1h", dvd("N2", "G2")),
+            "The updating run of CLUSTER1 has ended without updating every node. The updating run of GUEST1 has finished.",
+        ),
+    ] {
+        let words = words_of(&after_script(&script));
+        assert!(words.starts_with(start), "{script}: {words}");
+    }
+}
+
+#[test]
+fn each_power_cut_behind_an_outage_is_named() {
+    let words = words_of(&after_script(
+        "datacenter -Nodes 4 -VMs 8; (Get-Cluster).ResiliencyDefaultPeriod = 900; 'N1', 'N2' | % { Stop-LabHost $_ -TurnOff; Wait-Lab 1m }",
+    ));
+    assert!(words.contains("The power of N1 was cut. The power of N2 was cut."), "{words}");
+}
+
+#[test]
+fn the_repair_after_a_change_to_the_pool_is_the_story() {
+    let lab = after_script("s2d; Get-PhysicalDisk -SerialNumber WP0003 | Set-PhysicalDisk -Usage Retired");
+    assert!(summary(&lab, &mut Ledger::default()).deadline.is_some(), "{}", words_of(&lab));
+}
+
+#[test]
+fn a_drive_receives_no_copies_of_data_that_is_lost() {
+    let lab = after_script(
+        "s2d; 'WP0003', 'WP0007', 'WP0011' | % { Invoke-LabFault DriveFailed $_ }; Wait-Lab 1m; Clear-LabFault; Wait-Lab 1h",
+    );
+    let world = lab.session.world();
+    let spaces = world.spaces().expect("it has a pool");
+    let words = Vec::from_iter(world.drives().map(|it| crate::state::spaces::drive_mark(spaces, it).1));
+    assert!(words.contains(&"lacks copies") && !words.contains(&"receiving copies"), "{words:?}");
+}
+
+#[test]
 fn why_explains_what_held_an_updating_run_back() {
     let pinned = "Get-ClusterResource 'Virtual Machine SQL1' | Set-ClusterOwnerNode -Owners HV1";
     let lab = after_script(&format!("two-node-csv -Era 2022; {pinned}; Invoke-CauRun -Force"));

@@ -142,7 +142,9 @@ fn verdict(now: &MatrixNow, layer: Layer, (mark, word): (Mark, &str)) -> Html {
 fn fates(now: &MatrixNow, place: usize, timing: Timing) -> Html {
     let fates =
         now.layers().map(|(layer, it)| verdict(now, layer, model::fate(&it, &it.cells[place], timing)));
-    fates.map(|fate| html! { <p>{ fate }</p> }).collect()
+    let is_old = now.is_stale && now.played.is_none();
+    let warning = is_old.then(|| html! { { "Before the cluster changed:" } });
+    warning.into_iter().chain(fates).map(|it| html! { <p>{ it }</p> }).collect()
 }
 
 /// The matrix's status: computing, played or stale.

@@ -3,7 +3,7 @@
 use lab_cluster::{ClusterEvent, Drain, GroupState, Order};
 use lab_kernel::{EventId, Record, SimTime};
 use lab_session::Session;
-use lab_units::Name;
+use lab_units::{ClusterId, Name};
 use lab_view::availability::Ledger;
 use lab_view::cluster;
 use lab_view::explain::sentence;
@@ -34,37 +34,50 @@ fn unless_stalled(summary: Summary, session: &Session) -> Summary {
     })
 }
 
-/// Adds the progress of an updating run. It takes the headline while users are served and no command has followed.
+/// Adds the updating runs. One takes the headline while users are served, unless a later command has news of its own.
 fn with_updating(summary: Summary, session: &Session) -> Summary {
-    let world = session.world();
-    let runs = world.clusters.values().filter_map(|it| it.updating.as_ref());
-    let Some(run) = runs.max_by_key(|run| run.began) else { return summary };
-    let is_latest = session.journal()[..session.played()].last().is_some_and(|last| last.time <= run.began);
-    let (mark, headline) = match run.current() {
-        Some((host, ..)) if run.is_running() => {
-            let turn = run.nodes.iter().take_while(|it| it.0 != host).count() + 1;
-            (Mark::Moving, format!("Updating {}, node {turn} of {}.", world.host_name(host), run.nodes.len()))
+    let mut runs = Vec::from_iter(session.world().clusters.ids().filter_map(|id| updating(session, id)));
+    runs.sort_by_key(|(it, _)| (it.mark == Mark::Ok, it.mark == Mark::Moving));
+    let leads = summary.mark == Mark::Ok && runs.iter().any(|(_, is_news)| *is_news);
+    let mut runs = runs.into_iter().map(|it| it.0).peekable();
+    match runs.next_if(|_| leads) {
+        Some(first) => Summary {
+            event: first.event.or(summary.event),
+            segments: summary.segments,
+            deadline: summary.deadline,
+            ..first
         }
-        _ if !is_latest => return summary,
-        None if run.failed().next().is_none() => (Mark::Ok, "The updating run has finished.".to_owned()),
-        _ => (Mark::Warn, "The updating run has ended without updating every node.".to_owned()),
-    };
-    if is_latest && summary.mark == Mark::Ok {
-        // "Why?" is about the headline, not about the last VM that moved.
-        let is_obstacle =
-            |it: &&Record<Event>| matches!(it.event, Event::Upkeep(UpkeepEvent::UpdateBlocked(..)));
-        let obstacle = events_since_command(session).find(is_obstacle).filter(|_| mark == Mark::Warn);
-        let event = obstacle.map(|it| it.id).or(summary.event);
-        Summary {
-            mark,
-            headline,
-            event,
-            detail: format!("{} {}", summary.headline, summary.detail),
-            ..summary
-        }
-    } else {
-        summary.followed_by([headline])
+        .followed_by(runs.map(|it| it.headline).chain([summary.headline, summary.detail])),
+        None => summary.followed_by(runs.map(|it| it.headline)),
     }
+}
+
+/// A cluster's updating run, unless it was over before the last command, and whether it began or failed after that.
+fn updating(session: &Session, cluster: ClusterId) -> Option<(Summary, bool)> {
+    let world = session.world();
+    let run = world.clusters[cluster].updating.as_ref()?;
+    let command = session.journal()[..session.played()].last().map(|it| it.time);
+    let is_own = command.is_some_and(|at| at <= run.began);
+    if let Some((host, ..)) = run.current().filter(|_| run.is_running()) {
+        let turn = run.nodes.iter().take_while(|it| it.0 != host).count() + 1;
+        let headline = format!("Updating {}, node {turn} of {}.", world.host_name(host), run.nodes.len());
+        return Some((Summary::new(Mark::Moving, headline, ""), is_own));
+    }
+    command.filter(|at| is_own || run.nodes.iter().any(|it| *at < it.2))?;
+    let of = if world.clusters.len() > 1 {
+        format!(" of {}", world.clusters[cluster].name)
+    } else {
+        String::new()
+    };
+    if run.current().is_none() && run.failed().next().is_none() {
+        return Some((Summary::new(Mark::Ok, format!("The updating run{of} has finished."), ""), is_own));
+    }
+    // "Why?" is about the headline, not about the last VM that moved.
+    let obstacle = session.log().iter().rev().take_while(|it| it.time >= run.began).find(|it| {
+        matches!(it.event, Event::Upkeep(UpkeepEvent::UpdateBlocked(host, _)) if world.cluster_of(host) == Some(cluster))
+    });
+    let headline = format!("The updating run{of} has ended without updating every node.");
+    Some((Summary { event: obstacle.map(|it| it.id), ..Summary::new(Mark::Warn, headline, "") }, true))
 }
 
 fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
@@ -83,7 +96,9 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
     let matters = story.is_lasting() || story.impacts.iter().any(|impact| impact.from() >= last.time);
     if !takes_time {
         let done = command_sentence(session, &last.command);
-        return match story.summary(session).filter(|_| matters) {
+        let is_of_pool = matches!(last.command.inner(), Command::Spaces(_));
+        let repair = || is_of_pool.then(|| Summary::of_copies(session, last.time)).flatten();
+        return match story.summary(session).filter(|_| matters).or_else(repair) {
             Some(summary) => summary.followed_by([done]),
             None if matches!(last.command.inner(), Command::Validate(_)) => validation(world, &done),
             None => Summary::of_text(Mark::Ok, &done),
@@ -94,13 +109,15 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
     let is_news = |summary: &Summary| matters || summary.mark != Mark::Off;
     let is_drain =
         matches!(last.command.inner(), Command::Cluster(Order::Pause { .. } | Order::Drain { .. }));
+    // The VMs that did move must not hide the one that stayed.
+    let failure = (is_drain && !story.is_lasting()).then(|| failed_drain(session)).flatten();
     moving
+        .or_else(|| Some(failure?.followed_by(story.summary(session).filter(is_news).map(|it| it.headline))))
         .or_else(|| story.summary(session).filter(is_news))
         .or_else(|| {
             let name = &world.vms[lab_view::vm::shutting_down(session).next()?].name;
             Some(Summary::new(Mark::Moving, format!("{name} is shutting down."), detail))
         })
-        .or_else(|| failed_drain(session).filter(|_| is_drain))
         .or_else(|| pending_move(world, &last.command))
         .or_else(|| disk_io(session, &last.command, last.time))
         .or_else(|| story.summary(session))
