@@ -61,7 +61,11 @@ pub fn next(world: &World, group: GroupId) -> Option<Choice> {
     let placement = world.leading()?.placement(group, Occasion::Leave)?;
     let mut choice = table(world, &placement);
     // The choice does not look at networks (facts: maintenance D5).
-    let lacks_network = |host| world.vms_of(group).any(|vm| world.check_protected_network(vm, host).is_err());
+    let lacks_network = |host| {
+        world
+            .vms_of(group)
+            .any(|vm| !world.running_on(vm).is_empty() && world.check_protected_network(vm, host).is_err())
+    };
     if placement.node().and_then(|it| world.host_of(it)).is_some_and(lacks_network) {
         choice.sentence += " A live migration would fail, because the VM's network is not connected there. The lab then tries no other node; Windows may.";
     }

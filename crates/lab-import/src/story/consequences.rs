@@ -13,7 +13,11 @@ pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>
     let is_soon = cause.from.plus(-35) <= entry.at && entry.at <= cause.from.plus(3 * EPISODE);
     let is_victim = || is_during && cause.on.contains(entry.host());
     match cause.trouble {
-        _ if (is_during || is_soon) && is_found_on_return(timeline, cause, entry) => false,
+        RootCause::Planned | RootCause::PowerLost
+            if (is_during || is_soon) && is_found_on_return(timeline, cause, entry) =>
+        {
+            false
+        }
         RootCause::NetworkDown | RootCause::StoragePath if fails_by_itself(timeline, cause, entry) => false,
         RootCause::NetworkDown | RootCause::StoragePath if is_later_witness_fault(timeline, cause, entry) => {
             false
@@ -164,7 +168,7 @@ fn is_of_array(entry: &Entry<'_>) -> bool {
 
 /// A node that starts again should find its array and the witness. If it does not, they have a fault of their own.
 fn is_found_on_return(timeline: &Timeline<'_>, exit: &Cause, entry: &Entry<'_>) -> bool {
-    let near = |before| timeline.around(entry.at, before, EPISODE).take(5000);
+    let near = |before| timeline.around(entry.at, before, EPISODE).take(500);
     let is_fault = match entry.says {
         "csv-lost" | "disk-missing" => timeline.around(entry.at, 5, 5).take(500).any(is_of_array),
         "csv-redirected" => stays_redirected(timeline, entry),

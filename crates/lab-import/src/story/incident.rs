@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 pub(super) use self::grouping::returners;
 use super::layers::is_of_witness;
 use super::pauses;
-use super::timeline::{Entry, KEPT_OUT, Timeline, is_within};
+use super::timeline::{EPISODE, Entry, KEPT_OUT, Timeline, is_within};
 use super::title;
 use super::{Cause, Exit, Nodes, RootCause, Story, copies, mixed, roles, tell};
 use crate::Findings;
@@ -285,12 +285,14 @@ impl<'a> Group<'a> {
                 && faults.any(|it| lasts(it) && it.until.is_none() && it.from.is_known())
     }
 
-    /// Whether only one node of several lacks votes, because its heartbeats do not get through.
+    /// Whether other nodes run, and only one lacks votes, because its heartbeats do not get through.
     fn is_one_node_kept_out(&self, story: &Story) -> bool {
         let mut complaints = self.entries.iter().filter(|it| harm_of(it) == Some(Harm::QuorumLost));
         self.entries.iter().find(|it| it.id == Some(1572)).is_some_and(|cut_off| {
             complaints.all(|it| it.is_from(&cut_off.writer, &["form-failed"]))
-                && story.left.iter().any(|it| it.node != cut_off.writer)
+                && story.left.iter().any(|it| {
+                    it.node != cut_off.writer && it.back.is_some_and(|back| back <= cut_off.at.plus(EPISODE))
+                })
         })
     }
 

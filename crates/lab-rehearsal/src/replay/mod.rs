@@ -137,8 +137,8 @@ impl Replaying {
 
 /// With a single cause, it hardly matters when that ended.
 fn doubt(world: &World, story: &Story, facts: &[Fact]) -> Option<String> {
-    (story.causes.len() > 1 && !planned::has_all_cluster_logs(world, facts)).then(|| {
-        "Missing files may explain this: events seldom show when a node was paused or a fault ended. Add the cluster.log of every node.".to_owned()
+    (story.causes.len() > 1 && !planned::shows_pauses(world, facts)).then(|| {
+        "The lab may differ only because it had to assume when a node was paused or a fault ended. Logs seldom show that.".to_owned()
     })
 }
 

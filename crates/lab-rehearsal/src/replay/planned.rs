@@ -25,11 +25,11 @@ pub(super) const PAUSES: [&str; 4] = ["node-paused", "node-draining", "node-drai
 
 /// Roles go where the files say, because that decides which of them a later failure hits. A drain takes the rest.
 pub(super) fn work(world: &World, story: &Story, facts: &[Fact]) -> TimedCommands {
-    let nodes = Vec::from_iter(
-        world
-            .node_hosts()
-            .filter_map(|host| Some(Node { world, story, facts, host, id: world.node_of(host)? })),
-    );
+    let shows_pauses = shows_pauses(world, facts);
+    let nodes =
+        Vec::from_iter(world.node_hosts().filter_map(|host| {
+            Some(Node { world, story, facts, host, id: world.node_of(host)?, shows_pauses })
+        }));
     let first_fault =
         story.causes.iter().filter(|it| it.trouble != RootCause::Planned).map(|it| it.from).min();
     // After a fault the cluster moves roles by itself, and so should the lab. A drain takes the volumes along.
@@ -71,10 +71,11 @@ pub(super) fn is_failed_move(fact: &Fact) -> bool {
     matches!(fact.says, "drain-move-failed" | "move-failed" | "migration-failed" | "switch-missing")
 }
 
-pub(super) fn has_all_cluster_logs(world: &World, facts: &[Fact]) -> bool {
+/// Pauses and resumes are read only from logs that the lab wrote, and any node may have logged them.
+pub(super) fn shows_pauses(world: &World, facts: &[Fact]) -> bool {
     let has_log =
         |host| facts.iter().any(|it| it.id.is_none() && is_from(it, world.host_name(host).as_str()));
-    world.node_hosts().all(has_log)
+    facts.iter().any(|it| it.says == "node-paused") && world.node_hosts().all(has_log)
 }
 
 fn role_of(fact: &Fact) -> Option<&str> {
@@ -87,6 +88,7 @@ struct Node<'a> {
     facts: &'a [Fact],
     host: HostId,
     id: NodeId,
+    shows_pauses: bool,
 }
 
 impl Node<'_> {
@@ -100,6 +102,10 @@ impl Node<'_> {
 
     fn absences(&self) -> impl Iterator<Item = &Absence> {
         self.story.left.iter().filter(|it| self.is_named(&it.node))
+    }
+
+    fn exit_after(&self, exit: &Absence) -> Option<i64> {
+        self.absences().find(|it| exit.at < it.at).map(|it| it.at.millis)
     }
 
     /// Its pauses, drains and resumes.
@@ -167,11 +173,12 @@ impl Node<'_> {
                 _ if is_drain => (),
                 says => commands.push((at, self.pause(says == "node-draining"))),
             }
+            if change.says != "node-resumed" && next.is_none_or(|it| it.says != "node-resumed") {
+                let resume = self.unlogged_resume(change.at, next.is_none());
+                commands
+                    .extend(resume.into_iter().flat_map(|at| self.resume(at, next.map(|it| it.at.millis))));
+            }
         }
-        let open = changes.last().filter(|it| it.says != "node-resumed");
-        commands.extend(
-            open.and_then(|it| self.unlogged_resume(it.at)).into_iter().flat_map(|at| self.resume(at, None)),
-        );
         commands
     }
 
@@ -183,7 +190,7 @@ impl Node<'_> {
     }
 
     /// A node that takes a role other than the core group was resumed. So was one that has returned, unless the files would show that.
-    fn unlogged_resume(&self, pause: Time) -> Option<i64> {
+    fn unlogged_resume(&self, pause: Time, is_last: bool) -> Option<i64> {
         let arrival = self
             .story
             .roles
@@ -192,11 +199,10 @@ impl Node<'_> {
             .find_map(|it| {
                 Some(start_of_move(&it.role, it.at.filter(|at| pause < *at)?, self.facts) - SETTLE)
             });
-        let is_still_paused = self.world.database().is_some_and(|it| it.paused_nodes().contains(self.id));
+        let is_still_paused =
+            is_last && self.world.database().is_some_and(|it| it.paused_nodes().contains(self.id));
         let back = self.absences().find(|it| pause <= it.at).and_then(|it| it.back);
-        back.filter(|_| !is_still_paused && !has_all_cluster_logs(self.world, self.facts))
-            .map(|it| it.millis)
-            .or(arrival)
+        back.filter(|_| !is_still_paused && !self.shows_pauses).map(|it| it.millis).or(arrival)
     }
 
     fn exits(&self) -> TimedCommands {
@@ -217,8 +223,13 @@ impl Node<'_> {
             return start.into_iter().chain([(left - MINUTE, Command::StopCluster)]).collect();
         }
         let mut commands = self.assumed_drain(exit);
-        commands.push((self.start_of_shutdown(exit).unwrap_or(left), Command::ShutDown(vec![host])));
-        let tries = start.into_iter().flat_map(|at| TRIES.map(|late| at - BOOT + 1_000 + late));
+        let stop = self.start_of_shutdown(exit).unwrap_or(left);
+        let stop = stop.max(self.joined_at(stop - 2 * SETTLE));
+        commands.push((stop, Command::ShutDown(vec![host])));
+        let next_exit = self.exit_after(exit).unwrap_or(i64::MAX);
+        let first_try = start.map(|at| (at - BOOT).max(stop + SETTLE) + MOMENT / 2);
+        let tries =
+            first_try.into_iter().flat_map(|at| TRIES.map(|late| at + late)).filter(|at| *at < next_exit);
         commands.extend(tries.map(|at| (at, Command::PowerOn(vec![host]))));
         commands
     }
@@ -234,15 +245,19 @@ impl Node<'_> {
             .then_some(stop.at.millis + MOMENT)
     }
 
-    /// Only a cluster.log shows pauses. Without one, the node is drained after the last move that the events show.
+    /// If the files would not show a pause, the node is drained after the last move that they show.
     fn assumed_drain(&self, exit: &Absence) -> TimedCommands {
         let start = self.work().map(|it| it.from).filter(|it| *it <= exit.at).max().unwrap_or(exit.at);
         let moves = self.story.roles.iter().filter(|it| self.is(&it.from)).filter_map(|it| it.at);
+        let is_its_pause = |it: &Fact| {
+            it.says != "drain-failed"
+                || (start.millis - LONGEST_DRAIN..=exit.at.millis).contains(&it.at.millis)
+        };
         let start = moves.filter(|it| *it <= exit.at).fold(start, Time::max);
-        if self.changes().next().is_some() || has_all_cluster_logs(self.world, self.facts) {
+        if self.shows_pauses || self.changes().any(is_its_pause) || self.start_of_shutdown(exit).is_some() {
             return Vec::new();
         }
-        let resumes = exit.back.into_iter().flat_map(|back| self.resume(back.millis, None));
+        let resumes = exit.back.into_iter().flat_map(|back| self.resume(back.millis, self.exit_after(exit)));
         resumes.chain([(start.millis, self.pause(true))]).collect()
     }
 }

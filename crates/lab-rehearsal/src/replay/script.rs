@@ -7,7 +7,7 @@ use lab_import::events::{Fact, Time};
 use lab_import::story::{Cause, Exit, RootCause, Story};
 use lab_world::{Command, World};
 
-use super::{LONGEST_PRELUDE, MINUTE, Window, planned};
+use super::{MINUTE, Window, planned};
 use crate::injected_cause::{InjectedCause, hosts_named, revive};
 use crate::plan::{Step, is_same_host};
 
@@ -153,7 +153,7 @@ pub(super) fn play(
                 .into(),
         );
     }
-    if let Some(millis) = unseen_crash(&cause, facts) {
+    if let Some(millis) = unseen_crash(&cause, story, facts) {
         let at = Time { millis, ..cause.from }.spoken();
         note = Some(format!(
             "The files show a crash only by the next start. The lab cuts the power at {at}; the real outage may have begun much earlier."
@@ -249,15 +249,18 @@ pub(super) fn is_from(fact: &Fact, node: &str) -> bool {
     fact.on.as_ref().is_some_and(|on| is_same_host(on, node))
 }
 
-/// A time for a crash that only the next start shows. It came before any other node started, or that one would have seen it.
-fn unseen_crash(cause: &Cause, facts: &[Fact]) -> Option<i64> {
+/// A time for a crash that only the next start shows. It came before any other node of the incident started, or that
+/// one would have seen it.
+fn unseen_crash(cause: &Cause, story: &Story, facts: &[Fact]) -> Option<i64> {
     let is_start = |it: &Fact| matches!(it.says, "service-running" | "restarted-unexpectedly" | "stop-error");
     let node = cause.on.first().filter(|_| cause.trouble == RootCause::PowerLost)?;
     cited(cause, facts).find(|it| is_start(it) && it.at == cause.from)?;
     let earlier = &facts[..facts.partition_point(|it| it.at.millis < cause.from.millis - BOOT / 2)];
     let last_line = earlier.iter().rfind(|it| is_from(it, node)).map_or(i64::MIN, |it| it.at.millis);
-    let silent_since = last_line.max(cause.from.millis - LONGEST_PRELUDE);
-    let first_start = earlier.iter().find(|it| is_start(it) && silent_since + FOUND < it.at.millis);
+    let faults = story.causes.iter().filter(|it| it.trouble != RootCause::Planned && it.from.is_known());
+    let first_fault = faults.map(|it| it.from.millis).min()?;
+    let since = (last_line + FOUND).max(first_fault - MINUTE);
+    let first_start = earlier.iter().find(|it| is_start(it) && since < it.at.millis);
     Some((first_start.map_or(cause.from, |it| it.at).millis - BOOT - MINUTE).max(last_line + 1_000))
 }
 
@@ -296,7 +299,7 @@ fn timed_commands(world: &World, cause: &Cause, story: &Story, facts: &[Fact]) -
             let is_found = facts
                 .iter()
                 .any(|it| it.says == "service-running" && (from - FOUND..=from).contains(&it.at.millis));
-            let start = match unseen_crash(cause, facts) {
+            let start = match unseen_crash(cause, story, facts) {
                 Some(time) => time,
                 None if is_late => from - detection,
                 None if is_found && cause.trouble != RootCause::ServiceEnded => from - FOUND,

@@ -134,7 +134,7 @@ fn what_was_over_in_time_is_not_blamed() {
         PAIR,
         &format!("{drain}; Wait-Lab 3m; Stop-LabHost N2 -TurnOff; Wait-Lab 1m; Resume-ClusterNode N1"),
     )("VM1");
-    assert!(answer.contains("because of it") && !answer.contains("N1 was paused"), "{answer}");
+    assert!(answer.contains("only decided where") && !answer.contains("N1 was paused"), "{answer}");
 }
 
 #[test]

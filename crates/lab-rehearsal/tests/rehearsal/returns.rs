@@ -1,8 +1,9 @@
 //! A fault that comes while nodes are down shows only when they return.
 
-use lab_import::story::RootCause;
+use lab_import::story::{Harm, RootCause, incidents};
 
 use crate::every_step::{TRIO, imported};
+use crate::incidents::replay_of;
 use crate::patch_nights::{assert_has, why};
 
 const BLACKOUT: [&str; 2] =
@@ -52,4 +53,48 @@ fn after_a_power_down_a_node_is_not_explained_by_the_shutdown_of_another() {
         let answer = why(TRIO, &night(POWER_DOWN, fault))("N2");
         assert!(answer.contains("stopped the cluster") && !answer.contains("shut N1 down"), "{answer}");
     }
+}
+
+/// The System log of the nodes A and B. Each event has its time, its node and a word for its kind.
+fn system_log(events: &str) -> lab_import::Findings {
+    const CLUSTER: &str = "Microsoft-Windows-FailoverClustering";
+    let row = |event: &str| {
+        let [time, node, kind] = event.split(' ').collect::<Vec<_>>()[..] else { panic!("{event}") };
+        let rest = match kind {
+            "asked" => format!("User32,1074,The process shutdown.exe has initiated the restart of computer {node}"),
+            "crashed" => "Microsoft-Windows-Kernel-Power,41,The system has rebooted without cleanly shutting down first.".into(),
+            "undrained" => format!("{CLUSTER},1677,Node drain failed on Cluster node {node}."),
+            "stopped" | "running" => format!("Service Control Manager,7036,The Cluster Service service entered the {kind} state."),
+            id => format!("{CLUSTER},{id},Node '{node}' failed."),
+        };
+        format!("2026-02-14T{time}Z,{node},{rest}\n")
+    };
+    let rows = format!(
+        "TimeCreated,MachineName,ProviderName,Id,Message\n{}",
+        String::from_iter(events.split(", ").map(row))
+    );
+    crate::read(&[("nodes.csv", "Name,Id,State,NodeWeight\nA,1,Up,1\nB,2,Up,1\n"), ("events.csv", &rows)])
+}
+
+#[test]
+fn a_node_that_returns_alone_has_no_quorum() {
+    let log = system_log(
+        "09:00:00 A asked, 09:00:10 A stopped, 09:01:00 B asked, 09:01:10 B stopped, 09:05:00 B running, 09:05:10 B 1572, 09:06:00 B 1573",
+    );
+    assert_eq!(incidents(&log)[0].harm, Harm::QuorumLost);
+}
+
+#[test]
+fn a_replay_resumes_a_node_after_its_failed_drain_and_plays_each_restart() {
+    let log = system_log(
+        "09:00:00 B undrained, 09:01:00 B asked, 09:01:10 B stopped, 09:01:40 B running, 09:02:30 B asked, 09:02:40 B stopped, 09:12:00 B running",
+    );
+    let mut replay = replay_of(&log);
+    assert_eq!(replay.differences, [""; 0]);
+    assert_eq!(lab_shell::Shell::new().run("(Get-ClusterNode B).State", &mut replay.session).lines(), ["Up"]);
+}
+
+#[test]
+fn a_start_of_another_node_hours_before_does_not_date_a_crash() {
+    assert_has(&replay_of(&system_log("09:00:00 A running, 14:00:00 B crashed")).differences[0], " 13:58:00");
 }

@@ -58,7 +58,7 @@ fn moves_towards(wanted: &World, world: &World) -> Vec<Command> {
             if present.groups.get(&group).is_some_and(|it| it.owner != role.owner) {
                 let kind =
                     if world.vms_of(group).next().is_some() { MoveKind::Live } else { MoveKind::Quick };
-                let order = Order::MoveAlone { group, to: role.owner, kind };
+                let order = Order::Move { group, to: Some(role.owner), kind };
                 moves.push(world.about(Some(cluster)).address(Command::Cluster(order)));
             }
         }
