@@ -117,6 +117,48 @@ fn d5_the_choice_of_a_node_ignores_its_switch_and_says_so() {
 }
 
 #[test]
+fn a_failure_in_the_middle_of_other_work_has_its_full_effect() {
+    let lab = "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'";
+    for (script, words) in [
+        (
+            r"Use-LabPreset datacenter -VMs 1; $LabWaitPreference = 'None'; Move-VMStorage VM1 C:\ClusterStorage\Volume2 -ComputerName N1
+            Wait-Lab 1s; Stop-LabHost N1 -TurnOff; Wait-Lab 6m; 'in ' + (Get-ClusterGroup VM1 | Get-VM).Path",
+            r"in C:\ClusterStorage\Volume1",
+        ),
+        (
+            &format!(
+                "{lab}; Move-ClusterVirtualMachineRole SQL1; Wait-Lab 10s; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 3m; why SQL1"
+            ),
+            "reach SQL1 for 3 min",
+        ),
+        (
+            &format!(
+                "{lab}; Save-VM SQL1 -ComputerName HV1; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff; Wait-Lab 9m; why SQL1"
+            ),
+            "because the power of HV1 was cut",
+        ),
+    ] {
+        assert_says(script, words);
+    }
+}
+
+#[test]
+fn the_clients_of_a_scale_out_node_without_cables_wait() {
+    assert_says(
+        "Use-LabPreset s2d -Nodes 2; Add-ClusterScaleOutFileServerRole SOFS; Wait-Lab 1m; Disable-LabNic N2 NIC1, NIC2; Wait-Lab 2m; why SOFS",
+        "50 % of the users could not reach SOFS",
+    );
+}
+
+#[test]
+fn a_migration_type_may_be_given_as_an_enum() {
+    assert_says(
+        "Use-LabPreset two-node-csv; Move-ClusterVirtualMachineRole SQL1 -MigrationType ([Microsoft.FailoverClusters.NativeHelp.NativeGroupHelp+VmMigrationType]::Quick); why SQL1",
+        "to be saved, moved and restored",
+    );
+}
+
+#[test]
 fn a_node_that_came_back_too_late_is_explained_by_its_timeout() {
     assert_says(
         "Invoke-CauRun -RebootTimeoutMinutes 1 -Force; why N2",

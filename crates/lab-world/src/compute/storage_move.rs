@@ -171,10 +171,15 @@ impl World {
         self.schedule_rate_update(cx);
     }
 
-    /// A host that goes down forgets the files that it was receiving.
-    pub(crate) fn fail_file_copies_to(&mut self, host: HostId, cx: &mut Cx<'_>) {
-        let copies: Vec<VmId> =
-            self.vms.ids().filter(|vm| self.follows_its_files(*vm, host).is_some()).collect();
+    /// A host that goes down forgets the files that it was sending or receiving.
+    pub(crate) fn fail_file_copies_of(&mut self, host: HostId, cx: &mut Cx<'_>) {
+        let needs_host = |vm: &VmId| {
+            self.vms[*vm]
+                .moving
+                .as_ref()
+                .is_some_and(|plan| plan.to == Some(host) || self.vm_place(*vm) == host)
+        };
+        let copies: Vec<VmId> = self.vms.ids().filter(needs_host).collect();
         copies.into_iter().for_each(|vm| self.abort_file_copy(vm, cx));
     }
 

@@ -161,7 +161,7 @@ impl World {
         for vm in vms {
             self.stop_instance(vm, host, why, cx);
         }
-        self.fail_file_copies_to(host, cx);
+        self.fail_file_copies_of(host, cx);
         self.dismount_all(host);
     }
 }

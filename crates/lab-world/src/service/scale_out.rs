@@ -64,11 +64,14 @@ impl World {
     }
 
     /// Assumed: clients are spread evenly over the shares and over the nodes, and those of a lost or paused node wait
-    /// until the cluster has noticed.
+    /// until the cluster has noticed. Those of a node that only lacks their network change to another at once.
     pub(super) fn scale_out_outage(&self, service: &Service, role: GroupId) -> Option<Outage> {
         let nodes = self.scale_out_nodes(service);
         if nodes.is_empty() {
             return self.outage_of_role(service, role).map(Outage::whole);
+        }
+        if !nodes.iter().any(|host| self.has_clients(*host)) {
+            return Some(Outage::whole(OutageCause::CutOff));
         }
         let part = |cause, count: usize, all: usize| {
             (count > 0).then(|| Outage { cause, percent: (count * 100).div_ceil(all) as u32 })
@@ -77,7 +80,10 @@ impl World {
             .shares_of(role)
             .filter(|(_, path)| !nodes.iter().any(|host| self.serves_folder(*host, path)));
         let members = self.scale_out_members(service);
-        let silent = members.iter().filter(|host| self.hosts[**host].service().is_none());
+        let is_unplugged =
+            |host| !self.has_clients(host) && !self.nics.ids_of(host).any(|nic| self.gets_through(nic));
+        let silent =
+            members.iter().filter(|host| self.hosts[**host].service().is_none() || is_unplugged(**host));
         let paused = members.iter().filter(|host| self.is_paused(**host));
         part(OutageCause::NoStorage, lost.count(), self.shares_of(role).count())
             .or(part(OutageCause::Detection, silent.count(), members.len()))
