@@ -242,7 +242,7 @@ mod tests {
         let diff = events(side(&capped), side(&main), main.now());
         let found =
             |part: &str| diff.rows.iter().find(|row| row.sentence.contains(part)).map(|row| row.found);
-        assert_eq!(found("stop rule"), Some(Found::Here));
+        assert_eq!(found("limits of live migrations"), Some(Found::Here));
         assert!(matches!(found("WEB1 is no longer on"), Some(Found::AnotherTime(_))), "{:?}", diff.rows);
         let count = |log: &Log<_>| log.len();
         let (here, there) = diff.rows.iter().fold((0, 0), |(here, there), row| match row.found {

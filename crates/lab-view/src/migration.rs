@@ -290,8 +290,7 @@ fn sentence(world: &World, migration: &Migration, stage: Stage, live: Option<&Li
             format!("{vm} arrived on {to}.{outrun} {reason}{}", blackout_parts(migration).unwrap_or_default())
         }
         Stage::Failed(VmFailure::SourceLost) => format!(
-            "{vm} went down on {from} during the copy. The memory that had already reached {to} is discarded. The cluster restarts {vm} \
-             once it has given {from} up, or {from} is back."
+            "{vm} went down on {from} during the copy. The memory that had already reached {to} is discarded. {vm} has to start again."
         ),
         Stage::Failed(failure) => format!("{vm} stayed on {from}: {}", failure_sentence(failure)),
     }

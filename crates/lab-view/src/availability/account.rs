@@ -50,6 +50,15 @@ impl Timeline {
         }
     }
 
+    /// A live migration serves no users while the VM waits for its disk.
+    pub(super) fn drop_migration_since(&mut self, time: SimTime) {
+        let is_migration = |span: &Span| matches!(span.reason, Reason::Copying | Reason::LastCopy);
+        while self.0.pop_if(|span| is_migration(span) && time <= span.from).is_some() {}
+        if self.0.last().is_some_and(is_migration) {
+            self.end(time);
+        }
+    }
+
     /// Changes the reason of the open span, from its start.
     pub(super) fn correct(&mut self, reason: Reason) {
         if let Some(span) = self.0.last_mut().filter(|span| span.until == SimTime::MAX) {

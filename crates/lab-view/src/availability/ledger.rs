@@ -425,7 +425,12 @@ impl Ledger {
     fn backdate_stall(&mut self, world: &World, vm: VmId, host: HostId, at: Moment) {
         let since = super::stall_start(world, vm, host, at.time);
         let has_left = self.ended.get(&host) == Some(&at.time);
-        if let Some(account) = self.vms.get_mut(&vm).filter(|it| it.state.reason().is_none() && !has_left) {
+        if let Some(account) = self
+            .vms
+            .get_mut(&vm)
+            .filter(|it| matches!(it.state.cause(), None | Some(Cause::Brownout)) && !has_left)
+        {
+            account.state.drop_migration_since(since);
             let free = account.state.last().map_or(account.began, |span| span.until);
             account.state.begin(Reason::NoDisk, Moment { time: since.max(free), ..at });
         }
@@ -487,8 +492,12 @@ impl Ledger {
         let is_down = self.vms.get(&vm).is_some_and(Account::is_down);
         let follows =
             self.cause(vm) == Some(Cause::Storage) && matches!(reason, Reason::Failed | Reason::NoNode);
+        // Nothing tries again to start a VM without a role, even if its files are back a second later.
+        let is_given_up = reason == Reason::NoDisk
+            && !self.role_of.contains_key(&vm)
+            && self.cause(vm) != Some(Cause::Storage);
         if is_down && !follows {
-            self.begin(vm, reason, at);
+            self.begin(vm, if is_given_up { Reason::NoRole } else { reason }, at);
         }
     }
 

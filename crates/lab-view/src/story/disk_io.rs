@@ -11,7 +11,7 @@ use lab_world::{Event, World};
 
 use super::cause::AT_ONCE;
 use super::segment::{Bar, End};
-use super::sentences::Subject;
+use super::sentences::{Subject, why_volume_is_offline};
 use super::{Cause, Summary, stalled};
 use crate::explain::root_cause;
 use crate::mark::Mark;
@@ -37,6 +37,9 @@ impl Summary {
             mode.map(|(host, mode)| mode_sentence(world.host_name(host).as_str(), volume.as_str(), mode));
         let (headline, detail) = match last.mode {
             CsvMode::Direct => (format!("I/O to {volume} is back to normal."), way.unwrap_or_default()),
+            CsvMode::Paused if let Some(why) = why_volume_is_offline(world, VmHome::Csv(csv)) => {
+                (format!("{volume} serves no I/O."), why)
+            }
             CsvMode::Paused => (format!("I/O to {volume} is paused."), pause_reason(world, csv)),
             CsvMode::NoAccess => (format!("I/O to {volume} is cut off."), way?),
             CsvMode::Block | CsvMode::FileSystem(_) => (detour_sentence(world, csv, host?)?, way?),

@@ -61,9 +61,11 @@ impl Effect<'_> {
                 let is_alike = |other: &Impact| {
                     is_alike(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
                 };
-                let down = other
-                    .filter(is_alike)
-                    .map_or(SimDuration::ZERO, |other| other.time(from, until, |_| true));
+                // A save that completes is no downtime, so it must not hide the failure that broke it off.
+                let is_all_lost = outage.phases.iter().all(|it| it.state.is_lost());
+                let down = other.filter(is_alike).map_or(SimDuration::ZERO, |other| {
+                    other.time(from, until, |it| it.state.is_lost() || !is_all_lost)
+                });
                 let slack = SimDuration::from_nanos(until.since(from).as_nanos() / 2).min(SLACK);
                 !down.is_zero() && down + slack >= until.since(from)
             }

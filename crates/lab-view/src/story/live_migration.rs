@@ -23,6 +23,7 @@ impl Summary {
                 format!("No data gets through to {to}, so the copy waits.")
             }
             (Some(_), _) => format!("The network to {to} is down, so the copy waits."),
+            (None, _) if let Some(stalled) = super::stalled(world) => stalled,
             (None, 0) => "The first pass copies all of it. Users are served meanwhile.".to_owned(),
             (None, _) => "Each further pass copies what the guest changed during the one before.".to_owned(),
         };

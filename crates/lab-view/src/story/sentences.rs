@@ -5,6 +5,7 @@ use lab_cluster::{GroupState, Wanted};
 use lab_kernel::SimDuration;
 use lab_units::{GroupId, HostId, LunId, Name, VmId};
 use lab_world::World;
+use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause};
 use lab_world::state::{InstanceState, VmHome};
 
@@ -223,9 +224,6 @@ pub(super) fn ongoing_sentence(world: &World, impact: &Impact) -> Option<String>
                 Some(role) => format!(
                     "{state} Its host reaches its files now. To try at once, run Start-ClusterGroup '{role}'."
                 ),
-                None if lacked_storage && is_left_off(world, vm) => {
-                    format!("{state} Its host reaches its files now, so you can start it.")
-                }
                 None => state,
             }
         }
@@ -261,6 +259,7 @@ fn failed_with_storage(world: &World, vm: VmId) -> Option<Name> {
 fn is_left_off(world: &World, vm: VmId) -> bool {
     world.vms[vm].group.is_none()
         && world.vm_instance(vm).is_none()
+        && world.hosts[world.vm_place(vm)].power == lab_world::state::Power::On
         && has_storage(&world.about(world.cluster_of_vm(vm)), vm)
 }
 
@@ -377,6 +376,9 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::Ordered, _) if matches!(world.vm_instance(vm), Some((_, InstanceState::Saving))) => {
             format!("{names} {is} being saved to disk. Only then is {its} memory free.")
         }
+        (Reason::Ordered, _) if world.vms[vm].last_stop == Some(VmStop::HostLost) => {
+            format!("You stopped {names}. The memory of {} was lost when its host failed.", first.name)
+        }
         (Reason::Ordered, _) => format!("You stopped {names}."),
         (Reason::NoService, _)
             if world.node_hosts().any(|host| {
@@ -388,6 +390,9 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::NoService, _) => {
             down(&format!("No node runs the cluster service, so nothing restarts {it}."))
         }
+        (Reason::NoRole, _) if impacts.len() == 1 && is_left_off(&world, vm) => down(
+            "A cluster restarts only VMs that are clustered roles. Its host reaches its files now, so you can start it.",
+        ),
         (Reason::NoRole, _) => down("A cluster restarts only VMs that are clustered roles."),
         (Reason::Unreachable, _) => {
             // Behind teams, users are on no switch in particular.
@@ -417,7 +422,7 @@ pub(super) fn why_offline(world: &World, vm: VmId) -> Option<String> {
     world.vm_homes(vm).find_map(|home| why_volume_is_offline(world, home))
 }
 
-fn why_volume_is_offline(world: &World, home: VmHome) -> Option<String> {
+pub(super) fn why_volume_is_offline(world: &World, home: VmHome) -> Option<String> {
     let VmHome::Csv(csv) = home else { return None };
     let volume = world.csvs.get(csv)?;
     let failed = || {
@@ -458,7 +463,14 @@ fn phase_list(impact: &Impact) -> String {
 
 /// `16.2 s to detect and confirm the failure, 2 s to start and 30 s for the guest to boot`.
 pub(super) fn phase_times(impact: &Impact) -> String {
-    let part = |(state, time)| format!("{} {}", span(time), spent(state));
+    const SAVED: State = State::Vm(Reason::SavedToMove);
+    let is_broken_off = impact.phases.windows(2).any(|it| {
+        it[0].state == SAVED && it[0].until == it[1].from && it[1].state == State::Vm(Reason::Unnoticed)
+    });
+    let part = |(state, time)| match state {
+        SAVED if is_broken_off => format!("{} for a save or restore that a failure ended", span(time)),
+        _ => format!("{} {}", span(time), spent(state)),
+    };
     listed(time_by_state(impact).into_iter().map(part).collect())
 }
 

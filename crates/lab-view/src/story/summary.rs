@@ -4,13 +4,14 @@ use lab_kernel::{EventId, SimTime};
 use lab_session::Session;
 use lab_units::map::Map;
 use lab_world::event::Level;
+use lab_world::service::OutageCause;
 use lab_world::{Command, Event};
 
 use super::cause::command_sentence;
 use super::outage::{self, Wait};
 use super::sentences::{self, Group, exact_reason};
 use super::why::subject;
-use super::{Impact, Segment, Service, State, Story};
+use super::{Impact, Phase, Segment, Service, State, Story};
 use crate::availability::Reason;
 use crate::cluster::cluster;
 use crate::explain::{is_hidden, sentence};
@@ -166,7 +167,14 @@ fn triggers(session: &Session, worst: &Impact, all: &[Impact]) -> String {
 /// The failure that began an ongoing outage, if both fall into one instant. Any other cause needs a replay to be certain.
 fn trigger(session: &Session, impact: &Impact) -> Option<String> {
     let outage = impact.outages().next_back().filter(|outage| outage.state.is_some())?;
-    let first = session.event(outage.phases.first()?.event)?;
+    // The failure of a network does not explain a missing disk, and neither explains a lost host.
+    let lack = |it: &Phase| {
+        let of_network =
+            matches!(it.state, State::Vm(Reason::Unreachable) | State::Service(OutageCause::CutOff));
+        (of_network, matches!(it.state, State::Vm(Reason::NoDisk) | State::Service(OutageCause::NoStorage)))
+    };
+    let present = outage.phases.chunk_by(|a, b| lack(a) == lack(b)).next_back()?;
+    let first = session.event(present.first()?.event)?;
     let causes = std::iter::successors(Some(first), |record| session.event(record.cause?));
     let root =
         causes.skip(1).last().filter(|root| root.time == first.time && !is_hidden(session.log(), root))?;

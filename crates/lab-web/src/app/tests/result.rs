@@ -202,6 +202,51 @@ fn a_drive_receives_no_copies_of_data_that_is_lost() {
 }
 
 #[test]
+fn an_earlier_state_does_not_stand_for_the_present_one() {
+    let crash = "Stop-LabHost HV1 -TurnOff; Wait-Lab 1m; Start-LabHost HV1";
+    for (script, says, not) in [
+        (
+            "Disable-LabNetwork Public; Wait-Lab 5s; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 100s; Enable-LabNetwork Public",
+            "storage does not answer",
+            "Public went down",
+        ),
+        (
+            &format!(
+                "Remove-ClusterGroup SQL1 -RemoveResources -Force; {crash}; Wait-Lab 9m; Start-VM SQL1 -ComputerName HV1"
+            ),
+            "waiting to be started",
+            "without storage",
+        ),
+        (
+            "$LabWaitPreference = 'None'; Save-VM SQL1 -ComputerName HV1; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff",
+            "that a failure ended",
+            "moved and restored",
+        ),
+        (
+            "Get-ClusterSharedVolume | Stop-ClusterResource; Wait-Lab 100s; Start-ClusterGroup TEST1",
+            "SQL1 and WEB1 are down",
+            "is running",
+        ),
+    ] {
+        let words = words_of(&after_script(&format!("two-node-csv -Era 2022; {script}")));
+        assert!(words.contains(says) && !words.contains(not), "{script}: {words}");
+    }
+}
+
+#[test]
+fn a_failure_during_a_move_is_told() {
+    let start = "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1; Wait-Lab 10s";
+    for (rest, says) in [
+        ("Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5s", "their disks do not answer"),
+        ("Stop-LabHost HV2 -TurnOff; Wait-Lab 5m", "SQL1"),
+    ] {
+        let mut lab = Lab::open(&Route::Break).expect("it is a lab");
+        lab_shell::Shell::new().run(&format!("{start}; {rest}"), &mut lab.session);
+        assert!(words_of(&lab).contains(says), "{}", words_of(&lab));
+    }
+}
+
+#[test]
 fn why_explains_what_held_an_updating_run_back() {
     let pinned = "Get-ClusterResource 'Virtual Machine SQL1' | Set-ClusterOwnerNode -Owners HV1";
     let lab = after_script(&format!("two-node-csv -Era 2022; {pinned}; Invoke-CauRun -Force"));

@@ -8,7 +8,7 @@ use lab_view::availability::Ledger;
 use lab_view::cluster;
 use lab_view::explain::sentence;
 use lab_view::record::entry;
-use lab_view::story::{self, Story, Summary};
+use lab_view::story::{self, State, Story, Summary};
 use lab_view::text::listed;
 use lab_world::spaces::{Event as Change, Volume};
 use lab_world::state::Outcome;
@@ -22,8 +22,22 @@ use crate::widget::status::Mark;
 
 /// The story so far. Before the first command, it is the present state.
 pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
-    let summary = of_last_command(lab, ledger).with_networks(&lab.session);
+    let summary = with_broken_move(of_last_command(lab, ledger), &lab.session).with_networks(&lab.session);
     with_updating(unless_stalled(summary, &lab.session), &lab.session)
+}
+
+/// A failure may cost no VM, and still end a move that was under way.
+fn with_broken_move(summary: Summary, session: &Session) -> Summary {
+    let newest =
+        events_since_command(session).take_while(|_| summary.mark == Mark::Ok).find(|it| match &it.event {
+            Event::Cluster { note, .. } => matches!(note, ClusterEvent::MoveFailed { .. }),
+            other => matches!(
+                other,
+                Event::MigrationStarted { .. } | Event::MigrationFailed { .. } | Event::StorageMoveFailed(_)
+            ),
+        });
+    let failure = newest.filter(|it| !matches!(it.event, Event::MigrationStarted { .. }));
+    summary.followed_by(failure.map(|it| sentence(session.world(), &it.event)))
 }
 
 /// A wait for a disk is no outage yet, but good news must not hide it.
@@ -84,7 +98,10 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
     let (session, world) = (&lab.session, lab.session.world());
     let Some(last) = session.journal()[..session.played()].last() else { return present_state(session) };
     if let Some((event, text)) = last_command_failure(session) {
-        return Summary { event: Some(event), ..Summary::of_text(Mark::Warn, &text) };
+        let mut story = Story::since(session, ledger, last.time);
+        story.impacts.retain(|it| it.from() < last.time && it.state.is_some_and(State::is_lost));
+        let outage = story.summary(session).map(|it| it.headline);
+        return Summary { event: Some(event), ..Summary::of_text(Mark::Warn, &text) }.followed_by(outage);
     }
     let takes_time = crate::state::actions::takes_time(world, &last.command).is_some();
     let detail = if lab.is_running { "" } else { "Nothing more happens until you press Run." };
@@ -118,6 +135,7 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
             let name = &world.vms[lab_view::vm::shutting_down(session).next()?].name;
             Some(Summary::new(Mark::Moving, format!("{name} is shutting down."), detail))
         })
+        .or_else(|| world.clusters.values().all(|it| it.updating.is_none()).then(|| failed_drain(session))?)
         .or_else(|| pending_move(world, &last.command))
         .or_else(|| disk_io(session, &last.command, last.time))
         .or_else(|| story.summary(session))
