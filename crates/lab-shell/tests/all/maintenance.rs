@@ -143,6 +143,41 @@ fn a_failure_in_the_middle_of_other_work_has_its_full_effect() {
 }
 
 #[test]
+fn a_vm_without_a_role_lacks_storage_only_while_its_host_does() {
+    for (night, words) in [
+        (
+            "Restart-Computer HV1 -Force; Wait-Lab 9m; Start-VM SQL1 -ComputerName HV1",
+            "min waiting to be started",
+        ),
+        (
+            "Stop-LabHost HV1 -TurnOff; Invoke-LabFault ArrayDown ARRAY1; Start-LabHost HV1",
+            "its storage does not answer",
+        ),
+        (
+            "$LabWaitPreference = 'None'; Save-VM SQL1 -ComputerName HV1; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff",
+            "because the power of HV1 was cut",
+        ),
+    ] {
+        assert_says(
+            &format!(
+                "Use-LabPreset two-node-csv -Era 2022; Remove-ClusterGroup SQL1 -RemoveResources -Force; {night}; Wait-Lab 9m; why SQL1"
+            ),
+            words,
+        );
+    }
+}
+
+#[test]
+fn a_crash_that_costs_no_more_time_than_a_quick_migration_is_not_its_cause() {
+    // WRONG: the power cut should be named too. The move alone would have taken as long, but kept the memory.
+    assert_says(
+        "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick
+        Wait-Lab 3s; Stop-LabHost HV1 -TurnOff; Wait-Lab 9m; why SQL1",
+        "to boot. The cause: an administrator ordered a move of SQL1.",
+    );
+}
+
+#[test]
 fn the_clients_of_a_scale_out_node_without_cables_wait() {
     assert_says(
         "Use-LabPreset s2d -Nodes 2; Add-ClusterScaleOutFileServerRole SOFS; Wait-Lab 1m; Disable-LabNic N2 NIC1, NIC2; Wait-Lab 2m; why SOFS",

@@ -5,7 +5,7 @@ use std::iter::successors;
 use lab_cluster::{ClusterEvent, Decision, GroupState, StopReason, VmFailure, Wait};
 use lab_kernel::{EventId, Log, Record, SimDuration, SimTime};
 use lab_units::map::{Map, Set};
-use lab_units::{ClusterId, GroupId, HostId, VmId};
+use lab_units::{ClusterId, CsvId, GroupId, HostId, VmId};
 use lab_world::event::VmStop;
 use lab_world::fault::{Fault, FaultTarget, GUEST_HUNG, VM_PAUSED};
 use lab_world::state::VmHome;
@@ -41,6 +41,8 @@ pub struct Ledger {
     ordered: Set<GroupId>,
     /// VMs that the maintenance of their volume is about to stop.
     maintained: Set<VmId>,
+    /// Shared volumes that serve no I/O.
+    stalled: Set<CsvId>,
     /// Hosts whose cluster service ended because it lost quorum.
     without_quorum: Set<HostId>,
     /// When the cluster service of a host last ended.
@@ -148,7 +150,11 @@ impl Ledger {
                 }
             }
             Event::VmClustered(vm) if self.is_tracked(*vm) => self.on_vm_clustered(world, *vm),
-            Event::CsvResumed { csv, .. } => self.on_volume_back(world, VmHome::Csv(*csv), at),
+            Event::CsvPaused(csv) | Event::CsvFailed(csv) => _ = self.stalled.insert(*csv),
+            Event::CsvResumed { csv, .. } => {
+                self.stalled.remove(csv);
+                self.on_volume_back(world, VmHome::Csv(*csv), at);
+            }
             Event::Upkeep(UpkeepEvent::RoleRemoved(role)) => self.on_role_removed(*role),
             Event::Upkeep(UpkeepEvent::ClusterRemoved(_)) => {
                 let gone = self.roles.keys().filter(|role| world.former_groups.contains_key(role));
@@ -241,6 +247,7 @@ impl Ledger {
     fn on_cluster_event(&mut self, world: &World, host: HostId, event: &ClusterEvent, at: Moment) {
         match event {
             ClusterEvent::ViewInstalled { .. } => {
+                self.on_host_in_cluster(world, host, at);
                 let cluster = cluster_of_reporter(world, host);
                 let ledger = self.clusters.entry(cluster).or_default();
                 let was_down = ledger.reason().is_some();
@@ -421,6 +428,23 @@ impl Ledger {
         }
     }
 
+    /// Hyper-V tries to start a VM without a role before its host has joined and reaches the shared volumes, and never again.
+    fn on_host_in_cluster(&mut self, world: &World, host: HostId, at: Moment) {
+        let works = |home| matches!(home, VmHome::Csv(csv) if !self.stalled.contains(&csv));
+        for (vm, account) in &mut self.vms {
+            let waits = account.was_on(host)
+                && account.on.is_none()
+                && account.state.reason() == Some(Reason::NoDisk);
+            if waits
+                && !self.role_of.contains_key(vm)
+                && world.vms.contains(*vm)
+                && world.vm_homes(*vm).all(works)
+            {
+                account.state.begin(Reason::NoRole, at);
+            }
+        }
+    }
+
     /// A VM pauses or crashes only after its disk has not answered for a while, so it has been down since then.
     fn backdate_stall(&mut self, world: &World, vm: VmId, host: HostId, at: Moment) {
         let since = super::stall_start(world, vm, host, at.time);
@@ -492,12 +516,8 @@ impl Ledger {
         let is_down = self.vms.get(&vm).is_some_and(Account::is_down);
         let follows =
             self.cause(vm) == Some(Cause::Storage) && matches!(reason, Reason::Failed | Reason::NoNode);
-        // Nothing tries again to start a VM without a role, even if its files are back a second later.
-        let is_given_up = reason == Reason::NoDisk
-            && !self.role_of.contains_key(&vm)
-            && self.cause(vm) != Some(Cause::Storage);
         if is_down && !follows {
-            self.begin(vm, if is_given_up { Reason::NoRole } else { reason }, at);
+            self.begin(vm, reason, at);
         }
     }
 

@@ -61,13 +61,14 @@ impl Effect<'_> {
                 let is_alike = |other: &Impact| {
                     is_alike(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
                 };
-                // A save that completes is no downtime, so it must not hide the failure that broke it off.
-                let is_all_lost = outage.phases.iter().all(|it| it.state.is_lost());
-                let down = other.filter(is_alike).map_or(SimDuration::ZERO, |other| {
-                    other.time(from, until, |it| it.state.is_lost() || !is_all_lost)
-                });
+                let percent = outage.phases.iter().map(|it| it.percent).min().unwrap_or_default();
                 let slack = SimDuration::from_nanos(until.since(from).as_nanos() / 2).min(SLACK);
-                !down.is_zero() && down + slack >= until.since(from)
+                other.filter(is_alike).is_some_and(|other| {
+                    let down = other.time(from, until, |it| it.percent >= percent);
+                    // A save that completes is no downtime, so it must not hide the failure that broke it off.
+                    let lost = other.time(from, until, |it| it.state.is_lost());
+                    !down.is_zero() && down + slack >= until.since(from) && lost + slack >= outage.lost()
+                })
             }
             Self::Event(record) => [*record]
                 .into_iter()

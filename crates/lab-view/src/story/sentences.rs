@@ -376,7 +376,9 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::Ordered, _) if matches!(world.vm_instance(vm), Some((_, InstanceState::Saving))) => {
             format!("{names} {is} being saved to disk. Only then is {its} memory free.")
         }
-        (Reason::Ordered, _) if world.vms[vm].last_stop == Some(VmStop::HostLost) => {
+        (Reason::Ordered, _)
+            if world.vms[vm].last_stop == Some(VmStop::HostLost) && world.vms[vm].saved.is_none() =>
+        {
             format!("You stopped {names}. The memory of {} was lost when its host failed.", first.name)
         }
         (Reason::Ordered, _) => format!("You stopped {names}."),

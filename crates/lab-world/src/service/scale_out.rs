@@ -70,9 +70,6 @@ impl World {
         if nodes.is_empty() {
             return self.outage_of_role(service, role).map(Outage::whole);
         }
-        if !nodes.iter().any(|host| self.has_clients(*host)) {
-            return Some(Outage::whole(OutageCause::CutOff));
-        }
         let part = |cause, count: usize, all: usize| {
             (count > 0).then(|| Outage { cause, percent: (count * 100).div_ceil(all) as u32 })
         };
