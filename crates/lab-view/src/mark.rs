@@ -64,7 +64,7 @@ pub fn vm_mark(state: VmState) -> (Mark, &'static str) {
         VmState::Moving => (Mark::Moving, "moving"),
         VmState::Blackout => (Mark::Moving, "paused for the move"),
         VmState::Saving => (Mark::Moving, "saving"),
-        VmState::Critical => (Mark::Bad, "paused, no disk"),
+        VmState::Critical => (Mark::Bad, "paused-critical"),
         VmState::Failed => (Mark::Bad, "failed"),
     }
 }

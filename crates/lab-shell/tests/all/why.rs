@@ -127,6 +127,28 @@ fn a_move_is_not_blamed_on_the_change_of_membership_that_it_waited_for() {
 }
 
 #[test]
+fn a_quarantine_and_a_missing_vote_are_named_before_they_cost_time() {
+    let kills = "1..3 | % { Invoke-LabFault ClusterServiceKilled HV1; Wait-Lab 150s }";
+    let votes = "Invoke-LabFault WitnessLost; Wait-Lab 30s; Stop-LabHost HV1 -TurnOff; Wait-Lab 50s";
+    for (script, words) in [
+        (format!("{kills}; why SQL1"), "quarantined.” The cluster takes the roles off"),
+        (
+            format!(
+                "{kills}; Start-ClusterNode HV1 -ClearQuarantine; Wait-Lab 2m; Get-LabEvent | ? Message -like 'HV1 is in a*' | select -Last 1 | why"
+            ),
+            "released HV1 from quarantine",
+        ),
+        (format!("{votes}; why SQL1"), "The loss of quorum had a further cause: the witness"),
+        (
+            format!("{votes}; Start-ClusterNode HV2 -ForceQuorum; Wait-Lab 5m; why SQL1"),
+            "waited for its other nodes",
+        ),
+    ] {
+        assert_says(&format!("Use-LabPreset two-node-csv -Era 2022; {script}"), words);
+    }
+}
+
+#[test]
 fn a_healed_failure_is_a_cause_by_the_move_that_it_made() {
     assert_says(
         "Use-LabPreset guest-cluster -Era 2022; Invoke-LabFault GuestCrash G2; Wait-Lab 3h; Stop-LabHost N1 -TurnOff; Wait-Lab 10m; why APP1",

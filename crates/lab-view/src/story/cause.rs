@@ -284,6 +284,7 @@ fn order_words(world: &World, order: &Order) -> Option<String> {
             format!("ordered a drain of {}", node(id))
         }
         Order::StopWitness => "took the witness offline".to_owned(),
+        Order::ClearQuarantine(id) => format!("released {} from quarantine", node(id)),
         Order::Evict(id) => format!("evicted {}", node(id)),
         _ => return None,
     })

@@ -35,9 +35,15 @@ impl Summary {
         let mode = host.and_then(|host| Some((host, world.csv_mode(host, csv)?)));
         let way =
             mode.map(|(host, mode)| mode_sentence(world.host_name(host).as_str(), volume.as_str(), mode));
+        // A disk is failed for a moment in every failover.
+        let is_given_up =
+            || session.log().iter_from(last.event.0 as usize).any(|it| it.event == Event::CsvFailed(csv));
         let (headline, detail) = match last.mode {
             CsvMode::Direct => (format!("I/O to {volume} is back to normal."), way.unwrap_or_default()),
-            CsvMode::Paused if let Some(why) = why_volume_is_offline(world, VmHome::Csv(csv)) => {
+            CsvMode::Paused
+                if is_given_up()
+                    && let Some(why) = why_volume_is_offline(world, VmHome::Csv(csv)) =>
+            {
                 (format!("{volume} serves no I/O."), why)
             }
             CsvMode::Paused => (format!("I/O to {volume} is paused."), pause_reason(world, csv)),

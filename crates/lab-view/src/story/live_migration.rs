@@ -2,7 +2,7 @@
 
 use lab_session::Session;
 use lab_world::precopy::Phase as CopyPhase;
-use lab_world::state::Migration;
+use lab_world::state::{Migration, Power};
 use lab_world::{Event, World};
 
 use super::outage::reason_label;
@@ -19,7 +19,7 @@ impl Summary {
         let (id, migration) = copying.next()?;
         let (vm, to) = (&world.vms.get(migration.vm)?.name, world.host_name(migration.to));
         let state = match (migration.cut, migration.passes.len()) {
-            (Some(_), _) if world.is_converged() => {
+            (Some(_), _) if world.is_converged() || world.hosts[migration.to].power != Power::On => {
                 format!("No data gets through to {to}, so the copy waits.")
             }
             (Some(_), _) => format!("The network to {to} is down, so the copy waits."),

@@ -234,7 +234,7 @@ pub(super) const fn reason_label(reason: Reason) -> &'static str {
         Reason::Unnoticed => "notice",
         Reason::Hung => "guest hangs",
         Reason::NodeLost | Reason::Isolated => "wait for the node",
-        Reason::NotPlaced => "choose a node",
+        Reason::NotPlaced => "wait for nodes",
         Reason::NoMemory => "wait for memory",
         Reason::LeftOffline => "left offline",
         Reason::VolumeMaintained => "maintenance",

@@ -509,7 +509,7 @@ const fn spent_on(reason: Reason) -> &'static str {
         Reason::Hung => "while the guest did not answer",
         Reason::NodeLost => "waiting for the lost node",
         Reason::Isolated => "waiting for the isolated host",
-        Reason::NotPlaced => "waiting for the cluster to choose a node",
+        Reason::NotPlaced => "while the newly started cluster waited for its other nodes",
         Reason::NoMemory => "waiting for free memory",
         Reason::LeftOffline => "waiting for an administrator",
         Reason::VolumeMaintained => "offline because of a volume’s maintenance",

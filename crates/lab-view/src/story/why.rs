@@ -1,6 +1,7 @@
 //! The answer to "Why?": the impact on users, the cause, and the steps between them in time order.
 
 mod downtime;
+mod membership;
 mod trace;
 
 use lab_cluster::{ClusterEvent, GroupState};
@@ -86,6 +87,8 @@ pub(super) fn answer(
     let Found { causes, is_confirmed, is_from_set_up } =
         find_causes(session, &mut trials, record, outage.as_ref());
     let commands: Vec<usize> = causes.iter().filter_map(|cause| cause.command).collect();
+    let (remarks, cited): (Vec<_>, Vec<_>) =
+        outage.iter().flat_map(|it| membership::remarks(session, it, &causes)).unzip();
     let Downtime { felt, apart, other_causes, only_for, fits_causes, without_causes } =
         if outage.is_none() && place == Place::Alone {
             Downtime::around(session, &mut trials, record, &causes)
@@ -103,6 +106,7 @@ pub(super) fn answer(
             .chain(&other_causes)
             .filter_map(|cause| cause.event)
             .chain([event])
+            .chain(cited.concat())
             .chain(sequels.iter().copied()),
     );
     let steps = steps(session, &anchors, without_causes.as_ref().filter(|_| is_confirmed));
@@ -174,7 +178,9 @@ pub(super) fn answer(
         apart_sentence(&apart),
         total_sentence(session, &felt).filter(|_| place == Place::Alone),
     ];
-    answer.cause.extend(further.iter().flatten().map(|sentence| format!(" {sentence}")));
+    answer
+        .cause
+        .extend(remarks.iter().chain(further.iter().flatten()).map(|sentence| format!(" {sentence}")));
     answer
 }
 

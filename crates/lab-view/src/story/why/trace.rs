@@ -26,6 +26,9 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
     let mut main = main.filter_map(|step| session.event(step.event.id));
     let root = main.clone().next_back()?;
     let is_move = main.clone().any(|it| matches!(it.event, Event::MigrationStarted { .. }));
+    if let Some(release) = main.clone().find_map(|it| release_before(session, it)) {
+        return Some(Cause::of_command(session, release));
+    }
     let command = main
         .find_map(|record| {
             pending_move(session, record)
@@ -94,6 +97,16 @@ fn pending_move(session: &Session, record: &Record<Event>) -> Option<usize> {
     };
     let waited = record.time.since(session.journal()[index].time);
     (waited <= HELD && !events_since(session, index, record).any(is_answer)).then_some(index)
+}
+
+/// The order that ends a quarantine logs nothing, but it is why the next start of the service succeeds.
+fn release_before(session: &Session, record: &Record<Event>) -> Option<usize> {
+    let Event::ServiceStarted(host) = record.event else { return None };
+    let release = Order::ClearQuarantine(session.world().hosts.get(host)?.membership.as_ref()?.node);
+    let index = newest_command(session, host, record, |it| order_in(it) == Some(&release))?;
+    let has_joined = |it: &Event| matches!(it, Event::Cluster { host: its, note: ClusterEvent::ViewInstalled { .. } } if *its == host);
+    let is_soon = record.time.since(session.journal()[index].time) <= HELD;
+    (is_soon && !events_since(session, index, record).any(has_joined)).then_some(index)
 }
 
 /// The events between a command and a later event, the newest first.

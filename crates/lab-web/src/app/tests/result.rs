@@ -247,6 +247,14 @@ fn a_failure_during_a_move_is_told() {
 }
 
 #[test]
+fn a_quarantine_is_told() {
+    let words = words_of(&after_script(
+        "two-node-csv -Era 2022; 1..3 | % { Invoke-LabFault ClusterServiceKilled HV1; Wait-Lab 150s }",
+    ));
+    assert!(words.ends_with("HV1 was lost too often and is quarantined."), "{words}");
+}
+
+#[test]
 fn why_explains_what_held_an_updating_run_back() {
     let pinned = "Get-ClusterResource 'Virtual Machine SQL1' | Set-ClusterOwnerNode -Owners HV1";
     let lab = after_script(&format!("two-node-csv -Era 2022; {pinned}; Invoke-CauRun -Force"));

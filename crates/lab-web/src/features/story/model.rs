@@ -23,7 +23,17 @@ use crate::widget::status::Mark;
 /// The story so far. Before the first command, it is the present state.
 pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
     let summary = with_broken_move(of_last_command(lab, ledger), &lab.session).with_networks(&lab.session);
-    with_updating(unless_stalled(summary, &lab.session), &lab.session)
+    with_updating(unless_stalled(summary, &lab.session), &lab.session).followed_by(quarantine(&lab.session))
+}
+
+/// A quarantine since the last command, while it lasts. It is why the VMs leave a node that has just come back.
+fn quarantine(session: &Session) -> Option<String> {
+    let world = session.world();
+    world.clusters.ids().filter_map(|it| world.database_of(it)).find(|it| !it.quarantined().is_empty())?;
+    let is_start = |it: &&Record<Event>| {
+        matches!(it.event, Event::Cluster { note: ClusterEvent::NodeQuarantined(_), .. })
+    };
+    events_since_command(session).find(is_start).map(|it| sentence(world, &it.event))
 }
 
 /// A failure may cost no VM, and still end a move that was under way.

@@ -1,0 +1,47 @@
+//! What the cluster went through during an outage. It may have cost no time yet, so no replay of the outage finds it.
+
+use lab_cluster::ClusterEvent;
+use lab_kernel::EventId;
+use lab_session::Session;
+
+use super::{clauses, find_causes};
+use crate::availability::Reason;
+use crate::explain::{cluster_event_of, cluster_of, root_cause, sentence};
+use crate::story::replay::Trials;
+use crate::story::{Cause, Impact, Part, State};
+
+/// Further sentences for an answer, each with the events that its steps should show.
+pub(super) fn remarks(session: &Session, outage: &Impact, causes: &[Cause]) -> Vec<(String, Vec<EventId>)> {
+    [lost_votes(session, outage, causes), quarantine(session, causes)].into_iter().flatten().collect()
+}
+
+/// Just after a loss of quorum, a failover would not have ended the outage either.
+fn lost_votes(session: &Session, outage: &Impact, causes: &[Cause]) -> Option<(String, Vec<EventId>)> {
+    let first = outage.phases.iter().find(|it| it.state == State::Vm(Reason::QuorumLost))?;
+    let cluster = outage.about(session.world()).cluster_id();
+    let loss = session.log().iter().rev().skip_while(|it| it.time > first.from).find(|it| {
+        matches!(cluster_event_of(&it.event), Some(ClusterEvent::QuorumLost { .. }))
+            && cluster_of(session.world(), &it.event) == Some(cluster)
+    })?;
+    let mut others = Some(find_causes(session, &mut Trials::new(session), loss, None))
+        .filter(|it| it.is_confirmed)?
+        .causes;
+    others.retain(|it| it.part == Part::Direct && causes.iter().all(|known| known.command != it.command));
+    let events = others.iter().filter_map(|it| it.event).collect();
+    (!others.is_empty())
+        .then(|| (format!("The loss of quorum had a further cause: {}.", clauses(&others)), events))
+}
+
+fn quarantine(session: &Session, causes: &[Cause]) -> Option<(String, Vec<EventId>)> {
+    let (world, log, last) = (session.world(), session.log(), causes.last()?.event?);
+    let record = log
+        .iter_from(last.0 as usize)
+        .find(|it| matches!(cluster_event_of(&it.event), Some(ClusterEvent::NodeQuarantined(_))))?;
+    (root_cause(world, log, record.id)?.id == last).then(|| {
+        let words = sentence(world, &record.event);
+        (
+            format!("The log also says: “{words}” The cluster takes the roles off such a node."),
+            vec![record.id],
+        )
+    })
+}
