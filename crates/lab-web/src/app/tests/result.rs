@@ -215,7 +215,7 @@ fn an_earlier_state_does_not_stand_for_the_present_one() {
                 "Remove-ClusterGroup SQL1 -RemoveResources -Force; {crash}; Wait-Lab 9m; Start-VM SQL1 -ComputerName HV1"
             ),
             "waiting to be started",
-            "without storage",
+            "min without storage",
         ),
         (
             "$LabWaitPreference = 'None'; Save-VM SQL1 -ComputerName HV1; Wait-Lab 5s; Stop-LabHost HV1 -TurnOff",
