@@ -133,6 +133,7 @@ fn e11_a_vm_is_down_because_the_pool_lost_its_quorum() {
 
 #[test]
 fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
+    // WRONG: the detail should also say that the power of N1 was cut.
     let mut lab = resyncing();
     give(&mut lab, Command::CutPower(vec![HostId(0)]), 600);
     expect![[r#"

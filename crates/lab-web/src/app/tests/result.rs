@@ -214,7 +214,7 @@ fn an_earlier_state_does_not_stand_for_the_present_one() {
             &format!(
                 "Remove-ClusterGroup SQL1 -RemoveResources -Force; {crash}; Wait-Lab 9m; Start-VM SQL1 -ComputerName HV1"
             ),
-            "waiting to be started",
+            "10 min waiting to be started, 1.3 s without storage, 2 s to start",
             "min without storage",
         ),
         (
