@@ -101,12 +101,8 @@ impl InjectedCause {
             }
             RootCause::StorageDown => faults("ArrayDown", arrays.map(FaultTarget::Array)),
             RootCause::RoleFailed => faults("GuestCrash", vms_named(world, targets).map(FaultTarget::Vm)),
-            // The lab tries the same drain. If it succeeds there, that difference is reported.
-            RootCause::MoveFailed => {
-                let owners = vms_named(world, targets).map(|id| world.vm_place(id));
-                let nodes = each.chain(owners).take(1).filter_map(|host| world.node_of(host));
-                nodes.map(|node| (Command::Cluster(Order::Pause { node, drain: true }), None)).collect()
-            }
+            // A replay repeats the move as planned work.
+            RootCause::MoveFailed => Self::from_iter([]),
         }
     }
 

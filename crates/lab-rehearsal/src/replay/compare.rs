@@ -163,8 +163,9 @@ impl Outcome {
     fn describe_one_sided<'a>(&self, side: impl Iterator<Item = &'a Fact>, other: &[Fact]) -> Option<String> {
         let others = self.subjects(other.iter());
         // A failed volume is lost to every node, whichever reports it.
-        let has_failed_volume = other.iter().any(|it| it.id == Some(5150));
-        let side = side.filter(|it| !(has_failed_volume && it.id == Some(5150)));
+        let failed = BTreeSet::from_iter(other.iter().filter(|it| it.id == Some(5150)).map(|it| &it.about));
+        let side =
+            side.filter(|it| it.id != Some(5150) || !failed.iter().any(|name| names_agree(&it.about, name)));
         // A volume pauses in every failover. A pause matches a loss on the other side, but is not reported
         // itself.
         let alone = self

@@ -83,7 +83,7 @@ impl Replaying {
         if !first.from.is_known() {
             return Err("Lines without times cannot be played; add the log that they come from.".into());
         }
-        let facts = findings.events.clone();
+        let facts = with_disk_names(lab.world(), findings.events.clone());
         let (start, last) = span_of(findings, story, first);
         let until = (last + 2 * MINUTE).min(start + MOST_DAYS * DAY);
         let is_played = |time: i64| (start - MINUTE..=until).contains(&time);
@@ -97,6 +97,15 @@ impl Replaying {
             notes.extend(note.filter(|it| !notes.contains(it)));
             timed_commands.extend(own.into_iter().filter(|(at, _)| *at <= until));
         }
+        let left_out = story
+            .causes
+            .iter()
+            .filter(|it| is_played(it.from.millis) && planned::lacks_target(lab.world(), it));
+        notes.extend(
+            left_out.map(|it| {
+                format!("Not played, because the lab lacks the node or role: {}", it.claim.sentence)
+            }),
+        );
         let Some(first_command) = timed_commands.iter().map(|it| it.0).min() else {
             return Err("The lab can play none of the causes; the collector's file or the logs of the other nodes may help.".into());
         };
@@ -133,6 +142,16 @@ impl Replaying {
     pub fn permille(&self) -> u32 {
         self.building.permille()
     }
+}
+
+/// Event 5150 may name a failed volume by its folder. The lab's side names its disk.
+fn with_disk_names(world: &World, mut facts: Vec<Fact>) -> Vec<Fact> {
+    for name in facts.iter_mut().filter(|it| it.id == Some(5150)).filter_map(|it| it.about.as_mut()) {
+        if let Some(volume) = world.csvs.values().find(|it| it.folder.is(name)) {
+            *name = world.group_name(volume.group).to_string();
+        }
+    }
+    facts
 }
 
 /// With a single cause, it hardly matters when that ended.

@@ -49,6 +49,14 @@ pub(super) fn work(world: &World, story: &Story, facts: &[Fact]) -> TimedCommand
     moves.chain(of_nodes).chain(failed_moves(world, facts)).collect()
 }
 
+/// Whether it is work on nodes or roles of which the lab has none.
+pub(super) fn lacks_target(world: &World, cause: &Cause) -> bool {
+    matches!(cause.trouble, RootCause::Planned | RootCause::MoveFailed)
+        && !cause.on.is_empty()
+        && !world.node_hosts().any(|host| is_target(cause, world.host_name(host).as_str()))
+        && cause.on.iter().all(|it| move_to(world, it.trim_start_matches("Virtual Machine "), None).is_none())
+}
+
 /// The lab tries each once. If it succeeds, that difference is reported.
 fn failed_moves(world: &World, facts: &[Fact]) -> TimedCommands {
     let is_in_drain = |failure: &Fact| {
