@@ -5,8 +5,9 @@ mod health;
 pub use health::trouble;
 use lab_cluster::{ClusterService, Database, Reason, Witness, WitnessHealth};
 use lab_units::{HostId, Name, NodeId, NodeSet, Votes};
-use lab_world::World;
 use lab_world::state::Power;
+use lab_world::upkeep::Stage;
+use lab_world::{Command, Refusal, World};
 
 use crate::hosts::{NodeStatus, node_state};
 
@@ -253,4 +254,22 @@ fn tally(held: Votes, total: Votes) -> String {
         (1, _) => format!("1 of {total} votes is present, {} are needed", total.majority()),
         _ => format!("{held} of {total} votes are present, {} are needed", total.majority()),
     }
+}
+
+/// An updating run can wait for hours for Storage Spaces Direct, and logs nothing meanwhile.
+pub fn updating_wait(session: &lab_session::Session, cluster: lab_units::ClusterId) -> Option<String> {
+    let world = session.world().about(Some(cluster));
+    let (host, ..) = world.cluster()?.updating.as_ref()?.current().filter(|it| it.1 == Stage::Waiting)?;
+    let drain = Command::Cluster(lab_cluster::Order::Pause { node: world.node_of(host)?, drain: true });
+    let refusal = session.admit(&world.address(drain)).err().filter(|it| matches!(it, Refusal::Spaces(_)))?;
+    Some(format!("The run is waiting to drain {}. {refusal}", world.host_name(host)))
+}
+
+/// Whether another node has a newer configuration with a group that this one lacks (facts: quorum §6).
+pub fn lacks_roles(world: &World, host: HostId) -> bool {
+    let Some(own) = world.hosts[host].stored_database() else { return false };
+    let world = world.about(world.cluster_of(host));
+    let copies = world.node_hosts().filter_map(|it| world.hosts[it].stored_database());
+    let newest = copies.max_by_key(|it| it.tag).unwrap_or(own);
+    newest.groups.iter().any(|(id, _)| !own.groups.contains_key(id))
 }

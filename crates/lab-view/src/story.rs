@@ -15,6 +15,7 @@ mod outage;
 mod replay;
 mod segment;
 mod sentences;
+mod storage_migration;
 mod summary;
 mod why;
 

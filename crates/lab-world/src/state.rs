@@ -590,6 +590,23 @@ pub enum Purpose {
     CopyFiles,
 }
 
+/// An order to take a role offline or to bring it online.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct RoleOrder {
+    /// The length of the log when it was given.
+    pub events_before: usize,
+    pub role: GroupId,
+    pub aim: OrderAim,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum OrderAim {
+    Start,
+    Stop,
+    /// A stop because a volume of the role is in maintenance.
+    Maintenance,
+}
+
 /// A file share or cloud witness.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct WitnessShare {

@@ -10,6 +10,7 @@
 //! ```
 //! Events joined by `+` happen at one instant.
 
+mod downtime;
 mod explanations;
 mod rows;
 

@@ -189,6 +189,7 @@ fn an_old_cause_that_only_placed_the_roles_is_no_second_fault() {
     for old in [
         "Suspend-ClusterNode N1 -Drain -Wait; Resume-ClusterNode N1",
         "Stop-LabHost N1 -TurnOff; Wait-Lab 8m; Start-LabHost N1",
+        "Stop-ClusterGroup VM2; Move-ClusterGroup VM2 N1; Wait-Lab 5m; Suspend-ClusterNode N1 -Drain -Wait; Resume-ClusterNode N1",
     ] {
         let night = format!("{old}; Wait-Lab 5h; Stop-LabHost N2, N3 -TurnOff");
         let answer = why(TRIO, &night)("VM1");

@@ -547,7 +547,17 @@ fn clearing_says_why_there_is_nothing_to_clear() {
         "ERROR: HostPowerLost happens once, and leaves nothing to clear. Start-LabHost…",
     );
     check_in(dark, "Clear-LabFault -Target N22", "ERROR: There is no target named 'N22'.…");
-    check_in(dark, "Clear-LabFault", "ERROR: No failure is active.…");
+    check_in("cluster", "Clear-LabFault", "ERROR: No failure is active.…");
+    check_in(
+        dark,
+        "Clear-LabFault",
+        "ERROR: No failure that Clear-LabFault can clear is active. A host is still off…",
+    );
+    check_in(
+        "s2d; Disable-LabNetwork Switch1; Invoke-LabFault WitnessLost",
+        "Clear-LabFault",
+        "WARNING: A network is still down…",
+    );
     check_in(
         dark,
         "Invoke-LabFault NodeSlow N2; Clear-LabFault -Target N2,N22",

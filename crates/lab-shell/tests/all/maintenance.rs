@@ -169,11 +169,10 @@ fn a_vm_without_a_role_lacks_storage_only_while_its_host_does() {
 
 #[test]
 fn a_crash_that_costs_no_more_time_than_a_quick_migration_is_not_its_cause() {
-    // WRONG: the power cut should be named too. The move alone would have taken as long, but kept the memory.
     assert_says(
         "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick
         Wait-Lab 3s; Stop-LabHost HV1 -TurnOff; Wait-Lab 9m; why SQL1",
-        "to boot. The cause: an administrator ordered a move of SQL1.",
+        "to boot. The cause: an administrator ordered a move of SQL1. The move did not finish, because the power of HV1 was cut.",
     );
 }
 
@@ -319,10 +318,11 @@ fn an_answer_adds_no_sentence_that_is_untrue() {
 #[test]
 fn a_save_that_overlaps_the_stop_of_the_cluster_goes_to_the_wrong_order() {
     for (order, words) in [
-        // WRONG: nobody stopped WEB1. The stop of the cluster kept it from arriving, which is planned downtime.
-        ("Move-ClusterVirtualMachineRole WEB1 -MigrationType Quick; sleep 2", "WEB1 was stopped on request"),
-        // WRONG: WEB1 was stopped on request, in the same instant as the cluster.
-        ("Stop-ClusterGroup WEB1", "Users have not been able to reach WEB1"),
+        (
+            "Move-ClusterVirtualMachineRole WEB1 -MigrationType Quick; sleep 2",
+            "Users have not been able to reach WEB1",
+        ),
+        ("Stop-ClusterGroup WEB1", "WEB1 was stopped on request"),
     ] {
         let lab = "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'";
         assert_says(&format!("{lab}; {order}; Stop-Cluster -Force; Wait-Lab 10m; why WEB1"), words);
@@ -447,7 +447,7 @@ fn a_forced_node_without_a_vote_is_not_said_to_have_one() {
     assert_says(
         "Use-LabPreset two-node-csv -Era 2016; Invoke-LabFault WitnessLost; Wait-Lab 5m; Stop-LabHost HV1 -TurnOff; Wait-Lab 5m
         Start-ClusterNode HV2 -ForceQuorum; (Get-LabEvent | ? Name -eq ViewInstalled)[-1].Message",
-        "has no vote, and runs only because it was forced",
+        "has no vote. The cluster runs only because its start was forced",
     );
 }
 
@@ -601,4 +601,40 @@ fn a_failed_updating_run_names_the_nodes_that_it_left_out() {
         "Use-LabPreset cluster -Nodes 3; Stop-LabHost N1; Invoke-CauRun -Force -NodeOrder N1 -MaxFailedNodes 0",
         "so the run left out N2, N3.",
     );
+}
+
+#[test]
+fn only_an_order_for_the_vm_itself_is_no_downtime() {
+    let forced = "Set-ClusterQuorum -NoWitness; Wait-Lab 1m; $all = (Get-ClusterNetwork).Name -notlike 'iSCSI*'
+        $all | % { Disable-LabNetwork $_ -Between N1, N2 -And N3, N4 }; Wait-Lab 2m; Start-ClusterNode N3 -ForceQuorum
+        Wait-Lab 10m; Enable-LabNetwork $all";
+    for night in [
+        forced,
+        "Get-ClusterSharedVolume | Suspend-ClusterResource -Force",
+        "Stop-LabHost N1 -TurnOff; Wait-Lab 1m; Stop-Cluster -Force",
+    ] {
+        let count = "'Ordered: ' + @(Get-LabAvailability | ? OrderedSeconds).Count";
+        assert_says(
+            &format!("Use-LabPreset datacenter -Nodes 4 -VMs 4 -Era 2016; {night}; Wait-Lab 20m; {count}"),
+            "Ordered: 0",
+        );
+    }
+}
+
+#[test]
+fn a_node_that_is_still_paused_has_a_part_in_the_pause_of_a_volume() {
+    let night = "$LabWaitPreference = 'None'; Invoke-CauRun -Force -NodeOrder N1; Wait-Lab 2m; Stop-LabHost N2 -TurnOff; Wait-Lab 30m";
+    assert_says(&format!("{night}; why Volume1"), "unable to serve I/O until 00:12:25. Two things together");
+    assert_says(
+        &format!("{night}; why (Get-LabEvent | ? Name -eq CsvPaused)[-1].Number"),
+        "up to 5 min. For SQL1 that is",
+    );
+}
+
+#[test]
+fn the_object_id_of_a_volume_is_its_path_before_2016() {
+    for (era, says) in [("2012R2", "Same: True"), ("2016", "Same: False")] {
+        let check = "$it = @(Get-Volume -CimSession HV1)[0]; 'Same: ' + ($it.ObjectId -eq $it.Path)";
+        assert_says(&format!("Use-LabPreset two-node-csv -Era {era}; {check}"), says);
+    }
 }

@@ -1,3 +1,4 @@
+use lab_cluster::GroupState;
 use lab_kernel::{EventId, SimDuration, SimTime};
 use lab_units::HostId;
 
@@ -90,10 +91,6 @@ pub(super) struct Account {
     pub(super) on: Option<HostId>,
     /// The host on which it last stopped.
     pub(super) last: Option<HostId>,
-    /// It stopped with that host.
-    pub(super) with_host: bool,
-    /// Its role went offline after that stop.
-    pub(super) with_role: bool,
     /// Windows inside it began to shut down while the VM went on running.
     pub(super) shutdown: Option<Moment>,
 }
@@ -107,8 +104,6 @@ impl Account {
             cuts: Timeline::default(),
             on: None,
             last: None,
-            with_host: false,
-            with_role: false,
             shutdown: None,
         }
     }
@@ -127,6 +122,44 @@ impl Account {
     /// True if the VM does not run, or is paused.
     pub(super) fn is_down(&self) -> bool {
         self.state.reason().is_some_and(|reason| reason != Reason::Copying)
+    }
+
+    /// The order covers the time spent saving. If the VM was down already, nobody waits for it any longer, but missing
+    /// storage stays the reason while it lasts.
+    pub(super) fn on_stopped_on_order(&mut self, reason: Reason, at: Moment) {
+        if self.is_leaving() {
+            self.state.correct(reason);
+        } else if !self.runs() && !matches!(self.state.reason(), Some(Reason::Ordered | Reason::NoDisk)) {
+            self.state.begin(reason, at);
+        }
+    }
+
+    /// The cluster has changed the state of its role by itself.
+    pub(super) fn on_role_state(&mut self, state: GroupState, at: Moment) {
+        use Reason::{Failed, Isolated, NodeLost, NotPlaced, Unnoticed};
+        let waits = matches!(
+            self.state.cause(),
+            Some(Cause::Detection | Cause::Waiting | Cause::QuorumLost | Cause::NoCluster)
+        );
+        match (state, self.state.reason()) {
+            (GroupState::OnlinePending, _) if waits => self.state.begin(Reason::Restart, at),
+            (GroupState::Failed, _) if self.is_leaving() && self.on.is_none() => self.state.begin(Failed, at),
+            (GroupState::Offline, _) if self.is_leaving() => self.state.correct(Reason::NodeStopped),
+            (GroupState::Offline, Some(NodeLost | Isolated | Unnoticed | NotPlaced | Failed)) => {
+                self.state.begin(Reason::LeftOffline, at)
+            }
+            _ => (),
+        }
+    }
+
+    /// True even if its guest does not answer.
+    pub(super) fn runs(&self) -> bool {
+        matches!(self.state.reason(), None | Some(Reason::Copying | Reason::Hung | Reason::Paused))
+    }
+
+    /// True if it was stopped in an orderly way, and only later events will show whether for a move.
+    pub(super) fn is_leaving(&self) -> bool {
+        matches!(self.state.reason(), Some(Reason::SavedToMove | Reason::StoppedToMove))
     }
 
     /// Why its users are not served at `now`.

@@ -8,7 +8,7 @@ use lab_units::map::{Map, Set};
 use lab_units::{ClusterId, CsvId, GroupId, HostId, VmId};
 use lab_world::event::VmStop;
 use lab_world::fault::{Fault, FaultTarget, GUEST_HUNG, VM_PAUSED};
-use lab_world::state::VmHome;
+use lab_world::state::{OrderAim, VmHome};
 use lab_world::timing::GUEST_BOOT;
 use lab_world::upkeep::{UpkeepEvent, VmChange};
 use lab_world::{Event, World};
@@ -37,10 +37,14 @@ pub struct Ledger {
     hung: Set<VmId>,
     /// Roles that are being taken offline.
     pending: Set<GroupId>,
-    /// Those of them that an administrator stops or moves.
-    ordered: Set<GroupId>,
-    /// VMs that the maintenance of their volume is about to stop.
-    maintained: Set<VmId>,
+    /// Roles that were told to go offline, and have not got there yet, each with the reason for its VMs.
+    ordered: Map<GroupId, Reason>,
+    /// Roles that a newly started cluster keeps for their own node.
+    awaited: Set<GroupId>,
+    /// Why the role of a VM is failed or offline. The VM may outlive that on a node that is cut off.
+    verdicts: Map<VmId, Reason>,
+    /// Hosts that the other nodes have removed, until they are members again.
+    removed: Set<HostId>,
     /// Shared volumes that serve no I/O.
     stalled: Set<CsvId>,
     /// Hosts whose cluster service ended because it lost quorum.
@@ -72,15 +76,10 @@ impl Ledger {
         }
         for record in log.iter_from(self.read).take(limit) {
             let at = Moment { time: record.time, event: record.id };
+            self.note_orders(world, record.id);
             self.on_event(world, &record.event, at);
-            if let Some(role) = self.stopped_by_hand(record) {
-                self.for_vms_of(role, |ledger, vm| ledger.on_given_up(vm, at));
-            }
-            if let Some(role) = stopped_for_maintenance(record, log) {
-                self.for_vms_of(role, |ledger, vm| _ = ledger.maintained.insert(vm));
-            }
-            if let Event::ServiceStopped { host, reason: StopReason::Ordered } = record.event {
-                self.mark_stopped_with_node(host, record.id, log);
+            if let Some(vm) = turned_off_by_cluster(record, log) {
+                self.on_copy_discarded(vm, at);
             }
         }
         self.read = self.read.saturating_add(limit).min(log.len());
@@ -134,7 +133,7 @@ impl Ledger {
     }
 
     fn on_event(&mut self, world: &World, event: &Event, at: Moment) {
-        if self.other_copies.take(event, at, &mut self.vms) {
+        if self.other_copies.take(event, at, &mut self.vms, &self.hung) {
             return;
         }
         match event {
@@ -155,18 +154,19 @@ impl Ledger {
                 self.stalled.remove(csv);
                 self.on_volume_back(world, VmHome::Csv(*csv), at);
             }
-            Event::Upkeep(UpkeepEvent::RoleRemoved(role)) => self.on_role_removed(*role),
+            Event::CsvMaintained { csv, on: false } if !self.stalled.contains(csv) => {
+                self.on_volume_back(world, VmHome::Csv(*csv), at)
+            }
+            Event::Upkeep(UpkeepEvent::RoleRemoved(role)) => self.on_role_removed(*role, at),
             Event::Upkeep(UpkeepEvent::ClusterRemoved(_)) => {
                 let gone = self.roles.keys().filter(|role| world.former_groups.contains_key(role));
-                gone.copied().collect::<Vec<_>>().into_iter().for_each(|role| self.on_role_removed(role));
+                gone.copied().collect::<Vec<_>>().into_iter().for_each(|role| self.on_role_removed(role, at));
             }
             Event::VmStarting { vm, host, restored } => self.on_vm_starting(*vm, *host, *restored, at),
             Event::VmStarted { vm, host, restored } => self.on_vm_started(*vm, *host, *restored, at),
             Event::VmStartFailed { vm, failure, .. } => self.on_held_back(*vm, reason_of(*failure), at),
             Event::VmSaving(vm) if self.cause(*vm) == Some(Cause::Waiting) => (),
-            Event::VmSaving(vm) if self.maintained.remove(vm) => {
-                self.begin(*vm, Reason::VolumeMaintained, at)
-            }
+            Event::VmSaving(vm) if self.is_maintained(*vm) => self.begin(*vm, Reason::VolumeMaintained, at),
             Event::VmSaving(vm) if self.role_of.contains_key(vm) => self.begin(*vm, Reason::SavedToMove, at),
             Event::VmSaving(vm) => self.begin(*vm, self.orderly_stop_reason(*vm), at),
             Event::VmStopped { vm, host, .. } | Event::VmCritical { vm, host, .. }
@@ -216,7 +216,8 @@ impl Ledger {
                 let Some(known) = world.migrations.get(*migration) else { return };
                 let has_arrived = matches!(event, Event::MigrationCompleted { .. });
                 if let Some(account) = self.vms.get_mut(&known.vm).filter(|_| has_arrived) {
-                    account.on = Some(known.to);
+                    account.on.take_if(|it| *it == known.from);
+                    self.other_copies.switch(known.vm, known.to, account);
                 }
                 self.end(known.vm, |reason| matches!(reason, Reason::Copying | Reason::LastCopy), at);
             }
@@ -239,7 +240,13 @@ impl Ledger {
         }
     }
 
-    fn on_role_removed(&mut self, role: GroupId) {
+    fn on_role_removed(&mut self, role: GroupId, at: Moment) {
+        self.for_vms_of(role, |ledger, vm| {
+            let has_ended = ledger.vms.get(&vm).is_some_and(|it| it.on.is_none());
+            if has_ended && ledger.cause(vm).is_some_and(|it| it.is_lost() && it != Cause::Storage) {
+                ledger.begin(vm, Reason::NoRole, at);
+            }
+        });
         self.role_of.retain(|_, its| *its != role);
         self.roles.insert(role, Vec::new());
     }
@@ -247,6 +254,7 @@ impl Ledger {
     fn on_cluster_event(&mut self, world: &World, host: HostId, event: &ClusterEvent, at: Moment) {
         match event {
             ClusterEvent::ViewInstalled { .. } => {
+                self.removed.remove(&host);
                 self.on_host_in_cluster(world, host, at);
                 let cluster = cluster_of_reporter(world, host);
                 let ledger = self.clusters.entry(cluster).or_default();
@@ -262,14 +270,8 @@ impl Ledger {
                     self.on_host_loss_detected(lost, at);
                 }
             }
-            ClusterEvent::GroupState { group, state } => {
-                if *state == GroupState::OfflinePending {
-                    self.pending.insert(*group);
-                } else {
-                    self.pending.remove(group);
-                }
-                self.for_vms_of(*group, |ledger, vm| ledger.on_role_state(vm, *state, at));
-            }
+            ClusterEvent::AwaitsNode { group, .. } => _ = self.awaited.insert(*group),
+            ClusterEvent::GroupState { group, state } => self.on_group_state(*group, *state, at),
             ClusterEvent::Role(group, Decision::PreemptedBy(_)) => {
                 self.for_vms_of(*group, |ledger, vm| ledger.begin(vm, Reason::NoMemory, at));
             }
@@ -286,6 +288,7 @@ impl Ledger {
             self.without_quorum.insert(host);
         }
         self.ended.insert(host, at.time);
+        self.on_move_abandoned(host, why, at);
         let cluster = cluster_of_reporter(world, host);
         let ledger = self.clusters.entry(cluster).or_default();
         ledger.on_left(host, why, at);
@@ -317,9 +320,9 @@ impl Ledger {
     /// On a new host, a VM that still counted as up is now down: its old copy has lost its disk.
     fn on_vm_starting(&mut self, vm: VmId, host: HostId, restored: bool, at: Moment) {
         let Some(account) = self.vms.get_mut(&vm) else { return };
-        let before = account.on.replace(host).filter(|before| *before != host);
+        let has_other_copy = self.other_copies.switch(vm, host, account);
         let is_restart = match account.state.cause() {
-            None | Some(Cause::Brownout) => before.inspect(|it| self.other_copies.add(vm, *it)).is_some(),
+            None | Some(Cause::Brownout) => has_other_copy,
             Some(Cause::Planned | Cause::Ordered) => false,
             Some(_) => !restored || account.state.reason() != Some(Reason::NoMemory),
         };
@@ -332,15 +335,20 @@ impl Ledger {
         if !self.is_tracked(vm) {
             return;
         }
-        self.maintained.remove(&vm);
+        // An order to a role that was offline already has never been answered.
+        if let Some(role) = self.role_of.get(&vm).filter(|it| !self.pending.contains(it)) {
+            self.ordered.remove(role);
+        }
+        self.verdicts.remove(&vm);
         let boots = !restored && self.vms.contains_key(&vm);
         let booted = at.time + self.boot_time(vm);
         let account = self.vms.entry(vm).or_insert_with(|| Account::new(at.time));
+        self.other_copies.switch(vm, host, account);
         account.state.end(at.time);
-        account.on = Some(host);
         if boots {
             account.boots.add(Reason::Boot, at, booted);
-        } else if self.hung.contains(&vm) {
+        }
+        if self.hung.contains(&vm) {
             account.state.begin(Reason::Hung, at);
         }
     }
@@ -359,7 +367,7 @@ impl Ledger {
     fn on_vm_stopped(&mut self, world: &World, vm: VmId, host: HostId, why: VmStop, at: Moment) {
         let with_host = self.off == Some((host, at.time));
         let is_pending = self.role_of.get(&vm).is_some_and(|role| self.pending.contains(role));
-        let is_maintained = self.maintained.remove(&vm);
+        let is_maintained = self.is_maintained(vm);
         let reason = match why {
             VmStop::Saved | VmStop::MovedAway => None,
             VmStop::ShutDown | VmStop::TurnedOff if is_maintained => Some(Reason::VolumeMaintained),
@@ -376,7 +384,16 @@ impl Ledger {
                 Some(Reason::NoDisk)
             }
             // It was paused, and still waits for the same reason.
-            VmStop::IsolationOver if self.cause(vm).is_some_and(Cause::is_lost) => None,
+            VmStop::IsolationOver if self.vms.get(&vm).is_some_and(Account::is_down) => None,
+            VmStop::HostLost
+            | VmStop::ServiceEnded
+            | VmStop::IsolationOver
+            | VmStop::GuestCrashed
+            | VmStop::Terminated
+                if let Some(known) = self.known_loss(world, vm, host) =>
+            {
+                Some(known)
+            }
             VmStop::ServiceEnded if self.without_quorum.contains(&host) => Some(Reason::QuorumLost),
             VmStop::HostLost
             | VmStop::ServiceEnded
@@ -389,12 +406,15 @@ impl Ledger {
         if let Some(reason) = reason {
             account.state.begin(reason, at);
         }
+        // The cluster has not asked for this save, so an administrator has.
+        if why == VmStop::Saved && !is_pending && account.is_leaving() {
+            account.state.correct(Reason::Ordered);
+        }
         if !matches!(why, VmStop::MovedAway | VmStop::Saved) {
             self.hung.remove(&vm);
             account.boots.end(at.time);
         }
         (account.on, account.last, account.shutdown) = (None, Some(host), None);
-        (account.with_host, account.with_role) = (with_host, false);
     }
 
     /// Why an unclustered VM stops in an orderly way.
@@ -421,9 +441,19 @@ impl Ledger {
         for (vm, account) in &mut self.vms {
             let has_ended = account.on.is_none() && account.state.reason() == Some(Reason::NoDisk);
             if has_ended && world.vms.contains(*vm) && world.vm_homes(*vm).all(|home| home == volume) {
-                account
-                    .state
-                    .begin(if self.role_of.contains_key(vm) { Reason::Failed } else { Reason::NoRole }, at);
+                let order = self
+                    .verdicts
+                    .get(vm)
+                    .copied()
+                    .filter(|it| matches!(it, Reason::Ordered | Reason::VolumeMaintained));
+                account.state.begin(
+                    if self.role_of.contains_key(vm) {
+                        order.unwrap_or(Reason::Failed)
+                    } else {
+                        Reason::NoRole
+                    },
+                    at,
+                );
             }
         }
     }
@@ -468,52 +498,67 @@ impl Ledger {
         }
     }
 
-    fn on_role_state(&mut self, vm: VmId, state: GroupState, at: Moment) {
-        let Some(account) = self.vms.get_mut(&vm) else { return };
-        if state == GroupState::Offline
-            && matches!(account.state.reason(), Some(Reason::NodeLost | Reason::Isolated))
-        {
-            account.state.begin(Reason::LeftOffline, at);
-        }
-        match (state, account.state.cause()) {
-            (
-                GroupState::OnlinePending,
-                Some(Cause::Detection | Cause::Waiting | Cause::QuorumLost | Cause::NoCluster),
-            ) => account.state.begin(Reason::Restart, at),
-            // The role stays offline, so the user stopped it. That covers the time spent saving too. A VM that went down
-            // with its host or node keeps that reason.
-            (GroupState::Offline, _) if !account.with_host => {
-                account.with_role = true;
-                if matches!(account.state.reason(), Some(Reason::SavedToMove | Reason::StoppedToMove)) {
-                    account.state.correct(Reason::Ordered);
-                }
-            }
-            _ => (),
-        }
-    }
-
-    /// The role that this event takes offline on an order. What the cluster does by itself has a cause in the log.
-    fn stopped_by_hand(&mut self, record: &Record<Event>) -> Option<GroupId> {
-        let Event::Cluster { note: ClusterEvent::GroupState { group, state }, .. } = record.event else {
-            return None;
+    fn on_group_state(&mut self, role: GroupId, state: GroupState, at: Moment) {
+        _ = if state == GroupState::OfflinePending {
+            self.pending.insert(role)
+        } else {
+            self.pending.remove(&role)
         };
-        let is_ordered = self.ordered.remove(&group) || record.cause.is_none();
-        if is_ordered && state == GroupState::OfflinePending {
-            self.ordered.insert(group);
-        }
-        (is_ordered && state == GroupState::Offline).then_some(group)
+        let is_awaited = self.awaited.remove(&role);
+        let order = if state == GroupState::Offline { self.ordered.remove(&role) } else { None };
+        self.for_vms_of(role, |ledger, vm| {
+            _ = match state {
+                GroupState::Failed => ledger.verdicts.insert(vm, Reason::Failed),
+                GroupState::Offline if !is_awaited => {
+                    ledger.verdicts.insert(vm, order.unwrap_or(Reason::LeftOffline))
+                }
+                _ => ledger.verdicts.remove(&vm),
+            };
+            match (order, ledger.vms.get_mut(&vm)) {
+                (Some(reason), Some(account)) => account.on_stopped_on_order(reason, at),
+                (None, Some(account)) if state != GroupState::Offline || !is_awaited => {
+                    account.on_role_state(state, at)
+                }
+                _ => (),
+            }
+        });
     }
 
-    /// Once an administrator stops a failed role, nobody waits for it.
-    fn on_given_up(&mut self, vm: VmId, at: Moment) {
-        if matches!(self.cause(vm), Some(Cause::Detection | Cause::Waiting)) {
-            self.begin(vm, Reason::Ordered, at);
+    /// What a VM waits for, if the cluster that goes on has already counted it or its host as lost.
+    fn known_loss(&self, world: &World, vm: VmId, host: HostId) -> Option<Reason> {
+        let verdict = self.verdicts.get(&vm).copied();
+        let reason = verdict.or(self.removed.contains(&host).then_some(Reason::NodeLost))?;
+        Some(self.unless_unmonitored(world, vm, host, reason)).filter(|it| *it == reason)
+    }
+
+    /// Takes in the orders that were given just before this event.
+    fn note_orders(&mut self, world: &World, event: EventId) {
+        let (all, count) = (&world.role_orders, event.0 as usize);
+        let new = all[all.partition_point(|it| it.events_before < count)..].iter();
+        for order in new.take_while(|it| it.events_before == count) {
+            _ = match order.aim {
+                OrderAim::Start => self.ordered.remove(&order.role),
+                OrderAim::Stop => self.ordered.insert(order.role, Reason::Ordered),
+                OrderAim::Maintenance if self.ordered.contains_key(&order.role) => None,
+                OrderAim::Maintenance => self.ordered.insert(order.role, Reason::VolumeMaintained),
+            };
+        }
+    }
+
+    /// A node that returns turns off a VM that it no longer owns. The new owner has not got it to run.
+    fn on_copy_discarded(&mut self, vm: VmId, at: Moment) {
+        let Some(account) = self.vms.get_mut(&vm) else { return };
+        if account.state.last().is_some_and(|it| it.reason == Reason::Ordered && it.from == at.time) {
+            account.state.correct(self.verdicts.get(&vm).copied().unwrap_or(Reason::Failed));
         }
     }
 
     /// The cluster cannot start a VM that is down. A missing disk stays the reason, because the rest follows from it.
     fn on_held_back(&mut self, vm: VmId, reason: Reason, at: Moment) {
-        let is_down = self.vms.get(&vm).is_some_and(Account::is_down);
+        if let Some(verdict) = self.verdicts.get_mut(&vm) {
+            *verdict = reason;
+        }
+        let is_down = self.vms.get(&vm).is_some_and(|it| !it.runs());
         let follows =
             self.cause(vm) == Some(Cause::Storage) && matches!(reason, Reason::Failed | Reason::NoNode);
         if is_down && !follows {
@@ -521,27 +566,25 @@ impl Ledger {
         }
     }
 
-    /// A node stopped cleanly and no other node could take its VMs, so the cluster saved them in place. The user did
-    /// not stop these VMs, so their downtime is planned.
-    fn mark_stopped_with_node(&mut self, host: HostId, stop: EventId, log: &Log<Record<Event>>) {
+    /// A node has left after it stopped a VM, and before another node took that over.
+    fn on_move_abandoned(&mut self, host: HostId, why: StopReason, at: Moment) {
         for (_, account) in &mut self.vms {
-            let is_parked = match account.state.cause() {
-                Some(Cause::Ordered) => account.with_role,
-                cause => cause == Some(Cause::Planned) && account.on.is_none(),
-            };
-            if is_parked
-                && account.was_on(host)
-                && account.state.last().is_some_and(|it| is_of_same_order(log, it.event, stop))
-            {
-                account.state.correct(Reason::NodeStopped);
+            if account.is_leaving() && account.on.is_none() && account.was_on(host) {
+                match why {
+                    StopReason::Ordered => account.state.correct(Reason::NodeStopped),
+                    _ => account.state.begin(Reason::Unnoticed, at),
+                }
             }
         }
     }
 
     /// The other nodes have detected the loss of this host, so its VMs now wait for an owner.
     fn on_host_loss_detected(&mut self, host: HostId, at: Moment) {
+        self.removed.insert(host);
         for (_, account) in &mut self.vms {
-            if account.was_on(host) && account.state.reason() == Some(Reason::Unnoticed) {
+            if account.was_on(host)
+                && matches!(account.state.reason(), Some(Reason::Unnoticed | Reason::QuorumLost))
+            {
                 account.state.begin(Reason::NodeLost, at);
             }
         }
@@ -551,6 +594,10 @@ impl Ledger {
         for vm in self.roles.get(&role).cloned().unwrap_or_default() {
             change(self, vm);
         }
+    }
+
+    fn is_maintained(&self, vm: VmId) -> bool {
+        self.role_of.get(&vm).and_then(|role| self.ordered.get(role)) == Some(&Reason::VolumeMaintained)
     }
 
     fn is_tracked(&self, vm: VmId) -> bool {
@@ -582,32 +629,11 @@ impl Ledger {
     }
 }
 
-/// The role that begins to go offline with its volume. Nobody asked to stop its VMs, so their users lose the time.
-fn stopped_for_maintenance(record: &Record<Event>, log: &Log<Record<Event>>) -> Option<GroupId> {
-    let Event::Cluster {
-        note: ClusterEvent::GroupState { group, state: GroupState::OfflinePending }, ..
-    } = record.event
-    else {
-        return None;
-    };
-    // The volume's roles go offline in one instant, and each has the one before it as its cause.
-    let causes = successors(Some(record), |it| log.get(it.cause?.0 as usize));
-    let mut at_once = causes.take_while(|it| it.time == record.time);
-    at_once.any(|it| matches!(it.event, Event::CsvMaintained { on: true, .. })).then_some(group)
-}
-
-/// Whether one order led to the stop of a VM and of its node. It takes several roles offline in one instant, and each of
-/// those events begins a chain of its own.
-fn is_of_same_order(log: &Log<Record<Event>>, of_vm: EventId, of_node: EventId) -> bool {
-    let record = |id: EventId| log.get(id.0 as usize);
-    let root = |id| successors(record(id), |it| record(it.cause?)).last();
-    root(of_vm).zip(root(of_node)).is_some_and(|(vm, node)| {
-        let goes_offline = matches!(
-            vm.event,
-            Event::Cluster { note: ClusterEvent::GroupState { state: GroupState::OfflinePending, .. }, .. }
-        );
-        vm.id == node.id || goes_offline && vm.time == node.time
-    })
+/// An administrator's turn-off has no cause in the log, or only the power cut of the guest.
+fn turned_off_by_cluster(record: &Record<Event>, log: &Log<Record<Event>>) -> Option<VmId> {
+    let Event::VmStopped { vm, why: VmStop::TurnedOff, .. } = record.event else { return None };
+    let mut causes = successors(Some(record), |it| log.get(it.cause?.0 as usize));
+    causes.any(|it| matches!(it.event, Event::Cluster { .. } | Event::ServiceStarted(_))).then_some(vm)
 }
 
 /// The reason for a VM whose cluster is down for this reason.

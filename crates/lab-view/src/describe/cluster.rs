@@ -277,7 +277,8 @@ fn view_installed(event: Description<'_>, members: NodeSet, votes: u32, total: u
         .detail("present", &if is_complete { total } else { votes })
         .detail("needed", &Votes(total).majority().0);
     event.text(match world.configured_witness() {
-        _ if votes == 0 => "{who} is in a cluster of {names}. That has no vote, and runs only because it was forced.",
+        _ if votes == 0 && members.len() == 1 => "{who} is alone and has no vote. The cluster runs only because its start was forced.",
+        _ if votes == 0 => "{who} is in a cluster of {names}, which has no vote and runs only because it was forced.",
         _ if total == 1 && members.len() == 1 => "{who} is alone in the cluster and has the only vote.",
         _ if total == 1 => "{who} is in a cluster of {names}.",
         _ if votes > members.len() && members.len() == 1 => {

@@ -602,7 +602,7 @@ const fn service_stop_sentence(reason: StopReason) -> &'static str {
 fn vm_stop(event: Description<'_>, why: VmStop) -> Description<'_> {
     match why {
         VmStop::HostLost => event
-            .text("{vm} stopped because {who} failed; its memory is lost.")
+            .text("{vm} stopped because {who} failed; what was only in its memory is lost.")
             .rule("S0-02", "When a host fails without warning, its VMs stop with it."),
         VmStop::ServiceEnded => event
             .text("{vm} stopped on {who} because the cluster service stopped.")

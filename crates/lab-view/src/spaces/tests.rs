@@ -133,12 +133,11 @@ fn e11_a_vm_is_down_because_the_pool_lost_its_quorum() {
 
 #[test]
 fn t2_a_vm_is_down_because_only_stale_copies_are_left() {
-    // WRONG: the detail should also say that the power of N1 was cut.
     let mut lab = resyncing();
     give(&mut lab, Command::CutPower(vec![HostId(0)]), 600);
     expect![[r#"
         SQL1 and WEB1 are down because their storage does not answer.
-        Volume1 is offline: the copies on N2 are out of date, and those on N1 are missing.
+        The power of N1 was cut. Volume1 is offline: the copies on N2 are out of date, and those on N1 are missing.
         ["notice", "count votes", "wait for N1", "no storage"]
         Two things together caused it: an administrator put the drives of N2 into maintenance mode and the power of N1 was cut.
         The drives of N2 went into maintenance mode, and miss all writes.

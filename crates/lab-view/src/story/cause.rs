@@ -254,6 +254,9 @@ pub(super) fn command_sentence(world: &World, command: &Command) -> Option<Strin
         Command::StopCluster => {
             format!("stopped {}", one_of_several().map_or("the cluster", |it| it.name.as_str()))
         }
+        Command::MoveStorage { vm, .. } => {
+            format!("ordered a move of the files of {}", world.vms.get(*vm)?.name)
+        }
         Command::MoveCsv { csv, .. } => format!("moved {}", world.csvs.get(*csv)?.folder),
         Command::Vm { vm, action } => {
             let verb = match action {

@@ -57,6 +57,14 @@ pub struct Impact {
 }
 
 impl Impact {
+    /// The event with which a failure ended the save or the restore of a quick migration.
+    pub(super) fn failure_during_save(&self) -> Option<EventId> {
+        let turn = [Reason::SavedToMove, Reason::Unnoticed].map(State::Vm);
+        let pair =
+            self.phases.windows(2).find(|it| [it[0].state, it[1].state] == turn && it[0].until == it[1].from);
+        pair.map(|it| it[1].event)
+    }
+
     /// Whether every phase has this reason.
     pub(super) fn is_only(&self, reason: Reason) -> bool {
         self.phases.iter().all(|phase| phase.state == State::Vm(reason))

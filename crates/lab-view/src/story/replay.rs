@@ -6,8 +6,8 @@ use lab_cluster::{ClusterEvent, Drain, MoveKind, Order, StopReason};
 use lab_kernel::{Advance, Engine, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::COPY;
-use lab_units::HostId;
 use lab_units::map::Map;
+use lab_units::{HostId, NodeSet};
 use lab_world::fault::Fault;
 use lab_world::state::MigrationState;
 use lab_world::upkeep::UpkeepEvent;
@@ -47,6 +47,12 @@ fn is_updating(world: &World) -> bool {
     world.clusters.values().flat_map(|it| &it.updating).any(|run| run.is_running())
 }
 
+/// For each cluster that runs, the members that are not paused.
+fn nodes_in_service(world: &World) -> Vec<Option<NodeSet>> {
+    let of = |world: &World| Some(world.leading()?.members().minus(world.database()?.paused_nodes()));
+    world.clusters.ids().map(|it| of(&world.about(Some(it)))).collect()
+}
+
 /// The moves that give each role of `world` the owner that it has in `wanted`.
 fn moves_towards(wanted: &World, world: &World) -> Vec<Command> {
     let mut moves = Vec::new();
@@ -56,8 +62,11 @@ fn moves_towards(wanted: &World, world: &World) -> Vec<Command> {
         };
         for (&group, role) in goal.groups.iter() {
             if present.groups.get(&group).is_some_and(|it| it.owner != role.owner) {
-                let kind =
-                    if world.vms_of(group).next().is_some() { MoveKind::Live } else { MoveKind::Quick };
+                let kind = if world.vms_of(group).any(|vm| !world.running_on(vm).is_empty()) {
+                    MoveKind::Live
+                } else {
+                    MoveKind::Quick
+                };
                 let order = Order::Move { group, to: Some(role.owner), kind };
                 moves.push(world.about(Some(cluster)).address(Command::Cluster(order)));
             }
@@ -230,6 +239,12 @@ impl<'a> Trials<'a> {
         self.play(&mut replay, next, until)?;
         // Otherwise the moves themselves might pass for the effect.
         if !moves_towards(real.model(), replay.engine.model()).is_empty() {
+            return Some(false);
+        }
+        // An event is told with what followed it, and a node that is still away has a part in that.
+        if matches!(effect, Effect::Event(_))
+            && nodes_in_service(real.model()) != nodes_in_service(replay.engine.model())
+        {
             return Some(false);
         }
         self.play_to_effect(&mut replay, effect)?;

@@ -7,7 +7,7 @@ use lab_units::{GroupId, HostId, LunId, Name, VmId};
 use lab_world::World;
 use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause};
-use lab_world::state::{InstanceState, VmHome};
+use lab_world::state::{InstanceState, Purpose, VmHome};
 
 use super::{Impact, Service, State};
 use crate::availability::Reason;
@@ -53,6 +53,8 @@ pub(super) struct Group<'a> {
     pub(super) worst: &'a Impact,
     /// One or two sentences.
     pub(super) text: String,
+    /// The others lost their time in another way.
+    pub(super) is_mixed: bool,
 }
 
 impl Group<'_> {
@@ -60,6 +62,7 @@ impl Group<'_> {
     pub(super) fn sentence(&self) -> String {
         match self.worst.state {
             Some(_) => self.text.clone(),
+            None if self.is_mixed => format!("{} {}.", self.text, own_phases(self.worst)),
             None => format!("{}: {}.", self.text.trim_end_matches('.'), phase_list(self.worst)),
         }
     }
@@ -81,12 +84,12 @@ pub(super) fn by_group<'a>(world: &World, impacts: &'a [Impact]) -> Vec<Group<'a
             }
             (_, None) if impact.lost().is_zero() => (),
             (Service::Vm(vm), _) => back.push((impact, vm)),
-            _ => groups.push(Group { worst: impact, text: service_sentence(world, impact) }),
+            _ => groups.push(Group { worst: impact, text: service_sentence(world, impact), is_mixed: false }),
         }
     }
     groups.extend(lasting.iter().filter_map(|(reason, alike)| {
         let worst = alike.iter().copied().min_by_key(|impact| Reverse(impact.lost()))?;
-        Some(Group { worst, text: state_sentence(world, *reason, alike) })
+        Some(Group { worst, text: state_sentence(world, *reason, alike), is_mixed: false })
     }));
     // "Up to" would hide that some of them were moved live.
     let (live, others): (Vec<_>, Vec<_>) = back.into_iter().partition(|(it, _)| it.is_only(Reason::LastCopy));
@@ -108,7 +111,7 @@ fn recovered<'a>(world: &World, back: &[(&'a Impact, VmId)]) -> Option<Group<'a>
         span(worst.lost()),
         in_outages(&back.iter().map(|(impact, _)| outage_count(impact)).collect::<Vec<_>>()),
     );
-    Some(Group { worst, text })
+    Some(Group { worst, text, is_mixed: back.iter().any(|(it, _)| differs(it, worst)) })
 }
 
 /// As in the bar, a recovery that is too short to report does not end an outage.
@@ -157,15 +160,17 @@ fn service_sentence(world: &World, impact: &Impact) -> String {
 
 /// The first sentence of "Why?".
 pub(super) fn impact_sentence(impacts: &[Impact]) -> String {
-    impact_words(impacts, |worst| format!(": {}", phase_list(worst)))
+    impact_words(impacts, |worst, is_mixed| {
+        if is_mixed { format!(". {}", own_phases(worst)) } else { format!(": {}", phase_list(worst)) }
+    })
 }
 
 /// The same, without what the time was spent on.
 pub(super) fn short_impact_sentence(impacts: &[Impact]) -> String {
-    impact_words(impacts, |_| String::new())
+    impact_words(impacts, |_, _| String::new())
 }
 
-fn impact_words(impacts: &[Impact], detail: fn(&Impact) -> String) -> String {
+fn impact_words(impacts: &[Impact], detail: fn(&Impact, bool) -> String) -> String {
     let hit = || {
         impacts.iter().filter(|impact| !impact.lost().is_zero() || impact.state.is_some_and(State::is_lost))
     };
@@ -200,7 +205,7 @@ fn impact_words(impacts: &[Impact], detail: fn(&Impact) -> String) -> String {
     let others = others.map(|(names, lost)| format!(" {names} had {lost} of downtime."));
     format!(
         "{users} could not reach {names} for {lost}{}.{ordered}{}",
-        detail(worst),
+        detail(worst, alike.iter().any(|it| differs(it, worst))),
         others.unwrap_or_default()
     )
 }
@@ -231,13 +236,29 @@ pub(super) fn ongoing_sentence(world: &World, impact: &Impact) -> Option<String>
             let failed = world.services[id].group.filter(|_| state == State::Service(OutageCause::Failed));
             let paused =
                 failed.and_then(|role| paused_owner(&world.about(world.cluster_of_group(role)), role));
-            let mut vms = world.members_of(&world.services[id]).into_iter().filter_map(|it| world.vm_of(it));
-            let volume = vms.find_map(|vm| why_offline(&world.about(world.cluster_of_vm(vm)), vm));
             service_sentence(world, impact)
                 + &paused.unwrap_or_default()
-                + &volume.map(|why| format!(" {why}")).unwrap_or_default()
+                + &volume_under(world, impact).map(|why| format!(" {why}")).unwrap_or_default()
         }
         _ => service_sentence(world, impact),
+    })
+}
+
+/// Why a volume that a service needs is offline: one under its VMs, or one under its shares.
+pub(super) fn volume_under(world: &World, impact: &Impact) -> Option<String> {
+    let Service::Application(id) = impact.who else { return None };
+    let (service, own) = (&world.services[id], impact.about(world));
+    let members = world.members_of(service);
+    let mut vms = members.iter().filter_map(|it| world.vm_of(*it));
+    vms.find_map(|vm| why_offline(&world.about(world.cluster_of_vm(vm)), vm)).or_else(|| {
+        let paths =
+            Vec::from_iter(own.shares_of(service.group?).map(|(_, path)| format!(r"{path}\").to_lowercase()));
+        let has_share = |folder: &Name| {
+            paths.iter().any(|it| it.contains(&format!(r":\ClusterStorage\{folder}\").to_lowercase()))
+        };
+        own.volumes()
+            .filter(|it| has_share(&it.1.folder))
+            .find_map(|it| why_volume_is_offline(&own, VmHome::Csv(it.0)))
     })
 }
 
@@ -321,6 +342,14 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::Copying, _) => format!("{names} {is} running while {its} memory is copied."),
         (Reason::LastCopy, _) => format!("{names} {is} paused for the last step of the live migration."),
         (Reason::Paused, _) => format!("{names} {is} paused for some seconds."),
+        (Reason::SavedToMove | Reason::Ordered, _)
+            if world.transfers.get(&vm).is_some_and(|it| it.cut && it.purpose != Purpose::CopyFiles) =>
+        {
+            down(&format!(
+                "The save or restore of {} is stuck, because its storage does not answer.",
+                first.name
+            ))
+        }
         (Reason::SavedToMove, _) => down(&format!("The cluster saved {it} in order to move {it}.")),
         (Reason::StoppedToMove, _) => down(&format!("The cluster stopped {it} in order to move {it}.")),
         (Reason::NodeStopped, _) => format!("{names} {is} down because {its} host or cluster was stopped."),
@@ -432,7 +461,10 @@ pub(super) fn why_volume_is_offline(world: &World, home: VmHome) -> Option<Strin
             format!("{} has failed. {}", volume.folder, volume_remedy(world, volume.lun, volume.group))
         })
     };
-    crate::spaces::hooks_for(world).and_then(|it| (it.why_offline)(world, volume.lun)).or_else(failed)
+    crate::spaces::hooks_for(world)
+        .and_then(|it| (it.why_offline)(world, volume.lun))
+        .or_else(failed)
+        .or_else(|| volume.maintenance.then(|| format!("{} is in maintenance mode.", volume.folder)))
 }
 
 /// What brings a failed volume back.
@@ -455,6 +487,16 @@ fn volume_remedy(world: &World, lun: LunId, group: GroupId) -> String {
     }
 }
 
+/// Whether two lost most of their time in different states.
+fn differs(one: &Impact, other: &Impact) -> bool {
+    let longest = |it| time_by_state(it).into_iter().max_by_key(|it| it.1).map(|it| it.0);
+    longest(one) != longest(other)
+}
+
+pub(super) fn own_phases(impact: &Impact) -> String {
+    format!("For {} that is {}", impact.name, phase_times(impact))
+}
+
 /// As [`phase_times`], for a sentence that has just given the total.
 fn phase_list(impact: &Impact) -> String {
     match time_by_state(impact)[..] {
@@ -465,12 +507,11 @@ fn phase_list(impact: &Impact) -> String {
 
 /// `16.2 s to detect and confirm the failure, 2 s to start and 30 s for the guest to boot`.
 pub(super) fn phase_times(impact: &Impact) -> String {
-    const SAVED: State = State::Vm(Reason::SavedToMove);
-    let is_broken_off = impact.phases.windows(2).any(|it| {
-        it[0].state == SAVED && it[0].until == it[1].from && it[1].state == State::Vm(Reason::Unnoticed)
-    });
+    let is_broken_off = impact.failure_during_save().is_some();
     let part = |(state, time)| match state {
-        SAVED if is_broken_off => format!("{} for a save or restore that a failure ended", span(time)),
+        State::Vm(Reason::SavedToMove) if is_broken_off => {
+            format!("{} for a save or restore that a failure ended", span(time))
+        }
         _ => format!("{} {}", span(time), spent(state)),
     };
     listed(time_by_state(impact).into_iter().map(part).collect())

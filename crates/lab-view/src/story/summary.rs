@@ -3,8 +3,9 @@
 use lab_kernel::{EventId, SimTime};
 use lab_session::Session;
 use lab_units::map::Map;
-use lab_world::event::Level;
+use lab_world::event::{Level, VmStop};
 use lab_world::service::OutageCause;
+use lab_world::state::Power;
 use lab_world::{Command, Event};
 
 use super::cause::command_sentence;
@@ -77,7 +78,7 @@ impl Story {
         let words = Summary::of_text(mark, &lead.text);
         let (headline, reason) = match (wait, impact.state) {
             (Some(wait), _) => wait_words(session, impact, words.headline, wait),
-            (None, None) => (words.headline, downtime_sentence(impact)),
+            (None, None) => (words.headline, downtime_sentence(impact, lead.is_mixed)),
             (None, Some(State::Service(cause))) => {
                 let state = lead.text.rsplit_once(": ").map_or(lead.text.as_str(), |(state, _)| state);
                 (
@@ -98,6 +99,7 @@ impl Story {
         Some(
             summary
                 .followed_by([obstacle.unwrap_or(reason)])
+                .followed_by(impact.state.and_then(|_| sentences::volume_under(session.world(), impact)))
                 .followed_by(groups.into_iter().map(|group| group.text)),
         )
     }
@@ -128,11 +130,13 @@ fn event_to_explain(session: &Session, impact: &Impact) -> Option<EventId> {
 }
 
 /// Where the time of an outage went.
-fn downtime_sentence(impact: &Impact) -> String {
-    if impact.is_only(Reason::LastCopy) {
+fn downtime_sentence(impact: &Impact, is_mixed: bool) -> String {
+    if is_mixed {
+        format!("{}.{}", sentences::own_phases(impact), sentences::requested_stop(impact))
+    } else if impact.is_only(Reason::LastCopy) {
         "A live migration pauses a VM only for the last copy and the handover to the other host.".to_owned()
     } else if impact.is_only(Reason::SavedToMove) {
-        "A quick migration saves the memory of a VM to disk, and restores it on the other host.".to_owned()
+        "A quick migration saves the memory of a VM to disk, and then restores it.".to_owned()
     } else {
         format!("That is {}.{}", sentences::phase_times(impact), sentences::requested_stop(impact))
     }
@@ -173,7 +177,13 @@ fn trigger(session: &Session, impact: &Impact) -> Option<String> {
             matches!(it.state, State::Vm(Reason::Unreachable) | State::Service(OutageCause::CutOff));
         (of_network, matches!(it.state, State::Vm(Reason::NoDisk) | State::Service(OutageCause::NoStorage)))
     };
-    let present = outage.phases.chunk_by(|a, b| lack(a) == lack(b)).next_back()?;
+    // A host that is still off stays the reason why its VMs have not run since.
+    let is_of_dead_host = matches!(
+        session.event(outage.phases.first()?.event)?.event,
+        Event::VmStopped { host, why: VmStop::HostLost, .. } if session.world().hosts.get(host).is_some_and(|it| it.power == Power::Off)
+    );
+    let present =
+        outage.phases.chunk_by(|a, b| lack(a) == lack(b) || is_of_dead_host && !lack(b).0).next_back()?;
     let first = session.event(present.first()?.event)?;
     let causes = std::iter::successors(Some(first), |record| session.event(record.cause?));
     let root =

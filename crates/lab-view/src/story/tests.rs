@@ -153,7 +153,7 @@ fn a_live_migration_is_told_apart_from_a_quick_one_beside_it() {
     let summary = after(&mut session, 300);
     expect_test::expect![[r#"
         SQL1 is running on HV2 after 74.4 s of downtime.
-        A quick migration saves the memory of a VM to disk, and restores it on the other host. WEB1 is running on HV2 after 321 ms of downtime."#]].assert_eq(&format!("{}\n{}", summary.headline, summary.detail));
+        A quick migration saves the memory of a VM to disk, and then restores it. WEB1 is running on HV2 after 321 ms of downtime."#]].assert_eq(&format!("{}\n{}", summary.headline, summary.detail));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The answer to "Why?": the impact on users, the cause, and the steps between them in time order.
 
 mod downtime;
-mod membership;
+mod remarks;
 mod trace;
 
 use lab_cluster::{ClusterEvent, GroupState};
@@ -88,7 +88,7 @@ pub(super) fn answer(
         find_causes(session, &mut trials, record, outage.as_ref());
     let commands: Vec<usize> = causes.iter().filter_map(|cause| cause.command).collect();
     let (remarks, cited): (Vec<_>, Vec<_>) =
-        outage.iter().flat_map(|it| membership::remarks(session, it, &causes)).unzip();
+        outage.iter().flat_map(|it| remarks::on_outage(session, it, &causes)).unzip();
     let Downtime { felt, apart, other_causes, only_for, fits_causes, without_causes } =
         if outage.is_none() && place == Place::Alone {
             Downtime::around(session, &mut trials, record, &causes)

@@ -202,6 +202,9 @@ state! {
         pub witness_shares: Map<ClusterId, WitnessShare>,
         /// The orders that may still be lost with the node that took them.
         pub(crate) sent_orders: Shared<crate::cluster::SentOrders>,
+        /// Each order to stop a role, and each to start it again. The log cannot tell these stops from those with a node. No
+        /// rule reads them.
+        pub role_orders: Shared<Vec<crate::state::RoleOrder>>,
         /// The names of removed groups, for the events that mention them.
         pub former_groups: Map<GroupId, Name>,
         /// The nodes of the cluster that was destroyed last, for the events that mention them.
@@ -271,6 +274,7 @@ impl World {
             first_pass: None,
             users: Shared::default(),
             sent_orders: Shared::default(),
+            role_orders: Shared::default(),
             former_groups: Map::new(),
             former_nodes: Map::new(),
             disabled_accounts: Vec::new(),

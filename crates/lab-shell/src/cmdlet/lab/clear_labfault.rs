@@ -1,6 +1,7 @@
 //! `Clear-LabFault`: clears faults.
 
 use lab_world::fault::{self, Fault, FaultTargetKind};
+use lab_world::state::{Network, Power};
 use lab_world::{Command, Refusal, World};
 
 use super::invoke_labfault::{find_faults, find_kind, with_serial_numbers};
@@ -13,7 +14,7 @@ use crate::lab::Names;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Clear-LabFault",
     aliases: &[],
-    synopsis: "Clears failures, including those planned for a migration. Without a name it clears all.",
+    synopsis: "Clears the failures of Invoke-LabFault, including those planned for a migration; all of them by default.",
     signature: &[
         Param::new("Name", Names::Fault.kind(), "Which failure.").at(0),
         Param::new(
@@ -48,7 +49,13 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         Some(kind) => find_faults(run, kind.name, &targets)?,
     };
     let unknown = targets.iter().find_map(|target| unknown_target(run.world(), target));
+    let clears_all = kind.is_none() && targets.is_empty();
     if faults.is_empty() {
+        if let Some(rest) = other_damage(run.world()).filter(|_| clears_all) {
+            let mut error = error_of(&Refusal::FaultNotActive).hint(rest);
+            error.message = "No failure that Clear-LabFault can clear is active.".to_owned();
+            return Err(error);
+        }
         return Err(unknown.unwrap_or_else(|| not_active(kind, &targets)));
     }
     if let Some(error) = unknown {
@@ -61,7 +68,21 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         let target = lab_view::record::struck(run.world(), fault.struck);
         run.carry_out(&target, Command::Clear(fault))?;
     }
+    if let Some(rest) = other_damage(run.world()).filter(|_| clears_all && !run.is_what_if()) {
+        run.warn(rest);
+    }
     Ok(())
+}
+
+/// What is broken without a fault, and the commands that mend it.
+fn other_damage(world: &World) -> Option<String> {
+    let is_cut = |it: &Network| it.down || !it.cuts.is_empty();
+    let kinds = [
+        (world.hosts.values().any(|it| it.power == Power::Off), "A host is still off: use Start-LabHost."),
+        (world.networks.values().any(is_cut), "A network is still down or split: use Enable-LabNetwork."),
+        (world.nics.values().any(|it| it.is_pulled), "A cable is still pulled: use Enable-LabNic."),
+    ];
+    Some(Vec::from_iter(kinds.iter().filter(|it| it.0).map(|it| it.1)).join(" ")).filter(|it| !it.is_empty())
 }
 
 fn strikes_any(world: &World, fault: Fault, targets: &[String]) -> bool {

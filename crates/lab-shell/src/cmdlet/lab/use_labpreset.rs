@@ -73,7 +73,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             "classroom: the blank drives of a server, as one number for all or one for each; 1 by default.",
         ),
         Param::new("Bare", Kind::Switch, "s2d: only the cluster, without drives or VMs."),
-        Param::new("Era", Kind::Text, "The version of Windows, 2008 to 2025. Shared volumes need 2008R2 or later."),
+        Param::new("Era", Kind::Text, "The version of Windows, 2008 to 2025. The default depends on the preset, and is 2008R2 for two-node-csv. Shared volumes need 2008R2 or later."),
         Param::new("Seed", Kind::Int, "The seed of all random streams; the present lab's by default."),
     ],
     input: Input::None,

@@ -115,7 +115,7 @@ pub(super) async fn start(
     host: HostId,
     mode: StartMode,
 ) -> Result<(), ErrorRecord> {
-    if mode == StartMode::ForceQuorum && lacks_roles(run.world(), host) {
+    if mode == StartMode::ForceQuorum && lab_view::cluster::lacks_roles(run.world(), host) {
         run.differs(
             "The lab may keep roles that the forced node has never heard of.",
             "On Windows its older configuration wins, so they are lost.",
@@ -144,12 +144,4 @@ pub(super) async fn start(
 
 fn is_member(world: &World, node: NodeId) -> bool {
     matches!(node_state(world, node), NodeStatus::Up | NodeStatus::Paused)
-}
-
-/// Whether another node has a newer configuration with a group that this one lacks (facts: quorum §6).
-fn lacks_roles(world: &World, host: HostId) -> bool {
-    let Some(own) = world.hosts[host].stored_database() else { return false };
-    let copies = world.node_hosts().filter_map(|it| world.hosts[it].stored_database());
-    let newest = copies.max_by_key(|it| it.tag).unwrap_or(own);
-    newest.groups.iter().any(|(id, _)| !own.groups.contains_key(id))
 }

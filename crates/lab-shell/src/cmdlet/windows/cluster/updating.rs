@@ -181,8 +181,10 @@ fn tell_what_is_left(run: &mut Invocation<'_>) {
     {
         let name = run.world().host_name(host);
         if is_paused(run.world(), host) && run.session().now().since(since) >= RESUME_LIMIT {
+            let cluster = run.world().cluster().filter(|_| run.world().clusters.len() > 1);
+            let of = cluster.map(|it| format!(" -Cluster {}", it.name)).unwrap_or_default();
             run.warn(format!(
-                "{name} is paused, and the updating run will not resume it. Use Resume-ClusterNode {name}."
+                "{name} is paused, and the updating run will not resume it. Use Resume-ClusterNode {name}{of}."
             ));
         } else if stage == Stage::Canceled
             && last.options().failback.is_some()
@@ -314,22 +316,14 @@ async fn progress(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         wait_for_end(run).await?;
     }
     if is_running(run.world()) {
-        if let Some(warning) = storage_wait(run) {
+        let cluster = run.world().cluster_id();
+        if let Some(warning) = lab_view::cluster::updating_wait(run.session(), cluster) {
             run.warn(warning);
         }
         return report(run, false);
     }
     run.emit("RunNotInProgress");
     Ok(())
-}
-
-/// A run can wait for hours for Storage Spaces Direct, and logs nothing meanwhile.
-fn storage_wait(run: &Invocation<'_>) -> Option<String> {
-    let world = run.world();
-    let (host, ..) = world.cluster()?.updating.as_ref()?.current().filter(|it| it.1 == Stage::Waiting)?;
-    let drain = Command::Cluster(Order::Pause { node: world.node_of(host)?, drain: true });
-    let refusal = run.refusal_of(&drain).ok()?.filter(|it| matches!(it, Refusal::Spaces(_)))?;
-    Some(format!("The run is waiting to drain {}. {refusal}", world.host_name(host)))
 }
 
 /// With several rows, `.Status -eq 'Succeeded'` is true as soon as one node has succeeded.

@@ -176,8 +176,12 @@ fn system_space(world: &World, host: HostId) -> Option<(Bytes, Bytes)> {
     Some((SYSTEM_DRIVE, local.map(|vm| vm.files.size()).chain([WINDOWS]).sum()))
 }
 
-/// The name of a volume in the storage provider of a machine.
+/// The name of a volume in the storage provider of a machine. Before Windows Server 2016 it is the path, as public
+/// output of `Get-Volume` from 2015 shows.
 pub(super) fn object_id(world: &World, host: HostId, path: &str) -> String {
+    if lab_cluster::tool_rules(world.hosts[host].era).nt_version < (10, 0) {
+        return path.to_owned();
+    }
     let (name, provider) = (world.host_name(host), guid(world.seed, GuidKind::Machine, host.0));
     format!(
         r#"{{1}}\\{name}\root/Microsoft/Windows/Storage/Providers_v2\WSP_Volume.ObjectId="{{{provider}}}:VO:{path}""#

@@ -1,18 +1,29 @@
-//! What the cluster went through during an outage. It may have cost no time yet, so no replay of the outage finds it.
+//! What else went wrong during an outage. It may have cost no time, so no replay of the outage finds it.
 
 use lab_cluster::ClusterEvent;
 use lab_kernel::EventId;
 use lab_session::Session;
 
-use super::{clauses, find_causes};
+use super::{clauses, find_causes, trace_root};
 use crate::availability::Reason;
 use crate::explain::{cluster_event_of, cluster_of, root_cause, sentence};
 use crate::story::replay::Trials;
 use crate::story::{Cause, Impact, Part, State};
 
 /// Further sentences for an answer, each with the events that its steps should show.
-pub(super) fn remarks(session: &Session, outage: &Impact, causes: &[Cause]) -> Vec<(String, Vec<EventId>)> {
-    [lost_votes(session, outage, causes), quarantine(session, causes)].into_iter().flatten().collect()
+pub(super) fn on_outage(session: &Session, outage: &Impact, causes: &[Cause]) -> Vec<(String, Vec<EventId>)> {
+    [broken_move(session, outage, causes), lost_votes(session, outage, causes), quarantine(session, causes)]
+        .into_iter()
+        .flatten()
+        .collect()
+}
+
+/// A failover can be as fast as the quick migration that it breaks off.
+fn broken_move(session: &Session, outage: &Impact, causes: &[Cause]) -> Option<(String, Vec<EventId>)> {
+    let failure = trace_root(session, outage.failure_during_save()?)?;
+    causes.iter().all(|known| known.command != failure.command).then(|| {
+        (format!("The move did not finish, because {}.", failure.clause()), Vec::from_iter(failure.event))
+    })
 }
 
 /// Just after a loss of quorum, a failover would not have ended the outage either.
