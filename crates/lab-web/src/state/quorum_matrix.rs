@@ -67,7 +67,8 @@ impl MatrixNow {
 impl Lab {
     pub fn matrix_now(&self, cluster: ClusterId) -> MatrixNow {
         let Exploration { explorer, matrix, storage, .. } = &self.exploration;
-        if matrix.as_ref().is_some_and(|matrix| matrix.cluster != cluster) {
+        let is_of_other_lab = self.exploration.start != Some(self.session.start());
+        if matrix.as_ref().is_some_and(|matrix| is_of_other_lab || matrix.cluster != cluster) {
             return MatrixNow {
                 matrix: None,
                 storage: Vec::new(),

@@ -4,6 +4,7 @@ use lab_cluster::{Property, host_rules, rules};
 use lab_session::Session;
 use lab_units::{HostId, WindowsVersion};
 use lab_world::World;
+use lab_world::state::Power;
 
 use super::object::ObjectRef;
 use crate::widget::button::Reason;
@@ -17,7 +18,7 @@ pub struct WizardRequest {
 }
 
 /// In the order in which a cluster is built.
-const TITLES: [(&str, &str); 41] = [
+const TITLES: [(&str, &str); 43] = [
     ("network", "New network"),
     ("host", "New host"),
     ("nic", "New network adapter"),
@@ -49,6 +50,8 @@ const TITLES: [(&str, &str); 41] = [
     ("balancer", "Set the balancer"),
     ("upgrade", "Upgrade a node"),
     ("enlarge", "Enlarge a LUN"),
+    ("move-storage", "Move the storage of a VM"),
+    ("forced-start", "Force the cluster to start"),
     ("guest-cluster", "Create a guest cluster"),
     ("balanced", "Create a load-balanced service"),
     ("fabric", "New Fibre Channel fabric"),
@@ -77,6 +80,7 @@ pub(crate) fn version_without(name: &str, world: &World) -> Option<WindowsVersio
         "s2d" | "volume" => lab_world::spaces::Rules::of(era).exists,
         "converged" => host_rules(era).embedded_teaming,
         "smb-limit" => host_rules(era).smb_limits,
+        "move-storage" => host_rules(era).smb_and_storage_migration,
         "csv" => rules(era).csv,
         "migration" => rules(era).live_migration,
         "balancer" => era >= Property::AutoBalancerMode.since(),
@@ -91,6 +95,15 @@ pub(crate) fn can_converge(world: &World, host: HostId) -> bool {
     world.hosts.get(host).is_some_and(|it| {
         host_rules(it.era).embedded_teaming
             && it.switches.iter().all(|switch| world.team_of(switch).is_none())
+    })
+}
+
+/// True for a node that runs Windows, but has no quorum.
+pub(crate) fn can_be_forced(world: &World, host: HostId) -> bool {
+    world.hosts.get(host).is_some_and(|it| {
+        it.membership.is_some()
+            && it.power == Power::On
+            && it.service().is_none_or(|service| !service.is_quorate())
     })
 }
 

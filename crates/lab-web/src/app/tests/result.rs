@@ -7,6 +7,7 @@ use lab_world::Command;
 
 use crate::features::story::model::summary;
 use crate::features::story::repair::repair;
+use crate::features::wizard::tests::play;
 use crate::state::lab::Lab;
 use crate::state::route::Route;
 
@@ -238,7 +239,7 @@ fn a_failure_during_a_move_is_told() {
     let start = "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1; Wait-Lab 10s";
     for (rest, says) in [
         ("Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5s", "their disks do not answer"),
-        ("Stop-LabHost HV2 -TurnOff; Wait-Lab 5m", "SQL1"),
+        ("Stop-LabHost HV2 -TurnOff; Wait-Lab 5m", "SQL1 could not be moved to HV2: the other host"),
     ] {
         let mut lab = Lab::open(&Route::Break).expect("it is a lab");
         lab_shell::Shell::new().run(&format!("{start}; {rest}"), &mut lab.session);
@@ -355,4 +356,77 @@ fn the_good_end_of_a_move_does_not_hide_a_disk_that_does_not_answer() {
         $LabWaitPreference = 'None'; Stop-Computer N3 -Force; Wait-Lab 45s";
     lab_shell::Shell::new().run(night, &mut lab.session);
     assert!(words_of(&lab).contains("are running, but their disks do not answer."), "{}", words_of(&lab));
+}
+
+#[test]
+fn a_storage_migration_is_started_by_its_wizard_and_told_to_its_end() {
+    let mut lab = after_script("two-node-csv -Era 2022");
+    play(&mut lab.session, "move-storage", None, &[]);
+    for (seconds, says) in [
+        (5, r"The files of SQL1 are being copied to C:\ClusterStorage\Volume1\"),
+        (3_600, "The files of SQL1 are now in"),
+    ] {
+        lab.session.advance_by(SimDuration::from_secs(seconds));
+        assert!(words_of(&lab).starts_with(says), "{}", words_of(&lab));
+    }
+}
+
+#[test]
+fn a_start_is_forced_by_its_wizard_and_told_until_a_majority_is_back() {
+    let mut lab = after_script("datacenter -Nodes 3 -VMs 3; Stop-LabHost N1, N2 -TurnOff");
+    play(&mut lab.session, "forced-start", None, &[]);
+    lab.session.advance_by(SimDuration::from_secs(600));
+    assert!(words_of(&lab).ends_with("because its start was forced."), "{}", words_of(&lab));
+    lab_shell::Shell::new().run("Start-LabHost N1, N2; Wait-Lab 10m", &mut lab.session);
+    assert!(!words_of(&lab).contains("forced"), "{}", words_of(&lab));
+}
+
+#[test]
+fn work_that_is_stuck_does_not_read_as_progress() {
+    for (script, says) in [
+        ("Invoke-CauRun -Force; Wait-Lab 5s; Stop-LabHost HV1, HV2 -TurnOff", "which is off."),
+        (
+            "Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick; Wait-Lab 3s; Invoke-LabFault ArrayDown ARRAY1",
+            "of SQL1 is stuck",
+        ),
+        (
+            r"Move-VMStorage SQL1 C:\ClusterStorage\Volume1\X -ComputerName HV1; Wait-Lab 3s; Invoke-LabFault ArrayDown ARRAY1",
+            "the copy waits",
+        ),
+    ] {
+        let mut lab = after_script("two-node-csv -Era 2022");
+        lab_shell::Shell::new()
+            .run(&format!("$LabWaitPreference = 'None'; {script}; Wait-Lab 3s"), &mut lab.session);
+        assert!(words_of(&lab).contains(says), "{}", words_of(&lab));
+    }
+}
+
+#[test]
+fn the_offered_repairs_lead_to_running_vms() {
+    let mut lab = after_script("two-node-csv -Era 2012; Disable-LabNetwork iSCSI");
+    let mut labels = Vec::new();
+    while let Some(next) =
+        repair(&lab.session, summary(&lab, &mut Ledger::default()).mark).filter(|_| labels.len() < 9)
+    {
+        labels.push(next.label);
+        lab.session.submit(next.command).expect("it was offered");
+        lab.session.advance_by(SimDuration::from_secs(90));
+    }
+    assert_eq!(
+        labels,
+        ["Bring iSCSI back", "Try to start Cluster Disk 2", "Try to start SQL1", "Try to start WEB1"]
+    );
+}
+
+#[test]
+fn an_updating_run_says_what_it_waits_for() {
+    let night =
+        "s2d; Invoke-CauRun -Force -AsJob -NodeOrder N1; Wait-Lab 2m; Stop-LabHost N2 -TurnOff; Wait-Lab 1h";
+    let words = words_of(&after_script(night));
+    assert!(
+        words.starts_with(
+            "The updating run waits for healthy volumes before N3, node 3 of 3. The volume Volume1"
+        ),
+        "{words}"
+    );
 }

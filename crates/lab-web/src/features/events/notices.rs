@@ -95,7 +95,11 @@ fn failure(session: &Session, from: usize) -> Option<EventView> {
     let log = session.log();
     let new = (from..log.len()).rev().filter_map(|at| log.get(at));
     let found = new.into_iter().find(|record| is_failure(session.world(), &record.event))?;
-    Some(explain::view(session.world(), found))
+    // A long wait in the console may include the attempt that succeeded.
+    let is_overcome = log.iter_from(found.id.0 as usize).any(|later| {
+        matches!((&found.event, &later.event), (Event::VmStartFailed { vm, .. }, Event::VmStarted { vm: its, .. }) if vm == its)
+    });
+    (!is_overcome).then(|| explain::view(session.world(), found))
 }
 
 #[cfg(test)]

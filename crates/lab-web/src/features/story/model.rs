@@ -11,7 +11,7 @@ use lab_view::record::entry;
 use lab_view::story::{self, State, Story, Summary};
 use lab_view::text::listed;
 use lab_world::spaces::{Event as Change, Volume};
-use lab_world::state::Outcome;
+use lab_world::state::{Outcome, Power};
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Command, Event, World};
 
@@ -23,7 +23,18 @@ use crate::widget::status::Mark;
 /// The story so far. Before the first command, it is the present state.
 pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
     let summary = with_broken_move(of_last_command(lab, ledger), &lab.session).with_networks(&lab.session);
-    with_updating(unless_stalled(summary, &lab.session), &lab.session).followed_by(quarantine(&lab.session))
+    with_updating(unless_stalled(summary, &lab.session), &lab.session)
+        .followed_by(quarantine(&lab.session))
+        .followed_by(forced(lab.session.world()))
+}
+
+/// Running VMs must not hide that their cluster has no majority.
+fn forced(world: &World) -> impl Iterator<Item = String> {
+    world.clusters.iter().filter_map(|(id, info)| {
+        let votes = cluster::cluster(&world.about(Some(id)))?.votes?;
+        (votes.forced && votes.held < votes.needed)
+            .then(|| format!("{} runs without a majority, because its start was forced.", info.name))
+    })
 }
 
 /// A quarantine since the last command, while it lasts. It is why the VMs leave a node that has just come back.
@@ -84,7 +95,17 @@ fn updating(session: &Session, cluster: ClusterId) -> Option<(Summary, bool)> {
     let is_own = command.is_some_and(|at| at <= run.began);
     if let Some((host, ..)) = run.current().filter(|_| run.is_running()) {
         let turn = run.nodes.iter().take_while(|it| it.0 != host).count() + 1;
-        let headline = format!("Updating {}, node {turn} of {}.", world.host_name(host), run.nodes.len());
+        let (name, count) = (world.host_name(host), run.nodes.len());
+        if world.hosts[host].power == Power::Off && !world.hosts[host].restarting {
+            let headline = format!("The updating run is at {name}, node {turn} of {count}, which is off.");
+            return Some((Summary::new(Mark::Warn, headline, ""), is_own));
+        }
+        if let Some(wait) = cluster::updating_wait(session, cluster) {
+            let headline =
+                format!("The updating run waits for healthy volumes before {name}, node {turn} of {count}.");
+            return Some((Summary { headline, ..Summary::of_text(Mark::Warn, &wait) }, true));
+        }
+        let headline = format!("Updating {name}, node {turn} of {count}.");
         return Some((Summary::new(Mark::Moving, headline, ""), is_own));
     }
     command.filter(|at| is_own || run.nodes.iter().any(|it| *at < it.2))?;
@@ -146,8 +167,13 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
             Some(Summary::new(Mark::Moving, format!("{name} is shutting down."), detail))
         })
         .or_else(|| world.clusters.values().all(|it| it.updating.is_none()).then(|| failed_drain(session))?)
+        .or_else(|| Summary::of_storage_migration(session))
         .or_else(|| pending_move(world, &last.command))
         .or_else(|| disk_io(session, &last.command, last.time))
+        .or_else(|| {
+            matches!(last.command.inner(), Command::MoveStorage { .. })
+                .then(|| Summary::of_moved_storage(session, last.time))?
+        })
         .or_else(|| story.summary(session))
         .unwrap_or_else(|| Summary {
             event: most_severe_event(session),

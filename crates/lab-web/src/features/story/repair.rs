@@ -1,6 +1,6 @@
-//! The obvious repair: the command that reverses the newest failure that is still in force.
+//! The obvious repair: the command that reverses the newest failure that is still in force, or else a new start.
 
-use lab_cluster::StartMode;
+use lab_cluster::{GroupState, Order, StartMode};
 use lab_session::Session;
 use lab_units::HostId;
 use lab_world::fault::{Fault, FaultTarget};
@@ -21,8 +21,21 @@ pub(crate) struct Repair {
 pub(crate) fn repair(session: &Session, mark: Mark) -> Option<Repair> {
     let recent = if matches!(mark, Mark::Bad | Mark::Warn) { RECENT_COMMANDS } else { 1 };
     let newest_first = session.journal()[..session.played()].iter().rev().take(recent);
-    let mut repairs = newest_first.filter_map(|entry| reverse(session.world(), entry.command.inner()));
-    repairs.find(|repair| session.admit(&repair.command).is_ok())
+    let repairs = newest_first.filter_map(|entry| reverse(session.world(), entry.command.inner()));
+    repairs
+        .chain((mark == Mark::Bad).then(|| retry(session.world())).flatten())
+        .find(|repair| session.admit(&repair.command).is_ok())
+}
+
+/// A failed volume or VM stays failed until its next retry, although the failure is over. Volumes come first.
+fn retry(world: &World) -> Option<Repair> {
+    world.clusters.ids().find_map(|cluster| {
+        let world = world.about(Some(cluster));
+        let failed = world.database()?.groups.iter().filter(|(_, it)| it.state == GroupState::Failed);
+        let (&group, _) = failed.min_by_key(|(_, it)| it.kind.lun().is_none())?;
+        let label = format!("Try to start {}", world.group_name(group));
+        Some(Repair { label, command: world.address(Command::Cluster(Order::Online(group))) })
+    })
 }
 
 fn reverse(world: &World, command: &Command) -> Option<Repair> {

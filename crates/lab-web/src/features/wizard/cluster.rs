@@ -15,7 +15,8 @@ use super::{Entries, Field, Next, Problem, Step, Todo, Wizard, address, report, 
 use crate::state::object::free_name;
 
 /// The wizards that change an existing cluster.
-pub(super) static CLUSTER_SCOPED: [&Wizard; 10] = [
+pub(super) static CLUSTER_SCOPED: [&Wizard; 11] = [
+    &super::forced_start::FORCED_START,
     &CSV,
     &QUORUM,
     &FILE_SERVER,

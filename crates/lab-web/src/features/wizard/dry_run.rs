@@ -42,6 +42,10 @@ impl From<&Refusal> for Problem {
     }
 }
 
+/// Each finds a command that Windows would treat differently.
+const WARNINGS: [fn(&World, &Command) -> Option<String>; 2] =
+    [super::vms::second_switch, super::forced_start::lost_roles];
+
 /// How a rehearsal went.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub(crate) struct DryRun {
@@ -49,7 +53,7 @@ pub(crate) struct DryRun {
     pub(crate) lines: Vec<String>,
     /// The field and what is wrong with it.
     pub(crate) problem: Option<(&'static str, Problem)>,
-    /// What the lab accepts and Windows would refuse.
+    /// Where Windows would differ.
     pub(crate) warning: Option<String>,
 }
 
@@ -63,7 +67,8 @@ pub(crate) fn run_dry(session: &Session, wizard: &Wizard, entries: &Entries, to_
         match wizard.todo(copy.model(), entries, &done) {
             Todo::Do(field, command) => {
                 let line = mirror::line(copy.model(), &command);
-                out.warning = out.warning.or_else(|| super::vms::second_switch(copy.model(), &command));
+                out.warning =
+                    out.warning.or_else(|| WARNINGS.iter().find_map(|check| check(copy.model(), &command)));
                 if let Err(refusal) = copy.submit(command.clone()) {
                     let field = field_of(&refusal).filter(|it| entries.answer(it).is_some()).unwrap_or(field);
                     out.problem = Some((field, Problem::from(&refusal)));

@@ -19,8 +19,10 @@ mod disks;
 mod dry_run;
 mod entries;
 mod field;
+mod forced_start;
 mod guests;
 mod missing_luns;
+mod move_storage;
 mod quorum;
 mod rack;
 mod report;
@@ -118,7 +120,7 @@ pub(crate) enum Todo {
 pub(crate) type Next = Result<Todo, Todo>;
 
 /// Every wizard, in the order in which a cluster is built.
-pub(crate) static ALL: [&Wizard; 41] = [
+pub(crate) static ALL: [&Wizard; 43] = [
     &rack::NETWORK,
     &rack::HOST,
     &rack::NIC,
@@ -150,6 +152,8 @@ pub(crate) static ALL: [&Wizard; 41] = [
     &upkeep::BALANCER,
     &upkeep::UPGRADE,
     &upkeep::ENLARGE,
+    &move_storage::MOVE_STORAGE,
+    &forced_start::FORCED_START,
     &guests::CLUSTER,
     &guests::BALANCED,
     &rack::FABRIC,

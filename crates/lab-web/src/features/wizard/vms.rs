@@ -335,12 +335,12 @@ fn shared_or_default(world: &World, host: Option<&Host>) -> String {
     }
 }
 
-fn is_shared(path: &str) -> bool {
+pub(super) fn is_shared(path: &str) -> bool {
     path.starts_with(r"\\") || path.to_ascii_lowercase().starts_with(r"c:\clusterstorage\")
 }
 
 /// The host's default first, then shared volumes, then volumes with a letter.
-fn folders(world: &World, host: Option<&Host>) -> Vec<Choice> {
+pub(super) fn folders(world: &World, host: Option<&Host>) -> Vec<Choice> {
     let default =
         host.map(|host| (host.vm_path.to_string(), format!("{} (the host's default)", host.vm_path)));
     let shared =

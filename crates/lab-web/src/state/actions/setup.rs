@@ -14,7 +14,7 @@ use crate::state::hardware::{cable_name, is_member, members_on};
 use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::state::spaces::{has_only_pool, is_stand_in, pool_of};
-use crate::state::wizards::{can_converge, version_without};
+use crate::state::wizards::{can_be_forced, can_converge, version_without};
 
 /// The policies that take no parameters.
 const POLICIES: [PathPolicy; 5] = [
@@ -34,10 +34,13 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
         ObjectRef::Cable(_) | ObjectRef::StorageCable(_) => &[],
         _ if is_stand_in(world, object) => &["volume"],
         ObjectRef::Witness(_) => &["quorum"],
-        ObjectRef::Cluster(id) if world.is_guest_cluster(id) => &["quorum", "rename", "file-server"],
-        ObjectRef::Host(id) if world.vm_of(id).is_some() => &[],
+        ObjectRef::Cluster(id) if world.is_guest_cluster(id) => {
+            &["forced-start", "quorum", "rename", "file-server"]
+        }
+        ObjectRef::Host(id) if world.vm_of(id).is_some() => &["forced-start"],
         ObjectRef::Service(_) => &["role-settings", "guest-cluster", "balanced"],
         ObjectRef::Cluster(_) => &[
+            "forced-start",
             "csv",
             "s2d",
             "volume",
@@ -56,6 +59,7 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
             "upgrade",
         ],
         ObjectRef::Host(_) => &[
+            "forced-start",
             "nic",
             "features",
             "switch",
@@ -71,7 +75,7 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
             "cluster",
             "upgrade",
         ],
-        ObjectRef::Vm(_) => &["role", "role-settings", "attach", "adapter"],
+        ObjectRef::Vm(_) => &["role", "role-settings", "move-storage", "attach", "adapter"],
         ObjectRef::Network(id) if world.is_carried(id) => &["adapter"],
         ObjectRef::Network(id) if members_on(world, id).next().is_some() => &["port-vlans", "nic"],
         ObjectRef::Network(_) => &["nic", "zone"],
@@ -81,7 +85,12 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
     };
     let is_role =
         matches!(object, ObjectRef::Vm(id) if world.vms.get(id).is_some_and(|vm| vm.group.is_some()));
+    let in_focus = object.in_focus(world);
     let fits = |name: &&&str| match **name {
+        "forced-start" => match object {
+            ObjectRef::Host(host) => can_be_forced(world, host),
+            _ => in_focus.answering().is_none(),
+        },
         "s2d" => world.arrays.is_empty(),
         "adapter" | "port-vlans" | "smb-limit" => world.is_converged(),
         "converged" => match object {
@@ -98,7 +107,6 @@ pub(crate) fn wizards(world: &World, object: ObjectRef) -> Vec<&'static str> {
         "csv" | "rename" => world.cluster().is_some(),
         _ => true,
     };
-    let in_focus = object.in_focus(world);
     all.iter().filter(fits).copied().filter(|name| version_without(name, &in_focus).is_none()).collect()
 }
 

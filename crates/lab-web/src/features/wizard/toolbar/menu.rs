@@ -18,8 +18,11 @@ const GROUPS: [(&str, &[&str]); 6] = [
         &["network", "nic", "switch", "converged", "adapter", "port-vlans", "migration", "smb-limit"],
     ),
     ("Storage", &["array", "lun", "grant", "connect", "disk", "enlarge", "fabric", "zone"]),
-    ("Cluster", &["validate", "cluster", "csv", "quorum", "rename", "balancer", "s2d", "volume"]),
-    ("Virtual machines", &["vm", "role", "attach", "role-settings"]),
+    (
+        "Cluster",
+        &["validate", "cluster", "csv", "quorum", "rename", "balancer", "s2d", "volume", "forced-start"],
+    ),
+    ("Virtual machines", &["vm", "role", "attach", "role-settings", "move-storage"]),
     ("Services and cloud", &["file-server", "guest-cluster", "balanced", "cloud"]),
 ];
 
