@@ -237,7 +237,23 @@ pub(super) fn all(timeline: &Timeline<'_>, losses: &[Loss]) -> Vec<Absence> {
         }
     }
     tracker.left.sort_by_key(|absence| absence.at);
+    end_overlaps(timeline, &mut tracker.left);
     tracker.left
+}
+
+/// A node that leaves again was back before that, although its next stop was taken for a part of the earlier absence.
+fn end_overlaps(timeline: &Timeline<'_>, left: &mut [Absence]) {
+    for index in 0..left.len() {
+        let (absence, later) = left[index..].split_first_mut().expect("the index is in range");
+        let next = later.iter().find(|it| it.node == absence.node).map(|it| it.at);
+        let Some(next) = next.filter(|next| absence.back.is_some_and(|back| *next < back)) else { continue };
+        let mut between = timeline.since(absence.at).take(5000).take_while(|it| it.at < next);
+        if let Some(start) = between.find(|it| it.is_from(&absence.node, &["service-running"])) {
+            absence.back = Some(start.at);
+            absence.facts.retain(|fact| *fact < start.index);
+            absence.facts.push(start.index);
+        }
+    }
 }
 
 /// The writer's facts of the last half hour, the latest first.
@@ -326,10 +342,13 @@ impl Tracker<'_> {
         }
     }
 
-    /// Whether the writer is out after an orderly stop, and its service has started since.
+    /// Whether the writer is out after an orderly stop, and its service has started since, without being kept out.
     fn has_started_again(&self, entry: &Entry<'_>) -> bool {
         self.open_absence(&entry.writer).filter(|it| it.exit == Exit::InOrder).is_some_and(|absence| {
-            let mut since = self.timeline.all[absence.facts[0]..entry.index].iter().take(5000);
+            let refusal = absence.cited(self.timeline).filter(|it| it.says == "node-quarantined").last();
+            let mut since = self.timeline.all[refusal.map_or(absence.facts[0], |it| it.index)..entry.index]
+                .iter()
+                .take(5000);
             since.any(|old| old.is_from(&entry.writer, &["service-running"]))
         })
     }

@@ -197,7 +197,11 @@ impl Story {
                 5
             }
         };
-        let is_earlier = |it: &Entry<'_>| it.at.has_date() && it.at.plus(lead(it)) < cause.from;
+        // An error that the cause quotes is a sign of it, whenever it came.
+        let is_sign =
+            |it: &Entry<'_>| it.says == "resource-error" && cause.claim.sentence.contains(&it.quote());
+        let is_earlier =
+            |it: &Entry<'_>| it.at.has_date() && it.at.plus(lead(it)) < cause.from && !is_sign(it);
         for claim in self.claims.iter_mut().filter(|claim| is_comparable(claim)) {
             if timeline.cited(claim).max_by_key(|it| it.at).is_some_and(is_earlier) {
                 claim.sentence += BEFORE_CAUSE;

@@ -315,3 +315,21 @@ fn a_repaired_array_fault_takes_the_place_of_a_path_that_is_still_lost() {
         "{words}"
     );
 }
+
+#[test]
+fn a_restart_in_quarantine_is_no_second_drain() {
+    let night =
+        "1..3 | % { Invoke-LabFault ClusterServiceKilled N3; Wait-Lab 6m }; Restart-Computer N3 -Force";
+    let (_, words) = imported("datacenter -Nodes 3 -VMs 4 -Era 2022", night);
+    assert_eq!(words.matches("only to be drained").count(), 1, "{words}");
+}
+
+#[test]
+fn a_failed_failback_is_a_sign_of_what_stops_the_next_drain() {
+    let night = "Suspend-ClusterNode N1 -Drain -Wait; Restart-Computer N1 -Force -Wait; Wait-Lab 30s
+        Invoke-LabFault DirectoryDown CLUSTER1; Resume-ClusterNode N1 -Failback Immediate";
+    // WRONG: by itself it passes for clean planned work.
+    assert_eq!(imported(PAIR, night).0, []);
+    let (_, words) = imported(PAIR, &format!("{night}; Wait-Lab 1m; Suspend-ClusterNode N2 -Drain"));
+    assert!(words.contains("controller answers”") && !words.contains("answers”. This was before"), "{words}");
+}

@@ -168,7 +168,7 @@ fn a_vm_without_a_role_lacks_storage_only_while_its_host_does() {
 }
 
 #[test]
-fn a_crash_that_costs_no_more_time_than_a_quick_migration_is_not_its_cause() {
+fn a_crash_that_costs_no_more_time_than_a_quick_migration_is_still_named() {
     assert_says(
         "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick
         Wait-Lab 3s; Stop-LabHost HV1 -TurnOff; Wait-Lab 9m; why SQL1",
@@ -316,7 +316,7 @@ fn an_answer_adds_no_sentence_that_is_untrue() {
 }
 
 #[test]
-fn a_save_that_overlaps_the_stop_of_the_cluster_goes_to_the_wrong_order() {
+fn a_save_that_overlaps_the_stop_of_the_cluster_goes_to_its_own_order() {
     for (order, words) in [
         (
             "Move-ClusterVirtualMachineRole WEB1 -MigrationType Quick; sleep 2",
@@ -636,5 +636,21 @@ fn the_object_id_of_a_volume_is_its_path_before_2016() {
     for (era, says) in [("2012R2", "Same: True"), ("2016", "Same: False")] {
         let check = "$it = @(Get-Volume -CimSession HV1)[0]; 'Same: ' + ($it.ObjectId -eq $it.Path)";
         assert_says(&format!("Use-LabPreset two-node-csv -Era {era}; {check}"), says);
+    }
+}
+
+#[test]
+fn a_later_order_does_not_turn_a_requested_save_into_downtime() {
+    for orders in [
+        "Stop-ClusterGroup WEB1; Start-ClusterGroup WEB1",
+        "Save-VM WEB1 -ComputerName HV2; sleep 2; Stop-Cluster -Force",
+    ] {
+        let lab = "Use-LabPreset two-node-csv -Era 2022; Move-ClusterVirtualMachineRole WEB1 HV2; $LabWaitPreference = 'None'";
+        assert_says(
+            &format!(
+                "{lab}; {orders}; Wait-Lab 10m; 'Planned: ' + (Get-LabAvailability WEB1).PlannedSeconds + ';'"
+            ),
+            "Planned: 0;",
+        );
     }
 }

@@ -148,7 +148,7 @@ impl Ledger {
                     self.on_guest_restart(vm, boots, at);
                 }
             }
-            Event::VmClustered(vm) if self.is_tracked(*vm) => self.on_vm_clustered(world, *vm),
+            Event::VmClustered(vm) if self.is_tracked(*vm) => self.on_vm_clustered(world, *vm, at),
             Event::CsvPaused(csv) | Event::CsvFailed(csv) => _ = self.stalled.insert(*csv),
             Event::CsvResumed { csv, .. } => {
                 self.stalled.remove(csv);
@@ -165,10 +165,7 @@ impl Ledger {
             Event::VmStarting { vm, host, restored } => self.on_vm_starting(*vm, *host, *restored, at),
             Event::VmStarted { vm, host, restored } => self.on_vm_started(*vm, *host, *restored, at),
             Event::VmStartFailed { vm, failure, .. } => self.on_held_back(*vm, reason_of(*failure), at),
-            Event::VmSaving(vm) if self.cause(*vm) == Some(Cause::Waiting) => (),
-            Event::VmSaving(vm) if self.is_maintained(*vm) => self.begin(*vm, Reason::VolumeMaintained, at),
-            Event::VmSaving(vm) if self.role_of.contains_key(vm) => self.begin(*vm, Reason::SavedToMove, at),
-            Event::VmSaving(vm) => self.begin(*vm, self.orderly_stop_reason(*vm), at),
+            Event::VmSaving(vm) => self.on_vm_saving(*vm, at),
             Event::VmStopped { vm, host, .. } | Event::VmCritical { vm, host, .. }
                 if self.is_elsewhere(*vm, *host) => {}
             Event::VmStopped { vm, host, why } => self.on_vm_stopped(world, *vm, *host, *why, at),
@@ -226,7 +223,10 @@ impl Ledger {
     }
 
     /// The event does not name the role, and the VM may have lost it since.
-    fn on_vm_clustered(&mut self, world: &World, vm: VmId) {
+    fn on_vm_clustered(&mut self, world: &World, vm: VmId, at: Moment) {
+        if self.vms.get(&vm).is_some_and(|it| it.state.reason() == Some(Reason::NoRole)) {
+            self.begin(vm, Reason::LeftOffline, at);
+        }
         let Some(machine) = world.vms.get(vm) else { return };
         let mut former = world.former_roles.iter();
         let removed =
@@ -243,6 +243,9 @@ impl Ledger {
     fn on_role_removed(&mut self, role: GroupId, at: Moment) {
         self.for_vms_of(role, |ledger, vm| {
             let has_ended = ledger.vms.get(&vm).is_some_and(|it| it.on.is_none());
+            if let Some((order, account)) = ledger.order_for(vm).zip(ledger.vms.get_mut(&vm)) {
+                account.on_stopped_on_order(order, at);
+            }
             if has_ended && ledger.cause(vm).is_some_and(|it| it.is_lost() && it != Cause::Storage) {
                 ledger.begin(vm, Reason::NoRole, at);
             }
@@ -364,15 +367,25 @@ impl Ledger {
         }
     }
 
+    fn on_vm_saving(&mut self, vm: VmId, at: Moment) {
+        let reason = match self.role_of.get(&vm) {
+            _ if self.cause(vm) == Some(Cause::Waiting) => return,
+            _ if self.order_for(vm) == Some(Reason::VolumeMaintained) => Reason::VolumeMaintained,
+            Some(_) => Reason::SavedToMove,
+            None => self.orderly_stop_reason(vm),
+        };
+        self.begin(vm, reason, at);
+    }
+
     fn on_vm_stopped(&mut self, world: &World, vm: VmId, host: HostId, why: VmStop, at: Moment) {
         let with_host = self.off == Some((host, at.time));
-        let is_pending = self.role_of.get(&vm).is_some_and(|role| self.pending.contains(role));
-        let is_maintained = self.is_maintained(vm);
+        let order = self.order_for(vm);
+        let is_by_hand = order == Some(Reason::Ordered) || !self.is_pending(vm);
         let reason = match why {
             VmStop::Saved | VmStop::MovedAway => None,
-            VmStop::ShutDown | VmStop::TurnedOff if is_maintained => Some(Reason::VolumeMaintained),
+            VmStop::ShutDown | VmStop::TurnedOff if order == Some(Reason::VolumeMaintained) => order,
             VmStop::ShutDown | VmStop::TurnedOff if with_host => Some(Reason::NodeStopped),
-            VmStop::ShutDown | VmStop::TurnedOff | VmStop::Terminated if is_pending => {
+            VmStop::ShutDown | VmStop::TurnedOff | VmStop::Terminated if self.is_pending(vm) => {
                 Some(Reason::StoppedToMove)
             }
             VmStop::ShutDown | VmStop::TurnedOff if !self.role_of.contains_key(&vm) => {
@@ -406,8 +419,7 @@ impl Ledger {
         if let Some(reason) = reason {
             account.state.begin(reason, at);
         }
-        // The cluster has not asked for this save, so an administrator has.
-        if why == VmStop::Saved && !is_pending && account.is_leaving() {
+        if why == VmStop::Saved && is_by_hand && account.is_leaving() {
             account.state.correct(Reason::Ordered);
         }
         if !matches!(why, VmStop::MovedAway | VmStop::Saved) {
@@ -537,6 +549,8 @@ impl Ledger {
         let new = all[all.partition_point(|it| it.events_before < count)..].iter();
         for order in new.take_while(|it| it.events_before == count) {
             _ = match order.aim {
+                // The stop is finished first.
+                OrderAim::Start if self.pending.contains(&order.role) => None,
                 OrderAim::Start => self.ordered.remove(&order.role),
                 OrderAim::Stop => self.ordered.insert(order.role, Reason::Ordered),
                 OrderAim::Maintenance if self.ordered.contains_key(&order.role) => None,
@@ -596,8 +610,12 @@ impl Ledger {
         }
     }
 
-    fn is_maintained(&self, vm: VmId) -> bool {
-        self.role_of.get(&vm).and_then(|role| self.ordered.get(role)) == Some(&Reason::VolumeMaintained)
+    fn is_pending(&self, vm: VmId) -> bool {
+        self.role_of.get(&vm).is_some_and(|role| self.pending.contains(role))
+    }
+
+    fn order_for(&self, vm: VmId) -> Option<Reason> {
+        self.ordered.get(self.role_of.get(&vm)?).copied()
     }
 
     fn is_tracked(&self, vm: VmId) -> bool {

@@ -288,6 +288,7 @@ fn has_storage(world: &World, vm: VmId) -> bool {
     world.vm_homes(vm).all(|home| match home {
         // The disk of a failed role is not mounted.
         VmHome::Lun(lun) => world.reaches_lun(world.vm_place(vm), lun),
+        VmHome::Csv(csv) if world.csvs.get(csv).is_some_and(|it| it.maintenance) => false,
         home => world.reaches_home(world.vm_place(vm), home),
     })
 }

@@ -54,7 +54,7 @@ impl World {
         self.feed(host, Input::Order(order), cx);
     }
 
-    fn note_role_order(&mut self, order: &Order, events_before: usize) {
+    pub(crate) fn note_role_order(&mut self, order: &Order, events_before: usize) {
         let is_maintained =
             |home| matches!(home, VmHome::Csv(csv) if self.csvs.get(csv).is_some_and(|it| it.maintenance));
         let (role, aim) = match *order {

@@ -94,12 +94,17 @@ fn unanswered_command(session: &Session) -> Option<(usize, String)> {
 fn failure(session: &Session, from: usize) -> Option<EventView> {
     let log = session.log();
     let new = (from..log.len()).rev().filter_map(|at| log.get(at));
-    let found = new.into_iter().find(|record| is_failure(session.world(), &record.event))?;
     // A long wait in the console may include the attempt that succeeded.
-    let is_overcome = log.iter_from(found.id.0 as usize).any(|later| {
-        matches!((&found.event, &later.event), (Event::VmStartFailed { vm, .. }, Event::VmStarted { vm: its, .. }) if vm == its)
-    });
-    (!is_overcome).then(|| explain::view(session.world(), found))
+    let mut started = Vec::new();
+    let found = new.into_iter().find(|record| match record.event {
+        Event::VmStarted { vm, .. } => {
+            started.push(vm);
+            false
+        }
+        Event::VmStartFailed { vm, .. } if started.contains(&vm) => false,
+        _ => is_failure(session.world(), &record.event),
+    })?;
+    Some(explain::view(session.world(), found))
 }
 
 #[cfg(test)]

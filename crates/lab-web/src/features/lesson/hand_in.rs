@@ -7,7 +7,7 @@ use lab_workshop::HandIn;
 use yew::prelude::*;
 
 use super::lesson_state::LessonState;
-use crate::state::{attempts, downloads, page, route};
+use crate::state::{attempts, downloads, lesson_set, page, route};
 use crate::widget::hand_in::{HandInForm, seconds_since_1970};
 
 #[derive(PartialEq, Properties)]
@@ -39,6 +39,7 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
     });
     let is_in_task = !lesson.is_exam && lesson_state.attempt.borrow().phase() == Phase::Doing;
     let has_earlier = (*work).as_ref().is_ok_and(|(saved, _)| saved.is_bundle());
+    let is_in_set = lesson_set::place_of(&lesson).is_some();
     let make = Callback::from(move |name: String| {
         let ((saved, points), site) = ((*work).clone()?, route::site());
         let hand_in = if is_unfinished_exam {
@@ -52,6 +53,7 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
     html! {
         <div class="stack wizard-field">
             if let Some(words) = so_far { <p>{ words }</p> }
+            if is_in_set { <p>{ "This hands in only this lesson. For the whole set, choose “All lessons” and then “Hand in all lessons”." }</p> }
             if is_in_task { <p>{ "A goal that was met from the start earns its points only when the whole step is done." }</p> }
             if has_earlier { <p>{ "Earlier attempts go along if they may have more points, or had a solution or a mistake." }</p> }
             <HandInForm {make} {onsave} />

@@ -361,7 +361,9 @@ impl Draw<'_> {
 fn next_link(lesson: &lab_lessons::Lesson) -> Option<(String, String)> {
     let link = |(href, title): (String, String)| (href, prefixed("Next", &title));
     if let Some(place) = lesson_set::place_of(lesson) {
-        return place.next().map(link);
+        return place.next().map(link).or_else(|| {
+            (place.number > 1).then(|| (place.list(), "Back to the list, to hand in all lessons".into()))
+        });
     }
     match lab_lessons::course::after(lesson) {
         Some((name, next)) => Some(link((format!("#lesson-{name}"), next.title))),

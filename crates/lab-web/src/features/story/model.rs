@@ -31,6 +31,7 @@ pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
 /// Running VMs must not hide that their cluster has no majority.
 fn forced(world: &World) -> impl Iterator<Item = String> {
     world.clusters.iter().filter_map(|(id, info)| {
+        info.nodes.values().filter_map(|host| world.hosts[*host].service()).find(|it| it.is_forced())?;
         let votes = cluster::cluster(&world.about(Some(id)))?.votes?;
         (votes.forced && votes.held < votes.needed)
             .then(|| format!("{} runs without a majority, because its start was forced.", info.name))
@@ -155,6 +156,7 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
     let moving = if story.is_lasting() { None } else { Summary::of_live_migration(session) };
     // A VM that was stopped before this command must not hide what the command does.
     let is_news = |summary: &Summary| matters || summary.mark != Mark::Off;
+    let moves_storage = matches!(last.command.inner(), Command::MoveStorage { .. });
     let is_drain =
         matches!(last.command.inner(), Command::Cluster(Order::Pause { .. } | Order::Drain { .. }));
     // The VMs that did move must not hide the one that stayed.
@@ -167,13 +169,12 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
             Some(Summary::new(Mark::Moving, format!("{name} is shutting down."), detail))
         })
         .or_else(|| world.clusters.values().all(|it| it.updating.is_none()).then(|| failed_drain(session))?)
-        .or_else(|| Summary::of_storage_migration(session))
+        .or_else(|| {
+            Summary::of_storage_migration(session).filter(|it| moves_storage || it.mark == Mark::Warn)
+        })
         .or_else(|| pending_move(world, &last.command))
         .or_else(|| disk_io(session, &last.command, last.time))
-        .or_else(|| {
-            matches!(last.command.inner(), Command::MoveStorage { .. })
-                .then(|| Summary::of_moved_storage(session, last.time))?
-        })
+        .or_else(|| moves_storage.then(|| Summary::of_moved_storage(session, last.time))?)
         .or_else(|| story.summary(session))
         .unwrap_or_else(|| Summary {
             event: most_severe_event(session),

@@ -4,6 +4,7 @@ use lab_cluster::{GroupState, Order, StartMode};
 use lab_session::Session;
 use lab_units::HostId;
 use lab_world::fault::{Fault, FaultTarget};
+use lab_world::state::VmHome;
 use lab_world::{Command, World};
 
 use crate::widget::status::Mark;
@@ -23,19 +24,34 @@ pub(crate) fn repair(session: &Session, mark: Mark) -> Option<Repair> {
     let newest_first = session.journal()[..session.played()].iter().rev().take(recent);
     let repairs = newest_first.filter_map(|entry| reverse(session.world(), entry.command.inner()));
     repairs
-        .chain((mark == Mark::Bad).then(|| retry(session.world())).flatten())
+        .chain((mark == Mark::Bad).then(|| retries(session.world())).into_iter().flatten())
         .find(|repair| session.admit(&repair.command).is_ok())
 }
 
-/// A failed volume or VM stays failed until its next retry, although the failure is over. Volumes come first.
-fn retry(world: &World) -> Option<Repair> {
-    world.clusters.ids().find_map(|cluster| {
-        let world = world.about(Some(cluster));
-        let failed = world.database()?.groups.iter().filter(|(_, it)| it.state == GroupState::Failed);
-        let (&group, _) = failed.min_by_key(|(_, it)| it.kind.lun().is_none())?;
-        let label = format!("Try to start {}", world.group_name(group));
-        Some(Repair { label, command: world.address(Command::Cluster(Order::Online(group))) })
-    })
+/// A failed volume or VM stays failed until its next retry, although its storage is back. Volumes come first.
+fn retries(world: &World) -> Vec<Repair> {
+    let failed = |world: &World, group| {
+        (world.group(group)?.state == GroupState::Failed).then(|| Repair {
+            label: format!("Try to start {}", world.group_name(group)),
+            command: world.address(Command::Cluster(Order::Online(group))),
+        })
+    };
+    let of_cluster = |world: &World| {
+        let volumes =
+            world.volumes().filter(|(_, it)| world.node_hosts().any(|host| world.reaches_lun(host, it.lun)));
+        let vms = world.vms.iter().filter(|(id, it)| match it.home {
+            VmHome::Csv(_) => world.reaches_home(world.vm_place(*id), it.home),
+            _ => true,
+        });
+        volumes
+            .map(|it| it.1.group)
+            .chain(vms.filter_map(|it| it.1.group))
+            .find_map(|group| failed(world, group))
+    };
+    let has_failure = |id: &_| {
+        world.database_of(*id).is_some_and(|it| it.groups.iter().any(|it| it.1.state == GroupState::Failed))
+    };
+    world.clusters.ids().filter(has_failure).filter_map(|id| of_cluster(&world.about(Some(id)))).collect()
 }
 
 fn reverse(world: &World, command: &Command) -> Option<Repair> {

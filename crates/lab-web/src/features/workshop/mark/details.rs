@@ -70,7 +70,8 @@ fn steps(row: &Row, lesson: &Lesson, rules: Rules) -> Html {
     let lesson = lesson.worded_for(row.saved.as_ref().map_or(1, |it| it.variant));
     let cost = rules.solution_cost.unwrap_or(lesson.solution_cost);
     let line = |(at, most): (usize, u32)| {
-        let title = html! { <th scope="row">{ format!("{}. {}", at + 1, lesson.step_title(at)) }</th> };
+        let name = lesson.step_title(at);
+        let title = html! { <th scope="row">{ format!("{}. {}", at + 1, if name.is_empty() { "Your task" } else { &name }) }</th> };
         match row.steps.get(at) {
             Some(step) => {
                 html! { <tr>{ title }{ step_cells(step, most, cost, &lesson.wrong_ideas(at, step)) }</tr> }
