@@ -134,7 +134,7 @@ fn each_suggestion_has_a_repair_until_it_is_repaired() {
         lab.session.advance_by(SimDuration::from_secs(60));
         let offered = offer(&lab).expect("it can be repaired");
         assert_eq!(offered.label, label);
-        lab.session.submit(offered.command).expect("it was offered");
+        offered.commands.into_iter().try_for_each(|it| lab.session.submit(it)).expect("it was offered");
         assert_eq!(offer(&lab), None);
     }
 }
@@ -409,13 +409,10 @@ fn the_offered_repairs_lead_to_running_vms() {
         repair(&lab.session, summary(&lab, &mut Ledger::default()).mark).filter(|_| labels.len() < 9)
     {
         labels.push(next.label);
-        lab.session.submit(next.command).expect("it was offered");
+        next.commands.into_iter().try_for_each(|it| lab.session.submit(it)).expect("it was offered");
         lab.session.advance_by(SimDuration::from_secs(90));
     }
-    assert_eq!(
-        labels,
-        ["Bring iSCSI back", "Try to start Cluster Disk 2", "Try to start SQL1", "Try to start WEB1"]
-    );
+    assert_eq!(labels, ["Bring iSCSI back", "Try to start Cluster Disk 2", "Try to start 2 roles"]);
 }
 
 #[test]

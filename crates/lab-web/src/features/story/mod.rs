@@ -170,9 +170,11 @@ impl Tools {
     }
 
     fn repair(&self, repair: &Repair) -> Button {
-        let command = repair.command.clone();
+        let commands = repair.commands.clone();
         let submit = move |tools: &Self| {
-            if let Err(reason) = tools.lab.write(|lab| lab.submit(command.clone())) {
+            if let Err(reason) =
+                tools.lab.write(|lab| commands.iter().try_for_each(|it| lab.submit(it.clone())))
+            {
                 tools.ui.write(|ui| ui.refuse(&reason));
             }
         };

@@ -2,7 +2,8 @@
 
 use lab_cluster::{GroupState, Order, StartMode};
 use lab_session::Session;
-use lab_units::HostId;
+use lab_units::map::Set;
+use lab_units::{ClusterId, GroupId, HostId};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::VmHome;
 use lab_world::{Command, World};
@@ -11,47 +12,52 @@ use crate::widget::status::Mark;
 
 /// A failure that lies further back than this many commands is not the obvious one.
 const RECENT_COMMANDS: usize = 12;
+/// One press gives no more orders than this, because a large cluster may have thousands of failed VMs.
+const MAX_RETRIES: usize = 64;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Repair {
     pub label: String,
-    pub command: Command,
+    pub commands: Vec<Command>,
 }
 
-/// The repair for a story with this mark. While all is well, only the last command is offered one.
+/// The repair for a story with this mark. While all is well, only the last command is reversed.
 pub(crate) fn repair(session: &Session, mark: Mark) -> Option<Repair> {
     let recent = if matches!(mark, Mark::Bad | Mark::Warn) { RECENT_COMMANDS } else { 1 };
     let newest_first = session.journal()[..session.played()].iter().rev().take(recent);
-    let repairs = newest_first.filter_map(|entry| reverse(session.world(), entry.command.inner()));
-    repairs
-        .chain((mark == Mark::Bad).then(|| retries(session.world())).into_iter().flatten())
-        .find(|repair| session.admit(&repair.command).is_ok())
+    let mut repairs = newest_first.filter_map(|entry| reverse(session.world(), entry.command.inner()));
+    let reversal = repairs.find(|repair| repair.commands.iter().all(|it| session.admit(it).is_ok()));
+    reversal.or_else(|| session.world().clusters.ids().find_map(|it| retry(session, it)))
 }
 
-/// A failed volume or VM stays failed until its next retry, although its storage is back. Volumes come first.
-fn retries(world: &World) -> Vec<Repair> {
-    let failed = |world: &World, group| {
-        (world.group(group)?.state == GroupState::Failed).then(|| Repair {
-            label: format!("Try to start {}", world.group_name(group)),
-            command: world.address(Command::Cluster(Order::Online(group))),
-        })
+/// A failed volume or role stays failed until its next retry, although its storage is back. Volumes come first.
+fn retry(session: &Session, cluster: ClusterId) -> Option<Repair> {
+    let groups = &session.world().database_of(cluster)?.groups;
+    groups.iter().find(|it| it.1.state == GroupState::Failed)?;
+    let world = session.world().about(Some(cluster));
+    let start = |group| world.address(Command::Cluster(Order::Online(group)));
+    let offer = |candidates: &mut dyn Iterator<Item = GroupId>, kind: &str| {
+        let failed = candidates.filter(|it| groups.get(it).is_some_and(|it| it.state == GroupState::Failed));
+        let distinct = Set::from_iter(failed.take(MAX_RETRIES));
+        let chosen = Vec::from_iter(distinct.iter().copied().filter(|it| session.admit(&start(*it)).is_ok()));
+        let label = match chosen[..] {
+            [] => return None,
+            [only] => format!("Try to start {}", world.group_name(only)),
+            _ => format!("Try to start {} {kind}", chosen.len()),
+        };
+        Some(Repair { label, commands: chosen.into_iter().map(start).collect() })
     };
-    let of_cluster = |world: &World| {
-        let volumes =
-            world.volumes().filter(|(_, it)| world.node_hosts().any(|host| world.reaches_lun(host, it.lun)));
-        let vms = world.vms.iter().filter(|(id, it)| match it.home {
-            VmHome::Csv(_) => world.reaches_home(world.vm_place(*id), it.home),
-            _ => true,
-        });
-        volumes
-            .map(|it| it.1.group)
-            .chain(vms.filter_map(|it| it.1.group))
-            .find_map(|group| failed(world, group))
-    };
-    let has_failure = |id: &_| {
-        world.database_of(*id).is_some_and(|it| it.groups.iter().any(|it| it.1.state == GroupState::Failed))
-    };
-    world.clusters.ids().filter(has_failure).filter_map(|id| of_cluster(&world.about(Some(id)))).collect()
+    let answers = |lun| world.node_hosts().any(|host| world.reaches_lun(host, lun));
+    let volumes = world.volumes().filter(|(_, it)| answers(it.lun));
+    let services =
+        world.services.values().filter(|it| it.spec.storage.is_none_or(answers)).filter_map(|it| it.group);
+    let vms = world.vms.iter().filter(|(_, it)| match it.home {
+        VmHome::Csv(csv) => world.csvs.get(csv).is_some_and(|it| it.coordinator.is_some() && !it.maintenance),
+        VmHome::Lun(lun) => answers(lun),
+        VmHome::Local(_) => true,
+    });
+    offer(&mut volumes.map(|it| it.1.group), "volumes")
+        .or_else(|| offer(&mut vms.filter_map(|it| it.1.group).chain(services), "roles"))
 }
 
 fn reverse(world: &World, command: &Command) -> Option<Repair> {
@@ -84,7 +90,7 @@ fn reverse(world: &World, command: &Command) -> Option<Repair> {
         ),
         _ => return None,
     };
-    Some(Repair { label, command })
+    Some(Repair { label, commands: vec![command] })
 }
 
 fn power_on(world: &World, hosts: &[HostId]) -> (String, Command) {

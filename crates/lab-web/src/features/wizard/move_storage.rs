@@ -5,7 +5,7 @@ use lab_world::{Command, World};
 
 use super::entries::{choices, none_to_choose};
 use super::vms::{folders, is_shared};
-use super::{Entries, Field, Next, Step, Todo, Wizard};
+use super::{Choice, Entries, Field, Next, Step, Todo, Wizard};
 
 pub(super) static MOVE_STORAGE: Wizard =
     Wizard { name: "move-storage", verb: "Move", steps, next, reports: false };
@@ -15,11 +15,13 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
     let vm = entries.number("vm").map(VmId).filter(|id| world.vms.contains(*id));
     let fields = vec![
         Field::choice("vm", "Virtual machine", vms, entries.subject_id("vm")),
-        Field::text(
+        Field::choice(
             "path",
             "Folder for its files",
-            vm.and_then(|it| proposed_folder(world, it)).unwrap_or_default(),
-        ),
+            vm.map(|it| destinations(world, it)).unwrap_or_default(),
+            String::new(),
+        )
+        .help("The lab copies its first disk at full size, so a real move of a dynamic disk is faster."),
     ];
     let now = vm.map(|it| format!(" They are now in {}.", world.vms[it].path)).unwrap_or_default();
     vec![Step::new(
@@ -29,22 +31,26 @@ fn steps(world: &World, entries: &Entries) -> Vec<Step> {
     )]
 }
 
-/// A folder on other storage that the VM may use, or else a new one on the same.
-fn proposed_folder(world: &World, id: VmId) -> Option<String> {
-    let vm = &world.vms[id];
-    let present = format!(r"{}\", vm.path).to_lowercase();
-    let roots = folders(world, world.hosts.get(world.vm_place(id))).into_iter().map(|(path, _)| path);
-    let allowed = roots.filter(|root| vm.group.is_none() || is_shared(root));
-    let root = allowed.rev().min_by_key(|root| present.starts_with(&format!(r"{}\", root.to_lowercase())))?;
-    [format!(r"{root}\{}", vm.name), format!(r"{root}\Moved\{}", vm.name)]
-        .into_iter()
-        .find(|it| !vm.path.is(it))
+/// A new folder on each storage that the VM may use. Its present storage comes last.
+fn destinations(world: &World, id: VmId) -> Vec<Choice> {
+    let (vm, host) = (&world.vms[id], world.vm_place(id));
+    let roots = folders(world, world.hosts.get(host)).into_iter().map(|(path, _)| path);
+    let new_folder = |root| {
+        [format!(r"{root}\{}", vm.name), format!(r"{root}\Moved\{}", vm.name)]
+            .into_iter()
+            .find(|it| !vm.path.is(it))
+    };
+    let mut paths =
+        Vec::from_iter(roots.filter(|root| vm.group.is_none() || is_shared(root)).filter_map(new_folder));
+    paths.sort_by_key(|it| (world.home_of(host, &it.as_str().into()) == Ok(vm.home), it.clone()));
+    paths.dedup();
+    paths.into_iter().map(|it| (it.clone(), it)).collect()
 }
 
 fn next(_: &World, entries: &Entries, done: &[Command]) -> Next {
     let vm = entries.number("vm").map(VmId).ok_or_else(|| none_to_choose("vm", "virtual machine"))?;
     if entries.text("path").is_empty() {
-        return Err(entries.invalid("path", r"a folder such as C:\ClusterStorage\Volume1\VMs"));
+        return Err(none_to_choose("path", "shared volume"));
     }
     let command = Command::MoveStorage { vm, to: None, path: entries.name("path") };
     Ok(if done.is_empty() { Todo::Do("path", command) } else { Todo::Done })

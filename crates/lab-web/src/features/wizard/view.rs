@@ -221,7 +221,9 @@ impl Run {
 /// Summarises the result in a sentence.
 fn result_text(lab: &Lab, wizard: &Wizard, object: Option<ObjectRef>) -> String {
     let name = object.and_then(|object| object.name(lab.session.world())).map(|name| format!(": {name}"));
-    format!("Done: {}{}.", wizard.title(), name.unwrap_or_default())
+    // These only begin a long copy.
+    let state = if matches!(wizard.name, "move-storage" | "cloud-migrate") { "Started" } else { "Done" };
+    format!("{state}: {}{}.", wizard.title(), name.unwrap_or_default())
 }
 
 fn form_html(
