@@ -73,7 +73,8 @@ impl Spaces {
             && self.nodes.iter().any(|it| !it.is_up)
     }
 
-    fn new_drives(&self) -> Vec<DriveId> {
+    /// The drives that could join the pool, and have never been in it.
+    pub fn new_drives(&self) -> Vec<DriveId> {
         distinct(self.claimable().filter(|drive| drive.usage == Usage::New).map(|drive| drive.id))
     }
 

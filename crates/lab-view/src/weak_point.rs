@@ -20,6 +20,7 @@ use lab_world::{Command, World};
 
 use crate::availability::Ledger;
 use crate::record::struck;
+use crate::service::Downtime;
 use crate::text::{listed, span};
 use spare::Footprint;
 
@@ -293,7 +294,9 @@ impl Search {
         after.catch_up(engine.model(), engine.log());
         let known = self.services.iter().zip(&self.before).zip(&trial.seen);
         let down = known.map(|((service, before), seen)| {
-            let down = *seen + lost(&after, engine, *service).saturating_sub(*before);
+            let down = *seen
+                + lost(&after, engine, *service).saturating_sub(*before)
+                + self.unseen_stall(engine, *service);
             let failures = failures.to_vec();
             let boots = matches!(service, Service::Vm(vm) if after.is_booting(*vm, engine.now()));
             WeakPoint {
@@ -311,6 +314,14 @@ impl Search {
                 fell_at_once,
             })
             .collect()
+    }
+
+    /// The checks see an outage only once the VM is paused, but it counts from the moment when the disk stalled.
+    fn unseen_stall(&self, engine: &Engine<World>, service: Service) -> SimDuration {
+        let Service::Application(id) = service else { return SimDuration::ZERO };
+        let (log, from, now) = (engine.log(), self.root.log().len(), engine.now());
+        let counted = Downtime::of_service(engine.model(), id, log, from, now);
+        counted.lost().saturating_sub(Downtime::read(id, log, from, now).lost())
     }
 
     fn is_worse(&self, outcome: &Outcome, undisturbed: &Outcome) -> bool {

@@ -605,6 +605,8 @@ pub enum OrderAim {
     Stop,
     /// A stop because a volume of the role is in maintenance.
     Maintenance,
+    /// Hyper-V, not the cluster, was told to save this VM of the role.
+    Save(VmId),
 }
 
 /// A file share or cloud witness.

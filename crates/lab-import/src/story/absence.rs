@@ -248,7 +248,9 @@ fn end_overlaps(timeline: &Timeline<'_>, left: &mut [Absence]) {
         let next = later.iter().find(|it| it.node == absence.node).map(|it| it.at);
         let Some(next) = next.filter(|next| absence.back.is_some_and(|back| *next < back)) else { continue };
         let mut between = timeline.since(absence.at).take(5000).take_while(|it| it.at < next);
-        if let Some(start) = between.find(|it| it.is_from(&absence.node, &["service-running"])) {
+        if let Some(start) =
+            between.find(|it| it.index > absence.facts[0] && it.is_from(&absence.node, &["service-running"]))
+        {
             absence.back = Some(start.at);
             absence.facts.retain(|fact| *fact < start.index);
             absence.facts.push(start.index);

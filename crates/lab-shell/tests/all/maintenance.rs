@@ -654,3 +654,30 @@ fn a_later_order_does_not_turn_a_requested_save_into_downtime() {
         );
     }
 }
+
+#[test]
+fn a_vm_crashes_on_a_node_that_may_no_longer_own_it() {
+    // WRONG: the cluster has confirmed the failure, but logs nothing about leaving the role failed.
+    assert_says(
+        "Use-LabPreset datacenter -Era 2016 -VMs 3; Stop-LabHost N2; Set-ClusterOwnerNode -Resource 'Virtual Machine VM1' -Owners N2
+        Wait-Lab 1m; Invoke-LabFault GuestCrash VM1; Wait-Lab 5m; why VM1",
+        "The cluster has not confirmed the failure yet.",
+    );
+}
+
+#[test]
+fn a_node_that_is_lost_while_the_cluster_is_stopped_is_named() {
+    let night = "Use-LabPreset datacenter -Era 2022 -Nodes 3 -VMs 3; Stop-Cluster -Force; Stop-LabHost N1 -TurnOff; Start-Cluster; Wait-Lab 20m; why VM1";
+    assert_says(
+        night,
+        "the power of N1 was cut. The cluster came back without that node, and VM1 started only 2 min later.",
+    );
+}
+
+#[test]
+fn a_weak_point_of_a_service_counts_the_wait_for_its_disk() {
+    assert_says(
+        "Use-LabPreset three-designs -Era 2022; Wait-Lab 2m; Find-LabWeakPoint SINGLE -For 90s -LongerThan 80s",
+        "ArrayDown",
+    );
+}

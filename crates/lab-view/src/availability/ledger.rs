@@ -1,14 +1,16 @@
 //! Turns the events of a run into the accounts of its VMs and clusters.
 
+mod roles;
+
 use std::iter::successors;
 
-use lab_cluster::{ClusterEvent, Decision, GroupState, StopReason, VmFailure, Wait};
-use lab_kernel::{EventId, Log, Record, SimDuration, SimTime};
+use lab_cluster::{ClusterEvent, Decision, StopReason, VmFailure, Wait};
+use lab_kernel::{Log, Record, SimDuration, SimTime};
 use lab_units::map::{Map, Set};
 use lab_units::{ClusterId, CsvId, GroupId, HostId, VmId};
 use lab_world::event::VmStop;
 use lab_world::fault::{Fault, FaultTarget, GUEST_HUNG, VM_PAUSED};
-use lab_world::state::{OrderAim, VmHome};
+use lab_world::state::VmHome;
 use lab_world::timing::GUEST_BOOT;
 use lab_world::upkeep::{UpkeepEvent, VmChange};
 use lab_world::{Event, World};
@@ -39,6 +41,8 @@ pub struct Ledger {
     pending: Set<GroupId>,
     /// Roles that were told to go offline, and have not got there yet, each with the reason for its VMs.
     ordered: Map<GroupId, Reason>,
+    /// Clustered VMs that an administrator is saving in Hyper-V.
+    saved_by_hand: Set<VmId>,
     /// Roles that a newly started cluster keeps for their own node.
     awaited: Set<GroupId>,
     /// Why the role of a VM is failed or offline. The VM may outlive that on a node that is cut off.
@@ -222,38 +226,6 @@ impl Ledger {
         }
     }
 
-    /// The event does not name the role, and the VM may have lost it since.
-    fn on_vm_clustered(&mut self, world: &World, vm: VmId, at: Moment) {
-        if self.vms.get(&vm).is_some_and(|it| it.state.reason() == Some(Reason::NoRole)) {
-            self.begin(vm, Reason::LeftOffline, at);
-        }
-        let Some(machine) = world.vms.get(vm) else { return };
-        let mut former = world.former_roles.iter();
-        let removed =
-            former.find(|(its, role)| *its == vm && !self.roles.get(role).is_some_and(Vec::is_empty));
-        if let Some(role) = removed.map(|(_, role)| *role).or(machine.group) {
-            self.role_of.insert(vm, role);
-            let vms = self.roles.entry(role).or_default();
-            if !vms.contains(&vm) {
-                vms.push(vm);
-            }
-        }
-    }
-
-    fn on_role_removed(&mut self, role: GroupId, at: Moment) {
-        self.for_vms_of(role, |ledger, vm| {
-            let has_ended = ledger.vms.get(&vm).is_some_and(|it| it.on.is_none());
-            if let Some((order, account)) = ledger.order_for(vm).zip(ledger.vms.get_mut(&vm)) {
-                account.on_stopped_on_order(order, at);
-            }
-            if has_ended && ledger.cause(vm).is_some_and(|it| it.is_lost() && it != Cause::Storage) {
-                ledger.begin(vm, Reason::NoRole, at);
-            }
-        });
-        self.role_of.retain(|_, its| *its != role);
-        self.roles.insert(role, Vec::new());
-    }
-
     fn on_cluster_event(&mut self, world: &World, host: HostId, event: &ClusterEvent, at: Moment) {
         match event {
             ClusterEvent::ViewInstalled { .. } => {
@@ -380,7 +352,7 @@ impl Ledger {
     fn on_vm_stopped(&mut self, world: &World, vm: VmId, host: HostId, why: VmStop, at: Moment) {
         let with_host = self.off == Some((host, at.time));
         let order = self.order_for(vm);
-        let is_by_hand = order == Some(Reason::Ordered) || !self.is_pending(vm);
+        let is_by_hand = self.saved_by_hand.remove(&vm);
         let reason = match why {
             VmStop::Saved | VmStop::MovedAway => None,
             VmStop::ShutDown | VmStop::TurnedOff if order == Some(Reason::VolumeMaintained) => order,
@@ -510,76 +482,6 @@ impl Ledger {
         }
     }
 
-    fn on_group_state(&mut self, role: GroupId, state: GroupState, at: Moment) {
-        _ = if state == GroupState::OfflinePending {
-            self.pending.insert(role)
-        } else {
-            self.pending.remove(&role)
-        };
-        let is_awaited = self.awaited.remove(&role);
-        let order = if state == GroupState::Offline { self.ordered.remove(&role) } else { None };
-        self.for_vms_of(role, |ledger, vm| {
-            _ = match state {
-                GroupState::Failed => ledger.verdicts.insert(vm, Reason::Failed),
-                GroupState::Offline if !is_awaited => {
-                    ledger.verdicts.insert(vm, order.unwrap_or(Reason::LeftOffline))
-                }
-                _ => ledger.verdicts.remove(&vm),
-            };
-            match (order, ledger.vms.get_mut(&vm)) {
-                (Some(reason), Some(account)) => account.on_stopped_on_order(reason, at),
-                (None, Some(account)) if state != GroupState::Offline || !is_awaited => {
-                    account.on_role_state(state, at)
-                }
-                _ => (),
-            }
-        });
-    }
-
-    /// What a VM waits for, if the cluster that goes on has already counted it or its host as lost.
-    fn known_loss(&self, world: &World, vm: VmId, host: HostId) -> Option<Reason> {
-        let verdict = self.verdicts.get(&vm).copied();
-        let reason = verdict.or(self.removed.contains(&host).then_some(Reason::NodeLost))?;
-        Some(self.unless_unmonitored(world, vm, host, reason)).filter(|it| *it == reason)
-    }
-
-    /// Takes in the orders that were given just before this event.
-    fn note_orders(&mut self, world: &World, event: EventId) {
-        let (all, count) = (&world.role_orders, event.0 as usize);
-        let new = all[all.partition_point(|it| it.events_before < count)..].iter();
-        for order in new.take_while(|it| it.events_before == count) {
-            _ = match order.aim {
-                // The stop is finished first.
-                OrderAim::Start if self.pending.contains(&order.role) => None,
-                OrderAim::Start => self.ordered.remove(&order.role),
-                OrderAim::Stop => self.ordered.insert(order.role, Reason::Ordered),
-                OrderAim::Maintenance if self.ordered.contains_key(&order.role) => None,
-                OrderAim::Maintenance => self.ordered.insert(order.role, Reason::VolumeMaintained),
-            };
-        }
-    }
-
-    /// A node that returns turns off a VM that it no longer owns. The new owner has not got it to run.
-    fn on_copy_discarded(&mut self, vm: VmId, at: Moment) {
-        let Some(account) = self.vms.get_mut(&vm) else { return };
-        if account.state.last().is_some_and(|it| it.reason == Reason::Ordered && it.from == at.time) {
-            account.state.correct(self.verdicts.get(&vm).copied().unwrap_or(Reason::Failed));
-        }
-    }
-
-    /// The cluster cannot start a VM that is down. A missing disk stays the reason, because the rest follows from it.
-    fn on_held_back(&mut self, vm: VmId, reason: Reason, at: Moment) {
-        if let Some(verdict) = self.verdicts.get_mut(&vm) {
-            *verdict = reason;
-        }
-        let is_down = self.vms.get(&vm).is_some_and(|it| !it.runs());
-        let follows =
-            self.cause(vm) == Some(Cause::Storage) && matches!(reason, Reason::Failed | Reason::NoNode);
-        if is_down && !follows {
-            self.begin(vm, reason, at);
-        }
-    }
-
     /// A node has left after it stopped a VM, and before another node took that over.
     fn on_move_abandoned(&mut self, host: HostId, why: StopReason, at: Moment) {
         for (_, account) in &mut self.vms {
@@ -602,20 +504,6 @@ impl Ledger {
                 account.state.begin(Reason::NodeLost, at);
             }
         }
-    }
-
-    fn for_vms_of(&mut self, role: GroupId, change: impl Fn(&mut Self, VmId)) {
-        for vm in self.roles.get(&role).cloned().unwrap_or_default() {
-            change(self, vm);
-        }
-    }
-
-    fn is_pending(&self, vm: VmId) -> bool {
-        self.role_of.get(&vm).is_some_and(|role| self.pending.contains(role))
-    }
-
-    fn order_for(&self, vm: VmId) -> Option<Reason> {
-        self.ordered.get(self.role_of.get(&vm)?).copied()
     }
 
     fn is_tracked(&self, vm: VmId) -> bool {

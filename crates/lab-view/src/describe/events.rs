@@ -520,7 +520,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .text_either(
                 to.is_some(),
                 "The files of {vm} are copied to {to}; its memory will follow.",
-                "The files of {vm} are copied while it runs.",
+                "The files of {vm} are copied to another folder.",
             ),
         Event::StorageMoved(vm) => {
             new("StorageMoved").field("vm", vm).text("{vm} uses its new files; the old ones are deleted.")

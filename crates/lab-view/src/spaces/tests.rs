@@ -69,7 +69,7 @@ fn e6_a_pulled_drive_is_missed_and_then_rebuilt() {
     lab.advance_by(SimDuration::from_secs(860));
     expect![[r#"
         Volume1 is online, and is being repaired.
-        The pool rebuilds the copies from the drive WP0001 of N1 on other drives: 384 GB in all. No node can be drained meanwhile.
+        The pool rebuilds the copies from the drive WP0001 of N1 on other drives: 384 GB for this volume. No node can be drained meanwhile.
         ["copies missing", "repair"]
     "#]].assert_eq(&told(&lab));
 }

@@ -210,6 +210,8 @@ impl Copies<'_> {
             format!("Bring {} back", listed(down))
         } else if !resting.is_empty() {
             format!("Take the drives of {} out of maintenance mode", listed(resting))
+        } else if !self.spaces.new_drives().is_empty() {
+            return "The repair waits for a new drive, which is not in the pool yet.".to_owned();
         } else {
             return "No drive can take the lost copies. Add or replace a drive.".to_owned();
         };
@@ -226,7 +228,7 @@ impl Copies<'_> {
                 )
             }
             (retired, _) => format!(
-                "The pool rebuilds the copies from {} on other drives: {total} in all.",
+                "The pool rebuilds the copies from {} on other drives: {total} for this volume.",
                 self.named(retired)
             ),
         }

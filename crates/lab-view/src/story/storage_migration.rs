@@ -37,12 +37,7 @@ impl Summary {
         bar.begin(start.time, "copy the files", mark);
         let end = transfer.filter(|it| !it.cut).and_then(|it| it.wake).map_or(End::Unknown, End::At);
         let headline = format!("The files of {} are being copied to {}.", world.vms[vm].name, plan.path);
-        let others = (moving > 1).then(|| {
-            format!(
-                "So are those of {}, each to its own destination.",
-                lab_text::counted(moving - 1, "other VM")
-            )
-        });
+        let others = (moving > 1).then(|| format!("In all, the files of {moving} VMs are being moved."));
         let summary = Self {
             segments: bar.running(end, Vec::new()),
             event: Some(start.id),

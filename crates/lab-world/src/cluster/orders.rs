@@ -54,7 +54,13 @@ impl World {
         self.feed(host, Input::Order(order), cx);
     }
 
-    pub(crate) fn note_role_order(&mut self, order: &Order, events_before: usize) {
+    pub(crate) fn note_save_order(&mut self, vm: lab_units::VmId, events_before: usize) {
+        if let Some(role) = self.vms[vm].group {
+            self.cluster_part().role_orders.push(RoleOrder { events_before, role, aim: OrderAim::Save(vm) });
+        }
+    }
+
+    fn note_role_order(&mut self, order: &Order, events_before: usize) {
         let is_maintained =
             |home| matches!(home, VmHome::Csv(csv) if self.csvs.get(csv).is_some_and(|it| it.maintenance));
         let (role, aim) = match *order {

@@ -296,10 +296,7 @@ impl World {
             VmAction::ShutDown => self.stop_later(vm, self.admitted_host(vm), VmStop::ShutDown, cx),
             VmAction::TurnOff => self.stop_later(vm, self.admitted_host(vm), VmStop::TurnedOff, cx),
             VmAction::Save => {
-                // Its role follows it offline.
-                if let Some(role) = self.vms[vm].group.filter(|it| self.vms_of(*it).count() == 1) {
-                    self.note_role_order(&lab_cluster::Order::Offline(role), cx.events());
-                }
+                self.note_save_order(vm, cx.events());
                 self.save_instance(vm, self.admitted_host(vm), cx)
             }
         }

@@ -156,7 +156,7 @@ refusals! {
         VmNotOff(vm: Name) => "The virtual machine {vm} is not off.",
             remedy "Shut it down first.", rule "S1-54";
         VmMoving(vm: Name) => "{vm} is being moved.",
-            remedy "Wait until the move has ended, or cancel it.", rule "facts: migration §3";
+            remedy "Wait until the move has ended. A live migration can also be cancelled.", rule "facts: migration §3";
         VmClustered(vm: Name) => "The virtual machine {vm} is controlled by the cluster.",
             remedy "Use the cluster: Start-ClusterGroup or Stop-ClusterGroup.", rule "S1-55";
         VmAlreadyRole(vm: Name) => "The virtual machine {vm} is highly available already.",
@@ -164,7 +164,7 @@ refusals! {
         VmNotRole(vm: Name) => "The virtual machine {vm} is not highly available.",
             remedy "Add its role with Add-ClusterVirtualMachineRole.", rule "S1-54";
         VmNotOnClusterStorage(vm: Name) => "The files of {vm} are not on storage in the cluster.",
-            remedy "Create it below C:\\ClusterStorage\\VolumeN.", rule "S1-53, facts: storage §9";
+            remedy "The files of a role belong below C:\\ClusterStorage\\VolumeN.", rule "S1-53, facts: storage §9";
         VmHasLocalMedia(vm: Name)
             => "A DVD or ISO of one host is attached to {vm}; that path is not storage every node can reach.",
             remedy "Set the DVD drive to None.", rule "S3-50, S3-51";

@@ -16,7 +16,7 @@ use crate::value::Object;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Find-LabWeakPoint",
     aliases: &[],
-    synopsis: "Tries every failure that can happen now on copies of the lab, and lists those that take a service down.",
+    synopsis: "Fails each part in turn on a copy of the lab, and lists what takes a service down. Everyday trouble, such as a hung guest, is not tried.",
     signature: &[
         Param::new(
             "Pairs",

@@ -3,19 +3,27 @@
 use lab_cluster::ClusterEvent;
 use lab_kernel::EventId;
 use lab_session::Session;
+use lab_world::Event;
 
 use super::{clauses, find_causes, trace_root};
 use crate::availability::Reason;
 use crate::explain::{cluster_event_of, cluster_of, root_cause, sentence};
+use crate::story::effect::SLACK;
 use crate::story::replay::Trials;
-use crate::story::{Cause, Impact, Part, State};
+use crate::story::{Cause, Impact, Part, Service, State};
+use crate::text::span;
 
 /// Further sentences for an answer, each with the events that its steps should show.
 pub(super) fn on_outage(session: &Session, outage: &Impact, causes: &[Cause]) -> Vec<(String, Vec<EventId>)> {
-    [broken_move(session, outage, causes), lost_votes(session, outage, causes), quarantine(session, causes)]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        broken_move(session, outage, causes),
+        awaited_node(session, outage, causes),
+        lost_votes(session, outage, causes),
+        quarantine(session, causes),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
 /// A failover can be as fast as the quick migration that it breaks off.
@@ -23,6 +31,35 @@ fn broken_move(session: &Session, outage: &Impact, causes: &[Cause]) -> Option<(
     let failure = trace_root(session, outage.failure_during_save()?)?;
     causes.iter().all(|known| known.command != failure.command).then(|| {
         (format!("The move did not finish, because {}.", failure.clause()), Vec::from_iter(failure.event))
+    })
+}
+
+/// A start of the cluster leaves out a node that is off, so it is missing in the replay without its power cut too.
+fn awaited_node(session: &Session, outage: &Impact, causes: &[Cause]) -> Option<(String, Vec<EventId>)> {
+    let stop = outage.phases.iter().find(|it| it.state == State::Vm(Reason::NodeStopped))?;
+    let mut during = session.log().iter_from(stop.event.0 as usize).take_while(|it| it.time <= stop.until);
+    let host = during.find_map(|it| match it.event {
+        Event::VmStopped { vm, host, .. } if Service::Vm(vm) == outage.who => Some(host),
+        _ => None,
+    })?;
+    let cut = trace_root(session, during.find(|it| it.event == Event::PowerCut(host))?.id)?;
+    let formed = during.find(|it| {
+        it.event == Event::HostStarted(host)
+            || matches!(cluster_event_of(&it.event), Some(ClusterEvent::ViewInstalled { .. }))
+    })?;
+    let start = during
+        .find(|it| matches!(it.event, Event::VmStarting { vm, .. } if Service::Vm(vm) == outage.who))?;
+    let wait = start.time.since(formed.time);
+    let is_news =
+        formed.event != Event::HostStarted(host) && causes.iter().all(|known| known.command != cut.command);
+    (is_news && wait > SLACK).then(|| {
+        let words = format!(
+            "Meanwhile {}. The cluster came back without that node, and {} started only {} later.",
+            cut.clause(),
+            outage.name,
+            span(wait)
+        );
+        (words, Vec::from_iter(cut.event))
     })
 }
 
