@@ -294,9 +294,8 @@ impl Search {
         after.catch_up(engine.model(), engine.log());
         let known = self.services.iter().zip(&self.before).zip(&trial.seen);
         let down = known.map(|((service, before), seen)| {
-            let down = *seen
-                + lost(&after, engine, *service).saturating_sub(*before)
-                + self.unseen_stall(engine, *service);
+            let seen = (*seen + self.unseen_stall(engine, *service)).min(self.plan.watch.max(*seen));
+            let down = seen + lost(&after, engine, *service).saturating_sub(*before);
             let failures = failures.to_vec();
             let boots = matches!(service, Service::Vm(vm) if after.is_booting(*vm, engine.now()));
             WeakPoint {

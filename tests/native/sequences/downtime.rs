@@ -1,6 +1,6 @@
 //! Downtime is read from the log, but the simulator knows the truth. In random nights the two must agree at every moment.
 //!
-//! `DOWNTIME_RUNS=5000` plays more nights. Each kind of contradiction is printed with the shortest script that shows it.
+//! `DOWNTIME_RUNS=6000` plays more nights. Each kind of contradiction is printed with the shortest script that shows it.
 
 use std::collections::BTreeMap;
 

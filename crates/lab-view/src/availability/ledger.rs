@@ -352,7 +352,7 @@ impl Ledger {
     fn on_vm_stopped(&mut self, world: &World, vm: VmId, host: HostId, why: VmStop, at: Moment) {
         let with_host = self.off == Some((host, at.time));
         let order = self.order_for(vm);
-        let is_by_hand = self.saved_by_hand.remove(&vm);
+        let is_by_hand = self.saved_by_hand.remove(&vm) || order == Some(Reason::Ordered);
         let reason = match why {
             VmStop::Saved | VmStop::MovedAway => None,
             VmStop::ShutDown | VmStop::TurnedOff if order == Some(Reason::VolumeMaintained) => order,

@@ -211,7 +211,7 @@ impl Copies<'_> {
         } else if !resting.is_empty() {
             format!("Take the drives of {} out of maintenance mode", listed(resting))
         } else if !self.spaces.new_drives().is_empty() {
-            return "The repair waits for a new drive, which is not in the pool yet.".to_owned();
+            return "A new drive is not in the pool yet. If the repair still waits once it has joined, add another.".to_owned();
         } else {
             return "No drive can take the lost copies. Add or replace a drive.".to_owned();
         };

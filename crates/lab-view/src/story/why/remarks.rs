@@ -1,7 +1,7 @@
 //! What else went wrong during an outage. It may have cost no time, so no replay of the outage finds it.
 
 use lab_cluster::ClusterEvent;
-use lab_kernel::EventId;
+use lab_kernel::{EventId, SimDuration};
 use lab_session::Session;
 use lab_world::Event;
 
@@ -52,7 +52,8 @@ fn awaited_node(session: &Session, outage: &Impact, causes: &[Cause]) -> Option<
     let wait = start.time.since(formed.time);
     let is_news =
         formed.event != Event::HostStarted(host) && causes.iter().all(|known| known.command != cut.command);
-    (is_news && wait > SLACK).then(|| {
+    // A longer wait than the default one for a node has another reason.
+    (is_news && SLACK < wait && wait <= SimDuration::from_secs(120) + SLACK).then(|| {
         let words = format!(
             "Meanwhile {}. The cluster came back without that node, and {} started only {} later.",
             cut.clause(),
