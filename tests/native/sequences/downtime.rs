@@ -1,4 +1,4 @@
-//! Downtime is read from the log, but the simulator knows the truth. In random nights the two must agree at every moment.
+//! Downtime is read from the log, but the simulator knows the truth. In random nights they are compared every 5 s.
 //!
 //! `DOWNTIME_RUNS=6000` plays more nights. Each kind of contradiction is printed with the shortest script that shows it.
 

@@ -89,12 +89,9 @@ impl Run {
     }
 
     /// An outage may go on beyond the end of the chart.
-    const fn at_least(&self, outage: &Outage) -> &'static str {
-        if outage.to_ns >= self.end_ns { "at least " } else { "" }
-    }
-
     fn length_of(&self, outage: &Outage) -> String {
-        format!("{}{}", self.at_least(outage), lab_text::duration(outage.lasted()))
+        let at_least = if outage.to_ns >= self.end_ns { "at least " } else { "" };
+        format!("{at_least}{}", lab_text::duration(outage.lasted()))
     }
 
     fn span_ns(&self) -> u64 {
@@ -106,7 +103,7 @@ impl Run {
             let within = |ping: &&Point| (outage.from_ns..outage.to_ns).contains(&ping.0) && ping.1 == 0;
             vec![
                 lab_text::seconds(outage.from_ns.saturating_sub(self.start_ns)),
-                format!("{}{}", self.at_least(outage), lab_text::seconds(outage.lasted())),
+                lab_text::seconds(outage.lasted()),
                 self.pings.iter().filter(within).count().to_string(),
                 lab_text::seconds(outage.stalled()),
                 match (outage.broke, outage.stalled_to_ns >= self.end_ns) {

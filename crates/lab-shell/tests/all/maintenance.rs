@@ -172,7 +172,7 @@ fn a_crash_that_costs_no_more_time_than_a_quick_migration_is_still_named() {
     assert_says(
         "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole SQL1 -MigrationType Quick
         Wait-Lab 3s; Stop-LabHost HV1 -TurnOff; Wait-Lab 9m; why SQL1",
-        "to boot. The cause: an administrator ordered a move of SQL1. The move did not finish, because the power of HV1 was cut.",
+        "to boot. The cause: an administrator ordered a move of SQL1. The save or restore did not finish, because the power of HV1 was cut.",
     );
 }
 
@@ -677,7 +677,17 @@ fn a_node_that_is_lost_while_the_cluster_is_stopped_is_named() {
 #[test]
 fn a_weak_point_of_a_service_counts_the_wait_for_its_disk() {
     assert_says(
-        "Use-LabPreset three-designs -Era 2022; Wait-Lab 2m; Find-LabWeakPoint SINGLE -For 90s -LongerThan 80s",
-        "ArrayDown",
+        "Use-LabPreset three-designs -Era 2022; Wait-Lab 2m; (Find-LabWeakPoint SINGLE -For 90s | Out-String) -replace ' +', ' '",
+        "ArrayDown ARRAY1 SINGLE 90 False",
+    );
+}
+
+#[test]
+fn a_stop_is_taken_back_during_a_quick_migration() {
+    // WRONG: the move began the save and was finished, so this is planned downtime.
+    assert_says(
+        "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole WEB1 -MigrationType Quick
+        sleep 1; Stop-ClusterGroup WEB1; Start-ClusterGroup WEB1; Wait-Lab 10m; why WEB1",
+        "WEB1 was stopped on request",
     );
 }

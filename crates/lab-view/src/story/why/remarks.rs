@@ -16,7 +16,7 @@ use crate::text::span;
 /// Further sentences for an answer, each with the events that its steps should show.
 pub(super) fn on_outage(session: &Session, outage: &Impact, causes: &[Cause]) -> Vec<(String, Vec<EventId>)> {
     [
-        broken_move(session, outage, causes),
+        broken_save(session, outage, causes),
         awaited_node(session, outage, causes),
         lost_votes(session, outage, causes),
         quarantine(session, causes),
@@ -27,10 +27,13 @@ pub(super) fn on_outage(session: &Session, outage: &Impact, causes: &[Cause]) ->
 }
 
 /// A failover can be as fast as the quick migration that it breaks off.
-fn broken_move(session: &Session, outage: &Impact, causes: &[Cause]) -> Option<(String, Vec<EventId>)> {
+fn broken_save(session: &Session, outage: &Impact, causes: &[Cause]) -> Option<(String, Vec<EventId>)> {
     let failure = trace_root(session, outage.failure_during_save()?)?;
     causes.iter().all(|known| known.command != failure.command).then(|| {
-        (format!("The move did not finish, because {}.", failure.clause()), Vec::from_iter(failure.event))
+        (
+            format!("The save or restore did not finish, because {}.", failure.clause()),
+            Vec::from_iter(failure.event),
+        )
     })
 }
 
