@@ -610,6 +610,7 @@ fn only_an_order_for_the_vm_itself_is_no_downtime() {
         Wait-Lab 10m; Enable-LabNetwork $all";
     for night in [
         forced,
+        "Invoke-LabFault WitnessLost; Wait-Lab 20s; Get-ClusterSharedVolume | Suspend-ClusterResource -Force",
         "Get-ClusterSharedVolume | Suspend-ClusterResource -Force",
         "Stop-LabHost N1 -TurnOff; Wait-Lab 1m; Stop-Cluster -Force",
     ] {
