@@ -6,6 +6,7 @@ pub mod choice;
 pub mod client;
 pub mod cloud;
 pub mod cluster;
+pub mod command;
 pub mod compare;
 pub mod contacts;
 pub mod converged;

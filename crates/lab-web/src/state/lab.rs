@@ -7,12 +7,12 @@ use lab_cluster::{MoveKind, Order};
 use lab_kernel::{Advance, EventId, SimDuration};
 use lab_session::{Session, Start};
 use lab_units::{ClusterId, VmId, WindowsVersion};
+use lab_view::command::takes_time;
 use lab_world::event::{LAB, Level};
 use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::{Command, Event, Refusal, World};
 use yew::prelude::*;
 
-use super::actions::takes_time;
 use super::branches::ComparedBranch;
 use super::console::Console;
 use super::object::ObjectRef;

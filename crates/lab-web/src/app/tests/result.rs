@@ -3,10 +3,10 @@
 use lab_kernel::SimDuration;
 use lab_units::HostId;
 use lab_view::availability::Ledger;
+use lab_view::story::repair;
 use lab_world::Command;
 
-use crate::features::story::model::summary;
-use crate::features::story::repair::repair;
+use crate::features::story::summary;
 use crate::features::wizard::tests::play;
 use crate::state::lab::Lab;
 use crate::state::route::Route;

@@ -34,8 +34,9 @@ fn action_sections(lab: &Lab, object: &ObjectRef) -> Vec<Section> {
 
 /// How the last command failed, if it was about this object.
 fn failure_text(lab: &Lab, object: &ObjectRef) -> Option<String> {
-    actions::takes_time(lab.session.world(), lab.session.to_undo()?).filter(|about| about == object)?;
-    Some(crate::state::view_model::events::last_command_failure(&lab.session)?.1)
+    lab_view::command::takes_time(lab.session.world(), lab.session.to_undo()?)
+        .filter(|about| about == object)?;
+    Some(lab_view::command::last_command_failure(&lab.session)?.1)
 }
 
 #[derive(Properties, PartialEq)]

@@ -3,6 +3,7 @@
 use lab_cluster::Order;
 use lab_kernel::Record;
 use lab_session::Session;
+use lab_view::command::{is_failure, remedy_for};
 use lab_view::explain::{self, EventView};
 use lab_world::{Command, Event};
 use yew::prelude::*;
@@ -11,7 +12,6 @@ use crate::platform::dom;
 use crate::state::lab::{Lab, use_lab_cached};
 use crate::state::store::Store;
 use crate::state::ui::{Part, UiState};
-use crate::state::view_model::events::{is_failure, remedy_for};
 use crate::widget::status::Mark;
 
 /// Listens; draws nothing of its own.

@@ -2,22 +2,21 @@
 
 mod announcer;
 mod bar;
-pub(crate) mod model;
-pub(crate) mod repair;
 
 use std::rc::Rc;
 use std::time::Duration;
 
 use lab_kernel::SimTime;
 use lab_view::availability::Ledger;
-use lab_view::story::Summary;
+use lab_view::story::{Repair, Summary, repair};
+use lab_world::{Command, World};
 use web_sys::Element;
 use yew::prelude::*;
 
 use self::announcer::Announcer;
-use self::repair::Repair;
 use crate::platform::job::Slice;
 use crate::platform::{browser, dom, pump};
+use crate::state::cluster_address;
 use crate::state::lab::{CommandMark, Lab, use_lab_unhurried};
 use crate::state::seek;
 use crate::state::store::Store;
@@ -52,7 +51,7 @@ pub(crate) fn StoryRow() -> Html {
                 });
             }
             if is_read || lab.session.played() == 0 {
-                row_of(lab, model::summary(lab, &mut ledger.borrow_mut()))
+                row_of(lab, summary(lab, &mut ledger.borrow_mut()))
             } else {
                 RowProps {
                     summary: Rc::new(Summary::new(Mark::Moving, "Reading the events…", "")),
@@ -62,6 +61,18 @@ pub(crate) fn StoryRow() -> Html {
         })
     });
     html! { <Row ..(*shown).clone() /> }
+}
+
+pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
+    Summary::latest(&lab.session, ledger, lab.is_running, done_sentence)
+}
+
+/// If a command has logged nothing, its console line says what it did.
+fn done_sentence(world: &World, command: &Command) -> String {
+    match cluster_address::given_by(command) {
+        Some(address) => format!("The cluster was given the IP address {address}."),
+        None => format!("Done: {}", lab_shell::mirror::line(world, command)),
+    }
 }
 
 /// Keeps the row's place, so that the picture does not shrink when the row arrives.
@@ -82,7 +93,7 @@ fn read_slice(lab: &Lab, ledger: &mut Ledger) -> bool {
 
 /// In a lesson, finding the repair is the learner's task.
 fn row_of(lab: &Lab, summary: Summary) -> RowProps {
-    let repair = if lab.lesson.is_some() { None } else { repair::repair(&lab.session, summary.mark) };
+    let repair = if lab.lesson.is_some() { None } else { repair(&lab.session, summary.mark) };
     RowProps { summary: Rc::new(summary), repair }
 }
 

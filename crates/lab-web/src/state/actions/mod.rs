@@ -11,14 +11,6 @@ pub(crate) mod setup;
 mod tests;
 pub(crate) mod upkeep;
 
-use lab_cloud::Call;
-use lab_cluster::{Order, OrderSubject};
-use lab_units::{GroupId, LunId};
-use lab_world::cloud::CloudCommand;
-use lab_world::converged::{AdapterChange, NetworkEdit};
-use lab_world::fault::FaultTarget;
-use lab_world::upkeep::edit::Edit;
-use lab_world::upkeep::{Upkeep, VmChange};
 use lab_world::{Command, Refusal, World};
 
 #[cfg(test)]
@@ -149,104 +141,4 @@ pub(crate) fn toggle(world: &World, object: ObjectRef) -> Option<Action> {
 /// Addresses the actions to the cluster in focus.
 fn addressed(world: &World, actions: Vec<Action>) -> Vec<Action> {
     actions.into_iter().map(|action| Action { command: world.address(action.command), ..action }).collect()
-}
-
-/// The object on which a command takes effect once time passes. `None` if it takes effect at once.
-pub(crate) fn takes_time(world: &World, command: &Command) -> Option<ObjectRef> {
-    let world = &*world.about(world.cluster_named_by(command));
-    let of_lun = |lun: LunId| world.luns.get(lun).map(|_| ObjectRef::Lun(lun));
-    match command {
-        Command::CutPower(hosts) | Command::ShutDown(hosts) | Command::PowerOn(hosts) => {
-            hosts.first().copied().map(ObjectRef::Host)
-        }
-        Command::Restart(host)
-        | Command::StartService { host, .. }
-        | Command::StopService(host)
-        | Command::AddNode(host) => Some(ObjectRef::Host(*host)),
-        Command::CutNetwork { network, .. } | Command::MendNetwork(network) => {
-            Some(ObjectRef::Network(*network))
-        }
-        Command::Vm { vm, .. } | Command::MoveStorage { vm, .. } => Some(ObjectRef::Vm(*vm)),
-        Command::SetNicEnabled { nic, .. } | Command::SetNicAdminStatus { nic, .. } => {
-            world.nics.get(*nic).map(|nic| ObjectRef::Host(nic.host))
-        }
-        Command::Inject(fault) | Command::Clear(fault) => Some(of_fault_target(world, fault.struck)),
-        Command::MoveCsv { csv, .. }
-        | Command::RedirectCsv { csv, .. }
-        | Command::MaintainCsv { csv, .. } => world.csvs.get(*csv).and_then(|csv| of_lun(csv.lun)),
-        Command::AddClusterDisk(lun)
-        | Command::AddCsv(lun)
-        | Command::RevokeLun { lun, .. }
-        | Command::AddFileServer { lun, .. } => of_lun(*lun),
-        Command::CreateCluster { hosts, .. } => world.cluster_of(*hosts.first()?).map(ObjectRef::Cluster),
-        Command::StopCluster => Some(ObjectRef::Cluster(world.cluster_id())),
-        Command::AddService(spec) => {
-            world.services.iter().find(|it| it.1.spec.name == spec.name).map(|it| ObjectRef::Service(it.0))
-        }
-        Command::In { cluster, command } => takes_time(&world.about(Some(*cluster)), command),
-        Command::AddVmRole(vm) => Some(ObjectRef::Vm(*vm)),
-        Command::Cloud(CloudCommand::Call(Call::Instance(name, _) | Call::Deploy(name, ..))) => {
-            world.cloud_vm(world.cloud.as_ref()?.server.find(name.as_str())?).map(ObjectRef::Vm)
-        }
-        Command::Cluster(order) | Command::ClusterAt { order, .. } => of_order(world, order),
-        Command::Upkeep(command) => of_upkeep(world, command),
-        _ => None,
-    }
-}
-
-/// The same for upkeep.
-fn of_upkeep(world: &World, command: &Upkeep) -> Option<ObjectRef> {
-    match command {
-        Upkeep::Upgrade(host, _) => Some(ObjectRef::Host(*host)),
-        Upkeep::Update(_)
-        | Upkeep::UpdateWith(_)
-        | Upkeep::UpdateWithRepairTimeout(..)
-        | Upkeep::SelfUpdating(_)
-        | Upkeep::RemoveRole(_) => world.cluster().map(|_| ObjectRef::Cluster(world.cluster_id())),
-        Upkeep::TestDisk(lun) | Upkeep::RemoveDisk(lun) => Some(ObjectRef::Lun(*lun)),
-        Upkeep::Vm(vm, VmChange::Resume) => Some(ObjectRef::Vm(*vm)),
-        Upkeep::Edit(edit @ Edit::Vm(vm, _)) if edit.is_converged() => Some(ObjectRef::Vm(*vm)),
-        Upkeep::Edit(Edit::Network(edit)) => match **edit {
-            NetworkEdit::ChangeAdapter(host, _, AdapterChange::PortVlans(_) | AdapterChange::Vlan(_)) => {
-                Some(ObjectRef::Host(host))
-            }
-            _ => None,
-        },
-        _ => None,
-    }
-}
-
-/// The same for an order to the cluster.
-fn of_order(world: &World, order: &Order) -> Option<ObjectRef> {
-    match order.subject() {
-        OrderSubject::Node(node) => world.host_of(node).map(ObjectRef::Host),
-        OrderSubject::Group(group) => of_group(world, group),
-        OrderSubject::Votes => Some(ObjectRef::Cluster(world.cluster_id())),
-        OrderSubject::GroupSetting(_) | OrderSubject::OtherSetting => None,
-    }
-}
-
-/// The object that represents a group on the page.
-fn of_group(world: &World, group: GroupId) -> Option<ObjectRef> {
-    let disk = || world.database()?.groups.get(&group)?.kind.lun();
-    let service = world.service_of(group).map(|(id, _)| ObjectRef::Service(id));
-    world.vms_of(group).next().map(ObjectRef::Vm).or(service).or_else(|| disk().map(ObjectRef::Lun))
-}
-
-/// The selectable object for a fault's target.
-fn of_fault_target(world: &World, struck: FaultTarget) -> ObjectRef {
-    match struck {
-        FaultTarget::Cluster(id) | FaultTarget::Witness(id) => ObjectRef::Cluster(id),
-        FaultTarget::Array(id) => ObjectRef::Array(id),
-        FaultTarget::Host(id) => ObjectRef::Host(id),
-        FaultTarget::Drive(id) => world
-            .drives()
-            .find(|it| it.id == id)
-            .map_or(ObjectRef::FIRST_CLUSTER, |it| ObjectRef::Host(it.host)),
-        FaultTarget::Vm(id) => ObjectRef::Vm(id),
-        FaultTarget::Network(id) => ObjectRef::Network(id),
-        FaultTarget::Nic(id) => {
-            world.nics.get(id).map_or(ObjectRef::FIRST_CLUSTER, |nic| ObjectRef::Host(nic.host))
-        }
-    }
 }

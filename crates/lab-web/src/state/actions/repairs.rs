@@ -3,13 +3,14 @@
 use lab_cluster::{GroupState, Order, StartMode, Witness};
 use lab_units::{ClusterId, HostId, LunId, NetworkId};
 use lab_view::cable::is_pulled_storage_cable;
+use lab_view::command::of_fault_target;
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::{InstanceState, Power};
 use lab_world::upkeep::{NameAction, NameState, Upkeep, VmChange};
 use lab_world::{Command, World};
 
 use super::failures::{STORAGE_CABLE_FAULT, SWITCH_FAULT, has_disk};
-use super::{Action, Group, of_fault_target, safe_action};
+use super::{Action, Group, safe_action};
 use crate::state::hardware::{cable_name, cables_under, has_no_cable, members_on};
 use crate::state::object::ObjectRef;
 

@@ -1,5 +1,6 @@
+use lab_cluster::Order;
 use lab_kernel::SimDuration;
-use lab_units::{ArrayId, ClusterId, HostId, NetworkId, NicId, VmId};
+use lab_units::{ArrayId, ClusterId, HostId, LunId, NetworkId, NicId, VmId};
 
 use super::*;
 use crate::state::route::Route;

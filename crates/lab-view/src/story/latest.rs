@@ -1,31 +1,39 @@
 //! Chooses the story that the row tells: what users felt since the last command, and what happens next.
 
+mod state;
+mod updating;
+
 use lab_cluster::{ClusterEvent, Drain, GroupState, Order};
 use lab_kernel::{EventId, Record, SimTime};
 use lab_session::Session;
-use lab_units::{ClusterId, Name};
-use lab_view::availability::Ledger;
-use lab_view::cluster;
-use lab_view::explain::sentence;
-use lab_view::record::entry;
-use lab_view::story::{self, State, Story, Summary};
-use lab_view::text::listed;
+use lab_units::Name;
 use lab_world::spaces::{Event as Change, Volume};
-use lab_world::state::{Outcome, Power};
-use lab_world::upkeep::UpkeepEvent;
+use lab_world::state::Outcome;
 use lab_world::{Command, Event, World};
 
-use crate::state::cluster_address;
-use crate::state::lab::Lab;
-use crate::state::view_model::events::last_command_failure;
-use crate::widget::status::Mark;
+use self::state::{cluster_state, count_nodes, present_state};
+use self::updating::with_updating;
+use crate::availability::Ledger;
+use crate::cluster;
+use crate::command::{last_command_failure, takes_time};
+use crate::explain::sentence;
+use crate::mark::Mark;
+use crate::record::entry;
+use crate::story::{self, State, Story, Summary};
+use crate::text::listed;
 
-/// The story so far. Before the first command, it is the present state.
-pub(crate) fn summary(lab: &Lab, ledger: &mut Ledger) -> Summary {
-    let summary = with_broken_move(of_last_command(lab, ledger), &lab.session).with_networks(&lab.session);
-    with_updating(unless_stalled(summary, &lab.session), &lab.session)
-        .followed_by(quarantine(&lab.session))
-        .followed_by(forced(lab.session.world()))
+/// The sentence for a command that has logged nothing.
+type Done = fn(&World, &Command) -> String;
+
+impl Summary {
+    /// The story so far. Before the first command, it is the present state. `is_running` says whether time passes.
+    pub fn latest(session: &Session, ledger: &mut Ledger, is_running: bool, done: Done) -> Self {
+        let summary = with_broken_move(of_last_command(session, ledger, is_running, done), session)
+            .with_networks(session);
+        with_updating(unless_stalled(summary, session), session)
+            .followed_by(quarantine(session))
+            .followed_by(forced(session.world()))
+    }
 }
 
 /// Running VMs must not hide that their cluster has no majority.
@@ -70,64 +78,8 @@ fn unless_stalled(summary: Summary, session: &Session) -> Summary {
     })
 }
 
-/// Adds the updating runs. One takes the headline while users are served, unless a later command has news of its own.
-fn with_updating(summary: Summary, session: &Session) -> Summary {
-    let mut runs = Vec::from_iter(session.world().clusters.ids().filter_map(|id| updating(session, id)));
-    runs.sort_by_key(|(it, _)| (it.mark == Mark::Ok, it.mark == Mark::Moving));
-    let leads = summary.mark == Mark::Ok && runs.iter().any(|(_, is_news)| *is_news);
-    let mut runs = runs.into_iter().map(|it| it.0).peekable();
-    match runs.next_if(|_| leads) {
-        Some(first) => Summary {
-            event: first.event.or(summary.event),
-            segments: summary.segments,
-            deadline: summary.deadline,
-            ..first
-        }
-        .followed_by(runs.map(|it| it.headline).chain([summary.headline, summary.detail])),
-        None => summary.followed_by(runs.map(|it| it.headline)),
-    }
-}
-
-/// A cluster's updating run, unless it was over before the last command, and whether it began or failed after that.
-fn updating(session: &Session, cluster: ClusterId) -> Option<(Summary, bool)> {
+fn of_last_command(session: &Session, ledger: &mut Ledger, is_running: bool, done: Done) -> Summary {
     let world = session.world();
-    let run = world.clusters[cluster].updating.as_ref()?;
-    let command = session.journal()[..session.played()].last().map(|it| it.time);
-    let is_own = command.is_some_and(|at| at <= run.began);
-    if let Some((host, ..)) = run.current().filter(|_| run.is_running()) {
-        let turn = run.nodes.iter().take_while(|it| it.0 != host).count() + 1;
-        let (name, count) = (world.host_name(host), run.nodes.len());
-        if world.hosts[host].power == Power::Off && !world.hosts[host].restarting {
-            let headline = format!("The updating run is at {name}, node {turn} of {count}, which is off.");
-            return Some((Summary::new(Mark::Warn, headline, ""), is_own));
-        }
-        if let Some(wait) = cluster::updating_wait(session, cluster) {
-            let headline =
-                format!("The updating run waits for healthy volumes before {name}, node {turn} of {count}.");
-            return Some((Summary { headline, ..Summary::of_text(Mark::Warn, &wait) }, true));
-        }
-        let headline = format!("Updating {name}, node {turn} of {count}.");
-        return Some((Summary::new(Mark::Moving, headline, ""), is_own));
-    }
-    command.filter(|at| is_own || run.nodes.iter().any(|it| *at < it.2))?;
-    let of = if world.clusters.len() > 1 {
-        format!(" of {}", world.clusters[cluster].name)
-    } else {
-        String::new()
-    };
-    if run.current().is_none() && run.failed().next().is_none() {
-        return Some((Summary::new(Mark::Ok, format!("The updating run{of} has finished."), ""), is_own));
-    }
-    // "Why?" is about the headline, not about the last VM that moved.
-    let obstacle = session.log().iter().rev().take_while(|it| it.time >= run.began).find(|it| {
-        matches!(it.event, Event::Upkeep(UpkeepEvent::UpdateBlocked(host, _)) if world.cluster_of(host) == Some(cluster))
-    });
-    let headline = format!("The updating run{of} has ended without updating every node.");
-    Some((Summary { event: obstacle.map(|it| it.id), ..Summary::new(Mark::Warn, headline, "") }, true))
-}
-
-fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
-    let (session, world) = (&lab.session, lab.session.world());
     let Some(last) = session.journal()[..session.played()].last() else { return present_state(session) };
     if let Some((event, text)) = last_command_failure(session) {
         let mut story = Story::since(session, ledger, last.time);
@@ -135,8 +87,8 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
         let outage = story.summary(session).map(|it| it.headline);
         return Summary { event: Some(event), ..Summary::of_text(Mark::Warn, &text) }.followed_by(outage);
     }
-    let takes_time = crate::state::actions::takes_time(world, &last.command).is_some();
-    let detail = if lab.is_running { "" } else { "Nothing more happens until you press Run." };
+    let takes_time = takes_time(world, &last.command).is_some();
+    let detail = if is_running { "" } else { "Nothing more happens until you press Run." };
     if takes_time && session.now() <= last.time {
         let headline = own_event(session).unwrap_or_else(|| "The command was accepted.".to_owned());
         return Summary::new(Mark::Moving, headline, detail);
@@ -144,7 +96,7 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
     let story = Story::since(session, ledger, last.time);
     let matters = story.is_lasting() || story.impacts.iter().any(|impact| impact.from() >= last.time);
     if !takes_time {
-        let done = command_sentence(session, &last.command);
+        let done = command_sentence(session, &last.command, done);
         let is_of_pool = matches!(last.command.inner(), Command::Spaces(_));
         let repair = || is_of_pool.then(|| Summary::of_copies(session, last.time)).flatten();
         return match story.summary(session).filter(|_| matters).or_else(repair) {
@@ -165,7 +117,7 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
         .or_else(|| Some(failure?.followed_by(story.summary(session).filter(is_news).map(|it| it.headline))))
         .or_else(|| story.summary(session).filter(is_news))
         .or_else(|| {
-            let name = &world.vms[lab_view::vm::shutting_down(session).next()?].name;
+            let name = &world.vms[crate::vm::shutting_down(session).next()?].name;
             Some(Summary::new(Mark::Moving, format!("{name} is shutting down."), detail))
         })
         .or_else(|| world.clusters.values().all(|it| it.updating.is_none()).then(|| failed_drain(session))?)
@@ -178,7 +130,7 @@ fn of_last_command(lab: &Lab, ledger: &mut Ledger) -> Summary {
         .or_else(|| story.summary(session))
         .unwrap_or_else(|| Summary {
             event: most_severe_event(session),
-            ..no_impact(session, &last.command, &story)
+            ..no_impact(session, &last.command, &story, done)
         })
 }
 
@@ -196,53 +148,6 @@ fn validation(world: &World, done: &str) -> Summary {
     Summary::of_text(mark, done).followed_by(gap)
 }
 
-fn present_state(session: &Session) -> Summary {
-    let world = session.world();
-    let instances = world.hosts.values().flat_map(|host| host.instances.values());
-    let running = instances.filter(|instance| instance.state.runs()).count();
-    let headline = match (world.vms.values().next(), world.vms.len()) {
-        (None, _) => {
-            return Summary::new(
-                Mark::Off,
-                "There is no VM yet.",
-                "The result of each command appears here.",
-            );
-        }
-        (Some(only), 1) => format!("{} is {}running.", only.name, if running == 0 { "not " } else { "" }),
-        (_, _) if running == 0 => "No VM is running.".to_owned(),
-        (_, all) => {
-            let [running, all] = [running, all].map(|count| lab_text::grouped(count as u64));
-            format!("{running} of {all} VMs {} running.", if running == "1" { "is" } else { "are" })
-        }
-    };
-    let mut event = None;
-    let trouble = world.clusters.ids().find_map(|id| {
-        let world = world.about(Some(id));
-        if world.answering().is_some() {
-            return cluster::trouble(&world);
-        }
-        event = quorum_loss(session, &world);
-        Some(if event.is_some() { "A cluster has lost quorum." } else { "A cluster is not running." })
-    });
-    let mark = match (trouble.is_some(), running) {
-        (true, _) => Mark::Warn,
-        (false, 0) => Mark::Off,
-        (false, _) => Mark::Ok,
-    };
-    let detail = trouble.unwrap_or("After your next command, you read here what users notice, and why.");
-    Summary { event, ..Summary::new(mark, headline, detail) }
-}
-
-/// The loss of quorum of the cluster in focus, unless it has formed again since.
-fn quorum_loss(session: &Session, world: &World) -> Option<EventId> {
-    session.log().iter().rev().find_map(|record| match &record.event {
-        Event::Cluster { host, .. } if world.cluster_of(*host) != Some(world.cluster_id()) => None,
-        Event::Cluster { note: ClusterEvent::QuorumLost { .. }, .. } => Some(Some(record.id)),
-        Event::Cluster { note: ClusterEvent::ViewInstalled { .. }, .. } => Some(None),
-        _ => None,
-    })?
-}
-
 /// The events since the last command, the newest first.
 fn events_since_command(session: &Session) -> impl Iterator<Item = &Record<Event>> {
     let since = session.journal()[..session.played()].last().map_or(session.now(), |last| last.time);
@@ -253,7 +158,7 @@ fn events_since_command(session: &Session) -> impl Iterator<Item = &Record<Event
 
 /// The event that a user would ask about: the newest of those that are not good news, else the newest.
 fn most_severe_event(session: &Session) -> Option<EventId> {
-    let bad = events_since_command(session).find(|it| lab_view::explain::is_bad_news(session.log(), it));
+    let bad = events_since_command(session).find(|it| crate::explain::is_bad_news(session.log(), it));
     bad.or_else(|| events_since_command(session).next()).map(|it| it.id)
 }
 
@@ -292,17 +197,13 @@ fn is_result(record: &Record<Event>, now: SimTime) -> bool {
     record.cause.is_none() && (!is_pending || record.time == now)
 }
 
-/// What a command did. If it has logged nothing, its console line says it.
-fn command_sentence(session: &Session, command: &Command) -> String {
-    own_event(session)
-        .or_else(|| {
-            cluster_address::given_by(command).map(|it| format!("The cluster was given the IP address {it}."))
-        })
-        .unwrap_or_else(|| match command.inner() {
-            // Its line needs the node's name, which the cluster has forgotten.
-            Command::Cluster(Order::Evict(_)) => "The cluster was told to evict the node.".to_owned(),
-            _ => format!("Done: {}", lab_shell::mirror::line(session.world(), command)),
-        })
+/// What a command did.
+fn command_sentence(session: &Session, command: &Command, done: Done) -> String {
+    own_event(session).unwrap_or_else(|| match command.inner() {
+        // Its line needs the node's name, which the cluster has forgotten.
+        Command::Cluster(Order::Evict(_)) => "The cluster was told to evict the node.".to_owned(),
+        _ => done(session.world(), command),
+    })
 }
 
 /// A drain that found no destination has tried no move, so no failed move tells of it.
@@ -338,14 +239,17 @@ fn disk_io(session: &Session, command: &Command, since: SimTime) -> Option<Summa
 }
 
 /// Explains why users noticed nothing. Without a VM there are no users, so the last event is the result.
-fn no_impact(session: &Session, command: &Command, story: &Story) -> Summary {
+fn no_impact(session: &Session, command: &Command, story: &Story, done: Done) -> Summary {
     let world = session.world();
     if let Some(stalled) = story::stalled(world) {
         return Summary::new(Mark::Warn, stalled, "");
     }
     if world.vms.is_empty() {
         let newest = events_since_command(session).next().map(|newest| sentence(world, &newest.event));
-        return Summary::of_text(Mark::Ok, &newest.unwrap_or_else(|| command_sentence(session, command)));
+        return Summary::of_text(
+            Mark::Ok,
+            &newest.unwrap_or_else(|| command_sentence(session, command, done)),
+        );
     }
     // The console returns in the instant of a stop, which is no outage yet.
     let mut latest = events_since_command(session).take_while(|it| it.time == session.now());
@@ -364,44 +268,4 @@ fn no_impact(session: &Session, command: &Command, story: &Story) -> Summary {
         _ => present_state(session).headline,
     };
     Summary::new(Mark::Ok, headline, "").followed_by(cluster_state(session, command))
-}
-
-/// The nodes that have quorum, and all nodes.
-fn count_nodes(world: &World) -> (usize, usize) {
-    let up = world.cluster_services().filter(|its| its.is_quorate()).count();
-    (up, world.cluster().map_or(0, |cluster| cluster.nodes.len()))
-}
-
-/// The nodes and votes of the cluster that a command was about.
-fn cluster_state(session: &Session, command: &Command) -> Vec<String> {
-    let world = &*session.world().about(session.world().cluster_named_by(command));
-    let Some(view) = cluster::cluster(world) else { return Vec::new() };
-    let (up, nodes) = count_nodes(world);
-    let name = if world.clusters.len() > 1 { view.name.as_str() } else { "The cluster" };
-    if up == 0 && world.cluster_services().any(|its| !its.members().is_empty()) {
-        return vec![format!("{name} is counting its votes.")];
-    }
-    if view.votes.is_none() && up == 0 {
-        return vec![format!("{name} is not running.")];
-    }
-    let mut sentences = vec![format!("{name} is running on {up} of {}.", lab_text::counted(nodes, "node"))];
-    // A node that has restarted was silent too, but its routes are up again.
-    let is_still_down = |it: &Record<Event>| match it.event {
-        Event::RouteDown { host, peer, network, .. } => {
-            world.routes.get(&(host, peer, network)).is_some_and(|route| !route.up)
-        }
-        _ => false,
-    };
-    if up == nodes && events_since_command(session).any(is_still_down) {
-        sentences.push("Heartbeats use every cluster network, and one is enough.".to_owned());
-    }
-    let votes = view.votes.filter(|votes| votes.held < votes.total || matches!(command, Command::Inject(_)));
-    sentences.extend(votes.map(|it| {
-        let total = lab_text::counted(it.total.0 as usize, "vote");
-        format!("It has {} of {total} and needs {}.", it.held, it.needed)
-    }));
-    if matches!(command.inner(), Command::Cluster(Order::Pause { drain: false, .. })) {
-        sentences.push("A paused node keeps its roles until it is drained.".to_owned());
-    }
-    sentences
 }

@@ -8,7 +8,7 @@ use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::VmHome;
 use lab_world::{Command, World};
 
-use crate::widget::status::Mark;
+use crate::mark::Mark;
 
 /// A failure that lies further back than this many commands is not the obvious one.
 const RECENT_COMMANDS: usize = 12;
@@ -16,13 +16,13 @@ const RECENT_COMMANDS: usize = 12;
 const MAX_RETRIES: usize = 64;
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Repair {
+pub struct Repair {
     pub label: String,
     pub commands: Vec<Command>,
 }
 
 /// The repair for a story with this mark. While all is well, only the last command is reversed.
-pub(crate) fn repair(session: &Session, mark: Mark) -> Option<Repair> {
+pub fn repair(session: &Session, mark: Mark) -> Option<Repair> {
     let recent = if matches!(mark, Mark::Bad | Mark::Warn) { RECENT_COMMANDS } else { 1 };
     let newest_first = session.journal()[..session.played()].iter().rev().take(recent);
     let mut repairs = newest_first.filter_map(|entry| reverse(session.world(), entry.command.inner()));
