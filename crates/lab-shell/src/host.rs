@@ -366,6 +366,14 @@ fn stand_in(object: &Object, name: &str) -> Option<(&'static str, &'static str)>
     const OTHERS: &str = "ClusterOwnerNodeList ClusterParameter ClusterQuorumSettings ClusterSharedVolumeInfo Disk DvdDrive \
         HardDiskDrive NetAdapter Partition PhysicalDisk VirtualDisk Volume";
     match object.type_name() {
+        "StorageDiagnoseResult"
+            if ["Reason", "RecommendedActions"].iter().any(|it| it.eq_ignore_ascii_case(name)) =>
+        {
+            Some((
+                "A health fault is described in the lab's own words.",
+                "A pattern for Windows' wording may not match it. Select faults by FaultType.",
+            ))
+        }
         _ if name != "ToString" => None,
         "VirtualMachine" => Some((
             "In a text the lab writes a VM as its name, where Windows writes its type.",

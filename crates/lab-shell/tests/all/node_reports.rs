@@ -112,3 +112,13 @@ fn the_file_of_a_checkpoint_is_not_called_missing() {
         check(&script, "True", 1);
     }
 }
+
+#[test]
+fn a_script_that_reads_the_words_of_a_health_fault_is_told_that_they_differ() {
+    for (property, gaps) in [("Reason", 1), ("RecommendedActions", 1), ("FaultType", 0)] {
+        let script = format!(
+            "Use-LabPreset s2d; Invoke-LabFault DriveLost WP0001; '(Get-HealthFault 3>$null)[0].{property} -is [string]' > a.ps1; ./a.ps1"
+        );
+        assert_eq!(crate::gaps::run(&script).1.len(), gaps, "{property}");
+    }
+}

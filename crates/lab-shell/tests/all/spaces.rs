@@ -4,6 +4,8 @@ use lab_session::{Session, Start};
 use lab_shell::Shell;
 use lab_world::preset::Preset;
 
+const OWN_WORDS: &str = "WARNING: Gap in the lab, line 1: A health fault is described in the lab's own words. \
+    A pattern for Windows' wording may not match it. Select faults by FaultType.";
 const LAG: &str = "WARNING: On Windows, faults and the health of the subsystem can lag by minutes. Check Get-VirtualDisk too.";
 
 #[track_caller]
@@ -256,13 +258,13 @@ fn s7_adapters_and_the_witness_have_health_faults() {
         lab,
         "(Get-HealthFault).Reason",
         &format!(
-            "{LAG} The network adapter NIC1 of N1 is disconnected. The network adapter NIC1 of N2 is disabled."
+            "{LAG} {OWN_WORDS} The network adapter NIC1 of N1 is disconnected. The network adapter NIC1 of N2 is disabled."
         ),
     );
     check(
         lab,
         "Invoke-LabFault WitnessLost Witness; (Get-HealthFault)[-1].Reason",
-        "The cluster CLUSTER1 cannot use its witness.",
+        &format!("{OWN_WORDS} The cluster CLUSTER1 cannot use its witness."),
     );
 }
 

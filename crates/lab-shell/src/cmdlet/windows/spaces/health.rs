@@ -34,8 +34,8 @@ pub(super) const DEBUG: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: false,
     examples: &[Example {
-        script: "Use-LabPreset s2d\nStop-LabHost N3 -TurnOff\nWait-Lab 1m\n(Get-StorageSubSystem Cluster* | Debug-StorageSubSystem)[0].Reason",
-        output: "WARNING: On Windows, faults and the health of the subsystem can lag by minutes. Check Get-VirtualDisk too.\nThe server N3 is down or cannot be reached.",
+        script: "Use-LabPreset s2d\nStop-LabHost N3 -TurnOff\nWait-Lab 1m\n(Get-StorageSubSystem Cluster* | Debug-StorageSubSystem)[0].FaultType",
+        output: "WARNING: On Windows, faults and the health of the subsystem can lag by minutes. Check Get-VirtualDisk too.\nMicrosoft.Health.FaultType.Server.Down",
     }],
     run: Run::Now(debug),
 };
