@@ -24,7 +24,7 @@ pub(crate) fn explore(script: &mut Script, seed: u64, pairs: bool, json: bool) -
     let search = search(session, pairs);
     let rows = search.found().iter().map(|point| Value::from(lab_shell::weak_point(session.world(), point)));
     let rows: Vec<Value> = rows.collect();
-    for sentence in not_judged(session.world()).into_iter().chain(search.downtime_without_failure()) {
+    for sentence in not_judged(session.world()).into_iter().chain(search.remarks()) {
         output::note(&sentence);
     }
     if json {

@@ -15,7 +15,8 @@ use lab_kernel::{Engine, Model, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::{COPY, Rehearsal, possible_failures};
 use lab_units::{ClusterId, Name, ServiceId, VmId};
-use lab_world::fault::Fault;
+use lab_world::fault::{Fault, FaultTarget};
+use lab_world::timing::DISK_TIMEOUT;
 use lab_world::{Command, World};
 
 use crate::availability::Ledger;
@@ -224,6 +225,24 @@ impl Search {
             "Even without a new failure, {names} will be down for up to {longest}. A failure is listed only if it \
              adds an outage, and its time is the total."
         ))
+    }
+
+    /// What a reader must know in order not to misread the list.
+    pub fn remarks(&self) -> Vec<String> {
+        let has_drive = self
+            .found
+            .iter()
+            .flat_map(|it| &it.failures)
+            .any(|it| matches!(it.struck, FaultTarget::Drive(_)));
+        let drives =
+            has_drive.then(|| "A listed drive stands for all drives of its kind in its host.".to_owned());
+        let short = (self.plan.watch < DISK_TIMEOUT).then(|| {
+            format!(
+                "A watch of less than {} misses lost storage, because a VM waits that long for its disk.",
+                span(DISK_TIMEOUT)
+            )
+        });
+        [self.downtime_without_failure(), drives, short].into_iter().flatten().collect()
     }
 
     /// Handles about `budget` due entries. Returns true when the search is complete.

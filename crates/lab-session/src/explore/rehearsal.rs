@@ -78,6 +78,10 @@ fn is_worth_trying(world: &World, fault: Fault) -> bool {
     match (fault.name, fault.struck) {
         // Nothing is lost.
         ("DriveSlow" | fault::DIRTY_LOG_FULL, _) => false,
+        // The crash of its VM stands for the loss of a whole guest.
+        (name, FaultTarget::Host(guest)) if world.vm_of(guest).is_some() => {
+            world.cluster_of(guest).is_some() && !matches!(name, "HostPowerLost" | "RackPowerLost")
+        }
         ("StoragePathLost", _) => {
             !has_spaces || world.arrays.ids().any(|array| !world.is_hidden_array(array))
         }
@@ -111,7 +115,7 @@ fn targets(world: &World, kind: FaultTargetKind) -> Vec<FaultTarget> {
         FaultTargetKind::Witness => world.clusters.ids().map(FaultTarget::Witness).collect(),
         FaultTargetKind::Cluster => world.clusters.ids().map(FaultTarget::Cluster).collect(),
         FaultTargetKind::Array => world.arrays.ids().map(FaultTarget::Array).collect(),
-        FaultTargetKind::Host => world.hosts.ids().map(FaultTarget::Host).collect(),
+        FaultTargetKind::Host => world.hosts.with_guests().ids().map(FaultTarget::Host).collect(),
         FaultTargetKind::Vm => world.vms.ids().map(FaultTarget::Vm).collect(),
         FaultTargetKind::Network => world.networks.ids().map(FaultTarget::Network).collect(),
         FaultTargetKind::Nic => world.nics.ids().map(FaultTarget::Nic).collect(),

@@ -508,7 +508,7 @@ fn why_blames_an_updating_run_and_not_an_earlier_move() {
 #[test]
 fn the_search_for_weak_points_names_what_is_down_already() {
     check_two(
-        "$null = Stop-ClusterGroup SQL1; $null = Find-LabWeakPoint -For 1s",
+        "$null = Stop-ClusterGroup SQL1; $null = Find-LabWeakPoint -For 1m",
         &["WARNING: SQL1 and TEST1 are already down or unreachable, so they were not judged."],
     );
 }

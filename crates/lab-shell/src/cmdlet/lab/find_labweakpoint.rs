@@ -59,7 +59,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
     let mut search = Search::new(run.session(), plan, services);
     let permille = |(done, all): (usize, usize)| (done as u64 * 1_000 / all.max(1) as u64) as u32;
     run.work_on_copies(&mut |budget| (!search.advance(budget)).then(|| permille(search.progress()))).await?;
-    if let Some(sentences) = search.downtime_without_failure() {
+    for sentences in search.remarks() {
         run.warn(sentences);
     }
     let rows: Vec<_> = search.found().iter().map(|point| row(run.world(), point)).collect();
