@@ -2,7 +2,8 @@
 
 mod health;
 
-pub use health::trouble;
+pub use health::{Standstill, standstill, trouble};
+pub(crate) use health::{is_stopped, unheard_nodes};
 use lab_cluster::{ClusterService, Database, Reason, Witness, WitnessHealth};
 use lab_units::{HostId, Name, NodeId, NodeSet, Votes};
 use lab_world::state::Power;

@@ -1,7 +1,7 @@
 //! What a command acts on, and whether it has failed after it was accepted.
 
 use lab_cloud::Call;
-use lab_cluster::{ClusterEvent, Order, OrderSubject};
+use lab_cluster::{ClusterEvent, Occasion, Order, OrderSubject};
 use lab_kernel::EventId;
 use lab_session::Session;
 use lab_units::{GroupId, LunId};
@@ -150,7 +150,9 @@ pub fn last_command_failure(session: &Session) -> Option<(EventId, String)> {
     let mut since_command = session.log().iter().rev().take_while(|record| record.time >= last.time);
     // A VM that its destination refuses is restored elsewhere, but the move has still failed.
     let is_move = matches!(last.command.inner(), Command::Cluster(Order::Move { .. }));
+    let is_stop = matches!(last.command.inner(), Command::Cluster(Order::Offline(_)));
     let found = since_command.find(|it| match it.event {
+        Event::VmStartFailed { .. } if is_stop => false,
         Event::MigrationStarted { .. } => true,
         Event::VmStarted { restored, .. } => !(is_move && restored),
         _ => is_failure(session.world(), &it.event),
@@ -161,13 +163,26 @@ pub fn last_command_failure(session: &Session) -> Option<(EventId, String)> {
             || session.before_command(session.played() - 1).log().len() <= found.id.0 as usize
     };
     (is_failure(session.world(), &found.event) && is_own()).then(|| {
-        (
-            found.id,
-            format!(
-                "{} {}",
-                explain::sentence(session.world(), &found.event),
-                remedy_for(session, &found.event)
-            ),
-        )
+        let fact = without_destination(session, &last.command, &found.event)
+            .unwrap_or_else(|| explain::sentence(session.world(), &found.event));
+        (found.id, format!("{fact} {}", remedy_for(session, &found.event)))
     })
+}
+
+/// The cluster logs no reason when it finds no best node for a move.
+fn without_destination(session: &Session, command: &Command, event: &Event) -> Option<String> {
+    let (
+        Command::Cluster(Order::Move { group, to: None, .. }),
+        Event::Cluster { note: ClusterEvent::OrderIgnored, .. },
+    ) = (command.inner(), event)
+    else {
+        return None;
+    };
+    let before = session.before_command(session.played() - 1);
+    let world = before.model().about(before.model().cluster_of_group(*group));
+    let placement = world.leading()?.placement(*group, Occasion::Best)?;
+    placement
+        .node()
+        .is_none()
+        .then(|| format!("{} was not moved: no other node could take it.", world.group_name(*group)))
 }

@@ -193,7 +193,10 @@ pub fn shown_state(world: &World, host: &Host) -> Option<NodeState> {
     let (own, world) = (node_state(host)?, world.about(Some(host.membership.as_ref()?.cluster)));
     let is_out = !matches!(own.status, NodeStatus::Up | NodeStatus::Paused);
     let is_member = world.answering_service().is_some_and(|it| it.members().contains(own.node));
+    // A guest that stands still believes what it did before.
+    let is_dropped = !is_member && host.guest.as_ref().is_some_and(|it| it.paused.is_some());
     let status = match world.database() {
+        _ if is_dropped => NodeStatus::Down,
         Some(known) if is_out && known.quarantined().contains(own.node) => NodeStatus::Quarantined,
         Some(known) if !is_out && is_member => {
             if known.nodes.get(&own.node).is_some_and(|it| it.paused) {
@@ -204,7 +207,7 @@ pub fn shown_state(world: &World, host: &Host) -> Option<NodeState> {
         }
         _ => own.status,
     };
-    Some(NodeState { status, ..own })
+    Some(NodeState { status, quorate: own.quorate && !is_dropped, ..own })
 }
 
 /// The state of a host's cluster service, as it really is.

@@ -7,7 +7,7 @@ use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause, Service};
 use lab_world::state::Power;
 
-use crate::cluster::NodeRow;
+use crate::cluster::{NodeRow, Standstill, standstill};
 use crate::hosts::{NodeState, NodeStatus};
 use crate::storage::LunState;
 use crate::storage::{is_in_maintenance, lun_state};
@@ -148,7 +148,7 @@ pub fn service_mark(service: &Service) -> (Mark, &'static str) {
 /// A cluster's state as mark and word.
 pub fn cluster_mark(world: &World, cluster: ClusterId) -> (Mark, &'static str) {
     match world.database_of(cluster) {
-        None => (Mark::Bad, "no quorum"),
+        None => (Mark::Bad, standstill(&world.about(Some(cluster))).unwrap_or(Standstill::NoQuorum).word()),
         Some(_) if crate::cluster::trouble(&world.about(Some(cluster))).is_some() => (Mark::Warn, "degraded"),
         Some(_) => (Mark::Ok, "quorate"),
     }

@@ -522,7 +522,9 @@ pub const fn cure(failure: VmFailure) -> &'static str {
         VmFailure::TooManyProcessors => {
             "Choose a larger host, or give the VM fewer with Set-VMProcessor -Count."
         }
-        VmFailure::NoStorage => "Check the storage, and the path to it from that host.",
+        VmFailure::NoStorage => {
+            "Check that its volume is online and out of maintenance, and that the host has a path to it."
+        }
         VmFailure::ProtectedNetwork => {
             "Connect an external switch on that host, or use Set-VMNetworkAdapter -NotMonitoredInCluster $true."
         }

@@ -8,8 +8,10 @@ use lab_world::command::{ArrayKind, PathPolicy};
 use lab_world::multipath::PathState;
 use lab_world::state::{CsvMode, Disk, VmHome};
 
-use crate::mark::Mark;
-use crate::storage::{LunPurpose, LunState, lun_view, mode_words, portal_address, reported_mode};
+use crate::mark::{Mark, lun_mark_of};
+use crate::storage::{
+    LunPurpose, LunState, is_in_maintenance, lun_owner, lun_view, mode_words, portal_address, reported_mode,
+};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ArrayRow {
@@ -320,7 +322,7 @@ fn volume(world: &World, id: LunId, name: &Name) -> VolumeRow {
         name: name.clone(),
         unit: view.name.clone(),
         assigned: user.map_or_else(|| view.purpose.words().to_owned(), |vm| world.vms[vm].name.to_string()),
-        owner: view.owner.or_else(|| owner_of_group(world, id)).map(|owner| world.host_name(owner)),
+        owner: owner_name(world, id),
         size: view.size,
         free: used.map(|used| view.size.saturating_sub(used)),
         modes: world.hosts.ids().filter_map(mode).collect(),
@@ -329,9 +331,12 @@ fn volume(world: &World, id: LunId, name: &Name) -> VolumeRow {
 }
 
 /// A disk that is offline, failed or passed through has an owner although no host mounts it.
-fn owner_of_group(world: &World, id: LunId) -> Option<HostId> {
-    let world = &world.about(world.cluster_of_disk(id));
-    world.host_of(group_of(world, id)?.owner)
+pub fn owner_name(world: &World, id: LunId) -> Option<Name> {
+    let of_group = || {
+        let world = &world.about(Some(world.cluster_of_disk(id)?));
+        world.host_of(group_of(world, id)?.owner)
+    };
+    lun_owner(world, id).or_else(of_group).map(|host| world.host_name(host))
 }
 
 /// Only the witness has no group of its own.
@@ -345,6 +350,8 @@ pub fn volume_mark(world: &World, row: &VolumeRow) -> (Mark, &'static str) {
     let service = world.group_of_disk(row.lun).and_then(|group| world.service_of(group));
     let is_blameless = service.is_some_and(|(_, it)| it.failure != Some(VmFailure::NoStorage));
     let state = match group_of(world, row.lun) {
+        _ if is_in_maintenance(world, row.lun) => return lun_mark_of(world, row.lun),
+        _ if view.state == LunState::Offline => GroupState::Offline,
         _ if !row.healthy => GroupState::Failed,
         Some(_) if view.purpose == LunPurpose::Witness => {
             match crate::cluster::cluster(world).and_then(|it| it.witness) {

@@ -63,7 +63,7 @@ pub const fn cause_clause(cause: OutageCause) -> &'static str {
         OutageCause::Detection => "a member is gone, and the others have not confirmed that yet",
         OutageCause::MachineOff => "no computer that can run it is up",
         OutageCause::Reboot => "Windows is not ready",
-        OutageCause::Stopping => "it is stopping in order to move",
+        OutageCause::Stopping => "it is stopping",
         OutageCause::Starting => "it is starting",
         OutageCause::Failed => "it has failed",
         OutageCause::CutOff => "it has lost the network to its clients",

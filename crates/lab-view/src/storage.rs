@@ -141,6 +141,10 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
     let group = |csv: &lab_world::state::Csv| Some(world.group(csv.group)?.state);
     let idle = world.csvs.values().find(|csv| csv.lun == id && csv.coordinator.is_none());
     match (lun_health(world, id), idle) {
+        // A pool serves nothing without its cluster.
+        ((is_up, false), _) if (is_up || world.is_virtual_disk(id)) && is_taken_offline(world, id) => {
+            LunState::Offline
+        }
         ((false, _), _) => LunState::Lost,
         ((true, true), _) => LunState::Damaged,
         ((true, false), Some(csv)) => match group(csv) {
@@ -159,6 +163,21 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
             LunState::Online
         }
         ((true, false), None) => LunState::Unreached,
+    }
+}
+
+/// A cluster disk that is offline with its cluster, as the witness, or with its role.
+fn is_taken_offline(world: &World, id: LunId) -> bool {
+    let Some(cluster) = world.cluster_of_disk(id).filter(|_| lun_owner(world, id).is_none()) else {
+        return false;
+    };
+    let world = world.about(Some(cluster));
+    match world.database() {
+        None => crate::cluster::is_stopped(&world),
+        Some(database) if database.witness == Some(Witness::Disk(id)) => database.witness_stopped,
+        Some(database) => {
+            database.groups.values().any(|it| it.kind.holds(id) && it.state == GroupState::Offline)
+        }
     }
 }
 

@@ -12,7 +12,10 @@
 
 mod downtime;
 mod explanations;
+mod nights;
 mod rows;
+mod story;
+mod views;
 
 use lab_session::{Session, Start};
 use lab_shell::{Item, Shell};

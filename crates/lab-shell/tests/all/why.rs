@@ -264,7 +264,7 @@ fn the_maintenance_of_a_volume_is_downtime_for_its_vms() {
             why WEB1; (Get-LabAvailability WEB1).LostSeconds -gt 500"
         );
         let lines = crate::gaps::run(&script).0;
-        assert!(lines.concat().contains("Maintenance of its volume took it offline."), "{action}: {lines:?}");
+        assert!(lines.concat().contains("The maintenance of its volume is over"), "{action}: {lines:?}");
         assert_eq!(lines.last().map(String::as_str), Some("True"), "{action}");
     }
 }

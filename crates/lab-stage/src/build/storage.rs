@@ -60,10 +60,13 @@ fn disk(lab: &Lab<'_>, id: LunId) -> Disk {
     let (mark, word) = lun_mark_of(world, id);
     let witness_of =
         lab.quorums.iter().find(|quorum| quorum.world.configured_witness() == Some(Witness::Disk(id)));
+    // The disk itself may work while the cluster does not hold it.
+    let mark = witness_of.filter(|_| mark == Mark::Ok).map_or(mark, |quorum| quorum.witness_state().0);
     let (size, usage) = (lab_text::bytes(lun.size.0), usage(world, id, witness_of));
     let note = match state {
         _ if lab_view::storage::is_in_maintenance(world, id) => word,
         LunState::Lost if witness_of.is_some() => "witness lost",
+        LunState::Offline if witness_of.is_some() => "witness, offline",
         LunState::Online | LunState::Redirected => usage.as_ref().unwrap_or(&size),
         LunState::Paused => "no coordinator",
         LunState::Unreached if witness_of.is_some() => "witness, unreached",

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use lab_cluster::{ClusterService, Database, Witness};
 use lab_units::{ClusterId, HostId, NodeId};
-use lab_view::cluster::{Arithmetic, ClusterView};
+use lab_view::cluster::{Arithmetic, ClusterView, Standstill};
 use lab_view::mark::{Mark, cluster_mark};
 use lab_view::object::ObjectRef;
 use lab_view::text::listed;
@@ -66,6 +66,8 @@ impl<'a> Quorum<'a> {
         let is_plain = partition.standing == Standing::Quorate && held == total && !self.is_split();
         // A full count under an amber mark, or beside a node that is out, needs its reason.
         let verdict = match mark {
+            Mark::Bad if !self.is_split() => cluster_mark(&self.world, self.id).1,
+            Mark::Bad if partition.has_majority() => Standstill::NotFormed.word(),
             _ if !is_plain => verdict(partition.standing),
             Mark::Ok => "",
             _ if (partition.nodes.len() as usize) < self.view.nodes.len() => "missing nodes have no vote",
@@ -149,7 +151,7 @@ fn verdict(standing: Standing) -> &'static str {
         Standing::Forced => "runs by force",
         Standing::Unaware => "not noticed yet",
         Standing::Regrouping => "counting votes",
-        Standing::NoQuorum => "no quorum",
+        Standing::NoQuorum => Standstill::NoQuorum.word(),
     }
 }
 

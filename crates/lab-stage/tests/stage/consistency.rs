@@ -146,12 +146,13 @@ fn check_votes(scene: &Scene, world: &World, place: &str) {
         if let [whole] = sides[..] {
             let view = lab_view::cluster::cluster(&world.about(Some(cluster))).expect("the cluster exists");
             assert_eq!(whole.label.note, view.tally.brief(), "{place}");
-            assert_eq!(whole.verdict != "no quorum", view.quorate, "{place}");
+            assert_eq!(whole.label.mark != Mark::Bad, view.quorate, "{place}");
         }
         for side in sides.iter().filter(|side| !side.votes.is_empty()) {
             let held = side.votes.iter().filter(|vote| **vote == Vote::Present).count();
             assert_eq!(side.short_note, format!("{held} of {}", side.votes.len()), "{place}");
             assert!(side.verdict != "has quorum" || held * 2 > side.votes.len(), "{place}");
+            assert!(side.verdict != "no quorum" || held * 2 <= side.votes.len(), "{place}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Which nodes are really present, and what is wrong with a cluster that still has quorum.
+//! Which nodes are really present, and what is wrong with a cluster.
 
 use std::borrow::Cow;
 
@@ -6,8 +6,9 @@ use lab_cluster::{ClusterService, Database, GroupState, Witness, WitnessHealth};
 use lab_units::{HostId, NodeId, NodeSet};
 use lab_world::World;
 use lab_world::converged::TeamStatus;
-use lab_world::state::{InstanceState, NetworkRole, Power};
+use lab_world::state::{Host, InstanceState, NetworkRole, Power};
 
+use crate::hosts::has_left_gracefully;
 use crate::storage::{LunState, lun_state};
 
 /// The database with the votes that decide. If quorum was lost while the votes were being changed, the nodes still need a
@@ -76,6 +77,62 @@ fn hear_each_other(world: &World, a: HostId, b: HostId) -> bool {
             .any(|(id, role)| *role != NetworkRole::None && world.path(a, b, *id) && world.path(b, a, *id))
 }
 
+/// The node that answers, and the nodes that are on but have no network to it.
+pub(crate) fn unheard_nodes(world: &World) -> Option<(HostId, Vec<HostId>)> {
+    let here = world.answering()?;
+    let on =
+        world.node_hosts().filter(|host| world.hosts[*host].power == Power::On && !world.is_paused(*host));
+    let unheard = Vec::from_iter(on.filter(|host| !hear_each_other(world, here, *host)));
+    (!unheard.is_empty()).then_some((here, unheard))
+}
+
+/// Why no node answers for a cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standstill {
+    /// Its last members have left on an order.
+    Stopped,
+    /// Its last members hang, or stand still with their VMs.
+    Silent,
+    /// The votes would be enough, but the nodes are still starting, or none has the latest configuration.
+    NotFormed,
+    NoQuorum,
+}
+
+impl Standstill {
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Stopped => "stopped",
+            Self::Silent => "does not answer",
+            Self::NotFormed => "not formed",
+            Self::NoQuorum => "no quorum",
+        }
+    }
+}
+
+/// A node that had failed before the stop does not count. It has an older database than the last members.
+pub(crate) fn is_stopped(world: &World) -> bool {
+    let hosts = || world.node_hosts().map(|host| &world.hosts[host]);
+    let tag = |host: &Host| host.stored_database().map(|it| it.tag);
+    let last = hosts().filter(|it| has_left_gracefully(it)).map(tag).max();
+    last.is_some_and(|last| {
+        hosts().all(|it| has_left_gracefully(it) || it.service().is_none() && tag(it) < last)
+    })
+}
+
+/// `None` if the cluster in focus runs, or there is none.
+pub fn standstill(world: &World) -> Option<Standstill> {
+    let database = &*deciding_database(world, super::known(world).filter(|_| world.answering().is_none())?);
+    Some(if is_stopped(world) {
+        Standstill::Stopped
+    } else if !has_majority(world, database, present_nodes(world, database, None)) {
+        Standstill::NoQuorum
+    } else if world.cluster_services().any(ClusterService::is_quorate) {
+        Standstill::Silent
+    } else {
+        Standstill::NotFormed
+    })
+}
+
 /// The worst problem of a cluster that has quorum, as a sentence.
 pub fn trouble(world: &World) -> Option<&'static str> {
     let service = world.answering_service()?;
@@ -92,7 +149,8 @@ pub fn trouble(world: &World) -> Option<&'static str> {
     } else if !world.volumes().all(|(_, volume)| volume.coordinator.is_some() || is_online(volume.lun)) {
         "A shared volume is not online."
     } else if has_role_down(world, database) {
-        "A role is down."
+        let is_offline = world.volumes().any(|(_, volume)| lun_state(world, volume.lun) == LunState::Offline);
+        if is_offline { "A role is down, and a shared volume is offline." } else { "A role is down." }
     } else if world.is_converged() && has_vm_cut_off(world) {
         "Users cannot reach a VM."
     } else if database.witness_stopped {

@@ -1,25 +1,26 @@
 //! Chooses the story that the row tells: what users felt since the last command, and what happens next.
 
+mod concerns;
 mod state;
 mod updating;
 
 use lab_cluster::{ClusterEvent, Drain, GroupState, Order};
-use lab_kernel::{EventId, Record, SimTime};
+use lab_kernel::{EventId, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::Name;
 use lab_world::spaces::{Event as Change, Volume};
 use lab_world::state::Outcome;
 use lab_world::{Command, Event, World};
 
-use self::state::{cluster_state, count_nodes, present_state};
+use self::concerns::{of_idle_cluster, standstills, with_concerns};
+use self::state::{cluster_state, count_nodes, present_state, result};
 use self::updating::with_updating;
 use crate::availability::Ledger;
-use crate::cluster;
 use crate::command::{last_command_failure, takes_time};
 use crate::explain::sentence;
 use crate::mark::Mark;
 use crate::record::entry;
-use crate::story::{self, State, Story, Summary};
+use crate::story::{self, Service, State, Story, Summary};
 use crate::text::listed;
 
 /// The sentence for a command that has logged nothing.
@@ -30,30 +31,19 @@ impl Summary {
     pub fn latest(session: &Session, ledger: &mut Ledger, is_running: bool, done: Done) -> Self {
         let summary = with_broken_move(of_last_command(session, ledger, is_running, done), session)
             .with_networks(session);
-        with_updating(unless_stalled(summary, session), session)
-            .followed_by(quarantine(session))
-            .followed_by(forced(session.world()))
+        without_repeats(with_concerns(with_updating(unless_stalled(summary, session), session), session))
     }
 }
 
-/// Running VMs must not hide that their cluster has no majority.
-fn forced(world: &World) -> impl Iterator<Item = String> {
-    world.clusters.iter().filter_map(|(id, info)| {
-        info.nodes.values().filter_map(|host| world.hosts[*host].service()).find(|it| it.is_forced())?;
-        let votes = cluster::cluster(&world.about(Some(id)))?.votes?;
-        (votes.forced && votes.held < votes.needed)
-            .then(|| format!("{} runs without a majority, because its start was forced.", info.name))
-    })
-}
-
-/// A quarantine since the last command, while it lasts. It is why the VMs leave a node that has just come back.
-fn quarantine(session: &Session) -> Option<String> {
-    let world = session.world();
-    world.clusters.ids().filter_map(|it| world.database_of(it)).find(|it| !it.quarantined().is_empty())?;
-    let is_start = |it: &&Record<Event>| {
-        matches!(it.event, Event::Cluster { note: ClusterEvent::NodeQuarantined(_), .. })
-    };
-    events_since_command(session).find(is_start).map(|it| sentence(world, &it.event))
+/// Several parts of the row may rest on one fact.
+fn without_repeats(summary: Summary) -> Summary {
+    let mut kept = Vec::new();
+    for sentence in summary.detail.split_inclusive(". ").map(str::trim_end) {
+        if sentence != summary.headline && !kept.contains(&sentence) {
+            kept.push(sentence);
+        }
+    }
+    Summary { detail: kept.join(" "), ..summary }
 }
 
 /// A failure may cost no VM, and still end a move that was under way.
@@ -83,9 +73,14 @@ fn of_last_command(session: &Session, ledger: &mut Ledger, is_running: bool, don
     let Some(last) = session.journal()[..session.played()].last() else { return present_state(session) };
     if let Some((event, text)) = last_command_failure(session) {
         let mut story = Story::since(session, ledger, last.time);
-        story.impacts.retain(|it| it.from() < last.time && it.state.is_some_and(State::is_lost));
-        let outage = story.summary(session).map(|it| it.headline);
-        return Summary { event: Some(event), ..Summary::of_text(Mark::Warn, &text) }.followed_by(outage);
+        story.impacts.retain(|it| it.state.is_some_and(State::is_lost));
+        let mark = if story.summary(session).is_some_and(|it| it.mark == Mark::Bad) {
+            Mark::Bad
+        } else {
+            Mark::Warn
+        };
+        return Summary { event: Some(event), ..Summary::of_text(mark, &text) }
+            .followed_by([story.text(world)]);
     }
     let takes_time = takes_time(world, &last.command).is_some();
     let detail = if is_running { "" } else { "Nothing more happens until you press Run." };
@@ -93,7 +88,7 @@ fn of_last_command(session: &Session, ledger: &mut Ledger, is_running: bool, don
         let headline = own_event(session).unwrap_or_else(|| "The command was accepted.".to_owned());
         return Summary::new(Mark::Moving, headline, detail);
     }
-    let story = Story::since(session, ledger, last.time);
+    let story = Story::since(session, ledger, start_of_story(&last.command, last.time));
     let matters = story.is_lasting() || story.impacts.iter().any(|impact| impact.from() >= last.time);
     if !takes_time {
         let done = command_sentence(session, &last.command, done);
@@ -115,7 +110,21 @@ fn of_last_command(session: &Session, ledger: &mut Ledger, is_running: bool, don
     let failure = (is_drain && !story.is_lasting()).then(|| failed_drain(session)).flatten();
     moving
         .or_else(|| Some(failure?.followed_by(story.summary(session).filter(is_news).map(|it| it.headline))))
-        .or_else(|| story.summary(session).filter(is_news))
+        .or_else(|| {
+            Some(story.summary(session).filter(is_news)?.followed_by(background(
+                session,
+                &last.command,
+                &story,
+            )))
+        })
+        .or_else(|| {
+            let idle = of_idle_cluster(session)
+                .filter(|_| !matches!(last.command.inner(), Command::CreateCluster { .. }))?;
+            Some(
+                Summary { event: most_severe_event(session), ..idle }
+                    .followed_by(result(session, &last.command)),
+            )
+        })
         .or_else(|| {
             let name = &world.vms[crate::vm::shutting_down(session).next()?].name;
             Some(Summary::new(Mark::Moving, format!("{name} is shutting down."), detail))
@@ -124,14 +133,39 @@ fn of_last_command(session: &Session, ledger: &mut Ledger, is_running: bool, don
         .or_else(|| {
             Summary::of_storage_migration(session).filter(|it| moves_storage || it.mark == Mark::Warn)
         })
-        .or_else(|| pending_move(world, &last.command))
+        .or_else(|| pending_order(world, &last.command))
         .or_else(|| disk_io(session, &last.command, last.time))
         .or_else(|| moves_storage.then(|| Summary::of_moved_storage(session, last.time))?)
-        .or_else(|| story.summary(session))
         .unwrap_or_else(|| Summary {
             event: most_severe_event(session),
             ..no_impact(session, &last.command, &story, done)
         })
+}
+
+/// A repair may end an outage in its own instant. That outage is its story.
+fn start_of_story(command: &Command, time: SimTime) -> SimTime {
+    match command.inner() {
+        Command::Clear(_)
+        | Command::MendNetwork(_)
+        | Command::SetNicEnabled { enabled: true, .. }
+        | Command::SetNicAdminStatus { enabled: true, .. } => {
+            SimTime::ZERO + time.since(SimTime::ZERO).saturating_sub(SimDuration::from_nanos(1))
+        }
+        _ => time,
+    }
+}
+
+/// What the words about an outage leave out: how far the command has got, and why a cluster does not run.
+fn background(session: &Session, command: &Command, story: &Story) -> Vec<String> {
+    // The outage begins with the words about a power cut.
+    let result = result(session, command).filter(|_| !matches!(command.inner(), Command::CutPower(_)));
+    let has_service =
+        story.impacts.iter().any(|it| matches!(it.who, Service::Application(_)) && it.state.is_some());
+    let is_starting = matches!(command.inner(), Command::PowerOn(_) | Command::StartService { .. });
+    result
+        .into_iter()
+        .chain(standstills(session).into_iter().filter(|_| has_service || is_starting))
+        .collect()
 }
 
 /// Only a validation in which every test ran and passed is good news.
@@ -199,11 +233,15 @@ fn is_result(record: &Record<Event>, now: SimTime) -> bool {
 
 /// What a command did.
 fn command_sentence(session: &Session, command: &Command, done: Done) -> String {
-    own_event(session).unwrap_or_else(|| match command.inner() {
-        // Its line needs the node's name, which the cluster has forgotten.
-        Command::Cluster(Order::Evict(_)) => "The cluster was told to evict the node.".to_owned(),
-        _ => done(session.world(), command),
-    })
+    // An eviction logs only its consequences.
+    let is_eviction = matches!(command.inner(), Command::Cluster(Order::Evict(_)));
+    let world = session.world().about(session.world().cluster_named_by(command));
+    let told = if is_eviction {
+        super::cause::command_sentence(&world, command.inner())
+    } else {
+        own_event(session)
+    };
+    told.unwrap_or_else(|| done(session.world(), command))
 }
 
 /// A drain that found no destination has tried no move, so no failed move tells of it.
@@ -222,17 +260,27 @@ fn failed_drain(session: &Session) -> Option<Summary> {
     })
 }
 
-/// A move that the cluster has accepted, but that copies nothing yet.
-fn pending_move(world: &World, command: &Command) -> Option<Summary> {
-    let Command::Cluster(Order::Move { group, .. }) = command.inner() else { return None };
-    let headline = format!("The cluster prepares to move {}.", world.group_name(*group));
-    (world.group(*group)?.state == GroupState::Moving).then(|| Summary::new(Mark::Moving, headline, ""))
+/// A move or a stop that the cluster has accepted, but that users do not feel yet.
+fn pending_order(world: &World, command: &Command) -> Option<Summary> {
+    let Command::Cluster(Order::Move { group, .. } | Order::Offline(group)) = command.inner() else {
+        return None;
+    };
+    let headline = match world.group(*group)?.state {
+        GroupState::Moving => format!("The cluster prepares to move {}.", world.group_name(*group)),
+        GroupState::OfflinePending => {
+            format!("The cluster waits for {} to go offline.", world.group_name(*group))
+        }
+        _ => return None,
+    };
+    Some(Summary::new(Mark::Moving, headline, ""))
 }
 
 /// Missing copies, or paused or redirected I/O. The cluster is mentioned only if there is more to say than that all its
 /// nodes run.
 fn disk_io(session: &Session, command: &Command, since: SimTime) -> Option<Summary> {
-    let summary = Summary::of_copies(session, since).or_else(|| Summary::of_disk_io(session, since))?;
+    let summary = Summary::of_copies(session, since)
+        .or_else(|| Summary::of_disk_io(session, since))?
+        .followed_by(result(session, command));
     let cluster = cluster_state(session, command);
     let (up, nodes) = count_nodes(&session.world().about(session.world().cluster_named_by(command)));
     Some(if up < nodes || cluster.len() > 1 { summary.followed_by(cluster) } else { summary })
@@ -244,12 +292,13 @@ fn no_impact(session: &Session, command: &Command, story: &Story, done: Done) ->
     if let Some(stalled) = story::stalled(world) {
         return Summary::new(Mark::Warn, stalled, "");
     }
-    if world.vms.is_empty() {
-        let newest = events_since_command(session).next().map(|newest| sentence(world, &newest.event));
-        return Summary::of_text(
-            Mark::Ok,
-            &newest.unwrap_or_else(|| command_sentence(session, command, done)),
-        );
+    let result = result(session, command).or_else(|| of_failure(session, command));
+    if world.vms.is_empty() && result.is_none() {
+        let Some(newest) = events_since_command(session).next() else {
+            return Summary::of_text(Mark::Ok, &command_sentence(session, command, done));
+        };
+        let mark = if crate::explain::is_bad_news(session.log(), newest) { Mark::Warn } else { Mark::Ok };
+        return Summary::of_text(mark, &sentence(world, &newest.event));
     }
     // The console returns in the instant of a stop, which is no outage yet.
     let mut latest = events_since_command(session).take_while(|it| it.time == session.now());
@@ -257,7 +306,8 @@ fn no_impact(session: &Session, command: &Command, story: &Story, done: Done) ->
         return Summary::of_text(Mark::Off, &sentence(world, &stop.event));
     }
     // A stop on request is no downtime, so the story has no words for its end.
-    let headline = match &story.impacts[..] {
+    let of_vms = match Vec::from_iter(story.impacts.iter().filter(|it| it.state.is_none()))[..] {
+        [] if world.vms.is_empty() => String::new(),
         [] => events_since_command(session)
             .find(|it| matches!(it.event, Event::VmStarting { .. } | Event::VmStarted { .. }))
             .map_or_else(
@@ -267,5 +317,23 @@ fn no_impact(session: &Session, command: &Command, story: &Story, done: Done) ->
         [only] => format!("{} is running now.", only.name),
         _ => present_state(session).headline,
     };
-    Summary::new(Mark::Ok, headline, "").followed_by(cluster_state(session, command))
+    let summary = match (result, story.summary(session)) {
+        (Some(result), _) => Summary::of_text(Mark::Ok, &result).followed_by([of_vms]),
+        (None, Some(stopped)) if story.impacts.iter().all(|it| it.state.is_some()) => return stopped,
+        (None, _) => Summary::new(Mark::Ok, of_vms, ""),
+    };
+    summary.followed_by(cluster_state(session, command))
+}
+
+/// What a command has broken or mended.
+fn of_failure(session: &Session, command: &Command) -> Option<String> {
+    match command.inner() {
+        Command::Clear(_) => Some("The failure was cleared.".to_owned()),
+        Command::Inject(_)
+        | Command::CutNetwork { .. }
+        | Command::MendNetwork(_)
+        | Command::SetNicEnabled { .. }
+        | Command::SetNicAdminStatus { .. } => own_event(session),
+        _ => None,
+    }
 }

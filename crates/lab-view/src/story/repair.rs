@@ -1,17 +1,22 @@
-//! The obvious repair: the command that reverses the newest failure that is still in force, or else a new start.
+//! The obvious repair: reverse the newest failure that is still in force, else start what stays down, else end a pause.
 
-use lab_cluster::{GroupState, Order, StartMode};
+use lab_cluster::{CORE_GROUP, Drain, GroupState, Order, StartMode, Witness, WitnessHealth};
 use lab_session::Session;
 use lab_units::map::Set;
-use lab_units::{ClusterId, GroupId, HostId};
+use lab_units::{ClusterId, GroupId, HostId, VmId};
+use lab_world::command::VmAction;
 use lab_world::fault::{Fault, FaultTarget};
-use lab_world::state::VmHome;
+use lab_world::state::{Power, VmHome};
+use lab_world::upkeep::{NameAction, Upkeep};
 use lab_world::{Command, World};
 
-use crate::mark::Mark;
+use super::sentences::{exact_reason, is_left_off};
+use crate::availability::{Ledger, Reason};
+use crate::hosts::has_left_gracefully;
+use crate::record::struck;
 
 /// A failure that lies further back than this many commands is not the obvious one.
-const RECENT_COMMANDS: usize = 12;
+const RECENT_COMMANDS: usize = 64;
 /// One press gives no more orders than this, because a large cluster may have thousands of failed VMs.
 const MAX_RETRIES: usize = 64;
 
@@ -21,23 +26,51 @@ pub struct Repair {
     pub commands: Vec<Command>,
 }
 
-/// The repair for a story with this mark. While all is well, only the last command is reversed.
-pub fn repair(session: &Session, mark: Mark) -> Option<Repair> {
-    let recent = if matches!(mark, Mark::Bad | Mark::Warn) { RECENT_COMMANDS } else { 1 };
-    let newest_first = session.journal()[..session.played()].iter().rev().take(recent);
-    let mut repairs = newest_first.filter_map(|entry| reverse(session.world(), entry.command.inner()));
-    let reversal = repairs.find(|repair| repair.commands.iter().all(|it| session.admit(it).is_ok()));
-    reversal.or_else(|| session.world().clusters.ids().find_map(|it| retry(session, it)))
+impl Repair {
+    fn new(label: impl Into<String>, command: Command) -> Self {
+        Self { label: label.into(), commands: vec![command] }
+    }
+
+    fn is_admitted(&self, session: &Session) -> bool {
+        !self.commands.is_empty() && self.commands.iter().all(|it| session.admit(it).is_ok())
+    }
 }
 
-/// A failed volume or role stays failed until its next retry, although its storage is back. Volumes come first.
-fn retry(session: &Session, cluster: ClusterId) -> Option<Repair> {
-    let groups = &session.world().database_of(cluster)?.groups;
-    groups.iter().find(|it| it.1.state == GroupState::Failed)?;
+/// `ledger` must have read the whole log.
+pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
+    let world = session.world();
+    let undo = |how: fn(&World, &Command) -> Option<Repair>| {
+        let newest_first = session.journal()[..session.played()].iter().rev().take(RECENT_COMMANDS);
+        newest_first
+            .filter_map(|it| how(&world.about(world.cluster_named_by(&it.command)), it.command.inner()))
+            .find(|it| it.is_admitted(session))
+    };
+    undo(reverse)
+        .or_else(|| world.clusters.ids().find_map(|it| retry(session, ledger, it)))
+        .or_else(|| start_unclustered(session, ledger))
+        .or_else(|| world.clusters.ids().find_map(|it| restart_core(session, it)))
+        .or_else(|| undo(end_pause))
+}
+
+/// A failed volume or role stays failed until its next retry, although its storage is back, and the end of a volume's
+/// maintenance starts no VM. Volumes come first.
+fn retry(session: &Session, ledger: &Ledger, cluster: ClusterId) -> Option<Repair> {
+    let database = session.world().database_of(cluster)?;
+    let left_off = down_for(session, ledger, &[Reason::VolumeMaintained, Reason::LeftOffline]);
+    let left_off = Set::from_iter(left_off.filter_map(|vm| session.world().vms[vm].group));
+    let stays_down = |id: &GroupId, state| {
+        state == GroupState::Failed || state == GroupState::Offline && left_off.contains(id)
+    };
+    database.groups.iter().find(|(id, it)| stays_down(id, it.state))?;
     let world = session.world().about(Some(cluster));
+    // A paused node takes nothing.
+    if world.leading()?.members().is_subset(database.paused_nodes()) {
+        return None;
+    }
     let start = |group| world.address(Command::Cluster(Order::Online(group)));
     let offer = |candidates: &mut dyn Iterator<Item = GroupId>, kind: &str| {
-        let failed = candidates.filter(|it| groups.get(it).is_some_and(|it| it.state == GroupState::Failed));
+        let failed =
+            candidates.filter(|id| database.groups.get(id).is_some_and(|it| stays_down(id, it.state)));
         let distinct = Set::from_iter(failed.take(MAX_RETRIES));
         let chosen = Vec::from_iter(distinct.iter().copied().filter(|it| session.admit(&start(*it)).is_ok()));
         let label = match chosen[..] {
@@ -60,13 +93,66 @@ fn retry(session: &Session, cluster: ClusterId) -> Option<Repair> {
         .or_else(|| offer(&mut vms.filter_map(|it| it.1.group).chain(services), "roles"))
 }
 
+fn down_for(session: &Session, ledger: &Ledger, reasons: &[Reason]) -> impl Iterator<Item = VmId> {
+    let down = ledger.reasons(session.now()).filter_map(|(vm, reason)| Some((vm, reason?)));
+    let known = down
+        .filter(|(vm, reason)| *reason != Reason::Ordered && session.world().vms.contains(*vm))
+        .take(MAX_RETRIES);
+    known.filter(|(vm, reason)| reasons.contains(&exact_reason(session.world(), *vm, *reason))).map(|it| it.0)
+}
+
+/// Nothing else starts a VM without a role. In a cloud, that is the job of its server.
+fn start_unclustered(session: &Session, ledger: &Ledger) -> Option<Repair> {
+    let world = Some(session.world()).filter(|it| it.cloud.is_none())?;
+    let ready = down_for(session, ledger, &[Reason::NoRole]).filter(|vm| is_left_off(world, *vm));
+    ready
+        .map(|vm| {
+            Repair::new(format!("Start {}", world.vms[vm].name), Command::Vm { vm, action: VmAction::Start })
+        })
+        .find(|it| it.is_admitted(session))
+}
+
+/// The witness and the cluster name do not come back with what they lacked.
+fn restart_core(session: &Session, cluster: ClusterId) -> Option<Repair> {
+    let world = session.world().about(Some(cluster));
+    let offer = |label: &str, command| {
+        Some(Repair::new(label, world.address(command))).filter(|it| it.is_admitted(session))
+    };
+    let name = |action| Command::Upkeep(Upkeep::Name(action));
+    let database = world.database()?;
+    // The cluster takes a disk back by itself within seconds.
+    let stays_out = database.witness_stopped || !matches!(database.witness, Some(Witness::Disk(_)));
+    if stays_out && world.witness_health(database) == WitnessHealth::Failed && world.witness_answers() {
+        offer("Bring the witness online", Command::Cluster(Order::Online(CORE_GROUP)))
+    } else if !world.has_directory(Some(cluster)) {
+        None
+    } else if world.cluster()?.needs_repair {
+        offer("Repair the cluster name", name(NameAction::Repair))
+    } else {
+        offer("Bring the cluster name online", name(NameAction::Start))
+    }
+}
+
+fn end_pause(world: &World, command: &Command) -> Option<Repair> {
+    let Command::Cluster(Order::Pause { node, .. } | Order::Drain { node, .. }) = command else {
+        return None;
+    };
+    let is_ready = world.leading()?.members().contains(*node)
+        && world.database()?.nodes.get(node)?.drain != Drain::InProgress
+        && world.cluster()?.updating.as_ref().is_none_or(|run| !run.is_running());
+    let label = format!("Resume {}", world.host_name(world.host_of(*node)?));
+    is_ready.then(|| Repair::new(label, world.address(Command::Cluster(Order::Resume(*node)))))
+}
+
 fn reverse(world: &World, command: &Command) -> Option<Repair> {
     let (label, command) = match command {
-        Command::CutPower(hosts) | Command::ShutDown(hosts) => power_on(world, hosts),
+        Command::CutPower(hosts) | Command::ShutDown(hosts) => power_on(world, hosts)?,
         Command::Inject(Fault { name: "HostPowerLost", struck: FaultTarget::Host(host) }) => {
-            power_on(world, &[*host])
+            power_on(world, &[*host])?
         }
-        Command::Inject(fault) => (fault_label(world, *fault)?, Command::Clear(*fault)),
+        Command::Inject(fault) if !is_replaced(world, fault.struck) => {
+            (fault_label(world, *fault)?, Command::Clear(*fault))
+        }
         Command::SetNicEnabled { nic, enabled: false }
         | Command::SetNicAdminStatus { nic, enabled: false } => {
             let name = &world.nics.get(*nic)?.name;
@@ -80,25 +166,78 @@ fn reverse(world: &World, command: &Command) -> Option<Repair> {
         Command::CutNetwork { network, .. } => {
             (format!("Bring {} back", world.networks.get(*network)?.name), Command::MendNetwork(*network))
         }
-        Command::RevokeLun { lun, hosts } => (
+        Command::RevokeLun { lun, hosts } if hosts.iter().all(|it| !is_evicted(world, *it)) => (
             format!("Give {} back", world.luns.get(*lun)?.name),
             Command::GrantLun { lun: *lun, hosts: hosts.clone() },
         ),
-        Command::StopService(host) => (
-            "Start the service again".to_owned(),
-            Command::StartService { host: *host, mode: StartMode::Normal },
+        Command::StopService(host) => {
+            (format!("Start the service on {}", world.host_name(*host)), start_service(*host))
+        }
+        Command::StopCluster => {
+            let is_stopped =
+                |it: &HostId| world.hosts[*it].power == Power::On && has_left_gracefully(&world.hosts[*it]);
+            let stopped = Vec::from_iter(world.node_hosts().filter(is_stopped));
+            if world.answering().is_some() {
+                // Its nodes may still be leaving, one by one.
+                return reverse(
+                    world,
+                    &Command::StopService(
+                        *stopped.first().filter(|_| world.leading().is_some_and(|it| !it.stops_cluster()))?,
+                    ),
+                );
+            }
+            return Some(Repair {
+                label: format!("Start {}", world.cluster()?.name),
+                commands: stopped.into_iter().map(start_service).collect(),
+            });
+        }
+        Command::MaintainCsv { csv, on: true } => (
+            format!("End the maintenance of {}", world.csvs.get(*csv)?.folder),
+            Command::MaintainCsv { csv: *csv, on: false },
         ),
+        Command::RedirectCsv { csv, on: true } => (
+            format!("End redirected access to {}", world.csvs.get(*csv)?.folder),
+            Command::RedirectCsv { csv: *csv, on: false },
+        ),
+        Command::Cluster(Order::Offline(group)) if world.group(*group)?.state == GroupState::Offline => {
+            let volume = &world.csvs.values().find(|it| it.group == *group)?.folder;
+            (format!("Bring {volume} online"), world.address(Command::Cluster(Order::Online(*group))))
+        }
         _ => return None,
     };
-    Some(Repair { label, commands: vec![command] })
+    Some(Repair::new(label, command))
 }
 
-fn power_on(world: &World, hosts: &[HostId]) -> (String, Command) {
-    let names = match hosts {
-        [only] => world.host_name(*only).to_string(),
-        _ => format!("{} hosts", hosts.len()),
+/// A witness or a drive that the cluster no longer uses needs no repair.
+pub(super) fn is_replaced(world: &World, struck: FaultTarget) -> bool {
+    match struck {
+        FaultTarget::Witness(cluster) => {
+            world.lost_witnesses.get(&cluster).copied() != world.about(Some(cluster)).configured_witness()
+        }
+        FaultTarget::Drive(id) => !world.drives().any(|it| it.id == id && it.is_pooled()),
+        _ => false,
+    }
+}
+
+fn is_evicted(world: &World, host: HostId) -> bool {
+    world.cluster_of(host).is_none()
+        && world.clusters.values().any(|it| it.former.values().any(|it| it.0 == host))
+}
+
+fn start_service(host: HostId) -> Command {
+    Command::StartService { host, mode: StartMode::Normal }
+}
+
+fn power_on(world: &World, hosts: &[HostId]) -> Option<(String, Command)> {
+    let off = Vec::from_iter(hosts.iter().copied().filter(|it| {
+        world.hosts.get(*it).is_some_and(|it| it.power == Power::Off) && !is_evicted(world, *it)
+    }));
+    let names = match off[..] {
+        [] => return None,
+        [only] => world.host_name(only).to_string(),
+        _ => format!("{} hosts", off.len()),
     };
-    (format!("Switch {names} back on"), Command::PowerOn(hosts.to_vec()))
+    Some((format!("Switch {names} back on"), Command::PowerOn(off)))
 }
 
 fn fault_label(world: &World, fault: Fault) -> Option<String> {
@@ -111,6 +250,6 @@ fn fault_label(world: &World, fault: Fault) -> Option<String> {
         ("NetworkDown", FaultTarget::Network(network)) => {
             format!("Bring {} back", world.networks.get(network)?.name)
         }
-        _ => "Clear the failure".to_owned(),
+        _ => format!("Clear the failure of {}", struck(world, fault.struck)),
     })
 }

@@ -3,6 +3,7 @@ use std::cmp::Reverse;
 use lab_cluster::Phase as ServicePhase;
 use lab_cluster::{GroupState, Wanted};
 use lab_kernel::SimDuration;
+use lab_units::map::Set;
 use lab_units::{GroupId, HostId, LunId, Name, VmId};
 use lab_world::World;
 use lab_world::event::VmStop;
@@ -34,7 +35,7 @@ impl Subject {
         Self::named(impacts.map(|it| &it.name).collect(), if are_vms { "VMs" } else { "VMs and services" })
     }
 
-    fn named(all: Vec<&Name>, kind: &str) -> Self {
+    pub(super) fn named(all: Vec<&Name>, kind: &str) -> Self {
         let names = match all.len() {
             0..=MAX_NAMED => listed(all.iter().map(ToString::to_string).collect()),
             count => format!("{} {kind}", lab_text::grouped(count as u64)),
@@ -277,7 +278,7 @@ fn failed_with_storage(world: &World, vm: VmId) -> Option<Name> {
 }
 
 /// Whether a VM without a role is off, although its host reaches its files.
-fn is_left_off(world: &World, vm: VmId) -> bool {
+pub(super) fn is_left_off(world: &World, vm: VmId) -> bool {
     world.vms[vm].group.is_none()
         && world.vm_instance(vm).is_none()
         && world.hosts[world.vm_place(vm)].power == lab_world::state::Power::On
@@ -294,7 +295,14 @@ fn has_storage(world: &World, vm: VmId) -> bool {
 }
 
 /// The log does not show why the cluster stops a VM, nor that a failed VM has its storage back or was taken offline.
+/// The ledger counts a start with the stop before it.
 pub(super) fn exact_reason(world: &World, vm: VmId, reason: Reason) -> Reason {
+    let instance = world.vm_instance(vm).map(|it| it.1);
+    let was_stopped =
+        matches!(reason, Reason::Ordered | Reason::NodeStopped | Reason::VolumeMaintained | Reason::NoMemory);
+    if was_stopped && instance == Some(InstanceState::Starting) {
+        return Reason::Restart;
+    }
     if reason == Reason::NoDisk && failed_with_storage(world, vm).is_some() {
         return Reason::Failed;
     }
@@ -315,6 +323,12 @@ pub(super) fn exact_reason(world: &World, vm: VmId, reason: Reason) -> Reason {
         Some(Wanted::Offline) if reason != Reason::NoDisk || has_storage(&world, vm) => Reason::Ordered,
         _ if is_moving && service.is_none_or(|service| service.phase() == ServicePhase::Leaving) => {
             Reason::NodeStopped
+        }
+        // The cluster learns of a save in Hyper-V only when it is done.
+        _ if instance == Some(InstanceState::Saving)
+            && role.is_some_and(|it| it.state == GroupState::Online) =>
+        {
+            Reason::Ordered
         }
         _ => reason,
     }
@@ -339,11 +353,12 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
     let waits = world.database().filter(|database| !database.isolated().is_empty());
     let period = waits.map(|database| span(database.resiliency_period()));
     let down = |why: &str| format!("{names} {is} down. {why}");
+    let vms = || impacts.iter().filter_map(|it| if let Service::Vm(vm) = it.who { Some(vm) } else { None });
     match (reason, period) {
         (Reason::Copying, _) => format!("{names} {is} running while {its} memory is copied."),
         (Reason::LastCopy, _) => format!("{names} {is} paused for the last step of the live migration."),
         (Reason::Paused, _) => format!("{names} {is} paused for some seconds."),
-        (Reason::SavedToMove | Reason::Ordered, _)
+        (Reason::SavedToMove | Reason::Ordered | Reason::Restart, _)
             if world.transfers.get(&vm).is_some_and(|it| it.cut && it.purpose != Purpose::CopyFiles) =>
         {
             down(&format!(
@@ -354,6 +369,9 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::SavedToMove, _) => down(&format!("The cluster saved {it} in order to move {it}.")),
         (Reason::StoppedToMove, _) => down(&format!("The cluster stopped {it} in order to move {it}.")),
         (Reason::NodeStopped, _) => format!("{names} {is} down because {its} host or cluster was stopped."),
+        (Reason::VolumeMaintained, _) if vms().all(|vm| has_storage(&world, vm)) => down(&format!(
+            "The maintenance of {its} volume is over, but that does not start {it}. Use Start-ClusterGroup."
+        )),
         (Reason::VolumeMaintained, _) => down(&format!(
             "Maintenance of {its} volume took {it} offline. Once the volume is out of maintenance, Start-ClusterGroup starts {it}."
         )),
@@ -366,12 +384,14 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         )),
         (Reason::NodeLost, None) => down("The cluster has noticed, but no other node has taken over yet."),
         (Reason::Isolated, period) => {
-            let wait = period.map(|period| {
-                format!(" The cluster waits up to {period} for it before another node takes over.")
-            });
-            let host = world.host_name(world.vm_place(vm));
+            let wait = period
+                .map(|period| format!(" The cluster waits up to {period} before another node takes over."));
+            let places = Set::from_iter(vms().map(|vm| world.vm_place(vm)));
+            let hosts = Subject::named(places.iter().map(|host| &world.hosts[*host].name).collect(), "hosts");
             format!(
-                "{names} {is} paused, because {host} is isolated from the other nodes.{}",
+                "{names} {is} paused, because {} {} isolated from the other nodes.{}",
+                hosts.names,
+                hosts.either("is", "are"),
                 wait.unwrap_or_default()
             )
         }
@@ -390,6 +410,14 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             down(&format!("No node that is up may run {it}.{}", paused_node(&world, vm).unwrap_or_default()))
         }
         (Reason::Failed, _) => down(&format!("The cluster could not restart {it}, and tries again later.")),
+        (Reason::Restart, _)
+            if vms().all(|vm| world.transfers.get(&vm).is_some_and(|it| it.purpose == Purpose::Restore)) =>
+        {
+            format!("{names} {is} being restored from {its} saved state.")
+        }
+        (Reason::Restart, _) if first.state != Some(State::Vm(Reason::Restart)) => {
+            format!("{names} {is} starting.")
+        }
         (Reason::Restart, _) if world.vm_instance(vm).is_some() => down("The restart is under way."),
         (Reason::Restart, _) => down(&format!("The cluster has chosen a node, but cannot start {it} yet.")),
         (Reason::Boot, _) => {
@@ -419,12 +447,16 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         {
             down("The cluster service does not start, because no domain controller answers.")
         }
+        (Reason::NoService, _) if world.cluster_services().next().is_some() => {
+            down(&format!("The cluster has not formed, so nothing restarts {it}."))
+        }
         (Reason::NoService, _) => {
             down(&format!("No node runs the cluster service, so nothing restarts {it}."))
         }
-        (Reason::NoRole, _) if impacts.len() == 1 && is_left_off(&world, vm) => down(
-            "A cluster restarts only VMs that are clustered roles. Its host reaches its files now, so you can start it.",
-        ),
+        (Reason::NoRole, _) if vms().all(|vm| is_left_off(&world, vm)) => down(&format!(
+            "A cluster restarts only VMs that are clustered roles. {} now, so you can start {it}.",
+            subject.either("Its host reaches its files", "Their files can be reached")
+        )),
         (Reason::NoRole, _) => down("A cluster restarts only VMs that are clustered roles."),
         (Reason::Unreachable, _) => {
             // Behind teams, users are on no switch in particular.
@@ -466,6 +498,10 @@ pub(super) fn why_volume_is_offline(world: &World, home: VmHome) -> Option<Strin
         .and_then(|it| (it.why_offline)(world, volume.lun))
         .or_else(failed)
         .or_else(|| volume.maintenance.then(|| format!("{} is in maintenance mode.", volume.folder)))
+        .or_else(|| {
+            let is_stopped = world.group(volume.group)?.wanted == Wanted::Offline;
+            is_stopped.then(|| format!("{} was taken offline.", volume.folder))
+        })
 }
 
 /// What brings a failed volume back.

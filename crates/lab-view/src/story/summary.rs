@@ -59,6 +59,10 @@ impl Summary {
         self.detail = all.join(" ");
         self
     }
+
+    pub(super) fn says(&self, sentence: &str) -> bool {
+        self.headline.contains(sentence) || self.detail.contains(sentence)
+    }
 }
 
 impl Story {
@@ -67,7 +71,8 @@ impl Story {
         let mut groups = sentences::by_group(session.world(), &self.impacts);
         let rank = |Group { worst, .. }: &Group<'_>| {
             (
-                worst.state.is_some_and(State::is_lost),
+                // A save on request counts as lost until it is done.
+                worst.state.is_some_and(State::is_lost) && mark_of(session, worst) != Mark::Off,
                 matches!(worst.who, Service::Application(_)),
                 worst.lost(),
             )
@@ -89,7 +94,11 @@ impl Story {
             (None, Some(State::Vm(_))) => (words.headline, words.detail),
         };
         let summary = Summary {
-            segments: if mark == Mark::Off { Vec::new() } else { outage::segments(session, impact) },
+            segments: if mark == Mark::Off || is_requested(impact) {
+                Vec::new()
+            } else {
+                outage::segments(session, impact)
+            },
             event: event_to_explain(session, impact),
             deadline: wait.map(|wait| wait.until).or(self.deadline),
             ..Summary::new(mark, headline, triggers(session, impact, &self.impacts))
@@ -105,6 +114,10 @@ impl Story {
     }
 }
 
+fn is_requested(impact: &Impact) -> bool {
+    impact.state.is_some_and(|it| !it.is_lost())
+}
+
 fn mark_of(session: &Session, impact: &Impact) -> Mark {
     let state = match (impact.who, impact.state) {
         (Service::Vm(vm), Some(State::Vm(reason))) => {
@@ -114,6 +127,7 @@ fn mark_of(session: &Session, impact: &Impact) -> Mark {
     };
     match state {
         None => Mark::Ok,
+        Some(State::Vm(Reason::Restart)) if is_requested(impact) => Mark::Moving,
         Some(State::Vm(Reason::LastCopy | Reason::SavedToMove | Reason::StoppedToMove)) => Mark::Moving,
         Some(state) if state.is_lost() => Mark::Bad,
         Some(_) => Mark::Off,

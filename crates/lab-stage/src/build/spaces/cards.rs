@@ -53,7 +53,7 @@ fn volume(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> O
         Some(job) if job.is_suspended => (Mark::Warn, "repair suspended, no drive to copy to"),
         Some(Job { kind: JobKind::Repair, .. }) => (Mark::Moving, "repairing"),
         Some(Job { kind: JobKind::Rebalance, .. }) => (Mark::Moving, "rebalancing"),
-        None if state.is_online() && !is_served => lun_mark(access),
+        None if state.is_online() && !is_served || access == LunState::Offline => lun_mark(access),
         None => state_words(spaces, volume, state),
     };
     let done_percent = job

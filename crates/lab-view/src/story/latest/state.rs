@@ -1,14 +1,22 @@
-//! How the VMs and the cluster stand, for a row that has no outage to tell of.
+//! How the VMs, the hosts and the cluster stand now.
 
-use lab_cluster::{ClusterEvent, Order};
+use std::mem::discriminant;
+
+use lab_cluster::{ClusterEvent, Drain, Order};
 use lab_kernel::{EventId, Record};
 use lab_session::Session;
+use lab_units::HostId;
+use lab_world::state::{Csv, Power};
+use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Event, World};
 
 use super::events_since_command;
-use crate::cluster;
+use crate::cluster::{self, Standstill};
+use crate::explain::sentence;
+use crate::hosts::{NodeStatus, shown_state};
 use crate::mark::Mark;
 use crate::story::Summary;
+use crate::story::sentences::Subject;
 
 pub(super) fn present_state(session: &Session) -> Summary {
     let world = session.world();
@@ -72,8 +80,8 @@ pub(super) fn cluster_state(session: &Session, command: &Command) -> Vec<String>
     if up == 0 && world.cluster_services().any(|its| !its.members().is_empty()) {
         return vec![format!("{name} is counting its votes.")];
     }
-    if view.votes.is_none() && up == 0 {
-        return vec![format!("{name} is not running.")];
+    if let Some(standstill) = standstill_sentence(session, world) {
+        return vec![standstill];
     }
     let mut sentences = vec![format!("{name} is running on {up} of {}.", lab_text::counted(nodes, "node"))];
     // A node that has restarted was silent too, but its routes are up again.
@@ -83,10 +91,14 @@ pub(super) fn cluster_state(session: &Session, command: &Command) -> Vec<String>
         }
         _ => false,
     };
-    if up == nodes && events_since_command(session).any(is_still_down) {
+    if up == nodes
+        && cluster::unheard_nodes(world).is_none()
+        && events_since_command(session).any(is_still_down)
+    {
         sentences.push("Heartbeats use every cluster network, and one is enough.".to_owned());
     }
-    let votes = view.votes.filter(|votes| votes.held < votes.total || matches!(command, Command::Inject(_)));
+    let votes = Some(view.tally)
+        .filter(|votes| votes.held < votes.total || up < nodes || view.witness.is_some_and(|it| !it.online));
     sentences.extend(votes.map(|it| {
         let total = lab_text::counted(it.total.0 as usize, "vote");
         format!("It has {} of {total} and needs {}.", it.held, it.needed)
@@ -95,4 +107,120 @@ pub(super) fn cluster_state(session: &Session, command: &Command) -> Vec<String>
         sentences.push("A paused node keeps its roles until it is drained.".to_owned());
     }
     sentences
+}
+
+/// Why the cluster in focus does not run.
+pub(super) fn standstill_sentence(session: &Session, world: &World) -> Option<String> {
+    let (standstill, view) = (cluster::standstill(world)?, cluster::cluster(world)?);
+    let name = &view.name;
+    Some(match standstill {
+        Standstill::Stopped => format!("{name} is stopped."),
+        Standstill::Silent => format!("No node of {name} answers."),
+        Standstill::NoQuorum => format!("{name} has no quorum: {}.", view.tally.brief()),
+        Standstill::NotFormed => {
+            outdated(session, world).unwrap_or_else(|| format!("{name} has not formed yet."))
+        }
+    })
+}
+
+/// The newest attempt to form the cluster, if it failed for an old configuration.
+fn outdated(session: &Session, world: &World) -> Option<String> {
+    session.log().iter().rev().find_map(|record| match &record.event {
+        Event::Cluster { host, .. } | Event::ServiceStarted(host)
+            if world.cluster_of(*host) != Some(world.cluster_id()) =>
+        {
+            None
+        }
+        Event::Cluster { note: ClusterEvent::CannotForm { outdated, .. }, .. } => {
+            Some(outdated.then(|| sentence(world, &record.event)))
+        }
+        Event::ServiceStarted(_) => Some(None),
+        _ => None,
+    })?
+}
+
+/// How far a command to hosts, a volume or a role has got.
+pub(super) fn result(session: &Session, command: &Command) -> Option<String> {
+    let world = &*session.world().about(session.world().cluster_named_by(command));
+    let of_volume = |it: &Csv| {
+        Some(format!("{} is the coordinator node of {}.", world.host_name(it.coordinator?), it.folder))
+    };
+    match command.inner() {
+        Command::MoveCsv { csv, .. } => of_volume(world.csvs.get(*csv)?),
+        Command::Cluster(Order::Move { group, .. }) => {
+            of_volume(world.csvs.values().find(|it| it.group == *group)?)
+        }
+        Command::Upkeep(Upkeep::RemoveRole(role))
+            if world.database().is_some() && world.group(*role).is_none() =>
+        {
+            Some(format!("{} is no longer a clustered role.", world.group_name(*role)))
+        }
+        _ => of_hosts(world, &last_hosts(session)),
+    }
+}
+
+/// The hosts of the last command. One cmdlet may give a command for each.
+fn last_hosts(session: &Session) -> Vec<HostId> {
+    let played = &session.journal()[..session.played()];
+    let mut at_once = played.chunk_by(|a, b| {
+        a.time == b.time && discriminant(a.command.inner()) == discriminant(b.command.inner())
+    });
+    let newest_first = at_once.next_back().unwrap_or_default().iter().rev();
+    let mut hosts = Vec::from_iter(newest_first.map_while(|it| hosts_of(session.world(), &it.command)));
+    hosts.reverse();
+    hosts.dedup();
+    hosts.concat()
+}
+
+fn hosts_of(world: &World, command: &Command) -> Option<Vec<HostId>> {
+    Some(match command.inner() {
+        Command::CutPower(hosts) | Command::ShutDown(hosts) | Command::PowerOn(hosts) => hosts.clone(),
+        Command::Restart(host)
+        | Command::StartService { host, .. }
+        | Command::StopService(host)
+        | Command::AddNode(host) => vec![*host],
+        Command::Cluster(
+            Order::Pause { node, .. }
+            | Order::Drain { node, .. }
+            | Order::Resume(node)
+            | Order::ResumeAnd { node, .. }
+            | Order::ClearQuarantine(node),
+        ) => {
+            vec![world.about(world.cluster_named_by(command)).host_of(*node)?]
+        }
+        _ => return None,
+    })
+}
+
+/// The state of the last host, and of those that share it.
+fn of_hosts(world: &World, hosts: &[HostId]) -> Option<String> {
+    let state = host_state(world, *hosts.last()?)?;
+    let alike = Vec::from_iter(hosts.iter().copied().filter(|it| host_state(world, *it) == Some(state)));
+    let subject = hosts_named(world, &alike);
+    Some(format!("{} {} {state}.", subject.names, subject.either("is", "are")))
+}
+
+pub(super) fn hosts_named(world: &World, hosts: &[HostId]) -> Subject {
+    Subject::named(hosts.iter().map(|it| &world.hosts[*it].name).collect(), "computers")
+}
+
+fn host_state(world: &World, id: HostId) -> Option<&'static str> {
+    let host = world.hosts.get(id)?;
+    let drain = |node| Some(world.database_of(world.cluster_of(id)?)?.nodes.get(&node)?.drain);
+    Some(match (host.power, shown_state(world, host)) {
+        (Power::Off, _) => "off",
+        (Power::Starting, _) => "starting",
+        (Power::ShuttingDown, _) => "shutting down",
+        (Power::On, None) => "on",
+        (Power::On, Some(state)) => match (state.status, drain(state.node)) {
+            (NodeStatus::Up, _) => "up",
+            (NodeStatus::Paused, Some(Drain::Completed)) => "paused and drained",
+            (NodeStatus::Paused, Some(Drain::InProgress)) => "being drained",
+            (NodeStatus::Paused, _) => "paused",
+            (NodeStatus::Joining, _) => "trying to join",
+            (NodeStatus::Isolated, _) => "isolated",
+            (NodeStatus::Quarantined, _) => "quarantined",
+            (NodeStatus::Down, _) => "on, but the cluster service is not running there",
+        },
+    })
 }

@@ -3,7 +3,7 @@
 use lab_kernel::SimDuration;
 use lab_units::HostId;
 use lab_view::availability::Ledger;
-use lab_view::story::repair;
+use lab_view::story::{Repair, repair};
 use lab_world::Command;
 
 use crate::features::story::summary;
@@ -14,6 +14,12 @@ use crate::state::route::Route;
 fn words_of(lab: &Lab) -> String {
     let summary = summary(lab, &mut Ledger::default());
     format!("{} {}", summary.headline, summary.detail).trim().to_owned()
+}
+
+fn offer(lab: &Lab) -> Option<Repair> {
+    let mut ledger = Ledger::default();
+    ledger.catch_up(lab.session.world(), lab.session.log());
+    repair(&lab.session, &ledger)
 }
 
 /// The words after running each command for some seconds.
@@ -129,7 +135,6 @@ fn each_suggestion_has_a_repair_until_it_is_repaired() {
         crate::features::wizard::toolbar::guide::suggestions(&open()).into_iter().zip(labels)
     {
         let mut lab = open();
-        let offer = |lab: &Lab| repair(&lab.session, summary(lab, &mut Ledger::default()).mark);
         lab.session.submit(tried.2.command).expect("it can be done");
         lab.session.advance_by(SimDuration::from_secs(60));
         let offered = offer(&lab).expect("it can be repaired");
@@ -284,7 +289,7 @@ fn the_story_tells_what_a_command_has_led_to() {
     let ends = [
         "12 drives joined the pool.",
         "The volume Data was made in the pool.",
-        "N2 is paused. Volume1 is offline: the pool has lost its quorum, with 0 of 6 drive votes and 1 needed.",
+        "N2 is paused. Volume1 is offline: the pool has lost its quorum, with 0 of 6 drive votes and 1 needed. N1 is off.",
         "The cluster is running on 2 of 2 nodes.",
         "VM1 runs on HV1. The cluster is running on 2 of 2 nodes.",
     ];
@@ -405,9 +410,7 @@ fn work_that_is_stuck_does_not_read_as_progress() {
 fn the_offered_repairs_lead_to_running_vms() {
     let mut lab = after_script("two-node-csv -Era 2012; Disable-LabNetwork iSCSI");
     let mut labels = Vec::new();
-    while let Some(next) =
-        repair(&lab.session, summary(&lab, &mut Ledger::default()).mark).filter(|_| labels.len() < 9)
-    {
+    while let Some(next) = offer(&lab).filter(|_| labels.len() < 9) {
         labels.push(next.label);
         next.commands.into_iter().try_for_each(|it| lab.session.submit(it)).expect("it was offered");
         lab.session.advance_by(SimDuration::from_secs(90));
@@ -426,4 +429,14 @@ fn an_updating_run_says_what_it_waits_for() {
         ),
         "{words}"
     );
+}
+
+#[test]
+fn a_lesson_is_not_told_the_trouble_that_it_begins_with() {
+    let mut lab = after_script(
+        "two-node-csv; Invoke-LabFault StoragePathLost HV1; Wait-Lab 1m; (Get-ClusterGroup SQL1).FailoverPeriod = 5",
+    );
+    assert!(words_of(&lab).contains("goes through HV2"), "{}", words_of(&lab));
+    lab.session = lab.session.frozen();
+    assert!(!words_of(&lab).contains("HV"), "{}", words_of(&lab));
 }

@@ -121,7 +121,7 @@ fn of_service(world: &World, service: &Service) -> Details {
 }
 
 fn of_guest(world: &World, view: hosts::HostView) -> Details {
-    let host = world.host_name(world.host_under(view.id)).to_string();
+    let host = world.host_name(world.vm_of(view.id).map_or(view.id, |vm| world.vm_place(vm))).to_string();
     let mut details = Details { kind: "Windows in a VM", ..of_host(world, view) };
     details.properties.retain(|(name, _)| !["Processor", "Free", "VMs"].contains(name));
     details.properties.push(("Host", host));
@@ -204,12 +204,13 @@ fn of_host(world: &World, view: hosts::HostView) -> Details {
     let reserve = world.hosts[view.id].memory_reserve;
     properties.extend((reserve.0 > 0).then(|| ("Memory reserve", size(reserve))));
     if let Some(node) = view.node {
-        let is_awaited = node.status != hosts::NodeStatus::Isolated
-            && world
-                .about(world.cluster_of(view.id))
-                .database()
-                .is_some_and(|it| it.isolated().contains(node.node));
-        let seen = if is_awaited { "; the cluster lists it as Isolated" } else { "" };
+        let cluster =
+            lab_view::cluster::cluster(&world.about(world.cluster_of(view.id))).filter(|it| it.quorate);
+        let listed = cluster.and_then(|it| Some(it.nodes.iter().find(|it| it.node == node.node)?.status));
+        let seen = listed
+            .filter(|it| *it != node.status)
+            .map(|it| format!("; the cluster lists it as {}", it.word()))
+            .unwrap_or_default();
         properties.push(("Node", format!("{}, {}{seen}", node.node.0, node.status.word())));
         properties.push(("Quorate", if node.quorate { "yes" } else { "no" }.into()));
     }
@@ -271,6 +272,10 @@ fn of_array(world: &World, id: ArrayId) -> Details {
     Details { properties, lists: vec![luns], ..Details::new("Storage array", &array.name, array_mark(array)) }
 }
 
+pub(super) fn owner_words(world: &World, lun: LunId) -> String {
+    lab_view::san::owner_name(world, lun).map_or_else(|| "nobody".into(), |it| it.to_string())
+}
+
 fn of_lun(session: &Session, view: storage::LunView) -> Details {
     let name = |host: &lab_units::HostId| session.world().host_name(*host).to_string();
     let mut properties = vec![("Size", size(view.size)), ("Use", view.purpose.words().to_owned())];
@@ -279,7 +284,7 @@ fn of_lun(session: &Session, view: storage::LunView) -> Details {
     if let storage::LunPurpose::Csv(_, folder) = &view.purpose {
         properties.push(("Folder", folder.to_string()));
     }
-    properties.push(("Owner", view.owner.as_ref().map_or_else(|| "nobody".into(), name)));
+    properties.push(("Owner", owner_words(session.world(), view.id)));
     let reached: Vec<String> = view.reached_by.iter().map(name).collect();
     properties.push(("Reached by", if reached.is_empty() { "nobody".into() } else { reached.join(", ") }));
     let guests = session.world().luns[view.id].guests.iter().filter_map(|vm| session.world().vms.get(*vm));

@@ -39,7 +39,7 @@ pub(super) fn of_volume(world: &World, lun: LunId) -> Option<Details> {
         ("Status", spaces.volume_state(volume).operational_status().join(", ")),
         ("Size", size(volume.size()) + if volume.is_thin { ", thin" } else { "" }),
         ("Footprint", size(volume.footprint())),
-        ("Owner", view.owner.map_or_else(|| "nobody".into(), |host| world.host_name(host).to_string())),
+        ("Owner", super::model::owner_words(world, view.id)),
     ];
     let usable = world.luns[lun].volume_size();
     if usable < volume.size() {

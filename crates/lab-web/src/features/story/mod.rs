@@ -51,7 +51,7 @@ pub(crate) fn StoryRow() -> Html {
                 });
             }
             if is_read || lab.session.played() == 0 {
-                row_of(lab, summary(lab, &mut ledger.borrow_mut()))
+                row_of(lab, &mut ledger.borrow_mut())
             } else {
                 RowProps {
                     summary: Rc::new(Summary::new(Mark::Moving, "Reading the events…", "")),
@@ -92,8 +92,9 @@ fn read_slice(lab: &Lab, ledger: &mut Ledger) -> bool {
 }
 
 /// In a lesson, finding the repair is the learner's task.
-fn row_of(lab: &Lab, summary: Summary) -> RowProps {
-    let repair = if lab.lesson.is_some() { None } else { repair(&lab.session, summary.mark) };
+fn row_of(lab: &Lab, ledger: &mut Ledger) -> RowProps {
+    let summary = summary(lab, ledger);
+    let repair = if lab.lesson.is_some() { None } else { repair(&lab.session, ledger) };
     RowProps { summary: Rc::new(summary), repair }
 }
 

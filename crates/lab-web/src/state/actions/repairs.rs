@@ -1,11 +1,11 @@
 //! The actions that repair what is broken now. An object also offers the repairs of its parts, and of what it needs.
 
-use lab_cluster::{GroupState, Order, StartMode, Witness};
-use lab_units::{ClusterId, HostId, LunId, NetworkId};
+use lab_cluster::{CORE_GROUP, GroupState, Order, StartMode, Witness};
+use lab_units::{ClusterId, HostId, LunId, NetworkId, VmId};
 use lab_view::cable::is_pulled_storage_cable;
 use lab_view::command::of_fault_target;
 use lab_world::fault::{Fault, FaultTarget};
-use lab_world::state::{InstanceState, Power};
+use lab_world::state::{InstanceState, Power, VmHome};
 use lab_world::upkeep::{NameAction, NameState, Upkeep, VmChange};
 use lab_world::{Command, World};
 
@@ -67,8 +67,11 @@ pub(super) fn repairs(world: &World, object: ObjectRef) -> Vec<Repair> {
     let luns = || world.luns.ids().filter(|lun| offers(world, object, ObjectRef::Lun(*lun)));
     let hosts = world.hosts.with_guests().ids().filter(|host| offers(world, object, ObjectRef::Host(*host)));
     all.extend(luns().filter_map(|lun| unmask(world, lun)));
-    all.extend(hosts.filter_map(|host| start_host(world, host)));
-    all.extend(luns().filter_map(|lun| bring_online(world, lun)));
+    let (guests, hosts): (Vec<_>, Vec<_>) = hosts.partition(|host| world.vm_of(*host).is_some());
+    all.extend(hosts.into_iter().filter_map(|host| start_host(world, host)));
+    all.extend(luns().filter_map(|lun| bring_online(world, lun, object)));
+    all.extend(guests.into_iter().filter_map(|guest| start_host(world, guest)));
+    all.extend(start_witness(world));
     all.extend(of_cluster_name(world));
     if matches!(object, ObjectRef::Cluster(_) | ObjectRef::Vm(_)) {
         all.extend(resume_vms(world, object));
@@ -95,6 +98,10 @@ fn offers(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
                 world.luns.get(lun).is_some_and(|lun| lun.array == array)
             }
             (ObjectRef::Vm(vm), ObjectRef::Host(host)) => world.vm_place(vm) == host,
+            (ObjectRef::Vm(vm), ObjectRef::Lun(_) | ObjectRef::Array(_)) => holds_files(world, broken, vm),
+            (ObjectRef::Service(service), ObjectRef::Lun(_) | ObjectRef::Array(_)) => {
+                holds_guest(world, broken, world.members_of(&world.services[service]).into_iter())
+            }
             (ObjectRef::Vm(vm), ObjectRef::Cable(nic)) => world.vms[vm].guest == Some(world.nics[nic].host),
             (ObjectRef::Service(service), ObjectRef::Host(host)) => {
                 let members = world.members_of(&world.services[service]);
@@ -102,6 +109,23 @@ fn offers(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
             }
             _ => false,
         }
+}
+
+/// Whether a disk or an array has files of this VM.
+fn holds_files(world: &World, storage: ObjectRef, vm: VmId) -> bool {
+    let mut luns = world.vm_homes(vm).filter_map(|home| match home {
+        VmHome::Csv(csv) => Some(world.csvs.get(csv)?.lun),
+        VmHome::Lun(lun) => Some(lun),
+        VmHome::Local(_) => None,
+    });
+    luns.any(|lun| {
+        storage == ObjectRef::Lun(lun)
+            || world.luns.get(lun).is_some_and(|it| storage == ObjectRef::Array(it.array))
+    })
+}
+
+fn holds_guest(world: &World, storage: ObjectRef, machines: impl Iterator<Item = HostId>) -> bool {
+    machines.filter_map(|it| world.vm_of(it)).any(|vm| holds_files(world, storage, vm))
 }
 
 /// Whether `broken` is a member or a physical switch under `object`.
@@ -138,6 +162,11 @@ pub(super) fn is_own(world: &World, object: ObjectRef, broken: ObjectRef) -> boo
 fn is_used_by(world: &World, cluster: ClusterId, part: ObjectRef) -> bool {
     let mut nodes = world.clusters[cluster].nodes.values().copied();
     match part {
+        ObjectRef::Lun(_) | ObjectRef::Array(_)
+            if holds_guest(world, part, world.clusters[cluster].nodes.values().copied()) =>
+        {
+            true
+        }
         ObjectRef::Network(network) => {
             nodes.any(|host| world.nics.ids_of(host).any(|nic| world.nics[nic].network == network))
         }
@@ -254,15 +283,27 @@ fn start_host(world: &World, id: HostId) -> Option<Repair> {
     member.service.is_none().then(|| repair(broken, format!("Start the cluster service of {name}"), start))
 }
 
-/// A failed disk stays failed until its next retry, although it answers again.
-fn bring_online(world: &World, lun: LunId) -> Option<Repair> {
+/// A failed disk stays failed until its next retry, although it answers again. What needs an offline shared volume
+/// offers it too; the volume itself has that among its operations.
+fn bring_online(world: &World, lun: LunId, object: ObjectRef) -> Option<Repair> {
     let world = &*world.about(Some(world.cluster_of_disk(lun)?));
     let group = world.group_of_disk(lun)?;
-    let is_failed = world.group(group)?.state == GroupState::Failed;
-    (is_failed && world.node_hosts().any(|host| world.reaches_lun(host, lun))).then(|| {
+    let is_down = match world.group(group)?.state {
+        GroupState::Offline => object != ObjectRef::Lun(lun) && world.csvs.values().any(|it| it.lun == lun),
+        state => state == GroupState::Failed,
+    };
+    (is_down && world.node_hosts().any(|host| world.reaches_lun(host, lun))).then(|| {
         let label = format!("Bring {} online", world.luns[lun].name);
         repair(ObjectRef::Lun(lun), label, Command::Cluster(Order::Online(group)))
     })
+}
+
+fn start_witness(world: &World) -> Option<Repair> {
+    let broken = match world.configured_witness().filter(|_| world.is_witness_stopped())? {
+        Witness::Disk(lun) => ObjectRef::Lun(lun),
+        Witness::FileShare | Witness::Cloud => ObjectRef::Witness(world.cluster_id()),
+    };
+    Some(repair(broken, "Bring the witness online", Command::Cluster(Order::Online(CORE_GROUP))))
 }
 
 /// VMs that still wait for a disk that answers again, as they do after a full volume.

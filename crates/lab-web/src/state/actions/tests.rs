@@ -183,3 +183,25 @@ fn a_team_and_a_free_adapter_both_offer_to_join_them() {
     assert!(lab.session.world().team_with(NicId(1)).is_some());
     assert_eq!((offer(&lab, team), offer(&lab, free)), (None, None));
 }
+
+#[test]
+fn what_needs_a_disk_offers_its_repair() {
+    let (vm, guests) = (ObjectRef::Vm(VmId(0)), ObjectRef::Cluster(ClusterId(1)));
+    for (script, object, first) in [
+        ("two-node-csv; Invoke-LabFault ArrayDown ARRAY1", vm, "Switch ARRAY1 on"),
+        ("two-node-csv; Stop-ClusterResource 'Cluster Disk 2'", vm, "Bring Volume1 online"),
+        (
+            "two-node-csv; Stop-ClusterResource 'Cluster Disk 1'",
+            ObjectRef::FIRST_CLUSTER,
+            "Bring the witness online",
+        ),
+        (
+            "guest-cluster -Era 2012R2; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 2m; Clear-LabFault",
+            guests,
+            "Bring Volume1 online",
+        ),
+    ] {
+        let offered = labels(&after(&format!("Use-LabPreset {script}; Wait-Lab 1m")), object, true);
+        assert_eq!(offered.first().map(String::as_str), Some(first), "{script}");
+    }
+}

@@ -1,0 +1,154 @@
+//! The row under the picture says what is true now, and its button leads back to a healthy lab.
+
+use expect_test::expect_file;
+use lab_kernel::SimDuration;
+use lab_session::{Session, Start};
+use lab_shell::Shell;
+use lab_view::availability::{Ledger, Reason};
+use lab_view::mark::Mark;
+use lab_view::story::{Summary, repair, stalled_vms};
+use lab_world::preset::Preset;
+use lab_world::state::InstanceState;
+
+use super::nights::{self, Doubt, Judge, TICK};
+
+const HOSTS: &str = "two-node-csv -Era 2022";
+/// In place of a command, it presses the row's button.
+const PRESS: &str = "press";
+
+/// A preset, and commands with the seconds after which the row is read.
+const CASES: &[(&str, &[(&str, u64)])] = &[
+    (HOSTS, &[("Save-VM SQL1 -ComputerName HV1", 5), ("", 90), ("Start-ClusterGroup SQL1", 5)]),
+    (
+        HOSTS,
+        &[("Suspend-ClusterNode HV1 -Drain", 200), ("Restart-Computer HV1 -Force", 30), ("", 90), (PRESS, 5)],
+    ),
+    (HOSTS, &[("Stop-Cluster -Force", 200), (PRESS, 10)]),
+    (HOSTS, &[("Remove-ClusterNode HV1 -Force", 10)]),
+    (HOSTS, &[("Stop-ClusterNode HV2", 30), ("Move-ClusterVirtualMachineRole SQL1", 5)]),
+    (HOSTS, &[("Invoke-LabFault HostPowerLost HV2", 5)]),
+    (HOSTS, &[("Get-ClusterSharedVolume | Move-ClusterSharedVolume", 30)]),
+    (HOSTS, &[("Get-ClusterSharedVolume | Suspend-ClusterResource -Force", 200), (PRESS, 5), (PRESS, 200)]),
+    (
+        HOSTS,
+        &[(
+            "Get-ClusterSharedVolume | Suspend-ClusterResource -RedirectedAccess -Force; Move-ClusterVirtualMachineRole WEB1",
+            99,
+        )],
+    ),
+    (HOSTS, &[("Disable-LabNetwork Public", 60), (PRESS, 5)]),
+    (
+        HOSTS,
+        &[(
+            "Get-ClusterNetwork | ? Role -ne None | % { Disable-LabNetwork $_.Name -Between HV1 -And HV2 }",
+            5,
+        )],
+    ),
+    (HOSTS, &[("Invoke-LabFault VmStuck SQL1", 5), ("Stop-ClusterGroup SQL1", 60)]),
+    (HOSTS, &[("Invoke-LabFault BackupRunning SQL1; Suspend-ClusterNode HV1 -Drain", 300), (PRESS, 5)]),
+    (HOSTS, &[("Invoke-LabFault NameDeleted CLUSTER1", 99), (PRESS, 5), (PRESS, 30)]),
+    (
+        HOSTS,
+        &[
+            ("Remove-ClusterGroup SQL1 -RemoveResources -Force", 5),
+            ("Invoke-LabFault GuestCrash SQL1", 5),
+            (PRESS, 60),
+        ],
+    ),
+    (
+        "two-node-csv -Era 2012R2",
+        &[("Get-ClusterSharedVolume | Stop-ClusterResource", 200), (PRESS, 9), (PRESS, 60)],
+    ),
+    ("datacenter -Nodes 5 -VMs 5", &[("Invoke-LabFault ClusterServiceKilled N4, N5", 30)]),
+    ("cluster -Nodes 3 -Witness None", &[("Stop-LabHost N1, N2 -TurnOff", 60), (PRESS, 5), ("", 99)]),
+    ("cluster -Witness FileShare", &[("Invoke-LabFault WitnessLost", 200), (PRESS, 5), (PRESS, 5)]),
+    (
+        "cluster -Witness FileShare",
+        &[("Stop-LabHost N1 -TurnOff; Wait-Lab 5m; Stop-LabHost N2 -TurnOff; Start-LabHost N1", 200)],
+    ),
+    ("cluster -Nodes 3 -Witness None", &[("Stop-LabHost N3 -TurnOff; Wait-Lab 1m; Stop-Cluster -Force", 60)]),
+    ("cluster -Era 2008R2", &[("Stop-LabHost N2; Wait-Lab 1m; Stop-LabHost N1 -TurnOff", 60)]),
+    ("cluster", &[("Invoke-LabFault WitnessLost; Wait-Lab 1m; Set-ClusterQuorum -NoWitness", 60)]),
+    (
+        "cluster",
+        &[(
+            "Stop-LabHost N2; Wait-Lab 1m; Remove-ClusterNode N2 -Force; Wait-Lab 1m; Revoke-LabLun Volume1 -From N2",
+            60,
+        )],
+    ),
+    ("guest-cluster", &[("Stop-Cluster -Force", 200)]),
+    ("s2d", &[("Suspend-ClusterNode N1 -Drain", 99), (PRESS, 600)]),
+];
+
+#[test]
+fn the_row_tells_what_each_command_has_led_to() {
+    let mut told = String::new();
+    for (preset, steps) in CASES {
+        let (mut session, mut shell) = (Session::new(Start { preset: Preset::Empty, seed: 1 }), Shell::new());
+        let mut ledger = Ledger::default();
+        shell.run(&format!("Use-LabPreset {preset}; $LabWaitPreference = 'None'"), &mut session);
+        told += &format!("\n# {preset}\n");
+        for (line, seconds) in *steps {
+            if *line == PRESS {
+                let offered = repair(&session, &ledger).unwrap_or_else(|| panic!("{told}no button"));
+                offered.commands.into_iter().try_for_each(|it| session.submit(it)).expect("it was offered");
+            } else {
+                shell.run(line, &mut session);
+            }
+            session.advance_by(SimDuration::from_secs(*seconds));
+            let (mark, words) = row(&session, &mut ledger);
+            let button = repair(&session, &ledger).map(|it| format!(" [{}]", it.label)).unwrap_or_default();
+            told += &format!("> {line} (+{seconds} s)\n{mark:?}: {words}{button}\n");
+        }
+    }
+    expect_file!["story.txt"].assert_eq(told.trim_start());
+}
+
+#[test]
+fn in_random_nights_the_row_hides_no_trouble_and_tells_no_past_state() {
+    nights::play::<OfRow>();
+}
+
+fn row(session: &Session, ledger: &mut Ledger) -> (Mark, String) {
+    let summary = Summary::latest(session, ledger, true, |_, _| "Done.".to_owned());
+    (summary.mark, format!("{} {}", summary.headline, summary.detail).trim_end().to_owned())
+}
+
+#[derive(Default)]
+struct OfRow(Ledger);
+
+impl Judge for OfRow {
+    fn doubts(&mut self, session: &Session, was_split: bool) -> Vec<Doubt> {
+        let (world, (mark, words)) = (session.world(), row(session, &mut self.0));
+        let is_calm = matches!(mark, Mark::Ok | Mark::Off);
+        let mut faults = vec![
+            ("calm, but a disk does not answer", is_calm && stalled_vms(world).next().is_some()),
+            ("calm, but no cluster runs", is_calm && world.answering().is_none()),
+            ("calm, but a failure is in force", is_calm && !world.faults.is_empty()),
+            ("calm, but a service is down", is_calm && world.services.values().any(|it| it.outage.is_some())),
+            ("a service runs", words.contains("No node runs") && world.cluster_services().next().is_some()),
+        ];
+        // The VMs under a service are left out of its story.
+        for (vm, reason) in self.0.reasons(session.now()).filter(|_| world.services.is_empty() && !was_split)
+        {
+            let (name, state) = (world.vms[vm].name.as_str(), world.vm_instance(vm).map(|it| it.1));
+            let is_lost =
+                reason.is_some_and(|it| it != Reason::Ordered) && state != Some(InstanceState::Saving);
+            let says = |phrase: &str| words.contains(&phrase.replace('@', name));
+            let runs = state.is_some_and(InstanceState::runs);
+            faults.extend([
+                ("a VM is down unnoticed", is_lost && (is_calm || !says("@"))),
+                (
+                    "a VM does not run",
+                    !runs && ["@ is running", "@ are running", "@ runs"].into_iter().any(says),
+                ),
+                (
+                    "a VM is not stopped",
+                    says("You stopped @.") && (runs || state == Some(InstanceState::Starting)),
+                ),
+            ]);
+        }
+        let found = faults.into_iter().filter(|it| it.1);
+        found.map(|(kind, _)| Doubt { kind: kind.to_owned(), about: words.clone(), grace: TICK }).collect()
+    }
+}

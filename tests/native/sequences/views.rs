@@ -1,0 +1,68 @@
+//! The views of one object agree with each other and with the console.
+
+use lab_session::{Session, Start};
+use lab_shell::{Item, Shell};
+use lab_view::hosts::{NodeStatus, shown_state};
+use lab_view::mark::{cluster_mark, lun_mark_of};
+use lab_view::san::{volume_mark, volumes};
+use lab_world::preset::Preset;
+
+/// The lab, and what the script has printed.
+fn after(script: &str) -> (Session, String) {
+    let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
+    let outcome = Shell::new().run(&format!("Use-LabPreset {script}; Wait-Lab 2m"), &mut session);
+    assert_eq!(outcome.error.map(|it| it.message), None, "{script}");
+    (session, Vec::from_iter(outcome.items.iter().flat_map(Item::lines)).join("\n"))
+}
+
+#[test]
+fn the_tree_and_the_storage_panel_give_a_disk_one_state() {
+    for (script, expected) in [
+        ("two-node-csv; Stop-ClusterResource 'Cluster Disk 1'", "degraded: offline, online"),
+        ("two-node-csv; Suspend-ClusterResource 'Cluster Disk 2' -Force", "quorate: online, in maintenance"),
+        ("two-node-csv; Stop-Cluster -Force", "stopped: offline, offline"),
+        ("s2d; Stop-Cluster -Force", "stopped: offline"),
+        ("guest-cluster; Stop-ClusterGroup APP1 -Cluster GUEST1", "quorate: offline, online"),
+    ] {
+        let (session, _) = after(script);
+        let world = &*session.world().about(session.world().clusters.ids().last());
+        let in_tree = Vec::from_iter(volumes(world).iter().map(|it| lun_mark_of(world, it.lun).1));
+        assert_eq!(
+            in_tree,
+            Vec::from_iter(volumes(world).iter().map(|it| volume_mark(world, it).1)),
+            "{script}"
+        );
+        assert_eq!(
+            format!("{}: {}", cluster_mark(world, world.cluster_id()).1, in_tree.join(", ")),
+            expected
+        );
+    }
+}
+
+#[test]
+fn a_saved_guest_is_down_as_a_node() {
+    let (session, _) = after("guest-cluster; Save-VM G2 -ComputerName N2");
+    let guest = session.world().hosts.with_guests().values().find(|it| it.name.is("G2")).expect("it has one");
+    assert_eq!(
+        shown_state(session.world(), guest).map(|it| (it.status, it.quorate)),
+        Some((NodeStatus::Down, false))
+    );
+}
+
+#[test]
+fn the_search_for_weak_points_tries_guests_and_says_what_it_leaves_out() {
+    for (script, says) in [
+        (
+            "guest-cluster; Stop-ClusterGroup G1; Wait-Lab 1m; Find-LabWeakPoint APP1 -For 2m",
+            "StoragePathLost G2",
+        ),
+        (
+            "s2d -Nodes 2; Suspend-ClusterNode N1 -Drain -Wait; Find-LabWeakPoint -For 2m",
+            "stands for all drives",
+        ),
+        ("two-node-csv; Find-LabWeakPoint -For 30s", "misses lost storage"),
+    ] {
+        let (_, printed) = after(script);
+        assert!(printed.contains(says), "{printed}");
+    }
+}
