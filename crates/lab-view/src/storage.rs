@@ -141,10 +141,8 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
     let group = |csv: &lab_world::state::Csv| Some(world.group(csv.group)?.state);
     let idle = world.csvs.values().find(|csv| csv.lun == id && csv.coordinator.is_none());
     match (lun_health(world, id), idle) {
-        // A pool serves nothing without its cluster.
-        ((is_up, false), _) if (is_up || world.is_virtual_disk(id)) && is_taken_offline(world, id) => {
-            LunState::Offline
-        }
+        ((true, false), _) if is_taken_offline(world, id) => LunState::Offline,
+        ((false, false), _) if rests_with_pool(world, id) => LunState::Offline,
         ((false, _), _) => LunState::Lost,
         ((true, true), _) => LunState::Damaged,
         ((true, false), Some(csv)) => match group(csv) {
@@ -166,6 +164,17 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
     }
 }
 
+/// A pool serves nothing while its cluster is stopped. That is no loss unless something is broken too.
+fn rests_with_pool(world: &World, id: LunId) -> bool {
+    let Some((spaces, volume)) = world.spaces().zip(world.virtual_disk(id)) else { return false };
+    let is_harmed = || {
+        volume.needs_scan
+            || spaces.has_lost_data(volume)
+            || world.drives().any(|it| it.is_pooled() && it.is_broken())
+    };
+    crate::cluster::is_stopped(&world.about(world.spaces_cluster())) && !is_harmed()
+}
+
 /// A cluster disk that is offline with its cluster, as the witness, or with its role.
 fn is_taken_offline(world: &World, id: LunId) -> bool {
     let Some(cluster) = world.cluster_of_disk(id).filter(|_| lun_owner(world, id).is_none()) else {
@@ -175,8 +184,10 @@ fn is_taken_offline(world: &World, id: LunId) -> bool {
     match world.database() {
         None => crate::cluster::is_stopped(&world),
         Some(database) if database.witness == Some(Witness::Disk(id)) => database.witness_stopped,
+        // The caller asks the group of a shared volume, without a search among thousands.
+        Some(_) if world.csvs.values().any(|it| it.lun == id) => false,
         Some(database) => {
-            database.groups.values().any(|it| it.kind.holds(id) && it.state == GroupState::Offline)
+            database.groups.values().any(|it| it.state == GroupState::Offline && it.kind.holds(id))
         }
     }
 }

@@ -238,7 +238,7 @@ impl Search {
             has_drive.then(|| "A listed drive stands for all drives of its kind in its host.".to_owned());
         let short = (self.plan.watch < DISK_TIMEOUT).then(|| {
             format!(
-                "A watch of less than {} misses lost storage, because a VM waits that long for its disk.",
+                "A watch of less than {} can miss lost storage, because a VM first waits for its disk.",
                 span(DISK_TIMEOUT)
             )
         });

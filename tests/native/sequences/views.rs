@@ -40,6 +40,13 @@ fn the_tree_and_the_storage_panel_give_a_disk_one_state() {
 }
 
 #[test]
+fn a_stop_does_not_hide_that_a_volume_is_lost() {
+    let (session, _) =
+        after("s2d; 1..9 | % { Invoke-LabFault DriveFailed WP000$_ }; Wait-Lab 2m; Stop-Cluster -Force");
+    assert_eq!(lun_mark_of(session.world(), volumes(session.world())[0].lun).1, "lost");
+}
+
+#[test]
 fn a_saved_guest_is_down_as_a_node() {
     let (session, _) = after("guest-cluster; Save-VM G2 -ComputerName N2");
     let guest = session.world().hosts.with_guests().values().find(|it| it.name.is("G2")).expect("it has one");
@@ -60,7 +67,7 @@ fn the_search_for_weak_points_tries_guests_and_says_what_it_leaves_out() {
             "s2d -Nodes 2; Suspend-ClusterNode N1 -Drain -Wait; Find-LabWeakPoint -For 2m",
             "stands for all drives",
         ),
-        ("two-node-csv; Find-LabWeakPoint -For 30s", "misses lost storage"),
+        ("two-node-csv; Find-LabWeakPoint -For 30s", "can miss lost storage"),
     ] {
         let (_, printed) = after(script);
         assert!(printed.contains(says), "{printed}");

@@ -219,8 +219,10 @@ pub(super) fn is_replaced(world: &World, struck: FaultTarget) -> bool {
     }
 }
 
+/// An evicted host is left alone, unless it has VMs of its own.
 fn is_evicted(world: &World, host: HostId) -> bool {
     world.cluster_of(host).is_none()
+        && world.vms.values().all(|it| it.registered != host || it.group.is_some())
         && world.clusters.values().any(|it| it.former.values().any(|it| it.0 == host))
 }
 

@@ -82,9 +82,7 @@ impl ActionState {
 /// share a button, it shows the last allowed one, or the first if none is allowed.
 pub(crate) fn states(lab: &Lab, object: ObjectRef) -> Vec<ActionState> {
     let mut buttons: Vec<ActionState> = Vec::new();
-    // In a lesson, a cluster that named the repairs of its parts would give the answer away.
-    let folds_parts = lab.lesson.is_some() && matches!(object, ObjectRef::Cluster(_));
-    for action in listed(lab.session.world(), object, folds_parts) {
+    for action in listed(lab.session.world(), object, lab.lesson.is_some()) {
         let mut state = ActionState::of(lab, action);
         if state.action.group == Group::Repair {
             state.action.is_folded |= buttons.len() >= MAX_REPAIRS;
@@ -103,13 +101,21 @@ pub(crate) fn actions(world: &World, object: ObjectRef) -> Vec<Action> {
     listed(world, object, false)
 }
 
-/// With `folds_parts`, only the repairs of the object itself stay in sight.
-fn listed(world: &World, object: ObjectRef, folds_parts: bool) -> Vec<Action> {
+/// In a lesson, a cluster that named the repairs of its parts would give the answer away. So would a VM with its storage.
+fn gives_away(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
+    match object {
+        ObjectRef::Cluster(_) => !is_own(world, object, broken),
+        ObjectRef::Vm(_) | ObjectRef::Service(_) => matches!(broken, ObjectRef::Lun(_) | ObjectRef::Array(_)),
+        _ => false,
+    }
+}
+
+fn listed(world: &World, object: ObjectRef, is_lesson: bool) -> Vec<Action> {
     if !object.is_in(world) {
         return Vec::new();
     }
     let world = &*object.in_focus(world);
-    let fold = |it: repairs::Repair| it.action.folded_if(folds_parts && !is_own(world, object, it.broken));
+    let fold = |it: repairs::Repair| it.action.folded_if(is_lesson && gives_away(world, object, it.broken));
     let mut actions: Vec<Action> = repairs(world, object).into_iter().map(fold).collect();
     actions.extend(addressed(world, operations::operations(world, object)));
     actions.extend(addressed(world, failures::failures(world, object)));

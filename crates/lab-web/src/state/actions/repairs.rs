@@ -299,10 +299,11 @@ fn bring_online(world: &World, lun: LunId, object: ObjectRef) -> Option<Repair> 
 }
 
 fn start_witness(world: &World) -> Option<Repair> {
-    let broken = match world.configured_witness().filter(|_| world.is_witness_stopped())? {
-        Witness::Disk(lun) => ObjectRef::Lun(lun),
-        Witness::FileShare | Witness::Cloud => ObjectRef::Witness(world.cluster_id()),
-    };
+    let broken =
+        match world.configured_witness().filter(|_| world.is_witness_stopped() && world.witness_answers())? {
+            Witness::Disk(lun) => ObjectRef::Lun(lun),
+            Witness::FileShare | Witness::Cloud => ObjectRef::Witness(world.cluster_id()),
+        };
     Some(repair(broken, "Bring the witness online", Command::Cluster(Order::Online(CORE_GROUP))))
 }
 

@@ -205,3 +205,12 @@ fn what_needs_a_disk_offers_its_repair() {
         assert_eq!(offered.first().map(String::as_str), Some(first), "{script}");
     }
 }
+
+#[test]
+fn in_a_lesson_a_vm_keeps_the_repair_of_its_disk_out_of_sight() {
+    let lab = after("Use-LabPreset two-node-csv; Revoke-LabLun Volume1 -From HV2");
+    for is_lesson in [false, true] {
+        let first = listed(lab.session.world(), ObjectRef::Vm(VmId(0)), is_lesson).remove(0);
+        assert_eq!((first.label.as_str(), first.is_folded), ("Give Volume1 back to HV2", is_lesson));
+    }
+}
