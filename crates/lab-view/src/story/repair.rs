@@ -192,11 +192,11 @@ fn reverse(world: &World, command: &Command) -> Option<Repair> {
             });
         }
         Command::MaintainCsv { csv, on: true } => (
-            format!("End the maintenance of {}", world.csvs.get(*csv)?.folder),
+            format!("End maintenance of {}", world.csvs.get(*csv)?.folder),
             Command::MaintainCsv { csv: *csv, on: false },
         ),
         Command::RedirectCsv { csv, on: true } => (
-            format!("End redirected access to {}", world.csvs.get(*csv)?.folder),
+            format!("End redirection of {}", world.csvs.get(*csv)?.folder),
             Command::RedirectCsv { csv: *csv, on: false },
         ),
         Command::Cluster(Order::Offline(group)) if world.group(*group)?.state == GroupState::Offline => {
