@@ -146,6 +146,9 @@ fn check_votes(scene: &Scene, world: &World, place: &str) {
         if let [whole] = sides[..] {
             let view = lab_view::cluster::cluster(&world.about(Some(cluster))).expect("the cluster exists");
             assert_eq!(whole.label.note, view.tally.brief(), "{place}");
+            let says_down =
+                ["no quorum", "stopped", "not formed", "does not answer"].contains(&whole.verdict.as_str());
+            assert_ne!(says_down, view.quorate, "{place}");
             assert_eq!(whole.label.mark != Mark::Bad, view.quorate, "{place}");
         }
         for side in sides.iter().filter(|side| !side.votes.is_empty()) {

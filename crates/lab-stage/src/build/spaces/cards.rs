@@ -48,13 +48,13 @@ fn volume(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> O
     let lun = lab.world.lun_of_virtual_disk(&volume.name)?;
     let (state, access) = (spaces.volume_state(volume), lun_state(lab.world, lun));
     let is_served = matches!(access, LunState::Online | LunState::Redirected);
-    let rests = access == LunState::Offline && state != VolumeState::Detached(Detached::ByPolicy);
+    let is_stopped = access == LunState::Offline && state != VolumeState::Detached(Detached::ByPolicy);
     let job = spaces.job(volume).filter(|_| state.is_online() && is_served);
     let (mark, words) = match job {
         Some(job) if job.is_suspended => (Mark::Warn, "repair suspended, no drive to copy to"),
         Some(Job { kind: JobKind::Repair, .. }) => (Mark::Moving, "repairing"),
         Some(Job { kind: JobKind::Rebalance, .. }) => (Mark::Moving, "rebalancing"),
-        None if state.is_online() && !is_served || rests => lun_mark(access),
+        None if state.is_online() && !is_served || is_stopped => lun_mark(access),
         None => state_words(spaces, volume, state),
     };
     let done_percent = job
