@@ -5,6 +5,7 @@ use lab_cluster::{ClusterEvent, Occasion, Order, OrderSubject};
 use lab_kernel::EventId;
 use lab_session::Session;
 use lab_units::{GroupId, LunId};
+use lab_world::admin::Admin;
 use lab_world::cloud::CloudCommand;
 use lab_world::converged::{AdapterChange, NetworkEdit};
 use lab_world::fault::FaultTarget;
@@ -47,6 +48,7 @@ pub fn takes_time(world: &World, command: &Command) -> Option<ObjectRef> {
         Command::AddService(spec) => {
             world.services.iter().find(|it| it.1.spec.name == spec.name).map(|it| ObjectRef::Service(it.0))
         }
+        Command::Admin(Admin::RunService(service, ..)) => Some(ObjectRef::Service(*service)),
         Command::In { cluster, command } => takes_time(&world.about(Some(*cluster)), command),
         Command::AddVmRole(vm) => Some(ObjectRef::Vm(*vm)),
         Command::Cloud(CloudCommand::Call(Call::Instance(name, _) | Call::Deploy(name, ..))) => {

@@ -7,6 +7,7 @@ use lab_units::map::Set;
 use lab_units::{HostId, Name, ServiceId};
 use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause, Service, ServiceEvent};
+use lab_world::state::Power;
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
 
@@ -209,8 +210,23 @@ impl Downtime {
 }
 
 pub(crate) fn down_sentence(name: &Name, Outage { cause, percent }: Outage) -> String {
+    format!("{}: {}.", down_clause(name, percent), cause_clause(cause))
+}
+
+pub(crate) fn down_clause(name: &Name, percent: u32) -> String {
     let whom = if percent < 100 { format!(" {percent} % of its clients") } else { String::new() };
-    format!("{name} does not answer{whom}: {}.", cause_clause(cause))
+    format!("{name} does not answer{whom}")
+}
+
+/// A running machine on which a service has ended, if no cluster manages that service or monitors it in its VM.
+pub(crate) fn left_stopped_on(world: &World, service: &Service) -> Option<HostId> {
+    service.spec.machines.iter().copied().find(|host| {
+        let vm = world.vm_of(*host).map(|vm| &world.vms[vm]);
+        world.hosts[*host].power == Power::On
+            && !world.is_paused(*host)
+            && !service.processes.contains_key(host)
+            && vm.is_none_or(|it| it.group.is_none() || it.config.monitored.is_empty())
+    })
 }
 
 /// Warnings about setups in which the members cannot cover for each other (facts: guest-clusters §1, §2).

@@ -3,7 +3,8 @@
 //!
 //! A VM is down while its [`Ledger`] counts its time as lost. The cluster is down while no node answers for it, and a
 //! service while it does not answer all its clients. The search checks these two once a second. It lists a pair only
-//! if the pair takes down a service that survives each failure alone, or keeps one down that would otherwise recover.
+//! if the pair takes down a service that survives each failure alone, keeps one down that would otherwise recover, or
+//! hits all clients of one that would otherwise serve some.
 //!
 //! A first copy runs without a failure. Downtime that it has too, such as that of an updating run, is no weak point.
 //!
@@ -98,6 +99,8 @@ pub struct Search {
     /// The number of this search, and the count of searches that share the pairs.
     share: (usize, usize),
     found: Vec<WeakPoint>,
+    /// Those of `found` in which some clients are served throughout.
+    partial: Vec<WeakPoint>,
 }
 
 /// What has become of a service in a trial.
@@ -107,11 +110,13 @@ struct Outcome {
     fell_at_once: bool,
     /// It runs at the end, even if it still boots.
     runs: bool,
+    /// It never failed all its clients at once.
+    is_partial: bool,
 }
 
 /// The effect of a single failure.
 struct SingleResult {
-    takes_down: Vec<WeakPoint>,
+    takes_down: Vec<Outcome>,
     footprint: Footprint,
 }
 
@@ -160,7 +165,6 @@ impl Search {
         let services = services.unwrap_or_else(|| services_up(root.model()));
         let before = services.iter().map(|service| lost(&ledger, &root, *service)).collect();
         let now = (!failures.is_empty()).then_some(Indices { last: 0, first: None });
-        let (alone, found, done, ruled_out) = (Vec::new(), Vec::new(), 0, 0);
         Self {
             root,
             plan,
@@ -169,13 +173,14 @@ impl Search {
             before,
             failures,
             now,
-            done,
+            done: 0,
             trial: None,
             undisturbed: None,
-            alone,
-            ruled_out,
+            alone: Vec::new(),
+            ruled_out: 0,
             share: (0, 1),
-            found,
+            found: Vec::new(),
+            partial: Vec::new(),
         }
     }
 
@@ -192,7 +197,9 @@ impl Search {
 
     /// Adds the pairs that another share has found, in the order of a single search.
     pub fn merge(&mut self, other: Self) {
-        self.found.extend(other.found.into_iter().filter(|point| point.failures.len() > 1));
+        let is_pair = |point: &WeakPoint| point.failures.len() > 1;
+        self.found.extend(other.found.into_iter().filter(is_pair));
+        self.partial.extend(other.partial.into_iter().filter(is_pair));
         let index = |fault: &Fault| self.failures.iter().position(|other| other == fault);
         let indices = |faults: &[Fault]| (faults.len(), faults.iter().rev().map(index).collect::<Vec<_>>());
         self.found.sort_by_cached_key(|point| indices(&point.failures));
@@ -242,7 +249,20 @@ impl Search {
                 span(DISK_TIMEOUT)
             )
         });
-        [self.downtime_without_failure(), drives, short].into_iter().flatten().collect()
+        let late = self.found.iter().any(|it| !it.is_back && it.down <= CHECK_INTERVAL).then(|| {
+            "Where a service is not back but has hardly any downtime, it failed just as the watch ended."
+                .to_owned()
+        });
+        let partial = self.services.iter().filter_map(|it| self.partial_sentence(*it));
+        [self.downtime_without_failure(), drives, short, late].into_iter().flatten().chain(partial).collect()
+    }
+
+    fn partial_sentence(&self, service: Service) -> Option<String> {
+        let count = |points: &[WeakPoint]| points.iter().filter(|it| it.service == service).count();
+        let partial = Some(count(&self.partial)).filter(|it| *it > 0)?;
+        let (name, rows) =
+            (service_name(self.root.model(), service), lab_text::counted(count(&self.found), "row"));
+        Some(format!("In {partial} of its {rows}, {name} is down for only a part of its clients."))
     }
 
     /// Handles about `budget` due entries. Returns true when the search is complete.
@@ -311,35 +331,26 @@ impl Search {
         let engine = trial.copy.engine();
         let mut after = self.ledger.clone();
         after.catch_up(engine.model(), engine.log());
-        let known = self.services.iter().zip(&self.before).zip(&trial.seen);
-        let down = known.map(|((service, before), seen)| {
-            let seen = (*seen + self.unseen_stall(engine, *service)).min(self.plan.watch.max(*seen));
-            let down = seen + lost(&after, engine, *service).saturating_sub(*before);
-            let failures = failures.to_vec();
-            let boots = matches!(service, Service::Vm(vm) if after.is_booting(*vm, engine.now()));
-            WeakPoint {
-                failures,
-                service: *service,
-                down,
-                is_back: !boots && is_up(engine.model(), *service),
-            }
-        });
-        let fell = trial.fell_at_once.iter().copied().chain(std::iter::repeat(false));
-        down.zip(fell)
-            .map(|(point, fell_at_once)| Outcome {
-                runs: is_up(engine.model(), point.service),
-                point,
-                fell_at_once,
-            })
-            .collect()
+        let outcome = |(at, &service): (usize, &Service)| {
+            let (stall, is_partial) = self.read_from_log(engine, service);
+            let seen = (trial.seen[at] + stall).min(self.plan.watch.max(trial.seen[at]));
+            let down = seen + lost(&after, engine, service).saturating_sub(self.before[at]);
+            let boots = matches!(service, Service::Vm(vm) if after.is_booting(vm, engine.now()));
+            let runs = is_up(engine.model(), service);
+            let point = WeakPoint { failures: failures.to_vec(), service, down, is_back: runs && !boots };
+            Outcome { point, fell_at_once: trial.fell_at_once.get(at) == Some(&true), runs, is_partial }
+        };
+        self.services.iter().enumerate().map(outcome).collect()
     }
 
-    /// The checks see an outage only once the VM is paused, but it counts from the moment when the disk stalled.
-    fn unseen_stall(&self, engine: &Engine<World>, service: Service) -> SimDuration {
-        let Service::Application(id) = service else { return SimDuration::ZERO };
+    /// What the checks do not see of a service: the wait for a disk before its VM is paused, and whether only some of
+    /// its clients were hit.
+    fn read_from_log(&self, engine: &Engine<World>, service: Service) -> (SimDuration, bool) {
+        let Service::Application(id) = service else { return (SimDuration::ZERO, false) };
         let (log, from, now) = (engine.log(), self.root.log().len(), engine.now());
         let counted = Downtime::of_service(engine.model(), id, log, from, now);
-        counted.lost().saturating_sub(Downtime::read(id, log, from, now).lost())
+        let stall = counted.lost().saturating_sub(Downtime::read(id, log, from, now).lost());
+        (stall, (1..100).contains(&counted.percent()))
     }
 
     fn is_worse(&self, outcome: &Outcome, undisturbed: &Outcome) -> bool {
@@ -357,22 +368,28 @@ impl Search {
         let engine = trial.copy.engine();
         let failures: Vec<Fault> = indices.iter().map(|index| self.failures[index]).collect();
         let both = self.outcomes(&failures, trial).into_iter().zip(self.undisturbed.iter().flatten());
-        let taken: Vec<WeakPoint> = both
-            .filter_map(|(it, undisturbed)| self.is_worse(&it, undisturbed).then_some(it.point))
-            .collect();
+        let mut taken = Vec::from_iter(
+            both.filter_map(|(it, undisturbed)| self.is_worse(&it, undisturbed).then_some(it)),
+        );
+        if indices.first.is_some() {
+            let alone = || indices.iter().flat_map(|index| &self.alone[index].takes_down);
+            taken.retain(|pair| !alone().any(|single| single.is_as_bad_as(pair)));
+        }
+        self.found.extend(taken.iter().map(|it| it.point.clone()));
+        self.partial.extend(taken.iter().filter(|it| it.is_partial).map(|it| it.point.clone()));
         if indices.first.is_none() {
-            self.found.extend(taken.iter().cloned());
             let events = engine.log().iter_from(self.root.log().len()).map(|record| &record.event);
             let footprint = Footprint::of(self.root.model(), self.failures[indices.last], events);
             self.alone.push(SingleResult { takes_down: taken, footprint });
-            return;
         }
-        let one_is_enough = |point: &WeakPoint| {
-            let parts = indices.iter().flat_map(|index| &self.alone[index].takes_down);
-            parts.filter(|part| part.service == point.service).any(|part| point.is_back || !part.is_back)
-        };
-        let more: Vec<WeakPoint> = taken.into_iter().filter(|point| !one_is_enough(point)).collect();
-        self.found.extend(more);
+    }
+}
+
+impl Outcome {
+    fn is_as_bad_as(&self, other: &Self) -> bool {
+        self.point.service == other.point.service
+            && (other.point.is_back || !self.point.is_back)
+            && (other.is_partial || !self.is_partial)
     }
 }
 

@@ -83,6 +83,12 @@ const CASES: &[(&str, &[(&str, u64)])] = &[
         &[("Invoke-LabFault WitnessLost", 60), ("Move-ClusterVirtualMachineRole VM1", 1)],
     ),
     ("cloud", &[("Set-LabCloudAgent HV17 Hung", 60), (PRESS, 5)]),
+    (HOSTS, &[("Invoke-LabFault ResourceDeadlock SQL1", 400)]),
+    (
+        "guest-cluster",
+        &[("Stop-ClusterGroup APP1 -Cluster GUEST1", 30), ("Invoke-LabFault HostPowerLost G2", 60)],
+    ),
+    ("three-designs", &[("Wait-Lab 2m; Invoke-LabFault ServiceCrash VM1", 60), (PRESS, 30)]),
 ];
 
 #[test]
@@ -107,6 +113,17 @@ fn the_row_tells_what_each_command_has_led_to() {
         }
     }
     expect_file!["story.txt"].assert_eq(told.trim_start());
+}
+
+#[test]
+fn the_button_finds_a_vm_behind_many_that_need_no_help() {
+    let (mut session, mut ledger) =
+        (Session::new(Start { preset: Preset::Empty, seed: 1 }), Ledger::default());
+    let script = r#"Use-LabPreset datacenter -Nodes 4 -VMs 70; Remove-ClusterGroup VM70 -RemoveResources -Force
+        1..70 | % { Invoke-LabFault GuestCrash "VM$_" }; Wait-Lab 10s"#;
+    Shell::new().run(script, &mut session);
+    ledger.catch_up(session.world(), session.log());
+    assert_eq!(repair(&session, &ledger).map(|it| it.label).as_deref(), Some("Start VM70"));
 }
 
 #[test]

@@ -1,10 +1,13 @@
 //! The views of one object agree with each other and with the console.
 
+use lab_session::explore::possible_failures;
 use lab_session::{Session, Start};
 use lab_shell::{Item, Shell};
+use lab_view::cluster::cluster;
 use lab_view::hosts::{NodeStatus, shown_state};
 use lab_view::mark::{cluster_mark, lun_mark_of};
 use lab_view::san::{volume_mark, volumes};
+use lab_view::weak_point::{Plan, Search, failures_text};
 use lab_world::preset::Preset;
 
 /// The lab, and what the script has printed.
@@ -57,6 +60,30 @@ fn a_saved_guest_is_down_as_a_node() {
 }
 
 #[test]
+fn a_saved_guest_casts_no_vote() {
+    let (session, _) = after("guest-cluster; Stop-Cluster -Force");
+    let world = &*session.world().about(session.world().clusters.ids().last());
+    let view = cluster(world).expect("it has one");
+    assert_eq!((view.tally.held.0, view.nodes.iter().any(|it| it.is_present)), (0, false));
+    assert_eq!(cluster_mark(world, world.cluster_id()).1, "does not answer");
+}
+
+#[test]
+fn two_partial_outages_that_add_up_to_a_total_one_are_a_weak_point() {
+    let (session, _) = after("three-designs");
+    let mut crashes = possible_failures(&session.fork());
+    crashes.retain(|it| it.name == "ServiceCrash");
+    let mut search = Search::new(&session, Plan { pairs: true, ..Plan::USUAL }, None).among(crashes);
+    while !search.advance(u64::MAX) {}
+    let pairs = search.found().iter().filter(|it| it.failures.len() == 2);
+    assert_eq!(
+        Vec::from_iter(pairs.map(|it| failures_text(session.world(), &it.failures))),
+        ["ServiceCrash WEB1 and ServiceCrash WEB2"]
+    );
+    assert_eq!(search.remarks(), ["In 2 of its 3 rows, BALANCED is down for only a part of its clients."]);
+}
+
+#[test]
 fn the_search_for_weak_points_tries_guests_and_says_what_it_leaves_out() {
     for (script, says) in [
         (
@@ -68,6 +95,11 @@ fn the_search_for_weak_points_tries_guests_and_says_what_it_leaves_out() {
             "stands for all drives",
         ),
         ("two-node-csv; Find-LabWeakPoint -For 30s", "can miss lost storage"),
+        ("two-node-csv -Era 2012R2; Find-LabWeakPoint SQL1 -For 1m", "it failed just as the watch ended"),
+        (
+            "three-designs; Wait-Lab 2m; Find-LabWeakPoint BALANCED -For 2m",
+            "BALANCED is down for only a part of its clients",
+        ),
     ] {
         let (_, printed) = after(script);
         assert!(printed.contains(says), "{printed}");

@@ -509,7 +509,10 @@ fn why_blames_an_updating_run_and_not_an_earlier_move() {
 fn the_search_for_weak_points_names_what_is_down_already() {
     check_two(
         "$null = Stop-ClusterGroup SQL1; $null = Find-LabWeakPoint -For 1m",
-        &["WARNING: SQL1 and TEST1 are already down or unreachable, so they were not judged."],
+        &[
+            "WARNING: SQL1 and TEST1 are already down or unreachable, so they were not judged.",
+            "WARNING: Where a service is not back but has hardly any downtime, it failed just as the watch ended.",
+        ],
     );
 }
 

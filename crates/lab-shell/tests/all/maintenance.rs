@@ -658,11 +658,10 @@ fn a_later_order_does_not_turn_a_requested_save_into_downtime() {
 
 #[test]
 fn a_vm_crashes_on_a_node_that_may_no_longer_own_it() {
-    // WRONG: the cluster has confirmed the failure, but logs nothing about leaving the role failed.
     assert_says(
         "Use-LabPreset datacenter -Era 2016 -VMs 3; Stop-LabHost N2; Set-ClusterOwnerNode -Resource 'Virtual Machine VM1' -Owners N2
         Wait-Lab 1m; Invoke-LabFault GuestCrash VM1; Wait-Lab 5m; why VM1",
-        "The cluster has not confirmed the failure yet.",
+        "VM1 is down. The cluster has marked it as failed",
     );
 }
 
@@ -685,12 +684,23 @@ fn a_weak_point_of_a_service_counts_the_wait_for_its_disk() {
 
 #[test]
 fn a_stop_is_taken_back_during_a_quick_migration() {
-    // WRONG: the move began the save and was finished, so this is planned downtime.
     assert_says(
         "Use-LabPreset two-node-csv -Era 2022; $LabWaitPreference = 'None'; Move-ClusterVirtualMachineRole WEB1 -MigrationType Quick
         sleep 1; Stop-ClusterGroup WEB1; Start-ClusterGroup WEB1; Wait-Lab 10m; why WEB1",
-        "WEB1 was stopped on request",
+        "all of it to be saved, moved and restored",
     );
+}
+
+#[test]
+fn a_guest_that_loses_its_power_by_a_fault_has_downtime() {
+    for (cut, lost) in [("Invoke-LabFault HostPowerLost G2", 300), ("Stop-LabHost G2 -TurnOff", 0)] {
+        assert_says(
+            &format!(
+                "Use-LabPreset guest-cluster; $LabWaitPreference = 'None'; {cut}; Wait-Lab 5m; 'Lost: ' + (Get-LabAvailability G2).LostSeconds + ';'"
+            ),
+            &format!("Lost: {lost};"),
+        );
+    }
 }
 
 #[test]

@@ -144,6 +144,7 @@ impl Account {
         match (state, self.state.reason()) {
             (GroupState::OnlinePending, _) if waits => self.state.begin(Reason::Restart, at),
             (GroupState::Failed, _) if self.is_leaving() && self.on.is_none() => self.state.begin(Failed, at),
+            (GroupState::Failed, Some(Unnoticed)) => self.state.begin(Failed, at),
             (GroupState::Offline, _) if self.is_leaving() => self.state.correct(Reason::NodeStopped),
             (GroupState::Offline, Some(NodeLost | Isolated | Unnoticed | NotPlaced | Failed)) => {
                 self.state.begin(Reason::LeftOffline, at)

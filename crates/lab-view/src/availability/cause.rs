@@ -120,7 +120,7 @@ pub enum Reason {
     Provider,
     /// No node may run it.
     NoNode,
-    /// It has failed, and the cluster does not try again for now.
+    /// The cluster has marked it as failed, and has not tried to start it since.
     Failed,
     /// It is being started.
     Restart,
@@ -139,7 +139,7 @@ pub enum Reason {
     NoRole,
     /// The network to its users is broken.
     Unreachable,
-    /// Another node owns it, and starts it only on an order.
+    /// Its role is offline although nobody stopped it, and starts only on an order.
     LeftOffline,
     /// It went offline because its volume was put into maintenance.
     VolumeMaintained,

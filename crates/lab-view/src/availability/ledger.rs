@@ -37,8 +37,8 @@ pub struct Ledger {
     other_copies: OtherCopies,
     /// A hang outlasts a pause and a saved state.
     hung: Set<VmId>,
-    /// Roles that are being taken offline.
-    pending: Set<GroupId>,
+    /// Roles that are being taken offline, each with whether an order to stop it began that.
+    pending: Map<GroupId, bool>,
     /// Roles that were told to go offline, and have not got there yet, each with the reason for its VMs.
     ordered: Map<GroupId, Reason>,
     /// Clustered VMs that an administrator is saving in Hyper-V.
@@ -82,8 +82,8 @@ impl Ledger {
             let at = Moment { time: record.time, event: record.id };
             self.note_orders(world, record.id);
             self.on_event(world, &record.event, at);
-            if let Some(vm) = turned_off_by_cluster(record, log) {
-                self.on_copy_discarded(vm, at);
+            if let Some((vm, reason)) = unrequested_turn_off(record, log) {
+                self.on_unrequested_turn_off(vm, reason, at);
             }
         }
         self.read = self.read.saturating_add(limit).min(log.len());
@@ -311,7 +311,7 @@ impl Ledger {
             return;
         }
         // An order to a role that was offline already has never been answered.
-        if let Some(role) = self.role_of.get(&vm).filter(|it| !self.pending.contains(it)) {
+        if let Some(role) = self.role_of.get(&vm).filter(|it| !self.pending.contains_key(it)) {
             self.ordered.remove(role);
         }
         self.verdicts.remove(&vm);
@@ -370,15 +370,7 @@ impl Ledger {
             }
             // It was paused, and still waits for the same reason.
             VmStop::IsolationOver if self.vms.get(&vm).is_some_and(Account::is_down) => None,
-            VmStop::HostLost
-            | VmStop::ServiceEnded
-            | VmStop::IsolationOver
-            | VmStop::GuestCrashed
-            | VmStop::Terminated
-                if let Some(known) = self.known_loss(world, vm, host) =>
-            {
-                Some(known)
-            }
+            _ if let Some(known) = self.known_loss(world, vm, host) => Some(known),
             VmStop::ServiceEnded if self.without_quorum.contains(&host) => Some(Reason::QuorumLost),
             VmStop::HostLost
             | VmStop::ServiceEnded
@@ -535,11 +527,17 @@ impl Ledger {
     }
 }
 
-/// An administrator's turn-off has no cause in the log, or only the power cut of the guest.
-fn turned_off_by_cluster(record: &Record<Event>, log: &Log<Record<Event>>) -> Option<VmId> {
+/// The VM and what it then waits for, if no administrator has asked for this turn-off.
+fn unrequested_turn_off(record: &Record<Event>, log: &Log<Record<Event>>) -> Option<(VmId, Reason)> {
     let Event::VmStopped { vm, why: VmStop::TurnedOff, .. } = record.event else { return None };
     let mut causes = successors(Some(record), |it| log.get(it.cause?.0 as usize));
-    causes.any(|it| matches!(it.event, Event::Cluster { .. } | Event::ServiceStarted(_))).then_some(vm)
+    causes.find_map(|it| match it.event {
+        // A node that returns turns off a VM that it no longer owns. The new owner has not got it to run.
+        Event::Cluster { .. } | Event::ServiceStarted(_) => Some((vm, Reason::Failed)),
+        // The cluster takes a guest's loss of power for a stop.
+        Event::FaultInjected(Fault { name: "HostPowerLost", .. }) => Some((vm, Reason::LeftOffline)),
+        _ => None,
+    })
 }
 
 /// The reason for a VM whose cluster is down for this reason.

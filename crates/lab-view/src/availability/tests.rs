@@ -143,7 +143,7 @@ fn a_crashed_guest_is_found_at_once_and_started_again() {
     let struck = lab_world::fault::FaultTarget::Vm(WEB1);
     engine.submit(Command::Inject(Fault { name, struck })).expect("it runs");
     wait(&mut engine, 60);
-    assert_eq!(causes(&web1(&engine)), [Cause::Detection, Cause::Restart, Cause::Boot]);
+    assert_eq!(causes(&web1(&engine)), [Cause::Waiting, Cause::Restart, Cause::Boot]);
 }
 
 #[test]

@@ -31,7 +31,7 @@ pub(super) fn present_nodes(
     answering: Option<&ClusterService>,
 ) -> NodeSet {
     let running: NodeSet = nodes(world)
-        .filter(|(_, host)| world.hosts[*host].service().is_some())
+        .filter(|(_, host)| world.hosts[*host].service().is_some() && !is_saved(world, *host))
         .map(|(node, _)| node)
         .collect();
     if let Some(service) = answering {
@@ -42,13 +42,20 @@ pub(super) fn present_nodes(
     if has_majority(world, database, best) { best.and(running) } else { best }
 }
 
+/// A saved guest keeps its power and its cluster service, but casts no vote.
+fn is_saved(world: &World, host: HostId) -> bool {
+    world.vm_of(host).is_some_and(|vm| world.vms[vm].saved.is_some())
+}
+
 fn nodes(world: &World) -> impl Iterator<Item = (NodeId, HostId)> {
     world.cluster().into_iter().flat_map(|cluster| &cluster.nodes).map(|(node, host)| (*node, *host))
 }
 
 /// The nodes with power that hear each other and have the most votes.
 fn best_group(world: &World, database: &Database) -> NodeSet {
-    let on: Vec<_> = nodes(world).filter(|(_, host)| world.hosts[*host].power == Power::On).collect();
+    let on: Vec<_> = nodes(world)
+        .filter(|(_, host)| world.hosts[*host].power == Power::On && !is_saved(world, *host))
+        .collect();
     let around = |host: HostId| -> NodeSet {
         on.iter().filter(|(_, other)| hear_each_other(world, host, *other)).map(|(node, _)| *node).collect()
     };
@@ -124,10 +131,10 @@ pub fn standstill(world: &World) -> Option<Standstill> {
     let database = &*deciding_database(world, super::known(world).filter(|_| world.answering().is_none())?);
     Some(if is_stopped(world) {
         Standstill::Stopped
-    } else if !has_majority(world, database, present_nodes(world, database, None)) {
-        Standstill::NoQuorum
     } else if world.cluster_services().any(ClusterService::is_quorate) {
         Standstill::Silent
+    } else if !has_majority(world, database, present_nodes(world, database, None)) {
+        Standstill::NoQuorum
     } else {
         Standstill::NotFormed
     })

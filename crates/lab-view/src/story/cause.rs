@@ -201,13 +201,15 @@ impl Cause {
 
     /// The sentence as a part of another one.
     pub(super) fn clause(&self) -> String {
-        let text = self.sentence.trim_end_matches('.');
-        match text.split_once(' ') {
-            Some((article @ ("The" | "A" | "An"), rest)) => {
-                format!("{} {rest}", article.to_ascii_lowercase())
-            }
-            _ => text.to_owned(),
-        }
+        clause(&self.sentence)
+    }
+}
+
+fn clause(sentence: &str) -> String {
+    let text = sentence.trim_end_matches('.');
+    match text.split_once(' ') {
+        Some((article @ ("The" | "A" | "An"), rest)) => format!("{} {rest}", article.to_ascii_lowercase()),
+        _ => text.to_owned(),
     }
 }
 
@@ -229,12 +231,10 @@ pub(super) fn command_sentence(world: &World, command: &Command) -> Option<Strin
     let action = match command {
         Command::CutPower(all) => return Some(format!("The power of {} was cut.", hosts(all))),
         Command::InjectAt { at, faults } => {
-            let struck = faults.iter().map(|fault| sentence(world, &Event::FaultInjected(*fault)));
-            return Some(format!(
-                "{} in {at}.",
-                listed(struck.map(|it| it.trim_end_matches('.').to_owned()).collect())
-                    .replace(" The ", " the ")
-            ));
+            let mut struck = faults.iter().map(|fault| sentence(world, &Event::FaultInjected(*fault)));
+            let first = struck.next()?.trim_end_matches('.').to_owned();
+            let all = [first].into_iter().chain(struck.map(|it| clause(&it)));
+            return Some(format!("{} in {at}.", listed(all.collect())));
         }
         Command::ShutDown(all) => format!("shut {} down", hosts(all)),
         Command::Restart(host) => format!("restarted {}", hosts(&[*host])),

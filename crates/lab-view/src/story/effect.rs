@@ -53,13 +53,13 @@ impl Effect<'_> {
             Self::Outage(outage) => {
                 let (from, until) = (outage.from(), outage.until());
                 let other = impact_of(run.model(), run.log(), outage.who, run.now());
-                let is_alike = |other: &Impact| {
+                let has_same_request = |other: &Impact| {
                     !self.is_requested() || !other.time(from, until, |it| !it.state.is_lost()).is_zero()
                 };
                 // A drain may have kept the VM down just as long. It must not hide what cost the quorum.
                 let no_quorum = |it: &Impact| without_quorum(it, outage);
                 let is_alike = |other: &Impact| {
-                    is_alike(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
+                    has_same_request(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
                 };
                 let percent = outage.phases.iter().map(|it| it.percent).min().unwrap_or_default();
                 let slack = SimDuration::from_nanos(until.since(from).as_nanos() / 2).min(SLACK);

@@ -70,6 +70,11 @@ impl Impact {
         self.phases.iter().all(|phase| phase.state == State::Vm(reason))
     }
 
+    /// The users that the last phase hit, in percent.
+    pub(super) fn last_percent(&self) -> u32 {
+        self.phases.last().map_or(self.percent, |phase| phase.percent)
+    }
+
     pub fn from(&self) -> SimTime {
         self.phases.first().map_or(SimTime::ZERO, |phase| phase.from)
     }
@@ -204,9 +209,14 @@ fn of_service(world: &World, log: &Log<Record<Event>>, id: ServiceId, now: SimTi
     })
 }
 
-/// Drops the VMs that only carry a service that was hit, because its clients do not care which of them runs.
+/// Drops the VMs that only carry a service that was hit, because its clients do not care which of them runs. A stop
+/// on request is no hit.
 pub(super) fn drop_members(world: &World, impacts: &mut Vec<Impact>) {
-    let is_hit = |id: ServiceId| impacts.iter().any(|impact| impact.who == Service::Application(id));
+    let is_hit = |id: ServiceId| {
+        impacts
+            .iter()
+            .any(|it| it.who == Service::Application(id) && it.phases.iter().any(|it| it.state.is_lost()))
+    };
     let carriers: Vec<Service> = world
         .services
         .iter()

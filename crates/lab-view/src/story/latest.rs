@@ -48,14 +48,16 @@ fn without_repeats(summary: Summary) -> Summary {
 
 /// A failure may cost no VM, and still end a move that was under way.
 fn with_broken_move(summary: Summary, session: &Session) -> Summary {
-    let newest =
-        events_since_command(session).take_while(|_| summary.mark == Mark::Ok).find(|it| match &it.event {
-            Event::Cluster { note, .. } => matches!(note, ClusterEvent::MoveFailed { .. }),
-            other => matches!(
-                other,
-                Event::MigrationStarted { .. } | Event::MigrationFailed { .. } | Event::StorageMoveFailed(_)
-            ),
-        });
+    if summary.mark != Mark::Ok {
+        return summary;
+    }
+    let newest = events_since_command(session).find(|it| match &it.event {
+        Event::Cluster { note, .. } => matches!(note, ClusterEvent::MoveFailed { .. }),
+        other => matches!(
+            other,
+            Event::MigrationStarted { .. } | Event::MigrationFailed { .. } | Event::StorageMoveFailed(_)
+        ),
+    });
     let failure = newest.filter(|it| !matches!(it.event, Event::MigrationStarted { .. }));
     summary.followed_by(failure.map(|it| sentence(session.world(), &it.event)))
 }

@@ -4,6 +4,7 @@ use lab_cluster::{CORE_GROUP, Drain, GroupState, Order, StartMode};
 use lab_session::Session;
 use lab_units::map::Set;
 use lab_units::{ClusterId, GroupId, HostId, VmId};
+use lab_world::admin::Admin;
 use lab_world::cloud::CloudCommand;
 use lab_world::command::VmAction;
 use lab_world::fault::{Fault, FaultTarget};
@@ -16,6 +17,7 @@ use crate::availability::{Ledger, Reason};
 use crate::cluster::{is_lost_witness_replaced, witness_to_start};
 use crate::hosts::has_left_gracefully;
 use crate::record::struck;
+use crate::service::left_stopped_on;
 
 /// A failure that lies further back than this many commands is not the obvious one.
 const RECENT_COMMANDS: usize = 64;
@@ -50,6 +52,7 @@ pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
     undo(reverse)
         .or_else(|| world.clusters.ids().find_map(|it| retry(session, ledger, it)))
         .or_else(|| start_unclustered(session, ledger))
+        .or_else(|| start_own_service(session))
         .or_else(|| world.clusters.ids().find_map(|it| restart_core(session, it)))
         .or_else(|| undo(end_pause))
 }
@@ -97,9 +100,7 @@ fn retry(session: &Session, ledger: &Ledger, cluster: ClusterId) -> Option<Repai
 
 fn down_for(session: &Session, ledger: &Ledger, reasons: &[Reason]) -> impl Iterator<Item = VmId> {
     let down = ledger.reasons(session.now()).filter_map(|(vm, reason)| Some((vm, reason?)));
-    let known = down
-        .filter(|(vm, reason)| *reason != Reason::Ordered && session.world().vms.contains(*vm))
-        .take(MAX_RETRIES);
+    let known = down.filter(|(vm, reason)| *reason != Reason::Ordered && session.world().vms.contains(*vm));
     known.filter(|(vm, reason)| reasons.contains(&exact_reason(session.world(), *vm, *reason))).map(|it| it.0)
 }
 
@@ -112,6 +113,16 @@ fn start_unclustered(session: &Session, ledger: &Ledger) -> Option<Repair> {
             Repair::new(format!("Start {}", world.vms[vm].name), Command::Vm { vm, action: VmAction::Start })
         })
         .find(|it| it.is_admitted(session))
+}
+
+fn start_own_service(session: &Session) -> Option<Repair> {
+    let world = session.world();
+    world.services.iter().find_map(|(id, service)| {
+        let host = left_stopped_on(world, service)?;
+        let label = format!("Start {} on {}", service.spec.name, world.host_name(host));
+        Some(Repair::new(label, Command::Admin(Admin::RunService(id, host, true))))
+            .filter(|it| it.is_admitted(session))
+    })
 }
 
 /// The witness and the cluster name do not come back with what they lacked.
@@ -174,27 +185,8 @@ fn reverse(world: &World, command: &Command) -> Option<Repair> {
             format!("Restart the agent on {}", world.host_name(*host)),
             Command::Cloud(CloudCommand::HangAgent(*host, false)),
         ),
-        Command::StopService(host) => {
-            (format!("Start the service on {}", world.host_name(*host)), start_service(*host))
-        }
-        Command::StopCluster => {
-            let is_stopped =
-                |it: &HostId| world.hosts[*it].power == Power::On && has_left_gracefully(&world.hosts[*it]);
-            let stopped = Vec::from_iter(world.node_hosts().filter(is_stopped));
-            if world.answering().is_some() {
-                // Its nodes may still be leaving, one by one.
-                return reverse(
-                    world,
-                    &Command::StopService(
-                        *stopped.first().filter(|_| world.leading().is_some_and(|it| !it.stops_cluster()))?,
-                    ),
-                );
-            }
-            return Some(Repair {
-                label: format!("Start {}", world.cluster()?.name),
-                commands: stopped.into_iter().map(start_service).collect(),
-            });
-        }
+        Command::StopService(host) => start_node(world, *host),
+        Command::StopCluster => return start_cluster(world),
         Command::MaintainCsv { csv, on: true } => (
             format!("End maintenance of {}", world.csvs.get(*csv)?.folder),
             Command::MaintainCsv { csv: *csv, on: false },
@@ -228,8 +220,24 @@ fn is_evicted(world: &World, host: HostId) -> bool {
         && world.clusters.values().any(|it| it.former.values().any(|it| it.0 == host))
 }
 
-fn start_service(host: HostId) -> Command {
-    Command::StartService { host, mode: StartMode::Normal }
+fn start_node(world: &World, host: HostId) -> (String, Command) {
+    (
+        format!("Start the service on {}", world.host_name(host)),
+        Command::StartService { host, mode: StartMode::Normal },
+    )
+}
+
+/// Once the cluster runs again, its stopped nodes are offered one by one.
+fn start_cluster(world: &World) -> Option<Repair> {
+    let is_stopped =
+        |it: &HostId| world.hosts[*it].power == Power::On && has_left_gracefully(&world.hosts[*it]);
+    let mut starts = world.node_hosts().filter(is_stopped).map(|it| start_node(world, it));
+    if world.answering().is_none() {
+        let label = format!("Start {}", world.cluster()?.name);
+        return Some(Repair { label, commands: starts.map(|it| it.1).collect() });
+    }
+    let (label, command) = starts.next().filter(|_| world.leading().is_some_and(|it| !it.stops_cluster()))?;
+    Some(Repair::new(label, command))
 }
 
 fn power_on(world: &World, hosts: &[HostId]) -> Option<(String, Command)> {

@@ -95,6 +95,7 @@ fn was_stopped_on_request(run: &Engine<World>, host: HostId) -> bool {
     last_change.flatten() == Some(StopReason::Ordered)
 }
 
+/// When each fault struck that had waited for a migration.
 fn strikes(session: &Session) -> Vec<(SimTime, Fault)> {
     let armed = session.journal().iter().flat_map(|it| match it.command.inner() {
         Command::InjectAt { faults, .. } => &faults[..],
@@ -131,7 +132,6 @@ pub(super) struct Trials<'a> {
     budget: u64,
     /// The command that was last found to be a cause, and the run without it.
     proof: Option<(usize, Engine<World>)>,
-    /// When each fault struck that had waited for a migration.
     strikes: Vec<(SimTime, Fault)>,
 }
 
@@ -435,11 +435,12 @@ impl<'a> Trials<'a> {
                         entry.command.inner(),
                         Command::CreateCluster { .. } | Command::AddNode { .. }
                     );
-                if builds && self.session.refused().iter().all(|(other, _)| *other != index) {
+                let was_accepted = self.session.refused().iter().all(|(other, _)| *other != index);
+                if builds && was_accepted {
                     replay.unbuilt_at.get_or_insert(entry.time);
                 }
                 replay.refused.push(index);
-                if replay.may_start_each && self.session.refused().iter().all(|(other, _)| *other != index) {
+                if replay.may_start_each && was_accepted {
                     start_each(&mut replay.engine, &entry.command);
                 }
             }

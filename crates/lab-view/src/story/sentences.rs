@@ -1,18 +1,18 @@
 use std::cmp::Reverse;
 
 use lab_cluster::Phase as ServicePhase;
-use lab_cluster::{GroupState, Wanted};
+use lab_cluster::{GroupState, Setting, Wanted};
 use lab_kernel::SimDuration;
 use lab_units::map::Set;
 use lab_units::{GroupId, HostId, LunId, Name, VmId};
 use lab_world::World;
 use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause};
-use lab_world::state::{InstanceState, Purpose, VmHome};
+use lab_world::state::{InstanceState, Power, Purpose, VmHome};
 
 use super::{Impact, Service, State};
 use crate::availability::Reason;
-use crate::service::{MIN_REPORTED, down_sentence, runs_on};
+use crate::service::{MIN_REPORTED, down_sentence, left_stopped_on, runs_on};
 use crate::storage::{LunState, lun_state};
 use crate::text::{listed, span};
 
@@ -147,10 +147,9 @@ fn service_sentence(world: &World, impact: &Impact) -> String {
     let (name, lost, percent) = (&impact.name, span(impact.lost()), impact.percent);
     let outages = in_outages(&[outage_count(impact)]);
     match (impact.who, impact.state) {
-        (_, Some(State::Service(cause))) => down_sentence(
-            name,
-            Outage { cause, percent: impact.phases.last().map_or(percent, |it| it.percent) },
-        ),
+        (_, Some(State::Service(cause))) => {
+            down_sentence(name, Outage { cause, percent: impact.last_percent() })
+        }
         (Service::Application(id), _) if percent == 100 => {
             let machines = listed(runs_on(world, &world.services[id]));
             format!("{name} answers again on {machines} after {lost} of downtime{outages}.")
@@ -239,16 +238,22 @@ pub(super) fn ongoing_sentence(world: &World, impact: &Impact) -> Option<String>
                 failed.and_then(|role| paused_owner(&world.about(world.cluster_of_group(role)), role));
             service_sentence(world, impact)
                 + &paused.unwrap_or_default()
-                + &volume_under(world, impact).map(|why| format!(" {why}")).unwrap_or_default()
+                + &obstacle_of_service(world, impact).map(|why| format!(" {why}")).unwrap_or_default()
         }
         _ => service_sentence(world, impact),
     })
 }
 
-/// Why a volume that a service needs is offline: one under its VMs, or one under its shares.
-pub(super) fn volume_under(world: &World, impact: &Impact) -> Option<String> {
+/// What keeps a service down until an administrator acts: a stopped process, or an offline volume under its VMs or shares.
+pub(super) fn obstacle_of_service(world: &World, impact: &Impact) -> Option<String> {
     let Service::Application(id) = impact.who else { return None };
     let (service, own) = (&world.services[id], impact.about(world));
+    if let Some(host) = left_stopped_on(world, service) {
+        let host = world.host_name(host);
+        return Some(format!(
+            "No cluster watches it on {host}, so it stays down until you run Start-Service there."
+        ));
+    }
     let members = world.members_of(service);
     let mut vms = members.iter().filter_map(|it| world.vm_of(*it));
     vms.find_map(|vm| why_offline(&world.about(world.cluster_of_vm(vm)), vm)).or_else(|| {
@@ -281,7 +286,7 @@ fn failed_with_storage(world: &World, vm: VmId) -> Option<Name> {
 pub(super) fn is_left_off(world: &World, vm: VmId) -> bool {
     world.vms[vm].group.is_none()
         && world.vm_instance(vm).is_none()
-        && world.hosts[world.vm_place(vm)].power == lab_world::state::Power::On
+        && world.hosts[world.vm_place(vm)].power == Power::On
         && has_storage(&world.about(world.cluster_of_vm(vm)), vm)
 }
 
@@ -339,7 +344,12 @@ fn lacks_auto_start(world: &World, vm: VmId) -> bool {
     let world = world.about(world.cluster_of_vm(vm));
     let role = world.vms[vm].group.and_then(|group| world.group(group));
     world.leading().is_some_and(|it| !it.stops_cluster())
-        && role.is_some_and(|it| it.priority == 0 && it.state == lab_cluster::GroupState::Offline)
+        && role.is_some_and(|it| it.priority == 0 && it.state == GroupState::Offline)
+}
+
+fn is_never_restarted(world: &World, vm: VmId) -> bool {
+    let role = world.vms[vm].group.and_then(|group| world.group(group));
+    role.is_some_and(|it| it.policy.get(Setting::RestartAction) == 0)
 }
 
 /// The state of VMs that are down for one reason.
@@ -409,7 +419,12 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         (Reason::NoNode, _) => {
             down(&format!("No node that is up may run {it}.{}", paused_node(&world, vm).unwrap_or_default()))
         }
-        (Reason::Failed, _) => down(&format!("The cluster could not restart {it}, and tries again later.")),
+        (Reason::Failed, _) if vms().all(|vm| is_never_restarted(&world, vm)) => {
+            down(&format!("The cluster does not restart {it}, because RestartAction is 0."))
+        }
+        (Reason::Failed, _) => {
+            down(&format!("The cluster has marked {it} as failed, and tries again later."))
+        }
         (Reason::Restart, _)
             if vms().all(|vm| world.transfers.get(&vm).is_some_and(|it| it.purpose == Purpose::Restore)) =>
         {
@@ -441,9 +456,9 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
         }
         (Reason::Ordered, _) => format!("You stopped {names}."),
         (Reason::NoService, _)
-            if world.node_hosts().any(|host| {
-                world.hosts[host].power == lab_world::state::Power::On && world.awaits_directory(host)
-            }) =>
+            if world
+                .node_hosts()
+                .any(|host| world.hosts[host].power == Power::On && world.awaits_directory(host)) =>
         {
             down("The cluster service does not start, because no domain controller answers.")
         }
@@ -475,7 +490,7 @@ fn paused_node(world: &World, vm: VmId) -> Option<String> {
     Some(paused_owner(world, world.vms.get(vm)?.group?)? + &volume)
 }
 
-fn paused_owner(world: &World, role: lab_units::GroupId) -> Option<String> {
+fn paused_owner(world: &World, role: GroupId) -> Option<String> {
     let paused = world.database()?.paused_nodes().and(world.leading()?.members());
     let possible = world.group(role)?.possible;
     let host = world.host_of(paused.iter().find(|node| possible.is_empty() || possible.contains(*node))?)?;

@@ -11,7 +11,7 @@ use crate::mark::Mark;
 
 impl Summary {
     /// The newest storage migration that is under way; `None` if there is none.
-    pub fn of_storage_migration(session: &Session) -> Option<Self> {
+    pub(super) fn of_storage_migration(session: &Session) -> Option<Self> {
         let world = session.world();
         let moving = world.vms.values().filter(|it| it.moving.is_some()).count();
         let (start, vm, plan) =
@@ -47,7 +47,7 @@ impl Summary {
     }
 
     /// The newest storage migration that has succeeded since then.
-    pub fn of_moved_storage(session: &Session, since: SimTime) -> Option<Self> {
+    pub(super) fn of_moved_storage(session: &Session, since: SimTime) -> Option<Self> {
         session.log().iter().rev().take_while(|it| it.time >= since).find_map(|it| match it.event {
             Event::StorageMoved(vm) => Some(Self { event: Some(it.id), ..arrival(session.world(), vm)? }),
             _ => None,

@@ -17,7 +17,7 @@ use crate::availability::Reason;
 use crate::cluster::cluster;
 use crate::explain::{is_hidden, sentence};
 use crate::mark::Mark;
-use crate::service::cause_clause;
+use crate::service::{cause_clause, down_clause};
 use crate::text::span;
 
 /// The row has no room for more.
@@ -84,13 +84,10 @@ impl Story {
         let (headline, reason) = match (wait, impact.state) {
             (Some(wait), _) => wait_words(session, impact, words.headline, wait),
             (None, None) => (words.headline, downtime_sentence(impact, lead.is_mixed)),
-            (None, Some(State::Service(cause))) => {
-                let state = lead.text.rsplit_once(": ").map_or(lead.text.as_str(), |(state, _)| state);
-                (
-                    format!("{state}."),
-                    format!("Clients get no answer from {} because {}.", impact.name, cause_clause(cause)),
-                )
-            }
+            (None, Some(State::Service(cause))) => (
+                format!("{}.", down_clause(&impact.name, impact.last_percent())),
+                format!("Clients get no answer from {} because {}.", impact.name, cause_clause(cause)),
+            ),
             (None, Some(State::Vm(_))) => (words.headline, words.detail),
         };
         let summary = Summary {
@@ -108,7 +105,9 @@ impl Story {
         Some(
             summary
                 .followed_by([obstacle.unwrap_or(reason)])
-                .followed_by(impact.state.and_then(|_| sentences::volume_under(session.world(), impact)))
+                .followed_by(
+                    impact.state.and_then(|_| sentences::obstacle_of_service(session.world(), impact)),
+                )
                 .followed_by(groups.into_iter().map(|group| group.text)),
         )
     }

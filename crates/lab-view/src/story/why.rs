@@ -32,10 +32,28 @@ use crate::text::listed;
 
 /// For an outage with many attempts to recover, the steps cover only this many phases at each end.
 const PHASES_SHOWN: usize = 4;
-/// What was caused, if the sentence before has said that users felt nothing of it.
-const THE_EVENT: &str = "the event";
-/// What was caused, if a setting of one VM has held up a drain that moved others.
-const THE_DRAIN: &str = "the failed drain";
+const NO_EARLIER_EVENT: &str = "The log has no earlier event that explains this one.";
+
+/// How the sentence about the causes refers to their effect.
+#[derive(Clone, Copy)]
+pub(super) struct Caused<'a> {
+    subject: &'a str,
+    object: &'a str,
+    /// What stands before a single cause.
+    label: &'a str,
+}
+
+impl Caused<'_> {
+    /// The sentence before has told the effect.
+    pub(super) const IT: Self = Self { subject: "It", object: "it", label: "The cause" };
+    /// The sentence before has said that users felt nothing of it.
+    const EVENT: Self = Self { subject: "The event", object: "the event", label: "The cause of the event" };
+    const DRAIN: Self = Self {
+        subject: "The failed drain",
+        object: "the failed drain",
+        label: "The cause of the failed drain",
+    };
+}
 
 /// The explanation of one event.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -111,61 +129,45 @@ pub(super) fn answer(
     );
     let steps = steps(session, &anchors, without_causes.as_ref().filter(|_| is_confirmed));
     let failed_drain = outage.is_none().then(|| drain::failure_sentence(session, &steps)).flatten();
-    let this_event = match failed_drain {
-        Some(_) => THE_DRAIN.to_owned(),
-        None => format!("the event “{}”", sentence(world, &record.event).trim_end_matches('.')),
-    };
-    // "It" would read as the downtime, for which one of the causes may have been enough.
-    let is_by_setting =
-        |it: &Cause| it.event.and_then(|id| session.event(id)).is_some_and(|it| is_setting(&it.event));
-    let caused = match &failed_drain {
-        Some(_) if causes.iter().all(is_by_setting) => THE_DRAIN,
-        Some(_) if !felt.is_empty() => "the drain to fail",
-        _ if fits_causes => "it",
-        _ => &this_event,
-    };
+    let it = Caused { label: if other_causes.is_empty() { "The cause" } else { "One cause" }, ..Caused::IT };
+    let quoted = format!("the event “{}”", sentence(world, &record.event).trim_end_matches('.'));
+    let this_event = if failed_drain.is_some() { Caused::DRAIN } else { Caused { object: &quoted, ..it } };
     let pause = felt.is_empty().then(|| disk_io::pause_sentence(session, &causes)).flatten();
     let is_unfelt = felt.is_empty() && pause.is_none() && place == Place::Alone;
-    let unrelated = is_unfelt.then(|| unrelated_sentence(session, &this_event)).flatten();
-    let is_unnamed = unrelated.is_none() && causes.iter().any(|it| it.sentence != causes[0].sentence);
-    let caused = match (is_unfelt, is_unnamed) {
-        (false, _) => caused,
-        (true, true) => &this_event,
-        (true, false) => THE_EVENT,
+    let unrelated = is_unfelt.then(|| unrelated_sentence(session, this_event.object)).flatten();
+    let is_by_setting =
+        |it: &Cause| it.event.and_then(|id| session.event(id)).is_some_and(|it| is_setting(&it.event));
+    let has_several = causes.iter().any(|it| it.sentence != causes[0].sentence);
+    let caused = match failed_drain {
+        _ if is_unfelt && unrelated.is_none() && has_several => this_event,
+        _ if is_unfelt => Caused::EVENT,
+        Some(_) if causes.iter().all(is_by_setting) => Caused::DRAIN,
+        Some(_) if !felt.is_empty() => Caused { object: "the drain to fail", ..it },
+        _ if fits_causes => it,
+        // "It" would read as the downtime, for which one of the causes may have been enough.
+        _ => this_event,
     };
-    let is_before_lesson =
-        session.log().sealed() > 0 && (is_from_set_up || effect.start() <= session.origin());
+    let cause = match place {
+        _ if causes.is_empty() => without_cause(session, event, effect.start(), is_from_set_up).to_owned(),
+        Place::Alone => cause_sentence(&causes, effect.start(), caused),
+        Place::InTimeline => String::new(),
+    };
     let mut answer = Explanation {
         felt: pause
             .or(unrelated)
             .or_else(|| (is_unfelt || !felt.is_empty()).then(|| sentences::impact_sentence(&felt)))
             .unwrap_or_default(),
         has_impact: !felt.is_empty(),
-        cause: match is_from_set_up && causes.is_empty() {
-            true if is_set_up(session, event) => "This is part of the lab's set-up.".to_owned(),
-            _ if causes.is_empty() && is_before_lesson => {
-                "The cause lies before the start of the lesson. The events show what Windows logged then."
-                    .to_owned()
-            }
-            true => "The log shows no cause since the lab was set up.".to_owned(),
-            false => cause_sentence(&causes, effect.start(), caused),
-        },
+        cause,
         is_confirmed,
         steps,
         now: outage.as_ref().and_then(|outage| sentences::ongoing_sentence(world, outage)),
         causes,
         outage,
     };
-    if place == Place::InTimeline && !answer.causes.is_empty() {
-        answer.cause.clear();
-    }
     if !other_causes.is_empty() {
         let whose = only_for.map(|names| format!(" of {names}")).unwrap_or_default();
-        answer.cause = format!(
-            "{} The downtime{whose} also came about because {}.",
-            answer.cause.replacen("The cause:", "One cause:", 1),
-            clauses(&other_causes)
-        );
+        answer.cause += &format!(" The downtime{whose} also came about because {}.", clauses(&other_causes));
     }
     if let Some(hooks) = crate::converged::hooks_for(world) {
         (hooks.explain)(session, record, &mut answer);
@@ -182,6 +184,19 @@ pub(super) fn answer(
         .cause
         .extend(remarks.iter().chain(further.iter().flatten()).map(|sentence| format!(" {sentence}")));
     answer
+}
+
+/// What stands in place of the causes if there are none.
+fn without_cause(session: &Session, event: EventId, start: SimTime, is_from_set_up: bool) -> &'static str {
+    if is_from_set_up && is_set_up(session, event) {
+        "This is part of the lab's set-up."
+    } else if session.log().sealed() > 0 && (is_from_set_up || start <= session.origin()) {
+        "The cause lies before the start of the lesson. The events show what Windows logged then."
+    } else if is_from_set_up {
+        "The log shows no cause since the lab was set up."
+    } else {
+        NO_EARLIER_EVENT
+    }
 }
 
 /// The causes of an outage, or else of the event. An orderly step has only the command that asked for it, and so has an
@@ -348,7 +363,7 @@ pub(crate) fn outage_of(
     all.outages().rfind(|outage| outage.from() <= record.time && record.time <= outage.until() + AT_ONCE)
 }
 
-pub(super) fn cause_sentence(causes: &[Cause], start: SimTime, caused: &str) -> String {
+pub(super) fn cause_sentence(causes: &[Cause], start: SimTime, caused: Caused<'_>) -> String {
     let with = |part| causes.iter().filter(move |it| it.part == part);
     let mut sentence = direct_cause_sentence(&Vec::from_iter(with(Part::Direct).cloned()), start, caused);
     for (part, result) in
@@ -362,27 +377,23 @@ pub(super) fn cause_sentence(causes: &[Cause], start: SimTime, caused: &str) -> 
     sentence
 }
 
-fn direct_cause_sentence(causes: &[Cause], start: SimTime, caused: &str) -> String {
+fn direct_cause_sentence(causes: &[Cause], start: SimTime, caused: Caused<'_>) -> String {
     let (first, later) = causes.split_at(causes.partition_point(|cause| cause.time <= start + AT_ONCE));
     let longer = if later.is_empty() {
         String::new()
     } else {
         format!("; it lasted longer because {}", clauses(later))
     };
-    let (it, of) = match caused {
-        THE_EVENT => ("The event", " of the event"),
-        THE_DRAIN => ("The failed drain", " of the failed drain"),
-        _ => ("It", ""),
-    };
+    let Caused { subject, object, label } = caused;
     match first {
-        [] if later.is_empty() => "The log has no earlier event that explains this one.".to_owned(),
+        [] if later.is_empty() => NO_EARLIER_EVENT.to_owned(),
         [] => format!("Its start has no cause in this run{longer}."),
-        [only] if only.command.is_none() => format!("{it} began with this: {}.", only.clause()),
+        [only] if only.command.is_none() => format!("{subject} began with this: {}.", only.clause()),
         [one, others @ ..] if others.iter().all(|other| other.sentence == one.sentence) => {
-            format!("The cause{of}: {}{longer}.", clauses(first))
+            format!("{label}: {}{longer}.", clauses(first))
         }
-        [_, _] => format!("Two things together caused {caused}: {}{longer}.", clauses(first)),
-        _ => format!("Several things together caused {caused}: {}{longer}.", clauses(first)),
+        [_, _] => format!("Two things together caused {object}: {}{longer}.", clauses(first)),
+        _ => format!("Several things together caused {object}: {}{longer}.", clauses(first)),
     }
 }
 

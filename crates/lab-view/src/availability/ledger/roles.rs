@@ -47,8 +47,8 @@ impl Ledger {
         let new = all[all.partition_point(|it| it.events_before < count)..].iter();
         for order in new.take_while(|it| it.events_before == count) {
             match order.aim {
-                // The stop is finished first.
-                OrderAim::Start if self.pending.contains(&order.role) => (),
+                // A stop that has begun is finished first.
+                OrderAim::Start if self.pending.get(&order.role) == Some(&true) => (),
                 OrderAim::Start => _ = self.ordered.remove(&order.role),
                 OrderAim::Stop => _ = self.ordered.insert(order.role, Reason::Ordered),
                 OrderAim::Maintenance if self.ordered.contains_key(&order.role) => (),
@@ -59,11 +59,11 @@ impl Ledger {
     }
 
     pub(super) fn on_group_state(&mut self, role: GroupId, state: GroupState, at: Moment) {
-        _ = if state == GroupState::OfflinePending {
-            self.pending.insert(role)
+        if state == GroupState::OfflinePending {
+            self.pending.insert(role, self.ordered.contains_key(&role));
         } else {
-            self.pending.remove(&role)
-        };
+            self.pending.remove(&role);
+        }
         let is_awaited = self.awaited.remove(&role);
         let order = if state == GroupState::Offline { self.ordered.remove(&role) } else { None };
         self.for_vms_of(role, |ledger, vm| {
@@ -91,11 +91,12 @@ impl Ledger {
         Some(self.unless_unmonitored(world, vm, host, reason)).filter(|it| *it == reason)
     }
 
-    /// A node that returns turns off a VM that it no longer owns. The new owner has not got it to run.
-    pub(super) fn on_copy_discarded(&mut self, vm: VmId, at: Moment) {
+    /// Corrects a turn-off that has just been counted as a stop on request.
+    pub(super) fn on_unrequested_turn_off(&mut self, vm: VmId, reason: Reason, at: Moment) {
+        let reason = if self.role_of.contains_key(&vm) { reason } else { Reason::NoRole };
         let Some(account) = self.vms.get_mut(&vm) else { return };
         if account.state.last().is_some_and(|it| it.reason == Reason::Ordered && it.from == at.time) {
-            account.state.correct(self.verdicts.get(&vm).copied().unwrap_or(Reason::Failed));
+            account.state.correct(self.verdicts.get(&vm).copied().unwrap_or(reason));
         }
     }
 
@@ -119,7 +120,7 @@ impl Ledger {
     }
 
     pub(super) fn is_pending(&self, vm: VmId) -> bool {
-        self.role_of.get(&vm).is_some_and(|role| self.pending.contains(role))
+        self.role_of.get(&vm).is_some_and(|role| self.pending.contains_key(role))
     }
 
     pub(super) fn order_for(&self, vm: VmId) -> Option<Reason> {

@@ -9,7 +9,7 @@ use super::is_warning;
 use super::news::News;
 use super::outages::Outages;
 use crate::story::cause::ends_pause;
-use crate::story::why::{cause_sentence, subject};
+use crate::story::why::{Caused, cause_sentence, subject};
 use crate::story::{AT_ONCE, Cause, Impact, Part, State};
 
 /// An outage, a failure, or a time in which a node or a volume was away.
@@ -124,7 +124,7 @@ impl<'a> Entry<'a> {
         let is_said = matches!(self.what, What::Fault { .. } | What::ForcedStart)
             || self.causes.iter().all(|it| self.words.contains(&it.sentence));
         let start = self.outages().map_or(self.time, |it| it.worst().from());
-        if is_said { String::new() } else { cause_sentence(&self.causes, start, "it") }
+        if is_said { String::new() } else { cause_sentence(&self.causes, start, Caused::IT) }
     }
 
     fn has_causes_of(&self, other: &Self) -> bool {
