@@ -83,6 +83,12 @@ impl Inventory {
         super::kinds::is_disk_name(name)
     }
 
+    /// `Gold`, if the disk is `Cluster Virtual Disk (Gold)`. With another ending, the name comes back whole.
+    pub fn virtual_disk_name(disk: &str) -> Option<&str> {
+        let rest = disk.strip_prefix("Cluster Virtual Disk")?;
+        Some(rest.strip_prefix(" (").and_then(|it| it.strip_suffix(')')).unwrap_or(disk))
+    }
+
     /// Whether Windows gives this name to a group of its own. Those of pools and shared volumes are named by a GUID,
     /// and the cloud agent of Azure Local by `ca-` and a GUID.
     pub fn is_built_in_name(name: &str) -> bool {

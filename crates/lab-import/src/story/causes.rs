@@ -5,7 +5,7 @@ use super::consequences::{explains, has_started_again, is_beside_work, is_pause_
 use super::layers::{self, Burst, MOVES, NETWORK, ROLES, STORAGE};
 use super::quorum::Loss;
 use super::targets::Stranding;
-use super::timeline::{EPISODE, Entry, QUIET, Timeline, WITNESS_AWAY, distinct, is_within};
+use super::timeline::{DETECTION, EPISODE, Entry, QUIET, Timeline, WITNESS_AWAY, distinct, is_within};
 use super::{
     Absence, Cause, Confidence, Exit, RootCause, STATEMENTS_MAX, copies, lost_volume, node_causes, order,
     pauses, reasons, repeats, roles, targets, unseen,
@@ -22,45 +22,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
         repeats::fold_flapping(timeline, &mut causes, &cause.on, left);
     }
     let strandings = Stranding::all(timeline, left);
-    type Classify = fn(&Timeline<'_>, &Burst<'_>) -> Cause;
-    let layers: [(&[&str], Classify); 4] = [
-        (STORAGE, layers::diagnose_storage),
-        (WITNESS_AWAY, layers::diagnose_witness),
-        (MOVES, layers::diagnose_move),
-        (ROLES, layers::diagnose_role),
-    ];
-    for (kinds, classify) in layers {
-        let open: Vec<_> = timeline
-            .of_kinds(kinds)
-            .filter(|entry| !is_pause_for_quorum(entry, losses))
-            .filter(|entry| !strandings.iter().any(|it| it.explains(entry)))
-            .filter(|entry| {
-                ![ROLES, STORAGE].contains(&kinds) || !copies::fails_with_exit(timeline, left, entry)
-            })
-            .filter(|entry| {
-                !causes.iter().any(|cause| {
-                    explains(timeline, cause, entry) && !is_beside_work(timeline, left, cause, entry)
-                })
-            })
-            .collect();
-        let split =
-            |it| if kinds == ROLES { roles::independent(timeline, it) } else { layers::split_at_outage(it) };
-        for burst in open
-            .chunk_by(|a, b| is_within(a.at, b.at, QUIET))
-            .flat_map(|it| layers::split_at_repairs(timeline, it))
-            .flat_map(split)
-            .take(STATEMENTS_MAX)
-        {
-            let is_retry = roles::is_retry(timeline, &burst)
-                || layers::is_retry_of_volume(timeline, &burst)
-                || !causes.is_empty() && lost_volume::behind(timeline, &burst).is_some()
-                || layers::is_retry_of_witness(timeline, &open, &burst);
-            let cause = (!is_retry).then(|| classify(timeline, &burst));
-            causes.extend(
-                cause.filter(|it| !is_known_path(&causes, it) && !ends_detour(timeline, left, &causes, it)),
-            );
-        }
-    }
+    add_upper_layers(timeline, left, losses, &strandings, &mut causes);
     causes.extend(layers::earlier_error(timeline, &causes));
     if causes.is_empty() {
         causes.extend(layers::stated(timeline).or_else(|| layers::lost_heartbeats(timeline)));
@@ -75,25 +37,61 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     }
     causes.iter_mut().for_each(|cause| reasons::add_of_hosts(timeline, cause));
     unseen::add_doubt(timeline, left, &mut causes);
-    for cause in causes.iter_mut().filter(|it| it.trouble == RootCause::MoveFailed) {
-        let reason = targets::why_none(timeline, left, cause);
-        cause.claim.sentence.extend(reason.map(|it| format!(" There was no target: {it}.")));
-    }
-    for cause in causes.iter_mut().filter(|it| it.trouble == RootCause::RoleFailed) {
-        let reason = targets::others_away(timeline, left, cause.from, "");
-        cause.claim.sentence.extend(reason.map(|it| format!(" No node could take a role then: {it}.")));
-    }
+    causes.iter_mut().for_each(|cause| targets::add_lack_of_nodes(timeline, left, cause));
     let drains =
         pauses.iter().filter_map(|it| it.cause(left).or_else(|| it.cause_of_lost_volume(timeline, left)));
     causes.extend(drains);
     causes.extend(lost_volume::stopped_before_move(timeline, &causes));
-    order::arrange(timeline, left, losses, &pauses, &mut causes);
-    for Stranding { exit, sentence } in &strandings {
-        if let Some(own) = copies::cause_of(exit, &causes) {
-            causes[own].claim.sentence += sentence;
+    order::arrange(timeline, left, losses, &pauses, strandings.first().map(|it| it.exit.at), &mut causes);
+    for stranding in &strandings {
+        if let Some(own) = copies::cause_of(stranding.exit, &causes) {
+            causes[own].claim.sentence += &stranding.sentence(false);
         }
     }
     causes
+}
+
+/// Adds a cause for each burst of errors that nothing below its layer explains.
+fn add_upper_layers(
+    timeline: &Timeline<'_>,
+    left: &[Absence],
+    losses: &[Loss],
+    strandings: &[Stranding<'_>],
+    causes: &mut Vec<Cause>,
+) {
+    type Diagnose = fn(&Timeline<'_>, &Burst<'_>) -> Cause;
+    let layers: [(&[&str], Diagnose); 4] = [
+        (STORAGE, layers::diagnose_storage),
+        (WITNESS_AWAY, layers::diagnose_witness),
+        (MOVES, layers::diagnose_move),
+        (ROLES, layers::diagnose_role),
+    ];
+    for (kinds, diagnose) in layers {
+        let is_explained = |entry: &Entry<'_>| {
+            is_pause_for_quorum(entry, losses)
+                || strandings.iter().any(|it| it.explains(entry))
+                || [ROLES, STORAGE].contains(&kinds) && copies::fails_with_exit(timeline, left, entry)
+                || causes
+                    .iter()
+                    .any(|it| explains(timeline, it, entry) && !is_beside_work(timeline, left, it, entry))
+        };
+        let open = Vec::from_iter(timeline.of_kinds(kinds).filter(|it| !is_explained(it)));
+        let split =
+            |it| if kinds == ROLES { roles::independent(timeline, it) } else { layers::split_at_outage(it) };
+        let bursts = open.chunk_by(|a, b| is_within(a.at, b.at, QUIET));
+        for burst in
+            bursts.flat_map(|it| layers::split_at_repairs(timeline, it)).flat_map(split).take(STATEMENTS_MAX)
+        {
+            let is_retry = roles::is_retry(timeline, &burst)
+                || layers::is_retry_of_volume(timeline, &burst)
+                || !causes.is_empty() && lost_volume::behind(timeline, &burst).is_some()
+                || layers::is_retry_of_witness(timeline, &open, &burst);
+            let cause = (!is_retry).then(|| diagnose(timeline, &burst));
+            let news =
+                cause.filter(|it| !is_known_path(causes, it) && !ends_detour(timeline, left, causes, it));
+            causes.extend(news);
+        }
+    }
 }
 
 /// A host that lacks its path complains again when it is handed a disk.
@@ -112,14 +110,14 @@ fn ends_detour(timeline: &Timeline<'_>, left: &[Absence], causes: &[Cause], new:
     };
     new.trouble.is_of_storage()
         && timeline.cited(&new.claim).all(|it| is_redirected(it.host()))
-        && left.iter().any(|it| is_within(it.at, new.from, 35) && !is_redirected(&it.node))
+        && left.iter().any(|it| is_within(it.at, new.from, DETECTION) && !is_redirected(&it.node))
 }
 
 /// A lost drive is a cause of its own, and a volume that fails with it, or with a later exit, is none.
 fn blame_drive(drive: Cause, left: &[Absence], causes: &mut Vec<Cause>) {
     // A fault of the network cuts drives off too, and is noticed within a minute (assumed).
     let covers_it = |it: &Cause| {
-        matches!(it.trouble, RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::Flapping)
+        it.trouble.is_of_network()
             && it.from <= drive.from.plus(60)
             && (it.trouble == RootCause::Flapping || drive.from <= it.from.plus(EPISODE) || !left.is_empty())
             || it.trouble.is_of_storage() && it.from <= drive.from
@@ -205,7 +203,7 @@ fn add_networks(timeline: &Timeline<'_>, left: &[Absence], causes: &mut Vec<Caus
         let is_other_link = |old: &Cause| {
             old.trouble == RootCause::NodeCutOff
                 && timeline.cited(&old.claim).all(|it| it.is(NETWORK))
-                && timeline.cited(&old.claim).any(|it| it.says == burst[0].says)
+                && timeline.cites(old, &[burst[0].says])
                 && old.claim.sentence != cause.claim.sentence
         };
         if cause.trouble == RootCause::NetworkDown && !causes.iter().any(|old| is_near(old) && !is_guess(old))

@@ -2,15 +2,14 @@
 
 use super::layers::{MOVES, ROLES, STORAGE, is_of_witness};
 use super::quorum::Loss;
-use super::timeline::{EPISODE, Entry, KEPT_OUT, QUIET, Timeline, WITNESS_AWAY, is_within, text};
+use super::timeline::{DETECTION, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, WITNESS_AWAY, is_within, text};
 use super::{Absence, Cause, RootCause, lost_volume};
-use crate::inventory::{Inventory, Kind};
+use crate::inventory::Kind;
 
 pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>) -> bool {
     let is_during =
         cause.from.plus(-5) <= entry.at && cause.until.is_none_or(|until| entry.at <= until.plus(60));
-    // Disks and shares may notice a dead node before the heartbeats run out, which takes 20 s from 2019 on.
-    let is_soon = cause.from.plus(-35) <= entry.at && entry.at <= cause.from.plus(3 * EPISODE);
+    let is_soon = cause.from.plus(-DETECTION) <= entry.at && entry.at <= cause.from.plus(3 * EPISODE);
     let is_victim = || is_during && cause.on.contains(entry.host());
     match cause.trouble {
         RootCause::Planned | RootCause::PowerLost
@@ -52,7 +51,7 @@ fn spares_storage(timeline: &Timeline<'_>, outage: &Cause, error: &Entry<'_>) ->
                 .split(|c: char| !c.is_alphabetic())
                 .any(|word| word == "san" || word.starts_with("stor") || word.contains("iscsi"))
     };
-    let at_once = || timeline.around(outage.from, 35, EPISODE).take(5000);
+    let at_once = || timeline.around(outage.from, DETECTION, EPISODE).take(5000);
     let is_apart = at_once().all(|it| !it.is(STORAGE))
         || inventory.storage_spaces_direct().is_none() && outage.on.iter().any(is_of_cluster);
     is_apart && !is_near_lost_node(timeline, error)
@@ -62,7 +61,8 @@ fn spares_storage(timeline: &Timeline<'_>, outage: &Cause, error: &Entry<'_>) ->
 fn fails_by_itself(timeline: &Timeline<'_>, fault: &Cause, failure: &Entry<'_>) -> bool {
     let settled = fault.from.plus(3 * EPISODE / 2);
     let has_failed_at_once = || {
-        let mut early = timeline.since(fault.from.plus(-35)).take_while(|it| it.at <= settled).take(5000);
+        let mut early =
+            timeline.since(fault.from.plus(-DETECTION)).take_while(|it| it.at <= settled).take(5000);
         early.any(|it| it.is(ROLES) && (it.about == failure.about || failure.says != "resource-failed"))
     };
     // A VM waits half an hour for its disks.
@@ -105,7 +105,7 @@ fn is_later_witness_fault(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<
         && fault.from.plus(3 * EPISODE) < entry.at
         && !fault.on.contains(entry.host())
         && timeline
-            .since(fault.from.plus(-35))
+            .since(fault.from.plus(-DETECTION))
             .take(5000)
             .find(|it| it.is(WITNESS_AWAY))
             .is_some_and(|first| is_within(first.at, entry.at, 5) && is_calm(timeline, first))
@@ -115,17 +115,15 @@ fn is_later_witness_fault(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<
 fn is_later_path_fault(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<'_>) -> bool {
     entry.is(STORAGE)
         && timeline.cited(&fault.claim).all(|it| it.is(&["interface-failed", "network-back"]))
-        && timeline.around(fault.from, 35, EPISODE).take(5000).all(|it| !it.is(STORAGE))
+        && timeline.around(fault.from, DETECTION, EPISODE).take(5000).all(|it| !it.is(STORAGE))
         && is_calm(timeline, entry)
 }
 
 /// A VM moves to a node with redirected access like to any other. Only a disk cannot.
 fn is_held_by_other(timeline: &Timeline<'_>, path: &Cause, failure: &Entry<'_>) -> bool {
-    let is_disk = |name: &String| {
-        Inventory::is_disk_name(name) || timeline.findings.inventory.named(Kind::Volume, name).is_some()
-    };
     let needs_path = |it: &Entry<'_>| {
-        lost_volume::blames_storage(it) || it.is(MOVES) && (it.about.iter().any(is_disk) || is_of_witness(it))
+        lost_volume::blames_storage(it)
+            || it.is(MOVES) && (it.about.iter().any(|name| timeline.is_disk(name)) || is_of_witness(it))
     };
     failure.is(MOVES)
         && timeline.cited(&path.claim).all(|it| it.says == "csv-redirected")
@@ -134,7 +132,7 @@ fn is_held_by_other(timeline: &Timeline<'_>, path: &Cause, failure: &Entry<'_>) 
 
 fn is_near_lost_node(timeline: &Timeline<'_>, error: &Entry<'_>) -> bool {
     timeline
-        .around(error.at, EPISODE, 35)
+        .around(error.at, EPISODE, DETECTION)
         .take(5000)
         .any(|it| !it.gone.is_empty() || it.says == "quorum-lost-here")
 }
@@ -182,7 +180,8 @@ fn is_found_on_return(timeline: &Timeline<'_>, exit: &Cause, entry: &Entry<'_>) 
 
 /// Whether this cause stopped a node, and by the time of the entry that node runs again and no other has just gone.
 pub(super) fn has_started_again(timeline: &Timeline<'_>, exit: &Cause, entry: &Entry<'_>) -> bool {
-    let mut since = timeline.since(exit.from.plus(-5)).take(5000).take_while(|it| it.at <= entry.at.plus(35));
+    let mut since =
+        timeline.since(exit.from.plus(-5)).take(5000).take_while(|it| it.at <= entry.at.plus(DETECTION));
     matches!(exit.trouble, RootCause::Planned | RootCause::PowerLost)
         && entry.at.is_known()
         && since.any(|it| it.says == "service-running" && exit.on.contains(&it.writer))
@@ -191,7 +190,7 @@ pub(super) fn has_started_again(timeline: &Timeline<'_>, exit: &Cause, entry: &E
 
 /// A volume pauses when its coordinator goes, which is up to a heartbeat limit before the quorum does.
 pub(super) fn is_pause_for_quorum(entry: &Entry<'_>, losses: &[Loss]) -> bool {
-    entry.says == "csv-paused" && losses.iter().any(|loss| is_within(loss.at, entry.at, 35))
+    entry.says == "csv-paused" && losses.iter().any(|loss| is_within(loss.at, entry.at, DETECTION))
 }
 
 /// The loss of one node takes neither the witness nor the path to an array from another (facts: storage, on 5121).

@@ -2,14 +2,10 @@
 //! of another are missing or stale (facts: s2d R11, M1).
 
 use super::pauses::{self, Pause};
-use super::timeline::{Entry, HOUR, QUIET, Timeline, distinct, is_within, text};
-use super::title::few;
-use super::{Absence, Cause, Confidence, Exit, RootCause};
+use super::timeline::{DETECTION, Entry, HOUR, QUIET, Timeline, distinct, is_within, text};
+use super::{Absence, Cause, Confidence, Exit, RootCause, few};
 use crate::events::Time;
-use crate::inventory::Kind;
-
-/// Seconds between the loss of a volume and the exit that caused it. Drives are missed before heartbeats are.
-const REACH: i64 = 35;
+use crate::inventory::{Inventory, Kind};
 
 /// Two exits that together took a volume offline.
 pub(super) struct Overlap<'a> {
@@ -26,8 +22,8 @@ pub(super) struct Overlap<'a> {
 
 impl<'a> Overlap<'a> {
     pub(super) fn find(timeline: &'a Timeline<'a>, left: &'a [Absence]) -> Option<Self> {
-        let loss = timeline.all.iter().find(|it| is_loss(it))?;
-        let near = left.iter().filter(|it| it.at.is_known() && is_within(it.at, loss.at, REACH));
+        let loss = first_loss(timeline)?;
+        let near = left.iter().filter(|it| it.at.is_known() && is_within(it.at, loss.at, DETECTION));
         let last = near.min_by_key(|it| (it.at.millis - loss.at.millis).abs())?;
         let others = left.iter().filter(|it| it.node != last.node && it.at <= last.at.plus(2));
         let away = distinct(others.clone().filter(|it| it.covers(last.at)).map(|it| &it.node));
@@ -39,8 +35,8 @@ impl<'a> Overlap<'a> {
             .back
             .and_then(|back| pauses::of(&pauses, &earlier.node, back)?.end_of_drain())
             .filter(|it| *it <= last.at);
-        let is_paused = pauses::of(&pauses, &earlier.node, last.at).is_some_and(Pause::is_drained)
-            && pauses::unseen_resume(timeline).is_none();
+        let is_paused = pauses::of(&pauses, &earlier.node, last.at)
+            .is_some_and(|it| it.is_drained() && it.is_certain(timeline));
         // Stale copies take a volume down at once, and do not cost the pool its votes.
         let explains = earlier.covers(last.at)
             || !is_by_later_drive && (is_paused || !matches!(loss.id, Some(102 | 302)));
@@ -122,8 +118,8 @@ fn time_before(from: Time, exit: &Absence, loss: &Entry<'_>) -> Option<String> {
 /// A drain leaves stale copies even without a restart (facts: s2d M2). Returns the drain that explains the loss of a volume
 /// at the only exit. A lost drive would explain it better.
 pub(super) fn recent_drain(timeline: &Timeline<'_>, left: &[Absence]) -> Option<Cause> {
-    let loss = timeline.all.iter().find(|it| is_loss(it)).filter(|it| !matches!(it.id, Some(102 | 302)))?;
-    let exit = left.first().filter(|it| it.at.is_known() && is_within(it.at, loss.at, REACH))?;
+    let loss = first_loss(timeline).filter(|it| !matches!(it.id, Some(102 | 302)))?;
+    let exit = left.first().filter(|it| it.at.is_known() && is_within(it.at, loss.at, DETECTION))?;
     let is_alone = left.get(1).is_none_or(|it| it.misses(loss.at))
         && super::unseen::lost_drive(timeline, left).is_none();
     let pauses = pauses::all(&timeline.all);
@@ -132,8 +128,7 @@ pub(super) fn recent_drain(timeline: &Timeline<'_>, left: &[Absence]) -> Option<
         let gap = time_before(pause.end_of_drain()?, exit, loss)?;
         let sentence = format!(
             "{} was drained, and was resumed {gap} before {} left, so its copies were probably stale.",
-            pause.start.about.as_ref()?,
-            exit.node
+            pause.node, exit.node
         );
         Some(pause.new_cause(Confidence::Likely, sentence))
     })
@@ -150,9 +145,11 @@ pub(super) fn put_early_drive_last(
     let is_of_drive = timeline.cited(&drive.claim).all(|it| it.is_of_drive() && !is_loss(it));
     let last = timeline.cited(&drive.claim).map(|it| it.at).max().filter(|_| is_of_drive)?;
     let exit = left.iter().find(|it| it.exit != Exit::InOrder)?;
-    let (margin, verdict) = match timeline.all.iter().find(|it| is_loss(it)) {
+    let (margin, verdict) = match first_loss(timeline) {
         // One lost node alone takes no volume down.
-        Some(loss) if further.is_empty() && left.len() == 1 || loss.at.plus(REACH) < exit.at => return None,
+        Some(loss) if further.is_empty() && left.len() == 1 || loss.at.plus(DETECTION) < exit.at => {
+            return None;
+        }
         Some(_) => {
             (HOUR, "It mattered only if its data was not repaired by then, which the files do not show")
         }
@@ -166,7 +163,7 @@ pub(super) fn put_early_drive_last(
 
 /// Without a drain, no known line dates the maintenance of drives. Only the inventory points to it.
 pub(super) fn undated_maintenance(timeline: &Timeline<'_>) -> Option<String> {
-    let (loss, pauses) = (timeline.all.iter().find(|it| is_loss(it))?, pauses::all(&timeline.all));
+    let (loss, pauses) = (first_loss(timeline)?, pauses::all(&timeline.all));
     let is_dated = |node: &String| pauses::of(&pauses, node, loss.at).is_some_and(Pause::is_drained);
     let drives = timeline.findings.inventory.of(Kind::Drive);
     let out = drives.filter(|it| it.list("status").iter().any(|it| it == "In Maintenance Mode"));
@@ -182,8 +179,13 @@ pub(super) fn fails_with_exit(timeline: &Timeline<'_>, left: &[Absence], failure
         && timeline.around(failure.at, 5, 5).take(200).any(is_loss)
 }
 
+fn first_loss<'a>(timeline: &'a Timeline<'a>) -> Option<&'a Entry<'a>> {
+    timeline.all.iter().find(|it| is_loss(it))
+}
+
+/// Whether it reports the loss of a pool or a virtual disk.
 pub(super) fn is_loss(entry: &Entry<'_>) -> bool {
-    let is_virtual_disk = || entry.about.as_ref().is_some_and(|it| it.starts_with("Cluster Virtual Disk ("));
+    let is_virtual_disk = || entry.about.as_deref().and_then(Inventory::virtual_disk_name).is_some();
     entry.says == "storage-error" && matches!(entry.id, Some(102 | 302 | 303))
         || entry.is(&["csv-lost", "resource-failed"]) && is_virtual_disk()
 }
@@ -194,7 +196,7 @@ pub(super) fn cause_of(absence: &Absence, causes: &[Cause]) -> Option<usize> {
     // A node that stops for lack of quorum has no cause of its own, and its earlier restart is none.
     let fits = |it: &Cause| match it.trouble {
         RootCause::Planned => absence.exit == Exit::InOrder,
-        other => !other.is_of_storage() && it.until.is_none_or(|until| absence.at <= until.plus(REACH)),
+        other => !other.is_of_storage() && it.until.is_none_or(|until| absence.at <= until.plus(DETECTION)),
     };
     own.filter(|(_, it)| fits(it)).max_by_key(|(_, it)| it.from).map(|(index, _)| index)
 }

@@ -1,15 +1,14 @@
 //! Finds the incidents in weeks of events, and gives each its title and its harm.
 
 mod grouping;
+mod sequel;
+mod title;
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-pub(super) use self::grouping::returners;
 use super::layers::is_of_witness;
-use super::pauses;
 use super::timeline::{EPISODE, Entry, KEPT_OUT, Timeline, is_within};
-use super::title;
 use super::{Cause, Exit, Nodes, RootCause, Story, copies, mixed, roles, tell};
 use crate::Findings;
 use crate::events::Time;
@@ -162,7 +161,7 @@ pub fn incidents(findings: &Findings) -> Vec<Incident> {
     if let Some(all) = Incident::of_several_clusters(&timeline) {
         return vec![all];
     }
-    let mut groups = grouping::all(&timeline, &nodes);
+    let mut groups = grouping::all(&timeline);
     // Alone it stays, because it may be the only sign of an outage.
     if groups.len() > 1 {
         groups.retain(|group| !group.is_first_start());
@@ -170,7 +169,7 @@ pub fn incidents(findings: &Findings) -> Vec<Incident> {
     groups.sort_by_cached_key(|group| Reverse((group.harms().max(), group.last().index)));
     let unlisted = groups.len().saturating_sub(INCIDENTS_MAX);
     let mut all: Vec<_> =
-        groups.iter().take(INCIDENTS_MAX).map(|it| it.incident(&timeline, &nodes, unlisted)).collect();
+        groups.iter().take(INCIDENTS_MAX).map(|it| it.incident(&timeline, unlisted)).collect();
     all.sort_by_key(|it| {
         Reverse((it.harm > Harm::Warning && !it.is_chronic, it.harm, !it.is_chronic, it.from))
     });
@@ -211,53 +210,18 @@ impl<'a> Group<'a> {
             && !started.is_empty()
     }
 
-    fn incident(&self, timeline: &Timeline<'_>, nodes: &Nodes, unlisted: usize) -> Incident {
+    fn incident(&self, timeline: &Timeline<'_>, unlisted: usize) -> Incident {
         let facts: Vec<_> = self.entries.iter().map(|entry| entry.index).collect();
-        let story = tell(timeline.findings, nodes, &facts);
+        let story = tell(timeline.findings, timeline.nodes, &facts);
         let harm = self.harm(&story);
         // Planned work must not pass for work that nobody noticed.
         let stops = roles::stops(self.entries.iter().copied().filter(|_| harm == Harm::Planned));
-        let gravest = self.entries.iter().rev().max_by_key(|it| (harm_of(it), it.says != "view"));
-        let cause = story.causes.first().map(|it| it.claim.sentence.clone());
-        let sentence = cause.or_else(|| gravest.map(|it| it.sentence())).unwrap_or_default();
-        let pauses = pauses::all(self.entries.iter().copied());
-        let lead = title::work_on_several(timeline, &story, &pauses)
-            .unwrap_or_else(|| title::headline(&sentence))
-            + &title::lost_together(timeline, &story).unwrap_or_default();
-        let parts = [
-            title::stranded_roles(timeline, &story)
-                .or_else(|| title::missing_spares(timeline, &story, &pauses, &lead)),
-            title::failure_after_work(&story).or_else(|| title::lost_witness(&story)),
-            title::stop_after_loss(timeline, &story)
-                .or_else(|| title::end_of_detour(timeline, &story, &self.entries)),
-            title::later_roles(&story),
-            title::other_fault(&story),
-            title::failed_drains(&story, &pauses, &lead).filter(|_| harm < Harm::NodeLost),
-            title::quarantined(&story),
-            title::stop_after_work(timeline, &story).filter(|_| harm == Harm::Planned),
-            Some(title::stopped_roles(&story, &stops)),
-            title::unexplained_stop(timeline, &story)
-                .or_else(|| title::left_behind(timeline, &story))
-                .or_else(|| title::unseen_exit(timeline, &story))
-                .filter(|_| harm == Harm::Planned),
-            self.is_chronic.then(|| format!(" It was logged {} times.", facts.len())),
-        ];
         let (first, until) = (self.first().at, self.last().at);
         let trouble = self.entries.iter().find(|it| harm_of(it) > Some(Harm::Planned)).map(|it| it.at);
         // A cluster stops its roles before its nodes leave.
         let starts = story.causes.iter().map(|it| it.from).chain(stops.iter().map(|it| it.start.at));
         let from = starts.chain(trouble).min().map_or(first, |it| it.max(first));
-        let (mut title, is_chronic) = (lead, self.is_chronic);
-        title.extend(parts.into_iter().flatten());
-        title += &title::worst_loss(timeline, &story, &title);
-        title += &title::lost_volumes(timeline, &self.entries, &title);
-        if self.is_open(&story, harm) {
-            title += if story.causes.len() == 1 && !pauses.iter().any(|it| it.has_failed_drain()) {
-                " It may have lasted longer."
-            } else {
-                " The incident may have lasted longer."
-            };
-        }
+        let (title, is_chronic) = (title::of(timeline, self, &story, &stops, harm), self.is_chronic);
         Incident { title, harm, from, until, facts, is_chronic, first, unlisted, doubt: None }
     }
 

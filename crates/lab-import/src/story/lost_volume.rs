@@ -7,14 +7,13 @@ use super::consequences::needs_array;
 use super::layers::{Burst, STORAGE, new_cause};
 use super::timeline::{EPISODE, Entry, HOUR, Timeline, WITNESS_AWAY};
 use super::{Cause, RootCause, copies, reasons, roles};
-use crate::inventory::Inventory;
 
 /// The last report of the loss, if a burst has only such errors.
 pub(super) fn behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Option<&'a Entry<'a>> {
     let first = burst.first()?;
     let is_back = |it: &Entry<'_>| {
         it.says == "csv-normal"
-            || it.says == "resource-online" && it.about.as_deref().is_some_and(|name| is_disk(timeline, name))
+            || it.says == "resource-online" && it.about.as_deref().is_some_and(|name| timeline.is_disk(name))
     };
     // A System log does not show the return. But a volume that is still failed is tried each hour (facts: roles).
     let earlier = timeline.around(first.at, HOUR + EPISODE, 0).rev().filter(|it| it.index < first.index);
@@ -26,7 +25,7 @@ pub(super) fn behind<'a>(timeline: &'a Timeline<'a>, burst: &Burst<'a>) -> Optio
     let known = BTreeSet::from_iter(failures.flat_map(|it| &it.about).map(|name| timeline.folder_of(name)));
     let is_sequel = |entry: &&'a Entry<'a>| match entry.about.as_deref() {
         // A volume that had worked would pause first, which is another event.
-        Some(name) if entry.is(STORAGE) || is_disk(timeline, name) => {
+        Some(name) if entry.is(STORAGE) || timeline.is_disk(name) => {
             matches!(entry.id, Some(5150 | 1069)) && known.contains(timeline.folder_of(name))
         }
         _ => {
@@ -56,7 +55,7 @@ pub(super) fn stopped_before_move(timeline: &Timeline<'_>, causes: &[Cause]) -> 
         |it: &&Cause| it.trouble == RootCause::MoveFailed && timeline.cited(&it.claim).any(blames_storage);
     let failure = causes.iter().find(lacks_files)?;
     let stop = roles::stops(timeline.all.iter()).into_iter().find(|it| {
-        is_disk(timeline, it.name)
+        timeline.is_disk(it.name)
             && it.start.at.plus(5) < failure.from
             && it.end.is_none_or(|end| failure.from < end.at)
     })?;
@@ -67,8 +66,4 @@ pub(super) fn stopped_before_move(timeline: &Timeline<'_>, causes: &[Cause]) -> 
 
 pub(super) fn blames_storage(error: &Entry<'_>) -> bool {
     ["storage", "files"].iter().any(|word| error.quote().contains(word))
-}
-
-fn is_disk(timeline: &Timeline<'_>, name: &str) -> bool {
-    Inventory::is_disk_name(name) || timeline.folder_of(name) != name
 }

@@ -90,7 +90,7 @@ fn gap_before(timeline: &Timeline<'_>, node: &str, start: Time, is_crash: bool) 
 /// The nodes that lost the quorum were back well before any line shows the return of another node or of the witness.
 fn may_be_forced(timeline: &Timeline<'_>, story: &Story) -> bool {
     let (losers, lost): (Vec<_>, Vec<_>) = story.left.iter().partition(|it| it.exit == Exit::QuorumLost);
-    let was_away = timeline.of_kinds(WITNESS_AWAY).next().is_some();
+    let was_away = timeline.has(WITNESS_AWAY);
     let is_return = |says| says == "joined-here" || was_away && says == "witness-won";
     let is_back_alone = |loser: &&super::Absence| {
         loser.back.map(|it| it.plus(EPISODE)).is_some_and(|soon| {
@@ -106,7 +106,7 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
     let has_votes = timeline.findings.inventory.of(Kind::Node).any(|row| row.number("vote").is_some());
     let is_cluster = timeline.findings.describes_cluster();
     let is_quorum_open = is_cluster && story.quorum_kept.is_none();
-    let has_all_logs = timeline.writers.len() > 1 && timeline.nodes().all(|it| timeline.writers.contains(it));
+    let has_all_logs = timeline.writers.len() > 1 && timeline.has_all_logs();
     let has_left = is_cluster && !story.left.is_empty();
     let longest = story.left.len().max(story.roles.len()).max(story.causes.len());
     let has_stops = story
@@ -176,7 +176,7 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
 
 /// A graceful stop without a sign of maintenance. Nobody may have meant it: a group policy stops a service in the same way.
 pub(super) fn is_bare_stop(timeline: &Timeline<'_>, cause: &Cause) -> bool {
-    let cites = |kinds| timeline.cited(&cause.claim).any(|it| it.is(kinds));
+    let cites = |kinds| timeline.cites(cause, kinds);
     cause.trouble == RootCause::Planned
         && cites(&["stop-asked", "shutdown-in-order"])
         && !cites(&["restart-asked", "role-taken", "role-moving", "node-paused", "node-draining"])
@@ -184,7 +184,7 @@ pub(super) fn is_bare_stop(timeline: &Timeline<'_>, cause: &Cause) -> bool {
 
 fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Option<String> {
     let on = listed(&cause.on, "it");
-    let cites = |kinds| timeline.cited(&cause.claim).any(|it| it.is(kinds));
+    let cites = |kinds| timeline.cites(cause, kinds);
     let may_have_stopped = !cause.on.is_empty()
         && !cause.on.iter().any(|it| timeline.writers.contains(it))
         && !cites(NETWORK)

@@ -22,13 +22,11 @@ mod reasons;
 mod remarks;
 mod repeats;
 mod roles;
-mod sequel;
 mod standstill;
 mod targets;
 #[cfg(test)]
 mod tests;
 mod timeline;
-mod title;
 mod unseen;
 
 #[allow(deprecated)]
@@ -39,7 +37,9 @@ pub use leads::Lead;
 pub(crate) use nodes::Nodes;
 pub use quorum::Quorum;
 pub use roles::Outcome;
-use timeline::{Entry, Timeline};
+use timeline::{DETECTION, Entry, Timeline, distinct};
+
+use lab_text::listed;
 
 use crate::Findings;
 use crate::events::Time;
@@ -171,7 +171,7 @@ impl Story {
     /// Splits [`Self::causes`]. The second list is the planned work that nothing links to the first cause, by its start.
     pub fn causes_and_work(&self) -> (Vec<&Cause>, Vec<&Cause>) {
         let (mut work, causes): (Vec<_>, _) =
-            self.causes.iter().partition(|it| order::is_beside(it, &self.causes[0]));
+            self.causes.iter().partition(|it| order::is_unrelated_work(it, &self.causes[0]));
         work.sort_by_key(|it| it.from);
         (causes, work)
     }
@@ -190,16 +190,14 @@ impl Story {
         let lead = |it: &Entry<'_>| {
             let meets_array = cause.trouble == RootCause::StorageDown
                 && (consequences::needs_array(it) || lost_volume::blames_storage(it));
-            if it.says == "csv-paused" || it.says.starts_with("interface-") || it.is_of_drive() || meets_array
-            {
-                35
-            } else {
-                5
-            }
+            let is_early = it.says == "csv-paused" || it.says.starts_with("interface-") || it.is_of_drive();
+            if is_early || meets_array { DETECTION } else { 5 }
         };
-        // An error that the cause quotes is a sign of it, whenever it came.
-        let is_sign =
-            |it: &Entry<'_>| it.says == "resource-error" && cause.claim.sentence.contains(&it.quote());
+        // An error that the cause cites is a sign of it, also where it came earlier.
+        let quotes = Vec::from_iter(timeline.cited(&cause.claim).map(|it| it.quote()));
+        let is_sign = |it: &Entry<'_>| {
+            it.says == "resource-error" && quotes.iter().any(|own| own.contains(&it.quote()))
+        };
         let is_earlier =
             |it: &Entry<'_>| it.at.has_date() && it.at.plus(lead(it)) < cause.from && !is_sign(it);
         for claim in self.claims.iter_mut().filter(|claim| is_comparable(claim)) {
@@ -225,6 +223,23 @@ pub(crate) fn capitalised(mut sentence: String) -> String {
     sentence
 }
 
+/// As many names as fit into a sentence.
+fn few<'a>(names: impl Iterator<Item = &'a String>) -> Option<String> {
+    let names = distinct(names);
+    match names.len() {
+        0 => None,
+        1..=5 => Some(listed(&names, "")),
+        count => Some(format!("{} and {} more", names[..3].join(", "), count - 3)),
+    }
+}
+
+/// Such as `N1 and N2 were paused`.
+fn in_state<'a>(nodes: impl IntoIterator<Item = &'a String>, state: &str) -> Option<String> {
+    let nodes = distinct(nodes);
+    let verb = if nodes.len() > 1 { "were" } else { "was" };
+    few(nodes.iter()).map(|who| format!("{who} {verb} {state}"))
+}
+
 /// Goes before a quoted line.
 fn stamp(at: Time) -> String {
     if at.is_known() { format!("{}: ", at.spoken()) } else { String::new() }
@@ -233,6 +248,19 @@ fn stamp(at: Time) -> String {
 impl RootCause {
     fn is_of_storage(self) -> bool {
         matches!(self, Self::StoragePath | Self::StorageDown)
+    }
+
+    fn is_of_network(self) -> bool {
+        matches!(self, Self::NetworkDown | Self::NodeCutOff | Self::Flapping)
+    }
+
+    /// Planned work, whether or not it succeeded.
+    fn is_of_work(self) -> bool {
+        matches!(self, Self::Planned | Self::MoveFailed)
+    }
+
+    fn stops_node(self) -> bool {
+        matches!(self, Self::NodeLost | Self::PowerLost | Self::ServiceEnded)
     }
 }
 

@@ -9,7 +9,7 @@ use super::nodes::UNNAMED;
 use super::pauses::Pause;
 use super::quorum::Loss;
 use super::timeline::{
-    BOOT, EPISODE, Entry, HOUR, KEPT_OUT, SHUTDOWN, Timeline, UNHEARD, distinct, is_within, text,
+    BOOT, DETECTION, EPISODE, Entry, HOUR, KEPT_OUT, SHUTDOWN, Timeline, UNHEARD, distinct, is_within, text,
 };
 use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, STATEMENTS_MAX};
 use crate::events::Time;
@@ -22,6 +22,7 @@ const OWN_WORDS: &[&str] =
 /// The words for an orderly exit that a line states, and for one that is concluded.
 pub(super) const GRACEFULLY: &str = "left the cluster gracefully";
 pub(super) const ON_PURPOSE: &str = "left the cluster, probably on purpose";
+pub(super) const NOT_DRAINED: &str = "could not be drained";
 
 pub(super) fn all(
     timeline: &Timeline<'_>,
@@ -326,7 +327,7 @@ impl<'a> Diagnosis<'a> {
         let is_concluded = self.absence.is_order_concluded(self.timeline);
         let first = match steps.first() {
             _ if self.pauses.iter().any(|it| it.covers(self.absence) && it.has_failed_drain()) => {
-                " could not be drained, and later"
+                &format!(" {NOT_DRAINED}, and later")
             }
             _ if steps.iter().any(|step| step.is_move()) => " handed over roles and",
             Some(step) if step.says == "stop-asked" => " was told to stop its cluster service, and",
@@ -435,7 +436,7 @@ impl<'a> Diagnosis<'a> {
             self.timeline.since(last.at).filter(|it| it.is_from(node, &["link-up"])).take(STATEMENTS_MAX);
         let recovery = ends.find(|end| links.iter().any(|it| it.may_share_subject(end)));
         // Missed heartbeats and the wait for the witness would have ended by then.
-        if recovery.is_some_and(|it| it.at.plus(35) < self.noticed) {
+        if recovery.is_some_and(|it| it.at.plus(DETECTION) < self.noticed) {
             return None;
         }
         Some(Cause {
@@ -507,14 +508,16 @@ impl<'a> Diagnosis<'a> {
     /// In a split, two nodes miss each other together. Here the other one noticed nothing until this one had stopped.
     fn diagnose_silent_partner(&self, loss: &Loss) -> Option<Cause> {
         let had_left = |node: &String| {
-            self.left.iter().any(|it| it.node == *node && it.at.plus(35) < loss.at && it.covers(loss.at))
+            self.left
+                .iter()
+                .any(|it| it.node == *node && it.at.plus(DETECTION) < loss.at && it.covers(loss.at))
         };
         let (node, known) = (&self.absence.node, distinct(self.timeline.nodes().chain(&loss.unheard)));
         let [other] = Vec::from_iter(known.iter().filter(|it| *it != node && !had_left(it)))[..] else {
             return None;
         };
-        let own = self.timeline.around(loss.at, 35, 0).find(|it| it.is_from(node, UNHEARD))?;
-        let next = self.timeline.around(loss.at, 35, HOUR).find(|it| it.writer == *other)?;
+        let own = self.timeline.around(loss.at, DETECTION, 0).find(|it| it.is_from(node, UNHEARD))?;
+        let next = self.timeline.around(loss.at, DETECTION, HOUR).find(|it| it.writer == *other)?;
         let sentence = format!(
             "{other} fell silent, and missed {node} only after {node} had lost the quorum. {other} may have frozen, its VM may have been paused or saved, or the network failed in one direction. If the clock of {other} is ahead, it was a plain split."
         );
@@ -526,7 +529,8 @@ impl<'a> Diagnosis<'a> {
 
     /// The node that gives up first is no more to blame than the others.
     fn total_split(&self, loss: &Loss, losers: &[String]) -> Option<String> {
-        let silences = self.timeline.around(loss.at, 35, 35).filter(|it| it.is(UNHEARD)).take(5000);
+        let silences =
+            self.timeline.around(loss.at, DETECTION, DETECTION).filter(|it| it.is(UNHEARD)).take(5000);
         let pairs = silences.filter_map(|it| Some(distinct([&it.writer, &self.timeline.unheard_node(it)?])));
         let apart =
             BTreeSet::from_iter(pairs.filter(|it| it.len() == 2 && it.iter().all(|it| losers.contains(it))));
@@ -627,7 +631,8 @@ impl<'a> Diagnosis<'a> {
             it.writer == self.absence.node
                 || it.writer.starts_with(UNNAMED) && it.code.as_deref() == Some("c00000b5")
         };
-        self.near(35, 0).find(|it| it.id == Some(5120) && it.index < self.first.index && may_be_own(it))
+        self.near(DETECTION, 0)
+            .find(|it| it.id == Some(5120) && it.index < self.first.index && may_be_own(it))
     }
 
     /// A late event 1006 that ends the node's silence. One that ran on would have missed the others first.

@@ -5,18 +5,18 @@ use super::layers::{MOVES, ROLES, is_of_witness};
 use super::pauses::{self, Pause};
 use super::quorum::Loss;
 use super::standstill::last_to_leave;
-use super::targets::{Stranding, fails_at};
-use super::timeline::{EPISODE, Entry, KEPT_OUT, QUIET, Timeline, distinct, is_within};
-use super::title::{few, orderly_exit};
-use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, unseen};
+use super::targets::has_failure_at;
+use super::timeline::{DETECTION, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, distinct, is_within};
+use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, few, unseen};
 use crate::events::Time;
 
 const UNLINKED: &str = " The files do not show whether that work had a part in the failure.";
 const LATER: &str = " This began after the failure and did not cause it";
 const EARLIER: &str = "back before the failure began";
 
-/// Whether this is planned work that nothing links to the first cause.
-pub(super) fn is_beside(work: &Cause, first: &Cause) -> bool {
+/// Whether this is planned work that nothing links to the first cause. Only the phrases above can carry that: [`Cause`]
+/// is released with all its fields, so one more would break the programs that build one.
+pub(super) fn is_unrelated_work(work: &Cause, first: &Cause) -> bool {
     let Claim { sentence, facts, .. } = &work.claim;
     let ends_with = |words| sentence.strip_suffix('.').is_some_and(|it| it.ends_with(words));
     work.trouble == RootCause::Planned
@@ -25,14 +25,15 @@ pub(super) fn is_beside(work: &Cause, first: &Cause) -> bool {
         && !facts.iter().any(|it| first.claim.facts.contains(it))
 }
 
+/// `stranded` is the first exit that left roles without a node.
 pub(super) fn arrange(
     timeline: &Timeline<'_>,
     left: &[Absence],
     losses: &[Loss],
     pauses: &[Pause<'_>],
+    stranded: Option<Time>,
     causes: &mut Vec<Cause>,
 ) {
-    let stranded = Stranding::all(timeline, left).first().map(|it| it.exit.at);
     sort(timeline, left, losses, pauses, stranded, causes);
     copies::put_early_drive_last(timeline, left, causes);
     put_failed_drain_first(left, causes);
@@ -82,23 +83,21 @@ fn has_work_a_part(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_
     let is_at_exit = |seconds| exits().any(|it| is_within(it.at, fault.from, seconds));
     let is_out = exits().any(|it| !it.misses(fault.from));
     let is_paused = pauses.iter().any(|it| it.lasts_at(fault.from));
-    let has = |kind| timeline.of_kinds(&[kind]).next().is_some();
     let has_lost_copies = timeline.all.iter().any(copies::is_loss);
     let first_harm = harms(timeline).next();
-    let lacks_spare = has("quorum-lost-here") || has("form-failed") || has("csv-lost");
-    let strands = |exit: &Absence| timeline.around(exit.at, 5, 5).take(500).any(|it| fails_at(exit, it));
-    first_harm.is_some_and(|it| it.plus(35) < fault.from)
+    let lacks_spare = timeline.has(&["quorum-lost-here", "form-failed", "csv-lost"]);
+    first_harm.is_some_and(|it| it.plus(DETECTION) < fault.from)
         || last_to_leave(timeline, left).is_some_and(|it| it.exit == Exit::InOrder && it.at <= fault.from)
-        || !lacks_spare && exits().any(strands)
+        || !lacks_spare && exits().any(|it| has_failure_at(timeline, it))
         || match fault.trouble {
             RootCause::MoveFailed => true,
             RootCause::RoleFailed => is_at_exit(60),
             // A witness matters only to the quorum, so it explains no other harm.
-            RootCause::WitnessLost if !has("quorum-lost-here") => first_harm.is_some(),
+            RootCause::WitnessLost if !timeline.has(&["quorum-lost-here"]) => first_harm.is_some(),
             RootCause::StoragePath | RootCause::StorageDown => {
                 let mut near = timeline.around(fault.from, EPISODE, 5).take(5000);
                 // The node that left may have carried the I/O of the others.
-                has("csv-lost") && is_at_exit(35)
+                timeline.has(&["csv-lost"]) && is_at_exit(DETECTION)
                     || has_lost_copies && (is_out || near.any(|it| it.is_of_drive()))
             }
             _ => is_out && lacks_spare || is_paused && has_lost_copies,
@@ -108,8 +107,7 @@ fn has_work_a_part(timeline: &Timeline<'_>, left: &[Absence], pauses: &[Pause<'_
 /// For how many seconds after its end planned work may still do harm. A node that is back takes roles at once, and an
 /// updating run drains the next one just then.
 fn settling_time(causes: &[Cause]) -> i64 {
-    let is_of_drain = |it: &Cause| matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
-    if causes.iter().all(is_of_drain) { 0 } else { EPISODE }
+    if causes.iter().all(|it| it.trouble.is_of_work()) { 0 } else { EPISODE }
 }
 
 /// Work on a node that was a member when the first failure began must not read as if the node had been out. It may have
@@ -147,6 +145,22 @@ fn date_work(
     }
 }
 
+/// The shutdown or stop of a node that this cause stands for.
+pub(super) fn orderly_exit<'a>(
+    timeline: &Timeline<'_>,
+    left: &'a [Absence],
+    pauses: &[Pause<'_>],
+    cause: &Cause,
+) -> Option<&'a Absence> {
+    let next = left.iter().find(|it| cause.on.contains(&it.node) && cause.from <= it.at)?;
+    let is_stop = next.exit == Exit::InOrder && timeline.all[next.facts[0]].says != "node-evicted";
+    let is_during = cause.until.is_none_or(|until| next.at <= until);
+    // An exit that took a volume down, or a drain that overlaps another exit, has a headline of its own.
+    let is_blamed = timeline.cited(&cause.claim).any(copies::is_loss)
+        || pauses.iter().any(|it| it.before(next, left).is_some());
+    (cause.trouble == RootCause::Planned && is_stop && is_during && !is_blamed).then_some(next)
+}
+
 /// The times at which a move, a role, a volume or the quorum failed.
 fn harms(timeline: &Timeline<'_>) -> impl DoubleEndedIterator<Item = Time> {
     let is_harm = |it: &&Entry<'_>| {
@@ -176,7 +190,7 @@ fn mark_later_work(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Caus
     }
 }
 
-/// By time. But a problem that ended well before the first harm did not cause it, and a role takes no node down.
+/// By time. But a problem that ended well before the first harm did not cause it.
 /// A lost path that redirection bridged comes after the loss of the disks.
 /// Planned work shares the blame for a lost node only if the quorum or a volume went too.
 fn sort(
@@ -199,9 +213,9 @@ fn sort(
     };
     let is_work_aside = causes.iter().any(took_a_node)
         && losses.iter().all(|loss| loss.others_kept() == Some(true))
-        && timeline.of_kinds(&["csv-lost"]).next().is_none();
+        && !timeline.has(&["csv-lost"]);
     let outage = causes.iter().filter(|it| it.trouble == RootCause::StorageDown).map(|it| it.from).min();
-    let has_quorum = losses.is_empty() && timeline.of_kinds(KEPT_OUT).next().is_none();
+    let has_quorum = losses.is_empty() && !timeline.has(KEPT_OUT);
     let settling = settling_time(causes);
     let is_resumed = worst.is_some_and(|at| {
         !distinct(timeline.nodes()).iter().any(|node| pauses::is_paused(timeline, pauses, node, at))
@@ -209,7 +223,7 @@ fn sort(
     causes.sort_by_key(|cause| {
         let is_bridged = cause.trouble == RootCause::StoragePath
             && outage.is_some_and(|outage| cause.from < outage && harm.is_none_or(|harm| outage <= harm))
-            && timeline.cited(&cause.claim).any(|it| it.says == "csv-redirected");
+            && timeline.cites(cause, &["csv-redirected"]);
         let margin = if cause.trouble == RootCause::Planned { settling } else { QUIET / 6 };
         // A failed move leaves nothing broken, unless its node stays half drained.
         let is_drained =
@@ -222,8 +236,8 @@ fn sort(
             .or(tries.map(|it| it.at).max())
             .zip(harm.or(failed_role))
             .is_some_and(|(until, harm)| until.plus(margin) < harm);
-        // A resource that hangs for 20 minutes does: the cluster then stops the host.
-        let is_hung = timeline.cited(&cause.claim).any(|it| it.says == "resource-hung");
+        // A role takes no node down, unless a resource hangs for 20 minutes: the cluster then stops the host.
+        let is_hung = timeline.cites(cause, &["resource-hung"]);
         let is_aside = cause.trouble == RootCause::RoleFailed
             && !is_hung
             && (loss == harm && loss.is_some_and(|loss| cause.from.plus(QUIET / 3) < loss)
@@ -232,7 +246,7 @@ fn sort(
         let is_spare = cause.trouble == RootCause::WitnessLost
             && has_quorum
             && (harm.or(failed_role).is_some_and(|harm| cause.from.plus(margin) < harm)
-                || failed_role.is_some_and(|at| is_within(at, cause.from, 35)));
+                || failed_role.is_some_and(|at| is_within(at, cause.from, DETECTION)));
         (
             is_over
                 || is_spare

@@ -8,7 +8,7 @@ use crate::inventory::Inventory;
 
 pub(super) struct Pause<'a> {
     pub(super) start: &'a Entry<'a>,
-    node: &'a str,
+    pub(super) node: &'a str,
     drained: Option<&'a Entry<'a>>,
     /// The first report of a failed drain. A second drain may have succeeded.
     failed: Option<&'a Entry<'a>>,
@@ -63,14 +63,12 @@ pub(super) fn of<'p, 'a>(pauses: &'p [Pause<'a>], node: &str, at: Time) -> Optio
 
 /// Whether the files leave no doubt that the node was paused then.
 pub(super) fn is_paused(timeline: &Timeline<'_>, pauses: &[Pause<'_>], node: &str, at: Time) -> bool {
-    let has_all_logs = || timeline.nodes().all(|node| timeline.writers.contains(node));
-    of(pauses, node, at).is_some_and(|it| !it.ended_unseen() && (it.resumed.is_some() || has_all_logs()))
+    of(pauses, node, at).is_some_and(|it| it.is_certain(timeline))
 }
 
 /// The question that a pause without an end leaves open, if the log of a node is missing.
 pub(super) fn unseen_resume(timeline: &Timeline<'_>) -> Option<String> {
-    timeline.nodes().find(|node| !timeline.writers.contains(node))?;
-    let node = all(&timeline.all).iter().find(|it| it.resumed.is_none() || it.ended_unseen())?.node;
+    let node = all(&timeline.all).iter().find(|it| !it.has_logged_end() && !timeline.has_all_logs())?.node;
     Some(format!(
         "Whether and when {node} was resumed. That may be only in the log of a node that is missing here."
     ))
@@ -81,13 +79,22 @@ impl Pause<'_> {
         self.start.at <= at && self.resumed.is_none_or(|end| at <= end.at)
     }
 
+    /// Whether it cannot have ended earlier, in a log that is missing.
+    pub(super) fn is_certain(&self, timeline: &Timeline<'_>) -> bool {
+        self.has_logged_end() || self.resumed.is_none() && timeline.has_all_logs()
+    }
+
+    fn has_logged_end(&self) -> bool {
+        self.resumed.is_some() && !self.ended_unseen()
+    }
+
     pub(super) fn is_drained(&self) -> bool {
         self.drained.is_some()
     }
 
     /// The logged resume after a complete drain.
     pub(super) fn end_of_drain(&self) -> Option<Time> {
-        self.resumed.filter(|_| self.is_drained() && !self.ended_unseen()).map(|it| it.at)
+        self.resumed.filter(|_| self.is_drained() && self.has_logged_end()).map(|it| it.at)
     }
 
     pub(super) fn has_failed_drain(&self) -> bool {
@@ -117,12 +124,14 @@ impl Pause<'_> {
     }
 
     pub(super) fn claim(&self, left: &[Absence]) -> Claim {
-        // The cluster also calls a drain complete once the roles of a lost node have failed over.
-        let loss = left.iter().find(|it| it.exit != Exit::InOrder && self.covers(it));
-        let end = |drained: &Entry<'_>| match loss.filter(|it| it.covers(drained.at)) {
-            Some(_) => ", and was lost before its drain was complete".to_owned(),
-            None => format!(", and its drain was complete{}", drained.at.clause()),
-        };
+        // The cluster also calls a drain complete once the roles of a lost node have failed over, or have left it
+        // just after its return.
+        let losses = || left.iter().filter(|it| it.exit != Exit::InOrder && self.covers(it));
+        let end =
+            |drained: &Entry<'_>| match losses().find(|it| it.at <= drained.at && !it.misses(drained.at)) {
+                Some(_) => ", and was lost before its drain was complete".to_owned(),
+                None => format!(", and its drain was complete{}", drained.at.clause()),
+            };
         let drained = self
             .drained
             .map(end)
@@ -199,7 +208,7 @@ impl Pause<'_> {
         let is_done = self.drained.is_some_and(|it| it.at <= other.at);
         let state = if is_done { "drained, and was still paused" } else { "being drained" };
         let sentence = format!("{} was {state} when {} left.", self.node, other.node);
-        (Confidence::shown_if(self.resumed.is_some() && !self.ended_unseen()), sentence)
+        (Confidence::shown_if(self.has_logged_end()), sentence)
     }
 
     pub(super) fn new_cause(&self, sure: Confidence, sentence: String) -> Cause {

@@ -93,7 +93,12 @@ fn verdict(timeline: &Timeline<'_>, lost: &Entry<'_>, unheard: &[String]) -> Opt
     let stop = |other: &Entry<'_>| {
         timeline.around(other.at, 0, 30).find(|entry| entry.is_from(&other.writer, &["service-stopped"]))
     };
-    let others = || near().filter(|entry| entry.gone.contains(node) && !losers.contains(&entry.writer));
+    // A removal from before the node's last join says nothing about this loss.
+    let is_join =
+        |it: &&Entry<'_>| it.is_from(node, BACK) || it.says == "node-joined" && it.present.contains(node);
+    let joined = near().filter(|it| it.at < lost.at).rfind(is_join).map(|it| it.at);
+    let removals = || near().filter(|it| it.gone.contains(node) && joined.is_none_or(|at| at <= it.at));
+    let others = || removals().filter(|entry| !losers.contains(&entry.writer));
     if let Some(other) = others().find(|other| stop(other).is_none()) {
         let sentence = format!("{} went on without {node} and reports no loss of quorum.", other.writer);
         return conclude(true, Confidence::Likely, other, sentence);
@@ -149,7 +154,9 @@ fn all_stopped<'a>(
         return None;
     }
     let mut others = nodes.iter().filter(|node| !losers.contains(node));
-    others.try_fold(lost, |_, node| timeline.start_after_silence(node, lost.at))
+    // A node that joins while the cluster is being stopped is left alone.
+    let stop = |node| timeline.around(lost.at, 5, 0).find(|it| it.is_from(node, &["stop-asked"]));
+    others.try_fold(lost, |_, node| timeline.start_after_silence(node, lost.at).or_else(|| stop(node)))
 }
 
 pub(super) fn assess(

@@ -4,9 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::layers::{MOVES, ROLES};
 use super::quorum::Loss;
-use super::timeline::{EPISODE, Entry, Timeline, WITNESS_AWAY, is_within, text};
-use super::title::few;
-use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX, reasons};
+use super::timeline::{DETECTION, EPISODE, Entry, Timeline, WITNESS_AWAY, is_within, text};
+use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX, few, reasons};
 use crate::events::Time;
 use crate::inventory::Kind;
 use crate::inventory::roles::{Workload, vm_of_resource};
@@ -319,7 +318,8 @@ fn isolation_before<'a>(
     left: &[Absence],
 ) -> Option<&'a Entry<'a>> {
     let exit = left.iter().rfind(|it| Some(&it.node) == moved.from.as_ref() && it.covers(moved.at))?;
-    let mut isolations = timeline.around(exit.at, 35, 35).take(5000).filter(|it| it.says == "node-isolated");
+    let mut isolations =
+        timeline.around(exit.at, DETECTION, DETECTION).take(5000).filter(|it| it.says == "node-isolated");
     let first = isolations.find(|it| it.is_about(&exit.node) || it.gone.contains(&exit.node))?;
     // A role that moves as a node is resumed had waited for that.
     let is_at_resume = timeline.around(moved.at, 1, 1).take(500).any(|it| it.says == "node-resumed");
@@ -336,7 +336,7 @@ fn lost_target<'a>(timeline: &Timeline<'_>, moved: &Entry<'_>, left: &'a [Absenc
     };
     let to = moved.to.as_ref().filter(|to| **to != moved.writer && !has_arrived())?;
     let mut lost = left.iter().filter(|it| it.exit != Exit::InOrder && it.node == *to);
-    lost.find(|it| moved.at < it.at && is_within(moved.at, it.at, 35)).map(|it| &it.node)
+    lost.find(|it| moved.at < it.at && is_within(moved.at, it.at, DETECTION)).map(|it| &it.node)
 }
 
 /// Event 1641 has the same words for a failover as for a live migration.

@@ -56,8 +56,7 @@ pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool
     let is_out = |node: &String| {
         is_unproved && nodes.contains(node) || left.iter().any(|it| it.node == *node && it.back.is_none())
     };
-    let is_doubtful = timeline.of_kinds(&["form-failed"]).next().is_some()
-        && !has_steady_half(timeline, left)
+    let is_doubtful = timeline.has(&["form-failed"]) && !has_steady_half(timeline, left)
         || !timeline.findings.describes_cluster();
     if is_doubtful || is_sudden || timeline.writers.iter().all(is_out) || may_all_be_out(timeline, left) {
         return None;
@@ -75,15 +74,17 @@ pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool
 /// Whether the logs of half the nodes show no exit, and the inventory has them up. A node that is cut off from those then tries
 /// in vain to form a cluster of its own.
 fn has_steady_half(timeline: &Timeline<'_>, left: &[Absence]) -> bool {
-    let is_up = |node: &&String| {
-        timeline.findings.inventory.named(Kind::Node, node).is_some_and(|it| text(it, "state") == Some("Up"))
-    };
     let has_stayed = |node: &&String| {
-        left.iter().all(|it| it.node != **node)
+        is_listed_as(timeline, node, "Up")
+            && left.iter().all(|it| it.node != **node)
             && !timeline.all.iter().any(|it| it.is_from(node, &["service-running"]))
     };
     timeline.are_all_nodes(timeline.writers)
-        && timeline.writers.iter().filter(is_up).filter(has_stayed).count() * 2 >= timeline.writers.len()
+        && timeline.writers.iter().filter(has_stayed).count() * 2 >= timeline.writers.len()
+}
+
+fn is_listed_as(timeline: &Timeline<'_>, node: &str, state: &str) -> bool {
+    timeline.findings.inventory.named(Kind::Node, node).is_some_and(|it| text(it, "state") == Some(state))
 }
 
 /// Nobody removes the last node. If it is frozen, one that starts takes its core group, and it stops only when it wakes.
@@ -105,14 +106,6 @@ pub(super) fn takeover<'a>(timeline: &'a Timeline<'a>, exit: &Absence) -> Option
 pub(super) fn last_to_leave<'a>(timeline: &Timeline<'_>, left: &'a [Absence]) -> Option<&'a Absence> {
     // For a node without a log, only the cluster.log of another would show a return.
     let shows_joins = timeline.findings.files.iter().any(|it| it.is_cluster_log());
-    let is_down = |node: &String| {
-        shows_joins
-            && timeline
-                .findings
-                .inventory
-                .named(Kind::Node, node)
-                .is_some_and(|it| text(it, "state") == Some("Down"))
-    };
     // A System log may not show that a lost node is back, but it shows that it runs.
     let is_silent = |lost: &Absence, at| {
         timeline
@@ -131,7 +124,9 @@ pub(super) fn last_to_leave<'a>(timeline: &Timeline<'_>, left: &'a [Absence]) ->
         })
     };
     let knows_all = timeline.nodes().count() > 1
-        && timeline.nodes().all(|it| timeline.writers.contains(it) || is_down(it));
+        && timeline
+            .nodes()
+            .all(|it| timeline.writers.contains(it) || shows_joins && is_listed_as(timeline, it, "Down"));
     let mut dated = left.iter().filter(|it| knows_all && it.exit >= Exit::ServiceEnded && it.at.is_known());
     dated.find(|last| timeline.nodes().all(|node| is_out(node, last.at)))
 }
@@ -153,7 +148,7 @@ fn may_all_be_out(timeline: &Timeline<'_>, left: &[Absence]) -> bool {
     };
     let (starts, unseen) = (Vec::from_iter(left.iter().map(earliest)), unseen::nodes(timeline, left));
     // A node that joins has found others running.
-    let has_rejoined = timeline.of_kinds(&["joined-here"]).next().is_some();
+    let has_rejoined = timeline.has(&["joined-here"]);
     let may_be_out = |node: &String, at: Time| {
         let mut own = left.iter().zip(&starts).filter(|(exit, _)| exit.node == *node);
         let is_unknown = !has_rejoined && !timeline.writers.contains(node);

@@ -4,17 +4,28 @@ use lab_text::listed;
 
 use super::layers::{ROLES, is_of_witness};
 use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
-use super::title::few;
-use super::{Absence, Cause, Exit, pauses};
+use super::{Absence, Cause, Exit, RootCause, in_state, pauses};
 use crate::events::Time;
+
+/// Says so if a move or a role failed while no node could take it.
+pub(super) fn add_lack_of_nodes(timeline: &Timeline<'_>, left: &[Absence], cause: &mut Cause) {
+    let (start, reason) = match cause.trouble {
+        RootCause::MoveFailed => ("There was no target", why_none(timeline, left, cause)),
+        RootCause::RoleFailed => {
+            ("No node could take a role then", others_away(timeline, left, cause.from, None))
+        }
+        _ => return,
+    };
+    cause.claim.sentence.extend(reason.map(|it| format!(" {start}: {it}.")));
+}
 
 pub(super) fn why_none(timeline: &Timeline<'_>, left: &[Absence], cause: &Cause) -> Option<String> {
     // A migration that was tried had a target.
-    if timeline.cited(&cause.claim).any(|it| it.is(&["migration-failed", "switch-missing"])) {
+    if timeline.cites(cause, &["migration-failed", "switch-missing"]) {
         return None;
     }
     let source = own_drain(timeline, cause)?.about.as_deref()?;
-    only_owner(timeline, cause, source).or_else(|| others_away(timeline, left, cause.from, source))
+    only_owner(timeline, cause, source).or_else(|| others_away(timeline, left, cause.from, Some(source)))
 }
 
 /// The failure of the drain that was under way when the move failed.
@@ -35,60 +46,57 @@ fn only_owner(timeline: &Timeline<'_>, cause: &Cause, source: &str) -> Option<St
     })
 }
 
-/// The state of each node but `source`, if none of them takes roles.
-pub(super) fn others_away(
-    timeline: &Timeline<'_>,
-    left: &[Absence],
-    at: Time,
-    source: &str,
-) -> Option<String> {
-    let pauses = pauses::all(&timeline.all);
-    let nodes = distinct(timeline.nodes());
-    let others = nodes.iter().filter(|it| !it.eq_ignore_ascii_case(source)).cloned();
+/// The state of the nodes, if none of them takes roles. `source` is the node that a role has to leave.
+fn others_away(timeline: &Timeline<'_>, left: &[Absence], at: Time, source: Option<&str>) -> Option<String> {
+    let (pauses, nodes) = (pauses::all(&timeline.all), distinct(timeline.nodes()));
+    let others = nodes.iter().filter(|it| source.is_none_or(|source| !it.eq_ignore_ascii_case(source)));
     let (paused, out): (Vec<_>, Vec<_>) = others.partition(|node| pauses::of(&pauses, node, at).is_some());
-    out.iter().all(|node| left.iter().any(|it| it.node == *node && it.covers(at))).then_some(())?;
-    let clause = |nodes: &[String], state: &str| {
-        few(nodes.iter()).map(|who| format!("{who} {} {state}", if nodes.len() > 1 { "were" } else { "was" }))
-    };
-    let states = Vec::from_iter(clause(&paused, "paused").into_iter().chain(clause(&out, "out")));
+    out.iter().all(|node| left.iter().any(|it| it.node == **node && it.covers(at))).then_some(())?;
+    let states = Vec::from_iter(in_state(paused, "paused").into_iter().chain(in_state(out, "out")));
     let limit = if timeline.are_all_nodes(&nodes) { "" } else { ", and the files name no other node" };
     let doubt =
-        if are_pauses_sure(timeline, at) { "" } else { ", but a resume may be in a log that is missing" };
+        if are_pauses_certain(timeline, at) { "" } else { ", but a resume may be in a log that is missing" };
     (!states.is_empty()).then(|| states.join("; ") + limit + doubt)
 }
 
-fn are_pauses_sure(timeline: &Timeline<'_>, at: Time) -> bool {
-    let pauses = pauses::all(&timeline.all);
-    let mut paused = pauses.iter().filter(|it| it.lasts_at(at)).flat_map(|it| &it.start.about);
-    paused.all(|node| pauses::is_paused(timeline, &pauses, node, at))
+fn are_pauses_certain(timeline: &Timeline<'_>, at: Time) -> bool {
+    pauses::all(&timeline.all).iter().filter(|it| it.lasts_at(at)).all(|it| it.is_certain(timeline))
 }
 
 /// An orderly exit at which roles failed, because no other node could take them.
 pub(super) struct Stranding<'a> {
     pub(super) exit: &'a Absence,
-    pub(super) sentence: String,
+    /// Such as `N1 was paused`.
+    others: String,
 }
 
 impl<'a> Stranding<'a> {
     pub(super) fn all(timeline: &Timeline<'_>, left: &'a [Absence]) -> Vec<Self> {
-        let stranding = |exit: &'a Absence| {
-            timeline.around(exit.at, 5, 5).take(500).find(|it| fails_at(exit, it))?;
-            let others = others_away(timeline, left, exit.at, &exit.node)
-                .filter(|_| are_pauses_sure(timeline, exit.at))?;
-            Some(Self {
-                exit,
-                sentence: format!(" No node could take the roles of {}: {others}.", exit.node),
+        let exits = left.iter().filter(|it| it.exit == Exit::InOrder && it.at.is_known());
+        exits
+            .filter(|exit| has_failure_at(timeline, exit) && are_pauses_certain(timeline, exit.at))
+            .filter_map(|exit| {
+                Some(Self { exit, others: others_away(timeline, left, exit.at, Some(&exit.node))? })
             })
-        };
-        left.iter().filter(|it| it.exit == Exit::InOrder && it.at.is_known()).filter_map(stranding).collect()
+            .collect()
     }
 
     pub(super) fn explains(&self, entry: &Entry<'_>) -> bool {
         fails_at(self.exit, entry)
     }
+
+    pub(super) fn sentence(&self, is_earlier: bool) -> String {
+        let start = if is_earlier { "Earlier, no" } else { "No" };
+        format!(" {start} node could take the roles of {}: {}.", self.exit.node, self.others)
+    }
 }
 
-pub(super) fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {
+/// Whether a role failed just as the node left.
+pub(super) fn has_failure_at(timeline: &Timeline<'_>, exit: &Absence) -> bool {
+    timeline.around(exit.at, 5, 5).take(500).any(|it| fails_at(exit, it))
+}
+
+fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {
     entry.is(ROLES) && !is_of_witness(entry) && is_within(exit.at, entry.at, 5)
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Deref;
 
 use super::nodes::UNNAMED;
-use super::{Claim, Nodes, STATEMENTS_MAX};
+use super::{Cause, Claim, Nodes, STATEMENTS_MAX};
 use crate::Findings;
 use crate::events::{Fact, Time, node_with_id};
 use crate::inventory::{Datum, Inventory, Kind, Row};
@@ -22,6 +22,9 @@ pub(super) const UNHEARD: &[&str] = &["heartbeats-missed", "route-down", "all-ro
 pub(super) const WITNESS_AWAY: &[&str] = &["witness-unhealthy", "witness-not-won"];
 /// Facts within this many seconds belong together. A node waits up to 90 s for quorum.
 pub(super) const EPISODE: i64 = 120;
+/// The reports of one failure lie up to this many seconds apart (assumed). Disks and shares miss a dead node before its
+/// heartbeats run out, which takes 20 s from 2019 on.
+pub(super) const DETECTION: i64 = 35;
 pub(super) const HOUR: i64 = 3600;
 /// A node leaves within this time after it was asked to (assumed).
 pub(super) const SHUTDOWN: i64 = 600;
@@ -114,7 +117,7 @@ pub(super) struct Timeline<'a> {
     pub(super) all: Vec<Entry<'a>>,
     /// Of all files, also those that say nothing of these facts.
     pub(super) writers: &'a [String],
-    nodes: &'a Nodes,
+    pub(super) nodes: &'a Nodes,
 }
 
 impl<'a> Timeline<'a> {
@@ -208,21 +211,30 @@ impl<'a> Timeline<'a> {
     pub(super) fn folder_of<'b>(&'b self, volume: &'b str) -> &'b str {
         let row = self.findings.inventory.named(Kind::Volume, volume);
         row.and_then(|row| text(row, "path")?.rsplit('\\').next())
-            .or_else(|| volume.strip_prefix("Cluster Virtual Disk (")?.strip_suffix(')'))
+            .or_else(|| Inventory::virtual_disk_name(volume))
             .unwrap_or(volume)
+    }
+
+    pub(super) fn is_disk(&self, name: &str) -> bool {
+        Inventory::is_disk_name(name) || self.findings.inventory.named(Kind::Volume, name).is_some()
     }
 
     /// Whether the cluster has just tried this disk of an array on its nodes in vain.
     pub(super) fn is_disk_given_up(&self, entry: &Entry<'_>) -> bool {
         let near = self.around(entry.at, 2, 2).take(500).filter(|it| it.says == "role-given-up");
         near.flat_map(|it| &it.about).any(|disk| {
-            !disk.starts_with("Cluster Virtual Disk")
+            Inventory::virtual_disk_name(disk).is_none()
                 && (entry.is_about(disk) || entry.source.text.contains(disk.as_str()))
         })
     }
 
     pub(super) fn are_all_nodes(&self, hosts: &[String]) -> bool {
         self.findings.inventory.lists_all_nodes() && self.nodes().all(|node| hosts.contains(node))
+    }
+
+    /// Whether each node that the files name has written one of them.
+    pub(super) fn has_all_logs(&self) -> bool {
+        self.nodes().all(|node| self.writers.contains(node))
     }
 
     pub(super) fn name_of_id(&self, id: u32) -> String {
@@ -237,8 +249,16 @@ impl<'a> Timeline<'a> {
         self.all.iter().filter(move |entry| entry.is(kinds))
     }
 
+    pub(super) fn has(&self, kinds: &[&str]) -> bool {
+        self.all.iter().any(|entry| entry.is(kinds))
+    }
+
     pub(super) fn cited(&self, claim: &Claim) -> impl Iterator<Item = &Entry<'a>> {
         claim.facts.iter().map(|fact| &self.all[*fact])
+    }
+
+    pub(super) fn cites(&self, cause: &Cause, kinds: &[&str]) -> bool {
+        self.cited(&cause.claim).any(|entry| entry.is(kinds))
     }
 
     pub(super) fn since(&self, at: Time) -> std::slice::Iter<'_, Entry<'a>> {

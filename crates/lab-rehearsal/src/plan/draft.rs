@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lab_cluster::{Property, rules};
-use lab_import::inventory::{Datum, Field, Kind, Row, Wiring};
+use lab_import::inventory::{Datum, Field, Inventory, Kind, Row, Wiring};
 use lab_import::{Findings, Source};
 use lab_units::{Bytes, Name, WindowsVersion};
 use lab_world::state::NetworkRole;
@@ -417,7 +417,7 @@ impl<'a> Draft<'a> {
             self.leave_out(differences::IMPAIRED_VOLUME.into());
         }
         let has_virtual_disks = !self.rows(Kind::VirtualDisk).is_empty()
-            || names.iter().any(|it| it.starts_with("Cluster Virtual Disk"));
+            || names.iter().any(|it| Inventory::virtual_disk_name(it).is_some());
         if !has_spaces && self.rows(Kind::Pool).is_empty() && has_virtual_disks {
             self.leave_out(differences::UNKNOWN_POOL.into());
         }

@@ -191,8 +191,13 @@ fn a_failure_between_the_drain_and_the_restart_leads() {
 
 #[test]
 fn a_drain_that_a_power_cut_ends_is_not_complete() {
-    let night = "Suspend-ClusterNode N1 -Drain; Wait-Lab 2s; Stop-LabHost N1 -TurnOff; Wait-Lab 10m; Start-LabHost N1";
-    assert_has(&imported(TRIO, night).1, "and was lost before its drain was complete");
+    // After 10 s the node is back before its isolation ends.
+    for outage in ["10s", "10m"] {
+        let night = format!(
+            "Suspend-ClusterNode N1 -Drain; Wait-Lab 2s; Stop-LabHost N1 -TurnOff; Wait-Lab {outage}; Start-LabHost N1"
+        );
+        assert_has(&imported(TRIO, &night).1, "and was lost before its drain was complete");
+    }
 }
 
 #[test]

@@ -55,6 +55,16 @@ fn after_a_power_down_a_node_is_not_explained_by_the_shutdown_of_another() {
     }
 }
 
+#[test]
+fn a_node_that_joins_while_the_cluster_is_being_stopped_is_not_cut_off() {
+    let night = "$LabWaitPreference = 'None'; Invoke-LabFault ClusterServiceKilled N2; Wait-Lab 50s
+        Stop-Cluster -Force; Wait-Lab 10m; Start-Cluster";
+    let (causes, words) = imported("s2d -Nodes 3", night);
+    assert_eq!(causes, [RootCause::ServiceEnded], "{words}");
+    assert_has(&words, "Then N1 and N3 left, and the cluster stopped.");
+    assert!(!words.contains("went on without N2"), "{words}");
+}
+
 /// The System log of the nodes A and B. Each event has its time, its node and a word for its kind.
 fn system_log(events: &str) -> lab_import::Findings {
     const CLUSTER: &str = "Microsoft-Windows-FailoverClustering";

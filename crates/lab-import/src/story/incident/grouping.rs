@@ -6,12 +6,12 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::sequel::Part;
 use super::{Group, Harm, harm_of};
 use crate::events::Time;
 use crate::story::layers::{Burst, MOVES, ROLES};
-use crate::story::sequel::Part;
 use crate::story::timeline::{BACK, EPISODE, Entry, QUIET, Timeline, UNHEARD, WITNESS_AWAY, is_within};
-use crate::story::{Nodes, lost_volume, pauses, targets};
+use crate::story::{lost_volume, pauses, targets};
 
 const DAY: i64 = 86_400;
 /// Trouble with the same thing within this many seconds is one incident.
@@ -23,19 +23,21 @@ const CHRONIC_HOURS: usize = 6;
 /// Of the earlier troubles of one thing, only the last ones are compared with a new one.
 const NAMESAKES_MAX: usize = 3;
 
-pub(super) fn all<'a>(timeline: &'a Timeline<'a>, nodes: &'a Nodes) -> Vec<Group<'a>> {
+pub(super) fn all<'a>(timeline: &'a Timeline<'a>) -> Vec<Group<'a>> {
     let (bursts, chronic) = bursts(timeline);
-    let mut groups = joined(timeline, nodes, bursts);
+    let mut groups = joined(timeline, bursts);
+    // Lines without a date belong to the only incident that has one.
+    if groups.len() > 1 && groups.iter().filter(|group| group.first().at.has_date()).count() <= 1 {
+        let entries = groups.into_iter().flat_map(|group| group.entries).collect();
+        groups = vec![Group { entries, is_chronic: false }];
+    }
+    groups.iter_mut().for_each(|group| group.entries.sort_by_key(|entry| entry.index));
     add_recoveries(timeline, &mut groups);
     groups.extend(chronic);
     groups
 }
 
 impl<'a> Group<'a> {
-    fn as_part(&self, timeline: &Timeline<'a>, nodes: &'a Nodes) -> Part<'a> {
-        Part::new(Timeline::new(timeline.findings, nodes, self.entries.iter().map(|it| it.index)))
-    }
-
     fn lacks_votes(&self) -> bool {
         self.harms().any(|harm| harm == Harm::QuorumLost)
     }
@@ -104,44 +106,21 @@ fn chronic<'a>(timeline: &'a Timeline<'a>) -> Vec<Group<'a>> {
 }
 
 /// Joins each burst to the earlier one that it continues.
-fn joined<'a>(timeline: &'a Timeline<'a>, nodes: &'a Nodes, bursts: Vec<Group<'a>>) -> Vec<Group<'a>> {
+fn joined<'a>(timeline: &'a Timeline<'a>, bursts: Vec<Group<'a>>) -> Vec<Group<'a>> {
     let mut so_far = SoFar::default();
     // Each new group that names a thing of an earlier one, with that one.
     let mut parted = Vec::new();
     for burst in bursts {
-        let troubles = burst.troubles();
+        let (troubles, next) = (burst.troubles(), so_far.groups.len());
         so_far.note_unseen_resumes(&burst);
-        let namesakes = so_far.namesakes(&burst, &troubles, 1);
-        let own = LazyCell::new(|| burst.as_part(timeline, nodes));
-        let part = |place: &usize| so_far.groups[*place].as_part(timeline, nodes);
-        let earlier = [
-            namesakes.iter().copied().find(|it| !own.begins_anew(&part(it))),
-            so_far.awaiting(&burst),
-            so_far.unfinished_work(timeline, &burst, &troubles),
-            so_far.with_lost_volume(timeline, &burst, &troubles),
-            so_far.cut_short(&burst, &troubles),
-        ];
-        // A fault may come back after another one has troubled the same things.
-        let older = &so_far.namesakes(&burst, &troubles, NAMESAKES_MAX) - &namesakes;
-        let repeated = || older.into_iter().find(|it| own.repeats(&part(it)));
-        let place = earlier.into_iter().flatten().min().or_else(repeated).unwrap_or_else(|| {
-            parted.extend(namesakes.last().map(|earlier| (*earlier, so_far.groups.len())));
-            so_far.groups.len()
-        });
-        drop(own);
+        let place = so_far.continued_by(timeline, &burst, &troubles).unwrap_or(next);
+        if place == next {
+            parted.extend(so_far.namesakes(&burst, &troubles, 1).last().map(|earlier| (*earlier, next)));
+        }
         so_far.add(burst, &troubles, place);
     }
-    let mut groups = so_far.groups;
-    rejoin(timeline, nodes, &parted, &mut groups);
-    // Lines without a date belong to the only incident that has one.
-    if groups.len() > 1 && groups.iter().filter(|group| group.first().at.has_date()).count() <= 1 {
-        groups = vec![Group {
-            entries: groups.into_iter().flat_map(|group| group.entries).collect(),
-            is_chronic: false,
-        }];
-    }
-    groups.iter_mut().for_each(|group| group.entries.sort_by_key(|entry| entry.index));
-    groups
+    rejoin(timeline, &parted, &mut so_far.groups);
+    so_far.groups
 }
 
 /// The groups up to some time, and what they have left open. The numbers are indices into `groups`.
@@ -165,6 +144,28 @@ impl<'a> SoFar<'a> {
         if burst.entries.iter().all(|it| it.says != "node-resumed") {
             self.paused.retain(|node, _| burst.entries.iter().all(|it| pauses::taker(it) != *node));
         }
+    }
+
+    /// The earliest group that has a claim to the burst.
+    fn continued_by(
+        &self,
+        timeline: &'a Timeline<'a>,
+        burst: &Group<'a>,
+        troubles: &Burst<'a>,
+    ) -> Option<usize> {
+        let namesakes = self.namesakes(burst, troubles, 1);
+        let own = LazyCell::new(|| Part::of(timeline, burst));
+        let part = |place: &usize| Part::of(timeline, &self.groups[*place]);
+        let earlier = [
+            namesakes.iter().copied().find(|it| !own.begins_anew(&part(it))),
+            self.awaiting(burst),
+            self.unfinished_work(timeline, burst, troubles),
+            self.with_lost_volume(timeline, burst, troubles),
+            self.cut_short(burst, troubles),
+        ];
+        // A fault may come back after another one has troubled the same things.
+        let older = &self.namesakes(burst, troubles, NAMESAKES_MAX) - &namesakes;
+        earlier.into_iter().flatten().min().or_else(|| older.into_iter().find(|it| own.repeats(&part(it))))
     }
 
     /// The groups of this night that are about the same things. Of each thing, only the last `depth` troubles count.
@@ -263,11 +264,11 @@ fn has_loss(troubles: &Burst<'_>) -> bool {
 }
 
 /// A second fault may look harmless until a third shows that the first had mattered too.
-fn rejoin(timeline: &Timeline<'_>, nodes: &Nodes, parted: &[(usize, usize)], groups: &mut Vec<Group<'_>>) {
+fn rejoin(timeline: &Timeline<'_>, parted: &[(usize, usize)], groups: &mut Vec<Group<'_>>) {
     for &(earlier, later) in parted.iter().rev() {
         let (old, new) = (&groups[earlier], &groups[later]);
         let has_grown = !is_within(new.first().at, new.last().at, QUIET);
-        if has_grown && new.as_part(timeline, nodes).may_need(&old.as_part(timeline, nodes)) {
+        if has_grown && Part::of(timeline, new).may_need(&Part::of(timeline, old)) {
             let entries = std::mem::take(&mut groups[later].entries);
             groups[earlier].entries.extend(entries);
             groups[earlier].entries.sort_by_key(|entry| entry.index);
@@ -334,7 +335,7 @@ fn leavers<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
     }
 }
 
-pub(in crate::story) fn returners<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
+pub(super) fn returners<'a>(entry: &'a Entry<'a>) -> Vec<&'a str> {
     match entry.says {
         "witness-won" => vec![WITNESS],
         _ if entry.is(BACK) || entry.says == "restarted-unexpectedly" => vec![&entry.writer],

@@ -1,9 +1,10 @@
 //! Decides whether later lines continue an incident. That they name the same nodes, roles or disks proves little, because
 //! most faults and all planned work touch those.
 
-use super::layers::{MOVES, ROLES, is_of_witness};
-use super::timeline::{Timeline, WITNESS_AWAY, distinct};
-use super::{Absence, Cause, Exit, RootCause, absence, causes, copies, quorum};
+use super::Group;
+use crate::story::layers::{MOVES, ROLES, is_of_witness};
+use crate::story::timeline::{Timeline, WITNESS_AWAY, distinct};
+use crate::story::{Absence, Cause, Exit, RootCause, absence, causes, copies, quorum};
 
 /// Some lines, and the exits and causes that they show by themselves.
 pub(super) struct Part<'a> {
@@ -13,7 +14,8 @@ pub(super) struct Part<'a> {
 }
 
 impl<'a> Part<'a> {
-    pub(super) fn new(timeline: Timeline<'a>) -> Self {
+    pub(super) fn of(all: &Timeline<'a>, group: &Group<'_>) -> Self {
+        let timeline = Timeline::new(all.findings, all.nodes, group.entries.iter().map(|it| it.index));
         let losses = quorum::losses(&timeline);
         let left = absence::all(&timeline, &losses);
         Self { causes: causes::all(&timeline, &left, &losses), left, timeline }
@@ -29,19 +31,18 @@ impl<'a> Part<'a> {
         distinct(lost.filter(|node| self.faults().any(|it| it.on.contains(node)))).len()
     }
 
-    fn has(&self, kinds: &[&str]) -> bool {
-        self.timeline.all.iter().any(|it| it.is(kinds))
-    }
-
     /// Whether this is neither a fault of `earlier` again, nor more of its work, nor harm that it may have prepared.
     pub(super) fn begins_anew(&self, earlier: &Part<'_>) -> bool {
-        let is_work = |it: &Cause| matches!(it.trouble, RootCause::Planned | RootCause::MoveFailed);
+        let is_work = |it: &Cause| it.trouble.is_of_work();
         let is_news = match self.faults().next() {
             Some(new) if !is_work(new) => {
                 (self.lost_nodes() > 0) != (earlier.lost_nodes() > 0)
                     || !earlier.faults().any(|old| is_repeat(old, new))
             }
-            _ => (!self.left.is_empty() || self.has(&["node-paused"])) && !earlier.causes.iter().any(is_work),
+            _ => {
+                (!self.left.is_empty() || self.timeline.has(&["node-paused"]))
+                    && !earlier.causes.iter().any(is_work)
+            }
         };
         is_news
             && !self.may_lack_copies(earlier)
@@ -71,18 +72,16 @@ impl<'a> Part<'a> {
 
     /// Whether a fault that still lasted could have done this harm. A System log shows the end of few faults.
     fn may_follow_from(&self, fault: &Cause) -> bool {
-        let has_failure = self.has(MOVES)
-            || self.has(&["csv-lost", "disk-missing", "resource-error"])
+        let has_failure = self.timeline.has(MOVES)
+            || self.timeline.has(&["csv-lost", "disk-missing", "resource-error"])
             || self.timeline.all.iter().any(|it| it.is(ROLES) && !is_of_witness(it));
         let is_stop = |it: &Cause| matches!(it.trouble, RootCause::PowerLost | RootCause::ServiceEnded);
         let may_be_cut_off =
             self.left.iter().any(|it| it.exit != Exit::InOrder) && !self.faults().all(is_stop);
         match fault.trouble {
-            RootCause::WitnessLost => self.has(&["quorum-lost-here", "form-failed"]),
-            RootCause::NetworkDown | RootCause::NodeCutOff | RootCause::Flapping => {
-                has_failure || may_be_cut_off
-            }
-            RootCause::StoragePath | RootCause::StorageDown => has_failure || self.has(WITNESS_AWAY),
+            RootCause::WitnessLost => self.timeline.has(&["quorum-lost-here", "form-failed"]),
+            kind if kind.is_of_network() => has_failure || may_be_cut_off,
+            RootCause::StoragePath | RootCause::StorageDown => has_failure || self.timeline.has(WITNESS_AWAY),
             RootCause::RoleFailed => has_failure,
             _ => false,
         }
