@@ -36,14 +36,18 @@ pub(crate) fn hosts_named(world: &World, names: &[String]) -> Vec<HostId> {
         .collect()
 }
 
+/// The name of a VM, also if this is the name of its resource.
+pub(crate) fn vm_name(name: &str) -> &str {
+    name.trim_start_matches("Virtual Machine ")
+}
+
 /// The files name a VM by itself, by its resource or by its role.
 fn vms_named(world: &World, names: &[String]) -> impl Iterator<Item = VmId> {
     world.vms.ids().filter(move |id| {
         let vm = &world.vms[*id];
-        names.iter().any(|name| {
-            vm.name.is(name.trim_start_matches("Virtual Machine "))
-                || vm.group.is_some_and(|it| world.group_name(it).is(name))
-        })
+        names
+            .iter()
+            .any(|name| vm.name.is(vm_name(name)) || vm.group.is_some_and(|it| world.group_name(it).is(name)))
     })
 }
 

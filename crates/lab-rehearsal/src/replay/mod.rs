@@ -4,6 +4,8 @@ mod compare;
 mod planned;
 mod script;
 
+use std::ops::RangeInclusive;
+
 use lab_import::events::{Fact, Time};
 use lab_import::story::{Cause, RootCause, Story, incidents};
 use lab_import::{Findings, Reader};
@@ -11,6 +13,7 @@ use lab_kernel::{SimDuration, SimTime};
 use lab_session::Session;
 use lab_world::World;
 
+use self::script::TimedCommands;
 use crate::evidence::{Clock, Evidence, ExportFormat};
 use crate::plan::{Building, Step};
 
@@ -86,35 +89,17 @@ impl Replaying {
         let facts = with_disk_names(lab.world(), findings.events.clone());
         let (start, last) = span_of(findings, story, first);
         let until = (last + 2 * MINUTE).min(start + MOST_DAYS * DAY);
-        let is_played = |time: i64| (start - MINUTE..=until).contains(&time);
-        let played = Vec::from_iter(facts.iter().filter(|it| is_played(it.at.millis)).cloned());
-        let (mut timed_commands, mut notes) = (planned::work(lab.world(), story, &played), Vec::new());
-        timed_commands.retain(|(at, _)| is_played(*at));
-        for cause in
-            story.causes.iter().filter(|it| is_played(it.from.millis) && script::is_fault(it, &facts))
-        {
-            let (own, note) = script::play(lab.world(), cause, story, &facts);
-            notes.extend(note.filter(|it| !notes.contains(it)));
-            timed_commands.extend(own.into_iter().filter(|(at, _)| *at <= until));
-        }
-        let left_out = story
-            .causes
-            .iter()
-            .filter(|it| is_played(it.from.millis) && planned::lacks_target(lab.world(), it));
-        notes.extend(
-            left_out.map(|it| {
-                format!("Not played, because the lab lacks the node or role: {}", it.claim.sentence)
-            }),
-        );
-        let Some(first_command) = timed_commands.iter().map(|it| it.0).min() else {
-            return Err("The lab can play none of the causes; the collector's file or the logs of the other nodes may help.".into());
+        let (timed_commands, mut notes) =
+            commands_and_notes(lab.world(), story, &facts, start - MINUTE..=until);
+        let Some(&(first_command, _)) = timed_commands.first() else {
+            notes.push("The lab can play none of the causes; the collector's file or the logs of the other nodes may help.".into());
+            return Err(notes.join(" "));
         };
         let from = Time { millis: (start - MINUTE).min(first_command), ..first.from };
         let window = Window { from, until, start: lab.now() + PREPARATION };
         if last > until {
             notes.push(format!("Only the first {MOST_DAYS} days of the incident are played."));
         }
-        timed_commands.sort_by_key(|(at, _)| *at);
         let mut steps = script::repairs(lab.world(), story);
         steps.extend(script::preparation(&facts, window));
         steps.extend(
@@ -142,6 +127,30 @@ impl Replaying {
     pub fn permille(&self) -> u32 {
         self.building.permille()
     }
+}
+
+/// The commands for the work and the faults of this span, in order, and what they leave out or only approximate.
+fn commands_and_notes(
+    world: &World,
+    story: &Story,
+    facts: &[Fact],
+    span: RangeInclusive<i64>,
+) -> (TimedCommands, Vec<String>) {
+    let played = Vec::from_iter(facts.iter().filter(|it| span.contains(&it.at.millis)).cloned());
+    let (mut commands, unplayed_moves) = planned::work(world, story, &played);
+    commands.retain(|(at, _)| span.contains(at));
+    let mut notes = Vec::new();
+    for cause in story.causes.iter().filter(|it| span.contains(&it.from.millis)) {
+        let (own, note) = match script::is_fault(cause, facts) {
+            true => script::play(world, cause, story, facts),
+            false => (Vec::new(), planned::left_out(world, cause, facts)),
+        };
+        notes.extend(note.filter(|it| !notes.contains(it)));
+        commands.extend(own.into_iter().filter(|(at, _)| at <= span.end()));
+    }
+    notes.extend(unplayed_moves);
+    commands.sort_by_key(|(at, _)| *at);
+    (commands, notes)
 }
 
 /// Event 5150 may name a failed volume by its folder. The lab's side names its disk.

@@ -5,13 +5,15 @@ use std::collections::BTreeSet;
 
 use lab_cluster::{CORE_GROUP, Order, StartMode};
 use lab_import::events::{Fact, Time};
+use lab_import::inventory::Inventory;
 use lab_import::story::{Absence, Cause, Exit, Outcome, RootCause, Story};
 use lab_units::{HostId, NodeId};
 use lab_world::{Command, World};
 
 use super::MINUTE;
-use super::script::{BOOT, TimedCommands, is_from, is_target, is_volume, move_to, next_start};
-use crate::plan::is_same_host;
+use super::script::{BOOT, TimedCommands, cited, is_from, is_target, is_volume, move_to, next_start};
+use crate::injected_cause::{hosts_named, vm_name};
+use crate::plan::{abridged_list, is_same_host};
 
 /// Lines that are this close tell of the same step. A host of the lab also takes this long to shut down.
 const SETTLE: i64 = 10_000;
@@ -24,37 +26,58 @@ const TRIES: [i64; 5] = [0, MINUTE / 4, MINUTE / 2, MINUTE, 2 * MINUTE];
 pub(super) const PAUSES: [&str; 4] = ["node-paused", "node-draining", "node-drained", "drain-failed"];
 
 /// Roles go where the files say, because that decides which of them a later failure hits. A drain takes the rest.
-pub(super) fn work(world: &World, story: &Story, facts: &[Fact]) -> TimedCommands {
+/// The note names the moves that cannot be played.
+pub(super) fn work(world: &World, story: &Story, facts: &[Fact]) -> (TimedCommands, Option<String>) {
     let shows_pauses = shows_pauses(world, facts);
-    let nodes =
-        Vec::from_iter(world.node_hosts().filter_map(|host| {
-            Some(Node { world, story, facts, host, id: world.node_of(host)?, shows_pauses })
-        }));
+    let node = |host| Some(Node { world, story, facts, host, id: world.node_of(host)?, shows_pauses });
+    let nodes = Vec::from_iter(world.node_hosts().filter_map(node));
     let first_fault =
         story.causes.iter().filter(|it| it.trouble != RootCause::Planned).map(|it| it.from).min();
-    // After a fault the cluster moves roles by itself, and so should the lab. A drain takes the volumes along.
-    let is_ordered = |it: &&Outcome| {
-        let is_before_fault =
-            first_fault.is_none_or(|fault| it.at.is_some_and(|at| at.millis + MINUTE < fault.millis));
-        !it.is_failover()
-            && !is_volume(world, &it.role)
-            && (is_before_fault || nodes.iter().any(|node| node.explains(it)))
-    };
-    let moves = story.roles.iter().filter(is_ordered).filter_map(|it| {
-        let (start, target) =
-            (start_of_move(&it.role, it.at?, facts), nodes.iter().find(|node| node.is(&it.to))?);
-        Some((target.ready_at(start), move_to(world, &it.role, it.to.as_ref())?))
+    let (mut commands, mut unplayed) = (Vec::new(), BTreeSet::new());
+    // A drain takes the volumes along.
+    for outcome in story.roles.iter().filter(|it| !it.is_failover() && !is_volume(world, &it.role)) {
+        let Outcome { role, at: Some(at), to, .. } = outcome else { continue };
+        // After a fault the cluster moves roles by itself, and so should the lab.
+        let may_follow_fault = first_fault.is_some_and(|fault| fault.millis <= at.millis + MINUTE);
+        if may_follow_fault && !nodes.iter().any(|node| node.explains(outcome)) {
+            continue;
+        }
+        match nodes.iter().find(|node| node.is(to)).zip(move_to(world, role, to.as_ref())) {
+            Some((target, command)) => {
+                commands.push((target.ready_at(start_of_move(role, *at, facts)), command))
+            }
+            // No plan has these, and no user waits for them.
+            None if Inventory::is_built_in_name(role) || Inventory::is_disk_name(role) => (),
+            None => _ = unplayed.insert(role),
+        }
+    }
+    commands.extend(nodes.iter().flat_map(|it| [it.pauses(), it.exits()].concat()));
+    commands.extend(failed_moves(world, facts));
+    let note = (!unplayed.is_empty()).then(|| {
+        format!(
+            "Not played, because the lab lacks the role or its new node: the move of {}.",
+            abridged_list(unplayed)
+        )
     });
-    let of_nodes = nodes.iter().flat_map(|it| [it.pauses(), it.exits()].concat());
-    moves.chain(of_nodes).chain(failed_moves(world, facts)).collect()
+    (commands, note)
 }
 
-/// Whether it is work on nodes or roles of which the lab has none.
-pub(super) fn lacks_target(world: &World, cause: &Cause) -> bool {
-    matches!(cause.trouble, RootCause::Planned | RootCause::MoveFailed)
-        && !cause.on.is_empty()
-        && !world.node_hosts().any(|host| is_target(cause, world.host_name(host).as_str()))
-        && cause.on.iter().all(|it| move_to(world, it.trim_start_matches("Virtual Machine "), None).is_none())
+/// Says so if a cause is work that is not played, or only in part.
+pub(super) fn left_out(world: &World, cause: &Cause, facts: &[Fact]) -> Option<String> {
+    let is_known = |name: &&String| {
+        !hosts_named(world, std::slice::from_ref(name)).is_empty()
+            || move_to(world, vm_name(name), None).is_some()
+    };
+    let unknown = Vec::from_iter(cause.on.iter().filter(|it| !is_known(it)));
+    let is_stop = |it: &Fact| matches!(it.says, "resource-stopping" | "resource-offline");
+    let why = match cause.trouble {
+        RootCause::Planned | RootCause::MoveFailed if !unknown.is_empty() => {
+            format!("the lab lacks {}", abridged_list(unknown))
+        }
+        RootCause::Planned if cited(cause, facts).all(is_stop) => "a replay takes nothing offline".to_owned(),
+        _ => return None,
+    };
+    Some(format!("Not played, because {why}: {}", cause.claim.sentence))
 }
 
 /// The lab tries each once. If it succeeds, that difference is reported.
@@ -67,10 +90,11 @@ fn failed_moves(world: &World, facts: &[Fact]) -> TimedCommands {
     };
     let mut seen = BTreeSet::new();
     let failures =
-        facts.iter().filter(|it| is_failed_move(it) && seen.insert(role_of(it)) && !is_in_drain(it));
+        facts.iter().filter(|it| is_failed_move(it)).filter_map(|it| Some((vm_name(it.about.as_ref()?), it)));
     failures
-        .filter_map(|it| {
-            Some((start_of_move(role_of(it)?, it.at, facts), move_to(world, role_of(it)?, it.to.as_ref())?))
+        .filter(|(role, it)| seen.insert(*role) && !is_in_drain(it))
+        .filter_map(|(role, it)| {
+            Some((start_of_move(role, it.at, facts), move_to(world, role, it.to.as_ref())?))
         })
         .collect()
 }
@@ -84,10 +108,6 @@ pub(super) fn shows_pauses(world: &World, facts: &[Fact]) -> bool {
     let has_log =
         |host| facts.iter().any(|it| it.id.is_none() && is_from(it, world.host_name(host).as_str()));
     facts.iter().any(|it| it.says == "node-paused") && world.node_hosts().all(has_log)
-}
-
-fn role_of(fact: &Fact) -> Option<&str> {
-    Some(fact.about.as_deref()?.trim_start_matches("Virtual Machine "))
 }
 
 struct Node<'a> {
@@ -174,7 +194,8 @@ impl Node<'_> {
         let mut commands = Vec::new();
         for (index, change) in changes.iter().enumerate() {
             let (at, next) = (change.at.millis, changes.get(index + 1));
-            let is_drain = next.is_some_and(|it| PAUSES[1..].contains(&it.says));
+            let is_drain =
+                next.is_some_and(|it| matches!(it.says, "node-draining" | "node-drained" | "drain-failed"));
             match change.says {
                 "node-resumed" => commands.extend(self.resume(at, next.map(|it| it.at.millis))),
                 "node-drained" | "drain-failed" => commands.push((at, self.pause(true))),

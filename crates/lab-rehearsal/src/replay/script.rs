@@ -8,7 +8,7 @@ use lab_import::story::{Cause, Exit, RootCause, Story};
 use lab_world::{Command, World};
 
 use super::{MINUTE, Window, planned};
-use crate::injected_cause::{InjectedCause, hosts_named, revive};
+use crate::injected_cause::{InjectedCause, hosts_named, revive, vm_name};
 use crate::plan::{Step, is_same_host};
 
 /// These are written only once the heartbeats have run out.
@@ -73,7 +73,7 @@ fn origin(fact: &Fact) -> Option<(String, String)> {
         .from
         .as_ref()
         .or(fact.on.as_ref().filter(|_| planned::is_failed_move(fact) && fact.says != "drain-move-failed"));
-    Some((fact.about.as_ref()?.trim_start_matches("Virtual Machine ").to_owned(), owner?.clone()))
+    Some((vm_name(fact.about.as_ref()?).to_owned(), owner?.clone()))
 }
 
 /// A DVD holds its VM where the inventory found it, so it is taken out for the move.
@@ -184,7 +184,7 @@ fn stand_in(world: &World, cause: &Cause, facts: &[Fact]) -> Option<(String, Str
     Some((node.clone(), format!("The files do not say which node lost its storage; the lab uses {node}.")))
 }
 
-fn cited<'a>(cause: &Cause, facts: &'a [Fact]) -> impl Iterator<Item = &'a Fact> {
+pub(super) fn cited<'a>(cause: &Cause, facts: &'a [Fact]) -> impl Iterator<Item = &'a Fact> {
     cause.claim.facts.iter().map(|index| &facts[*index])
 }
 
@@ -223,9 +223,7 @@ pub(super) fn is_target(cause: &Cause, node: &str) -> bool {
 fn crashes(cause: &Cause, facts: &[Fact]) -> Vec<i64> {
     let from = cause.from.millis;
     let span = from..=cited(cause, facts).map(|it| it.at.millis).max().unwrap_or(from);
-    let is_own = |name: &str| {
-        cause.on.iter().any(|it| it == name || it == name.trim_start_matches("Virtual Machine "))
-    };
+    let is_own = |name: &str| cause.on.iter().any(|it| it == name || it == vm_name(name));
     let own =
         facts.iter().filter(|it| span.contains(&it.at.millis) && it.about.as_deref().is_some_and(is_own));
     let mut changes =

@@ -1,6 +1,7 @@
 //! The lab's own nights, played again from their files. The lab is the same on both sides, so nothing may differ.
 
 use crate::incidents::replay_of;
+use crate::patch_nights::assert_has;
 use crate::round_trip::{COLLECTOR, lab_after};
 use crate::two_faults::{files_of, findings};
 
@@ -131,5 +132,37 @@ fn the_loss_of_an_unknown_network_cuts_no_other() {
     let lab = lab_rehearsal::plan::Plan::of(&findings).begin().finish().unwrap();
     let replay =
         lab_rehearsal::replay::Replaying::new(lab, &findings, &lab_import::story::explain(&findings));
-    assert!(replay.is_err_and(|it| it.contains("can play none")));
+    let refusal = replay.err().expect("there is nothing to play");
+    assert_has(&refusal, "cannot fail it in this way: The network Old was down");
+    assert_has(&refusal, "can play none");
+}
+
+#[test]
+fn moves_of_roles_that_the_lab_lacks_are_named() {
+    let row = |minute, id, text: &str| {
+        format!("2026-03-20T02:0{minute}:00Z,A,Microsoft-Windows-FailoverClustering,{id},{text}\n")
+    };
+    let moved = |role| {
+        row(0, 1641, &format!("Clustered role '{role}' is moving from cluster node 'A' to cluster node 'B'."))
+    };
+    let stuck = |role| row(2, 1155, &format!("The pending move for the role '{role}' did not complete."));
+    let nodes = "Name,State,NodeWeight\nA,Up,1\nB,Up,1\n";
+    let groups = "Name,OwnerNode,State,GroupType\nWEB,B,Online,VirtualMachine\n";
+    for (rows, note) in [
+        ([moved("WEB"), moved("OLD"), moved("Available Storage")].concat(), "its new node: the move of OLD."),
+        (
+            stuck("WEB") + &stuck("OLD"),
+            "Not played, because the lab lacks OLD: OLD and WEB could not be moved",
+        ),
+    ] {
+        let events = format!("TimeCreated,MachineName,ProviderName,Id,Message\n{rows}");
+        let replay = replay_of(&crate::read(&[("events", &*events), ("nodes", nodes), ("groups", groups)]));
+        assert_has(&replay.differences.concat(), note);
+    }
+}
+
+#[test]
+fn a_volume_that_was_taken_offline_is_named_as_not_played() {
+    let night = "Get-ClusterSharedVolume | Stop-ClusterResource; Wait-Lab 30s; Suspend-ClusterNode N1 -Drain -Wait -ea 0";
+    assert_has(&differences(S2D, night)[0], "Not played, because a replay takes nothing offline: ");
 }
