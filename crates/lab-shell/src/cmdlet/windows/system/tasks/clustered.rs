@@ -5,8 +5,9 @@ use lab_world::Refusal;
 
 use super::super::arguments::missing_argument;
 use super::super::kept;
-use super::{ACTION, DESCRIPTION, Done, INPUT, NAME, Place, SETTINGS, TRIGGER, Task};
-use super::{find, forget, new_task, not_found, parts, save, uri};
+use super::query::{find, not_found, uri};
+use super::store::{forget, new_task, save};
+use super::{ACTION, DESCRIPTION, Done, INPUT, NAME, Place, SETTINGS, TRIGGER, Task, parts};
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::cluster::CLUSTER;
 use crate::cmdlet::windows::common::is_like;

@@ -5,7 +5,8 @@ use lab_world::state::Power;
 
 use super::super::kept;
 use super::parts::ticks;
-use super::{Place, Task, start, update};
+use super::store::update;
+use super::{Place, Task, start};
 use crate::calendar::to_date;
 use crate::cmdlet::Invocation;
 use crate::find;
