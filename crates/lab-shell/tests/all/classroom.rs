@@ -146,6 +146,13 @@ New-Cluster C";
     }
 }
 
+#[test]
+fn a_firewall_rule_without_a_name_gets_a_guid() {
+    let lab = &mut lab("Use-LabPreset classroom; Enter-PSSession SEA-SVR1");
+    check(lab, "(New-NetFirewallRule -DisplayName Web).Name -match '^{[0-9a-f-]{36}}$'", "True");
+    check(lab, "@(Get-NetFirewallRule Web -ErrorAction Ignore).Count", "0");
+}
+
 const DRIVES: &str = "Use-LabPreset classroom -Drives 3; Enter-PSSession SEA-SVR1";
 
 #[test]

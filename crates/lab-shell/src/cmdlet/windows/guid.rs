@@ -17,6 +17,7 @@ pub(super) enum GuidKind {
     VirtualDisk = 51,
     VmAdapter = 52,
     Controller = 53,
+    FirewallRule = 54,
 }
 
 pub(super) fn guid_bits(seed: u64, kind: GuidKind, number: u32) -> u128 {

@@ -8,6 +8,7 @@ use lab_world::upkeep::edit::{HostEdit, Owner};
 use super::edit::{edit_host, invalid_argument, setting};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::windows::common::{CIM, check_reachable, on_each_host, select_by_name};
+use crate::cmdlet::windows::guid::{GuidKind, named_guid};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
 use crate::value::{Object, Value};
@@ -45,7 +46,7 @@ pub(super) const NEW: Cmdlet = Cmdlet {
     synopsis: "Stores a firewall rule that allows traffic, which passes in the lab anyway.",
     signature: &[
         Param::new("DisplayName", Kind::Text, "Its display name.").required(),
-        Param::new("Name", Kind::Text, "Its name; in the lab the display name by default."),
+        Param::new("Name", Kind::Text, "Its name; a GUID by default."),
         Param::new("Direction", Kind::Choice(&["Inbound", "Outbound"]), "Inbound by default."),
         Param::new("Action", Kind::Choice(&["Allow", "Block"]), "Allow; the lab blocks nothing by a rule."),
         Param::new("Protocol", Kind::Text, "Such as TCP."),
@@ -100,7 +101,7 @@ pub(super) const DISABLE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\nDisable-NetFirewallRule Web\n(Get-NetFirewallRule Web).Enabled",
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\nDisable-NetFirewallRule -DisplayName Web\n(Get-NetFirewallRule -DisplayName Web).Enabled",
         output: "False",
     }],
     run: Run::Now(|run| change(run, RULE_ENABLED, "False")),
@@ -114,7 +115,7 @@ pub(super) const REMOVE: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\nRemove-NetFirewallRule Web\n@(Get-NetFirewallRule Web -ErrorAction Ignore).Count",
+        script: "Use-LabPreset classroom\nEnter-PSSession SEA-SVR1\nNew-NetFirewallRule -DisplayName Web -Protocol TCP -LocalPort 80 | Out-Null\nRemove-NetFirewallRule -DisplayName Web\n@(Get-NetFirewallRule -DisplayName Web -ErrorAction Ignore).Count",
         output: "0",
     }],
     run: Run::Now(|run| change(run, RULE, "")),
@@ -212,7 +213,12 @@ fn create(run: &mut Invocation<'_>, host: HostId) -> Result<(), ErrorRecord> {
     let word = |text: String| if text.is_empty() { "Any".to_owned() } else { text.replace(' ', "") };
     let (shown, protocol, ports) =
         (run.word("DisplayName"), word(run.word("Protocol")), word(run.texts("LocalPort").join(",")));
-    let (direction, name) = (run.text("Direction").unwrap_or("Inbound"), run.text("Name").unwrap_or(&shown));
+    // Without a name, Windows makes one up (New-NetFirewallRule, -Name).
+    let guid = format!(
+        "{{{}}}",
+        named_guid(run.world().seed, GuidKind::FirewallRule, host.0, &shown).to_lowercase()
+    );
+    let (direction, name) = (run.text("Direction").unwrap_or("Inbound"), run.text("Name").unwrap_or(&guid));
     let value = format!("{direction} {protocol} {ports} {name}");
     if run.world().stored(Owner::Host(host), &shown, RULE).is_some_and(|old| old != value) {
         run.differs(
