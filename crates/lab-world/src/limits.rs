@@ -44,8 +44,9 @@ pub(crate) fn admit_once<T: Copy + Eq>(list: &[T], name: impl Fn(T) -> Name) -> 
     again.map_or(Ok(()), |(_, item)| Err(Refusal::NamedTwice(name(*item))))
 }
 
-pub(crate) fn admit_count(count: usize, limit: usize) -> Result<(), Refusal> {
-    admit_range(count, 0, limit - 1, Quantity::Count)
+/// Refuses one more of some things, of which there are `count`.
+pub(crate) fn admit_count(count: usize, limit: usize, things: &'static str) -> Result<(), Refusal> {
+    if count < limit { Ok(()) } else { Err(Refusal::NoRoomFor(limit, things)) }
 }
 
 /// Whether this version of Windows runs on such a machine.

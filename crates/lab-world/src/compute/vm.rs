@@ -113,7 +113,7 @@ impl World {
     pub(crate) fn admit_vm(&self, spec: &VmSpec) -> Result<(), Refusal> {
         let host = self.admit_has_feature(spec.host, Feature::HyperV)?;
         admit_name(&spec.name, self.vms.name_like(&spec.name).into_iter())?;
-        admit_count(self.vms.len(), MAX_VMS)?;
+        admit_count(self.vms.len(), MAX_VMS, "VMs")?;
         super::memory::admit_size_in(host.era, spec.memory)?;
         if let Some(size) = spec.vhd {
             admit_range(size, Bytes::mib(1), Bytes::gib(64 * 1_024), Quantity::Disk)?;

@@ -23,7 +23,7 @@ impl World {
         if vm.guest.is_some() {
             return Err(GuestRefusal::GuestThere(vm.name.clone()).into());
         }
-        admit_count(self.hosts.with_guests().len() - self.hosts.len(), MAX_GUESTS)?;
+        admit_count(self.hosts.with_guests().len() - self.hosts.len(), MAX_GUESTS, "guests with Windows")?;
         self.admit_computer_name(&vm.name)
     }
 

@@ -19,7 +19,7 @@ pub enum Quantity {
     Pass,
     Migrations,
     Address,
-    /// The number of objects of one kind in a lab.
+    /// The number of failures that are armed.
     Count,
     VmMemoryIn(WindowsVersion),
     VmProcessors(WindowsVersion),
@@ -64,9 +64,7 @@ impl Quantity {
             Self::Address => {
                 "An address is four numbers from 0 to 255, separated by dots and without leading zeros. A subnet adds its prefix length: 10.0.1.0/24."
             }
-            Self::Count => {
-                "The lab has no room for more of these. It holds 64 hosts, 64 networks, 256 LUNs and 8,192 VMs; the model card lists its other limits."
-            }
+            Self::Count => "From 1 to 64 failures can wait for their moment.",
         };
         words.into()
     }

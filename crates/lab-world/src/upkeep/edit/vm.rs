@@ -182,7 +182,7 @@ impl World {
             ),
             VmEdit::AddAdapter(name, switch) => {
                 is_free(name)?;
-                admit_count(adapters.len(), MAX_ADAPTERS)?;
+                admit_count(adapters.len(), MAX_ADAPTERS, "network adapters in a VM")?;
                 may_plug()?;
                 self.admit_any_switch(id, switch.as_ref())
             }
@@ -207,7 +207,11 @@ impl World {
             return Err(UpkeepRefusal::NoIde(vm.name.clone()).into());
         }
         if !ide {
-            return admit_count(self.vm_drives(id).iter().filter(|drive| !drive.ide).count(), SCSI_DISKS);
+            return admit_count(
+                self.vm_drives(id).iter().filter(|drive| !drive.ide).count(),
+                SCSI_DISKS,
+                "SCSI disks in a VM",
+            );
         }
         if !self.has_free_ide_slot(id) {
             return Err(StorageRefusal::ControllerFull(vm.name.clone()).into());
