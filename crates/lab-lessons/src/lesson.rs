@@ -57,6 +57,8 @@ pub struct Lesson {
     pub step_limit: Option<u64>,
     pub(crate) steps: Vec<Step>,
     pub(crate) summary: Text,
+    /// The line on which `next` stands.
+    pub(crate) next_line: usize,
     /// Lines that can be read in two ways. The test refuses them; the reader cannot, because old links hold them.
     pub(crate) doubts: Vec<LessonError>,
 }

@@ -39,6 +39,7 @@ impl Lesson {
             step_limit: None,
             steps: vec![Step::default()],
             summary: Text::default(),
+            next_line: 0,
             doubts: Vec::new(),
         };
         let mut lines = (1..).zip(source.lines().map(str::trim_end)).skip_while(|(_, line)| line.is_empty());
@@ -68,7 +69,7 @@ impl Lesson {
                 }
                 _ if line.is_empty() || line.starts_with('#') => (),
                 Some((field, value)) => self
-                    .set_field(&field.trim().to_lowercase(), value.trim())
+                    .set_field(number, &field.trim().to_lowercase(), value.trim())
                     .map_err(|message| LessonError::new(number, field.trim(), message))?,
                 None => {
                     let message = "Write 'field: value' here, or end the head with a line of three hyphens.";
@@ -79,7 +80,7 @@ impl Lesson {
         fail(1, "It has no end. Close it with a line of three hyphens.")
     }
 
-    fn set_field(&mut self, field: &str, value: &str) -> Result<(), String> {
+    fn set_field(&mut self, line: usize, field: &str, value: &str) -> Result<(), String> {
         let only = |allowed| {
             if value == allowed { Ok(()) } else { Err(not_allowed(value, &format!("'{allowed}'"))) }
         };
@@ -93,7 +94,7 @@ impl Lesson {
             "kind" => return Err(not_allowed(value, "lesson or exam")),
             "chapter" => self.chapter = value.to_owned(),
             "skill" => self.skill = value.to_owned(),
-            "next" => self.next = Some(value.to_owned()),
+            "next" => (self.next, self.next_line) = (Some(value.to_owned()), line),
             "minutes" => self.minutes = parse_number(value, 600)?,
             "variants" => self.variants = parse_number(value, 500)?,
             "panels" => self.panels = parse_names(value, &PANELS)?,

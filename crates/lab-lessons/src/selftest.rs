@@ -52,7 +52,7 @@ pub fn test_with_warnings(
     warnings: &mut Vec<LessonError>,
 ) -> Result<Report, LessonError> {
     lesson.doubts.first().cloned().map_or(Ok(()), Err)?;
-    lesson.next.iter().try_for_each(|next| require_in_course(1, "next", next))?;
+    lesson.next.iter().try_for_each(|next| require_in_course(lesson.next_line, "next", next))?;
     for step in &lesson.steps {
         require_known_fields(step)?;
         require_nothing_ignored(step)?;

@@ -22,7 +22,7 @@ impl ShortAddress {
         let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
         if !(1..=MOST_LETTERS).contains(&name.len()) || !name.chars().all(is_allowed) {
             return Err(format!(
-                "A short name has 1 to {MOST_LETTERS} letters from a to z, digits or hyphens, as in 'monday-1'."
+                "A short name has 1 to {MOST_LETTERS} letters from a to z, digits, hyphens or underscores, as in 'monday-1'."
             ));
         }
         Ok(Self { is_set: false, name: name.to_owned(), variant: 1 })

@@ -51,7 +51,7 @@ fn a_mistake_is_named_with_its_line_its_field_and_what_is_allowed() {
             "check",
             "write {{ $Place }}.",
         ),
-        ("minutes: 20", "next: nosuch", 1, "next", "no lesson 'nosuch'"),
+        ("minutes: 20", "next: nosuch", 4, "next", "no lesson 'nosuch'"),
         ("2 points", "0 points", 19, "check", "1 to 100"),
         (CHECK, "SQL1 is fine", 20, "check", "NAME online"),
         (CHECK, "SQL1 online", 19, "check", "nothing was done"),
