@@ -119,6 +119,8 @@ impl Running {
         };
         match (state, to) {
             (GroupState::OnlinePending | GroupState::OfflinePending | GroupState::Moving, _) => true,
+            // An isolated node can move nothing, and a move that is planned holds memory on its destination.
+            (GroupState::Online, Some(_)) if self.is_unmonitored(id) => true,
             (GroupState::Online, Some(to)) => {
                 // A forced drain turns off a VM whose live migration has failed.
                 let by_force = plan.force && self.has_failed_move(id);

@@ -155,6 +155,10 @@ impl Running {
         } else {
             None
         };
+        // The move of an isolated node's VM is over, but nobody knows whether that VM runs.
+        if matches!(change, Change::State(id, GroupState::Online) if self.is_unmonitored(*id)) {
+            return;
+        }
         let group = change.group().and_then(|id| self.db.groups.get(&id));
         let mut log_state = |group, before: Option<GroupState>, state| {
             if before != Some(state) {

@@ -716,3 +716,30 @@ fn a_restart_that_does_not_wait_still_starts_what_it_has_stopped() {
         );
     }
 }
+
+#[test]
+fn membership_5_a_node_that_is_lost_during_its_drain_moves_nothing() {
+    let night = "Use-LabPreset s2d -Nodes 4; Suspend-ClusterNode N1 -Drain | Out-Null; Wait-Lab 2s
+        $seen = (Get-LabEvent).Count; Stop-LabHost N1 -TurnOff; Wait-Lab 2m";
+    let claims = "@(Get-LabEvent | Select -Skip $seen | ? Message -eq 'SQL1 is online.').Count";
+    assert_says(&format!("{night}; 'Claims: ' + {claims}"), "Claims: 0");
+    assert_says(&format!("{night}; Wait-Lab 3m; Get-LabPlacement SQL1"), "N2     True 256 GB");
+}
+
+#[test]
+fn an_order_is_not_blamed_on_a_later_command_of_the_same_instant() {
+    let lab = "Use-LabPreset datacenter -Nodes 3 -VMs 3; $LabWaitPreference = 'None'
+        Move-ClusterGroup 'Cluster Group' -Node N2; Wait-Lab 1m";
+    for later in ["Stop-LabHost N3", "Move-ClusterVirtualMachineRole VM3 N2"] {
+        assert_says(
+            &format!("{lab}; Suspend-ClusterNode N1; {later}; Wait-Lab 5m; why N1"),
+            "N1 has been paused since then. The cause: an administrator paused N1.",
+        );
+    }
+    assert_says(
+        &format!(
+            "{lab}; Stop-ClusterGroup VM1; Stop-LabHost N3; Wait-Lab 5m; why (Get-LabEvent | ? Message -eq 'VM1 is going offline.')"
+        ),
+        "VM1 offline",
+    );
+}

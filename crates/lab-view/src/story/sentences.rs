@@ -412,9 +412,11 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             "No node that may run {it} has enough free memory.{}",
             paused_node(&world, vm).unwrap_or_default()
         )),
-        (Reason::LeftOffline, _) => down(&format!(
-            "The cluster does not start {it} by itself, as with the priority No Auto Start. Use Start-ClusterGroup."
-        )),
+        (Reason::LeftOffline, _) => {
+            let has_no_priority = vms().all(|vm| lacks_auto_start(&world, vm));
+            let why = if has_no_priority { ", because of the priority No Auto Start" } else { "" };
+            down(&format!("The cluster does not start {it} by itself{why}. Use Start-ClusterGroup."))
+        }
         (Reason::Provider, _) => down("Another group set has to start first."),
         (Reason::NoNode, _) => {
             down(&format!("No node that is up may run {it}.{}", paused_node(&world, vm).unwrap_or_default()))

@@ -52,9 +52,16 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
 fn command_at(session: &Session, root: &Record<Event>) -> Option<usize> {
     let played = &session.journal()[..session.played()];
     let near = (0..played.len()).rev().skip_while(|index| played[*index].time > root.time);
-    let mut near =
+    let near =
         near.take_while(|index| root.cause.is_none() && root.time.since(played[*index].time) <= AT_ONCE);
-    near.find(|index| session.before_command(*index).log().len() <= root.id.0 as usize)
+    let mut before = near.skip_while(|index| session.before_command(*index).log().len() > root.id.0 as usize);
+    let newest = before.next()?;
+    // An order is logged when it reaches the leader, which may be after other commands of the same instant.
+    let is_answer = matches!(root.event, Event::Cluster { .. }) && root.time > played[newest].time;
+    let same_instant =
+        [newest].into_iter().chain(before).take_while(|it| played[*it].time == played[newest].time);
+    let mut orders = same_instant.filter(|it| is_answer && order_in(&played[*it].command).is_some());
+    Some(orders.next().unwrap_or(newest))
 }
 
 /// No event leads from a node's turn back to its updating run, nor from a pause that had to wait back to its order.
@@ -63,9 +70,7 @@ fn earlier_order(session: &Session, root: &Record<Event>) -> Option<usize> {
         Event::Upkeep(UpkeepEvent::Updating(host, _)) => {
             newest_command(session, host, root, leads_to_updating_run)
         }
-        Event::Cluster { host, note: ClusterEvent::NodePaused { node, paused: true } }
-            if root.cause.is_some() =>
-        {
+        Event::Cluster { host, note: ClusterEvent::NodePaused { node, paused: true } } => {
             let pauses = |command: &Command| matches!(order_in(command), Some(Order::Pause { node: it, .. } | Order::Drain { node: it, .. }) if *it == node);
             newest_command(session, host, root, pauses)
                 .filter(|index| root.time.since(session.journal()[*index].time) <= HELD)
