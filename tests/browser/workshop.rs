@@ -43,6 +43,24 @@ fn link() -> String {
 }
 
 #[test]
+fn a_hand_in_straight_after_starting_over_holds_the_partly_solved_attempt() {
+    let text = "---\nwolfpack: lesson 1\ntitle: Thresholds\n---\n```start\nUse-LabPreset two-node-csv\n```\nSet both to 7.
+```check 1 point: Same\n(Get-Cluster).SameSubnetThreshold -eq 7\n```
+```check 1 point: Cross\n(Get-Cluster).CrossSubnetThreshold -eq 7\n```";
+    let link = Saved::fresh(&Lesson::read(text).expect("it is a lesson"), 1).link().expect("it is small");
+    in_browser_with(Setup::complete(), |tab| {
+        tab.goto(&link);
+        type_line(tab, "(Get-Cluster).SameSubnetThreshold = 7; 'n' + 1");
+        tab.wait_for_text("n1");
+        tab.wait_for_script("Object.values(localStorage).join().includes('Thresholds')");
+        press(tab, "Start over");
+        tab.wait_for_text("The lesson starts over.");
+        press(tab, "Hand in");
+        tab.wait_for_text("Your points in this attempt: 0 of 2.");
+    });
+}
+
+#[test]
 fn a_run_becomes_an_exercise_that_is_handed_in_and_marked_and_then_the_browser_is_cleared() {
     in_browser_with(Setup::complete(), |tab| {
         tab.goto("#free");

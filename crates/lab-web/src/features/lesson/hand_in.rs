@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
-use lab_lessons::Phase;
+use lab_lessons::{Phase, Saved};
 use lab_workshop::HandIn;
 use yew::prelude::*;
 
 use super::lesson_state::LessonState;
+use crate::state::lab::Lab;
 use crate::state::{attempts, downloads, lesson_set, page, route};
 use crate::widget::hand_in::{HandInForm, seconds_since_1970};
 
@@ -22,23 +23,29 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
         let work = page.lab.read(|lab| lesson_state.attempt_and_points(lab));
         let (saved, points) = work.map_err(|why| why.fact.to_string())?;
         let stored = attempts::all().into_iter().filter(|it| it.saved.fingerprint == saved.fingerprint);
-        let earlier = saved.hidden_by_starting_over(&stored.map(|it| it.saved).collect::<Vec<_>>());
+        // A new attempt is stored only with its first change. Until then, the latest in the storage is an earlier one.
+        let unstored = page.lab.read(is_untouched).then(|| saved.clone());
+        let earlier = saved
+            .hidden_by_starting_over(&Vec::from_iter(unstored.into_iter().chain(stored.map(|it| it.saved))));
         let mut saved = HandIn::with_earlier(saved, earlier);
         saved.note_handed_in_at(seconds_since_1970());
         Ok::<_, String>((saved, points))
     });
     let lesson = lesson_state.lesson();
     let is_unfinished_exam = lesson.is_exam && lesson_state.attempt.borrow().phase() != Phase::Summary;
+    let has_earlier = (*work).as_ref().is_ok_and(|(saved, _)| saved.is_bundle());
     let so_far = (*work).as_ref().ok().map(|(_, points)| match lesson.points() {
         _ if is_unfinished_exam => {
             "The exam is not finished, so its points are not shown yet. You can go on and hand in again."
                 .to_owned()
         }
         possible if lesson.is_exam => format!("Your points: {points} of {possible}."),
+        possible if has_earlier => {
+            format!("Your points in this attempt: {points} of {possible}. You can go on and hand in again.")
+        }
         possible => format!("Your points so far: {points} of {possible}. You can go on and hand in again."),
     });
     let is_in_task = !lesson.is_exam && lesson_state.attempt.borrow().phase() == Phase::Doing;
-    let has_earlier = (*work).as_ref().is_ok_and(|(saved, _)| saved.is_bundle());
     let is_in_set = lesson_set::place_of(&lesson).is_some();
     let make = Callback::from(move |name: String| {
         let ((saved, points), site) = ((*work).clone()?, route::site());
@@ -59,4 +66,9 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
             <HandInForm {make} {onsave} />
         </div>
     }
+}
+
+fn is_untouched(lab: &Lab) -> bool {
+    lab.lesson.as_ref().is_some_and(|lesson| lesson.is_as_opened(&lab.session))
+        && Saved::read(&lab.opened_from).is_ok_and(|it| it.is_fresh())
 }

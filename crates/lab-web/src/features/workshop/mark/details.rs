@@ -36,10 +36,12 @@ pub(super) fn details(
 
 fn attempt(row: &Row, rules: Rules, label: &'static str) -> Html {
     let figures = |Tally { points, out_of, answers, right_answers, hints, solutions }| {
+        let right =
+            (answers > 0).then(|| format!(" · {right_answers} of {} right", counted(answers, "answer")));
         format!(
-            "{points} of {} · {right_answers} of {} right · {} · {}",
+            "{points} of {}{} · {} · {}",
             counted(out_of as usize, "point"),
-            counted(answers, "answer"),
+            right.unwrap_or_default(),
             counted(hints, "hint"),
             counted(solutions, "solution")
         )
@@ -97,7 +99,7 @@ fn step_cells(step: &StepResult, most: u32, cost: SolutionCost, wrong_ideas: &[S
                 if let Some((_, true)) = step.answer { <p>{ "Answered correctly." }</p> }
                 { for wrong_ideas.iter().map(|words| html! { <p>{ words }</p> }) }
                 { for step.unmet_goals.iter().map(|title| html! { <p>{ format!("Not met: {title}") }</p> }) }
-                if !step.is_passed { <p class="quiet">{ "Not passed. If a goal was met from the start, it earns nothing." }</p> }
+                if !step.is_passed { <p class="quiet">{ "Not passed, so only goals that the learner brought about earn points." }</p> }
             </td>
         </>
     }
