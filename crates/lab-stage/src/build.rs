@@ -3,6 +3,7 @@
 mod cables;
 mod cloud;
 pub(crate) mod converged;
+mod faults;
 mod flows;
 mod guests;
 mod heartbeats;

@@ -165,14 +165,15 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
 }
 
 /// A pool serves nothing while its cluster is stopped. That is no loss unless something is broken too.
+pub fn is_pool_stopped(world: &World) -> bool {
+    let is_stopped = |cluster| crate::cluster::is_stopped(&world.about(Some(cluster)));
+    world.spaces_cluster().is_some_and(is_stopped)
+        && !world.drives().any(|it| it.is_pooled() && it.is_broken())
+}
+
 fn is_stopped_with_pool(world: &World, id: LunId) -> bool {
     let Some((spaces, volume)) = world.spaces().zip(world.virtual_disk(id)) else { return false };
-    let is_harmed = || {
-        volume.needs_scan
-            || spaces.has_lost_data(volume)
-            || world.drives().any(|it| it.is_pooled() && it.is_broken())
-    };
-    crate::cluster::is_stopped(&world.about(world.spaces_cluster())) && !is_harmed()
+    is_pool_stopped(world) && !volume.needs_scan && !spaces.has_lost_data(volume)
 }
 
 /// A cluster disk that is offline with its cluster, as the witness, or with its role.

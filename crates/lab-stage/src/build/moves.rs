@@ -115,7 +115,7 @@ fn over_network(world: &World, id: MigrationId) -> Flow {
     let view = Progress::of(state);
     let (mark, progress) = match view.stage {
         _ if state.cut.is_some() => (Mark::Bad, "connection lost".to_owned()),
-        Stage::Setup => (Mark::Ok, "setting up".to_owned()),
+        Stage::Setup => (Mark::Off, "setting up".to_owned()),
         Stage::Blackout => (Mark::Ok, "last copy".to_owned()),
         _ => (Mark::Ok, format!("pass {} at {}", view.pass, lab_text::rate_whole(state.rate.0))),
     };

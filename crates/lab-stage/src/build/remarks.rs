@@ -5,19 +5,18 @@ use lab_kernel::SimTime;
 use lab_units::HostId;
 use lab_view::mark::Mark;
 use lab_world::due::Due;
-use lab_world::fault::FaultTarget;
 use lab_world::upkeep::Stage;
 
-use super::Lab;
 use super::votes::Quorum;
 use super::words::countdown;
+use super::{Lab, faults};
 use crate::scene::Remark;
 
 /// The most important first. A cluster without quorum believes nothing.
 pub(super) fn of_cluster(lab: &Lab<'_>, host: HostId) -> Vec<Remark> {
     let beliefs = beliefs(lab, host).into_iter().flatten().flatten();
     let beliefs = beliefs.map(|(mark, what)| Remark { mark, who: "Cluster sees", what });
-    service_trouble(lab, host)
+    faults::of_service(lab, host)
         .into_iter()
         .chain(beliefs)
         .chain(updating(lab, host).or_else(|| maintenance(lab, host)))
@@ -90,18 +89,5 @@ fn end_of(lab: &Lab<'_>, quorum: &Quorum<'_>, deadline: Deadline) -> Option<SimT
         lab.session.due_time(
             |due| matches!(*due, Due::ServiceTimer { host, run, timer } if (host, run, timer) == its),
         )
-    })
-}
-
-/// The heartbeats of such a node go on, so nothing else in the picture shows it.
-fn service_trouble(lab: &Lab<'_>, host: HostId) -> Option<Remark> {
-    let mut faults = lab.world.faults.iter().filter(|fault| fault.struck == FaultTarget::Host(host));
-    faults.find_map(|fault| {
-        let (mark, what) = match fault.name {
-            "NodeHung" => (Mark::Bad, "hangs"),
-            "NodeSlow" => (Mark::Warn, "reacts late"),
-            _ => return None,
-        };
-        Some(Remark { mark, who: "Cluster service", what: what.to_owned() })
     })
 }

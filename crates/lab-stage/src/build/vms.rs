@@ -12,7 +12,7 @@ use super::guests::Guests;
 use super::vm_status::{DiskAccess, VmStatus};
 use super::votes::vote_of;
 use super::words::{label, vote_words};
-use super::{Lab, guests, moves};
+use super::{Lab, faults, guests, moves};
 use crate::scene::{Flow, MAX_NAMED, Presence, Stop, Vm, VmCounts};
 
 #[derive(Default)]
@@ -53,6 +53,7 @@ pub(super) fn by_host(lab: &Lab<'_>, guests: &Guests, flows: &[Flow]) -> Map<Hos
             _ if in_flows.contains(&vm.id) => Importance::InFlow,
             _ if destination.is_some() || left_behind.contains(&vm.id) => Importance::Involved,
             Mark::Bad | Mark::Warn | Mark::Moving => Importance::Troubled,
+            Mark::Ok if faults::of_vm(lab, vm.id).is_some() => Importance::Troubled,
             _ if guests.group_of(vm.id).is_some() => Importance::Guest,
             Mark::Ok => Importance::Running,
             Mark::Off => Importance::Off,
@@ -135,6 +136,8 @@ fn expected(lab: &Lab<'_>, status: &VmStatus, host: HostId) -> Vm {
 /// What a VM that is not down is busy with, or held up by.
 fn news(lab: &Lab<'_>, status: &VmStatus) -> Option<(Mark, String)> {
     let transfer = lab.world.transfers.get(&status.id).map(|transfer| transfer.purpose);
+    let fault = faults::of_vm(lab, status.id).filter(|_| !status.is_idle());
+    let fault = fault.map(|words| (Mark::Warn, words.to_owned()));
     let (mark, words) = match (status.state, lab.moves.destination(status.id)) {
         _ if status.mark == Mark::Bad => return None,
         (VmState::Blackout, _) => (Mark::Moving, "paused to move"),
@@ -142,12 +145,13 @@ fn news(lab: &Lab<'_>, status: &VmStatus) -> Option<(Mark, String)> {
         (_, Some(to)) => return Some((Mark::Moving, format!("moving to {}", lab.world.hosts[to].name))),
         _ if transfer == Some(Purpose::Restore) => (Mark::Moving, "restoring"),
         _ if transfer == Some(Purpose::CopyFiles) => (Mark::Moving, "moving its files"),
-        _ if status.mark != Mark::Ok => return None,
+        _ if status.mark != Mark::Ok => return fault,
         _ if lab.moves.is_queued(status.id) => (Mark::Moving, "waits to move"),
         _ if is_left_behind(lab, status) => {
             let why = drain_obstacle(lab, status).map(|obstacle| format!(": {obstacle}"));
             return Some((Mark::Warn, format!("not moved{}", why.unwrap_or_default())));
         }
+        _ if fault.is_some() => return fault,
         _ => match status.disk {
             DiskAccess::Redirected => (Mark::Ok, "I/O redirected"),
             DiskAccess::Starved => (Mark::Ok, "slow disk"),

@@ -12,7 +12,7 @@ use lab_world::World;
 
 use super::partitions::{Partition, Standing, partitions, witness_holder};
 use super::words::{label, vote_words};
-use super::{Lab, cables};
+use super::{Lab, cables, faults};
 use crate::scene::{Boundary, Layer, Remote, RemoteKind, Vote};
 
 pub(super) struct Quorum<'a> {
@@ -72,6 +72,10 @@ impl<'a> Quorum<'a> {
             Mark::Ok => "",
             _ if (partition.nodes.len() as usize) < self.view.nodes.len() => "missing nodes have no vote",
             _ => DEGRADED,
+        };
+        let (mark, verdict) = match faults::of_cluster(lab, self.id) {
+            Some(fault) if is_plain && mark != Mark::Bad => (Mark::Warn, fault),
+            _ => (mark, verdict),
         };
         let mut boundary = self.heading(lab, &[partition], mark, &count.brief(), verdict);
         if lab.shows(Layer::Votes) {

@@ -3,6 +3,7 @@
 mod consistency;
 mod converged;
 mod facts;
+mod faults;
 mod front_page;
 mod layout;
 mod random;

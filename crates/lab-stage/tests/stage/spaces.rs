@@ -116,6 +116,18 @@ fn every_situation_fits_shows_all_drives_and_has_no_array() {
 }
 
 #[test]
+fn the_pool_of_a_stopped_cluster_is_offline_and_has_lost_nothing() {
+    let storage = look(&preset(3, "Stop-Cluster -Force; Wait-Lab 5m")).spaces.unwrap();
+    let pool = storage.pool.unwrap().label;
+    assert_eq!((pool.mark, pool.note.as_str()), (Mark::Off, "offline"));
+    for drive in storage.bays.iter().flat_map(|bay| &bay.drives) {
+        assert_eq!((drive.label.mark, drive.bytes_of(Space::Missing)), (Mark::Off, 0), "{drive:?}");
+    }
+    let broken = "Invoke-LabFault DriveFailed WP0001; Stop-Cluster -Force; Wait-Lab 5m";
+    assert_eq!(look(&preset(3, broken)).spaces.unwrap().pool.unwrap().label.mark, Mark::Bad);
+}
+
+#[test]
 fn a_healthy_cluster_has_no_detour_and_no_slow_users() {
     let scene = look(&preset(3, "Wait-Lab 1m"));
     assert!(scene.flows.is_empty(), "{:?}", scene.flows);

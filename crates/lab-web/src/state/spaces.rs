@@ -3,6 +3,7 @@
 use lab_charts::Spec;
 use lab_charts::chart::capacity::Capacity;
 use lab_units::LunId;
+use lab_view::storage::is_pool_stopped;
 use lab_world::World;
 use lab_world::spaces::{Drive, DriveState, PoolState, Spaces, TierSpec, Usage, Volume, VolumeState};
 
@@ -25,8 +26,9 @@ pub(crate) fn is_stand_in(world: &World, object: ObjectRef) -> bool {
         || matches!(object, ObjectRef::Lun(id) if world.is_virtual_disk(id))
 }
 
-pub(crate) fn pool_mark(spaces: &Spaces) -> (Mark, &'static str) {
+pub(crate) fn pool_mark(world: &World, spaces: &Spaces) -> (Mark, &'static str) {
     match spaces.pool_state() {
+        _ if is_pool_stopped(world) => (Mark::Off, "offline"),
         PoolState::Ok => (Mark::Ok, "online"),
         PoolState::Degraded => (Mark::Warn, "degraded"),
         PoolState::ReadOnly => (Mark::Warn, "read-only"),
@@ -63,13 +65,14 @@ pub(crate) fn resiliency(volume: &Volume) -> String {
     capitalize(&volume.tiers.iter().map(|tier| tier.resiliency.name()).collect::<Vec<_>>().join(" and "))
 }
 
-pub(crate) fn drive_mark(spaces: &Spaces, drive: &Drive) -> (Mark, &'static str) {
+pub(crate) fn drive_mark(world: &World, spaces: &Spaces, drive: &Drive) -> (Mark, &'static str) {
     let lacks_copies = |it: &&Volume| {
         it.tiers.iter().map(|tier| tier.run(drive.id)).any(|run| run.stale + run.unwritten > 0)
     };
     let behind = || spaces.volumes.iter().filter(lacks_copies);
     match spaces.drive_state(drive) {
         DriveState::Failed => (Mark::Bad, "failed"),
+        DriveState::Lost if drive.is_pooled() && is_pool_stopped(world) => (Mark::Off, "offline"),
         DriveState::Lost => (Mark::Bad, "lost"),
         DriveState::InMaintenance => (Mark::Warn, "in maintenance"),
         DriveState::WithoutCache => (Mark::Warn, "cache lost"),

@@ -4,7 +4,7 @@ use lab_text::bytes;
 use lab_units::OrderBy;
 use lab_view::mark::{Mark, lun_mark};
 use lab_view::object::ObjectRef;
-use lab_view::storage::{LunState, lun_state};
+use lab_view::storage::{LunState, is_pool_stopped, lun_state};
 use lab_world::spaces::{Detached, Drive, Job, JobKind, PoolState, Spaces, Volume, VolumeState, Votes};
 
 use crate::build::Lab;
@@ -17,6 +17,7 @@ pub(super) fn pool(lab: &Lab<'_>, spaces: &Spaces) -> Option<Card> {
     let Votes { present, total, needed } = spaces.votes();
     let votes = format!("{present} of {total} drive votes, {needed} needed");
     let (mark, state) = match spaces.pool_state() {
+        _ if is_pool_stopped(lab.world) => (Mark::Off, "offline"),
         PoolState::Ok => (Mark::Ok, "healthy"),
         PoolState::Degraded => (Mark::Warn, "degraded"),
         PoolState::ReadOnly => (Mark::Warn, "read-only"),
@@ -24,7 +25,7 @@ pub(super) fn pool(lab: &Lab<'_>, spaces: &Spaces) -> Option<Card> {
     };
     let free = format!("{} free", bytes(spaces.free_on_drives().0));
     let (note, about) = match (lab.shows(Layer::Votes), mark) {
-        (false, _) => (state, free),
+        (false, _) | (_, Mark::Off) => (state, free),
         (true, Mark::Ok) => (votes.as_str(), free),
         (true, _) => (votes.as_str(), format!("{state}, {free}")),
     };

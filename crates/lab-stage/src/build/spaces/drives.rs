@@ -4,6 +4,7 @@ use lab_text::{bytes, counted};
 use lab_units::HostId;
 use lab_view::mark::Mark;
 use lab_view::object::ObjectRef;
+use lab_view::storage::is_pool_stopped;
 use lab_world::spaces::{self as model, DriveFault, DriveState, Media, SLAB, Spaces, Usage};
 
 use crate::build::Lab;
@@ -13,7 +14,8 @@ use crate::scene::{Layer, Vote};
 
 pub(super) fn bay(lab: &Lab<'_>, spaces: &Spaces, host: HostId) -> Option<Bay> {
     spaces.drives_of(host).next()?;
-    let drives: Vec<Drive> = spaces.drives_of(host).map(|it| drive(lab, spaces, it)).collect();
+    let is_stopped = is_pool_stopped(lab.world);
+    let drives: Vec<Drive> = spaces.drives_of(host).map(|it| drive(lab, spaces, it, is_stopped)).collect();
     let (news, stock) = (news(&drives), stock(spaces, host));
     let (mark, short_note) = news
         .first()
@@ -80,18 +82,22 @@ fn news(drives: &[Drive]) -> Vec<(Mark, String, String)> {
     all.into_iter().flatten().collect()
 }
 
-fn drive(lab: &Lab<'_>, spaces: &Spaces, drive: &model::Drive) -> Drive {
-    let (state, held) = (spaces.drive_state(drive), contents(spaces, drive));
+/// A drive of a stopped pool does not answer either, but nothing on it is lost.
+fn drive(lab: &Lab<'_>, spaces: &Spaces, drive: &model::Drive, is_stopped: bool) -> Drive {
+    let (state, held) =
+        (spaces.drive_state(drive), contents(spaces, drive, is_stopped || spaces.works(drive)));
     let badges = || Badge::ALL.into_iter().filter(|badge| has_badge(drive, *badge));
     let (mark, trouble) = match state {
         _ if drive.is_broken() => (Mark::Bad, ""),
+        _ if is_stopped => (Mark::Off, "offline with its pool"),
         DriveState::Lost | DriveState::Failed => (Mark::Bad, "does not answer"),
         DriveState::WithoutCache => (Mark::Bad, "has lost its cache drive"),
         DriveState::InMaintenance | DriveState::Slow => (Mark::Warn, ""),
         DriveState::Ok if drive.retired.is_some() || !drive.is_pooled() => (Mark::Off, ""),
         DriveState::Ok => (Mark::Ok, ""),
     };
-    let is_voter = lab.shows(Layer::Votes) && spaces.voters().any(|voter| voter.id == drive.id);
+    let is_voter =
+        lab.shows(Layer::Votes) && !is_stopped && spaces.voters().any(|voter| voter.id == drive.id);
     let (vote, voting) = match (is_voter, state.works()) {
         (false, _) => (None, ""),
         (true, true) => (Some(Vote::Present), "has a vote in the pool"),
@@ -129,7 +135,7 @@ fn has_badge(drive: &model::Drive, badge: Badge) -> bool {
 }
 
 /// In the order of [`Space::ALL`].
-fn contents(spaces: &Spaces, drive: &model::Drive) -> [u64; 5] {
+fn contents(spaces: &Spaces, drive: &model::Drive, is_intact: bool) -> [u64; 5] {
     let (mut used, mut stale, mut awaited) = (0, 0, 0);
     for run in spaces.volumes.iter().flat_map(|volume| &volume.tiers).map(|tier| tier.run(drive.id)) {
         used += (run.slabs + run.arriving) * SLAB.0;
@@ -139,7 +145,7 @@ fn contents(spaces: &Spaces, drive: &model::Drive) -> [u64; 5] {
     let free = drive.spec.size.0.saturating_sub(used);
     if drive.usage != Usage::Capacity || drive.retired.is_some() && used == 0 {
         [0; 5]
-    } else if spaces.works(drive) {
+    } else if is_intact {
         [used.saturating_sub(stale + awaited), stale, 0, awaited, free]
     } else {
         [0, 0, used, 0, free]

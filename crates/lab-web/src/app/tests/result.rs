@@ -203,7 +203,8 @@ fn a_drive_receives_no_copies_of_data_that_is_lost() {
     );
     let world = lab.session.world();
     let spaces = world.spaces().expect("it has a pool");
-    let words = Vec::from_iter(world.drives().map(|it| crate::state::spaces::drive_mark(spaces, it).1));
+    let words =
+        Vec::from_iter(world.drives().map(|it| crate::state::spaces::drive_mark(world, spaces, it).1));
     assert!(words.contains(&"lacks copies") && !words.contains(&"receiving copies"), "{words:?}");
 }
 

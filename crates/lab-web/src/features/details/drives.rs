@@ -33,7 +33,7 @@ fn view(lab: &Lab, (host, open): &(HostId, Option<DriveId>)) -> Option<(Vec<Row>
     let states = |actions: Vec<_>| actions.into_iter().map(|it| ActionState::of(lab, it)).collect();
     let row = |drive: &Drive| Row {
         drive: drive.clone(),
-        state: drive_mark(spaces, drive),
+        state: drive_mark(world, spaces, drive),
         actions: if *open == Some(drive.id) { states(drives::of_drive(world, drive)) } else { Vec::new() },
     };
     let rows: Vec<Row> = spaces.drives_of(*host).map(row).collect();

@@ -28,7 +28,7 @@ pub(super) fn of_pool(world: &World) -> Option<Details> {
             ),
             Links::new("Nodes", hosts.map(|node| host_link(world, node.host))),
         ],
-        ..Details::new("Storage pool", &spaces.pool.as_ref()?.name, pool_mark(spaces))
+        ..Details::new("Storage pool", &spaces.pool.as_ref()?.name, pool_mark(world, spaces))
     })
 }
 
@@ -48,7 +48,7 @@ pub(super) fn of_volume(world: &World, lun: LunId) -> Option<Details> {
     if let LunPurpose::Csv(_, folder) = &view.purpose {
         properties.push(("Folder", folder.to_string()));
     }
-    let pool = Link::new(pool_of(world)?, &spaces.pool.as_ref()?.name, pool_mark(spaces));
+    let pool = Link::new(pool_of(world)?, &spaces.pool.as_ref()?.name, pool_mark(world, spaces));
     Some(Details {
         properties,
         lists: vec![Links::new("Pool", [pool])],

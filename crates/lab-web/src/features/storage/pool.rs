@@ -2,6 +2,7 @@
 
 use lab_charts::chart::capacity;
 use lab_units::Bytes;
+use lab_view::storage::is_pool_stopped;
 use lab_world::World;
 use lab_world::spaces::{Drive, SLAB, Spaces, TierSpec, Volume};
 use yew::prelude::*;
@@ -17,7 +18,7 @@ use crate::state::store::{Store, use_store};
 use crate::state::ui::UiState;
 use crate::state::view_model::size;
 use crate::widget::chart::Chart;
-use crate::widget::status::status;
+use crate::widget::status::{Mark, status};
 use crate::widget::table::table;
 
 #[component]
@@ -25,14 +26,17 @@ pub(super) fn Pool() -> Html {
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
     let selection = Selection { ui, selected: use_store((), |ui: &UiState, ()| ui.selected.clone()) };
-    let spaces = use_lab_cached((), |lab, ()| lab.session.world().spaces().cloned());
+    // The marks also depend on whether the cluster is stopped.
+    let (spaces, _) = use_lab_cached((), |lab, ()| {
+        (lab.session.world().spaces().cloned(), is_pool_stopped(lab.session.world()))
+    });
     spaces.map(|spaces| lab.read(|lab| cards(lab.session.world(), &spaces, &selection))).unwrap_or_default()
 }
 
 fn cards(world: &World, spaces: &Spaces, selection: &Selection) -> Html {
     let wizard =
         |name| wizard_buttons(&selection.ui, &[name], world.spaces_cluster().map(ObjectRef::Cluster));
-    let (mark, state) = pool_mark(spaces);
+    let (mark, state) = pool_mark(world, spaces);
     let volumes = spaces.volumes.iter().rev().map(|it| volume(world, spaces, it, selection)).collect();
     let drives = world.drives().map(|it| drive(world, spaces, it, selection)).collect();
     html! {
@@ -64,17 +68,18 @@ fn cards(world: &World, spaces: &Spaces, selection: &Selection) -> Html {
 fn volume(world: &World, spaces: &Spaces, volume: &Volume, selection: &Selection) -> Html {
     let (name, state) = (volume.name.as_str(), spaces.volume_state(volume));
     let link = world.lun_of_virtual_disk(&volume.name).map(|lun| selection.name(ObjectRef::Lun(lun), name));
+    let mark = if is_pool_stopped(world) { Mark::Off } else { volume_mark(state).0 };
     html! {
         <tr>
             <th scope="row">{ link.unwrap_or_else(|| name.into()) }</th>
-            <td>{ status(volume_mark(state).0, &state.operational_status().join(", ")) }</td>
+            <td>{ status(mark, &state.operational_status().join(", ")) }</td>
             <td>{ resiliency(volume) }</td><td>{ size(volume.size()) }</td><td>{ size(volume.footprint()) }</td>
         </tr>
     }
 }
 
 fn drive(world: &World, spaces: &Spaces, drive: &Drive, selection: &Selection) -> Html {
-    let (mark, state) = drive_mark(spaces, drive);
+    let (mark, state) = drive_mark(world, spaces, drive);
     let slabs: u64 =
         spaces.volumes.iter().flat_map(|it| &it.tiers).map(|tier| tier.run(drive.id).slabs).sum();
     let vote = spaces.voters().any(|it| it.id == drive.id).then_some(if spaces.works(drive) {

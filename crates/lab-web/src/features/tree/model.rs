@@ -366,7 +366,7 @@ fn words(world: &World, cluster: Option<&ClusterView>, in_cluster: bool, object:
         }
         ObjectRef::Array(id) if world.is_pool(id) => {
             let spaces = world.spaces()?;
-            (spaces.pool.as_ref()?.name.to_string(), String::new(), pool_mark(spaces))
+            (spaces.pool.as_ref()?.name.to_string(), String::new(), pool_mark(world, spaces))
         }
         ObjectRef::Lun(id) if world.is_virtual_disk(id) => {
             let lun = &world.luns[id];

@@ -1,0 +1,80 @@
+//! Whoever injects a fault sees it in the picture.
+
+use lab_session::Session;
+use lab_stage::build::{Focus, scene};
+use lab_stage::scene::{FlowKind, Scene};
+use lab_view::availability::Ledger;
+use lab_view::mark::Mark;
+use lab_world::fault::{self, FaultTargetKind};
+
+use crate::situations::{play, run};
+
+const TWO_NODES: &str =
+    "Use-LabPreset two-node-csv -Era 2022 -Seed 1; New-LabLun ARRAY1 Thin 1TB -Thin; Wait-Lab 40s";
+const GUESTS: &str = "Use-LabPreset guest-cluster -Seed 1; Wait-Lab 40s";
+const POOL: &str = "Use-LabPreset s2d -Seed 1; New-ClusterFaultDomain R1 -Type Rack
+    Set-ClusterFaultDomain N1 -Parent R1; Wait-Lab 40s";
+
+fn plain(session: &Session) -> Scene {
+    scene(session, &mut Ledger::default(), &Focus::default())
+}
+
+fn after(session: &Session, script: &str) -> Scene {
+    let mut session = session.clone();
+    run(&mut session, script);
+    plain(&session)
+}
+
+#[test]
+fn every_fault_changes_the_picture_at_once() {
+    let [two_nodes, pool, guests] = [TWO_NODES, POOL, GUESTS].map(play);
+    let is_unseen = |kind: &&fault::Kind| {
+        let (lab, target) = match kind.strikes {
+            FaultTargetKind::Witness => (&two_nodes, ""),
+            FaultTargetKind::Array => (&two_nodes, "ARRAY1"),
+            FaultTargetKind::Host if kind.name == "RackPowerLost" => (&pool, "N1"),
+            FaultTargetKind::Host => (&two_nodes, "HV1"),
+            FaultTargetKind::Vm if kind.name == "ServiceCrash" => (&guests, "G2"),
+            FaultTargetKind::Vm => (&two_nodes, "SQL1"),
+            FaultTargetKind::Network => (&two_nodes, "Public"),
+            FaultTargetKind::Nic => (&two_nodes, "HV1/Public"),
+            FaultTargetKind::Cluster => (&pool, "(Get-Cluster).Name"),
+            FaultTargetKind::Drive => (&pool, "(Get-PhysicalDisk)[0].SerialNumber"),
+        };
+        after(lab, &format!("Invoke-LabFault {} {target}; Wait-Lab 1s", kind.name))
+            == after(lab, "Wait-Lab 1s")
+    };
+    let unseen: Vec<&str> = fault::ALL.iter().filter(is_unseen).map(|kind| kind.name).collect();
+    assert_eq!(unseen, [""; 0]);
+}
+
+#[test]
+fn a_fault_that_stops_nothing_yet_is_named_where_it_has_struck() {
+    let lab = play(TWO_NODES);
+    let scene =
+        after(&lab, "Invoke-LabFault BackupRunning SQL1; Invoke-LabFault DirectoryDown (Get-Cluster).Name");
+    let vm = &scene.groups[0].hosts[0].vms[0].label;
+    assert_eq!((vm.name.as_str(), vm.mark, vm.note.as_str()), ("SQL1", Mark::Warn, "held by backup"));
+    let boundary = scene.groups[0].boundary.as_ref().expect("the hosts are a cluster");
+    assert_eq!((boundary.label.mark, boundary.verdict.as_str()), (Mark::Warn, "no domain controller"));
+
+    let scene = after(&play("Use-LabPreset cloud -Seed 1"), "Set-LabCloudAgent HV17 -State Hung");
+    let remarks = scene.groups.iter().flat_map(|group| &group.hosts).flat_map(|host| {
+        host.remarks.iter().map(|remark| format!("{}, {}: {}", host.label.name, remark.who, remark.what))
+    });
+    assert_eq!(remarks.collect::<Vec<_>>(), ["HV17, Agent: hangs"]);
+}
+
+#[test]
+fn a_lesson_does_not_give_such_a_fault_away() {
+    let mut lab = play(TWO_NODES);
+    run(&mut lab, "Invoke-LabFault BackupRunning SQL1; Invoke-LabFault DirectoryDown (Get-Cluster).Name");
+    assert_eq!(plain(&lab.frozen()).groups, plain(&play(TWO_NODES).frozen()).groups);
+}
+
+#[test]
+fn no_memory_travels_while_a_migration_is_set_up() {
+    let scene = after(&play(TWO_NODES), "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -Wait 0; Wait-Lab 2s");
+    let flow = scene.flows.iter().find(|flow| flow.kind == FlowKind::Memory).expect("it has begun");
+    assert_eq!((flow.caption.as_str(), flow.mark), ("Live migration of SQL1: setting up", Mark::Off));
+}
