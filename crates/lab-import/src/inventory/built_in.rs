@@ -83,7 +83,7 @@ impl Inventory {
         super::kinds::is_disk_name(name)
     }
 
-    /// `Gold`, if the disk is `Cluster Virtual Disk (Gold)`. With another ending, the name comes back whole.
+    /// `Gold`, if the disk is `Cluster Virtual Disk (Gold)`. A name such as `Cluster Virtual Disk 2` is returned whole.
     pub fn virtual_disk_name(disk: &str) -> Option<&str> {
         let rest = disk.strip_prefix("Cluster Virtual Disk")?;
         Some(rest.strip_prefix(" (").and_then(|it| it.strip_suffix(')')).unwrap_or(disk))

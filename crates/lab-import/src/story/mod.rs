@@ -193,7 +193,7 @@ impl Story {
             let is_early = it.says == "csv-paused" || it.says.starts_with("interface-") || it.is_of_drive();
             if is_early || meets_array { DETECTION } else { 5 }
         };
-        // An error that the cause cites is a sign of it, also where it came earlier.
+        // An error that the cause cites is a sign of it, even if it came earlier.
         let quotes = Vec::from_iter(timeline.cited(&cause.claim).map(|it| it.quote()));
         let is_sign = |it: &Entry<'_>| {
             it.says == "resource-error" && quotes.iter().any(|own| own.contains(&it.quote()))

@@ -1,7 +1,8 @@
 //! Paused nodes. Such a node stays a member, but takes no roles (facts: membership), and from 2022 on a drain also
 //! takes its drives out of service (facts: s2d M2).
 
-use super::timeline::{EPISODE, Entry, QUIET, Timeline};
+use super::node_causes::NOT_DRAINED;
+use super::timeline::{DETECTION, EPISODE, Entry, QUIET, Timeline};
 use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, STATEMENTS_MAX};
 use crate::events::Time;
 use crate::inventory::Inventory;
@@ -68,7 +69,8 @@ pub(super) fn is_paused(timeline: &Timeline<'_>, pauses: &[Pause<'_>], node: &st
 
 /// The question that a pause without an end leaves open, if the log of a node is missing.
 pub(super) fn unseen_resume(timeline: &Timeline<'_>) -> Option<String> {
-    let node = all(&timeline.all).iter().find(|it| !it.has_logged_end() && !timeline.has_all_logs())?.node;
+    let node =
+        all(&timeline.all).iter().find(|it| !timeline.has_all_logs() && !it.is_certain(timeline))?.node;
     Some(format!(
         "Whether and when {node} was resumed. That may be only in the log of a node that is missing here."
     ))
@@ -81,7 +83,17 @@ impl Pause<'_> {
 
     /// Whether it cannot have ended earlier, in a log that is missing.
     pub(super) fn is_certain(&self, timeline: &Timeline<'_>) -> bool {
-        self.has_logged_end() || self.resumed.is_none() && timeline.has_all_logs()
+        self.has_logged_end()
+            || self.resumed.is_none() && (timeline.has_all_logs() || self.is_in_inventory(timeline))
+    }
+
+    /// Whether the inventory shows the node as paused, and no later incident has another pause or a resume.
+    fn is_in_inventory(&self, timeline: &Timeline<'_>) -> bool {
+        let end = timeline.all.last().map_or(self.start.at, |it| it.at);
+        let later = timeline.findings.events.iter().rev().take_while(|it| end < it.at);
+        let changes = later.filter(|it| matches!(it.says, "node-paused" | "node-resumed"));
+        timeline.is_listed_as(self.node, "Paused")
+            && !changes.flat_map(|it| &it.about).any(|node| self.start.is_about(node))
     }
 
     fn has_logged_end(&self) -> bool {
@@ -99,6 +111,13 @@ impl Pause<'_> {
 
     pub(super) fn has_failed_drain(&self) -> bool {
         self.failed.is_some() && self.drained.is_none()
+    }
+
+    /// The loss of another node during a drain that failed. The move to a dead node fails before that node is removed.
+    pub(super) fn loss_in_failed_drain<'l>(&self, left: &'l [Absence]) -> Option<&'l Absence> {
+        let failed = self.failed.filter(|_| self.has_failed_drain())?;
+        let mut lost = left.iter().filter(|it| it.exit != Exit::InOrder && !self.start.is_about(&it.node));
+        lost.find(|it| self.lasts_at(it.at) && it.at <= failed.at.plus(DETECTION))
     }
 
     pub(super) fn covers(&self, absence: &Absence) -> bool {
@@ -126,12 +145,14 @@ impl Pause<'_> {
     pub(super) fn claim(&self, left: &[Absence]) -> Claim {
         // The cluster also calls a drain complete once the roles of a lost node have failed over, or have left it
         // just after its return.
-        let losses = || left.iter().filter(|it| it.exit != Exit::InOrder && self.covers(it));
-        let end =
-            |drained: &Entry<'_>| match losses().find(|it| it.at <= drained.at && !it.misses(drained.at)) {
-                Some(_) => ", and was lost before its drain was complete".to_owned(),
-                None => format!(", and its drain was complete{}", drained.at.clause()),
-            };
+        let end = |drained: &Entry<'_>| {
+            let mut losses = left.iter().filter(|it| it.exit != Exit::InOrder && self.covers(it));
+            if losses.any(|it| it.at <= drained.at && !it.misses(drained.at)) {
+                ", and was lost before its drain was complete".to_owned()
+            } else {
+                format!(", and its drain was complete{}", drained.at.clause())
+            }
+        };
         let drained = self
             .drained
             .map(end)
@@ -179,10 +200,14 @@ impl Pause<'_> {
 
     /// A drain is a cause if another node left meanwhile. One that leads to its own node's exit is part of that cause.
     pub(super) fn cause(&self, left: &[Absence]) -> Option<Cause> {
-        if self.drained.is_none() || left.iter().any(|it| self.covers(it)) {
+        if left.iter().any(|it| self.covers(it)) {
             return None;
         }
-        let other = left.iter().find(|it| self.overlaps(it))?;
+        if let Some(lost) = self.loss_in_failed_drain(left) {
+            let sentence = format!("{} {NOT_DRAINED}; {} was lost during that drain.", self.node, lost.node);
+            return Some(self.new_cause(Confidence::Shown, sentence));
+        }
+        let other = left.iter().find(|it| self.is_drained() && self.overlaps(it))?;
         let (sure, sentence) = self.overlap(other);
         Some(self.new_cause(sure, sentence))
     }

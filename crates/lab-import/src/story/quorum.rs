@@ -154,7 +154,7 @@ fn all_stopped<'a>(
         return None;
     }
     let mut others = nodes.iter().filter(|node| !losers.contains(node));
-    // A node that joins while the cluster is being stopped is left alone.
+    // A node that joins while the cluster is being stopped ends up as its only member.
     let stop = |node| timeline.around(lost.at, 5, 0).find(|it| it.is_from(node, &["stop-asked"]));
     others.try_fold(lost, |_, node| timeline.start_after_silence(node, lost.at).or_else(|| stop(node)))
 }

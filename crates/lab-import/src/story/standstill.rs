@@ -1,9 +1,8 @@
 //! Whether the cluster kept running, if no node reports a loss of quorum. The last node to go reports none.
 
-use super::timeline::{Entry, QUIET, Timeline, distinct, text};
+use super::timeline::{Entry, QUIET, Timeline, distinct};
 use super::{Absence, Claim, Confidence, Exit, unseen};
 use crate::events::Time;
-use crate::inventory::Kind;
 
 /// True if it kept running, and `None` if the files leave that open.
 pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool, Claim)> {
@@ -75,16 +74,12 @@ pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool
 /// in vain to form a cluster of its own.
 fn has_steady_half(timeline: &Timeline<'_>, left: &[Absence]) -> bool {
     let has_stayed = |node: &&String| {
-        is_listed_as(timeline, node, "Up")
+        timeline.is_listed_as(node, "Up")
             && left.iter().all(|it| it.node != **node)
             && !timeline.all.iter().any(|it| it.is_from(node, &["service-running"]))
     };
     timeline.are_all_nodes(timeline.writers)
         && timeline.writers.iter().filter(has_stayed).count() * 2 >= timeline.writers.len()
-}
-
-fn is_listed_as(timeline: &Timeline<'_>, node: &str, state: &str) -> bool {
-    timeline.findings.inventory.named(Kind::Node, node).is_some_and(|it| text(it, "state") == Some(state))
 }
 
 /// Nobody removes the last node. If it is frozen, one that starts takes its core group, and it stops only when it wakes.
@@ -126,7 +121,7 @@ pub(super) fn last_to_leave<'a>(timeline: &Timeline<'_>, left: &'a [Absence]) ->
     let knows_all = timeline.nodes().count() > 1
         && timeline
             .nodes()
-            .all(|it| timeline.writers.contains(it) || shows_joins && is_listed_as(timeline, it, "Down"));
+            .all(|it| timeline.writers.contains(it) || shows_joins && timeline.is_listed_as(it, "Down"));
     let mut dated = left.iter().filter(|it| knows_all && it.exit >= Exit::ServiceEnded && it.at.is_known());
     dated.find(|last| timeline.nodes().all(|node| is_out(node, last.at)))
 }

@@ -232,6 +232,11 @@ impl<'a> Timeline<'a> {
         self.findings.inventory.lists_all_nodes() && self.nodes().all(|node| hosts.contains(node))
     }
 
+    /// Whether the inventory has the node in this state.
+    pub(super) fn is_listed_as(&self, node: &str, state: &str) -> bool {
+        self.findings.inventory.named(Kind::Node, node).is_some_and(|it| text(it, "state") == Some(state))
+    }
+
     /// Whether each node that the files name has written one of them.
     pub(super) fn has_all_logs(&self) -> bool {
         self.nodes().all(|node| self.writers.contains(node))

@@ -136,19 +136,22 @@ fn commands_and_notes(
     facts: &[Fact],
     span: RangeInclusive<i64>,
 ) -> (TimedCommands, Vec<String>) {
-    let played = Vec::from_iter(facts.iter().filter(|it| span.contains(&it.at.millis)).cloned());
-    let (mut commands, unplayed_moves) = planned::work(world, story, &played);
-    commands.retain(|(at, _)| span.contains(at));
-    let mut notes = Vec::new();
+    let (mut faults, mut notes) = (Vec::new(), Vec::new());
     for cause in story.causes.iter().filter(|it| span.contains(&it.from.millis)) {
-        let (own, note) = match script::is_fault(cause, facts) {
-            true => script::play(world, cause, story, facts),
-            false => (Vec::new(), planned::left_out(world, cause, facts)),
+        let (own, note) = if script::is_fault(cause, facts) {
+            script::play(world, cause, story, facts)
+        } else {
+            (Vec::new(), planned::left_out(world, cause, facts))
         };
         notes.extend(note.filter(|it| !notes.contains(it)));
-        commands.extend(own.into_iter().filter(|(at, _)| at <= span.end()));
+        faults.extend(own.into_iter().filter(|(at, _)| at <= span.end()));
     }
-    notes.extend(unplayed_moves);
+    let played = Vec::from_iter(facts.iter().filter(|it| span.contains(&it.at.millis)).cloned());
+    let times = Vec::from_iter(faults.iter().map(|(at, _)| *at));
+    let (mut commands, notes_on_work) = planned::work(world, story, &played, &times);
+    commands.retain(|(at, _)| span.contains(at));
+    commands.extend(faults);
+    notes.extend(notes_on_work);
     commands.sort_by_key(|(at, _)| *at);
     (commands, notes)
 }

@@ -25,11 +25,25 @@ const LONGEST_DRAIN: i64 = 10 * MINUTE;
 const TRIES: [i64; 5] = [0, MINUTE / 4, MINUTE / 2, MINUTE, 2 * MINUTE];
 pub(super) const PAUSES: [&str; 4] = ["node-paused", "node-draining", "node-drained", "drain-failed"];
 
+fn starts_pause(fact: &Fact) -> bool {
+    matches!(fact.says, "node-paused" | "node-draining")
+}
+
+fn ends_drain(fact: &Fact) -> bool {
+    matches!(fact.says, "node-drained" | "drain-failed")
+}
+
 /// Roles go where the files say, because that decides which of them a later failure hits. A drain takes the rest.
-/// The note names the moves that cannot be played.
-pub(super) fn work(world: &World, story: &Story, facts: &[Fact]) -> (TimedCommands, Option<String>) {
+/// `faults` are the times at which the replay begins or ends a fault. The notes name what cannot be played as it happened.
+pub(super) fn work(
+    world: &World,
+    story: &Story,
+    facts: &[Fact],
+    faults: &[i64],
+) -> (TimedCommands, Vec<String>) {
     let shows_pauses = shows_pauses(world, facts);
-    let node = |host| Some(Node { world, story, facts, host, id: world.node_of(host)?, shows_pauses });
+    let node =
+        |host| Some(Node { world, story, facts, faults, host, id: world.node_of(host)?, shows_pauses });
     let nodes = Vec::from_iter(world.node_hosts().filter_map(node));
     let first_fault =
         story.causes.iter().filter(|it| it.trouble != RootCause::Planned).map(|it| it.from).min();
@@ -37,15 +51,15 @@ pub(super) fn work(world: &World, story: &Story, facts: &[Fact]) -> (TimedComman
     // A drain takes the volumes along.
     for outcome in story.roles.iter().filter(|it| !it.is_failover() && !is_volume(world, &it.role)) {
         let Outcome { role, at: Some(at), to, .. } = outcome else { continue };
-        // After a fault the cluster moves roles by itself, and so should the lab.
-        let may_follow_fault = first_fault.is_some_and(|fault| fault.millis <= at.millis + MINUTE);
+        let start = start_of_move(role, *at, facts);
+        // After a fault the cluster moves roles by itself, and so should the lab. It cannot before it has the fault.
+        let may_follow_fault = first_fault.is_some_and(|fault| fault.millis <= at.millis + MINUTE)
+            && faults.iter().min().is_none_or(|first| *first <= start);
         if may_follow_fault && !nodes.iter().any(|node| node.explains(outcome)) {
             continue;
         }
         match nodes.iter().find(|node| node.is(to)).zip(move_to(world, role, to.as_ref())) {
-            Some((target, command)) => {
-                commands.push((target.ready_at(start_of_move(role, *at, facts)), command))
-            }
+            Some((target, command)) => commands.push((target.ready_at(start), command)),
             // No plan has these, and no user waits for them.
             None if Inventory::is_built_in_name(role) || Inventory::is_disk_name(role) => (),
             None => _ = unplayed.insert(role),
@@ -59,7 +73,7 @@ pub(super) fn work(world: &World, story: &Story, facts: &[Fact]) -> (TimedComman
             abridged_list(unplayed)
         )
     });
-    (commands, note)
+    (commands, nodes.iter().filter_map(Node::undated_drain).chain(note).collect())
 }
 
 /// Says so if a cause is work that is not played, or only in part.
@@ -114,6 +128,7 @@ struct Node<'a> {
     world: &'a World,
     story: &'a Story,
     facts: &'a [Fact],
+    faults: &'a [i64],
     host: HostId,
     id: NodeId,
     shows_pauses: bool,
@@ -187,6 +202,32 @@ impl Node<'_> {
         if wait { self.joined_at(time) + MOMENT } else { time }
     }
 
+    /// Whether a fault began or ended during some work, or so shortly before it that the cluster had not yet noticed.
+    fn meets_fault(&self, start: i64, end: i64) -> bool {
+        let unnoticed = self.world.detection_time().as_millis() as i64 + SETTLE;
+        self.faults.iter().any(|at| (start - unnoticed..=end).contains(at))
+    }
+
+    /// A drain is ordered at its end, so that the moves of the files come first and choose the nodes. But one that met a
+    /// fault has to be under way by then.
+    fn time_of_drain(&self, previous: Option<&Fact>, end: i64) -> i64 {
+        let start = previous.filter(|it| starts_pause(it)).map(|it| it.at.millis);
+        start.filter(|start| self.meets_fault(*start, end)).unwrap_or(end)
+    }
+
+    /// Says so if a drain may have met a fault, and the files show only its end.
+    fn undated_drain(&self) -> Option<String> {
+        let has_start = |end: i64| self.changes().any(|it| starts_pause(it) && it.at.millis <= end + MOMENT);
+        let mut ends = self.changes().filter(|it| ends_drain(it)).map(|it| it.at);
+        let end =
+            ends.find(|it| !has_start(it.millis) && self.meets_fault(it.millis - LONGEST_DRAIN, it.millis))?;
+        Some(format!(
+            "Not played, because the files do not show it: the start of the drain of {}. The lab drains the node only at {}; the real drain may have begun before the fault.",
+            self.world.host_name(self.host),
+            end.spoken()
+        ))
+    }
+
     fn pauses(&self) -> TimedCommands {
         let mut changes = Vec::from_iter(self.changes());
         // Every node logs them.
@@ -194,12 +235,12 @@ impl Node<'_> {
         let mut commands = Vec::new();
         for (index, change) in changes.iter().enumerate() {
             let (at, next) = (change.at.millis, changes.get(index + 1));
-            let is_drain =
-                next.is_some_and(|it| matches!(it.says, "node-draining" | "node-drained" | "drain-failed"));
+            let is_drain = next.is_some_and(|it| it.says == "node-draining" || ends_drain(it));
             match change.says {
                 "node-resumed" => commands.extend(self.resume(at, next.map(|it| it.at.millis))),
-                "node-drained" | "drain-failed" => commands.push((at, self.pause(true))),
-                _ if is_drain => (),
+                _ if ends_drain(change) => commands
+                    .push((self.time_of_drain(changes[..index].last().copied(), at), self.pause(true))),
+                _ if is_drain => continue,
                 says => commands.push((at, self.pause(says == "node-draining"))),
             }
             if change.says != "node-resumed" && next.is_none_or(|it| it.says != "node-resumed") {
@@ -264,12 +305,18 @@ impl Node<'_> {
     }
 
     /// When the node began to stop the roles that nobody took. The lab needs time for that too.
+    /// A shutdown that met a fault while it drained the node begins with its request.
     fn start_of_shutdown(&self, exit: &Absence) -> Option<i64> {
         let since = |millis| self.facts.partition_point(|it| it.at.millis < millis);
         let before = &self.facts[since(exit.at.millis - LONGEST_DRAIN)..since(exit.at.millis)];
-        let request = before.iter().rposition(|it| it.says == "restart-asked" && self.is(&it.on))?;
-        let stop = before.iter().find(|it| it.says == "resource-stopping" && before[request].at <= it.at)?;
+        let request = before.iter().rfind(|it| it.says == "restart-asked" && self.is(&it.on))?.at;
         let mut moves = self.story.roles.iter().filter(|it| self.is(&it.from)).filter_map(|it| it.at);
+        if self.meets_fault(request.millis, exit.at.millis)
+            && moves.clone().any(|at| request < at && at <= exit.at)
+        {
+            return Some(request.millis);
+        }
+        let stop = before.iter().find(|it| it.says == "resource-stopping" && request <= it.at)?;
         (!moves.any(|at| (stop.at.millis + MOMENT..exit.at.millis - MOMENT).contains(&at.millis)))
             .then_some(stop.at.millis + MOMENT)
     }

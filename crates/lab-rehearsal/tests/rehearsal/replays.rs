@@ -1,12 +1,16 @@
 //! The lab's own nights, played again from their files. The lab is the same on both sides, so nothing may differ.
 
+use crate::every_step::imported;
 use crate::incidents::replay_of;
 use crate::patch_nights::assert_has;
 use crate::round_trip::{COLLECTOR, lab_after};
-use crate::two_faults::{files_of, findings};
+use crate::two_faults::{files_of, findings, text};
 
 const S2D: &str = "s2d -Nodes 3";
 const VMS: &str = "datacenter -Nodes 3 -VMs 3";
+const BUSY: &str = "datacenter -Nodes 3 -VMs 9";
+/// VM4 is on its way to N3.
+const LOST_TARGET: &str = "Suspend-ClusterNode N1 -Drain; Wait-Lab 3s; Stop-LabHost N3 -TurnOff";
 
 #[track_caller]
 fn check(preset: &str, script: &str) {
@@ -165,4 +169,59 @@ fn moves_of_roles_that_the_lab_lacks_are_named() {
 fn a_volume_that_was_taken_offline_is_named_as_not_played() {
     let night = "Get-ClusterSharedVolume | Stop-ClusterResource; Wait-Lab 30s; Suspend-ClusterNode N1 -Drain -Wait -ea 0";
     assert_has(&differences(S2D, night)[0], "Not played, because a replay takes nothing offline: ");
+}
+
+#[test]
+fn work_that_met_a_fault_meets_it_again() {
+    let nights = [
+        LOST_TARGET,
+        &format!("{LOST_TARGET}; Wait-Lab 10m; Start-LabHost N3; Wait-Lab 5m; Resume-ClusterNode N1"),
+        // The cluster has not yet missed N3.
+        "Stop-LabHost N3 -TurnOff; Wait-Lab 3s; Suspend-ClusterNode N1 -Drain",
+        "Suspend-ClusterNode N1 -Drain; Wait-Lab 3s; Stop-LabHost N1 -TurnOff; Wait-Lab 8m; Start-LabHost N1",
+        "Restart-Computer N1 -Force; Wait-Lab 3s; Stop-LabHost N3 -TurnOff",
+        "Move-ClusterVirtualMachineRole VM1 -Node N3; Wait-Lab 30s; Stop-LabHost N3 -TurnOff",
+        "Move-ClusterVirtualMachineRole VM1 -Node N2; Wait-Lab 3s; Stop-LabHost N3 -TurnOff",
+    ];
+    let found =
+        nights.map(|night| (night, differences(BUSY, &format!("$LabWaitPreference = 'None'; {night}"))));
+    assert!(found.iter().all(|it| it.1.is_empty()), "{found:#?}");
+}
+
+#[test]
+fn a_node_that_died_during_its_drain_is_paused_first() {
+    let mut lab = lab_after(
+        "Use-LabPreset s2d -Nodes 4; Wait-Lab 1h; Suspend-ClusterNode N1 -Drain; Wait-Lab 2s
+        Stop-LabHost N1 -TurnOff; Wait-Lab 8m; Start-LabHost N1; Wait-Lab 20m",
+    );
+    let mut replay =
+        replay_of(&crate::read(&files_of(&mut lab, &[COLLECTOR, "Get-ClusterLog -Destination ."])));
+    let script = "(Get-LabEvent | ? Message -match 'N1 (is being drained|was resumed)|power of N1').Message";
+    let events = lab_shell::Shell::new().run(script, &mut replay.session).lines().join(" ");
+    assert_has(&events, "N1 is being drained. The power of N1");
+}
+
+#[test]
+fn a_drain_without_a_logged_start_is_named() {
+    let mut lab = lab_after(&format!("Use-LabPreset {BUSY}; Wait-Lab 1h; {LOST_TARGET}; Wait-Lab 10m"));
+    let replay = replay_of(&crate::read(&files_of(&mut lab, &[COLLECTOR])));
+    assert_has(&replay.differences[0], "the files do not show it: the start of the drain of N1.");
+}
+
+#[test]
+fn a_drain_that_lost_its_target_is_among_the_causes() {
+    let words = imported(BUSY, LOST_TARGET).1;
+    assert_has(&words, "N3 fell silent. N1 was paused at the time. Also, N1 could not be drained.");
+    assert_has(&words, "N1 could not be drained; N3 was lost during that drain.");
+    let earlier = "Invoke-LabFault BackupRunning VM1; Suspend-ClusterNode N1 -Drain; Wait-Lab 5m; Stop-LabHost N3 -TurnOff";
+    assert!(!imported(BUSY, earlier).1.contains("during that drain"));
+}
+
+#[test]
+fn nobody_asks_for_the_resume_of_a_node_that_is_still_paused() {
+    let night = "Suspend-ClusterNode N2 -Drain -Wait; Wait-Lab 2m; Stop-LabHost N3 -TurnOff";
+    let asks =
+        findings(VMS, night).map(|it| text(&lab_import::story::explain(&it)).contains("when N2 was resumed"));
+    // The logs alone do not show that, and the collector's file has no pause.
+    assert_eq!(asks, [false, true, false]);
 }

@@ -34,7 +34,7 @@ pub(super) fn of(
         stop_after_loss(timeline, story).or_else(|| end_of_detour(timeline, story, entries)),
         later_roles(story),
         other_fault(story),
-        failed_drains(story, pauses, &title).filter(|_| harm < Harm::NodeLost),
+        failed_drains(story, pauses, harm, &title),
         quarantined(story),
         stop_after_work(timeline, story).filter(|_| harm == Harm::Planned),
         Some(stopped_roles(story, stops)),
@@ -285,11 +285,12 @@ fn missing_spares(
     Some(states.into_iter().flatten().map(|it| format!(" {it} at the time.")).collect())
 }
 
-/// A fault that did no other harm may have stopped the night's work.
-fn failed_drains(story: &Story, pauses: &[Pause<'_>], lead: &str) -> Option<String> {
+/// A fault may have stopped the night's work. Beside worse harm, only a drain during which a node was lost is named.
+fn failed_drains(story: &Story, pauses: &[Pause<'_>], harm: Harm, lead: &str) -> Option<String> {
     let is_news = story.causes.first()?.trouble != RootCause::MoveFailed && !lead.contains(NOT_DRAINED);
-    few(pauses.iter().filter(|it| is_news && it.has_failed_drain()).flat_map(|it| &it.start.about))
-        .map(|who| format!(" Also, {who} {NOT_DRAINED}."))
+    let failed = pauses.iter().filter(|it| is_news && it.has_failed_drain());
+    let named = failed.filter(|it| harm < Harm::NodeLost || it.loss_in_failed_drain(&story.left).is_some());
+    few(named.flat_map(|it| &it.start.about)).map(|who| format!(" Also, {who} {NOT_DRAINED}."))
 }
 
 /// The volumes that were lost, unless the title names them.
