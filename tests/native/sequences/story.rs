@@ -24,6 +24,7 @@ const CASES: &[(&str, &[(&str, u64)])] = &[
         &[("Suspend-ClusterNode HV1 -Drain", 200), ("Restart-Computer HV1 -Force", 30), ("", 90), (PRESS, 5)],
     ),
     (HOSTS, &[("Stop-Cluster -Force", 200), (PRESS, 10)]),
+    (HOSTS, &[("Stop-LabHost HV1 -TurnOff", 60), (PRESS, 0)]),
     (HOSTS, &[("Remove-ClusterNode HV1 -Force", 10)]),
     (HOSTS, &[("Stop-ClusterNode HV2", 30), ("Move-ClusterVirtualMachineRole SQL1", 5)]),
     (HOSTS, &[("Invoke-LabFault HostPowerLost HV2", 5)]),

@@ -3,7 +3,7 @@
 use lab_session::explore::possible_failures;
 use lab_session::{Session, Start};
 use lab_shell::{Item, Shell};
-use lab_view::cluster::cluster;
+use lab_view::cluster::{cluster, trouble};
 use lab_view::hosts::{NodeStatus, shown_state};
 use lab_view::mark::{cluster_mark, lun_mark_of};
 use lab_view::san::{volume_mark, volumes};
@@ -40,6 +40,15 @@ fn the_tree_and_the_storage_panel_give_a_disk_one_state() {
             expected
         );
     }
+}
+
+#[test]
+fn a_missing_node_does_not_hide_a_volume_that_is_down() {
+    let (session, _) = after("two-node-csv; Stop-LabHost HV2; Wait-Lab 2m");
+    assert_eq!(trouble(session.world()), Some("A node is missing."));
+    let (session, _) =
+        after("s2d -Nodes 4; Stop-LabHost N4; Wait-Lab 2m; 3, 7 | % { Invoke-LabFault DriveLost WP000$_ }");
+    assert_eq!(trouble(session.world()), Some("A shared volume is not online, and a node is missing."));
 }
 
 #[test]

@@ -147,8 +147,11 @@ pub fn trouble(world: &World) -> Option<&'static str> {
     let is_online =
         |lun| matches!(lun_state(world, lun), LunState::Online | LunState::Redirected | LunState::Offline);
     let present = present_nodes(world, database, Some(service)).len() as usize;
+    let has_lost_volume = || world.volumes().any(|(_, it)| lun_state(world, it.lun) == LunState::Lost);
     Some(if service.is_forced() {
         "Quorum is forced."
+    } else if present < cluster.nodes.len() && has_lost_volume() {
+        "A shared volume is not online, and a node is missing."
     } else if present + 1 < cluster.nodes.len() {
         "Several nodes are missing."
     } else if present < cluster.nodes.len() {

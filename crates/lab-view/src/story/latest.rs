@@ -77,11 +77,13 @@ fn of_last_command(session: &Session, ledger: &mut Ledger, is_running: bool, don
     }
     let takes_time = takes_time(session.world(), &last.command).is_some();
     let detail = if is_running { "" } else { "Nothing more happens until you press Run." };
+    let story = Story::since(session, ledger, start_of_story(&last.command, last.time));
     if takes_time && session.now() <= last.time {
         let headline = own_event(session).unwrap_or_else(|| "The command was accepted.".to_owned());
-        return Summary::new(Mark::Moving, headline, detail);
+        let is_earlier = story.impacts.iter().all(|it| it.from() < last.time);
+        let outage = story.summary(session).filter(|it| is_earlier && it.mark == Mark::Bad);
+        return Summary::new(Mark::Moving, headline, detail).followed_by(outage.map(|it| it.headline));
     }
-    let story = Story::since(session, ledger, start_of_story(&last.command, last.time));
     let last = LastCommand { session, command: &last.command, time: last.time, story, done };
     if takes_time { last.of_slow_command(detail) } else { last.of_instant_command() }
 }
