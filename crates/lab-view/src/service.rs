@@ -218,9 +218,9 @@ pub(crate) fn down_clause(name: &Name, percent: u32) -> String {
     format!("{name} does not answer{whom}")
 }
 
-/// A running machine on which a service has ended, if no cluster manages that service or monitors it in its VM.
-pub(crate) fn left_stopped_on(world: &World, service: &Service) -> Option<HostId> {
-    service.spec.machines.iter().copied().find(|host| {
+/// The running machines on which a service has ended, if no cluster manages that service or monitors it in their VMs.
+pub(crate) fn left_stopped_on(world: &World, service: &Service) -> impl Iterator<Item = HostId> {
+    service.spec.machines.iter().copied().filter(|host| {
         let vm = world.vm_of(*host).map(|vm| &world.vms[vm]);
         world.hosts[*host].power == Power::On
             && !world.is_paused(*host)

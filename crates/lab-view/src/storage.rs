@@ -164,7 +164,7 @@ pub fn lun_state(world: &World, id: LunId) -> LunState {
     }
 }
 
-/// A pool serves nothing while its cluster is stopped. That is no loss unless something is broken too.
+/// Whether the pool serves nothing only because its cluster is stopped. With a broken drive, there may be a loss too.
 pub fn is_pool_stopped(world: &World) -> bool {
     let is_stopped = |cluster| crate::cluster::is_stopped(&world.about(Some(cluster)));
     world.spaces_cluster().is_some_and(is_stopped)

@@ -658,6 +658,7 @@ fn a_later_order_does_not_turn_a_requested_save_into_downtime() {
 
 #[test]
 fn a_vm_crashes_on_a_node_that_may_no_longer_own_it() {
+    // WRONG: nothing says that its list of possible owners is why the role stays failed.
     assert_says(
         "Use-LabPreset datacenter -Era 2016 -VMs 3; Stop-LabHost N2; Set-ClusterOwnerNode -Resource 'Virtual Machine VM1' -Owners N2
         Wait-Lab 1m; Invoke-LabFault GuestCrash VM1; Wait-Lab 5m; why VM1",
@@ -736,10 +737,40 @@ fn an_order_is_not_blamed_on_a_later_command_of_the_same_instant() {
             "N1 has been paused since then. The cause: an administrator paused N1.",
         );
     }
+    for orders in ["Stop-ClusterGroup VM3; Stop-LabHost N1", "Suspend-ClusterNode N1; Stop-ClusterGroup VM3"]
+    {
+        assert_says(
+            &format!(
+                "{lab}; {orders}; Wait-Lab 1m; Get-LabEvent | ? Message -eq 'VM3 is going offline.' | why"
+            ),
+            "The cause: an administrator took VM3 offline.",
+        );
+    }
+}
+
+#[test]
+fn the_advice_for_a_stopped_service_names_each_machine_and_hides_no_volume() {
+    let crash =
+        "Use-LabPreset three-designs; Wait-Lab 2m; Invoke-LabFault ServiceCrash WEB1, WEB2; Wait-Lab 10s";
+    assert_says(
+        &format!("{crash}; Get-ClusterSharedVolume | Stop-ClusterResource; Wait-Lab 20s; why BALANCED"),
+        "Volume1 was taken offline. No cluster watches it on WEB1 and WEB2, so only Start-Service starts it there again.",
+    );
+}
+
+#[test]
+fn a_failed_drain_is_blamed_on_the_obstacle_that_it_met() {
+    let lab = "Use-LabPreset datacenter -Nodes 3 -VMs 6; Invoke-LabFault BackupRunning VM2";
     assert_says(
         &format!(
-            "{lab}; Stop-ClusterGroup VM1; Stop-LabHost N3; Wait-Lab 5m; why (Get-LabEvent | ? Message -eq 'VM1 is going offline.')"
+            "{lab}; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 30s; Suspend-ClusterNode N2 -Drain -Wait; why N2"
         ),
-        "VM1 offline",
+        "caused it: the array ARRAY1 went down and an administrator ordered a drain of N2.",
     );
+    let run = format!("{lab}; Invoke-LabFault ArrayDown ARRAY1 -At Pass1; Invoke-CauRun -Force; why N2");
+    assert_says(
+        &run,
+        "last at 00:07:21. Two things together caused it: the array ARRAY1 went down in Pass1 and",
+    );
+    assert_says(&run, "counts N2 as failed.” The causes are the same.");
 }

@@ -37,7 +37,7 @@ pub struct Ledger {
     other_copies: OtherCopies,
     /// A hang outlasts a pause and a saved state.
     hung: Set<VmId>,
-    /// Roles that are being taken offline, each with whether an order to stop it began that.
+    /// Roles that are being taken offline, each with whether that began with an order, to stop it or for maintenance.
     pending: Map<GroupId, bool>,
     /// Roles that were told to go offline, and have not got there yet, each with the reason for its VMs.
     ordered: Map<GroupId, Reason>,

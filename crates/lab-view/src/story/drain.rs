@@ -103,7 +103,11 @@ fn note(record: &Record<Event>) -> Option<&ClusterEvent> {
 }
 
 /// The events of the cluster from `end` back to the start of the drain.
-fn events_of_drain<'a>(session: &'a Session, end: &Record<Event>, node: NodeId) -> Vec<&'a Record<Event>> {
+pub(super) fn events_of_drain<'a>(
+    session: &'a Session,
+    end: &Record<Event>,
+    node: NodeId,
+) -> Vec<&'a Record<Event>> {
     let cluster = |record: &Record<Event>| cluster_of(session.world(), &record.event);
     let start = ClusterEvent::NodeDrain { node, drain: Drain::InProgress };
     let earlier = session.log().iter().rev().filter(|it| it.id <= end.id && cluster(it) == cluster(end));

@@ -1,13 +1,15 @@
 //! An outage or an event that is to be explained, and whether another run has it too.
 
-use lab_cluster::{ClusterEvent, GroupState};
+use lab_cluster::{ClusterEvent, Drain, GroupState};
 use lab_kernel::{Engine, Log, Record, SimDuration, SimTime};
 use lab_session::Session;
+use lab_units::NodeId;
 use lab_world::spaces::Event as Spaces;
-use lab_world::upkeep::UpkeepEvent;
+use lab_world::upkeep::{Stage, UpkeepEvent};
 use lab_world::{Command, Event, World};
 
 use super::cause::{is_planned_stop, starts_maintenance};
+use super::drain::events_of_drain;
 use super::why::lacks_storage;
 use super::{Impact, Service, State, impact_of};
 use crate::availability::Reason;
@@ -70,10 +72,13 @@ impl Effect<'_> {
                     !down.is_zero() && down + slack >= until.since(from) && lost + slack >= outage.lost()
                 })
             }
-            Self::Event(record) => [*record]
-                .into_iter()
-                .chain(stop_before_join(session, record))
-                .all(|it| has_event(run, session, it)),
+            Self::Event(record) => {
+                [*record]
+                    .into_iter()
+                    .chain(stop_before_join(session, record))
+                    .all(|it| has_event(run, session, it))
+                    && has_same_obstacles(run, session, record)
+            }
         }
     }
 
@@ -149,6 +154,45 @@ pub(super) fn is_loss_of_volume(world: &World, event: &Event) -> bool {
         }
         _ => matches!(event, Event::CsvFailed(_)),
     }
+}
+
+pub(super) const fn is_failed_drain(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::Cluster {
+            note: ClusterEvent::NodeDrain { drain: Drain::Failed, .. } | ClusterEvent::DrainMoveFailed { .. },
+            ..
+        }
+    )
+}
+
+/// A drain that an older obstacle would have stopped too is another failure than the one that happened.
+fn has_same_obstacles(run: &Engine<World>, session: &Session, record: &Record<Event>) -> bool {
+    let Some((end, node)) = failed_drain_behind(session, record) else { return true };
+    let obstacle = |it: &Record<Event>| match cluster_event_of(&it.event)? {
+        ClusterEvent::MoveFailed { failure, .. } => Some(*failure),
+        _ => None,
+    };
+    let since_set_up = run.log().iter().rev().take_while(|it| it.time >= session.origin());
+    let met = Vec::from_iter(since_set_up.filter_map(obstacle));
+    // Another node's move may have failed meanwhile.
+    let events = events_of_drain(session, end, node);
+    let own = events.windows(2).filter(|pair| is_failed_drain(&pair[0].event));
+    own.filter_map(|pair| obstacle(pair[1])).all(|it| met.contains(&it))
+}
+
+/// The end of a failed drain with its node, if that is this event, or why an updating run gives a node up.
+fn failed_drain_behind<'s>(
+    session: &'s Session,
+    record: &Record<Event>,
+) -> Option<(&'s Record<Event>, NodeId)> {
+    let gives_up = matches!(record.event, Event::Upkeep(UpkeepEvent::Updating(_, Stage::Failed)));
+    let earlier = (0..=record.id.0 as usize).rev().filter_map(|at| session.log().get(at));
+    let mut near = earlier.take_while(|it| it.id == record.id || gives_up && it.time + SLACK >= record.time);
+    near.find_map(|it| match cluster_event_of(&it.event)? {
+        ClusterEvent::NodeDrain { node, drain: Drain::Failed } => Some((it, *node)),
+        _ => None,
+    })
 }
 
 pub(super) fn comes_of_updating(session: &Session, record: &Record<Event>) -> bool {

@@ -118,7 +118,7 @@ fn start_unclustered(session: &Session, ledger: &Ledger) -> Option<Repair> {
 fn start_own_service(session: &Session) -> Option<Repair> {
     let world = session.world();
     world.services.iter().find_map(|(id, service)| {
-        let host = left_stopped_on(world, service)?;
+        let host = left_stopped_on(world, service).next()?;
         let label = format!("Start {} on {}", service.spec.name, world.host_name(host));
         Some(Repair::new(label, Command::Admin(Admin::RunService(id, host, true))))
             .filter(|it| it.is_admitted(session))

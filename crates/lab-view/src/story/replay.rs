@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use lab_cluster::{ClusterEvent, Drain, MoveKind, Order, StopReason};
+use lab_cluster::{ClusterEvent, MoveKind, Order, StopReason};
 use lab_kernel::{Advance, Engine, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::COPY;
@@ -17,7 +17,7 @@ use super::cause::{
     AT_ONCE, Suspect, ends_pause, is_planned_stop, leads_to_updating_run, order_in, starts_maintenance,
     starts_vm, stops_vm, suspect,
 };
-use super::effect::{Effect, LATER, SLACK, is_loss_of_volume, may_have_taken_spare};
+use super::effect::{Effect, LATER, SLACK, is_failed_drain, is_loss_of_volume, may_have_taken_spare};
 use super::{Impact, Part, Service, impact_of};
 use crate::explain::root_cause;
 
@@ -32,16 +32,6 @@ const TIME_TO_MOVE: (SimDuration, SimDuration) = (SimDuration::from_secs(60), Si
 
 /// For each cause, the roles are moved in at most this many replays.
 const MAX_PLACINGS: usize = 3;
-
-const fn is_failed_drain(event: &Event) -> bool {
-    matches!(
-        event,
-        Event::Cluster {
-            note: ClusterEvent::NodeDrain { drain: Drain::Failed, .. } | ClusterEvent::DrainMoveFailed { .. },
-            ..
-        }
-    )
-}
 
 fn is_updating(world: &World) -> bool {
     world.clusters.values().flat_map(|it| &it.updating).any(|run| run.is_running())

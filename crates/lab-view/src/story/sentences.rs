@@ -244,16 +244,21 @@ pub(super) fn ongoing_sentence(world: &World, impact: &Impact) -> Option<String>
     })
 }
 
-/// What keeps a service down until an administrator acts: a stopped process, or an offline volume under its VMs or shares.
+/// What keeps a service down until an administrator acts: an offline volume, and processes that nobody starts again.
 pub(super) fn obstacle_of_service(world: &World, impact: &Impact) -> Option<String> {
     let Service::Application(id) = impact.who else { return None };
+    let hosts =
+        Vec::from_iter(left_stopped_on(world, &world.services[id]).map(|it| world.host_name(it).to_string()));
+    let stopped = (!hosts.is_empty()).then(|| {
+        format!("No cluster watches it on {}, so only Start-Service starts it there again.", listed(hosts))
+    });
+    [volume_under(world, impact), stopped].into_iter().flatten().reduce(|all, next| format!("{all} {next}"))
+}
+
+/// Why a volume that a service needs is offline: one under its VMs, or one under its shares.
+fn volume_under(world: &World, impact: &Impact) -> Option<String> {
+    let Service::Application(id) = impact.who else { return None };
     let (service, own) = (&world.services[id], impact.about(world));
-    if let Some(host) = left_stopped_on(world, service) {
-        let host = world.host_name(host);
-        return Some(format!(
-            "No cluster watches it on {host}, so it stays down until you run Start-Service there."
-        ));
-    }
     let members = world.members_of(service);
     let mut vms = members.iter().filter_map(|it| world.vm_of(*it));
     vms.find_map(|vm| why_offline(&world.about(world.cluster_of_vm(vm)), vm)).or_else(|| {

@@ -35,7 +35,7 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
                 .or_else(|| pending_stop(session, record))
                 .or_else(|| step_of_run(session, record, is_move))
         })
-        .or_else(|| earlier_order(session, root))
+        .or_else(|| earlier_order(session, root, root.id == event))
         .or_else(|| command_at(session, root));
     Some(match command {
         Some(index) if suspect(&session.journal()[index].command).is_some() => {
@@ -65,12 +65,15 @@ fn command_at(session: &Session, root: &Record<Event>) -> Option<usize> {
 }
 
 /// No event leads from a node's turn back to its updating run, nor from a pause that had to wait back to its order.
-fn earlier_order(session: &Session, root: &Record<Event>) -> Option<usize> {
+/// The other orders of an instant also follow from a pause in the log, so that one counts only if it `is_asked` about.
+fn earlier_order(session: &Session, root: &Record<Event>, is_asked: bool) -> Option<usize> {
     match root.event {
         Event::Upkeep(UpkeepEvent::Updating(host, _)) => {
             newest_command(session, host, root, leads_to_updating_run)
         }
-        Event::Cluster { host, note: ClusterEvent::NodePaused { node, paused: true } } => {
+        Event::Cluster { host, note: ClusterEvent::NodePaused { node, paused: true } }
+            if is_asked || root.cause.is_some() =>
+        {
             let pauses = |command: &Command| matches!(order_in(command), Some(Order::Pause { node: it, .. } | Order::Drain { node: it, .. }) if *it == node);
             newest_command(session, host, root, pauses)
                 .filter(|index| root.time.since(session.journal()[*index].time) <= HELD)
@@ -84,7 +87,7 @@ fn earlier_order(session: &Session, root: &Record<Event>) -> Option<usize> {
 fn step_of_run(session: &Session, record: &Record<Event>, is_move: bool) -> Option<usize> {
     let Event::Upkeep(UpkeepEvent::Updating(_, stage)) = record.event else { return None };
     let is_routine = matches!(stage, Stage::Installing | Stage::Restarting | Stage::Resuming);
-    (is_routine || is_move && stage == Stage::Failed).then(|| earlier_order(session, record))?
+    (is_routine || is_move && stage == Stage::Failed).then(|| earlier_order(session, record, false))?
 }
 
 /// An order to move a VM logs nothing. If it has to wait, the log blames what it waited for.
