@@ -102,8 +102,8 @@ impl Draft {
 pub fn advice(error: &LessonError) -> Option<&'static str> {
     match error.message.as_str() {
         selftest::PASSED_UNSOLVED => Some(
-            "The goals are met although nothing was done. Under “The start ends after this command”, choose the last \
-             command before your repair, or tick a goal that the fault breaks.",
+            "The goals are met at once, or by waiting alone. Under “The start ends after this command”, choose the last \
+             command before your repair, or tick a goal that the fault breaks for good.",
         ),
         selftest::NO_SOLUTION => Some(
             "The exercise has no solution, so the test cannot tell whether its goals can be met. You can hand it out \
