@@ -185,3 +185,11 @@ fn doubling_texts_and_arrays_is_stopped() {
         assert_eq!(category.as_deref(), Some("LimitsExceeded"), "{script}");
     }
 }
+
+#[test]
+fn a_refusal_for_lack_of_room_names_the_limit_that_was_reached() {
+    crate::maintenance::assert_says(
+        "New-VM A -ComputerName N1; 1..8 | % { Add-VMNetworkAdapter A -Name \"N$_\" -ComputerName N1 }",
+        "The lab allows at most 8 network adapters in a VM.",
+    );
+}

@@ -797,14 +797,3 @@ fn the_update_of_the_lab_is_listed_as_a_security_update() {
     let run = "Use-LabPreset cluster -Nodes 3; Invoke-CauRun -Force";
     check(&[run, "'Kind: ' + (Get-HotFix KB0000001 -ComputerName N1).Description"], "Kind: Security Update");
 }
-
-#[test]
-fn a_refusal_for_lack_of_room_names_the_limit_that_was_reached() {
-    check(
-        &[
-            "Use-LabPreset cluster",
-            "New-VM A -ComputerName N1; 1..8 | % { Add-VMNetworkAdapter A -Name \"N$_\" -ComputerName N1 }",
-        ],
-        "The lab allows at most 8 network adapters in a VM.",
-    );
-}
