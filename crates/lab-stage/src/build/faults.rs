@@ -21,7 +21,7 @@ pub(super) fn of_agent(lab: &Lab<'_>, host: HostId) -> Option<Remark> {
 
 pub(super) fn of_vm(lab: &Lab<'_>, vm: VmId) -> Option<&'static str> {
     let words = [
-        (fault::DEADLOCK, "deadlocked"),
+        (fault::DEADLOCK, "resource deadlock"),
         (fault::VM_STUCK, "worker hangs"),
         (fault::BACKUP, "held by backup"),
     ];

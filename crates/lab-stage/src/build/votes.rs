@@ -74,7 +74,11 @@ impl<'a> Quorum<'a> {
             _ => DEGRADED,
         };
         let (mark, verdict) = match faults::of_cluster(lab, self.id) {
-            Some(fault) if is_plain && mark != Mark::Bad => (Mark::Warn, fault),
+            Some(fault)
+                if partition.standing == Standing::Quorate && !self.is_split() && mark != Mark::Bad =>
+            {
+                (Mark::Warn, fault)
+            }
             _ => (mark, verdict),
         };
         let mut boundary = self.heading(lab, &[partition], mark, &count.brief(), verdict);

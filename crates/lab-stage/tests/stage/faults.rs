@@ -58,6 +58,9 @@ fn a_fault_that_stops_nothing_yet_is_named_where_it_has_struck() {
     let boundary = scene.groups[0].boundary.as_ref().expect("the hosts are a cluster");
     assert_eq!((boundary.label.mark, boundary.verdict.as_str()), (Mark::Warn, "no domain controller"));
 
+    let scene = after(&lab, "Invoke-LabFault DirectoryDown CLUSTER1; Stop-LabHost HV2 -TurnOff; Wait-Lab 6m");
+    assert_eq!(scene.groups[0].boundary.as_ref().map(|it| it.verdict.as_str()), Some("no domain controller"));
+
     let scene = after(&play("Use-LabPreset cloud -Seed 1"), "Set-LabCloudAgent HV17 -State Hung");
     let remarks = scene.groups.iter().flat_map(|group| &group.hosts).flat_map(|host| {
         host.remarks.iter().map(|remark| format!("{}, {}: {}", host.label.name, remark.who, remark.what))

@@ -252,12 +252,18 @@ fn power_on(world: &World, hosts: &[HostId]) -> Option<(String, Command)> {
     Some((format!("Switch {names} back on"), Command::PowerOn(off)))
 }
 
+/// Shorter than the label in the details, because the row has little room.
 fn fault_label(world: &World, fault: Fault) -> Option<String> {
     Some(match (fault.name, fault.struck) {
         ("StoragePathLost", _) => "Plug the cable back in".to_owned(),
         ("DriveLost", _) => "Put the drive back".to_owned(),
         ("DriveFailed", _) => "Replace the drive".to_owned(),
         ("WitnessLost", _) => "Bring the witness back".to_owned(),
+        ("DirectoryDown", _) => "Bring the domain back".to_owned(),
+        ("NameDeleted", _) => "Restore the object".to_owned(),
+        ("BackupRunning", _) => "End the backup".to_owned(),
+        ("ResourceDeadlock", _) => "End the deadlock".to_owned(),
+        ("NodeHung" | "GuestHung" | "VmStuck", _) => "End the hang".to_owned(),
         ("ArrayDown", FaultTarget::Array(array)) => format!("Bring {} back", world.arrays.get(array)?.name),
         ("NetworkDown", FaultTarget::Network(network)) => {
             format!("Bring {} back", world.networks.get(network)?.name)
