@@ -412,3 +412,12 @@ fn a_stopped_cluster_is_named_if_there_are_several() {
         "an administrator stopped GUEST1",
     );
 }
+
+#[test]
+fn a_failed_volume_is_not_to_be_started_on_a_node_that_may_not_own_it() {
+    crate::maintenance::assert_says(
+        "Use-LabPreset two-node-csv; Set-ClusterOwnerNode -Resource 'Cluster Disk 2' -Owners HV1
+        Stop-LabHost HV1 -TurnOff; Wait-Lab 6m; why SQL1",
+        "HV2 reaches it, but is not a possible owner of its disk, Cluster Disk 2.",
+    );
+}

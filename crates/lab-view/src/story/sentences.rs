@@ -4,7 +4,7 @@ use lab_cluster::Phase as ServicePhase;
 use lab_cluster::{GroupState, Setting, Wanted};
 use lab_kernel::SimDuration;
 use lab_units::map::Set;
-use lab_units::{GroupId, HostId, LunId, Name, VmId};
+use lab_units::{GroupId, LunId, Name, VmId};
 use lab_world::World;
 use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause};
@@ -530,19 +530,24 @@ pub(super) fn why_volume_is_offline(world: &World, home: VmHome) -> Option<Strin
 fn volume_remedy(world: &World, lun: LunId, group: GroupId) -> String {
     let disk = world.group_name(group);
     let paused = world.database().map(|it| it.paused_nodes()).unwrap_or_default();
-    let (held, free): (Vec<HostId>, Vec<HostId>) = world
-        .leading()
-        .into_iter()
-        .flat_map(|it| it.members().iter())
-        .filter_map(|node| world.host_of(node))
-        .filter(|host| world.reaches_lun(*host, lun))
-        .partition(|host| world.node_of(*host).is_some_and(|node| paused.contains(node)));
-    match (free.first(), held.first()) {
-        (Some(host), _) => {
-            format!("{} reaches it now, so bring its disk, {disk}, online.", world.host_name(*host))
+    let possible = world.group(group).map(|it| it.possible).unwrap_or_default();
+    let members = world.leading().into_iter().flat_map(|it| it.members().iter());
+    let reaching = members.filter_map(|node| {
+        let host = world.host_of(node).filter(|host| world.reaches_lun(*host, lun))?;
+        Some((!possible.is_empty() && !possible.contains(node), paused.contains(node), host))
+    });
+    match reaching.min_by_key(|(is_barred, is_paused, _)| (*is_barred, *is_paused)) {
+        Some((true, _, host)) => format!(
+            "{} reaches it, but is not a possible owner of its disk, {disk}. Change that with Set-ClusterOwnerNode.",
+            world.host_name(host)
+        ),
+        Some((_, true, host)) => {
+            format!("A paused node cannot take it, so resume {}.", world.host_name(host))
         }
-        (None, Some(host)) => format!("A paused node cannot take it, so resume {}.", world.host_name(*host)),
-        (None, None) => format!("Once a node reaches it, bring its disk, {disk}, online."),
+        Some((.., host)) => {
+            format!("{} reaches it now, so bring its disk, {disk}, online.", world.host_name(host))
+        }
+        None => format!("Once a node reaches it, bring its disk, {disk}, online."),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The story's row after the failures that the toolbar suggests.
 
 use lab_kernel::SimDuration;
-use lab_units::HostId;
+use lab_units::{HostId, LunId};
 use lab_view::availability::Ledger;
 use lab_view::story::{Repair, repair};
 use lab_world::Command;
@@ -9,6 +9,7 @@ use lab_world::Command;
 use crate::features::story::summary;
 use crate::features::wizard::tests::play;
 use crate::state::lab::Lab;
+use crate::state::object::ObjectRef;
 use crate::state::route::Route;
 
 fn words_of(lab: &Lab) -> String {
@@ -440,4 +441,19 @@ fn a_lesson_is_not_told_the_trouble_that_it_begins_with() {
     assert!(words_of(&lab).contains("goes through HV2"), "{}", words_of(&lab));
     lab.session = lab.session.frozen();
     assert!(!words_of(&lab).contains("HV"), "{}", words_of(&lab));
+}
+
+#[test]
+fn the_details_show_what_keeps_a_disk_or_a_vm_from_a_host() {
+    let value = |script: &str, object, name| {
+        let lab = after_script(&format!("two-node-csv; {script}"));
+        let details = crate::features::details::model::details(&lab.session, object).expect("it exists");
+        details.properties.into_iter().find(|it| it.0 == name).map(|it| it.1)
+    };
+    let (volume, host) = (ObjectRef::Lun(LunId(1)), ObjectRef::Host(HostId(1)));
+    let owners = "Set-ClusterOwnerNode -Resource 'Cluster Disk 2' -Owners";
+    assert_eq!(value(&format!("{owners} HV1"), volume, "Possible owners").as_deref(), Some("HV1"));
+    assert_eq!(value(&format!("{owners} HV1, HV2"), volume, "Possible owners"), None);
+    let switch = "New-VMSwitch Office -SwitchType Internal -ComputerName HV2";
+    assert_eq!(value(switch, host, "Switches without a cable").as_deref(), Some("Office"));
 }

@@ -6,6 +6,7 @@ use lab_units::{ArrayId, HostId, LunId, NicId};
 use lab_view::storage::{self, LunState};
 use lab_view::{cluster, hosts, vm};
 use lab_world::World;
+use lab_world::command::SwitchKind;
 use lab_world::converged::SmbCategory;
 use lab_world::service::Service;
 
@@ -226,6 +227,13 @@ fn of_host(world: &World, view: hosts::HostView) -> Details {
         properties.push(("Restart", "needed to finish an installation".into()));
     }
     properties.push(("VMs", view.vms.len().to_string()));
+    // The list of switches below has only those on a cable, because only they can be selected.
+    let uncabled = world.hosts[view.id]
+        .switches
+        .iter()
+        .filter(|it| matches!(it.kind, SwitchKind::Internal | SwitchKind::Private));
+    let uncabled = Vec::from_iter(uncabled.map(|it| it.name.as_str()));
+    properties.extend((!uncabled.is_empty()).then(|| ("Switches without a cable", uncabled.join(", "))));
     let mut lists = vec![Links::new("Virtual machines", view.vms.iter().map(|vm| vm_link(world, vm)))];
     lists.extend(wiring::links_of_host(world, view.id));
     Details {
@@ -276,6 +284,16 @@ pub(super) fn owner_words(world: &World, lun: LunId) -> String {
     lab_view::san::owner_name(world, lun).map_or_else(|| "nobody".into(), |it| it.to_string())
 }
 
+/// `None` unless some node may not own this cluster disk.
+fn possible_owners(world: &World, lun: LunId) -> Option<String> {
+    let world = world.about(Some(world.cluster_of_disk(lun)?));
+    let possible = world.group(world.group_of_disk(lun)?)?.possible;
+    let names = Vec::from_iter(
+        possible.iter().filter_map(|it| Some(world.host_name(world.host_of(it)?).to_string())),
+    );
+    (1..world.cluster()?.nodes.len()).contains(&names.len()).then(|| names.join(", "))
+}
+
 fn of_lun(session: &Session, view: storage::LunView) -> Details {
     let name = |host: &lab_units::HostId| session.world().host_name(*host).to_string();
     let mut properties = vec![("Size", size(view.size)), ("Use", view.purpose.words().to_owned())];
@@ -287,6 +305,7 @@ fn of_lun(session: &Session, view: storage::LunView) -> Details {
     properties.push(("Owner", owner_words(session.world(), view.id)));
     let reached: Vec<String> = view.reached_by.iter().map(name).collect();
     properties.push(("Reached by", if reached.is_empty() { "nobody".into() } else { reached.join(", ") }));
+    properties.extend(possible_owners(session.world(), view.id).map(|names| ("Possible owners", names)));
     let guests = session.world().luns[view.id].guests.iter().filter_map(|vm| session.world().vms.get(*vm));
     let guests = Vec::from_iter(guests.map(|vm| vm.name.as_str()));
     properties.extend((!guests.is_empty()).then(|| ("Given to VMs", guests.join(", "))));

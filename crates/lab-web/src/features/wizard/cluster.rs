@@ -1,7 +1,7 @@
 //! Wizards that validate and create a cluster, and add volumes and a witness.
 
 use lab_cluster::{ClusterService, Group, GroupState};
-use lab_text::counted;
+use lab_text::{counted, listed};
 use lab_units::{HostId, Name, NetworkId};
 use lab_world::state::{Outcome, ValidationReport};
 use lab_world::{Command, Refusal, World};
@@ -251,9 +251,13 @@ pub(super) static MIGRATION: Wizard = Wizard {
         } else {
             "Memory is copied over the first one that works, in this order. None ticked: the cluster chooses."
         };
+        // A lesson may leave the boxes empty, which would read as the present setting.
+        let chosen =
+            cluster.iter().flat_map(|it| &it.migration_networks).filter_map(|id| world.networks.get(*id));
+        let chosen = Vec::from_iter(chosen.map(|it| it.name.to_string()));
         vec![Step::new(
             "Networks",
-            words,
+            format!("{words} Chosen so far: {}.", listed(&chosen, "none")),
             vec![Field::many("networks", "Live migration uses", networks, now)],
         )]
     },

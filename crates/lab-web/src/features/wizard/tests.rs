@@ -597,3 +597,11 @@ fn a_summary_says_what_would_fail() {
     let said = foreseen(&after(""), "vm", &none.with("memory", "100GB".into()));
     assert!(said.starts_with("This would not happen") && said.contains("memory"), "{said}");
 }
+
+#[test]
+fn the_wizard_for_migration_networks_names_the_present_choice() {
+    let wizard = named("migration").expect("it is in the list");
+    let (steps, _) =
+        apply_defaults(wizard, after("Set-LabMigrationNetwork Public").world(), &Entries::default());
+    assert!(steps[0].words.ends_with("Chosen so far: Public."), "{}", steps[0].words);
+}
