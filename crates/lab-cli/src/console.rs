@@ -106,7 +106,7 @@ impl Console {
     }
 
     /// Runs a script until it is done or interrupted, and answers its questions. `on_item` also learns whether the
-    /// run keeps the item: as the error that has ended it, or among its gaps.
+    /// item is the error that has ended the run.
     pub(crate) fn play(
         &mut self,
         run: &mut Run,
@@ -124,9 +124,7 @@ impl Console {
                 self.shell.step(run, &mut self.session)
             };
             for item in items {
-                let is_kept = matches!(&item, Item::Error(error) if run.error() == Some(error))
-                    || matches!(&item, Item::Warning(text) if run.gaps().iter().any(|gap| gap.is_told_by(text)));
-                on_item(&item, is_kept)?;
+                on_item(&item, matches!(&item, Item::Error(error) if run.error() == Some(error)))?;
             }
             if let Some(question) = run.question() {
                 run.answer(answers.ask(question.prompt(), question.is_secret()).as_deref());

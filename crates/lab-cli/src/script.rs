@@ -109,10 +109,12 @@ impl Script {
         let mut run = self.start(&console.shell).map_err(|error| self.failure(&error))?;
         let (mut answers, mut mistake) = (std::mem::take(&mut self.answers), None);
         answers.rewind();
-        let played = console.play(&mut run, &mut answers, |item, is_kept| {
+        let played = console.play(&mut run, &mut answers, |item, has_ended_run| {
             match item {
-                // The terminating error and the gaps are printed last.
-                _ if is_kept => (),
+                // The terminating error is printed last.
+                _ if has_ended_run => (),
+                // A gap is told at once, because the program may be killed before its closing list; but not for each seed.
+                Item::Warning(text) if self.gaps.iter().any(|gap| gap.is_told_by(text)) => (),
                 Item::Error(error) => {
                     if item.mistake().is_some() || is_wrong_value(error) {
                         mistake.get_or_insert_with(|| error.clone());

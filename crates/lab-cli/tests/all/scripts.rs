@@ -1,6 +1,9 @@
 //! A script as it comes: its lab, its arguments, its questions and its gaps; and the prompt.
 
-use crate::folder::Folder;
+use std::io::{BufRead, BufReader};
+use std::process::{Command, Stdio};
+
+use crate::folder::{Folder, WOLFPACK};
 
 #[test]
 fn a_script_runs_on_a_node_with_its_arguments_and_answers() {
@@ -45,7 +48,7 @@ fn a_run_ends_with_its_unsaved_files_and_its_gaps_and_fails_by_them_only_if_stri
         assert!(
             files.contains("report.txt was not saved")
                 && files.contains("--dir")
-                && !files.contains("Add-Type")
+                && files.matches("WARNING: Gap in the lab").count() == 1
                 && gaps.contains("Add-Type"),
             "{said}"
         );
@@ -116,5 +119,26 @@ fn the_bare_program_prints_its_help_and_each_shell_gets_completions() {
 fn a_warning_of_the_script_is_shown_even_if_it_reads_like_a_gap() {
     let (_, said, _) =
         Folder::new("own-warning").answer(&["-c", "$PROFILE; Write-Warning 'Gap in the lab: mine'"], "");
-    assert!(said.starts_with("WARNING: Gap in the lab: mine\nThis run met 1 gap"), "{said}");
+    assert!(said.contains("\nWARNING: Gap in the lab: mine\nThis run met 1 gap"), "{said}");
+}
+
+#[test]
+fn a_gap_is_told_before_an_endless_script_is_killed() {
+    let mut child = Command::new(WOLFPACK)
+        .args(["-c", "while ($true) { $PROFILE; Write-Warning again; Start-Sleep 1 }"])
+        .stdin(Stdio::null())
+        .stderr(Stdio::piped())
+        .spawn()
+        .expect("it was just built");
+    let first = BufReader::new(child.stderr.take().expect("it is piped")).lines().next();
+    child.kill().ok();
+    child.wait().expect("it was started");
+    let first = first.expect("it warns").expect("it writes text");
+    assert!(first.contains("Gap in the lab, line 1: The lab has no value for $PROFILE."), "{first}");
+}
+
+#[test]
+fn a_sweep_warns_of_a_gap_only_once() {
+    let (_, said, _) = Folder::new("gap-sweep").answer(&["sweep", "-c", "$PROFILE", "--seeds", "1..3"], "");
+    assert_eq!(said.matches("WARNING: Gap in the lab").count(), 1, "{said}");
 }
