@@ -2,13 +2,17 @@
 
 use super::types::{Kind, class_of};
 use super::{
-    Class, Outcome, RUNTIME, Type, arrays, basics, enums, exception, exceptions, failure, lists, maps,
-    numbers, text,
+    Class, Outcome, RUNTIME, Type, arrays, basics, enums, exception, exceptions, failure, is_among, lists,
+    maps, numbers, text,
 };
 use crate::error::{Category, ErrorRecord};
 use crate::meter::Meter;
 use crate::ops::operands;
 use crate::value::{Value, short_text};
+
+/// Classes whose cast would take the text of a list, which PowerShell refuses (facts: powershell §3).
+const FROM_ONE_TEXT: &str = "System.Globalization.CultureInfo System.Text.RegularExpressions.Regex \
+    System.RuntimeType System.Text.StringBuilder System.Version";
 
 impl Type {
     /// `[type]value`.
@@ -63,6 +67,7 @@ impl Type {
             {
                 lists::filled(self, operands(value, meter)?, meter)
             }
+            Value::List(_) if is_among(FROM_ONE_TEXT, class.name) => Err(impossible(value, class.name)),
             _ => (class.cast)(value).ok_or_else(|| unreadable(value, &self.full_name())),
         }
     }

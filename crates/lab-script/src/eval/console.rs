@@ -1,8 +1,8 @@
 //! `$Host` and the keyboard of `[Console]`.
 
-use super::stream::{Message, Stream};
+use super::stream::{Message, Stream, handle_of};
 use super::{Machine, Stop};
-use crate::dotnet::{Class, method};
+use crate::dotnet::{Class, is_among, method};
 use crate::error::ErrorRecord;
 use crate::format::DEFAULT_WIDTH;
 use crate::value::number::to_int;
@@ -57,6 +57,18 @@ pub(super) fn host(version: Value) -> Value {
 }
 
 impl Machine {
+    /// Warns a script that sets a colour of the console. It is no gap, because the text stays right.
+    pub(super) fn check_colour(&mut self, whole: &Value, name: &str) {
+        let is_console = || {
+            handle_of::<Console>(whole).is_some()
+                || matches!(whole, Value::Type(of) if of.name() == "System.Console")
+        };
+        if is_among("BackgroundColor ForegroundColor", name) && is_console() {
+            let text = "The lab ignores the colours of the console. Use Write-Host -ForegroundColor.";
+            self.tree().warn_once(text.into());
+        }
+    }
+
     /// A method of `$Host`, of its parts, or of `[Console]`.
     pub(super) async fn console_method(
         &mut self,

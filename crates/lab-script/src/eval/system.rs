@@ -81,6 +81,7 @@ impl Machine {
         name: &str,
         value: &Value,
     ) -> Option<Result<(), ErrorRecord>> {
+        self.check_colour(whole, name);
         match whole {
             Value::Type(of) if of.name() == WEB => {
                 let of = Type::known(if same_name(name, "SecurityProtocol") { PROTOCOLS } else { "object" });

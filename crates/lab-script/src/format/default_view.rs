@@ -32,6 +32,7 @@ const TABLES: &[(&str, &[(&str, usize)])] = &[
     (MEMBER, &[("Name", 0), ("MemberType", 0), ("Definition", 0)]),
     ("System.Version", &[("Major", 6), ("Minor", 6), ("Build", 6), ("Revision", 8)]),
     ("System.RuntimeType", &[("IsPublic", 8), ("IsSerial", 8), ("Name", 40), ("BaseType", 0)]),
+    ("System.Globalization.CultureInfo", &[("LCID", 16), ("Name", 16), ("DisplayName", 0)]),
     ("System.Guid", &[("Guid", 0)]),
 ];
 

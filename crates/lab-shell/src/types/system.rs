@@ -1,6 +1,8 @@
 //! The objects of services, event logs, pings and WMI.
 
 use super::{View, plain, same, table, titled};
+use crate::value::Value;
+use crate::value::number::parse_number;
 
 const UNKNOWN_VALUES: &str = "The lab does not know the values of this event; read its Message.";
 
@@ -25,6 +27,18 @@ pub(super) const ALL: &[View] = &[
         &["Value"],
         "The lab knows only some values of this event; read the others by their index.",
     )]),
+    table(
+        "PSDriveInfo",
+        "a drive",
+        &[
+            same("Name"),
+            titled("Used (GB)", "Used").shown(gigabytes),
+            titled("Free (GB)", "Free").shown(gigabytes),
+            same("Provider").shown(|_, provider| provider.member("Name")),
+            same("Root"),
+        ],
+    ),
+    plain("ProviderInfo", "the provider of a drive"),
     plain("ProviderMetadata", "a source of events"),
     table("ADComputer", "a computer object", &[same("Name"), same("DNSHostName"), same("Enabled")]),
     plain("ADDomain", "the domain"),
@@ -109,3 +123,9 @@ pub(super) const ALL: &[View] = &[
         &[same("Source"), same("Description"), same("HotFixID"), same("InstalledBy"), same("InstalledOn")],
     ),
 ];
+
+/// A `[decimal]` keeps both places, and is aligned as a number.
+fn gigabytes(_: &Value, value: Value) -> Value {
+    let Value::Int(bytes) = value else { return value };
+    parse_number(&format!("{:.2}d", bytes as f64 / f64::from(1 << 30))).unwrap_or_default()
+}

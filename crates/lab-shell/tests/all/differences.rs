@@ -620,3 +620,69 @@ fn a_cmdlet_of_powershell_7_and_a_stand_alone_pool_are_told() {
         "{said}"
     );
 }
+
+#[test]
+fn a_colour_of_the_console_brings_one_warning() {
+    let warning = "WARNING: The lab ignores the colours of the console. Use Write-Host -ForegroundColor.";
+    for owner in ["$Host.UI.RawUI.", "(Get-Host).UI.RawUI.", "[Console]::"] {
+        for name in ["ForegroundColor", "BackgroundColor"] {
+            assert_eq!(
+                output(&format!("'Red', 'Gray' | % {{ {owner}{name} = $_ }}")),
+                warning,
+                "{owner}{name}"
+            );
+        }
+    }
+    assert_answers(&[
+        ("$Host.UI.RawUI.WindowTitle = 'x'; [Console]::Title = 'x'", ""),
+        ("$own = [pscustomobject]@{ ForegroundColor = 1 }; $own.ForegroundColor = 2", ""),
+    ]);
+}
+
+#[test]
+fn drives_and_cultures_have_the_tables_of_windows() {
+    assert_answers(&[
+        (
+            "Get-PSDrive C",
+            r"Name Used (GB) Free (GB) Provider   Root|---- --------- --------- --------   ----|C        32.00    224.00 FileSystem C:\",
+        ),
+        (
+            "$it = (Get-PSDrive C).Provider; $it.Name; \"$it\"",
+            r"FileSystem|Microsoft.PowerShell.Core\FileSystem",
+        ),
+    ]);
+    let culture = output("Get-Culture");
+    assert!(culture.contains("|1033             en-US            English (United States)"), "{culture}");
+}
+
+#[test]
+fn a_file_for_windows_cannot_assign_a_constant_of_powershell() {
+    for script in [
+        "foreach ($host in 1, 2) { $ran = $true }",
+        "$ran = $pid = 1",
+        "function f($Host) { $script:ran = $true }; f 1",
+        "Set-Variable Host 1 -ErrorAction Stop",
+    ] {
+        let caught =
+            format!("try {{ {script} }} catch {{ $_.FullyQualifiedErrorId -replace \",.*\" }}; [bool]$ran");
+        assert_eq!(output_of_file(&caught), "VariableNotWritable|False", "{script}");
+        assert_gap(script, &output(script), "read-only on Windows");
+        assert_gap(script, &output_of_file(&format!("{script} # Use-LabPreset")), "read-only on Windows");
+    }
+    assert_gap("$HOME", &output_of_file("$HOME = 1"), "read-only on Windows");
+}
+
+#[test]
+fn a_list_of_one_is_not_cast_to_a_single_value() {
+    for (of, text) in [
+        ("version", "1.0"),
+        ("regex", "a"),
+        ("cultureinfo", "en-US"),
+        ("type", "int"),
+        ("Text.StringBuilder", "a"),
+    ] {
+        let said = output(&format!("[{of}]@('{text}')"));
+        assert!(said.contains(r#"Cannot convert the "System.Object[]" value"#), "{of}: {said}");
+    }
+    assert_answers(&[("[DayOfWeek]@('Monday'); [version]::Parse(@('1.0')).Major", "Monday|1")]);
+}

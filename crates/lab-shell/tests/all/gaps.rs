@@ -781,6 +781,6 @@ fn a_script_can_wait_for_the_status_of_a_service() {
     let in_vain = "$it.WaitForStatus('Stopped', [TimeSpan]::FromSeconds(30))";
     let caught = format!("try {{ {in_vain} }} catch [System.ServiceProcess.TimeoutException] {{ {waited} }}");
     check(&with(caught), "30", 0);
-    check(&with(format!("try {{ $it.WaitForStatus('Stopped') }} catch {{ {waited} }}")), "1200", 0);
+    check(&with(format!("try {{ $it.WaitForStatus('Stopped') }} catch {{ {waited} }}")), "1200", 1);
     check(&with("try { $it.WaitForStatus('Asleep') } catch { 'refused' }".into()), "refused", 0);
 }

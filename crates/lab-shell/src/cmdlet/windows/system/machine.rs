@@ -46,10 +46,14 @@ fn get_drives(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn drive(volume: &Value) -> (Name, Object) {
     let letter = volume.member("Drive").to_string().replace(':', "");
     let [size, free] = ["Size", "SizeRemaining"].map(|name| to_int(&volume.member(name)));
+    let provider = Object::new("ProviderInfo")
+        .with("Name", "FileSystem")
+        .shown_as(r"Microsoft.PowerShell.Core\FileSystem");
     let object = Object::new("PSDriveInfo")
         .with("Name", letter.as_str())
         .with("Used", size.zip(free).map(|(size, free)| size - free))
         .with("Free", free)
+        .with("Provider", provider)
         .with("Root", format!(r"{letter}:\"))
         .with("Description", volume.member("FileSystemLabel"));
     (Name::from(letter.as_str()), object)

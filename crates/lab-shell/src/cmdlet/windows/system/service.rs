@@ -216,7 +216,7 @@ const WAIT_FOR_STATUS: &str = r"$start = PS\Get-Date; $it.Refresh()
             throw [ServiceProcess.TimeoutException]'Time out has expired and the operation has not been completed.'
         }
         if ($null -eq $b -and ((PS\Get-Date) - $start).TotalMinutes -ge 20) {
-            throw ('The service is still ' + $it.Status + ' after 20 minutes. The lab waits no longer, unless you give a timeout.')
+            throw [NotSupportedException]'The lab waits only 20 minutes for the status of a service, unless you give a timeout.'
         }
         PS\Start-Sleep -Milliseconds 250; $it.Refresh()
     }";
