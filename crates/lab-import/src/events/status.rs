@@ -1,6 +1,38 @@
 //! What the status codes in logs mean, after MS-ERREF §2.2 and §2.3.
 
-const CODES: &[(u32, &str)] = &[
+/// A network that is down can be behind these (assumed from their meaning; facts: migration §7).
+const OF_NETWORKS: &[(u32, &str)] = &[
+    (53, "the network path was not found"),
+    (55, "the network resource or device is no longer available"),
+    (59, "an unexpected network error"),
+    (64, "the network name is no longer available"),
+    (67, "the network name was not found"),
+    (121, "the request timed out"),
+    (258, "the wait timed out"),
+    (1225, "the other side refused the connection"),
+    (1231, "the network is unreachable"),
+    (1232, "the host is unreachable"),
+    (1236, "this host aborted the connection"),
+    (1460, "the operation timed out"),
+    (1722, "the RPC server is unavailable"),
+    (1726, "the remote procedure call failed"),
+    (5035, "no cluster network is available"),
+    (10013, "access to the socket was denied"),
+    (10049, "the address is not valid here"),
+    (10054, "the other side reset the connection"),
+    (10060, "the other side did not answer"),
+    (10061, "the other side refused the connection"),
+    (10065, "the host is unreachable"),
+    (11001, "the host name is unknown"),
+    (0x8009_0303, "the target is unknown or unreachable"),
+    (0xc000_00b5, "the I/O timed out"),
+    (0xc000_00be, "the network path was not found"),
+    (0xc000_00c4, "an unexpected network error"),
+    (0xc000_0203, "the SMB session was deleted"),
+    (0xc000_020c, "the network connection was lost"),
+    (0xc000_020d, "the connection was reset"),
+];
+const OTHERS: &[(u32, &str)] = &[
     (2, "the file was not found"),
     (3, "the path was not found"),
     (5, "access was denied"),
@@ -15,20 +47,13 @@ const CODES: &[(u32, &str)] = &[
     (33, "another process has locked the file"),
     (50, "the request is not supported"),
     (52, "the name is already on the network"),
-    (53, "the network path was not found"),
-    (55, "the network resource or device is no longer available"),
-    (59, "an unexpected network error"),
-    (64, "the network name is no longer available"),
-    (67, "the network name was not found"),
     (70, "the server is paused or still starting"),
     (86, "the network password is wrong"),
     (87, "a parameter is wrong"),
     (112, "the disk is full"),
-    (121, "the request timed out"),
     (123, "the name or path is not valid"),
     (126, "a module was not found"),
     (170, "the resource is in use"),
-    (258, "the wait timed out"),
     (1053, "the service did not answer in time"),
     (1058, "the service is disabled"),
     (1060, "the service is not installed"),
@@ -39,10 +64,6 @@ const CODES: &[(u32, &str)] = &[
     (1167, "the device is not connected"),
     (1168, "the element was not found"),
     (1219, "the user is already connected under another name"),
-    (1225, "the other side refused the connection"),
-    (1231, "the network is unreachable"),
-    (1232, "the host is unreachable"),
-    (1236, "this host aborted the connection"),
     (1311, "no logon server is available"),
     (1314, "a required privilege is missing"),
     (1326, "the user name or password is wrong"),
@@ -58,13 +79,9 @@ const CODES: &[(u32, &str)] = &[
     (1398, "the clocks of client and server differ"),
     (1450, "the system is out of resources"),
     (1455, "the paging file is too small"),
-    (1460, "the operation timed out"),
-    (1722, "the RPC server is unavailable"),
-    (1726, "the remote procedure call failed"),
     (1753, "the RPC endpoint is not registered"),
     (1789, "the trust between the computer and its domain failed"),
     (1909, "the account is locked out"),
-    (5035, "no cluster network is available"),
     (5057, "the IP address is already in use"),
     (5892, "the node was told to leave the cluster"),
     (8202, "the attribute is not in Active Directory"),
@@ -77,18 +94,10 @@ const CODES: &[(u32, &str)] = &[
     (9003, "the DNS name does not exist"),
     (9005, "the DNS server refused"),
     (9017, "the key for DNS is bad"),
-    (10013, "access to the socket was denied"),
     (10048, "the port is already in use"),
-    (10049, "the address is not valid here"),
-    (10054, "the other side reset the connection"),
     (10055, "the sockets are out of buffer space"),
-    (10060, "the other side did not answer"),
-    (10061, "the other side refused the connection"),
-    (10065, "the host is unreachable"),
-    (11001, "the host name is unknown"),
     (0x8000_0011, "the device is busy"),
     (0x8004_0154, "the COM class is not registered"),
-    (0x8009_0303, "the target is unknown or unreachable"),
     (0x8009_030d, "the credentials were not recognised"),
     (0x8009_030e, "no credentials are available"),
     (0x8009_0322, "the name of the other side does not match its account"),
@@ -103,25 +112,28 @@ const CODES: &[(u32, &str)] = &[
     (0xc000_007f, "the disk is full"),
     (0xc000_009a, "the system is out of resources"),
     (0xc000_009d, "the device is not connected"),
-    (0xc000_00b5, "the I/O timed out"),
-    (0xc000_00be, "the network path was not found"),
-    (0xc000_00c4, "an unexpected network error"),
     (0xc000_0185, "the device had an I/O error"),
-    (0xc000_0203, "the SMB session was deleted"),
-    (0xc000_020c, "the network connection was lost"),
-    (0xc000_020d, "the connection was reset"),
     (0xc000_026e, "the volume was dismounted"),
 ];
 /// A code follows one of these words.
 const MARKS: [&str; 7] = ["error", "winerror", "hrerror", "status", "code", "returned", "failed"];
 
-/// `1326`, `0x8007052e` or `c000020c`.
 pub(super) fn meaning(code: &str) -> Option<&'static str> {
+    look_up(OF_NETWORKS, code).or_else(|| look_up(OTHERS, code))
+}
+
+/// Whether a code in a message points to a network. `None` if it has no known code.
+pub(crate) fn is_of_network(message: &str) -> Option<bool> {
+    find(message).map(|_| codes(message).any(|code| look_up(OF_NETWORKS, code).is_some()))
+}
+
+/// `code` is `1326`, `0x8007052e` or `c000020c`.
+fn look_up(table: &[(u32, &'static str)], code: &str) -> Option<&'static str> {
     let hex = code.strip_prefix("0x").or((code.len() == 8).then_some(code));
     let number = hex.map_or_else(|| code.parse(), |hex| u32::from_str_radix(hex, 16)).ok()?;
     // An HRESULT can wrap a code of Win32.
     let number = if number >> 16 == 0x8007 { number & 0xffff } else { number };
-    CODES.iter().find(|known| known.0 == number).map(|known| known.1)
+    table.iter().find(|known| known.0 == number).map(|known| known.1)
 }
 
 /// The first known code in a message, and its meaning.

@@ -133,11 +133,8 @@ fn is_held_by_other(timeline: &Timeline<'_>, path: &Cause, failure: &Entry<'_>) 
 
 /// Whether a move failed for a stated reason in which no network figures. A lost node may be behind any reason.
 fn has_other_reason(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
-    // Assumed: a reason that comes from a network has one of these words.
-    let blames_network =
-        |reason: String| ["network", "connection", "reach", "timeout"].iter().any(|it| reason.contains(it));
     failure.is(MOVES)
-        && reasons::of_move(timeline, failure).is_some_and(|it| !blames_network(it))
+        && reasons::is_move_held_by_network(timeline, failure) == Some(false)
         && !is_near_lost_node(timeline, failure)
 }
 

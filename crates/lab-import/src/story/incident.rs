@@ -7,7 +7,7 @@ mod title;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::layers::is_of_witness;
+use super::layers::{is_bridged, is_of_witness};
 use super::timeline::{EPISODE, Entry, KEPT_OUT, Timeline, is_within};
 use super::{Cause, Exit, Nodes, RootCause, Story, copies, mixed, roles, tell};
 use crate::Findings;
@@ -213,7 +213,7 @@ impl<'a> Group<'a> {
     fn incident(&self, timeline: &Timeline<'_>, unlisted: usize) -> Incident {
         let facts: Vec<_> = self.entries.iter().map(|entry| entry.index).collect();
         let story = tell(timeline.findings, timeline.nodes, &facts);
-        let harm = self.harm(&story);
+        let harm = self.harm(timeline, &story);
         // Planned work must not pass for work that nobody noticed.
         let stops = roles::stops(self.entries.iter().copied().filter(|_| harm == Harm::Planned));
         let (first, until) = (self.first().at, self.last().at);
@@ -260,8 +260,15 @@ impl<'a> Group<'a> {
         })
     }
 
+    /// Whether shared volumes only changed their owner, and nothing but the witness failed beside them.
+    fn is_only_detour(&self, timeline: &Timeline<'_>) -> bool {
+        let is_failure = |it: &Entry<'_>| matches!(harm_of(it), Some(Harm::RoleFailed | Harm::StorageLost));
+        let mut failures = self.entries.iter().filter(|it| is_failure(it) && !is_of_witness(it)).peekable();
+        failures.peek().is_some() && failures.all(|it| is_bridged(timeline, it))
+    }
+
     /// The story knows better than single facts whether a node left gracefully, and whether others kept the quorum.
-    fn harm(&self, story: &Story) -> Harm {
+    fn harm(&self, timeline: &Timeline<'_>, story: &Story) -> Harm {
         let is_kept_out = (self.entries.iter().filter(|it| it.is(KEPT_OUT)))
             .any(|entry| story.causes.iter().any(|it| it.claim.facts.first() == Some(&entry.index)));
         let have_all_left_in_order =
@@ -289,7 +296,9 @@ impl<'a> Group<'a> {
         // A volume without an owner logs no loss of access.
         let has_lost_pool = story.quorum_kept == Some(true)
             && self.entries.iter().any(|it| it.says == "storage-error" && copies::is_loss(it) && !is_out(it));
+        let is_only_detour = self.is_only_detour(timeline);
         let weighed = self.harms().map(|harm| match harm {
+            Harm::StorageLost | Harm::RoleFailed if is_only_detour && !has_lost_pool => Harm::Degraded,
             Harm::StorageLost if is_storage_sound => Harm::NodeLost,
             // The first node to start waits for the votes of the others.
             Harm::QuorumLost if is_orderly && self.entries.iter().all(|it| it.says != "quorum-lost-here") => {

@@ -230,6 +230,20 @@ fn works_elsewhere(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
     moved.is_some_and(|disk| later.any(|it| it.says == "resource-online" && it.about == disk.about))
 }
 
+/// Whether a shared volume failed only on an owner that had lost its path, and is then reached through the next owner.
+pub(super) fn is_bridged(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
+    let is_of_disk = |it: &Entry<'_>| match &failure.about {
+        Some(disk) => it.is_about(timeline.folder_of(disk)) || it.source.text.contains(&format!("'{disk}'")),
+        None => it.writer == *failure.host(),
+    };
+    failure.is(&["disk-missing", "resource-failed"])
+        && !timeline.around(failure.at, EPISODE, EPISODE).take(5000).any(|it| it.says == "csv-lost")
+        && timeline
+            .around(failure.at, 0, 30)
+            .take(500)
+            .any(|it| it.says == "csv-redirected" && is_of_disk(it))
+}
+
 /// If redirection had bridged a lost path, a loss of the disks some minutes later is a second fault.
 pub(super) fn split_at_outage<'a>(burst: &Burst<'a>) -> Vec<Vec<&'a Entry<'a>>> {
     let loss = burst.iter().position(|it| it.says == "csv-lost").unwrap_or(0);

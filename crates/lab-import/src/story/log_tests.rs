@@ -652,3 +652,20 @@ fn a_network_that_loses_its_last_working_node_has_no_further_fault() {
         01:05 [1130] The network Public is down: no node on it reaches another one.";
     assert_tells(&of_lab(lines, None), &["not a separate fault: N2 had just left", "-did not cause it"]);
 }
+
+#[test]
+fn the_code_of_a_failed_migration_says_whether_a_network_held_it() {
+    for (message, causes) in [
+        ("Fehler bei der Livemigration: Die Gegenstelle hat nicht reagiert (0x8007274C).", 1),
+        ("Live migration of 'VM1' failed: the operation timed out (0x800705B4).", 1),
+        ("Live migration of 'VM1' failed. No connection with host 'B': no credentials (0x8009030E).", 2),
+        ("Fehler bei der Livemigration. Nicht genügend Systemressourcen (0x800705AA).", 2),
+    ] {
+        let story = explain(&pasted(&format!(
+            "TimeCreated,MachineName,ProviderName,Id,Message\n\
+            2026-03-20T02:00:00Z,A,Microsoft-Windows-FailoverClustering,1130,Cluster network 'LM' is down.\n\
+            2026-03-20T02:01:00Z,A,Microsoft-Windows-Hyper-V-High-Availability,21502,{message}\n"
+        )));
+        assert_eq!(story.causes.len(), causes, "{message}: {:?}", story.causes);
+    }
+}

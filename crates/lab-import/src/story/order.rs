@@ -1,7 +1,7 @@
 //! Decides which cause comes first, and says what planned work had to do with a failure (facts: import §5).
 
 use super::copies::{self, Overlap};
-use super::layers::{MOVES, ROLES, is_of_witness};
+use super::layers::{MOVES, ROLES, is_bridged, is_of_witness};
 use super::pauses::{self, Pause};
 use super::quorum::Loss;
 use super::standstill::last_to_leave;
@@ -49,6 +49,7 @@ pub(super) fn arrange(
         unseen::add_restarts(timeline, left, causes);
         date_work(timeline, left, pauses, stranded, causes);
         mark_later_work(timeline, left, causes);
+        mark_work_between_faults(timeline, left, causes);
     }
     let drain = copies::recent_drain(timeline, left, causes);
     causes.splice(..0, drain);
@@ -193,12 +194,32 @@ pub(super) fn orderly_exit<'a>(
     (cause.trouble == RootCause::Planned && is_stop && is_during && !is_blamed).then_some(next)
 }
 
-/// The times at which a move, a role, a volume or the quorum failed.
+/// Whether a move, a role, a volume or the quorum failed.
+fn is_harm(entry: &Entry<'_>) -> bool {
+    entry.is(MOVES) || entry.is(ROLES) && !is_of_witness(entry) || entry.is(&["csv-lost", "quorum-lost-here"])
+}
+
 fn harms(timeline: &Timeline<'_>) -> impl DoubleEndedIterator<Item = Time> {
-    let is_harm = |it: &&Entry<'_>| {
-        it.is(MOVES) || it.is(ROLES) && !is_of_witness(it) || it.is(&["csv-lost", "quorum-lost-here"])
+    timeline.all.iter().filter(|it| is_harm(it)).map(|it| it.at)
+}
+
+/// Work that began between two faults is no cause if no node was lost, and nothing came to harm from then on.
+fn mark_work_between_faults(timeline: &Timeline<'_>, left: &[Absence], causes: &mut [Cause]) {
+    let is_fault = |it: &&Cause| it.trouble != RootCause::Planned && it.from.is_known();
+    let first = causes.first().filter(is_fault).map(|it| it.from);
+    let Some((first, last)) = first.zip(causes.iter().filter(is_fault).map(|it| it.from).max()) else {
+        return;
     };
-    timeline.all.iter().filter(is_harm).map(|it| it.at)
+    if left.iter().any(|it| it.exit != Exit::InOrder) || last_to_leave(timeline, left).is_some() {
+        return;
+    }
+    let mut harms = timeline.all.iter().filter(|it| is_harm(it) || copies::is_loss(it));
+    let calm = harms.rfind(|it| !is_bridged(timeline, it)).map_or(first, |it| it.at.max(first));
+    for work in causes.iter_mut().filter(|it| it.trouble == RootCause::Planned) {
+        if calm < work.from && work.from <= last {
+            work.claim.sentence += UNLINKED;
+        }
+    }
 }
 
 /// Work that began after the last failure did not cause it. It stays in the list, because a replay must play it.

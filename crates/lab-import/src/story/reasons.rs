@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::copies::is_loss;
 use super::timeline::{BOOT, EPISODE, Entry, Timeline, is_within};
 use super::{Cause, Claim, Nodes, RootCause};
+use crate::events::status;
 
 pub(super) const OF_RESOURCES: &[&str] = &["resource-error", "resource-hung"];
 const OF_HOSTS: &[&str] = &[
@@ -58,16 +59,26 @@ pub(super) fn of_resource<'a>(timeline: &'a Timeline<'a>, failure: &'a Entry<'a>
     errors
 }
 
-/// Why a move failed, in lower case. The report of a drain gives no reason, so the nearest line that gives one counts.
-pub(super) fn of_move(timeline: &Timeline<'_>, failure: &Entry<'_>) -> Option<String> {
+/// Whether the reason of a failed move points to a network; `None` if there is no reason. The report of a drain gives none,
+/// so the nearest line that gives one counts.
+pub(super) fn is_move_held_by_network(timeline: &Timeline<'_>, failure: &Entry<'_>) -> Option<bool> {
     let near = timeline.around(failure.at, 5, 2).take(SEARCHED_MAX);
-    let stated = near.filter(|it| it.is(&["migration-failed", "resource-error"])).filter_map(|it| {
-        let quote = it.quote().to_lowercase();
-        let (what, why) = quote.split_once(": ").or_else(|| quote.split_once(" because "))?;
-        let is_of_move = what.contains("migrat") || what.contains("moved");
-        is_of_move.then(|| (it.at.millis.abs_diff(failure.at.millis), why.to_owned()))
-    });
-    stated.min().map(|(_, why)| why)
+    let stated = near.filter(|it| it.is(&["migration-failed", "resource-error"]));
+    let verdicts =
+        stated.filter_map(|it| Some((it.at.millis.abs_diff(failure.at.millis), blames_network(it)?)));
+    verdicts.min().map(|(_, verdict)| verdict)
+}
+
+/// A known code decides, in any language. Most of the lab's own lines have only words.
+fn blames_network(error: &Entry<'_>) -> Option<bool> {
+    let quote = error.quote().to_lowercase();
+    let parts = quote.split_once(": ").or_else(|| quote.split_once(" because "));
+    let why = parts.filter(|(what, _)| what.contains("migrat") || what.contains("moved")).map(|it| it.1);
+    let is_of_move = why.is_some() || error.says == "migration-failed";
+    // Assumed: a reason that comes from a network has one of these words.
+    let by_words =
+        why.map(|why| ["network", "connection", "reach", "timeout"].iter().any(|it| why.contains(it)));
+    status::is_of_network(&error.source.text).filter(|_| is_of_move).or(by_words)
 }
 
 /// The first error tends to be the cause and the last its result. Between them stands one whose meaning is known.

@@ -70,12 +70,13 @@ fn owner_of_drive<'a>(timeline: &Timeline<'a>, entry: &Entry<'_>) -> Option<&'a 
     timeline.writers.iter().find(|node| entry.names_drive_of(node))
 }
 
-/// A drive that was lost while its node stayed. Planned work on another node must not hide it.
+/// A drive that was lost while its node stayed, or is missing when that is back. Planned work must not hide it.
 pub(super) fn lost_drive(timeline: &Timeline<'_>, left: &[Absence]) -> Option<Cause> {
     let mut lost = timeline.all.iter().filter_map(|entry| {
         let node = owner_of_drive(timeline, entry)?;
         let is_out = |it: &Absence| {
             it.node == *node
+                && it.back.is_none_or(|back| entry.at < back)
                 && (it.covers(entry.at)
                     || is_within(it.at, entry.at, EPISODE)
                     || had_crashed(timeline, it, entry))

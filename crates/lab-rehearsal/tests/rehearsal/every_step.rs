@@ -73,7 +73,7 @@ fn the_story_says_how_far_the_work_had_come() {
             "Degraded: The network Public was down: no node could use it. N1 was paused at the time.\n",
         ),
         (TRIO, "WitnessLost", 2, "Degraded: The witness could not be used. N1 was out"),
-        (TRIO, "StoragePathLost N2", 2, "Storage lost: N2 lost direct access"),
+        (TRIO, "StoragePathLost N2", 2, "Degraded: N2 lost direct access"),
         (TRIO, "ArrayDown ARRAY1", 1, "Storage lost: All nodes lost"),
         (PAIR, "VmStuck VM1", 3, "Warning: A resource reported: “VM1 could not be moved to N1"),
     ] {

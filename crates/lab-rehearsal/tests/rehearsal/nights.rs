@@ -352,3 +352,29 @@ fn a_node_that_notices_its_removal_late_may_have_been_paused() {
         assert_tells(&crate::read(&logs), &["paused or saved", "logs of its host"], &["6008"]);
     }
 }
+
+#[test]
+fn a_drive_that_is_missing_after_the_restart_of_its_node_is_the_cause() {
+    for wait in ["2m", "5m30s"] {
+        let script = format!(
+            "Invoke-CauRun -Force -NodeOrder N1, N2 -AsJob; Wait-Lab {wait}; Invoke-LabFault DriveLost WP0001; Wait-Lab 30m"
+        );
+        let worst = &incidents(&findings("s2d -Nodes 2 -Era 2022", &script)[0])[0];
+        assert_eq!(worst.harm.words(), "Warning", "{}", worst.title);
+        assert!(worst.title.contains("reported that a drive was lost"), "{}", worst.title);
+    }
+}
+
+#[test]
+fn redirected_access_is_no_lost_storage_and_a_drain_beside_it_is_no_cause() {
+    let script = "Invoke-CauRun -Force -NodeOrder N2, N3, N1 -AsJob; Wait-Lab 4s; Invoke-LabFault NetworkDown 'Live Migration'
+        Wait-Lab 8m; Invoke-LabFault StoragePathLost N1; Wait-Lab 20m";
+    let [all, _, events] = findings("datacenter -Nodes 3 -VMs 6 -Era 2022", script);
+    // The events do not show that the drain of N2, in which a move failed, began before the first fault.
+    for (files, wanted) in [(all, &["Live Migration", "N1"][..]), (events, &["Live Migration", "N2", "N1"])] {
+        let story = explain(&files);
+        assert_eq!(incidents(&files)[0].harm.words(), "Degraded", "{}", text(&story));
+        let causes = Vec::from_iter(story.causes_and_work().0.into_iter().flat_map(|it| &it.on));
+        assert_eq!(causes, wanted, "{}", text(&story));
+    }
+}
