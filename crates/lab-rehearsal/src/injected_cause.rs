@@ -67,6 +67,14 @@ fn adapters(world: &World, hosts: &[String]) -> impl Iterator<Item = NicId> {
     hosts_named(world, hosts).into_iter().flat_map(|host| world.nics.ids_of(host))
 }
 
+/// The commands that plug in and enable the adapters of these hosts.
+pub(crate) fn connect_adapters(world: &World, hosts: &[String]) -> Vec<Command> {
+    let both = |nic| {
+        [Command::SetNicEnabled { nic, enabled: true }, Command::SetNicAdminStatus { nic, enabled: true }]
+    };
+    adapters(world, hosts).flat_map(both).collect()
+}
+
 impl InjectedCause {
     /// It has no commands if the lab has nothing of these names. For flapping it covers one outage.
     pub(crate) fn of(world: &World, cause: RootCause, targets: &[String]) -> Self {

@@ -77,11 +77,13 @@ pub(super) struct Draft<'a> {
     pub(super) era: Option<WindowsVersion>,
     /// The section and the object that entries are added to.
     pub(super) current: (&'static str, String),
+    /// The retired drives that are built all the same.
+    pub(super) restored: Vec<&'a Row>,
     /// The rows other than roles, resources and VMs, by [`key`].
     by_name: BTreeMap<(Kind, String), &'a Row>,
 }
 
-pub(super) fn plan(findings: &Findings) -> Plan {
+pub(super) fn plan<'a>(findings: &'a Findings, restored: Vec<&'a Row>) -> Plan {
     let rows = findings
         .inventory
         .rows
@@ -95,6 +97,7 @@ pub(super) fn plan(findings: &Findings) -> Plan {
         wirings: findings.inventory.wirings(),
         plan: Plan::default(),
         current: (CLUSTER, String::new()),
+        restored,
         by_name,
     };
     if !findings.describes_cluster() {

@@ -2,13 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lab_import::Findings;
 use lab_import::inventory::{Kind, Row};
 use lab_units::Bytes;
 use lab_world::spaces::Media;
 
-use super::draft::{Draft, read_with, text};
+use super::draft::{self, Draft, read_with, text};
 use super::values::{is_same_host, parse_size, size_text, split_list};
-use super::{VOLUMES, differences};
+use super::{Origin, Plan, VOLUMES, differences};
+
+pub(super) const CAPACITY: &str = "Drives";
+pub(super) const CACHE: &str = "Cache drives";
 
 /// So many drives of one kind.
 pub(super) type Batch = (u32, Bytes, Media);
@@ -27,17 +31,50 @@ pub(super) fn parse(text: &str) -> Option<Vec<Batch>> {
     split_list(text).map(batch).collect()
 }
 
+pub(crate) fn is_retired(drive: &Row) -> bool {
+    drive.text("usage") == "Retired"
+}
+
+pub(crate) fn has_failed_media(drive: &Row) -> bool {
+    text(drive, "status").contains("Failed Media")
+}
+
+/// The size is in GiB.
+pub(crate) fn media_and_size(drive: &Row) -> Option<(Media, u64)> {
+    let media = match (drive.text("bus"), drive.text("media")) {
+        ("NVMe" | "17", _) | (_, "SCM") => Media::Nvme,
+        (_, "SSD") => Media::Ssd,
+        _ => Media::Hdd,
+    };
+    Some((media, text(drive, "sizeBytes").parse::<u64>().ok()?.div_ceil(1 << 30)))
+}
+
+/// A retired drive no longer shows its use, so that of the drives like it is assumed.
+fn is_cache(drive: &Row, all: &[&Row]) -> bool {
+    let alike = || all.iter().find(|it| !is_retired(it) && media_and_size(it) == media_and_size(drive));
+    let known = if is_retired(drive) { alike().copied() } else { Some(drive) };
+    known.is_some_and(|it| it.text("usage") == "Journal")
+}
+
+impl Plan {
+    /// With these retired drives too, except in a node whose drives the user has corrected.
+    pub(crate) fn with_drives<'a>(&self, findings: &'a Findings, restored: Vec<&'a Row>) -> Plan {
+        let (mut plan, full) = (self.clone(), draft::plan(findings, restored));
+        for new in full.entries.into_iter().filter(|it| [CAPACITY, CACHE].contains(&it.label)) {
+            let old = plan.entries.iter_mut().find(|it| it.thing == new.thing && it.label == new.label);
+            if let Some(old) = old.filter(|it| it.origin != Origin::Corrected) {
+                *old = new;
+            }
+        }
+        plan
+    }
+}
+
 /// The share of each of so many nodes. A kind of which there are fewer drives than nodes is taken for a boot disk.
 fn share(drives: &[&Row], nodes: usize) -> String {
     let mut counts = BTreeMap::<_, usize>::new();
-    for drive in drives {
-        let media = match (drive.text("bus"), drive.text("media")) {
-            ("NVMe" | "17", _) | (_, "SCM") => Media::Nvme,
-            (_, "SSD") => Media::Ssd,
-            _ => Media::Hdd,
-        };
-        let Ok(bytes) = text(drive, "sizeBytes").parse::<u64>() else { continue };
-        *counts.entry((media, bytes.div_ceil(1 << 30))).or_default() += 1;
+    for kind in drives.iter().filter_map(|it| media_and_size(it)) {
+        *counts.entry(kind).or_default() += 1;
     }
     counts.retain(|_, count| *count >= nodes);
     let batches = counts
@@ -77,8 +114,8 @@ impl<'a> Draft<'a> {
         if self.rows(Kind::Pool).len() > 1 {
             self.leave_out(differences::SEVERAL_POOLS.into());
         }
-        if self.rows(Kind::Drive).iter().any(|it| it.text("usage") == "Retired") {
-            self.leave_out("The lab leaves out retired drives.".into());
+        if self.rows(Kind::Drive).iter().any(|it| is_retired(it)) {
+            self.leave_out("The lab leaves out retired drives. A replay begins with those that failed in its incident or later.".into());
         }
         if self.pooled_drives().iter().any(|it| it.field("usage").is_none()) {
             self.leave_out("The lab treats drives without a Usage as capacity, not as cache.".into());
@@ -111,9 +148,9 @@ impl<'a> Draft<'a> {
 
     pub(super) fn add_drives(&mut self, node: &str, nodes: &[&str]) {
         let number = self.number_of(node, nodes);
-        let (cache, capacity): (Vec<_>, Vec<_>) =
-            self.pooled_drives().into_iter().partition(|it| it.text("usage") == "Journal");
-        for (label, mut all) in [("Drives", capacity), ("Cache drives", cache)] {
+        let pooled = self.pooled_drives();
+        let (cache, capacity): (Vec<&Row>, Vec<_>) = pooled.iter().partition(|it| is_cache(it, &pooled));
+        for (label, mut all) in [(CAPACITY, capacity), (CACHE, cache)] {
             let own: Vec<_> = all.iter().copied().filter(|it| is_same_host(it.text("node"), node)).collect();
             let read = read_with(own.first().copied(), "node", &|_| Some(share(&own, 1)));
             let (guess, why) = if number.is_some() {
@@ -124,7 +161,7 @@ impl<'a> Draft<'a> {
             };
             if parse(&guess).is_some_and(|it| !it.is_empty()) {
                 self.add(label, read, &[], &guess, why);
-            } else if label == "Drives" {
+            } else if label == CAPACITY {
                 let ample = format!("4 x {} SSD", size_text(self.ample_drive(nodes.len())));
                 self.add(label, read, &[], &ample, "each node gets four SSDs with room for the volumes");
             } else {
@@ -152,7 +189,8 @@ impl<'a> Draft<'a> {
         let are_numbered = all.iter().any(|it| it.node_number_of_drive().is_some());
         let is_local =
             |it: &Row| are_numbered && it.field("number").is_some() && it.node_number_of_drive().is_none();
-        all.retain(|it| text(it, "canPool") != "1" && it.text("usage") != "Retired" && !is_local(it));
+        let is_gone = |it: &Row| is_retired(it) && !self.restored.contains(&it);
+        all.retain(|it| text(it, "canPool") != "1" && !is_gone(it) && !is_local(it));
         all
     }
 

@@ -52,7 +52,7 @@ const OUTCOMES: [Outcome; 7] = [
         says: &["csv-lost", "csv-paused"],
         phrase: "lost access to a shared volume",
         only_real: "Storage may depend on the network or host that failed.",
-        only_lab: "The real storage may have more paths or arrays than the lab's.",
+        only_lab: "The real storage may have more redundancy than the lab's.",
     },
     Outcome {
         says: &["role-given-up"],

@@ -1,10 +1,12 @@
 //! An incident played again in the lab, beside its evidence.
 
 mod compare;
+mod drives;
 mod planned;
 mod refusals;
 mod script;
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use lab_import::events::{Fact, Time};
@@ -41,7 +43,7 @@ pub struct Pair {
 pub struct Replay {
     /// The lab's run, from a minute before the first cause or the work and faults that led up to it.
     pub session: Session,
-    /// In order of time.
+    /// In order of time. Of the facts before the lab's run, it has only those that a cause cites.
     pub pairs: Vec<Pair>,
     /// Where the lab behaved differently, and what that may mean.
     pub differences: Vec<String>,
@@ -78,6 +80,8 @@ pub struct Replaying {
     building: Building,
     window: Window,
     facts: Vec<Fact>,
+    /// The facts that the causes cite.
+    cited: BTreeSet<usize>,
     /// What is not played, or played on a stand-in. It comes first, because it may explain the other differences.
     notes: Vec<String>,
     /// What the files leave open. It is said only if something differs.
@@ -85,7 +89,7 @@ pub struct Replaying {
 }
 
 impl Replaying {
-    /// Starts, or says why the causes cannot be played.
+    /// Starts, or says why the causes cannot be played. Build `lab` from [`crate::plan::Plan::before_incident`].
     pub fn new(lab: Session, findings: &Findings, story: &Story) -> Result<Replaying, String> {
         let first = story
             .causes
@@ -98,7 +102,7 @@ impl Replaying {
         let (start, last) = span_of(findings, story, first);
         let until = (last + 2 * MINUTE).min(start + MOST_DAYS * DAY);
         let (timed_commands, mut notes) =
-            commands_and_notes(lab.world(), story, &facts, start - MINUTE..=until);
+            commands_and_notes(lab.world(), findings, story, &facts, start - MINUTE..=until);
         let Some(&(first_command, _)) = timed_commands.first() else {
             notes.push("The lab can play none of the causes; the collector's file or the logs of the other nodes may help.".into());
             return Err(notes.join(" "));
@@ -108,7 +112,7 @@ impl Replaying {
         if last > until {
             notes.push(format!("Only the first {MOST_DAYS} days of the incident are played."));
         }
-        let mut steps = script::repairs(lab.world(), story);
+        let mut steps = script::repairs(lab.world(), story, &facts, window);
         steps.extend(script::preparation(&facts, window));
         steps.extend(
             timed_commands.into_iter().flat_map(|(at, command)| {
@@ -117,7 +121,8 @@ impl Replaying {
         );
         steps.push(Step::Until(window.in_lab(until)));
         let doubt = doubt(lab.world(), story, &facts);
-        Ok(Self { building: Building::new(lab, steps), window, facts, notes, doubt })
+        let cited = story.causes.iter().flat_map(|it| &it.claim.facts).copied().collect();
+        Ok(Self { building: Building::new(lab, steps), window, facts, cited, notes, doubt })
     }
 
     /// Works for a few milliseconds.
@@ -129,7 +134,12 @@ impl Replaying {
         found.extend(self.doubt.clone().filter(|_| !found.is_empty()));
         let refused = refusals::notes(session.world(), &self.building.attempts, &own, self.window);
         let differences = [self.notes.clone(), refused, found].concat();
-        Some(Replay { pairs: compare::pairs(&self.facts, &own), differences, session })
+        let mut pairs = compare::pairs(&self.facts, &own);
+        pairs.retain(|it| {
+            let is_early = it.at.is_known() && it.at.millis < self.window.from.millis;
+            !is_early || it.lab.is_some() || it.fact.is_some_and(|fact| self.cited.contains(&fact))
+        });
+        Some(Replay { pairs, differences, session })
     }
 
     /// The progress, in thousandths.
@@ -141,6 +151,7 @@ impl Replaying {
 /// The commands for the work and the faults of this span, in order, and what they leave out or only approximate.
 fn commands_and_notes(
     world: &World,
+    findings: &Findings,
     story: &Story,
     facts: &[Fact],
     span: RangeInclusive<i64>,
@@ -148,7 +159,7 @@ fn commands_and_notes(
     let (mut faults, mut notes) = (Vec::new(), Vec::new());
     for cause in story.causes.iter().filter(|it| span.contains(&it.from.millis)) {
         let (own, note) = if script::is_fault(cause, facts) {
-            script::play(world, cause, story, facts)
+            drives::play(world, findings, cause).unwrap_or_else(|| script::play(world, cause, story, facts))
         } else {
             (Vec::new(), planned::left_out(world, cause, facts))
         };

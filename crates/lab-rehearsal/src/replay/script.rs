@@ -7,8 +7,8 @@ use lab_import::events::{Fact, Time};
 use lab_import::story::{Cause, Exit, RootCause, Story};
 use lab_world::{Command, World};
 
-use super::{MINUTE, Window, planned};
-use crate::injected_cause::{InjectedCause, hosts_named, revive, vm_name};
+use super::{MINUTE, Window, drives, planned};
+use crate::injected_cause::{InjectedCause, connect_adapters, hosts_named, revive, vm_name};
 use crate::plan::{Step, is_same_host};
 
 /// These are written only once the heartbeats have run out.
@@ -28,19 +28,35 @@ fn at(millis: i64, commands: &[Command]) -> TimedCommands {
     commands.iter().map(|command| (millis, command.clone())).collect()
 }
 
-/// A witness or network that the incident broke may still be broken in the inventory, but it worked before.
-pub(super) fn repairs(world: &World, story: &Story) -> Vec<Step> {
-    let clear = |cause: &Cause| match cause.trouble {
-        RootCause::WitnessLost | RootCause::NetworkDown => {
-            InjectedCause::of(world, cause.trouble, &cause.on).clear
-        }
+/// What broke in the incident or after it may still be broken in the inventory, but it worked before.
+pub(super) fn repairs(world: &World, story: &Story, facts: &[Fact], window: Window) -> Vec<Step> {
+    let clear = |(trouble, on): (RootCause, &[String])| match trouble {
+        RootCause::WitnessLost | RootCause::NetworkDown => InjectedCause::of(world, trouble, on).clear,
+        // Assumed: none of the node's adapters had failed earlier.
+        RootCause::NodeCutOff => connect_adapters(world, on),
         // A witness disk fails with its array.
         RootCause::StorageDown if matches!(world.configured_witness(), Some(Witness::Disk { .. })) => {
             InjectedCause::of(world, RootCause::WitnessLost, &[]).clear
         }
         _ => Vec::new(),
     };
-    story.causes.iter().flat_map(clear).map(Step::May).collect()
+    let mut seen = BTreeSet::new();
+    let later = facts.iter().filter_map(|fact| {
+        let fault = match fact.says {
+            "network-down" => (RootCause::NetworkDown, std::slice::from_ref(fact.about.as_ref()?)),
+            "witness-unhealthy" => (RootCause::WitnessLost, &[][..]),
+            _ => return None,
+        };
+        (seen.insert(fault) && window.until < fact.at.millis).then_some(fault)
+    });
+    story
+        .causes
+        .iter()
+        .map(|it| (it.trouble, &it.on[..]))
+        .chain(later)
+        .flat_map(clear)
+        .map(Step::May)
+        .collect()
 }
 
 /// An inventory is usually taken afterwards. So the nodes that took part and the VMs that failed run again, and
@@ -177,7 +193,9 @@ fn stand_in(world: &World, cause: &Cause, facts: &[Fact]) -> Option<(String, Str
         let node = nodes.iter().find(holds).or(named).or(nodes.first())?;
         return Some((
             node.clone(),
-            format!("The lab pulls one drive of {node}; others may have failed in reality."),
+            format!(
+                "The lab pulls one drive of {node}; others may have failed in reality. If the inventory no longer lists the drive, add it to the plan."
+            ),
         ));
     }
     let node = nodes.first().filter(|_| cause.trouble == RootCause::StoragePath && named.is_none())?;
@@ -189,13 +207,11 @@ pub(super) fn cited<'a>(cause: &Cause, facts: &'a [Fact]) -> impl Iterator<Item 
 }
 
 fn is_of_drives(world: &World, cause: &Cause, facts: &[Fact]) -> bool {
-    cause.trouble == RootCause::StoragePath
-        && world.spaces().is_some()
-        && cited(cause, facts).any(Fact::is_of_drive)
+    world.spaces().is_some() && drives::is_of_drives(cause, facts)
 }
 
 /// Facts: s2d T3.
-fn needs_scan(cause: &Cause, facts: &[Fact]) -> bool {
+pub(super) fn needs_scan(cause: &Cause, facts: &[Fact]) -> bool {
     matches!(cause.trouble, RootCause::StoragePath | RootCause::StorageDown)
         && cited(cause, facts).any(|it| it.says == "storage-error" && it.id == Some(311))
 }

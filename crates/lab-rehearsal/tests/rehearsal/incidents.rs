@@ -67,8 +67,9 @@ fn replay(more: &str) -> Replay {
 }
 
 pub(crate) fn replay_of(findings: &Findings) -> Replay {
-    let lab = Plan::of(findings).begin().finish().expect("it can be built");
-    let mut replaying = Replaying::new(lab, findings, &explain(findings)).expect("it has a cause");
+    let story = explain(findings);
+    let lab = Plan::of(findings).before_incident(findings, &story).begin().finish().expect("it can be built");
+    let mut replaying = Replaying::new(lab, findings, &story).expect("it has a cause");
     run_to_end(|| replaying.advance())
 }
 

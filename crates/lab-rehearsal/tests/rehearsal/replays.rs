@@ -1,5 +1,9 @@
 //! The lab's own nights, played again from their files. The lab is the same on both sides, so nothing may differ.
 
+use lab_rehearsal::replay::Replay;
+use lab_world::Command;
+use lab_world::fault::{Fault, FaultTarget};
+
 use crate::every_step::imported;
 use crate::incidents::replay_of;
 use crate::patch_nights::assert_has;
@@ -88,12 +92,107 @@ fn vms_and_a_witness_that_have_stayed_failed_work_until_the_replay_fails_them() 
     check(VMS, "Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 40m");
 }
 
+/// The faults of drives that a replay has played, and the number of its drives.
+fn drives_of(replay: &Replay) -> (Vec<String>, usize) {
+    let faults = replay.session.journal().iter().filter_map(|it| match *it.command {
+        Command::Inject(Fault { name, struck: FaultTarget::Drive(id) }) => {
+            Some(format!("{name} {}", id.serial_number()))
+        }
+        _ => None,
+    });
+    (faults.collect(), replay.session.world().drives().count())
+}
+
 #[test]
-fn a_lost_drive_is_played_on_a_drive_of_its_node() {
-    let replay = replay_of(&findings(S2D, "Invoke-LabFault DriveLost WP0006")[0]);
-    assert_eq!(replay.differences, ["The lab pulls one drive of N2; others may have failed in reality."]);
-    let last = replay.session.journal().last().expect("it has commands");
-    assert!(matches!(*last.command, lab_world::Command::Inject(fault) if fault.name == "DriveLost"));
+fn the_drive_that_the_files_name_is_there_at_first_and_fails_in_the_same_way() {
+    let (pair, update) = ("s2d -Nodes 2 -Era 2022", "Invoke-CauRun -Force -AsJob; Wait-Lab 3m");
+    for (preset, before, faults, after, count) in [
+        (S2D, "sleep 1", &["DriveLost WP0006"][..], "", 12),
+        (pair, "sleep 1", &["DriveFailed WP0005"], "Wait-Lab 20m; Invoke-CauRun -Force", 8),
+        ("s2d -Nodes 3 -Era 2022", update, &["DriveFailed WP0009"], "Wait-Lab 50m", 12),
+        (pair, update, &["DriveLost WP0001"], "Wait-Lab 50m", 8),
+        (pair, update, &["DriveLost WP0005"], "Wait-Lab 50m", 8),
+        (S2D, "sleep 1", &["DriveFailed WP0002", "DriveFailed WP0007"], "", 12),
+    ] {
+        let steps = String::from_iter(faults.iter().map(|it| format!("Invoke-LabFault {it}; sleep 30; ")));
+        let replay = replay_of(&findings(preset, &format!("{before}; {steps}{after}\nsleep 1"))[0]);
+        assert_eq!(replay.differences, [""; 0], "{faults:?}");
+        assert_eq!(drives_of(&replay), (faults.iter().map(|it| it.to_string()).collect(), count));
+    }
+}
+
+#[test]
+fn a_drive_is_missing_in_a_replay_only_if_it_had_failed_before() {
+    let (drive, crash) = ("Invoke-LabFault DriveFailed WP0002", "Invoke-LabFault GuestCrash SQL1");
+    for (first, second, count) in [(drive, crash, 11), (crash, drive, 12)] {
+        let replay = replay_of(&findings(S2D, &format!("{first}; Wait-Lab 20h; {second}"))[0]);
+        assert_eq!(drives_of(&replay), (Vec::new(), count), "{first}");
+    }
+}
+
+#[test]
+fn a_drive_that_no_event_names_is_assumed_and_a_corrected_plan_is_kept() {
+    let [mut files, ..] = findings(S2D, "Invoke-LabFault DriveFailed WP0006");
+    files.events.iter_mut().filter(|it| it.is_of_drive()).for_each(|it| it.source.text = "Event 203".into());
+    let replay = replay_of(&files);
+    assert_has(&replay.differences[0], "assumes that it was WP0006");
+    assert_eq!(drives_of(&replay), (vec!["DriveFailed WP0006".to_owned()], 12));
+
+    let mut plan = lab_rehearsal::plan::Plan::of(&files);
+    let entry = plan.entries.iter().position(|it| it.thing == "N2" && it.label == "Drives").unwrap();
+    plan.correct(entry, "6 x 1 TB SSD").unwrap();
+    assert_eq!(plan.before_incident(&files, &lab_import::story::explain(&files)), plan);
+
+    files.inventory.rows.retain(|it| it.text("name") != "WP0006");
+    assert_has(&replay_of(&files).differences[0], "no longer lists the drive, add it to the plan.");
+}
+
+#[test]
+fn what_broke_after_the_incident_works_in_its_replay() {
+    for fault in ["NetworkDown Heartbeat", "WitnessLost"] {
+        let night = format!(
+            "Stop-LabHost N2 -TurnOff; Wait-Lab 5m; Start-LabHost N2; Wait-Lab 20h; Invoke-LabFault {fault}"
+        );
+        let replay = replay_of(&findings("cluster -Nodes 3 -Witness FileShare", &night)[0]);
+        assert_eq!(Vec::from_iter(replay.session.world().faults.iter().map(|it| it.name)), [""; 0]);
+    }
+}
+
+#[test]
+fn what_the_night_left_behind_does_no_harm_a_second_time() {
+    let nights = [
+        (S2D, "Suspend-ClusterNode N3 -Drain -Wait; Stop-LabHost N3"),
+        (S2D, "Suspend-ClusterNode N3 -Drain -Wait; Wait-Lab 2m; Stop-LabHost N2 -TurnOff"),
+        ("s2d -Nodes 4", "Remove-ClusterNode N4 -Force"),
+        (VMS, "Remove-ClusterNode N3 -Force"),
+        (VMS, "Invoke-LabFault NetworkDown Heartbeat; Wait-Lab 3m; Stop-LabHost N2 -TurnOff"),
+        (S2D, "Disable-NetAdapter NIC1, NIC2 -CimSession N2"),
+    ];
+    let found = nights.map(|(preset, night)| (night, differences(preset, night)));
+    assert!(found.iter().all(|it| it.1.is_empty()), "{found:#?}");
+}
+
+#[test]
+fn a_cable_that_is_still_out_is_plugged_in_first() {
+    let mut lab = lab_after("Use-LabPreset s2d; Wait-Lab 1h; Disable-LabNic N2 NIC1; Wait-Lab 5m");
+    let mut files = files_of(&mut lab, &[COLLECTOR]);
+    let event = "2026-01-05T01:06:00Z,N2,Driver,1,Adapter NIC1 is now in a disconnected state.";
+    files.push(("events.csv".into(), format!("TimeCreated,MachineName,ProviderName,Id,Message\n{event}\n")));
+    let replay = replay_of(&crate::read(&files));
+    let changes = replay.session.journal().iter().filter_map(|it| match *it.command {
+        Command::SetNicEnabled { enabled, .. } => Some(enabled),
+        _ => None,
+    });
+    assert_eq!(Vec::from_iter(changes), [false, true, false]);
+}
+
+#[test]
+fn the_table_begins_with_the_incident() {
+    let mut lab =
+        lab_after("Use-LabPreset s2d; Wait-Lab 10m; Invoke-LabFault DriveFailed WP0005; Wait-Lab 5m");
+    let files = crate::read(&files_of(&mut lab, &[COLLECTOR, "Get-ClusterLog -Destination ."]));
+    let first = replay_of(&files).pairs[0].fact.expect("it is in the files");
+    assert!(first > 0 && files.events[first].is_of_drive());
 }
 
 #[test]
