@@ -36,11 +36,6 @@ pub trait Host: Any {
         name.to_ascii_lowercase().starts_with("microsoft.powershell.")
     }
 
-    /// Whether a script file with this text may also run on Windows.
-    fn is_meant_for_windows(&self, _script: &str) -> bool {
-        false
-    }
-
     /// Expands a name-only object to the full object.
     fn open(&self, _brief: &Object) -> Option<Value> {
         None

@@ -32,9 +32,6 @@ pub(crate) fn waits(preference: &Value) -> bool {
     !preference.as_str().is_some_and(|word| same_name(word, "None"))
 }
 
-/// A script that names one of these builds a lab, so it cannot run on Windows.
-pub(crate) const LAB_BUILDERS: [&str; 2] = ["Use-LabPreset", "New-LabHost"];
-
 /// What the running script has done so far.
 #[derive(Default)]
 pub(crate) struct ScriptNotes {
@@ -171,11 +168,6 @@ impl Host for Lab {
 
     fn has_module(&self, name: &str) -> bool {
         cmdlet::has_module(name)
-    }
-
-    fn is_meant_for_windows(&self, script: &str) -> bool {
-        let script = script.to_ascii_lowercase();
-        !self.is_in_lesson() && !LAB_BUILDERS.iter().any(|name| script.contains(&name.to_ascii_lowercase()))
     }
 
     fn open(&self, brief: &Object) -> Option<Value> {

@@ -38,7 +38,7 @@ impl Machine {
         let mut value = self.value_of(value).await?;
         let place = self.assign_target(target).await?;
         if let AssignTarget::Variable(variable, ..) = &place {
-            self.check_writable(variable, target.span)?;
+            self.check_writable(variable, target.span);
             if op.is_some() && self.remote_scope.is_some() {
                 self.check_variable(variable, target.span);
             }
@@ -321,7 +321,11 @@ impl Machine {
         let (is_constant, of) =
             scope.local(variable.key, |slot| (slot.is_constant, slot.of.clone())).unwrap_or_default();
         if is_constant || same_name(name, "true") || same_name(name, "false") {
-            return Err(not_writable(name));
+            return Err(invalid(
+                "VariableNotWritable",
+                format!("Cannot overwrite variable {name} because it is read-only or constant."),
+            )
+            .exception("System.Management.Automation.SessionStateUnauthorizedAccessException"));
         }
         if let Some(of) = of {
             if let Some(list @ Value::List(_)) = &value
@@ -421,10 +425,4 @@ impl Machine {
 
 fn not_assignable() -> ErrorRecord {
     invalid("InvalidLeftHandSide", "Only a variable or a property can be given a value.")
-}
-
-pub(super) fn not_writable(name: &str) -> ErrorRecord {
-    let message = format!("Cannot overwrite variable {name} because it is read-only or constant.");
-    invalid("VariableNotWritable", message)
-        .exception("System.Management.Automation.SessionStateUnauthorizedAccessException")
 }

@@ -78,7 +78,7 @@ impl Machine {
         let (span, source) = (source.span, self.value_of(source).await?.unwrap_or_default());
         let items = source.clone().into_items();
         if !items.is_empty() {
-            self.check_writable(variable, span)?;
+            self.check_writable(variable, span);
         }
         let revision = source.revision();
         self.meter.charge(items.len() as u64 / 16)?;

@@ -220,7 +220,7 @@ impl Machine {
 
     fn define_parameter(&mut self, param: &Parameter, value: Value) -> Result<(), ErrorRecord> {
         let of = param.of.as_ref().map(|of| self.state.find_type(of)).transpose()?;
-        self.check_writable(&param.variable, Span::default())?;
+        self.check_writable(&param.variable, Span::default());
         self.frame.scope.put(Slot { of, ..Slot::new(&param.variable.name, value) });
         Ok(())
     }

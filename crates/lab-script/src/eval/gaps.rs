@@ -34,9 +34,6 @@ pub(super) const READ_ONLY: [&str; 11] = [
     "ShellId",
 ];
 
-/// Those of them that an inner scope may assign, or a script that has removed them by force.
-const SOMETIMES_WRITABLE: &str = "Error HOME PSCulture PSUICulture";
-
 /// Variables that a remote block has of its own, apart from the read-only ones and the preferences.
 const OF_ANY_SESSION: &str = "true false LASTEXITCODE PSDefaultParameterValues";
 
@@ -210,24 +207,16 @@ impl Machine {
         }
     }
 
-    /// Reports an assignment that Windows refuses. Only a file that is meant for Windows gets the error, because other
-    /// scripts may count on earlier releases.
-    pub(crate) fn check_writable(&mut self, variable: &Variable, span: Span) -> Result<(), ErrorRecord> {
+    /// Reports an assignment that Windows refuses.
+    pub(crate) fn check_writable(&mut self, variable: &Variable, span: Span) {
         let name = &*variable.name;
         if !is_read_only(name) || matches!(variable.scope, Some(Prefix::Env | Prefix::Function)) {
-            return Ok(());
-        }
-        if self.is_in_file() && !is_among(SOMETIMES_WRITABLE, name) {
-            self.meter.charge(self.frame.source.len() as u64 / 256)?;
-            if self.state.host.is_meant_for_windows(&self.frame.source) {
-                return Err(super::assign::not_writable(name).hint("Give the variable another name."));
-            }
+            return;
         }
         if !same_name(name, "Error") || self.frame.scope.named(variable.scope).outwards().nth(1).is_none() {
             let what = format!("The lab lets the script assign ${name}, which is read-only on Windows.");
             self.gap(what, "There this is an error. Give the variable another name.", span);
         }
-        Ok(())
     }
 
     /// Reports a remote block that calls a function of its caller.

@@ -656,23 +656,6 @@ fn drives_and_cultures_have_the_tables_of_windows() {
 }
 
 #[test]
-fn a_file_for_windows_cannot_assign_a_constant_of_powershell() {
-    for script in [
-        "foreach ($host in 1, 2) { $ran = $true }",
-        "$ran = $pid = 1",
-        "function f($Host) { $script:ran = $true }; f 1",
-        "Set-Variable Host 1 -ErrorAction Stop",
-    ] {
-        let caught =
-            format!("try {{ {script} }} catch {{ $_.FullyQualifiedErrorId -replace \",.*\" }}; [bool]$ran");
-        assert_eq!(output_of_file(&caught), "VariableNotWritable|False", "{script}");
-        assert_gap(script, &output(script), "read-only on Windows");
-        assert_gap(script, &output_of_file(&format!("{script} # Use-LabPreset")), "read-only on Windows");
-    }
-    assert_gap("$HOME", &output_of_file("$HOME = 1"), "read-only on Windows");
-}
-
-#[test]
 fn a_list_of_one_is_not_cast_to_a_single_value() {
     for (of, text) in [
         ("version", "1.0"),

@@ -75,7 +75,7 @@ fn store(run: &mut Invocation<'_>, name: &str, value: Value) -> Result<Scope, Er
     let was_read_only = run.flag("Force") && scope.local(variable.key, lift) == Some(true);
     if !run.flag("Force") {
         let span = run.span();
-        run.machine.check_writable(&variable, span).map_err(|error| error.ending(Ends::Nothing))?;
+        run.machine.check_writable(&variable, span);
     }
     let stored = run.machine.set_in(&scope, &variable, Some(value));
     if was_read_only {

@@ -39,7 +39,7 @@ pub(crate) fn lists_as_windows(run: &Invocation<'_>) -> bool {
 
 /// Whether the script builds a lab, so that it cannot run on Windows. A file that it calls still may.
 pub(crate) fn builds_lab(run: &Invocation<'_>) -> bool {
-    crate::host::LAB_BUILDERS.iter().any(|cmdlet| run.script_mentions(cmdlet))
+    ["Use-LabPreset", "New-LabHost"].iter().any(|cmdlet| run.script_mentions(cmdlet))
 }
 
 /// Exported scripts, which do not wait, the checks of lessons and the lab's own cmdlets need no network.
