@@ -144,3 +144,21 @@ fn the_steps_are_those_of_a_long_outage_and_not_of_a_later_update() {
     );
     assert!(answer.contains("The cause: the guest of G2 crashed. [steps below]"), "{answer}");
 }
+
+#[test]
+fn a_move_that_is_tried_again_is_still_due_to_the_drain() {
+    let lab = "Use-LabPreset datacenter -Nodes 3 -VMs 6 -Era 2022";
+    assert_says(
+        &format!(
+            "{lab}; Suspend-ClusterNode N2 -Drain; Wait-Lab 2s; Stop-LabHost N3 -TurnOff; Wait-Lab 10m; why VM5"
+        ),
+        "the last step of the live migration. The cause: an administrator ordered a drain of N2.",
+    );
+    assert_says(
+        &format!(
+            "{lab}; Invoke-CauRun -Force -NodeOrder N2 -AsJob; Wait-Lab 4s; Invoke-LabFault NetworkDown 'Live Migration'
+            Wait-Lab 2m; Clear-LabFault NetworkDown 'Live Migration'; Wait-Lab 30m; why VM2"
+        ),
+        "2 pauses of up to 315 ms. The cause: an administrator started an updating run.",
+    );
+}

@@ -97,8 +97,9 @@ impl<'a> Lookback<'a> {
     /// The cause of a move that no command asked for directly, such as a drain or the exit of its node.
     pub(super) fn of_move(&self, group: GroupId, from: HostId) -> MaybeRecord<'a> {
         let handled = self.record.cause.and_then(|id| self.log.get(id.0 as usize));
-        let own = handled.is_some_and(|record| self.subject(&record.event) == Some(group));
-        if own {
+        // A second attempt has the same reason as the first.
+        let has_failed = |event| matches!(cluster_event_of(event), Some(ClusterEvent::MoveFailed { .. }));
+        if handled.is_some_and(|it| self.subject(&it.event) == Some(group) && !has_failed(&it.event)) {
             return None;
         }
         if let Some(decided) = self.last_decision(group) {

@@ -25,7 +25,7 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
     let main = steps.iter().filter(|step| step.further == Further::Not);
     let mut main = main.filter_map(|step| session.event(step.event.id));
     let root = main.clone().next_back()?;
-    let is_move = main.clone().any(|it| matches!(it.event, Event::MigrationStarted { .. }));
+    let moved = main.clone().find(|it| matches!(it.event, Event::MigrationStarted { .. }));
     if let Some(release) = main.clone().find_map(|it| release_before(session, it)) {
         return Some(Cause::of_command(session, release));
     }
@@ -33,7 +33,7 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
         .find_map(|record| {
             pending_move(session, record)
                 .or_else(|| pending_stop(session, record))
-                .or_else(|| step_of_run(session, record, is_move))
+                .or_else(|| step_of_run(session, record, moved.is_some_and(|it| it.id > record.id)))
         })
         .or_else(|| earlier_order(session, root, root.id == event))
         .or_else(|| command_at(session, root));
@@ -82,12 +82,12 @@ fn earlier_order(session: &Session, root: &Record<Event>, is_asked: bool) -> Opt
     }
 }
 
-/// An updating run restarts a node and brings its roles back, whatever it had to wait for before. It brings them back
-/// after a failure too, but that failure has a cause of its own.
-fn step_of_run(session: &Session, record: &Record<Event>, is_move: bool) -> Option<usize> {
+/// An updating run restarts a node and brings its roles back, whatever it had to wait for before. It also moves roles
+/// when it tries again or gives up, but the failure before has a cause of its own.
+fn step_of_run(session: &Session, record: &Record<Event>, led_to_move: bool) -> Option<usize> {
     let Event::Upkeep(UpkeepEvent::Updating(_, stage)) = record.event else { return None };
     let is_routine = matches!(stage, Stage::Installing | Stage::Restarting | Stage::Resuming);
-    (is_routine || is_move && stage == Stage::Failed).then(|| earlier_order(session, record, false))?
+    (is_routine || led_to_move).then(|| earlier_order(session, record, false))?
 }
 
 /// An order to move a VM logs nothing. If it has to wait, the log blames what it waited for.
