@@ -74,8 +74,7 @@ pub fn object_mark(session: &Session, object: ObjectRef) -> Option<(Mark, &'stat
         ObjectRef::Network(id) => network_mark(world, id),
         ObjectRef::Array(id) if world.is_pool(id) => pool::pool_mark(world, world.spaces()?),
         ObjectRef::Array(id) => array_mark(world, id),
-        ObjectRef::Lun(id) if handover(session, id).is_some() => HANDED_OVER,
-        ObjectRef::Lun(id) => pool::disk_mark(world, id),
+        ObjectRef::Lun(id) => lun_mark_now(session, id),
         ObjectRef::Cable(_) | ObjectRef::StorageCable(_) | ObjectRef::Switch(_) => return None,
     };
     let is_down = matches!(own.0, Mark::Bad | Mark::Off);
@@ -231,6 +230,11 @@ pub fn array_mark(world: &World, id: ArrayId) -> (Mark, &'static str) {
         (true, 0) if world.luns.values().any(|lun| lun.array == id && lun.thin) => (Mark::Warn, "pool full"),
         (true, _) => (Mark::Ok, "up"),
     }
+}
+
+/// As [`pool::disk_mark`], but a volume that is handed over does not look failed. Only the log tells of that.
+pub fn lun_mark_now(session: &Session, id: LunId) -> (Mark, &'static str) {
+    if handover(session, id).is_some() { HANDED_OVER } else { pool::disk_mark(session.world(), id) }
 }
 
 /// The mark and word of a LUN. One that works may still be in maintenance, or be a witness that nobody holds.

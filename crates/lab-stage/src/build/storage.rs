@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use lab_cluster::Witness;
 use lab_text::counted;
 use lab_units::{ArrayId, HostId, LunId, OrderBy};
-use lab_view::mark::{HANDED_OVER, Mark, array_mark, lun_mark_of};
+use lab_view::mark::{HANDED_OVER, Mark, array_mark, lun_mark_now};
 use lab_view::object::ObjectRef;
 use lab_view::san::kind_words;
 use lab_view::storage::{LunState, lun_state};
@@ -53,13 +53,12 @@ fn array(lab: &Lab<'_>, id: ArrayId, flows: &[Flow]) -> Array {
 fn disk(lab: &Lab<'_>, id: LunId) -> Disk {
     let (world, lun) = (lab.world, &lab.world.luns[id]);
     let state = lun_state(world, id);
-    let is_handed_over = lab_view::storage::handover(lab.session, id).is_some();
-    let (mark, word) = if is_handed_over { HANDED_OVER } else { lun_mark_of(world, id) };
+    let (mark, word) = lun_mark_now(lab.session, id);
     let witness_of =
         lab.quorums.iter().find(|quorum| quorum.world.configured_witness() == Some(Witness::Disk(id)));
     let (size, usage) = (lab_text::bytes(lun.size.0), usage(world, id, witness_of));
     let note = match state {
-        _ if is_handed_over || lab_view::storage::is_in_maintenance(world, id) => word,
+        _ if (mark, word) == HANDED_OVER || lab_view::storage::is_in_maintenance(world, id) => word,
         LunState::Lost if witness_of.is_some() => "witness lost",
         LunState::Offline if witness_of.is_some() => "witness, offline",
         LunState::Online | LunState::Redirected => usage.as_ref().unwrap_or(&size),

@@ -2,7 +2,7 @@
 
 use lab_charts::Spec;
 use lab_charts::chart::capacity::Capacity;
-pub(crate) use lab_view::mark::pool::{disk_mark, drive_mark, pool_mark, volume_mark};
+pub(crate) use lab_view::mark::pool::{drive_mark, pool_mark, volume_mark};
 use lab_world::World;
 use lab_world::spaces::{Drive, Spaces, TierSpec, Usage, Volume};
 

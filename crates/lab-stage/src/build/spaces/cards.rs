@@ -2,8 +2,8 @@
 
 use lab_text::bytes;
 use lab_units::OrderBy;
-use lab_view::mark::pool::{lacks_copies, pool_mark, volume_mark};
-use lab_view::mark::{HANDED_OVER, Mark};
+use lab_view::mark::pool::{lacks_copies, pool_mark};
+use lab_view::mark::{HANDED_OVER, Mark, lun_mark_now};
 use lab_view::object::ObjectRef;
 use lab_world::spaces::{Spaces, Volume, Votes};
 
@@ -41,9 +41,8 @@ pub(super) fn volumes(lab: &Lab<'_>, spaces: &Spaces, backlog: &[u64], flows: &[
 
 fn volume(lab: &Lab<'_>, spaces: &Spaces, volume: &Volume, backlog: &[u64]) -> Option<Card> {
     let lun = lab.world.lun_of_virtual_disk(&volume.name)?;
-    let is_handed_over = lab_view::storage::handover(lab.session, lun).is_some();
-    let (mark, words) = if is_handed_over { HANDED_OVER } else { volume_mark(lab.world, spaces, volume) };
-    let done_percent = (spaces.job(volume).filter(|_| mark == Mark::Moving && !is_handed_over))
+    let (mark, words) = lun_mark_now(lab.session, lun);
+    let done_percent = (spaces.job(volume).filter(|_| mark == Mark::Moving && words != HANDED_OVER.1))
         .map(|job| (job.done.0 / (job.done.0 + job.left.0).div_ceil(100).max(1)) as u32);
     let mut note = words.to_owned();
     if let Some(percent) = done_percent {

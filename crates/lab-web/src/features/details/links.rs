@@ -1,7 +1,10 @@
 //! Lists of related objects, such as the VMs and the cables of a host. A row selects its object and has its menu.
 
+use lab_session::Session;
+use lab_world::World;
 use yew::prelude::*;
 
+use super::marks::state_of;
 use crate::platform::dom;
 use crate::state::object::ObjectRef;
 use crate::state::store::Store;
@@ -22,8 +25,13 @@ pub(crate) struct Link {
 }
 
 impl Link {
-    pub(super) fn new(object: ObjectRef, name: impl ToString, (mark, state): (Mark, &'static str)) -> Link {
-        Link { object, name: name.to_string(), mark, state }
+    /// [`Links::read_states`] adds the state.
+    pub(super) fn new(object: ObjectRef, name: impl ToString) -> Link {
+        Link { object, name: name.to_string(), mark: Mark::Off, state: "" }
+    }
+
+    pub(super) fn to(world: &World, object: ObjectRef) -> Link {
+        Link::new(object, object.name(world).map_or("", |it| it.as_str()))
     }
 }
 
@@ -34,14 +42,21 @@ pub(crate) struct Links {
 }
 
 impl Links {
-    /// In a list that is not shown whole, what has failed comes first.
     pub(super) fn new(heading: &'static str, rows: impl IntoIterator<Item = Link>) -> Links {
-        let rows = Vec::from_iter(rows);
-        let is_long = rows.len() > FIRST_ROWS;
-        let (mut rows, others): (Vec<Link>, Vec<Link>) =
-            rows.into_iter().partition(|row| is_long && row.mark == Mark::Bad);
-        rows.extend(others);
-        Links { heading, rows }
+        Links { heading, rows: Vec::from_iter(rows) }
+    }
+
+    /// In a list that is not shown whole, what has failed comes first.
+    pub(super) fn read_states(&mut self, session: &Session) {
+        let is_long = self.rows.len() > FIRST_ROWS;
+        let (mut first, mut others) = (Vec::new(), Vec::new());
+        for link in self.rows.drain(..) {
+            let (mark, state) = state_of(session, link.object);
+            let part = if is_long && mark == Mark::Bad { &mut first } else { &mut others };
+            part.push(Link { mark, state, ..link });
+        }
+        first.append(&mut others);
+        self.rows = first;
     }
 }
 

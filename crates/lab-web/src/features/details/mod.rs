@@ -5,6 +5,7 @@ mod drives;
 mod escape;
 pub(crate) mod fix;
 mod links;
+mod marks;
 pub(crate) mod model;
 pub(crate) mod more_actions;
 mod pool;

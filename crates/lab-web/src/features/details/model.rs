@@ -3,7 +3,6 @@
 use lab_cluster::{Drain, Witness};
 use lab_session::Session;
 use lab_units::{ArrayId, HostId, LunId, NicId};
-use lab_view::mark::{HANDED_OVER, array_mark, object_mark, witness_mark};
 use lab_view::storage::{self, LunState};
 use lab_view::{cluster, hosts, vm};
 use lab_world::World;
@@ -12,12 +11,13 @@ use lab_world::converged::SmbCategory;
 use lab_world::service::Service;
 
 use super::links::{Link, Links};
+use super::marks::state_of;
 use super::{teams, wiring};
 use crate::state::actions::repairs::masked_from;
 use crate::state::cluster_address;
 use crate::state::hardware::{has_no_cable, is_member};
 use crate::state::object::ObjectRef;
-use crate::state::view_model::{capitalize, lun_mark_of, machine_mark, size, vm_mark_of};
+use crate::state::view_model::{capitalize, size};
 use crate::widget::status::Mark;
 
 /// What the details show.
@@ -38,14 +38,14 @@ pub(crate) struct Details {
 }
 
 impl Details {
-    pub(super) fn new(kind: &'static str, name: impl ToString, (mark, state): (Mark, &str)) -> Details {
-        let (name, state) = (name.to_string(), capitalize(state));
+    /// [`details`] adds the state.
+    pub(super) fn new(kind: &'static str, name: impl ToString) -> Details {
         Details {
             kind,
             cluster: None,
-            name,
-            mark,
-            state,
+            name: name.to_string(),
+            mark: Mark::Off,
+            state: String::new(),
             properties: Vec::new(),
             lists: Vec::new(),
             member: None,
@@ -56,18 +56,16 @@ impl Details {
 /// The details of an object; `None` if it is gone.
 pub(crate) fn details(session: &Session, object: ObjectRef) -> Option<Details> {
     let world = session.world();
-    let mut details = object.is_in(world).then(|| of_object(session, object))??;
-    if let Some((mark, word)) = object_mark(session, object)
-        .filter(|it| details.mark == Mark::Ok && it.0 != Mark::Ok || *it == HANDED_OVER)
-    {
-        (details.mark, details.state) = (mark, capitalize(word));
-    }
+    let mut details = object.is_in(world).then(|| of_object(world, object))??;
+    let (mark, word) = state_of(session, object);
+    (details.mark, details.state) = (mark, capitalize(word));
     let cluster = object.cluster(world).map(ObjectRef::Cluster).filter(|cluster| *cluster != object);
     details.cluster = cluster.and_then(|cluster| Some((cluster, cluster.name(world)?.to_string())));
     if world.is_converged() {
         add_converged(world, object, &mut details);
     }
     details.lists.retain(|list| !list.rows.is_empty());
+    details.lists.iter_mut().for_each(|list| list.read_states(session));
     if let Some(wait) = object.role(world).and_then(|group| world.group(group)?.waits) {
         details.properties.insert(0, ("Held back", capitalize(lab_view::explain::wait_words(wait))));
     }
@@ -91,8 +89,7 @@ fn add_converged(world: &World, object: ObjectRef, details: &mut Details) {
     }
 }
 
-fn of_object(session: &Session, object: ObjectRef) -> Option<Details> {
-    let world = session.world();
+fn of_object(world: &World, object: ObjectRef) -> Option<Details> {
     match object {
         ObjectRef::Cable(nic) if is_member(world, nic) => Some(teams::of_member(world, nic)),
         ObjectRef::Cable(nic) if has_no_cable(world, nic) => Some(teams::of_adapter(world, nic)),
@@ -108,12 +105,12 @@ fn of_object(session: &Session, object: ObjectRef) -> Option<Details> {
             hosts::host(world, id).map(|view| of_guest(world, view))
         }
         ObjectRef::Host(id) => hosts::host(world, id).map(|view| of_host(world, view)),
-        ObjectRef::Vm(id) => vm::vm(world, id).map(|view| of_vm(session, view)),
+        ObjectRef::Vm(id) => vm::vm(world, id).map(|view| of_vm(world, view)),
         ObjectRef::Network(id) => Some(wiring::of_network(world, id)),
         ObjectRef::Array(id) if world.is_pool(id) => super::pool::of_pool(world),
         ObjectRef::Lun(id) if world.is_virtual_disk(id) => super::pool::of_volume(world, id),
         ObjectRef::Array(id) => Some(of_array(world, id)),
-        ObjectRef::Lun(id) => world.luns.get(id).map(|_| of_lun(session, storage::lun_view(world, id))),
+        ObjectRef::Lun(id) => world.luns.get(id).map(|_| of_lun(world, storage::lun_view(world, id))),
     }
 }
 
@@ -123,8 +120,7 @@ fn of_service(world: &World, service: &Service) -> Details {
     properties.push(("Runs on", if runs_on.is_empty() { "nothing".into() } else { runs_on }));
     properties.extend(service.spec.storage.map(|lun| ("Data", world.luns[lun].name.to_string())));
     properties.push(("Starts in", lab_text::duration(service.spec.startup.as_nanos())));
-    let state = crate::state::view_model::service_mark(service);
-    Details { properties, ..Details::new("Service", &service.spec.name, state) }
+    Details { properties, ..Details::new("Service", &service.spec.name) }
 }
 
 fn of_guest(world: &World, view: hosts::HostView) -> Details {
@@ -137,7 +133,6 @@ fn of_guest(world: &World, view: hosts::HostView) -> Details {
 
 fn of_cluster(world: &World) -> Option<Details> {
     let view = cluster::cluster(world)?;
-    let state = crate::state::view_model::cluster_mark(world, world.cluster_id());
     let mut properties =
         Vec::from_iter(cluster::trouble(world).map(|trouble| ("Trouble", trouble.to_owned())));
     let addresses = cluster_address::given(world);
@@ -149,16 +144,12 @@ fn of_cluster(world: &World) -> Option<Details> {
     properties.push(("Votes", view.tally.sentence));
     let kind = if world.is_guest_cluster(world.cluster_id()) { "Guest cluster" } else { "Failover cluster" };
     let witness = view.witness.map(|witness| match world.configured_witness() {
-        Some(Witness::Disk(lun)) => lun_link(world, lun),
+        Some(Witness::Disk(lun)) => Link::to(world, ObjectRef::Lun(lun)),
         Some(Witness::FileShare | Witness::Cloud) | None => {
-            Link::new(ObjectRef::Witness(world.cluster_id()), &witness.name, witness_mark(world))
+            Link::new(ObjectRef::Witness(world.cluster_id()), &witness.name)
         }
     });
-    Some(Details {
-        properties,
-        lists: vec![Links::new("Witness", witness)],
-        ..Details::new(kind, view.name, state)
-    })
+    Some(Details { properties, lists: vec![Links::new("Witness", witness)], ..Details::new(kind, view.name) })
 }
 
 /// `None` unless the cluster has a file share or cloud witness.
@@ -172,24 +163,11 @@ fn of_witness(world: &World) -> Option<Details> {
     };
     let holder = witness.owner.map_or_else(|| "nobody".to_owned(), |host| world.host_name(host).to_string());
     let properties = vec![("Its vote", vote), ("Held by", holder), ("Votes", view.tally.sentence)];
-    Some(Details { properties, ..Details::new(witness.kind, &witness.name, witness_mark(world)) })
+    Some(Details { properties, ..Details::new(witness.kind, &witness.name) })
 }
 
 pub(super) fn host_link(world: &World, id: HostId) -> Link {
-    let host = &world.hosts[id];
-    Link::new(ObjectRef::Host(id), &host.name, machine_mark(world, host))
-}
-
-pub(super) fn vm_link(world: &World, vm: &hosts::VmChip) -> Link {
-    Link::new(ObjectRef::Vm(vm.id), &vm.name, vm_mark_of(world, vm.id, vm.state))
-}
-
-pub(super) fn array_link(world: &World, id: ArrayId) -> Link {
-    Link::new(ObjectRef::Array(id), &world.arrays[id].name, array_mark(world, id))
-}
-
-fn lun_link(world: &World, id: LunId) -> Link {
-    Link::new(ObjectRef::Lun(id), &world.luns[id].name, lun_mark_of(world, id))
+    Link::to(world, ObjectRef::Host(id))
 }
 
 fn of_host(world: &World, view: hosts::HostView) -> Details {
@@ -231,17 +209,13 @@ fn of_host(world: &World, view: hosts::HostView) -> Details {
         .filter(|it| matches!(it.kind, SwitchKind::Internal | SwitchKind::Private));
     let uncabled = Vec::from_iter(uncabled.map(|it| it.name.as_str()));
     properties.extend((!uncabled.is_empty()).then(|| ("Switches without a cable", uncabled.join(", "))));
-    let mut lists = vec![Links::new("Virtual machines", view.vms.iter().map(|vm| vm_link(world, vm)))];
+    let mut lists =
+        vec![Links::new("Virtual machines", view.vms.iter().map(|vm| Link::to(world, ObjectRef::Vm(vm.id))))];
     lists.extend(wiring::links_of_host(world, view.id));
-    Details {
-        properties,
-        lists,
-        ..Details::new("Host", view.name, machine_mark(world, &world.hosts[view.id]))
-    }
+    Details { properties, lists, ..Details::new("Host", view.name) }
 }
 
-fn of_vm(session: &Session, view: vm::VmView) -> Details {
-    let world = session.world();
+fn of_vm(world: &World, view: vm::VmView) -> Details {
     let written = lab_units::Bytes(view.work.per_second.saturating_mul(lab_units::bytes::PAGE_BYTES));
     let mut properties = vec![
         ("Host", world.host_name(view.host).to_string()),
@@ -262,27 +236,23 @@ fn of_vm(session: &Session, view: vm::VmView) -> Details {
     let mut lists = vec![Links::new("Host", [host_link(world, view.host)])];
     let node = world.vms[view.id].guest.filter(|_| inside.is_some());
     lists.extend(node.map(|node| Links::new("As a node", [host_link(world, node)])));
-    Details {
-        properties,
-        lists,
-        ..Details::new("Virtual machine", view.name, vm_mark_of(world, view.id, view.state))
-    }
+    Details { properties, lists, ..Details::new("Virtual machine", view.name) }
 }
 
 fn of_array(world: &World, id: ArrayId) -> Details {
     let array = &world.arrays[id];
-    let luns = world.luns.iter().filter(|(_, lun)| lun.array == id).map(|(lun, _)| lun_link(world, lun));
+    let luns = world
+        .luns
+        .iter()
+        .filter(|(_, lun)| lun.array == id)
+        .map(|(lun, _)| Link::to(world, ObjectRef::Lun(lun)));
     let luns = Links::new("Disks", luns);
     let properties = vec![
         ("Pool", size(array.pool)),
         ("Allocated", size(world.allocated(id))),
         ("LUNs", luns.rows.len().to_string()),
     ];
-    Details {
-        properties,
-        lists: vec![luns],
-        ..Details::new("Storage array", &array.name, array_mark(world, id))
-    }
+    Details { properties, lists: vec![luns], ..Details::new("Storage array", &array.name) }
 }
 
 pub(super) fn owner_words(world: &World, lun: LunId) -> String {
@@ -299,36 +269,31 @@ fn possible_owners(world: &World, lun: LunId) -> Option<String> {
     (1..world.cluster()?.nodes.len()).contains(&names.len()).then(|| names.join(", "))
 }
 
-fn of_lun(session: &Session, view: storage::LunView) -> Details {
-    let name = |host: &lab_units::HostId| session.world().host_name(*host).to_string();
+fn of_lun(world: &World, view: storage::LunView) -> Details {
+    let name = |host: &lab_units::HostId| world.host_name(*host).to_string();
     let mut properties = vec![("Size", size(view.size)), ("Use", view.purpose.words().to_owned())];
-    properties
-        .extend(session.world().name_in_cluster(view.id).map(|name| ("Cluster disk", name.to_string())));
+    properties.extend(world.name_in_cluster(view.id).map(|name| ("Cluster disk", name.to_string())));
     if let storage::LunPurpose::Csv(_, folder) = &view.purpose {
         properties.push(("Folder", folder.to_string()));
     }
-    properties.push(("Owner", owner_words(session.world(), view.id)));
+    properties.push(("Owner", owner_words(world, view.id)));
     let reached: Vec<String> = view.reached_by.iter().map(name).collect();
     properties.push(("Reached by", if reached.is_empty() { "nobody".into() } else { reached.join(", ") }));
-    properties.extend(possible_owners(session.world(), view.id).map(|names| ("Possible owners", names)));
-    let guests = session.world().luns[view.id].guests.iter().filter_map(|vm| session.world().vms.get(*vm));
+    properties.extend(possible_owners(world, view.id).map(|names| ("Possible owners", names)));
+    let guests = world.luns[view.id].guests.iter().filter_map(|vm| world.vms.get(*vm));
     let guests = Vec::from_iter(guests.map(|vm| vm.name.as_str()));
     properties.extend((!guests.is_empty()).then(|| ("Given to VMs", guests.join(", "))));
-    let masked: Vec<String> = masked_from(session.world(), view.id).iter().map(name).collect();
+    let masked: Vec<String> = masked_from(world, view.id).iter().map(name).collect();
     properties.extend((!masked.is_empty()).then(|| ("Masked from", masked.join(", "))));
     if view.state == LunState::Redirected {
-        let modes = storage::redirected(session.world(), view.id);
+        let modes = storage::redirected(world, view.id);
         let modes =
             modes.iter().map(|(host, mode)| format!("{}: {}", name(host), storage::mode_words(*mode)));
         properties.push(("Redirected", modes.collect::<Vec<_>>().join("; ")));
     }
-    let file = session.world().vhd_of(view.id);
+    let file = world.vhd_of(view.id);
     properties.extend(file.map(|vhd| ("File", vhd.path.to_string())));
     let kind = if file.is_some() { "Shared virtual disk" } else { "Disk" };
-    let array = file.is_none().then(|| array_link(session.world(), session.world().luns[view.id].array));
-    Details {
-        properties,
-        lists: vec![Links::new("Array", array)],
-        ..Details::new(kind, view.name, lun_mark_of(session.world(), view.id))
-    }
+    let array = file.is_none().then(|| Link::to(world, ObjectRef::Array(world.luns[view.id].array)));
+    Details { properties, lists: vec![Links::new("Array", array)], ..Details::new(kind, view.name) }
 }

@@ -7,7 +7,7 @@ use lab_world::World;
 use super::links::{Link, Links};
 use super::model::{Details, host_link};
 use crate::state::object::ObjectRef;
-use crate::state::spaces::{disk_mark, pool_mark, pool_of, resiliency, votes};
+use crate::state::spaces::{pool_of, resiliency, votes};
 use crate::state::view_model::size;
 
 pub(super) fn of_pool(world: &World) -> Option<Details> {
@@ -22,13 +22,10 @@ pub(super) fn of_pool(world: &World) -> Option<Details> {
             ("Drive votes", votes(spaces)),
         ],
         lists: vec![
-            Links::new(
-                "Volumes",
-                luns.map(|(id, lun)| Link::new(ObjectRef::Lun(id), &lun.name, disk_mark(world, id))),
-            ),
+            Links::new("Volumes", luns.map(|(id, _)| Link::to(world, ObjectRef::Lun(id)))),
             Links::new("Nodes", hosts.map(|node| host_link(world, node.host))),
         ],
-        ..Details::new("Storage pool", &spaces.pool.as_ref()?.name, pool_mark(world, spaces))
+        ..Details::new("Storage pool", &spaces.pool.as_ref()?.name)
     })
 }
 
@@ -48,10 +45,10 @@ pub(super) fn of_volume(world: &World, lun: LunId) -> Option<Details> {
     if let LunPurpose::Csv(_, folder) = &view.purpose {
         properties.push(("Folder", folder.to_string()));
     }
-    let pool = Link::new(pool_of(world)?, &spaces.pool.as_ref()?.name, pool_mark(world, spaces));
+    let pool = Link::new(pool_of(world)?, &spaces.pool.as_ref()?.name);
     Some(Details {
         properties,
         lists: vec![Links::new("Pool", [pool])],
-        ..Details::new("Volume", &volume.name, disk_mark(world, lun))
+        ..Details::new("Volume", &volume.name)
     })
 }

@@ -2,51 +2,18 @@
 
 use lab_text::{listed, rate, rate_exact};
 use lab_units::{NetworkId, NicId, VmId};
-use lab_view::cable::CableFault;
 use lab_world::World;
-use lab_world::converged::{Endpoint, MemberState, Reservation, Team, TeamStatus};
-use lab_world::state::{NetworkRole, Power};
+use lab_world::converged::{Endpoint, Reservation, Team};
+use lab_world::state::NetworkRole;
 
 use super::links::Links;
 use super::model::{Details, host_link};
-use super::wiring::{cable_link, cable_mark, network_link, switch_link};
+use super::wiring::{cable_link, network_link, switch_link};
 use crate::state::hardware::{
     cable_name, cables_under, has_no_cable, is_only_switch, members_on, port_vlans,
 };
-use crate::widget::status::Mark;
 
 type Properties = Vec<(&'static str, String)>;
-
-/// For an adapter without a cable.
-pub(super) fn adapter_mark(world: &World, id: NicId) -> (Mark, &'static str) {
-    let nic = &world.nics[id];
-    match CableFault::of(world, id) {
-        _ if !nic.enabled => (Mark::Bad, "disabled"),
-        Some(CableFault::Unplugged) => (Mark::Bad, CableFault::StorageLost.words()),
-        Some(fault) => (Mark::Bad, fault.words()),
-        None if world.hosts[nic.host].power == Power::Off => (Mark::Off, "host is off"),
-        None if !world.has_link(id) => (Mark::Warn, "no uplink"),
-        None if !world.gets_through(id) => (Mark::Warn, "port lacks its VLAN"),
-        None => world.team_with(id).map_or((Mark::Ok, "up"), team_mark),
-    }
-}
-
-pub(super) fn team_mark(team: &Team) -> (Mark, &'static str) {
-    match team.status() {
-        TeamStatus::Up => (Mark::Ok, "up"),
-        TeamStatus::Degraded => (Mark::Warn, "degraded"),
-        TeamStatus::Down => (Mark::Bad, "down"),
-    }
-}
-
-pub(super) fn member_mark(team: &Team, member: NicId) -> (Mark, &'static str) {
-    match team.state_of(member) {
-        MemberState::Active => (Mark::Ok, "active"),
-        MemberState::Standby => (Mark::Off, "standby"),
-        MemberState::Waiting => (Mark::Moving, "waiting to rejoin"),
-        MemberState::Failed => (Mark::Bad, "no link"),
-    }
-}
 
 pub(super) fn of_member(world: &World, id: NicId) -> Details {
     let (nic, team) = (&world.nics[id], world.team_with(id));
@@ -60,12 +27,7 @@ pub(super) fn of_member(world: &World, id: NicId) -> Details {
         Links::new("Host", [host_link(world, nic.host)]),
     ];
     let kind = if team.is_some() { "Team member" } else { "Cable" };
-    Details {
-        properties,
-        lists,
-        member: Some(id),
-        ..Details::new(kind, cable_name(world, id), cable_mark(world, id))
-    }
+    Details { properties, lists, member: Some(id), ..Details::new(kind, cable_name(world, id)) }
 }
 
 /// A virtual adapter of a host, or the adapter of an LBFO team.
@@ -85,7 +47,7 @@ pub(super) fn of_adapter(world: &World, id: NicId) -> Details {
         Links::new("Host", [host_link(world, nic.host)]),
     ];
     let kind = if team.is_some() { "Team" } else { "Virtual adapter" };
-    Details { properties, lists, ..Details::new(kind, cable_name(world, id), adapter_mark(world, id)) }
+    Details { properties, lists, ..Details::new(kind, cable_name(world, id)) }
 }
 
 pub(super) fn add_to_vm(world: &World, vm: VmId, details: &mut Details) {

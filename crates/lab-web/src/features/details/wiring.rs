@@ -1,81 +1,31 @@
 //! The details of what connects hosts: cables, virtual switches and networks.
 
 use lab_units::{HostId, NetworkId, NicId};
-use lab_view::cable::CableFault;
 use lab_view::hosts;
-use lab_view::mark::network_mark;
 use lab_world::World;
-use lab_world::state::Power;
 
 use super::links::{Link, Links};
-use super::model::{Details, array_link, host_link, vm_link};
-use super::teams;
-use crate::state::hardware::{cable_name, has_no_cable, is_member, switch_on};
+use super::model::{Details, host_link};
+use crate::state::hardware::{cable_name, has_no_cable, switch_on};
 use crate::state::object::ObjectRef;
-use crate::widget::status::Mark;
-
-pub(super) fn cable_mark(world: &World, id: NicId) -> (Mark, &'static str) {
-    if has_no_cable(world, id) {
-        return teams::adapter_mark(world, id);
-    }
-    CableFault::of(world, id).map_or_else(|| link_mark(world, id), |fault| (Mark::Bad, fault.words()))
-}
-
-/// For a cable that is whole.
-fn link_mark(world: &World, id: NicId) -> (Mark, &'static str) {
-    let nic = &world.nics[id];
-    match world.hosts[nic.host].power {
-        Power::Off => (Mark::Off, "host is off"),
-        _ if world.networks[nic.network].down && is_member(world, id) => (Mark::Warn, "switch is down"),
-        _ if world.networks[nic.network].down => (Mark::Warn, "network is down"),
-        _ if !world.has_link(id) => (Mark::Warn, "no uplink"),
-        _ => world.team_with(id).map_or((Mark::Ok, "connected"), |team| teams::member_mark(team, id)),
-    }
-}
-
-fn storage_cable_mark(world: &World, host: HostId) -> (Mark, &'static str) {
-    match world.hosts[host].power {
-        _ if world.storage_cut.contains(&host) => (Mark::Bad, "pulled"),
-        Power::Off => (Mark::Off, "host is off"),
-        Power::Starting | Power::On | Power::ShuttingDown => (Mark::Ok, "connected"),
-    }
-}
-
-fn switch_mark(world: &World, uplink: NicId) -> (Mark, &'static str) {
-    let is_on = world.hosts[world.nics[uplink].host].power != Power::Off;
-    if let Some(team) =
-        world.team_with(uplink).filter(|it| is_on && (it.is_embedded() || world.nics[uplink].enabled))
-    {
-        return teams::team_mark(team);
-    }
-    match link_mark(world, uplink) {
-        (Mark::Warn, _) => (Mark::Warn, "no uplink"),
-        other => other,
-    }
-}
 
 pub(super) fn switch_link(world: &World, nic: NicId) -> Option<Link> {
-    Some(Link::new(ObjectRef::Switch(nic), switch_on(world, nic)?, switch_mark(world, nic)))
+    Some(Link::new(ObjectRef::Switch(nic), switch_on(world, nic)?))
 }
 
 pub(super) fn cable_link(world: &World, nic: NicId) -> Link {
-    Link::new(ObjectRef::Cable(nic), cable_name(world, nic), cable_mark(world, nic))
+    Link::new(ObjectRef::Cable(nic), cable_name(world, nic))
 }
 
 pub(super) fn network_link(world: &World, id: NetworkId) -> Link {
-    Link::new(ObjectRef::Network(id), &world.networks[id].name, network_mark(world, id))
+    Link::to(world, ObjectRef::Network(id))
 }
 
 /// The cables, virtual adapters and virtual switches of a host.
 pub(super) fn links_of_host(world: &World, host: HostId) -> [Links; 3] {
     let nics = || world.nics.ids_of(host);
-    let link = |nic| {
-        Link::new(
-            ObjectRef::Cable(nic),
-            world.host_adapter_name(nic).unwrap_or(&world.nics[nic].name),
-            cable_mark(world, nic),
-        )
-    };
+    let link =
+        |nic| Link::new(ObjectRef::Cable(nic), world.host_adapter_name(nic).unwrap_or(&world.nics[nic].name));
     // A small picture bundles the cables, so only this list tells where each leads.
     let cables = nics().filter(|nic| !has_no_cable(world, *nic)).map(|nic| {
         let (link, end) = (link(nic), &world.networks[world.nics[nic].network].name);
@@ -87,7 +37,7 @@ pub(super) fn links_of_host(world: &World, host: HostId) -> [Links; 3] {
     });
     let is_cabled = world.vm_of(host).is_none() && cabled_arrays(world).next().is_some();
     let storage = (is_cabled || world.storage_cut.contains(&host))
-        .then(|| Link::new(ObjectRef::StorageCable(host), "Storage cable", storage_cable_mark(world, host)));
+        .then(|| Link::new(ObjectRef::StorageCable(host), "Storage cable"));
     [
         Links::new("Cables", cables.chain(storage)),
         Links::new("Virtual adapters", nics().filter(|nic| has_no_cable(world, *nic)).map(link)),
@@ -111,16 +61,16 @@ pub(super) fn of_cable(world: &World, id: NicId) -> Details {
         Links::new("Network", [network_link(world, nic.network)]),
         Links::new("Virtual switch", switch_link(world, id)),
     ];
-    Details { properties, lists, ..Details::new(kind, cable_name(world, id), cable_mark(world, id)) }
+    Details { properties, lists, ..Details::new(kind, cable_name(world, id)) }
 }
 
 pub(super) fn of_storage_cable(world: &World, host: HostId) -> Details {
     let name = format!("Storage cable of {}", world.host_name(host));
-    let arrays = cabled_arrays(world).map(|id| array_link(world, id));
+    let arrays = cabled_arrays(world).map(|id| Link::to(world, ObjectRef::Array(id)));
     Details {
         properties: vec![("Carries", "every path of this host to shared storage".to_owned())],
         lists: vec![Links::new("Host", [host_link(world, host)]), Links::new("Arrays", arrays)],
-        ..Details::new("Cable", name, storage_cable_mark(world, host))
+        ..Details::new("Cable", name)
     }
 }
 
@@ -129,7 +79,7 @@ pub(super) fn of_switch(world: &World, uplink: NicId) -> Option<Details> {
     let vms = hosts::host(world, nic.host)?.vms.into_iter();
     let vms: Vec<Link> = vms
         .filter(|vm| world.switches_of(vm.id).any(|switch| switch == name))
-        .map(|vm| vm_link(world, &vm))
+        .map(|vm| Link::to(world, ObjectRef::Vm(vm.id)))
         .collect();
     Some(Details {
         properties: vec![
@@ -142,7 +92,7 @@ pub(super) fn of_switch(world: &World, uplink: NicId) -> Option<Details> {
             Links::new("Uplink", [cable_link(world, uplink)]),
             Links::new("Host", [host_link(world, nic.host)]),
         ],
-        ..Details::new("Virtual switch", name, switch_mark(world, uplink))
+        ..Details::new("Virtual switch", name)
     })
 }
 
@@ -167,6 +117,6 @@ pub(super) fn of_network(world: &World, id: NetworkId) -> Details {
             ("Rate", network.bandwidth.to_string()),
         ],
         lists: vec![Links::new("Cables", cables)],
-        ..Details::new("Network", &network.name, network_mark(world, id))
+        ..Details::new("Network", &network.name)
     }
 }

@@ -1,7 +1,9 @@
 //! The pool of Storage Spaces Direct: its votes, volumes, capacity and drives.
 
 use lab_charts::chart::capacity;
+use lab_session::Session;
 use lab_units::Bytes;
+use lab_view::mark::lun_mark_now;
 use lab_view::storage::is_pool_stopped;
 use lab_world::World;
 use lab_world::spaces::{Drive, SLAB, Spaces, TierSpec, Volume};
@@ -29,17 +31,25 @@ pub(super) fn Pool() -> Html {
     // The marks also depend on the cluster.
     let (spaces, ..) = use_lab_cached((), |lab, ()| {
         let world = lab.session.world();
-        let marks = |all: &Spaces| Vec::from_iter(all.volumes.iter().map(|it| volume_mark(world, all, it)));
+        let marks = |all: &Spaces| Vec::from_iter(all.volumes.iter().map(|it| state(&lab.session, all, it)));
         (world.spaces().cloned(), world.spaces().map(marks), is_pool_stopped(world))
     });
-    spaces.map(|spaces| lab.read(|lab| cards(lab.session.world(), &spaces, &selection))).unwrap_or_default()
+    spaces.map(|spaces| lab.read(|lab| cards(&lab.session, &spaces, &selection))).unwrap_or_default()
 }
 
-fn cards(world: &World, spaces: &Spaces, selection: &Selection) -> Html {
+fn state(session: &Session, spaces: &Spaces, volume: &Volume) -> (Mark, &'static str) {
+    match session.world().lun_of_virtual_disk(&volume.name) {
+        Some(lun) => lun_mark_now(session, lun),
+        None => volume_mark(session.world(), spaces, volume),
+    }
+}
+
+fn cards(session: &Session, spaces: &Spaces, selection: &Selection) -> Html {
+    let world = session.world();
     let wizard =
         |name| wizard_buttons(&selection.ui, &[name], world.spaces_cluster().map(ObjectRef::Cluster));
     let (mark, state) = pool_mark(world, spaces);
-    let volumes = spaces.volumes.iter().rev().map(|it| volume(world, spaces, it, selection)).collect();
+    let volumes = spaces.volumes.iter().rev().map(|it| volume(session, spaces, it, selection)).collect();
     let drives = world.drives().map(|it| drive(world, spaces, it, selection)).collect();
     html! {
         <>
@@ -67,10 +77,10 @@ fn cards(world: &World, spaces: &Spaces, selection: &Selection) -> Html {
     }
 }
 
-fn volume(world: &World, spaces: &Spaces, volume: &Volume, selection: &Selection) -> Html {
-    let name = volume.name.as_str();
+fn volume(session: &Session, spaces: &Spaces, volume: &Volume, selection: &Selection) -> Html {
+    let (world, name) = (session.world(), volume.name.as_str());
     let link = world.lun_of_virtual_disk(&volume.name).map(|lun| selection.name(ObjectRef::Lun(lun), name));
-    let (mark, words) = volume_mark(world, spaces, volume);
+    let (mark, words) = state(session, spaces, volume);
     // Windows says "Detached" both of a volume that is stopped and of one that is lost.
     let why = if mark == Mark::Ok { String::new() } else { format!(" ({words})") };
     let state = spaces.volume_state(volume).operational_status().join(", ") + &why;

@@ -6,9 +6,7 @@ pub(crate) mod ports;
 
 use lab_units::Bytes;
 use lab_view::cluster::NodeRow;
-pub(crate) use lab_view::mark::{
-    cluster_mark, lun_mark_of, machine_mark, member_mark, service_mark, vm_mark_of,
-};
+pub(crate) use lab_view::mark::{member_mark, service_mark, vm_mark_of};
 use lab_world::World;
 
 use super::lab::Lab;
