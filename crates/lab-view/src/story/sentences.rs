@@ -509,7 +509,7 @@ fn paused_node(world: &World, vm: VmId) -> Option<String> {
 }
 
 fn paused_owner(world: &World, role: GroupId) -> Option<String> {
-    let paused = world.database()?.paused_nodes().and(world.leading()?.members());
+    let paused = world.database()?.paused_nodes().and(world.answering_service()?.members());
     let possible = world.group(role)?.possible;
     let host = world.host_of(paused.iter().find(|node| possible.is_empty() || possible.contains(*node))?)?;
     Some(format!(" {} is paused.", world.host_name(host)))
@@ -542,7 +542,8 @@ fn volume_remedy(world: &World, lun: LunId, group: GroupId) -> String {
     let disk = world.group_name(group);
     let paused = world.database().map(|it| it.paused_nodes()).unwrap_or_default();
     let possible = world.group(group).map(|it| it.possible).unwrap_or_default();
-    let members = world.leading().into_iter().flat_map(|it| it.members().iter());
+    // Not the leader's view: it may be the leader that has just been lost.
+    let members = world.answering_service().into_iter().flat_map(|it| it.members().iter());
     let reaching = members.filter_map(|node| {
         let host = world.host_of(node).filter(|host| world.reaches_lun(*host, lun))?;
         Some((!possible.is_empty() && !possible.contains(node), paused.contains(node), host))

@@ -18,7 +18,7 @@ use crate::cluster::cluster;
 use crate::explain::{is_hidden, sentence};
 use crate::mark::Mark;
 use crate::service::{cause_clause, down_clause};
-use crate::text::span;
+use crate::text::{listed, span};
 
 /// The row has no room for more.
 const MAX_FURTHER_TRIGGERS: usize = 3;
@@ -178,7 +178,20 @@ fn triggers(session: &Session, worst: &Impact, all: &[Impact]) -> String {
     for other in by_start.values().take(MAX_FURTHER_TRIGGERS) {
         sentences.extend(trigger(session, other).filter(|it| !sentences.contains(it)));
     }
-    sentences.join(" ")
+    let said = sentences.join(" ");
+    let others =
+        (worst.state == Some(State::Vm(Reason::QuorumLost))).then(|| also_off(session, worst, &said));
+    said + &others.flatten().unwrap_or_default()
+}
+
+/// A node without VMs begins no outage, but its vote is missing too.
+fn also_off(session: &Session, impact: &Impact, said: &str) -> Option<String> {
+    let world = impact.about(session.world());
+    let off = world.node_hosts().map(|host| &world.hosts[host]).filter(|it| it.power == Power::Off);
+    let (named, others): (Vec<_>, Vec<_>) =
+        off.map(|it| it.name.to_string()).partition(|name| said.split([' ', ',', '.']).any(|it| it == name));
+    let verb = if others.len() == 1 { "is" } else { "are" };
+    (!named.is_empty() && !others.is_empty()).then(|| format!(" {} {verb} off too.", listed(others)))
 }
 
 /// The failure that began an ongoing outage, if both fall into one instant. Any other cause needs a replay to be certain.

@@ -461,8 +461,25 @@ fn the_details_show_what_keeps_a_disk_or_a_vm_from_a_host() {
 }
 
 #[test]
+fn a_lost_leader_does_not_make_a_volume_unreachable() {
+    let mut lab = after_script(
+        "two-node-csv -Era 2022; Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 42m; Clear-LabFault ArrayDown ARRAY1",
+    );
+    lab_shell::Shell::new().run("Stop-LabHost HV2 -TurnOff; Wait-Lab 5s", &mut lab.session);
+    assert!(words_of(&lab).contains("HV1 reaches it now"), "{}", words_of(&lab));
+}
+
+#[test]
+fn a_lost_quorum_names_every_node_that_is_off() {
+    let said = words_of(&after_script("s2d; Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff"));
+    assert!(said.contains("The power of N1 was cut. N2 is off too. The cluster has lost quorum"), "{said}");
+}
+
+#[test]
 fn the_details_are_not_green_where_the_tree_is_amber() {
     let lab = after_script("two-node-csv; Invoke-LabFault BackupRunning SQL1");
-    let details = crate::features::details::model::details(&lab.session, ObjectRef::Vm(lab_units::VmId(0)));
-    assert_eq!(details.map(|it| it.state).as_deref(), Some("Held by backup"));
+    let details = |object| crate::features::details::model::details(&lab.session, object).expect("it exists");
+    assert_eq!(details(ObjectRef::Vm(lab_units::VmId(0))).state, "Held by backup");
+    let row = &details(ObjectRef::Host(HostId(0))).lists[0].rows[0];
+    assert_eq!((row.name.as_str(), row.state), ("SQL1", "held by backup"));
 }
