@@ -155,7 +155,7 @@ fn the_run_that_gives_way_is_named_and_can_still_be_opened() {
             );
             tab.wait_until("it is kept", |tab| stored(tab, "run").contains(&format!("Z{number}")));
         }
-        tab.wait_for_text("This browser keeps 10 runs: the oldest run that was kept is gone.");
+        tab.wait_for_text("This browser keeps 10 runs: the oldest run was dropped from the list.");
         look_at(tab, "gave-way");
         tab.find("link", "Open it").click();
         tab.wait_for_text("You opened this run from a link.");

@@ -174,7 +174,7 @@ fn where_there_is_no_room_the_oldest_run_gives_way_and_the_page_says_so() {
         tab.before_scripts(NO_ROOM);
         tab.goto("");
         lab_with_a_command(tab);
-        tab.wait_until("it is told", |tab| tab.text().contains("the oldest run that was kept is gone"));
+        tab.wait_until("it is told", |tab| tab.text().contains("the oldest run was dropped from the list"));
         let runs = stored(tab, "runs");
         assert!(!runs.contains("oldest"), "{runs}");
         assert!(!kept(tab).is_empty());

@@ -50,12 +50,15 @@ fn role(world: &World, database: &Database, view: &RoleView) -> Row {
     let owner = view.owner.map(|host| world.host_name(host).to_string()).unwrap_or_default();
     let inside = world.vms[view.vm].guest.and_then(|guest| world.cluster_of(guest));
     let inside = inside.map(|id| format!(" (in {})", world.clusters[id].name)).unwrap_or_default();
+    // Cluster Manager says "Off" of a crash too.
+    let state = match vm_mark_of(world, view.vm, view.vm_state) {
+        (Mark::Bad, _) if view.status == "Off" => (Mark::Bad, "Off, not shut down"),
+        (mark, _) => (mark, view.status),
+    };
     Row {
         object: ObjectRef::Vm(view.vm),
         name: format!("{}{inside}", view.name),
-        state: database.groups[&view.group]
-            .waits
-            .map_or((vm_mark_of(world, view.vm, view.vm_state).0, view.status), wait_status),
+        state: database.groups[&view.group].waits.map_or(state, wait_status),
         more: [owner, roles::priority_word(view.priority).to_owned()],
     }
 }
@@ -76,7 +79,7 @@ fn service(world: &World, id: ServiceId) -> Option<Row> {
 fn with_host(world: &World, machine: HostId) -> String {
     let name = world.host_name(machine);
     match world.vm_of(machine) {
-        Some(_) => format!("{name} on {}", world.host_name(world.host_under(machine))),
+        Some(vm) => format!("{name} on {}", world.host_name(world.vm_place(vm))),
         None => name.to_string(),
     }
 }
@@ -252,6 +255,15 @@ mod tests {
         let rows = [("A", "Low"), ("S1-VM10", "Medium"), ("S1-VM2", "Medium"), ("Z", "High")].map(row);
         let sorted: Vec<_> = filter_and_sort(rows.into(), "", 3).into_iter().map(|row| row.name).collect();
         assert_eq!(sorted, ["Z", "S1-VM2", "S1-VM10", "A"]);
+    }
+
+    #[test]
+    fn a_crash_does_not_read_as_an_order() {
+        let mut lab = Lab::open(&Route::Free).expect("is a lab");
+        lab_shell::Shell::new().run("Stop-LabHost HV1 -TurnOff; Wait-Lab 30s", &mut lab.session);
+        let all = rows(lab.session.world(), false);
+        let state = |name| all.iter().find(|it| it.name == name).map(|it| it.state.1);
+        assert_eq!([state("SQL1"), state("TEST1")], [Some("Off, not shut down"), Some("Off")]);
     }
 
     #[test]

@@ -13,7 +13,7 @@ use lab_world::{Command, World};
 
 use super::failures::{STORAGE_CABLE_FAULT, has_disk};
 use super::{Action, Group, safe_action};
-use crate::state::hardware::{cable_name, cables_under, has_no_cable};
+use crate::state::hardware::{cable_name, cables_under, has_no_cable, switch_on};
 use crate::state::object::ObjectRef;
 
 /// An object checks no more of its waiting VMs than this, because a large cluster may have thousands.
@@ -66,6 +66,7 @@ pub(super) fn repairs(world: &World, object: ObjectRef) -> Vec<Repair> {
 fn offers(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
     is_own(world, object, broken)
         || world.is_converged() && runs_over(world, object, broken)
+        || matches!(object, ObjectRef::Vm(vm) if cuts_off(world, broken, vm))
         || match (object, broken) {
             (ObjectRef::Cluster(cluster), _) => is_used_by(world, cluster, broken),
             (ObjectRef::Host(host), ObjectRef::Cable(nic)) => world.nics[nic].host == host,
@@ -88,6 +89,14 @@ fn offers(world: &World, object: ObjectRef, broken: ObjectRef) -> bool {
             }
             _ => false,
         }
+}
+
+/// Whether a VM lacks its network, and `broken` is under one of its virtual switches.
+fn cuts_off(world: &World, broken: ObjectRef, vm: VmId) -> bool {
+    let is_uplink =
+        |nic| switch_on(world, nic).is_some_and(|name| world.switches_of(vm).any(|it| it == name));
+    let mut nics = world.nics.ids_of(world.vm_place(vm));
+    world.is_cut_off(vm) && nics.any(|nic| is_uplink(nic) && offers(world, ObjectRef::Switch(nic), broken))
 }
 
 /// Whether a disk or an array has files of this VM.

@@ -120,6 +120,13 @@ fn whatever_can_be_pulled_is_put_back_by_the_same_button_and_by_its_cluster() {
 }
 
 #[test]
+fn a_vm_without_its_network_offers_the_repair_of_that_network_only() {
+    let lab =
+        after("Use-LabPreset two-node-csv; 'Public', 'Heartbeat' | % { Invoke-LabFault NetworkDown $_ }");
+    assert_eq!(labels(&lab, ObjectRef::Vm(lab_units::VmId(0)), true), ["Bring Public back"]);
+}
+
+#[test]
 fn a_host_offers_the_repairs_of_its_own_cables_only() {
     let mut lab = Lab::open(&Route::Free).expect("a lab opens");
     let (first, second) = (ObjectRef::Host(HostId(0)), ObjectRef::Host(HostId(1)));

@@ -179,8 +179,8 @@ fn report_dropped(ui: &mut UiState, result: &SaveResult) {
     let Some(oldest) = result.dropped.last() else { return };
     let why = if result.is_full { "has no more room".to_owned() } else { format!("keeps {MAX_RUNS} runs") };
     let what = match result.dropped.len() {
-        1 => "the oldest run that was kept is gone".to_owned(),
-        count => format!("the {count} oldest runs that were kept are gone"),
+        1 => "the oldest run was dropped from the list".to_owned(),
+        count => format!("the {count} oldest runs were dropped from the list"),
     };
     let remedy = format!("To save “{}”, open it now and press Export.", short_title(oldest));
     ui.toast_with_run(Mark::Bad, format!("This browser {why}: {what}."), remedy, &oldest.link);

@@ -25,7 +25,7 @@ pub(super) fn details(
             <div>{ attempt(cell.row, rules, "Open the run") }</div>
             { for cell.row.lesson.as_ref().map(|lesson| steps(cell.row, lesson, rules)) }
             if !cell.others.is_empty() {
-                <h3>{ "Attempts that do not count" }</h3>
+                <h3>{ "Hand-ins that do not count" }</h3>
                 <ul class="stack">{ for cell.others.iter().map(other) }</ul>
             }
         </div>
