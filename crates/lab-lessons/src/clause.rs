@@ -112,10 +112,12 @@ fn parse_short_form(text: &str) -> Option<Clause> {
         [ref name @ .., "offline"] => Clause::Offline(parse_name(name)?),
         _ => {
             let (name, rest) = words.split_at(words.iter().position(|word| *word == "survives")?);
-            Clause::Survives(
-                parse_name(name)?,
-                parse_target(rest.strip_prefix(&["survives", "the", "loss", "of"])?)?,
-            )
+            let name = parse_name(name)?;
+            let part = match rest.strip_prefix(&["survives", "the", "loss", "of"])? {
+                ["its", "host"] => Target::HostOf(name.clone()),
+                part => parse_target(part)?,
+            };
+            Clause::Survives(name, part)
         }
     })
 }

@@ -321,6 +321,7 @@ fn each_form_tells_a_lab_that_meets_it_from_one_that_does_not() {
         ("N1 can be drained; SQL1 online", free, ""),
         ("SQL1 survives the loss of N2", "", "Stop-LabHost N3 -TurnOff"),
         ("SQL1 survives the loss of N2", "", "Disconnect-VMNetworkAdapter SQL1 -ComputerName N1"),
+        ("SQL1 survives the loss of its host", free, "Stop-LabHost N3 -TurnOff"),
         ("at most 5 seconds lost", pause, off),
         ("quorum kept", off, "Stop-LabHost 'N1','N2' -TurnOff; Wait-Lab 2m"),
         ("not used Suspend-ClusterNode", off, pause),
