@@ -98,7 +98,7 @@ fn assert_citations_exist(findings: &Findings, story: &Story) {
 
 /// Builds the lab, and plays the incident in it.
 fn rehearse(plan: &Plan, findings: &Findings, story: &Story) -> Option<()> {
-    let mut building = plan.begin();
+    let mut building = plan.before_incident(findings, story).begin();
     let lab = (0..SLICES).find_map(|_| building.advance())?.inspect_err(oracle::assert_sentence).ok()?;
     oracle::assert_sound(&lab);
     oracle::assert_storable(&lab);

@@ -2,6 +2,7 @@
 
 use std::ops::ControlFlow::{self, Break, Continue};
 
+use lab_rehearsal::plan::Building;
 use lab_rehearsal::replay::{Replay, Replaying};
 use lab_rehearsal::report::{Report, Reporting};
 use lab_session::Session;
@@ -46,7 +47,17 @@ impl<T> Job for Steps<T> {
 
 /// Builds the lab of the plan.
 pub(super) fn build(then: fn(Result<Session, String>)) {
-    let mut work = read_state(|state| state.import.plan.begin());
+    build_from(read_state(|state| state.import.plan.begin()), then);
+}
+
+/// Builds the lab as it was before the chosen incident.
+pub(super) fn build_for_replay(then: fn(Result<Session, String>)) {
+    let plan =
+        read_state(|state| state.import.plan.before_incident(&state.import.findings, &state.import.story));
+    build_from(plan.begin(), then);
+}
+
+fn build_from(mut work: Building, then: fn(Result<Session, String>)) {
     let step = move || {
         let Some(built) = work.advance() else { return Continue(work.permille()) };
         write_state(|state| state.import.not_taken = work.refused().to_vec());

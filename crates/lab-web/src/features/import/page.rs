@@ -183,7 +183,7 @@ pub(super) fn start_pending_work() {
             let begun = lab.and_then(|lab| report::of_import(&lab));
             jobs::report(begun, |report| write_state(|state| state.import.report = Some(report)));
         }),
-        View::Incident if needs_replay => jobs::build(|lab| {
+        View::Incident if needs_replay => jobs::build_for_replay(|lab| {
             let begun =
                 read_state(|State { import, .. }| Replaying::new(lab?, &import.findings, &import.story));
             jobs::replay(begun, |replay| write_state(|state| state.import.replay = Some(replay)));
