@@ -162,3 +162,24 @@ fn a_move_that_is_tried_again_is_still_due_to_the_drain() {
         "2 pauses of up to 315 ms. The cause: an administrator started an updating run.",
     );
 }
+
+#[test]
+fn a_target_that_is_lost_in_the_last_step_is_a_cause_of_the_long_pause() {
+    for era in ["2012", "2016", "2022"] {
+        let answer = said(&format!(
+            "Use-LabPreset two-node-csv -Era {era}; $LabWaitPreference = 'None'; Invoke-LabFault HostPowerLost HV2 -At Handover
+            Move-ClusterVirtualMachineRole SQL1 -Node HV2; Wait-Lab 2m; why SQL1"
+        ));
+        let pause = answer.split("Users could not reach").nth(1).and_then(|it| it.split('[').next());
+        assert!(pause.is_some_and(|it| it.contains("the power of HV2 was cut")), "{answer}");
+    }
+}
+
+#[test]
+fn a_live_migration_does_not_shorten_a_pause() {
+    assert_says(
+        "Use-LabPreset two-node-csv -Era 2022; Move-ClusterVirtualMachineRole SQL1 -Node HV2 -Wait 0; Wait-Lab 18s
+        Invoke-LabFault VmPaused SQL1; Wait-Lab 2m; \"Lost: $((Get-LabAvailability SQL1).LostSeconds).\"",
+        "Lost: 15.",
+    );
+}

@@ -37,6 +37,8 @@ pub struct Ledger {
     other_copies: OtherCopies,
     /// A hang outlasts a pause and a saved state.
     hung: Set<VmId>,
+    /// The pause of a snapshot outlasts a live migration.
+    paused: Set<VmId>,
     /// Roles that are being taken offline, each with whether that began with an order, to stop it or for maintenance.
     pending: Map<GroupId, bool>,
     /// Roles that were told to go offline, and have not got there yet, each with the reason for its VMs.
@@ -191,12 +193,12 @@ impl Ledger {
                 self.hung.remove(vm);
                 self.end(*vm, |reason| reason == Reason::Hung, at);
             }
-            Event::FaultInjected(Fault { name: VM_PAUSED, struck: FaultTarget::Vm(vm) })
-                if self.vms.get(vm).is_some_and(|account| !account.is_down()) =>
-            {
-                self.begin(*vm, Reason::Paused, at);
+            Event::FaultInjected(Fault { name: VM_PAUSED, struck: FaultTarget::Vm(vm) }) => {
+                self.paused.insert(*vm);
+                self.count_pause(*vm, at);
             }
             Event::FaultCleared(Fault { name: VM_PAUSED, struck: FaultTarget::Vm(vm) }) => {
+                self.paused.remove(vm);
                 self.end(*vm, |reason| reason == Reason::Paused, at);
             }
             Event::Upkeep(UpkeepEvent::VolumeFull(_, vm)) => self.begin(*vm, Reason::VolumeFull, at),
@@ -221,8 +223,16 @@ impl Ledger {
                     self.other_copies.switch(known.vm, known.to, account);
                 }
                 self.end(known.vm, |reason| matches!(reason, Reason::Copying | Reason::LastCopy), at);
+                self.count_pause(known.vm, at);
             }
             _ => (),
+        }
+    }
+
+    /// A pause counts only while nothing else keeps the VM down.
+    fn count_pause(&mut self, vm: VmId, at: Moment) {
+        if self.paused.contains(&vm) && self.vms.get(&vm).is_some_and(|account| !account.is_down()) {
+            self.begin(vm, Reason::Paused, at);
         }
     }
 
@@ -388,6 +398,7 @@ impl Ledger {
         }
         if !matches!(why, VmStop::MovedAway | VmStop::Saved) {
             self.hung.remove(&vm);
+            self.paused.remove(&vm);
             account.boots.end(at.time);
         }
         (account.on, account.last, account.shutdown) = (None, Some(host), None);

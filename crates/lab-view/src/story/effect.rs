@@ -70,7 +70,7 @@ impl Effect<'_> {
                     has_same_request(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
                 };
                 let percent = outage.phases.iter().map(|it| it.percent).min().unwrap_or_default();
-                let slack = SimDuration::from_nanos(until.since(from).as_nanos() / 2).min(SLACK);
+                let slack = slack(outage);
                 other.filter(is_alike).is_some_and(|other| {
                     let down = other.time(from, until, |it| it.percent >= percent);
                     // A save that completes is no downtime, so it must not hide the failure that broke it off.
@@ -109,9 +109,8 @@ impl Effect<'_> {
             outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::LastCopy));
         let count = |world, log, now| {
             let all = impact_of(world, log, outage.who, now);
-            let is_alike = |it: &Impact| {
-                is_same_kind(it) && it.from() < outage.until() && it.lost() + SLACK >= outage.lost()
-            };
+            let is_as_long = |it: &Impact| it.lost() + slack(outage).max(HANDOVER) >= outage.lost();
+            let is_alike = |it: &Impact| is_same_kind(it) && it.from() < outage.until() && is_as_long(it);
             all.map_or(0, |all| all.outages().filter(is_alike).count())
         };
         (is_move(outage) || begins_with_move)
@@ -137,6 +136,11 @@ impl Effect<'_> {
     pub(super) fn is_requested(&self) -> bool {
         matches!(self, Self::Outage(outage) if outage.phases.first().is_some_and(|it| !it.state.is_lost()))
     }
+}
+
+/// How much shorter an outage may be in a replay, and still be the same one.
+fn slack(outage: &Impact) -> SimDuration {
+    SimDuration::from_nanos(outage.until().since(outage.from()).as_nanos() / 2).min(SLACK)
 }
 
 /// Any fault may take a spare path or copy of the storage. For a vote or a place to fail over to,
