@@ -122,6 +122,17 @@ fn what_the_machine_lacks_is_an_error_and_what_the_lab_lacks_is_a_gap() {
 }
 
 #[test]
+fn a_guest_has_booted_with_its_vm_however_late_it_is_first_asked() {
+    let minutes = "(gcim Win32_OperatingSystem -ComputerName WEB1).LastBootUpTime,
+        (Get-WinEvent -ComputerName WEB1 -FilterHashtable @{ LogName = 'System'; Id = 6005 } -MaxEvents 1).TimeCreated |
+        % { [int]((Get-Date) - $_).TotalMinutes }";
+    check(&[
+        (&format!("Wait-Lab 1h; {minutes}"), "60|60"),
+        (&format!("Restart-Computer WEB1 -Force; Wait-Lab 10m; {minutes}"), "9|9"),
+    ]);
+}
+
+#[test]
 fn dates_are_text_only_in_the_old_cmdlet() {
     check(&[(
         "$old = gwmi Win32_OperatingSystem; $booted = (gcim Win32_OperatingSystem).LastBootUpTime

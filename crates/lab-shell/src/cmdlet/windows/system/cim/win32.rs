@@ -1,6 +1,6 @@
 //! The namespace `root\cimv2`: a machine, its volumes, adapters, services and updates (facts: wmi §2).
 
-use lab_kernel::SimTime;
+use lab_kernel::{Record, SimTime};
 use lab_session::Session;
 use lab_units::{HostId, Name};
 use lab_world::Event;
@@ -10,6 +10,7 @@ use lab_world::command::Feature;
 use super::schema::{Class, Namespace, Sources};
 use crate::bind::signature::{Kind, Param};
 use crate::calendar::date;
+use crate::cmdlet::event_log::boot_watch;
 use crate::cmdlet::invocation::block_output;
 use crate::cmdlet::windows::cluster::nt_version;
 use crate::cmdlet::windows::cluster::wmi::volume_counters;
@@ -235,16 +236,11 @@ fn is_controller(session: &Session, host: HostId) -> bool {
 
 fn operating_system(session: &Session, host: HostId) -> Sources {
     let machine = &session.world().hosts[host];
-    let last = |is_it: &dyn Fn(&Event) -> bool| {
-        date(
-            session
-                .log()
-                .iter()
-                .rev()
-                .find(|record| is_it(&record.event))
-                .map_or(SimTime::ZERO, |it| it.time),
-        )
+    let last = |is_it: &dyn Fn(&Record<Event>) -> bool| {
+        date(session.log().iter().rev().find(|it| is_it(it)).map_or(SimTime::ZERO, |it| it.time))
     };
+    let (is_added, is_boot) =
+        (|it: &Record<Event>| it.event == Event::HostAdded(host), boot_watch(session, host));
     let (build, (major, minor)) = (lab_cluster::host_rules(machine.era).build, nt_version(machine.era));
     // While there were service packs, each raised the last digit of the build.
     let pack = if (major, minor) < (6, 2) { build % 10 } else { 0 };
@@ -261,11 +257,8 @@ fn operating_system(session: &Session, host: HostId) -> Sources {
         .with("FreePhysicalMemory", available_bytes(machine) >> 10)
         .with("OperatingSystemSKU", sku(machine.edition))
         .with("ProductType", if is_controller(session, host) { 2_u32 } else { 3 })
-        .with("InstallDate", last(&|event| matches!(event, Event::HostAdded(it) if *it == host)))
-        .with(
-            "LastBootUpTime",
-            last(&|event| matches!(event, Event::HostStarted(it) | Event::HostAdded(it) if *it == host)),
-        )
+        .with("InstallDate", last(&is_added))
+        .with("LastBootUpTime", last(&|it| is_boot(it) || is_added(it)))
         .with("LocalDateTime", date(session.now()));
     Ok(vec![object])
 }

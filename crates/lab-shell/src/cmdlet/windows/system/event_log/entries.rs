@@ -92,7 +92,7 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
     let cluster = world.cluster_of(host);
     let owners = Owners::of(session, cluster);
     let (mut all, mut counts, mut has_crashed) = (Vec::new(), [0; LOGS.len()], false);
-    let mut is_off_after = power_watch(session, host);
+    let (mut is_off_after, is_boot) = (power_watch(session, host), boot_watch(session, host));
     for record in records(session) {
         has_crashed |= crashes(&record.event, host);
         if is_off_after(&record.event, record.time) && record.event != Event::HostOff(host) {
@@ -116,7 +116,7 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
             add(7_036, Level::Information, SYSTEM, SERVICES);
         }
         match record.event {
-            Event::HostStarted(it) if it == host => {
+            _ if is_boot(&record) => {
                 if std::mem::take(&mut has_crashed) {
                     add(41, Level::Critical, SYSTEM, POWER);
                     add(6_008, Level::Error, SYSTEM, EVENT_LOG);
@@ -171,6 +171,20 @@ fn records(session: &Session) -> impl Iterator<Item = Cow<'_, Record<Event>>> {
 
 fn crashes(event: &Event, host: HostId) -> bool {
     matches!(*event, Event::PowerCut(it) | Event::StopError(it) | Event::Guest(it, GuestEvent::Halted) if it == host)
+}
+
+/// It tells whether Windows has started with an event. A guest is simulated only from its first use, but has booted
+/// with its VM before that.
+pub(crate) fn boot_watch(session: &Session, host: HostId) -> impl Fn(&Record<Event>) -> bool {
+    let vm = session.world().vm_of(host);
+    let deployment =
+        vm.and_then(|_| session.log().iter().find(|it| it.event == Event::Guest(host, GuestEvent::Deployed)));
+    let deployed = deployment.map(|it| it.time);
+    move |record| match record.event {
+        Event::HostStarted(it) => it == host && Some(record.time) != deployed,
+        Event::VmStarted { vm: it, restored: false, .. } => Some(it) == vm && Some(record.time) <= deployed,
+        _ => false,
+    }
 }
 
 /// Given the events in order, it tells whether Windows is down or stands still after each.

@@ -14,7 +14,7 @@ use crate::cmdlet::windows::common::{COMPUTER, is_like, on_each_host};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
 use crate::value::Object;
-pub(crate) use entries::{is_writer, power_watch};
+pub(crate) use entries::{boot_watch, is_writer, power_watch};
 pub(crate) use record::{call_method, computer, difference};
 
 const TEXTS: Kind = Kind::List(&Kind::Text);
