@@ -23,6 +23,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     }
     let strandings = Stranding::all(timeline, left);
     add_upper_layers(timeline, left, losses, &strandings, &mut causes);
+    causes.retain(|cause| !is_move_of_crashed_role(timeline, cause));
     causes.extend(layers::earlier_error(timeline, &causes));
     if causes.is_empty() {
         causes.extend(layers::stated(timeline).or_else(|| layers::lost_heartbeats(timeline)));
@@ -92,6 +93,18 @@ fn add_upper_layers(
             causes.extend(news);
         }
     }
+}
+
+/// A role that crashes during its move breaks the move off, and that may be logged first.
+fn is_move_of_crashed_role(timeline: &Timeline<'_>, cause: &Cause) -> bool {
+    let has_crashed = |failure: &Entry<'_>| {
+        timeline.around(failure.at, 2, 2).take(500).any(|it| {
+            reasons::is_own_fault(timeline, it)
+                && roles::role_of(timeline, it) == roles::role_of(timeline, failure)
+        })
+    };
+    let mut moves = timeline.cited(&cause.claim).filter(|it| it.says != "drain-failed").peekable();
+    cause.trouble == RootCause::MoveFailed && moves.peek().is_some() && moves.all(has_crashed)
 }
 
 /// A host that lacks its path complains again when it is handed a disk.

@@ -26,6 +26,7 @@ pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>
         RootCause::NetworkDown if entry.is(MOVES) && cause.from < entry.at && !is_during => false,
         RootCause::NetworkDown | RootCause::Flapping if has_other_reason(timeline, entry) => false,
         RootCause::StoragePath if is_held_by_other(timeline, cause, entry) => false,
+        RootCause::Planned | RootCause::MoveFailed if reasons::is_own_fault(timeline, entry) => false,
         RootCause::Planned => is_during && (entry.says == "csv-paused" || is_victim() && !entry.is(MOVES)),
         RootCause::WitnessLost => is_during && (entry.is(WITNESS_AWAY) || is_of_witness(entry)),
         // A move or the witness may run into a dead array before the volumes' requests time out.
@@ -155,11 +156,11 @@ pub(super) fn is_beside_work(
     let exit = || left.iter().find(|it| work.on.contains(&it.node) && work.from <= it.at);
     let comes_after =
         |seconds| exit().and_then(|it| it.back).is_some_and(|back| back.plus(seconds) < entry.at);
-    let is_member = || comes_after(-5) || exit().is_some_and(|it| entry.at.plus(30) < it.at);
+    let is_before_exit = || exit().is_some_and(|it| entry.at.plus(30) < it.at);
     work.trouble == RootCause::Planned
         && (entry.is(&["csv-lost", "disk-missing"])
-            && (comes_after(5) || comes_after(-5) && is_of_array(entry))
-            || is_member() && stays_redirected(timeline, entry))
+            && (is_before_exit() || comes_after(5) || comes_after(-5) && is_of_array(entry))
+            || (is_before_exit() || comes_after(-5)) && stays_redirected(timeline, entry))
 }
 
 fn stays_redirected(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {

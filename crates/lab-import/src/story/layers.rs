@@ -282,7 +282,13 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let what = format!("{some}{}{}", listed(&disks, "the storage"), first_code(burst));
     // A pause may as well come from the coordinator, or from the network to it.
     let is_pause = burst.iter().all(|it| it.says == "csv-paused");
-    let is_widespread = hosts.len() > 1 || (is_everyone || is_given_up) && is_lost;
+    // A host that loses the volume before its disk has failed has no path of its own either.
+    let mut early = start.iter().take_while(|it| it.says != "disk-missing");
+    let has_second_host =
+        early.any(|it| it.id == Some(5142) && !hosts.contains(it.host())) && !has(&["csv-redirected"]);
+    let is_widespread = hosts.len() > 1 || has_second_host || (is_everyone || is_given_up) && is_lost;
+    // Another cause may have seemed to explain the first losses.
+    let origin = first_of_series(timeline, burst[0]);
     let cause = if is_widespread && !is_redirected && !is_handed_on {
         // A paused node is never asked to take the disk, so it reports only the loss of the volume.
         let hosts = distinct(hosts.iter().chain(&hosts_of(burst, &["csv-lost"])));
@@ -296,6 +302,11 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         };
         let on = if disks.is_empty() { hosts } else { disks };
         new_cause(burst, RootCause::StorageDown, cut.len() > 1 && is_everyone, on, sentence)
+    } else if burst.iter().all(|it| it.id == Some(5142)) && points_to_network(timeline, origin) {
+        let again = if origin.at.plus(5) < burst[burst.len() - 1].at { " repeatedly" } else { "" };
+        let sentence =
+            format!("{who}{again} lost access to {what}, probably through a fault of the network.");
+        new_cause(burst, RootCause::StoragePath, false, hosts, sentence)
     } else {
         let detour = if is_redirected {
             ". Another node still reached the disk, since access was redirected"
@@ -310,12 +321,31 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         new_cause(burst, RootCause::StoragePath, is_proved, hosts, sentence)
     };
     let first = start.iter().find(|it| it.says != "csv-paused").unwrap_or(&burst[0]);
-    let cause = if first.says.starts_with("disk-") { with_reasons(timeline, first, cause) } else { cause };
-    Cause {
-        until: recovery_time(timeline, burst, "storage-connection-back")
-            .or_else(|| recovery_time(timeline, burst, "csv-normal")),
-        ..cause
-    }
+    let mut cause =
+        if first.says.starts_with("disk-") { with_reasons(timeline, first, cause) } else { cause };
+    let until = recovery_time(timeline, burst, "storage-connection-back")
+        .or_else(|| recovery_time(timeline, burst, "csv-normal"));
+    cause.claim.facts.splice(..0, Some(origin.index).filter(|it| *it < burst[0].index));
+    Cause { from: origin.at, until, ..cause }
+}
+
+/// The first of the times that a host lost a volume (5142), each within two minutes of the next.
+fn first_of_series<'a>(timeline: &'a Timeline<'_>, last: &'a Entry<'a>) -> &'a Entry<'a> {
+    let earlier = timeline.all[..last.index].iter().rev().take(5000);
+    let same = earlier.filter(|it| {
+        it.id == Some(5142) && (it.id, &it.writer, &it.about) == (last.id, &last.writer, &last.about)
+    });
+    same.fold(last, |first, it| if is_within(it.at, first.at, EPISODE) { it } else { first })
+}
+
+/// Whether a host that alone lost a volume lost a network too, or the volume is one of Storage Spaces Direct, which it
+/// reaches over the network. Without an inventory, the name of the volume's resource tells that.
+fn points_to_network(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
+    let names = timeline.findings.events.iter().take(5000).filter_map(|it| it.about.as_deref());
+    let is_own = |it: &Entry<'_>| it.says == "interface-failed" && it.is_about(loss.host());
+    timeline.around(loss.at, 5, 5).take(500).any(is_own)
+        || timeline.findings.inventory.storage_spaces_direct().is_some()
+        || names.filter_map(Inventory::virtual_disk_name).any(|name| loss.is_about(name))
 }
 
 pub(super) fn diagnose_witness(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause {

@@ -22,7 +22,7 @@ pub(super) fn is_unrelated_work(work: &Cause, first: &Cause) -> bool {
     // Work that began with the first cause, as in a stop of the cluster, shares its blame.
     let is_apart = first.trouble != RootCause::Planned || work.from < first.from;
     work.trouble == RootCause::Planned
-        && (sentence.contains(UNLINKED) || ends_with(LATER) || ends_with(EARLIER) && is_apart)
+        && (sentence.contains(UNLINKED) || sentence.contains(LATER) || ends_with(EARLIER) && is_apart)
         && !facts.iter().any(|it| first.claim.facts.contains(it))
 }
 
@@ -110,6 +110,11 @@ fn has_work_a_part(
         || !lacks_spare && exits().any(|it| has_failure_at(timeline, it))
         || match fault.trouble {
             RootCause::MoveFailed => true,
+            RootCause::RoleFailed
+                if timeline.cited(&fault.claim).any(|it| reasons::is_own_fault(timeline, it)) =>
+            {
+                false
+            }
             RootCause::RoleFailed => near_exits(60).any(|exit| {
                 let start = copies::cause_of(exit, work).map_or(exit.at, |own| work[own].from);
                 owner_at(timeline, &fault.on, start).is_none_or(|it| reasons::may_be(&it, &exit.node))

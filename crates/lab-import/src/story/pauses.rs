@@ -135,6 +135,11 @@ impl Pause<'_> {
         self.lasts_at(exit.at) && !(self.ended_unseen() && self.resumed.is_some_and(takes_over))
     }
 
+    /// A drain that failed leaves its node paused too. One that failed only after this exit is told as a failure.
+    fn has_drain_at(&self, exit: &Absence) -> bool {
+        self.is_drained() || self.failed.is_some_and(|it| it.at < exit.at)
+    }
+
     fn facts(&self) -> impl Iterator<Item = usize> {
         [Some(self.start), self.drained.or(self.failed), self.resumed]
             .into_iter()
@@ -179,7 +184,7 @@ impl Pause<'_> {
         let other = left.iter().find(|it| self.overlaps(it)).filter(|it| it.node != own.node)?;
         // Nodes that are stopped together leave within seconds.
         let margin = if other.exit == Exit::InOrder { 5 } else { 0 };
-        (self.drained.is_some() && self.covers(own) && other.at.plus(margin) < own.at)
+        (self.has_drain_at(other) && self.covers(own) && other.at.plus(margin) < own.at)
             .then(|| self.overlap(other))
     }
 
@@ -207,7 +212,7 @@ impl Pause<'_> {
             let sentence = format!("{} {NOT_DRAINED}; {} was lost during that drain.", self.node, lost.node);
             return Some(self.new_cause(Confidence::Shown, sentence));
         }
-        let other = left.iter().find(|it| self.is_drained() && self.overlaps(it))?;
+        let other = left.iter().find(|it| self.has_drain_at(it) && self.overlaps(it))?;
         let (sure, sentence) = self.overlap(other);
         Some(self.new_cause(sure, sentence))
     }
@@ -230,9 +235,12 @@ impl Pause<'_> {
 
     /// Without a line about its end, the pause may have ended in a log that is missing.
     fn overlap(&self, other: &Absence) -> (Confidence, String) {
-        let is_done = self.drained.is_some_and(|it| it.at <= other.at);
-        let state = if is_done { "drained, and was still paused" } else { "being drained" };
-        let sentence = format!("{} was {state} when {} left.", self.node, other.node);
+        let state = match self.drained.or(self.failed).filter(|it| it.at <= other.at) {
+            Some(_) if self.is_drained() => "was drained, and was still paused",
+            Some(_) => &format!("{NOT_DRAINED}, and was still paused"),
+            None => "was being drained",
+        };
+        let sentence = format!("{} {state} when {} left.", self.node, other.node);
         (Confidence::shown_if(self.has_logged_end()), sentence)
     }
 

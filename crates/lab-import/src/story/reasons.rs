@@ -32,6 +32,17 @@ pub(super) fn own_errors<'a>(timeline: &'a Timeline<'a>, failure: &'a Entry<'a>)
     errors
 }
 
+/// Whether a role states a reason for its failure that lies within itself, so that no move or restart is behind it.
+pub(super) fn is_own_fault(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
+    // Assumed: such a reason has one of these words.
+    let words = ["crashed", "fatal error", "heartbeat", "simulated", "stopped outside"];
+    let is_inner = |error: &Entry<'_>| {
+        let quote = error.quote().replace(failure.about.as_deref().unwrap_or_default(), "");
+        words.iter().any(|word| quote.contains(word))
+    };
+    failure.says == "resource-failed" && own_errors(timeline, failure).into_iter().any(is_inner)
+}
+
 fn errors_near<'a>(timeline: &'a Timeline<'a>, failure: &Entry<'_>, before: i64) -> Vec<&'a Entry<'a>> {
     let near = timeline.around(failure.at, before, 2).rev().take(SEARCHED_MAX);
     // What came before its last recovery belongs to an earlier failure.

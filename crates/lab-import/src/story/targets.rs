@@ -4,7 +4,7 @@ use lab_text::listed;
 
 use super::layers::{ROLES, is_of_witness};
 use super::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
-use super::{Absence, Cause, Exit, RootCause, in_state, pauses};
+use super::{Absence, Cause, Exit, RootCause, in_state, pauses, reasons};
 use crate::events::Time;
 
 /// Says so if a move or a role failed while no node could take it.
@@ -93,7 +93,10 @@ impl<'a> Stranding<'a> {
 
 /// Whether a role failed just as the node left.
 pub(super) fn has_failure_at(timeline: &Timeline<'_>, exit: &Absence) -> bool {
-    timeline.around(exit.at, 5, 5).take(500).any(|it| fails_at(exit, it))
+    timeline
+        .around(exit.at, 5, 5)
+        .take(500)
+        .any(|it| fails_at(exit, it) && !reasons::is_own_fault(timeline, it))
 }
 
 fn fails_at(exit: &Absence, entry: &Entry<'_>) -> bool {

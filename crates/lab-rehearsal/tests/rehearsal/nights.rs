@@ -1,8 +1,10 @@
 //! Ordinary nights: the headline is true, whichever files there are.
 
-use lab_import::story::{Confidence, RootCause, explain, incidents};
+use lab_import::story::{Cause, Confidence, RootCause, explain, incidents};
 
-use crate::two_faults::{findings, text};
+use crate::read;
+use crate::round_trip::lab_after;
+use crate::two_faults::{files_of, findings, text};
 
 const S2D: &str = "s2d -Nodes 3";
 const VMS: &str = "datacenter -Nodes 3 -VMs 3";
@@ -377,4 +379,90 @@ fn redirected_access_is_no_lost_storage_and_a_drain_beside_it_is_no_cause() {
         let causes = Vec::from_iter(story.causes_and_work().0.into_iter().flat_map(|it| &it.on));
         assert_eq!(causes, wanted, "{}", text(&story));
     }
+}
+
+/// The title and the causes, from the cluster logs alone.
+fn told_by_logs(preset: &str, script: &str) -> (String, Vec<Cause>) {
+    let mut lab =
+        lab_after(&format!("Use-LabPreset {preset}; $LabWaitPreference = 'None'; {script}; Wait-Lab 15m"));
+    let logs = read(&files_of(&mut lab, &["Get-ClusterLog -Destination ."]));
+    (incidents(&logs).remove(0).title, explain(&logs).causes_and_work().0.into_iter().cloned().collect())
+}
+
+#[test]
+fn a_guest_that_crashes_during_planned_work_is_the_cause() {
+    for work in ["Restart-Computer HV1 -Force", "Suspend-ClusterNode HV1 -Drain"] {
+        for crash in
+            ["Wait-Lab 5s; Invoke-LabFault GuestCrash SQL1", "Wait-Lab 15s; Invoke-LabFault GuestCrash WEB1"]
+        {
+            let (title, causes) = told_by_logs("two-node-csv -Era 2022", &format!("{work}; {crash}"));
+            let [cause] = &causes[..] else { panic!("{work}; {crash}\n{causes:?}") };
+            assert!(cause.claim.sentence.contains("guest operating system crashed"), "{cause:?}");
+            assert!(title.starts_with(&format!("{} failed.", cause.on[0])), "{title}");
+        }
+    }
+}
+
+#[test]
+fn a_node_that_a_failed_drain_left_paused_is_named_when_another_is_lost() {
+    for obstacle in ["NetworkDown Public", "BackupRunning SQL1"] {
+        let script = format!(
+            "Invoke-LabFault {obstacle}; Wait-Lab 1m; Suspend-ClusterNode HV1 -Drain; Wait-Lab 2m; Stop-LabHost HV2 -TurnOff
+            Wait-Lab 10m; Start-LabHost HV2"
+        );
+        let (title, causes) = told_by_logs("two-node-csv -Era 2022", &script);
+        assert!(title.ends_with("HV2 fell silent. HV1 was paused when HV2 was lost."), "{title}");
+        let paused = "HV1 could not be drained, and was still paused when HV2 left.";
+        assert!(causes.iter().any(|it| it.claim.sentence == paused), "{causes:?}");
+    }
+}
+
+#[test]
+fn an_array_that_fails_in_an_updating_run_is_no_lost_path() {
+    for (fault, trouble) in
+        [("ArrayDown ARRAY1", RootCause::StorageDown), ("StoragePathLost HV1", RootCause::StoragePath)]
+    {
+        let script = format!(
+            "Invoke-CauRun -Force -AsJob; Wait-Lab 90s; Invoke-LabFault {fault}; Wait-Lab 4m; Clear-LabFault"
+        );
+        let (title, causes) = told_by_logs("two-node-csv -Era 2019", &script);
+        assert_eq!(causes[0].trouble, trouble, "{title}");
+        assert_eq!(
+            title.starts_with("HV1 and HV2 lost Volume1"),
+            trouble == RootCause::StorageDown,
+            "{title}"
+        );
+    }
+}
+
+#[test]
+fn one_node_that_keeps_losing_a_pool_points_to_the_network_from_its_first_loss() {
+    let flapping = "Invoke-LabFault NetworkFlapping Switch1; Disable-LabNic N3 NIC2";
+    for (before, from) in [
+        ("sleep 0", "T00:06:00"),
+        ("Suspend-ClusterNode N1 -Drain; Wait-Lab 1m; Stop-LabHost N1; Wait-Lab 2m", "T00:09:00"),
+    ] {
+        let (title, causes) = told_by_logs("s2d -Nodes 4 -Era 2022", &format!("{before}; {flapping}"));
+        let loss = "N3 repeatedly lost access to Volume1, probably through a fault of the network.";
+        assert!(title.contains(loss), "{title}");
+        let cause = causes.iter().find(|it| it.claim.sentence.starts_with(loss)).expect(&title);
+        assert!(cause.from.to_string().contains(from), "{cause:?}");
+    }
+}
+
+#[test]
+fn a_title_names_a_lost_path_once() {
+    let script = "Invoke-LabFault StoragePathLost HV2; Wait-Lab 1m; Suspend-ClusterNode HV1 -Drain; Wait-Lab 2m; Restart-Computer HV1 -Force";
+    let (title, _) = told_by_logs("two-node-csv -Era 2022", script);
+    assert!(
+        title.matches("lost direct access").count() == 1 && title.contains("All access was lost"),
+        "{title}"
+    );
+}
+
+#[test]
+fn work_that_did_not_cause_a_loss_is_not_among_its_causes() {
+    let script = "Invoke-CauRun -Force -AsJob; Wait-Lab 2m; Stop-LabHost N3 -TurnOff; Wait-Lab 30m";
+    let (_, causes) = told_by_logs("datacenter -Nodes 4 -VMs 4 -Era 2016", script);
+    assert!(causes.iter().all(|it| !it.claim.sentence.contains("did not cause it")), "{causes:?}");
 }

@@ -16,6 +16,8 @@ use crate::story::timeline::{EPISODE, Entry, Timeline, distinct, is_within};
 use crate::story::{Absence, Cause, Exit, Nodes, RootCause, STATEMENTS_MAX, Story};
 use crate::story::{copies, few, in_state, missing, unseen};
 
+const DETOUR_ENDED: &str = "All access was lost";
+
 /// `stops` are the roles and disks that planned work must not hide.
 pub(super) fn of(
     timeline: &Timeline<'_>,
@@ -46,6 +48,7 @@ pub(super) fn of(
     ];
     title.extend(parts.into_iter().flatten());
     title += &worst_loss(timeline, story, &title);
+    title.extend(paused_at_loss(timeline, story, pauses, &title));
     title += &lost_volumes(timeline, entries, &title);
     if group.is_open(story, harm) {
         let is_one_thing = story.causes.len() == 1 && !pauses.iter().any(Pause::has_failed_drain);
@@ -193,7 +196,7 @@ fn end_of_detour(timeline: &Timeline<'_>, story: &Story, entries: &[&Entry<'_>])
     let is_carrier = |it: &&Absence| it.exit == Exit::InOrder && !path.on.contains(&it.node);
     let exit =
         story.left.iter().filter(is_carrier).find(|it| path.from < it.at && is_within(it.at, loss.at, 30))?;
-    Some(format!(" All access was lost when {} left.", exit.node))
+    Some(format!(" {DETOUR_ENDED} when {} left.", exit.node))
 }
 
 /// The roles that failed by themselves after the first failure.
@@ -251,7 +254,9 @@ fn worst_loss(timeline: &Timeline<'_>, story: &Story, title: &str) -> String {
     };
     let takes_storage = |cause: &&Cause| {
         cause.trouble == RootCause::StorageDown
-            || cause.trouble == RootCause::StoragePath && timeline.cites(cause, &["csv-lost", "disk-missing"])
+            || cause.trouble == RootCause::StoragePath
+                && timeline.cites(cause, &["csv-lost", "disk-missing"])
+                && !title.contains(DETOUR_ENDED)
             || (cause.trouble.is_of_storage()
                 || cause.trouble == RootCause::Planned && story.quorum_kept != Some(false))
                 && timeline.cited(&cause.claim).any(copies::is_loss)
@@ -283,6 +288,20 @@ fn missing_spares(
         in_state(unnamed().filter(|it| is_paused(it)), "paused"),
     ];
     Some(states.into_iter().flatten().map(|it| format!(" {it} at the time.")).collect())
+}
+
+/// The same for the loss of a node that came after another failure.
+fn paused_at_loss(
+    timeline: &Timeline<'_>,
+    story: &Story,
+    pauses: &[Pause<'_>],
+    title: &str,
+) -> Option<String> {
+    let lost = story.left.iter().find(|it| it.exit != Exit::InOrder && has_name(title, &it.node))?;
+    let paused = timeline
+        .nodes()
+        .filter(|it| !has_name(title, it) && pauses::is_paused(timeline, pauses, it, lost.at));
+    in_state(paused, "paused").map(|state| format!(" {state} when {} was lost.", lost.node))
 }
 
 /// A fault may have stopped the night's work. Beside worse harm, only a drain during which a node was lost is named.
