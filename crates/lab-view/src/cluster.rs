@@ -64,7 +64,7 @@ pub struct WitnessRow {
 /// Votes held against votes needed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arithmetic {
-    /// Votes of the members, and of the witness if it answers.
+    /// Votes of the members, and of the witness if it answers one of them.
     pub held: Votes,
     pub total: Votes,
     pub needed: Votes,
@@ -192,7 +192,7 @@ const MAX_NAMED: usize = 8;
 fn count_votes(world: &World, database: &Database, present: NodeSet, forced: bool) -> Arithmetic {
     let votes = database.votes;
     let online = world.witness_health(database) == WitnessHealth::Online
-        && (world.answering().is_some() || health::reaches_witness(world, database, present));
+        && health::reaches_witness(world, database, present);
     let witness_held = if online { votes.witness } else { Votes(0) };
     if votes.disk_only {
         let held = Votes(u32::from(online));

@@ -288,7 +288,13 @@ fn was_disk_slow(lab: &Lab<'_>, vm: &VmStatus, time: SimTime) -> bool {
             .filter(|_| !is_in_pool(lab.world, csv))
             .map(|(_, mode)| *mode == lab_world::state::CsvMode::Direct))
     });
-    was_redirected.unwrap_or(vm.disk == DiskAccess::Redirected)
+    // A pause of the volume hides its mode, but does not change it.
+    let is_still_redirected = || {
+        let VmHome::Csv(csv) = lab.world.vms[vm.id].home else { return false };
+        let mode = lab.world.csvs.get(csv).and_then(|it| it.modes.get(&vm.host));
+        mode.is_some_and(|mode| is_detour(lab.world, csv, *mode))
+    };
+    was_redirected.unwrap_or_else(is_still_redirected)
         || match vm.disk {
             DiskAccess::WaitingSince(since) => since <= time,
             DiskAccess::Starved => lab.world.vms[vm.id].starved_since.is_some_and(|since| since <= time),

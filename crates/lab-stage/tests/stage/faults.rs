@@ -2,7 +2,7 @@
 
 use lab_session::Session;
 use lab_stage::build::{Focus, scene};
-use lab_stage::scene::{FlowKind, Scene};
+use lab_stage::scene::{FlowKind, Ping, Scene};
 use lab_units::{HostId, LunId, VmId};
 use lab_view::availability::Ledger;
 use lab_view::mark::{HANDED_OVER, Mark, object_mark};
@@ -136,4 +136,14 @@ fn a_volume_that_is_moved_does_not_look_failed() {
         }
         assert!(seen.contains(&HANDED_OVER) && seen.iter().all(|it| it.0 != Mark::Bad), "{seen:?}");
     }
+}
+
+#[test]
+fn a_survivor_without_storage_has_no_witness_and_its_past_pings_stay_slow() {
+    let lab =
+        play(&format!("{TWO_NODES}; Disable-LabNic HV1 iSCSI; Wait-Lab 30s; Stop-LabHost HV2 -TurnOff"));
+    let scene = after(&lab, "Wait-Lab 18s");
+    let boundary = scene.groups[0].boundary.as_ref().expect("the hosts are a cluster");
+    assert_eq!((boundary.short_note.as_str(), boundary.verdict.as_str()), ("1 of 3", "not noticed yet"));
+    assert!(scene.users[0].pings.iter().all(|it| *it == Ping::Slow), "{:?}", scene.users[0].pings);
 }

@@ -47,7 +47,7 @@ pub fn guest_trouble(world: &World, vm: VmId) -> Option<(Mark, &'static str)> {
 }
 
 /// For a caller without a ledger. The World knows every reason that turns a running VM amber or red.
-pub(super) fn mark(world: &World, id: VmId) -> (Mark, &'static str) {
+pub fn mark(world: &World, id: VmId) -> (Mark, &'static str) {
     let is_paused = world.faults.contains(&Fault { name: VM_PAUSED, struck: FaultTarget::Vm(id) });
     let down = (world.is_hung(id).then_some(Reason::Hung))
         .or(is_paused.then_some(Reason::Paused))

@@ -13,7 +13,7 @@ use crate::value::Object;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Get-LabAvailability",
     aliases: &[],
-    synopsis: "Shows how long the users of VMs were served since the first start, and how many seconds they lost to which cause. A wait for the disk counts only if it lasts until Hyper-V pauses or stops the VM.",
+    synopsis: "Shows how long the users of VMs were served since the first start, and how many seconds they lost to which cause. A wait for the disk counts only if it outlasts the time-out of the disk.",
     signature: &[Param::new(
         "Name",
         Kind::List(&Names::Vm.kind()),

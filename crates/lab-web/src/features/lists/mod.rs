@@ -50,10 +50,10 @@ fn role(world: &World, database: &Database, view: &RoleView) -> Row {
     let owner = view.owner.map(|host| world.host_name(host).to_string()).unwrap_or_default();
     let inside = world.vms[view.vm].guest.and_then(|guest| world.cluster_of(guest));
     let inside = inside.map(|id| format!(" (in {})", world.clusters[id].name)).unwrap_or_default();
-    // Cluster Manager says "Off" of a crash too.
-    let state = match vm_mark_of(world, view.vm, view.vm_state) {
-        (Mark::Bad, _) if view.status == "Off" => (Mark::Bad, "Off, not shut down"),
-        (mark, _) => (mark, view.status),
+    // Cluster Manager says "Off" of a crash too, and "Running" of a VM that serves nobody.
+    let state = match lab_view::mark::vm::mark(world, view.vm) {
+        trouble @ (Mark::Warn | Mark::Bad, _) if matches!(view.status, "Off" | "Running") => trouble,
+        _ => (vm_mark_of(world, view.vm, view.vm_state).0, view.status),
     };
     Row {
         object: ObjectRef::Vm(view.vm),
@@ -258,12 +258,16 @@ mod tests {
     }
 
     #[test]
-    fn a_crash_does_not_read_as_an_order() {
-        let mut lab = Lab::open(&Route::Free).expect("is a lab");
-        lab_shell::Shell::new().run("Stop-LabHost HV1 -TurnOff; Wait-Lab 30s", &mut lab.session);
-        let all = rows(lab.session.world(), false);
-        let state = |name| all.iter().find(|it| it.name == name).map(|it| it.state.1);
-        assert_eq!([state("SQL1"), state("TEST1")], [Some("Off, not shut down"), Some("Off")]);
+    fn a_vm_in_trouble_has_the_words_of_the_tree() {
+        for (script, word) in
+            [("Stop-LabHost HV1 -TurnOff", "crashed"), ("Disable-LabNic HV1 Public", "no network")]
+        {
+            let mut lab = Lab::open(&Route::Free).expect("is a lab");
+            lab_shell::Shell::new().run(&format!("{script}; Wait-Lab 10s"), &mut lab.session);
+            let all = rows(lab.session.world(), false);
+            let state = |name| all.iter().find(|it| it.name == name).map(|it| it.state.1);
+            assert_eq!([state("SQL1"), state("TEST1")], [Some(word), Some("Off")]);
+        }
     }
 
     #[test]
