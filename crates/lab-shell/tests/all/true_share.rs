@@ -183,3 +183,21 @@ fn a_live_migration_does_not_shorten_a_pause() {
         "Lost: 15.",
     );
 }
+
+#[test]
+fn a_paused_node_that_a_failover_needed_is_a_full_cause() {
+    assert_says(
+        "Use-LabPreset guest-cluster -Era 2016; Suspend-ClusterNode G1 -Cluster GUEST1 -Drain; Wait-Lab 2m
+        Invoke-LabFault GuestCrash G2; Wait-Lab 10m; why APP1",
+        "Two things together caused it: an administrator ordered a drain of G1 and the guest of G2 crashed.",
+    );
+}
+
+#[test]
+fn a_move_that_put_both_guests_on_one_host_is_named() {
+    assert_says(
+        "Use-LabPreset guest-cluster -Era 2022; Move-ClusterVirtualMachineRole G2 -Node N1; Wait-Lab 3m
+        Stop-LabHost N1 -TurnOff; Wait-Lab 15m; why APP1",
+        "The cause: the power of N1 was cut. Earlier, an administrator ordered a move of G2",
+    );
+}

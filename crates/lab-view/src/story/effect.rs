@@ -57,6 +57,11 @@ impl Effect<'_> {
 
     /// True if another run has this effect too. `session` is the run in which it really happened.
     pub(super) fn occurs_in(&self, session: &Session, run: &Engine<World>) -> bool {
+        self.occurs_within(SLACK, session, run)
+    }
+
+    /// The same, if an outage may be shorter by `most`.
+    pub(super) fn occurs_within(&self, most: SimDuration, session: &Session, run: &Engine<World>) -> bool {
         match self {
             Self::Outage(outage) => {
                 let (from, until) = (outage.from(), outage.until());
@@ -70,7 +75,7 @@ impl Effect<'_> {
                     has_same_request(other) && (no_quorum(outage) <= LATER || !no_quorum(other).is_zero())
                 };
                 let percent = outage.phases.iter().map(|it| it.percent).min().unwrap_or_default();
-                let slack = slack(outage);
+                let slack = slack(outage).min(most);
                 other.filter(is_alike).is_some_and(|other| {
                     let down = other.time(from, until, |it| it.percent >= percent);
                     // A save that completes is no downtime, so it must not hide the failure that broke it off.

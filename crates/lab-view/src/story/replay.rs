@@ -30,6 +30,9 @@ const LATER_IN_UPDATING: SimDuration = SimDuration::from_secs(3_600);
 /// A replay gets at least and at most this long to move the roles to where they really were.
 const TIME_TO_MOVE: (SimDuration, SimDuration) = (SimDuration::from_secs(60), SimDuration::from_secs(1_800));
 
+/// If a node is away and an outage is longer by more than this, the failover may have needed that node (assumed).
+const JITTER: SimDuration = SimDuration::from_secs(5);
+
 /// For each cause, the roles are moved in at most this many replays.
 const MAX_PLACINGS: usize = 3;
 
@@ -63,6 +66,17 @@ fn moves_towards(wanted: &World, world: &World) -> Vec<Command> {
         }
     }
     moves
+}
+
+/// A move of one of the VMs of a service may put it on the host of another.
+fn moves_member(world: &World, command: &Command, effect: &Effect<'_>) -> bool {
+    let Effect::Outage(Impact { who: Service::Application(id), .. }) = effect else { return false };
+    let Some(Order::Move { group, .. } | Order::MoveAlone { group, .. }) = order_in(command) else {
+        return false;
+    };
+    let members = world.services.get(*id).map(|it| world.members_of(it)).unwrap_or_default();
+    members.len() > 1
+        && world.vms_of(*group).any(|vm| world.vms[vm].guest.is_some_and(|it| members.contains(&it)))
 }
 
 /// Without its shutdown a host is still on, and the command to switch it on is refused. The other hosts of that command must
@@ -248,13 +262,12 @@ impl<'a> Trials<'a> {
             return Some(false);
         }
         // An event is told with what followed it, and a node that is still away has a part in that.
-        if matches!(effect, Effect::Event(_))
-            && nodes_in_service(real.model()) != nodes_in_service(replay.engine.model())
-        {
+        let lacks_node = nodes_in_service(real.model()) != nodes_in_service(replay.engine.model());
+        if lacks_node && matches!(effect, Effect::Event(_)) {
             return Some(false);
         }
         self.play_to_effect(&mut replay, effect)?;
-        Some(effect.occurs_in(self.session, &replay.engine))
+        Some(effect.occurs_within(if lacks_node { JITTER } else { SLACK }, self.session, &replay.engine))
     }
 
     /// Two commands that take the same thing away hide each other, such as a stop of a node and then a cut of its power.
@@ -311,7 +324,8 @@ impl<'a> Trials<'a> {
         let takes_spare = matches!(effect, Effect::Outage(Impact { who: Service::Application(_), .. }))
             && stops_vm(&self.session.journal()[index].command)
             && !since.any(|it| starts_vm(&it.command));
-        time <= effect.start() + AT_ONCE && (is_at_start || !has_trigger || takes_spare)
+        let moves_member = moves_member(self.session.world(), &self.session.journal()[index].command, effect);
+        time <= effect.start() + AT_ONCE && (is_at_start || !has_trigger || takes_spare || moves_member)
     }
 
     /// If each of two failures would have done the harm alone, no single replay finds a cause. This removes failures,
