@@ -1,7 +1,7 @@
 //! Whether the cluster kept running, if no node reports a loss of quorum. The last node to go reports none.
 
-use super::timeline::{Entry, QUIET, Timeline, distinct};
-use super::{Absence, Claim, Confidence, Exit, unseen};
+use super::timeline::{EPISODE, Entry, QUIET, Timeline, distinct};
+use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX, unseen};
 use crate::events::Time;
 
 /// True if it kept running, and `None` if the files leave that open.
@@ -55,7 +55,8 @@ pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool
     let is_out = |node: &String| {
         is_unproved && nodes.contains(node) || left.iter().any(|it| it.node == *node && it.back.is_none())
     };
-    let is_doubtful = timeline.has(&["form-failed"]) && !has_steady_half(timeline, left)
+    let is_doubtful = timeline.of_kinds(&["form-failed"]).any(|it| !has_run_through(timeline, left, it))
+        && !has_steady_half(timeline, left)
         || !timeline.findings.describes_cluster();
     if is_doubtful || is_sudden || timeline.writers.iter().all(is_out) || may_all_be_out(timeline, left) {
         return None;
@@ -68,6 +69,19 @@ pub(super) fn verdict(timeline: &Timeline<'_>, left: &[Absence]) -> Option<(bool
         "The cluster kept its quorum: no node reports losing it in these files."
     };
     Some((true, Claim::new(Confidence::Likely, why.to_owned(), proof.take(3).map(|entry| entry.index))))
+}
+
+/// Whether another node was a member all the while, and then admitted or removed a node. One that starts while the others
+/// wait for a silent member cannot join, and tries in vain to form a cluster of its own.
+fn has_run_through(timeline: &Timeline<'_>, left: &[Absence], failure: &Entry<'_>) -> bool {
+    let near = || timeline.around(failure.at, EPISODE, EPISODE).take(5000);
+    let has_stayed = |change: &Entry<'_>| {
+        let mut exits = left.iter().filter(|it| it.node == change.writer && it.at <= change.at.plus(30));
+        exits.all(|it| it.back.is_some_and(|back| back < failure.at))
+            && near().all(|it| !it.is_from(&change.writer, &["service-running"]))
+    };
+    let changes = near().filter(|it| it.index > failure.index && it.is(&["node-joined", "node-removed"]));
+    changes.take(STATEMENTS_MAX).any(has_stayed)
 }
 
 /// Whether the logs of half the nodes show no exit, and the inventory has them up. A node that is cut off from those then tries

@@ -79,6 +79,23 @@ fn whole_cluster_falls() {
 }
 
 #[test]
+fn failure_to_form_is_no_loss_of_quorum_if_another_node_ran_through_it() {
+    let kept = |facts| story(facts).quorum_kept;
+    assert_eq!(kept("0 B form-failed, 9 A node-joined B"), Some(true));
+    assert_eq!(kept("0 B form-failed, 9 A node-removed C"), Some(true));
+    for facts in [
+        "0 A node-removed C, 9 B form-failed",
+        "0 B form-failed, 900 A node-joined B",
+        "0 B form-failed, 5 A service-running, 9 A node-joined B",
+        "0 A form-failed, 1 B form-failed, 9 A node-joined B",
+        "0 B form-failed, 9 A node-removed C, 12 A service-stopped",
+        "0 B form-failed, 9 A node-joined B, 600 B form-failed",
+    ] {
+        assert_ne!(kept(facts), Some(true), "{facts}");
+    }
+}
+
+#[test]
 fn repeated_losses_are_one_trouble() {
     check(
         "0 A node-removed B, 200 A node-removed B, 400 A node-removed B, 401 A node-quarantined B",

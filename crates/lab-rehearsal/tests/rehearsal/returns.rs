@@ -43,6 +43,19 @@ fn a_node_that_returns_without_a_network_costs_the_others_no_quorum() {
 }
 
 #[test]
+fn a_node_that_returns_just_as_another_falls_silent_costs_the_others_no_quorum() {
+    for (nodes, stop) in [(3, ""), (4, ""), (4, "-TurnOff"), (5, "")] {
+        let night = format!(
+            "$LabWaitPreference = 'None'; Stop-LabHost N1 {stop}; Wait-Lab 5m
+            Start-LabHost N1; Wait-Lab 50s; Stop-LabHost N3 -TurnOff; Wait-Lab 15m; Start-LabHost N3"
+        );
+        let words = imported(&format!("datacenter -Nodes {nodes} -VMs 4 -Era 2022"), &night).1;
+        assert_has(&words, "N1 could not form the cluster");
+        assert!(words.starts_with("Node lost") && !words.contains("Whether any node kept"), "{words}");
+    }
+}
+
+#[test]
 fn a_drive_that_fails_during_a_power_down_is_no_planned_work() {
     assert_has(&imported("s2d", &night(POWER_DOWN, "Invoke-LabFault DriveFailed WP0005")).1, "Warning: ");
 }
