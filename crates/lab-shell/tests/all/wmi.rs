@@ -133,6 +133,14 @@ fn a_guest_has_booted_with_its_vm_however_late_it_is_first_asked() {
 }
 
 #[test]
+fn a_guest_logs_a_crash_from_before_it_was_first_asked() {
+    check(&[(
+        "Invoke-LabFault GuestCrash SQL1; Wait-Lab 20m; (Get-WinEvent -ComputerName SQL1 -LogName System).Id",
+        "6005|6008|41|6005",
+    )]);
+}
+
+#[test]
 fn dates_are_text_only_in_the_old_cmdlet() {
     check(&[(
         "$old = gwmi Win32_OperatingSystem; $booted = (gcim Win32_OperatingSystem).LastBootUpTime

@@ -7,10 +7,10 @@ use lab_cluster::{CORE_GROUP, ClusterEvent, Database, GroupState};
 use lab_kernel::{EventId, Record, SimTime};
 use lab_session::Session;
 use lab_units::event_log as source;
-use lab_units::{ClusterId, GroupId, HostId, NodeId, NodeSet};
+use lab_units::{ClusterId, GroupId, HostId, NodeId, NodeSet, VmId};
 use lab_view::contacts::Contacts;
 use lab_view::explain::{cluster_of, is_hidden};
-use lab_world::event::Level;
+use lab_world::event::{Level, VmStop};
 use lab_world::guest_os::GuestEvent;
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Event, World};
@@ -93,8 +93,10 @@ pub(super) fn entries(session: &Session, host: HostId) -> Vec<Entry> {
     let owners = Owners::of(session, cluster);
     let (mut all, mut counts, mut has_crashed) = (Vec::new(), [0; LOGS.len()], false);
     let (mut is_off_after, is_boot) = (power_watch(session, host), boot_watch(session, host));
+    let guest = first_use(session, host);
     for record in records(session) {
-        has_crashed |= crashes(&record.event, host);
+        has_crashed |=
+            crashes(&record.event, host) || guest.is_some_and(|it| crashes_before_first_use(&record, it));
         if is_off_after(&record.event, record.time) && record.event != Event::HostOff(host) {
             continue;
         }
@@ -173,18 +175,27 @@ fn crashes(event: &Event, host: HostId) -> bool {
     matches!(*event, Event::PowerCut(it) | Event::StopError(it) | Event::Guest(it, GuestEvent::Halted) if it == host)
 }
 
-/// It tells whether Windows has started with an event. A guest is simulated only from its first use, but has booted
-/// with its VM before that.
+/// The VM of a guest, and since when its Windows is simulated. Before that, only the events of the VM tell of it.
+fn first_use(session: &Session, host: HostId) -> Option<(VmId, SimTime)> {
+    let vm = session.world().vm_of(host)?;
+    Some((vm, session.log().iter().find(|it| it.event == Event::Guest(host, GuestEvent::Deployed))?.time))
+}
+
+/// It tells whether Windows has started with an event.
 pub(crate) fn boot_watch(session: &Session, host: HostId) -> impl Fn(&Record<Event>) -> bool {
-    let vm = session.world().vm_of(host);
-    let deployment =
-        vm.and_then(|_| session.log().iter().find(|it| it.event == Event::Guest(host, GuestEvent::Deployed)));
-    let deployed = deployment.map(|it| it.time);
-    move |record| match record.event {
-        Event::HostStarted(it) => it == host && Some(record.time) != deployed,
-        Event::VmStarted { vm: it, restored: false, .. } => Some(it) == vm && Some(record.time) <= deployed,
+    let guest = first_use(session, host);
+    move |record| match (&record.event, guest) {
+        (Event::HostStarted(it), _) => *it == host && guest.is_none_or(|(_, used)| record.time != used),
+        (Event::VmStarted { vm, restored: false, .. }, Some((its, used))) => {
+            *vm == its && record.time <= used
+        }
         _ => false,
     }
+}
+
+fn crashes_before_first_use(record: &Record<Event>, (its, used): (VmId, SimTime)) -> bool {
+    let Event::VmStopped { vm, why, .. } = record.event else { return false };
+    vm == its && record.time <= used && !matches!(why, VmStop::ShutDown | VmStop::Saved | VmStop::MovedAway)
 }
 
 /// Given the events in order, it tells whether Windows is down or stands still after each.
