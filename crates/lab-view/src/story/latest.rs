@@ -374,7 +374,7 @@ fn no_impact(session: &Session, command: &Command, story: &Story, done: Done) ->
 /// What a command has broken or mended.
 fn of_failure(session: &Session, command: &Command) -> Option<String> {
     match command.inner() {
-        Command::Clear(fault) => Some(sentence(session.world(), &Event::FaultCleared(*fault))),
+        Command::Clear(fault) => Some(format!("Done: {}.", super::clearing_label(session.world(), *fault))),
         Command::Inject(_)
         | Command::CutNetwork { .. }
         | Command::MendNetwork(_)
