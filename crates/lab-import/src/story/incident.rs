@@ -4,6 +4,7 @@ mod grouping;
 mod sequel;
 mod title;
 
+use std::cell::LazyCell;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -296,9 +297,9 @@ impl<'a> Group<'a> {
         // A volume without an owner logs no loss of access.
         let has_lost_pool = story.quorum_kept == Some(true)
             && self.entries.iter().any(|it| it.says == "storage-error" && copies::is_loss(it) && !is_out(it));
-        let is_only_detour = self.is_only_detour(timeline);
+        let is_only_detour = LazyCell::new(|| !has_lost_pool && self.is_only_detour(timeline));
         let weighed = self.harms().map(|harm| match harm {
-            Harm::StorageLost | Harm::RoleFailed if is_only_detour && !has_lost_pool => Harm::Degraded,
+            Harm::StorageLost | Harm::RoleFailed if *is_only_detour => Harm::Degraded,
             Harm::StorageLost if is_storage_sound => Harm::NodeLost,
             // The first node to start waits for the votes of the others.
             Harm::QuorumLost if is_orderly && self.entries.iter().all(|it| it.says != "quorum-lost-here") => {

@@ -234,14 +234,14 @@ fn works_elsewhere(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
 pub(super) fn is_bridged(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
     let is_of_disk = |it: &Entry<'_>| match &failure.about {
         Some(disk) => it.is_about(timeline.folder_of(disk)) || it.source.text.contains(&format!("'{disk}'")),
-        None => it.writer == *failure.host(),
+        None => failure.says == "disk-missing" && it.writer == *failure.host(),
     };
     failure.is(&["disk-missing", "resource-failed"])
-        && !timeline.around(failure.at, EPISODE, EPISODE).take(5000).any(|it| it.says == "csv-lost")
         && timeline
             .around(failure.at, 0, 30)
             .take(500)
             .any(|it| it.says == "csv-redirected" && is_of_disk(it))
+        && !timeline.around(failure.at, EPISODE, EPISODE).take(5000).any(|it| it.says == "csv-lost")
 }
 
 /// If redirection had bridged a lost path, a loss of the disks some minutes later is a second fault.

@@ -654,10 +654,14 @@ fn a_network_that_loses_its_last_working_node_has_no_further_fault() {
 }
 
 #[test]
-fn the_code_of_a_failed_migration_says_whether_a_network_held_it() {
+fn the_code_or_the_words_of_a_failed_migration_say_whether_a_network_held_it() {
     for (message, causes) in [
         ("Fehler bei der Livemigration: Die Gegenstelle hat nicht reagiert (0x8007274C).", 1),
         ("Live migration of 'VM1' failed: the operation timed out (0x800705B4).", 1),
+        ("Fehler bei der Livemigration: Die Domäne ist nicht verfügbar (0x8007054B).", 1),
+        ("Fehler bei der Livemigration: Es sind keine Anmeldeserver verfügbar (0x8007051F).", 1),
+        ("Fehler bei der Livemigration: Das Netzwerk ist nicht erreichbar (0x80072743). (0x80070005)", 1),
+        ("Live migration of 'VM1' failed: the network is unreachable. Access denied (0x80070005).", 1),
         ("Live migration of 'VM1' failed. No connection with host 'B': no credentials (0x8009030E).", 2),
         ("Fehler bei der Livemigration. Nicht genügend Systemressourcen (0x800705AA).", 2),
     ] {
@@ -668,4 +672,14 @@ fn the_code_of_a_failed_migration_says_whether_a_network_held_it() {
         )));
         assert_eq!(story.causes.len(), causes, "{message}: {:?}", story.causes);
     }
+}
+
+#[test]
+fn a_failed_resource_without_a_name_is_not_taken_for_a_redirected_disk() {
+    let files = pasted(
+        "TimeCreated,MachineName,ProviderName,Id,Message\n\
+        2026-03-20T02:00:00Z,A,Microsoft-Windows-FailoverClustering,1069,\n\
+        2026-03-20T02:00:02Z,A,Microsoft-Windows-FailoverClustering,5121,\n",
+    );
+    assert_eq!(incidents(&files)[0].harm, Harm::RoleFailed);
 }

@@ -37,7 +37,10 @@ pub(super) fn all<'a>(entries: impl IntoIterator<Item = &'a Entry<'a>>) -> Vec<P
             ("drain-failed", None) => early = Some(entry),
             ("node-resumed", Some(open)) => open.resumed = Some(entry),
             // The resume is in the log of only one node, which may be missing.
-            (_, Some(open)) if open.drained.is_some_and(|it| it.at < entry.at) && taker(entry).is_some() => {
+            (_, Some(open))
+                if open.drained.or(open.failed).is_some_and(|it| it.at < entry.at)
+                    && taker(entry).is_some() =>
+            {
                 open.resumed = Some(entry)
             }
             ("node-paused" | "node-draining", None) if has_room => {
@@ -135,9 +138,9 @@ impl Pause<'_> {
         self.lasts_at(exit.at) && !(self.ended_unseen() && self.resumed.is_some_and(takes_over))
     }
 
-    /// A drain that failed leaves its node paused too. One that failed only after this exit is told as a failure.
+    /// A drain that failed leaves its node paused too. That matters only if the other node is lost afterwards.
     fn has_drain_at(&self, exit: &Absence) -> bool {
-        self.is_drained() || self.failed.is_some_and(|it| it.at < exit.at)
+        self.is_drained() || exit.exit != Exit::InOrder && self.failed.is_some_and(|it| it.at < exit.at)
     }
 
     fn facts(&self) -> impl Iterator<Item = usize> {

@@ -74,13 +74,14 @@ pub(super) fn of_resource<'a>(timeline: &'a Timeline<'a>, failure: &'a Entry<'a>
 /// so the nearest line that gives one counts.
 pub(super) fn is_move_held_by_network(timeline: &Timeline<'_>, failure: &Entry<'_>) -> Option<bool> {
     let near = timeline.around(failure.at, 5, 2).take(SEARCHED_MAX);
-    let stated = near.filter(|it| it.is(&["migration-failed", "resource-error"]));
-    let verdicts =
-        stated.filter_map(|it| Some((it.at.millis.abs_diff(failure.at.millis), blames_network(it)?)));
-    verdicts.min().map(|(_, verdict)| verdict)
+    let mut stated = Vec::from_iter(near.filter(|it| it.is(&["migration-failed", "resource-error"])));
+    let distance = |it: &&Entry<'_>| it.at.millis.abs_diff(failure.at.millis);
+    stated.sort_by_key(distance);
+    let mut equally_near = stated.chunk_by(|a, b| distance(a) == distance(b));
+    equally_near.find_map(|lines| lines.iter().filter_map(|it| blames_network(it)).min())
 }
 
-/// A known code decides, in any language. Most of the lab's own lines have only words.
+/// A code that points to a network is enough, in any language, and so are words. Most of the lab's own lines have only words.
 fn blames_network(error: &Entry<'_>) -> Option<bool> {
     let quote = error.quote().to_lowercase();
     let parts = quote.split_once(": ").or_else(|| quote.split_once(" because "));
@@ -89,7 +90,7 @@ fn blames_network(error: &Entry<'_>) -> Option<bool> {
     // Assumed: a reason that comes from a network has one of these words.
     let by_words =
         why.map(|why| ["network", "connection", "reach", "timeout"].iter().any(|it| why.contains(it)));
-    status::is_of_network(&error.source.text).filter(|_| is_of_move).or(by_words)
+    status::is_of_network(&error.source.text).filter(|_| is_of_move).max(by_words)
 }
 
 /// The first error tends to be the cause and the last its result. Between them stands one whose meaning is known.

@@ -26,7 +26,7 @@ impl Plan {
         let played = story.causes.iter().filter(|it| start <= it.from.millis);
         let struck = Vec::from_iter(played.flat_map(|it| failures(findings, it)).map(|it| it.drive));
         retired.retain(|drive| {
-            struck.contains(drive) || reports(findings, drive).next().is_some_and(|it| start <= it.at.millis)
+            struck.contains(drive) || reports(findings, drive).any(|it| start <= it.at.millis)
         });
         self.with_drives(findings, retired)
     }
@@ -58,7 +58,7 @@ fn failures<'a>(findings: &'a Findings, cause: &Cause) -> Vec<Failure<'a>> {
     }
     let (drives, signs) = (|| findings.inventory.of(Kind::Drive), || cited(cause, &findings.events));
     let named = drives().filter_map(|drive| {
-        let later = || reports(findings, drive).next().filter(|it| is_retired(drive) && cause.from <= it.at);
+        let later = || reports(findings, drive).find(|it| is_retired(drive) && cause.from <= it.at);
         Some(Failure { drive, report: Some(signs().find(|it| names(it, drive)).or_else(later)?) })
     });
     let names_node = || drives().any(|drive| signs().any(|it| it.names_drive_of(drive.text("node"))));
@@ -94,7 +94,7 @@ pub(super) fn play(
         if report.is_none() {
             let serial = drive.text("name");
             note = Some(format!(
-                "The events do not name the drive. The lab assumes that it was {serial}, which is now retired."
+                "The events name no drive of the inventory. The lab assumes that it was {serial}, which is now retired."
             ));
         }
     }

@@ -418,6 +418,24 @@ fn a_node_that_a_failed_drain_left_paused_is_named_when_another_is_lost() {
 }
 
 #[test]
+fn the_pause_of_a_failed_drain_is_no_cause_after_a_resume_or_beside_an_orderly_restart() {
+    let resumed =
+        "Invoke-LabFault BackupRunning SQL1; Suspend-ClusterNode HV1 -Drain; Wait-Lab 2m; Clear-LabFault
+        Resume-ClusterNode HV1; Wait-Lab 3m; Stop-LabHost HV2 -TurnOff";
+    let restart =
+        "Invoke-LabFault BackupRunning VM1; Suspend-ClusterNode N1 -Drain; Wait-Lab 3m; Clear-LabFault
+        Suspend-ClusterNode N2 -Drain; Wait-Lab 3m; Restart-Computer N2 -Force";
+    for (preset, script, first) in [
+        ("two-node-csv -Era 2022", resumed, "HV2 fell silent."),
+        ("datacenter -Nodes 3 -VMs 6 -Era 2022", restart, "VM1 could not be moved."),
+    ] {
+        let (title, causes) = told_by_logs(preset, &format!("Wait-Lab 1h; {script}"));
+        assert_eq!(title, first);
+        assert!(causes.iter().all(|it| !it.claim.sentence.contains("still paused")), "{causes:?}");
+    }
+}
+
+#[test]
 fn an_array_that_fails_in_an_updating_run_is_no_lost_path() {
     for (fault, trouble) in
         [("ArrayDown ARRAY1", RootCause::StorageDown), ("StoragePathLost HV1", RootCause::StoragePath)]
@@ -464,5 +482,6 @@ fn a_title_names_a_lost_path_once() {
 fn work_that_did_not_cause_a_loss_is_not_among_its_causes() {
     let script = "Invoke-CauRun -Force -AsJob; Wait-Lab 2m; Stop-LabHost N3 -TurnOff; Wait-Lab 30m";
     let (_, causes) = told_by_logs("datacenter -Nodes 4 -VMs 4 -Era 2016", script);
+    assert!(causes[0].claim.sentence.starts_with("N3 fell silent."), "{causes:?}");
     assert!(causes.iter().all(|it| !it.claim.sentence.contains("did not cause it")), "{causes:?}");
 }

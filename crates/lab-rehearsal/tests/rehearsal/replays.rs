@@ -131,11 +131,18 @@ fn a_drive_is_missing_in_a_replay_only_if_it_had_failed_before() {
 }
 
 #[test]
+fn a_drive_that_came_back_once_and_failed_after_the_incident_is_in_its_replay() {
+    let night = "Invoke-LabFault DriveLost WP0002; Wait-Lab 1m; Clear-LabFault; Wait-Lab 20h
+        Invoke-LabFault GuestCrash SQL1; Wait-Lab 20h; Invoke-LabFault DriveFailed WP0002";
+    assert_eq!(drives_of(&replay_of(&findings(S2D, night)[0])), (Vec::new(), 12));
+}
+
+#[test]
 fn a_drive_that_no_event_names_is_assumed_and_a_corrected_plan_is_kept() {
     let [mut files, ..] = findings(S2D, "Invoke-LabFault DriveFailed WP0006");
     files.events.iter_mut().filter(|it| it.is_of_drive()).for_each(|it| it.source.text = "Event 203".into());
     let replay = replay_of(&files);
-    assert_has(&replay.differences[0], "assumes that it was WP0006");
+    assert_has(&replay.differences[0], "name no drive of the inventory. The lab assumes that it was WP0006");
     assert_eq!(drives_of(&replay), (vec!["DriveFailed WP0006".to_owned()], 12));
 
     let mut plan = lab_rehearsal::plan::Plan::of(&files);
