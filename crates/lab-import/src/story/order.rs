@@ -215,7 +215,9 @@ fn mark_work_between_faults(timeline: &Timeline<'_>, left: &[Absence], causes: &
     let Some((first, last)) = first.zip(causes.iter().filter(is_fault).map(|it| it.from).max()) else {
         return;
     };
-    if left.iter().any(|it| it.exit != Exit::InOrder) || last_to_leave(timeline, left).is_some() {
+    let has_work = causes.iter().any(|it| it.trouble == RootCause::Planned);
+    let is_any_lost = left.iter().any(|it| it.exit != Exit::InOrder);
+    if !has_work || is_any_lost || last_to_leave(timeline, left).is_some() {
         return;
     }
     let mut harms = timeline.all.iter().filter(|it| is_harm(it) || copies::is_loss(it));

@@ -74,11 +74,10 @@ pub(super) fn of_resource<'a>(timeline: &'a Timeline<'a>, failure: &'a Entry<'a>
 /// so the nearest line that gives one counts.
 pub(super) fn is_move_held_by_network(timeline: &Timeline<'_>, failure: &Entry<'_>) -> Option<bool> {
     let near = timeline.around(failure.at, 5, 2).take(SEARCHED_MAX);
-    let mut stated = Vec::from_iter(near.filter(|it| it.is(&["migration-failed", "resource-error"])));
-    let distance = |it: &&Entry<'_>| it.at.millis.abs_diff(failure.at.millis);
-    stated.sort_by_key(distance);
-    let mut equally_near = stated.chunk_by(|a, b| distance(a) == distance(b));
-    equally_near.find_map(|lines| lines.iter().filter_map(|it| blames_network(it)).min())
+    let stated = near.filter(|it| it.is(&["migration-failed", "resource-error"]));
+    let verdicts =
+        stated.filter_map(|it| Some((it.at.millis.abs_diff(failure.at.millis), blames_network(it)?)));
+    verdicts.min().map(|(_, verdict)| verdict)
 }
 
 /// A code that points to a network is enough, in any language, and so are words. Most of the lab's own lines have only words.
