@@ -6,7 +6,8 @@ use lab_world::World;
 
 /// Whether the cluster was given another witness, or none, after it had lost this one.
 pub fn is_lost_witness_replaced(world: &World, cluster: ClusterId) -> bool {
-    world.lost_witnesses.get(&cluster).copied() != world.about(Some(cluster)).configured_witness()
+    let present = world.about(Some(cluster)).configured_witness();
+    world.lost_witnesses.get(&cluster).is_some_and(|lost| Some(*lost) != present)
 }
 
 /// The witness of the cluster in focus, if it answers but does not come online by itself.
