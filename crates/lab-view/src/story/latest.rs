@@ -374,8 +374,14 @@ fn no_impact(session: &Session, command: &Command, story: &Story, done: Done) ->
 /// What a command has broken or mended.
 fn of_failure(session: &Session, command: &Command) -> Option<String> {
     match command.inner() {
-        Command::Clear(fault) => Some(format!("Done: {}.", super::clearing_label(session.world(), *fault))),
-        Command::Inject(_)
+        // The same command cancels a planned failure, which has broken nothing.
+        Command::Clear(fault)
+            if events_since_command(session).any(|it| it.event == Event::FaultCleared(*fault)) =>
+        {
+            Some(format!("Done: {}.", super::clearing_label(session.world(), *fault)))
+        }
+        Command::Clear(_)
+        | Command::Inject(_)
         | Command::CutNetwork { .. }
         | Command::MendNetwork(_)
         | Command::SetNicEnabled { .. }

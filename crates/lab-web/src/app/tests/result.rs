@@ -470,6 +470,14 @@ fn a_lost_leader_does_not_make_a_volume_unreachable() {
 }
 
 #[test]
+fn a_planned_failure_that_is_cancelled_is_not_told_as_a_repair() {
+    let said = words_of(&after_script(
+        "two-node-csv; Invoke-LabFault ArrayDown ARRAY1 -At Pass2; Clear-LabFault ArrayDown ARRAY1",
+    ));
+    assert!(said.starts_with("The planned failure") && said.contains("was cancelled for ARRAY1."), "{said}");
+}
+
+#[test]
 fn a_lost_quorum_names_every_node_that_is_off() {
     let said = words_of(&after_script("s2d; Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff"));
     assert!(said.contains("The power of N1 was cut. N2 is off too. The cluster has lost quorum"), "{said}");
