@@ -119,7 +119,9 @@ fn the_bare_program_prints_its_help_and_each_shell_gets_completions() {
 fn a_warning_of_the_script_is_shown_even_if_it_reads_like_a_gap() {
     let (_, said, _) =
         Folder::new("own-warning").answer(&["-c", "$PROFILE; Write-Warning 'Gap in the lab: mine'"], "");
-    assert!(said.contains("\nWARNING: Gap in the lab: mine\nThis run met 1 gap"), "{said}");
+    let (gap, rest) = said.split_once('\n').expect("it has several lines");
+    assert!(gap.starts_with("WARNING: Gap in the lab, line 1: The lab has no value for $PROFILE."), "{said}");
+    assert!(rest.starts_with("WARNING: Gap in the lab: mine\nThis run met 1 gap"), "{said}");
 }
 
 #[test]

@@ -127,5 +127,6 @@ pub(super) const ALL: &[View] = &[
 /// A `[decimal]` keeps both places, and is aligned as a number.
 fn gigabytes(_: &Value, value: Value) -> Value {
     let Value::Int(bytes) = value else { return value };
-    parse_number(&format!("{:.2}d", bytes as f64 / f64::from(1 << 30))).unwrap_or_default()
+    parse_number(&format!("{:.2}d", bytes as f64 / f64::from(1 << 30)))
+        .expect("these are the digits of a decimal")
 }

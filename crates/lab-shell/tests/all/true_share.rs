@@ -179,8 +179,8 @@ fn a_target_that_is_lost_in_the_last_step_is_a_cause_of_the_long_pause() {
 fn a_live_migration_does_not_shorten_a_pause() {
     assert_says(
         "Use-LabPreset two-node-csv -Era 2022; Move-ClusterVirtualMachineRole SQL1 -Node HV2 -Wait 0; Wait-Lab 18s
-        Invoke-LabFault VmPaused SQL1; Wait-Lab 2m; \"Lost: $((Get-LabAvailability SQL1).LostSeconds).\"",
-        "Lost: 15.",
+        Invoke-LabFault VmPaused SQL1; Wait-Lab 2m; \"Lost: $((Get-LabAvailability SQL1).LostSeconds) s\"",
+        "Lost: 15 s",
     );
 }
 
