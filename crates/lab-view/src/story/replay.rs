@@ -18,7 +18,7 @@ use super::cause::{
     starts_vm, stops_vm, suspect,
 };
 use super::effect::{Effect, LATER, SLACK, is_failed_drain, is_loss_of_volume, may_have_taken_spare};
-use super::{Impact, Part, Service, impact_of};
+use super::{Cause, Impact, Part, Service, impact_of};
 use crate::explain::root_cause;
 
 /// Only this many suspects are tried, the newest first.
@@ -181,6 +181,34 @@ impl<'a> Trials<'a> {
                 let other = impact_of(run.model(), run.log(), outage.who, run.now());
                 other.is_none_or(|it| it.time(from, until, |_| true).is_zero())
             })
+    }
+
+    /// The failures during a state without which it is over sooner, the oldest first. `ends` knows the event of its end.
+    pub(super) fn prolonging(
+        &mut self,
+        from: SimTime,
+        until: SimTime,
+        known: &[Cause],
+        ends: impl Fn(&Event) -> bool,
+    ) -> Option<Vec<usize>> {
+        let played = self.session.journal()[..self.session.played()].iter().enumerate().rev();
+        let failures = played.filter(|(index, entry)| {
+            from <= entry.time
+                && entry.time + SLACK < until
+                && suspect(&entry.command) == Some(Suspect::Failure)
+                && known.iter().all(|it| it.command != Some(*index))
+        });
+        // The innocent stay out, so that two failures with the same effect do not hide each other.
+        let (mut gone, mut needed) = (Vec::new(), Vec::new());
+        for (index, _) in failures.take(MAX_SUSPECTS) {
+            gone.push(index);
+            let run = self.without(&gone, until)?.engine;
+            let mut since = run.log().iter().rev().take_while(|it| it.time > from);
+            if since.any(|it| it.time + SLACK < until && ends(&it.event)) {
+                needed.splice(..0, gone.pop());
+            }
+        }
+        Some(needed)
     }
 
     pub(super) fn causes(&mut self, effect: &Effect<'_>) -> Option<Proven> {

@@ -85,7 +85,6 @@ impl<'a> Period<'a> {
             Condition::Failed(csv) => (world.csvs[csv].folder.clone(), "in the failed state"),
             Condition::Stalled(csv) => (world.csvs[csv].folder.clone(), "unable to serve I/O"),
             Condition::Degraded(csv) => {
-                // Its cause is that of the first loss. Later ones have lines of their own.
                 let rest = self.end.map_or("still lacks some".to_owned(), |it| {
                     format!("had all again at {}", clock(it.time))
                 });

@@ -3,18 +3,20 @@
 use std::cmp::Reverse;
 
 use lab_session::Session;
+use lab_world::spaces::{Event as Spaces, VolumeState};
 
 use super::entry::{Entry, Line, What, are_at_once, joined};
 use super::happenings::{events_of, periods_of};
 use super::news::News;
 use super::outages::Outages;
 use super::{Thing, unharmed};
+use crate::explain::copies::spaces_event;
 use crate::explain::sentence;
 use crate::story::cause::leads_to_updating_run;
 use crate::story::replay::Trials;
 use crate::story::sentences::{Subject, total_sentence};
 use crate::story::why::{Explanation, causes_of};
-use crate::story::{Impact, Part, State};
+use crate::story::{Cause, Impact, Part, State};
 
 /// Only this many groups of outages are examined, and as many other entries, because each costs replays.
 const MAX_ENTRIES: usize = 24;
@@ -50,6 +52,11 @@ impl<'a> Entries<'a> {
         let mut trials = Trials::for_several(session, BUDGETS);
         for entry in &mut all {
             entry.causes = causes_of(session, &mut trials, entry.record, entry.outages().map(Outages::worst));
+        }
+        // These replays come last, so that they cannot spend the budget of another entry's start.
+        for entry in &mut all {
+            let later = prolonging_lack_of_copies(session, &mut trials, entry).unwrap_or_default();
+            entry.causes.extend(later.into_iter().map(|it| Cause::of_command(session, it)));
         }
         drop_symptoms_that_are_told(&mut all);
         drop_unrelated_outages(session, &mut all);
@@ -147,6 +154,24 @@ impl<'a> Entries<'a> {
             .collect();
         Timeline { lines, summary }
     }
+}
+
+/// A volume that lacks copies logs nothing when it loses more, so its first loss alone would stand for the whole time.
+fn prolonging_lack_of_copies(
+    session: &Session,
+    trials: &mut Trials<'_>,
+    entry: &Entry<'_>,
+) -> Option<Vec<usize>> {
+    let (What::Period { end }, Spaces::Volume(name, _)) = (&entry.what, spaces_event(&entry.record.event)?)
+    else {
+        return None;
+    };
+    trials.prolonging(
+        entry.time,
+        end.unwrap_or(session.now()),
+        &entry.causes,
+        |event| matches!(spaces_event(event), Some(Spaces::Volume(its, VolumeState::Ok)) if its == name),
+    )
 }
 
 /// Returns how many it has dropped.
