@@ -31,6 +31,7 @@ pub use crate::weak_point::Service;
 pub(crate) use cause::{AT_ONCE, Suspect};
 pub use cause::{Cause, Part};
 pub use impact::{Impact, Phase, State, impact_of, impacts};
+pub use live_migration::missed_faults;
 pub use named::{Line, NamedAnswer, Timeline, why_named};
 pub use repair::{Repair, clearing_label, repair, repair_label};
 pub use segment::{End, Segment, Timing};

@@ -90,6 +90,29 @@ const CASES: &[(&str, &[(&str, u64)])] = &[
         &[("Stop-ClusterGroup APP1 -Cluster GUEST1", 30), ("Invoke-LabFault HostPowerLost G2", 60)],
     ),
     ("three-designs", &[("Wait-Lab 2m; Invoke-LabFault ServiceCrash VM1", 60), (PRESS, 30)]),
+    ("s2d", &[("Stop-LabHost N1 -TurnOff; Stop-LabHost N2 -TurnOff", 360)]),
+    (
+        "datacenter -Nodes 12 -VMs 1",
+        &[("Invoke-LabFault HostPowerLost N1; 2..9 | % { Stop-LabHost N$_ -TurnOff }", 360)],
+    ),
+    (
+        HOSTS,
+        &[
+            ("Invoke-Command HV1 { Update-HostStorageCache }", 1),
+            ("(Get-ClusterGroup SQL1).Priority = 3000", 1),
+            ("Set-ClusterOwnerNode -Group SQL1 -Owners HV2", 1),
+            ("(Get-Cluster).AutoBalancerMode = 0", 1),
+        ],
+    ),
+    ("s2d", &[("Invoke-Command N1 { Get-StoragePool S2D* | Optimize-StoragePool }", 1)]),
+    (
+        HOSTS,
+        &[
+            ("Invoke-LabFault HostPowerLost HV2 -At Pass9; Move-ClusterVirtualMachineRole SQL1", 5),
+            ("", 90),
+            ("Clear-LabFault", 1),
+        ],
+    ),
 ];
 
 #[test]
@@ -125,6 +148,51 @@ fn the_button_finds_a_vm_behind_many_that_need_no_help() {
     Shell::new().run(script, &mut session);
     ledger.catch_up(session.world(), session.log());
     assert_eq!(repair(&session, &ledger).map(|it| it.label).as_deref(), Some("Start VM70"));
+}
+
+fn printed(script: &str) -> String {
+    let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
+    Shell::new().run(script, &mut session).lines().join("\n")
+}
+
+#[test]
+fn a_lack_of_copies_names_the_failures_that_made_it_longer() {
+    let restart = "The cause: an administrator restarted N1";
+    for (meanwhile, cause) in [
+        ("DriveLost WP0009", format!("{restart}; it lasted longer because the drive WP0009 was pulled.")),
+        ("DriveFailed WP0009", format!("{restart}; it lasted longer because the drive WP0009 failed.")),
+        ("DnsDenied CLUSTER1", format!("{restart}.")),
+    ] {
+        let told = printed(&format!(
+            "Use-LabPreset s2d -Seed 1; Restart-Computer N1 -Force; Wait-Lab 20s
+            Invoke-LabFault {meanwhile}; Wait-Lab 1h; $null = Show-LabWhy Volume1"
+        ));
+        let lack = told.lines().find(|it| it.contains("began to lack copies"));
+        assert!(lack.is_some_and(|it| it.contains(&cause)), "{told}");
+    }
+}
+
+#[test]
+fn of_two_things_that_each_took_the_spare_vote_the_first_is_named() {
+    let told = printed(
+        "Use-LabPreset cluster -Nodes 4 -Witness FileShare -Era 2022; New-LabRole APP -Node N1; Wait-Lab 1h
+        Invoke-LabFault WitnessLost Witness; Wait-Lab 1m; Invoke-CauRun -Force -AsJob; Wait-Lab 330s
+        Stop-LabHost N1, N3 -TurnOff; Wait-Lab 20m; Start-LabHost N1, N3; Wait-Lab 30m; $null = Show-LabWhy APP",
+    );
+    let cause = told.lines().find(|it| it.contains("without quorum"));
+    assert!(cause.is_some_and(|it| it.contains("witness") && it.contains("N1 and N3 was cut")), "{told}");
+}
+
+#[test]
+fn the_console_warns_once_of_a_failure_whose_pass_never_came() {
+    let warnings = |moment| {
+        let told = printed(&format!(
+            "Use-LabPreset two-node-csv -Seed 1; Invoke-LabFault GuestCrash WEB1 -At {moment}; Wait-Lab 10s
+            $null = Move-ClusterVirtualMachineRole SQL1 -Node HV2; Wait-Lab 10s"
+        ));
+        told.matches("has not struck WEB1, and still waits for pass").count()
+    };
+    assert_eq!(["Pass9", "Pass2"].map(warnings), [1, 0]);
 }
 
 #[test]

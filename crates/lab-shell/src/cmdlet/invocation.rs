@@ -92,6 +92,7 @@ impl<'i> Invocation<'i> {
         super::windows::system::tasks::check_tasks(&mut self);
         super::windows::common::tell_unrelated_input(&mut self);
         let (commands, began) = (self.session().journal().len(), self.now());
+        let events = self.session().log().len();
         let job_location = self.is_job().then(|| self.location());
         self.meter().enter(LAB_DEPTH)?;
         let result = self.run_with_needs(body).await;
@@ -102,6 +103,9 @@ impl<'i> Invocation<'i> {
         }
         if has_acted || self.now() != began {
             self.warn_of_full_host();
+            for missed in lab_view::story::missed_faults(self.session(), events) {
+                self.warn(format!("{missed} Clear-LabFault cancels it."));
+            }
             super::windows::system::tasks::check_triggers(&mut self);
         }
         if let Err(error) = result {

@@ -6,12 +6,13 @@ use lab_cluster::{ClusterEvent, Drain, GroupState};
 use lab_kernel::{Engine, Log, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::NodeId;
+use lab_world::fault::{Fault, FaultTarget};
 use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::{Stage, UpkeepEvent};
 use lab_world::{Command, Event, World};
 
 pub(super) use self::stall::Stall;
-use super::cause::{is_planned_stop, starts_maintenance};
+use super::cause::{is_planned_stop, leads_to_updating_run, starts_maintenance};
 use super::drain::events_of_drain;
 use super::why::{lacks_storage, trace_root};
 use super::{Impact, Service, State, impact_of};
@@ -149,13 +150,18 @@ fn slack(outage: &Impact) -> SimDuration {
 }
 
 /// Any fault may take a spare path or copy of the storage. For a vote or a place to fail over to,
-/// only commands that take a whole node away are tried.
+/// only commands that take a whole node or the witness away are tried.
 pub(super) fn may_have_taken_spare(work: &Command, outage: &Impact) -> bool {
     let ends_without_disk = outage.phases.last().is_some_and(|it| it.state == State::Vm(Reason::NoDisk));
     let takes_node =
         starts_maintenance(work) || is_planned_stop(work) || matches!(work.inner(), Command::CutPower(_));
-    let lacks_node = !without_quorum(outage, outage).is_zero() || outage.lost() > FAILOVER;
-    lacks_storage(outage) || ends_without_disk || takes_node && lacks_node
+    let takes_vote = takes_node
+        || leads_to_updating_run(work)
+        || matches!(work.inner(), Command::Inject(Fault { struck: FaultTarget::Witness(_), .. }));
+    lacks_storage(outage)
+        || ends_without_disk
+        || takes_node && outage.lost() > FAILOVER
+        || takes_vote && !without_quorum(outage, outage).is_zero()
 }
 
 /// For how long `impact` lacked a cluster during `outage`.

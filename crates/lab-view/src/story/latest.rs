@@ -1,6 +1,7 @@
 //! Chooses the story that the row tells: what users felt since the last command, and what happens next.
 
 mod concerns;
+mod silent;
 mod state;
 mod updating;
 
@@ -23,7 +24,7 @@ use crate::record::entry;
 use crate::story::{self, Service, State, Story, Summary};
 use crate::text::listed;
 
-/// The sentence for a command that has logged nothing.
+/// The sentence for a command that has logged nothing, and has no words here.
 type Done = fn(&World, &Command) -> String;
 
 impl Summary {
@@ -287,7 +288,8 @@ fn command_sentence(session: &Session, command: &Command, done: Done) -> String 
     } else {
         own_event(session)
     };
-    told.unwrap_or_else(|| done(session.world(), command))
+    told.or_else(|| silent::sentence(&world, command.inner()))
+        .unwrap_or_else(|| done(session.world(), command))
 }
 
 /// A drain that found no destination has tried no move, so no failed move tells of it.

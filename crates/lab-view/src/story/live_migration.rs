@@ -1,6 +1,7 @@
 //! The story of a live migration. Its passes are not in the ledger, because users are served during them.
 
 use lab_session::Session;
+use lab_world::fault::Fault;
 use lab_world::precopy::Phase as CopyPhase;
 use lab_world::state::{Migration, Power};
 use lab_world::{Event, World};
@@ -9,7 +10,9 @@ use super::outage::reason_label;
 use super::segment::{Bar, End, Segment};
 use super::{Impact, Service, State, Summary};
 use crate::availability::Reason;
+use crate::explain::moment_words;
 use crate::mark::Mark;
+use crate::record::struck;
 
 impl Summary {
     /// The oldest live migration that still copies memory; `None` if there is none.
@@ -41,6 +44,30 @@ impl Summary {
             ..Self::new(Mark::Moving, headline, state + &others)
         })
     }
+}
+
+/// A sentence for each planned failure whose moment did not come in a migration that has ended. Only the events from
+/// the index `first_event` on count. A lesson keeps its plans to itself.
+pub fn missed_faults(session: &Session, first_event: usize) -> Vec<String> {
+    let world = session.world();
+    if world.armed.is_empty() || session.is_frozen() || world.migrations.values().any(|it| it.ended.is_none())
+    {
+        return Vec::new();
+    }
+    let mut events = session.log().iter().rev().take_while(|it| it.id.0 as usize >= first_event);
+    let has_ended = events.find_map(|it| match it.event {
+        Event::MigrationCompleted { .. } | Event::MigrationFailed { .. } => Some(true),
+        Event::FaultsArmed { .. } => Some(false),
+        _ => None,
+    });
+    let missed = world.armed.iter().filter(|_| has_ended == Some(true));
+    let words = |fault: &Fault, at| {
+        let (title, target, moment) = (fault.kind().title, struck(world, fault.struck), moment_words(at));
+        format!(
+            "The planned failure '{title}' has not struck {target}, and still waits for {moment} of a migration."
+        )
+    };
+    missed.flat_map(|armed| armed.faults.iter().map(|fault| words(fault, armed.at))).collect()
 }
 
 fn segments(migration: &Migration) -> Vec<Segment> {

@@ -2,15 +2,17 @@
 
 use lab_kernel::{EventId, SimTime};
 use lab_session::Session;
+use lab_units::HostId;
 use lab_units::map::Map;
 use lab_world::event::{Level, VmStop};
+use lab_world::fault::{Fault, FaultTarget};
 use lab_world::service::OutageCause;
 use lab_world::state::Power;
-use lab_world::{Command, Event};
+use lab_world::{Command, Event, World};
 
 use super::cause::command_sentence;
 use super::outage::{self, Wait};
-use super::sentences::{self, Group, exact_reason};
+use super::sentences::{self, Group, Subject, exact_reason};
 use super::why::subject;
 use super::{Impact, Phase, Segment, Service, State, Story};
 use crate::availability::Reason;
@@ -18,7 +20,7 @@ use crate::cluster::cluster;
 use crate::explain::{is_hidden, sentence};
 use crate::mark::Mark;
 use crate::service::{cause_clause, down_clause};
-use crate::text::{listed, span};
+use crate::text::span;
 
 /// The row has no room for more.
 const MAX_FURTHER_TRIGGERS: usize = 3;
@@ -171,31 +173,32 @@ fn wait_words(session: &Session, impact: &Impact, state: String, wait: Wait) -> 
 
 /// VMs that are down together may have gone down one host after another. The first failure must not stand for all.
 fn triggers(session: &Session, worst: &Impact, all: &[Impact]) -> String {
-    let Some(first) = trigger(session, worst) else { return String::new() };
+    let Some((first, mut named)) = trigger(session, worst) else { return String::new() };
     let alike = all.iter().filter(|it| it.state == worst.state && it.from() != worst.from());
     let by_start = Map::from_iter(alike.map(|it| (it.from(), it)));
     let mut sentences = vec![first];
-    for other in by_start.values().take(MAX_FURTHER_TRIGGERS) {
-        sentences.extend(trigger(session, other).filter(|it| !sentences.contains(it)));
+    for (said, hosts) in by_start.values().take(MAX_FURTHER_TRIGGERS).filter_map(|it| trigger(session, it)) {
+        sentences.extend(Some(said).filter(|it| !sentences.contains(it)));
+        named.extend(hosts);
     }
-    let said = sentences.join(" ");
-    let others =
-        (worst.state == Some(State::Vm(Reason::QuorumLost))).then(|| also_off(session, worst, &said));
-    said + &others.flatten().unwrap_or_default()
+    if worst.state == Some(State::Vm(Reason::QuorumLost)) {
+        sentences.extend(also_off(&worst.about(session.world()), &named));
+    }
+    sentences.join(" ")
 }
 
 /// A node without VMs begins no outage, but its vote is missing too.
-fn also_off(session: &Session, impact: &Impact, said: &str) -> Option<String> {
-    let world = impact.about(session.world());
-    let off = world.node_hosts().map(|host| &world.hosts[host]).filter(|it| it.power == Power::Off);
-    let (named, others): (Vec<_>, Vec<_>) =
-        off.map(|it| it.name.to_string()).partition(|name| said.split([' ', ',', '.']).any(|it| it == name));
-    let verb = if others.len() == 1 { "is" } else { "are" };
-    (!named.is_empty() && !others.is_empty()).then(|| format!(" {} {verb} off too.", listed(others)))
+fn also_off(world: &World, named: &[HostId]) -> Option<String> {
+    let off = world.node_hosts().filter(|host| world.hosts[*host].power == Power::Off);
+    let (told, others): (Vec<_>, Vec<_>) = off.partition(|host| named.contains(host));
+    let subject = Subject::named(others.iter().map(|host| &world.hosts[*host].name).collect(), "other nodes");
+    (!told.is_empty() && !others.is_empty())
+        .then(|| format!("{} {} off too.", subject.names, subject.either("is", "are")))
 }
 
-/// The failure that began an ongoing outage, if both fall into one instant. Any other cause needs a replay to be certain.
-fn trigger(session: &Session, impact: &Impact) -> Option<String> {
+/// The failure that began an ongoing outage, if both fall into one instant, and the hosts that it struck. Any other cause
+/// needs a replay to be certain.
+fn trigger(session: &Session, impact: &Impact) -> Option<(String, Vec<HostId>)> {
     let outage = impact.outages().next_back().filter(|outage| outage.state.is_some())?;
     // The failure of a network does not explain a missing disk, and neither explains a lost host.
     let lack = |it: &Phase| {
@@ -215,10 +218,19 @@ fn trigger(session: &Session, impact: &Impact) -> Option<String> {
     let root =
         causes.skip(1).last().filter(|root| root.time == first.time && !is_hidden(session.log(), root))?;
     // One command can cut the power of several hosts, and each has its own event.
-    let cuts_root = |command: &&Command| matches!((command, &root.event), (Command::CutPower(hosts), Event::PowerCut(host)) if hosts.contains(host));
     let at_once = session.journal()[..session.played()].iter().filter(|entry| entry.time == root.time);
-    if let Some(cut) = at_once.map(|entry| entry.command.inner()).find(cuts_root) {
-        return command_sentence(session.world(), cut);
+    for command in at_once.map(|entry| entry.command.inner()) {
+        if let (Command::CutPower(hosts), Event::PowerCut(host)) = (command, &root.event)
+            && hosts.contains(host)
+        {
+            return Some((command_sentence(session.world(), command)?, hosts.clone()));
+        }
     }
-    (root.event.filing().level > Level::Information).then(|| sentence(session.world(), &root.event))
+    let struck = match root.event {
+        Event::PowerCut(host) | Event::FaultInjected(Fault { struck: FaultTarget::Host(host), .. }) => {
+            vec![host]
+        }
+        _ => Vec::new(),
+    };
+    (root.event.filing().level > Level::Information).then(|| (sentence(session.world(), &root.event), struck))
 }

@@ -20,7 +20,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "At",
             Kind::Text,
-            "Wait for this moment of the next migration: Setup, Pass1 and so on, StopAndCopy, Handover, Announcement.",
+            "Wait until a migration reaches this moment: Setup, Pass1 and so on, StopAndCopy, Handover, Announcement.",
         ),
         Param::new("With", Kind::List(&Kind::Text), "More failures at the same instant, as 'Name:Target'."),
     ],

@@ -39,6 +39,7 @@ pub(super) fn with_concerns(summary: Summary, session: &Session) -> Summary {
         .followed_by(concerns)
         .followed_by(quarantine(session))
         .followed_by(forced(session.world()))
+        .followed_by(story::missed_faults(session, 0).into_iter().take(MAX_CONCERNS))
 }
 
 /// Moves and restarts bring passing trouble of their own, so this names only what they cannot have caused.
