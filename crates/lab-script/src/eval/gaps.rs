@@ -165,6 +165,15 @@ impl Machine {
         }
     }
 
+    /// Released scripts print the lab's times as one line each, so that form stays.
+    pub(super) fn check_time_span(&mut self, value: &Value) {
+        if matches!(value, Value::Duration(_)) && self.is_in_file() {
+            let text =
+                "Windows prints a time span as a list of its parts. Pipe it to Format-List to see them here.";
+            self.tree().warn_once(text.into());
+        }
+    }
+
     pub(super) fn skip_null(&mut self, cmdlet: &str, span: Span) {
         let what =
             format!("The lab skips a $null that is piped to {cmdlet}, where Windows may report an error.");

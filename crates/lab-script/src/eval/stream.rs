@@ -174,6 +174,7 @@ impl Machine {
             let value = self.settled(value).await?;
             self.check_columns(&value);
             self.check_shown(&value);
+            self.check_time_span(&value);
             self.transcript.put(value);
             self.transcript.charge(&mut self.meter)?;
         }

@@ -540,6 +540,18 @@ fn a_file_is_warned_of_columns_that_windows_leaves_out() {
 }
 
 #[test]
+fn a_file_is_warned_that_windows_lists_the_parts_of_a_time_span() {
+    for (script, warnings) in [
+        ("Measure-Command { Get-VM }; New-TimeSpan -Hours 1", 1),
+        ("Measure-Command { Get-VM } | Format-List", 0),
+        ("[string](Measure-Command { Get-VM })", 0),
+    ] {
+        let count = |script: &str| run(script).0.iter().filter(|it| it.contains("list of its parts")).count();
+        assert_eq!((count(&as_file(script)), count(script)), (warnings, 0), "{script}");
+    }
+}
+
+#[test]
 fn a_parameter_that_is_read_as_a_property_is_a_gap() {
     check("(New-VM G -Generation 2 | Get-VMFirmware).EnableSecureBoot", "On", 1);
     check("(New-VM G | Get-VMNetworkAdapter).StaticMacAddress.Length", "0", 1);

@@ -1,5 +1,6 @@
 //! What scripts for Hyper-V hosts expect of folders, lists and pipelines.
 
+use crate::gaps;
 use crate::hosts::check;
 
 #[test]
@@ -136,4 +137,27 @@ fn a_guest_tells_its_address_only_while_it_runs() {
     let script = "Invoke-Command SQL1 { }; $nic = Get-VMNetworkAdapter SQL1; $before = $nic.IPAddresses.Count
         Stop-VM SQL1 -TurnOff; $before, $nic.IPAddresses.Count -join ','";
     crate::gaps::check(script, "1,0", 0);
+}
+
+#[test]
+fn the_disk_of_a_vm_that_is_off_is_not_called_missing() {
+    for taker in [r"New-VM B -NoVHD | Add-VMHardDiskDrive -Path C:\a.vhdx", r"New-VM B -VHDPath C:\a.vhdx"] {
+        let script = format!(
+            r#"$null = New-VM A -NewVHDPath C:\a.vhdx -NewVHDSizeBytes 1GB
+            try {{ {taker} -ErrorAction Stop }} catch {{ "$_" }}"#
+        );
+        let (lines, gaps) = gaps::run(&script);
+        assert!(lines.iter().any(|it| it.contains("is attached to A.")), "{lines:?}");
+        assert!(format!("{gaps:?}").contains("belongs to one VM"), "{gaps:?}");
+    }
+}
+
+#[test]
+fn a_file_is_warned_that_windows_moves_a_dynamic_disk_faster() {
+    for (kind, warnings) in [("-Dynamic", 1), ("-Fixed", 0)] {
+        let script =
+            format!(r"New-VHD C:\a.vhdx 1GB {kind}; New-VM A -VHDPath C:\a.vhdx; Move-VMStorage A C:\New");
+        let count = |script: &str| gaps::run(script).0.iter().filter(|it| it.contains("full size")).count();
+        assert_eq!((count(&gaps::as_file(&script)), count(&script)), (warnings, 0), "{kind}");
+    }
 }

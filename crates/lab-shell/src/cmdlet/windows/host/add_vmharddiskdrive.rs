@@ -86,7 +86,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
                 ide,
             },
             Some(path) => {
-                super::vhd::check_no_layer(world, world.vm_place(vm), &path)?;
+                super::vhd::check_unused(world, world.vm_place(vm), &path)?;
                 attachment(vm, path, ide, is_shared)
             }
         };

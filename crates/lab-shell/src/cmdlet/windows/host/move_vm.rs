@@ -70,7 +70,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             }
             wait(run, LIMIT, &format!("Moving {name}"), |world| world.vms[vm].moving.is_none()).await?;
             super::move_vmstorage::check_arrival(run, vm, |world| world.vm_place(vm) == host)?;
-            super::move_vmstorage::warn_of_subfolder(run);
+            super::move_vmstorage::warn_of_differences(run, vm);
         }
         super::vm::pass_thru_vm(run, vm);
         Ok(())

@@ -64,7 +64,7 @@ async fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
             wait(run, LIMIT, &format!("Moving the files of {name}"), |world| world.vms[vm].moving.is_none())
                 .await?;
             check_arrival(run, vm, |world| world.vms[vm].path.is(path.as_str()))?;
-            warn_of_subfolder(run);
+            warn_of_differences(run, vm);
         }
         Ok(())
     })
@@ -101,8 +101,14 @@ fn destination(run: &mut Invocation<'_>) -> Result<Name, ErrorRecord> {
     Ok(path)
 }
 
-/// Facts: hyper-v §4. The lab cannot follow Windows, because saved runs name the moved disks by their paths.
-pub(super) fn warn_of_subfolder(run: &mut Invocation<'_>) {
+/// Facts: hyper-v §4. The lab cannot follow Windows, because saved runs depend on the paths and the time of a move.
+pub(super) fn warn_of_differences(run: &mut Invocation<'_>, vm: lab_units::VmId) {
+    let first_disk = run.world().disk_files().into_iter().find(|disk| disk.vm == Some(vm));
+    if run.is_in_file() && first_disk.is_some_and(|disk| !disk.format.is_fixed) {
+        run.differs_slightly(
+            "The lab copies a dynamic disk at its full size, so Windows may be much faster.",
+        );
+    }
     if run.value("DestinationStoragePath").is_some() {
         run.differs_slightly("The lab moves disks into the destination itself. Windows uses its subfolder 'Virtual Hard Disks'.");
     }

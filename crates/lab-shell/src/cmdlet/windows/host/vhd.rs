@@ -153,15 +153,18 @@ pub(super) fn old_disk(world: &World, host: HostId, path: &str) -> Option<DiskFi
 
 /// Refuses a path without a disk, or with one that a VM has to itself.
 pub(super) fn check_free(world: &World, host: HostId, path: &Name) -> Result<(), ErrorRecord> {
+    check_unused(world, host, path)?;
+    world.find_vhd(host, path).map(drop).map_err(|refusal| error_of(&refusal))
+}
+
+/// Refuses a file that a VM has to itself.
+pub(super) fn check_unused(world: &World, host: HostId, path: &Name) -> Result<(), ErrorRecord> {
     check_no_layer(world, host, path)?;
-    world.find_vhd(host, path).map(drop).map_err(|refusal| {
-        let user = old_disk(world, host, path.as_str()).and_then(|disk| disk.vm);
-        error_of(
-            &user.map_or(refusal, |vm| {
-                GuestRefusal::VhdAttached(path.clone(), world.vms[vm].name.clone()).into()
-            }),
-        )
-    })
+    let user = old_disk(world, host, path.as_str()).and_then(|disk| disk.vm);
+    let Some(vm) = user.filter(|_| world.find_vhd(host, path).is_err()) else { return Ok(()) };
+    let error = error_of(&GuestRefusal::VhdAttached(path.clone(), world.vms[vm].name.clone()).into());
+    let gap = "In the lab a virtual disk belongs to one VM, even while that VM is off.";
+    Err(if world.vm_instance(vm).is_none() { error.lacking(gap) } else { error })
 }
 
 /// The world knows the file of a checkpoint only as a part of its disk, and would call it missing.
