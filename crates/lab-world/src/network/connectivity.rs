@@ -395,7 +395,7 @@ impl World {
 
     /// A network that is closed to the cluster, if it is all that still connects two nodes.
     fn only_closed_network(&self, host: HostId, peer: HostId) -> Option<NetworkId> {
-        self.hosts[peer].service()?;
+        self.hosts[peer].service().filter(|_| !self.is_paused(peer))?;
         let mut heard = self.cluster_networks().filter_map(|network| self.routes.get(&(host, peer, network)));
         if heard.any(|route| route.up) {
             return None;
