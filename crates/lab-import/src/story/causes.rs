@@ -1,7 +1,7 @@
 //! Separates causes from consequences, layer by layer: nodes, networks, storage, witness, moves, roles. A fact that a
 //! lower layer explains is not a cause itself.
 
-use super::consequences::{explains, has_started_again, is_beside_work, is_pause_for_quorum};
+use super::consequences::{explains, has_started_again, is_consequence, is_pause_for_quorum};
 use super::layers::{self, Burst, MOVES, NETWORK, ROLES, STORAGE};
 use super::quorum::Loss;
 use super::targets::Stranding;
@@ -28,7 +28,7 @@ pub(super) fn all(timeline: &Timeline<'_>, left: &[Absence], losses: &[Loss]) ->
     if causes.is_empty() {
         causes.extend(layers::stated(timeline).or_else(|| layers::lost_heartbeats(timeline)));
     } else if let Some(drive) = unseen::lost_drive(timeline, left) {
-        blame_drive(drive, left, &mut causes);
+        blame_drive(timeline, drive, left, &mut causes);
     }
     if causes.is_empty() && left.is_empty() {
         causes.extend(pauses.iter().filter_map(|pause| pause.drain(timeline)));
@@ -72,9 +72,7 @@ fn add_upper_layers(
             is_pause_for_quorum(entry, losses)
                 || strandings.iter().any(|it| it.explains(entry))
                 || [ROLES, STORAGE].contains(&kinds) && copies::fails_with_exit(timeline, left, entry)
-                || causes
-                    .iter()
-                    .any(|it| explains(timeline, it, entry) && !is_beside_work(timeline, left, it, entry))
+                || is_consequence(timeline, left, causes, entry)
         };
         let open = Vec::from_iter(timeline.of_kinds(kinds).filter(|it| !is_explained(it)));
         let split =
@@ -126,8 +124,8 @@ fn ends_detour(timeline: &Timeline<'_>, left: &[Absence], causes: &[Cause], new:
         && left.iter().any(|it| is_within(it.at, new.from, DETECTION) && !is_redirected(&it.node))
 }
 
-/// A lost drive is a cause of its own, and a volume that fails with it, or with a later exit, is none.
-fn blame_drive(drive: Cause, left: &[Absence], causes: &mut Vec<Cause>) {
+/// A lost drive is a cause of its own, and a volume that fails with it, or with a later drive or exit, is none.
+fn blame_drive(timeline: &Timeline<'_>, drive: Cause, left: &[Absence], causes: &mut Vec<Cause>) {
     // A fault of the network cuts drives off too, and is noticed within a minute (assumed).
     let covers_it = |it: &Cause| {
         it.trouble.is_of_network()
@@ -138,7 +136,8 @@ fn blame_drive(drive: Cause, left: &[Absence], causes: &mut Vec<Cause>) {
     if causes.iter().any(covers_it) {
         return;
     }
-    let blows = Vec::from_iter(left.iter().map(|it| it.at).filter(|at| drive.from < *at).chain([drive.from]));
+    let exits = left.iter().map(|it| it.at).filter(|at| drive.from < *at);
+    let blows = Vec::from_iter(exits.chain(timeline.cited(&drive.claim).map(|it| it.at)));
     causes.retain(|it| {
         let is_of_volume =
             it.trouble.is_of_storage() || it.on.iter().any(|name| Inventory::is_disk_name(name));
@@ -202,11 +201,17 @@ fn add_networks(timeline: &Timeline<'_>, left: &[Absence], causes: &mut Vec<Caus
             let mut own = left.iter().filter(|it| old.on.contains(&it.node));
             old.trouble == RootCause::Planned && own.all(|it| it.misses(cause.from))
         };
+        // The far end of a direct cable fails with a restart, but neither before it nor for longer.
+        let is_outside_work = |old: &Cause| {
+            let outlasts = old.until.zip(cause.until).is_some_and(|(back, end)| back.plus(EPISODE) < end);
+            old.trouble == RootCause::Planned && (cause.from.plus(1) < old.from || outlasts)
+        };
         let is_over = |old: &Cause| {
             cause.trouble == RootCause::NetworkDown && has_started_again(timeline, old, burst[0])
         };
         let is_near = |old: &Cause| {
-            is_within(old.from, cause.from, 45) && !is_apart(old) && !is_only_drain(old) && !is_over(old)
+            is_within(old.from, cause.from, 45)
+                && !(is_apart(old) || is_only_drain(old) || is_outside_work(old) || is_over(old))
         };
         let is_guess = |old: &Cause| {
             old.claim.sure == Confidence::Likely

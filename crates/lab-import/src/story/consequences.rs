@@ -6,6 +6,25 @@ use super::timeline::{DETECTION, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, WITN
 use super::{Absence, Cause, RootCause, lost_volume, reasons};
 use crate::inventory::Kind;
 
+pub(super) fn is_consequence(
+    timeline: &Timeline<'_>,
+    left: &[Absence],
+    causes: &[Cause],
+    entry: &Entry<'_>,
+) -> bool {
+    let fits = |it: &&Cause| explains(timeline, it, entry) && !is_beside_work(timeline, left, it, entry);
+    let mut known = causes.iter().filter(fits).peekable();
+    known.peek().is_some()
+        && (!reasons::is_own_fault(timeline, entry) || known.any(|it| may_crash_role(timeline, it, entry)))
+}
+
+/// Of all that befalls a cluster, only the loss of its disks makes a role fail from within.
+fn may_crash_role(timeline: &Timeline<'_>, cause: &Cause, failure: &Entry<'_>) -> bool {
+    let mut before = timeline.around(failure.at, EPISODE, 0).take(5000);
+    !cause.trouble.is_of_work() && before.any(|it| it.is(STORAGE) && it.says != "csv-redirected")
+        || cause.trouble == RootCause::StorageDown
+}
+
 pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>) -> bool {
     let is_during =
         cause.from.plus(-5) <= entry.at && cause.until.is_none_or(|until| entry.at <= until.plus(60));
@@ -26,7 +45,6 @@ pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>
         RootCause::NetworkDown if entry.is(MOVES) && cause.from < entry.at && !is_during => false,
         RootCause::NetworkDown | RootCause::Flapping if has_other_reason(timeline, entry) => false,
         RootCause::StoragePath if is_held_by_other(timeline, cause, entry) => false,
-        RootCause::Planned | RootCause::MoveFailed if reasons::is_own_fault(timeline, entry) => false,
         RootCause::Planned => is_during && (entry.says == "csv-paused" || is_victim() && !entry.is(MOVES)),
         RootCause::WitnessLost => is_during && (entry.is(WITNESS_AWAY) || is_of_witness(entry)),
         // A move or the witness may run into a dead array before the volumes' requests time out.
@@ -101,6 +119,12 @@ fn is_calm(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
     !before.any(|it| is_change(it) && it.index < entry.index) && !is_near_lost_node(timeline, entry)
 }
 
+/// Whether the writer of an entry had got the vote of the witness well after the fault began.
+fn has_won_witness_since(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<'_>) -> bool {
+    let mut between = timeline.since(fault.from.plus(30)).take_while(|it| it.index < entry.index).take(5000);
+    between.any(|it| it.is_from(&entry.writer, &["witness-won"]))
+}
+
 /// Whether the witness kept working for minutes after the network or path failed. It then failed by itself.
 fn is_later_witness_fault(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<'_>) -> bool {
     entry.is(WITNESS_AWAY)
@@ -110,7 +134,8 @@ fn is_later_witness_fault(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<
             .since(fault.from.plus(-DETECTION))
             .take(5000)
             .find(|it| it.is(WITNESS_AWAY))
-            .is_some_and(|first| is_within(first.at, entry.at, 5) && is_calm(timeline, first))
+            .filter(|first| is_within(first.at, entry.at, 5))
+            .is_some_and(|first| is_calm(timeline, first) || has_won_witness_since(timeline, fault, first))
 }
 
 /// Whether a node lost the disks that it had reached for minutes without one of its interfaces.
@@ -147,12 +172,7 @@ fn is_near_lost_node(timeline: &Timeline<'_>, error: &Entry<'_>) -> bool {
 }
 
 /// Planned work lasts until the roles are back, but its node reaches the disks whenever it is a member.
-pub(super) fn is_beside_work(
-    timeline: &Timeline<'_>,
-    left: &[Absence],
-    work: &Cause,
-    entry: &Entry<'_>,
-) -> bool {
+fn is_beside_work(timeline: &Timeline<'_>, left: &[Absence], work: &Cause, entry: &Entry<'_>) -> bool {
     let exit = || left.iter().find(|it| work.on.contains(&it.node) && work.from <= it.at);
     let comes_after =
         |seconds| exit().and_then(|it| it.back).is_some_and(|back| back.plus(seconds) < entry.at);
@@ -169,7 +189,7 @@ fn stays_redirected(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
 }
 
 /// A pool needs the drives of the nodes that are still starting. An array does not.
-fn is_of_array(entry: &Entry<'_>) -> bool {
+pub(super) fn is_of_array(entry: &Entry<'_>) -> bool {
     entry.source.text.contains("Cluster Disk ")
 }
 

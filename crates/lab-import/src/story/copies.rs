@@ -31,14 +31,16 @@ impl<'a> Overlap<'a> {
         let away = distinct(others.clone().filter(|it| it.covers(last.at)).map(|it| &it.node));
         let earlier = others.max_by_key(|it| it.back.map_or(i64::MAX, |back| back.millis))?;
         let is_by_later_drive = last.at.plus(5) < loss.at
-            && timeline.around(loss.at, 1, 1).take(200).any(|it| it.is_of_drive() && !is_loss(it));
+            && timeline.around(loss.at, 1, 1).take(200).any(|it| it.is_of_drive() && !is_loss(it))
+            && !survives_two_losses(timeline);
         let (pauses, at) = (pauses::all(&timeline.all), time_of(last, loss, causes));
         let resumed = earlier
             .back
             .and_then(|back| pauses::of(&pauses, &earlier.node, back)?.end_of_drain())
             .filter(|it| *it <= at);
+        let ends_just_then = |it: &Pause<'_>| it.end_of_drain().is_some_and(|end| is_within(end, at, 1));
         let is_paused = pauses::of(&pauses, &earlier.node, at)
-            .is_some_and(|it| it.is_drained() && it.is_certain(timeline));
+            .is_some_and(|it| it.is_drained() && it.is_certain(timeline) && !ends_just_then(it));
         // Stale copies take a volume down at once, and do not cost the pool its votes.
         let explains = earlier.covers(last.at)
             || !is_by_later_drive && (is_paused || !matches!(loss.id, Some(102 | 302)));
@@ -110,6 +112,12 @@ impl<'a> Overlap<'a> {
             self.last.node
         ))
     }
+}
+
+/// Whether every virtual disk in the inventory does. A node and one more drive then take none of them down.
+fn survives_two_losses(timeline: &Timeline<'_>) -> bool {
+    let disks = timeline.findings.inventory.of(Kind::VirtualDisk);
+    disks.map(|it| text(it, "redundancy") == Some("2")).min() == Some(true)
 }
 
 /// When a node went. One that fails is removed only later, so the date of its cause counts.

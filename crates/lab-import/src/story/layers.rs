@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use lab_text::listed;
 
+use super::consequences::is_of_array;
 use super::roles::role_of;
 use super::timeline::{EPISODE, Entry, QUIET, Timeline, UNHEARD, WITNESS_AWAY, distinct, is_within};
 use super::{Cause, Claim, Confidence, RootCause, STATEMENTS_MAX, reasons};
@@ -269,7 +270,11 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         .find(|hosts| !hosts.is_empty())
         .unwrap_or_else(|| hosts_of(burst, STORAGE));
     let has = |kinds: &[&str]| burst.iter().any(|entry| entry.is(kinds));
-    let is_lost = has(&["csv-lost"]) || has(&["disk-missing"]) && !has_moved;
+    // A host without a path loses the volume until the next owner has it.
+    let is_over = |it: &Entry<'_>| {
+        has_moved && last.is_some_and(|detour| it.index < detour.index) || is_bridged(timeline, it)
+    };
+    let is_lost = burst.iter().any(|it| it.is(&["csv-lost", "disk-missing"]) && !is_over(it));
     let is_redirected = has(&["csv-redirected"]) && !is_lost;
     let is_handed_on = !has(&["csv-lost"]) && last.is_some_and(|it| works_elsewhere(timeline, it));
     let is_everyone = hosts.len() == timeline.writers.len();
@@ -308,9 +313,10 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
             format!("{who}{again} lost access to {what}, probably through a fault of the network.");
         new_cause(burst, RootCause::StoragePath, false, hosts, sentence)
     } else {
+        let has_disk_failed = has(&["csv-lost"]) && is_disk_failure_near(timeline, burst[0]);
         let detour = if is_redirected {
             ". Another node still reached the disk, since access was redirected"
-        } else if hosts_of(burst, &["csv-lost"]).len() > 1 && !has(&["csv-redirected"]) {
+        } else if (hosts_of(burst, &["csv-lost"]).len() > 1 || has_disk_failed) && !has(&["csv-redirected"]) {
             ", or the storage itself failed"
         } else {
             ""
@@ -329,6 +335,12 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     Cause { from: origin.at, until, ..cause }
 }
 
+/// Whether the cluster gave up on a disk, so that no host is known to have had it.
+fn is_disk_failure_near(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
+    let near = timeline.around(loss.at, 5, 5).take(500).filter(|it| it.says == "role-incomplete");
+    near.flat_map(|it| &it.about).any(|name| timeline.is_disk(name))
+}
+
 /// The first of the times that a host lost a volume (5142), each within two minutes of the next.
 fn first_of_series<'a>(timeline: &'a Timeline<'_>, last: &'a Entry<'a>) -> &'a Entry<'a> {
     let earlier = timeline.all[..last.index].iter().rev().take(5000);
@@ -344,7 +356,7 @@ fn points_to_network(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
     let names = timeline.findings.events.iter().take(5000).filter_map(|it| it.about.as_deref());
     let is_own = |it: &Entry<'_>| it.says == "interface-failed" && it.is_about(loss.host());
     timeline.around(loss.at, 5, 5).take(500).any(is_own)
-        || timeline.findings.inventory.storage_spaces_direct().is_some()
+        || timeline.findings.inventory.storage_spaces_direct().is_some() && !is_of_array(loss)
         || names.filter_map(Inventory::virtual_disk_name).any(|name| loss.is_about(name))
 }
 

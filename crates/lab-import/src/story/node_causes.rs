@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use lab_text::listed;
 
+use super::layers::MOVES;
 use super::nodes::UNNAMED;
 use super::pauses::Pause;
 use super::quorum::Loss;
@@ -130,10 +131,20 @@ impl<'a> Diagnosis<'a> {
         let refusals = out.filter(|it| it.is_from(node, KEPT_OUT));
         // A node that cannot reach the others also fails to form a cluster. After a crash it may only wait for their votes.
         let cut_off = refusals.clone().filter(|it| matches!(it.id, Some(1553 | 1572)));
-        cut_off.chain(refusals.filter(|_| *exit == Exit::InOrder)).find_map(|it| {
+        let others = refusals.filter(|it| *exit == Exit::InOrder && !self.lacks_crashed_node(it));
+        cut_off.chain(others).find_map(|it| {
             let cause = self.in_own_words(it)?;
             Some(Cause { from: it.at, claim: Claim { facts: vec![it.index], ..cause.claim }, ..cause })
         })
+    }
+
+    /// Whether the node cannot form the cluster while another is down, whose crash only its next start shows.
+    fn lacks_crashed_node(&self, refusal: &Entry<'_>) -> bool {
+        let is_down = |other: &Absence| {
+            other.is_unnoticed(self.timeline)
+                && self.timeline.start_after_silence(&other.node, refusal.at).is_some()
+        };
+        (refusal.says == "newer-data-elsewhere" || refusal.id == Some(5398)) && self.left.iter().any(is_down)
     }
 
     fn in_own_words(&self, first: &Entry<'_>) -> Option<Cause> {
@@ -295,6 +306,14 @@ impl<'a> Diagnosis<'a> {
         pause.into_iter().chain(steps).filter(|it| start.is_none_or(|start| start.index < it.index)).collect()
     }
 
+    /// Whether this node could not move a role during these steps, and none of them moved it afterwards.
+    fn has_failed_move(&self, steps: &[&Entry<'_>]) -> bool {
+        let role = |it| super::roles::role_of(self.timeline, it);
+        let during = self.timeline.since(steps[0].at).take_while(|it| it.at <= self.absence.at).take(5000);
+        let mut failures = during.filter(|it| it.is_from(&self.absence.node, MOVES) && it.about.is_some());
+        failures.any(|failure| !steps.iter().any(|it| failure.at <= it.at && role(it) == role(failure)))
+    }
+
     fn diagnose_eviction(&self) -> Cause {
         let sentence = format!("{} was evicted from the cluster.", self.absence.node);
         self.new_cause(RootCause::Planned, Confidence::Shown, sentence, &[])
@@ -328,6 +347,9 @@ impl<'a> Diagnosis<'a> {
         let first = match steps.first() {
             _ if self.pauses.iter().any(|it| it.covers(self.absence) && it.has_failed_drain()) => {
                 &format!(" {NOT_DRAINED}, and later")
+            }
+            _ if steps.iter().any(|step| step.is_move()) && self.has_failed_move(&steps) => {
+                " handed over only some roles, and"
             }
             _ if steps.iter().any(|step| step.is_move()) => " handed over roles and",
             Some(step) if step.says == "stop-asked" => " was told to stop its cluster service, and",

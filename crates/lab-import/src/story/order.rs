@@ -7,7 +7,7 @@ use super::quorum::Loss;
 use super::standstill::last_to_leave;
 use super::targets::has_failure_at;
 use super::timeline::{DETECTION, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, distinct, is_within};
-use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, few, reasons, unseen};
+use super::{Absence, Cause, Claim, Confidence, Exit, RootCause, few, lost_volume, reasons, unseen};
 use crate::events::Time;
 
 const UNLINKED: &str = " The files do not show whether that work had a part in the failure.";
@@ -104,17 +104,13 @@ fn has_work_a_part(
     let is_paused = pauses.iter().any(|it| it.lasts_at(fault.from));
     let has_lost_copies = timeline.all.iter().any(copies::is_loss);
     let first_harm = harms(timeline).next();
-    let lacks_spare = timeline.has(&["quorum-lost-here", "form-failed", "csv-lost"]);
+    let lacks_spare = timeline.has(&["quorum-lost-here", "form-failed", "newer-data-elsewhere", "csv-lost"]);
     first_harm.is_some_and(|it| it.plus(DETECTION) < fault.from)
         || last_to_leave(timeline, left).is_some_and(|it| it.exit == Exit::InOrder && it.at <= fault.from)
         || !lacks_spare && exits().any(|it| has_failure_at(timeline, it))
         || match fault.trouble {
             RootCause::MoveFailed => true,
-            RootCause::RoleFailed
-                if timeline.cited(&fault.claim).any(|it| reasons::is_own_fault(timeline, it)) =>
-            {
-                false
-            }
+            RootCause::RoleFailed if is_from_within(timeline, fault) => false,
             RootCause::RoleFailed => near_exits(60).any(|exit| {
                 let start = copies::cause_of(exit, work).map_or(exit.at, |own| work[own].from);
                 owner_at(timeline, &fault.on, start).is_none_or(|it| reasons::may_be(&it, &exit.node))
@@ -129,6 +125,10 @@ fn has_work_a_part(
             }
             _ => is_out && lacks_spare || is_paused && has_lost_copies,
         }
+}
+
+fn is_from_within(timeline: &Timeline<'_>, failure: &Cause) -> bool {
+    timeline.cited(&failure.claim).any(|it| reasons::is_own_fault(timeline, it))
 }
 
 /// The node on which a role ran at that time, if its next or its last move shows that.
@@ -275,6 +275,7 @@ fn sort(
         && losses.iter().all(|loss| loss.others_kept() == Some(true))
         && !timeline.has(&["csv-lost"]);
     let outage = causes.iter().filter(|it| it.trouble == RootCause::StorageDown).map(|it| it.from).min();
+    let has_storage_fault = causes.iter().any(|it| it.trouble.is_of_storage());
     let has_quorum = losses.is_empty() && !timeline.has(KEPT_OUT);
     let settling = settling_time(causes);
     let is_resumed = worst.is_some_and(|at| {
@@ -310,9 +311,12 @@ fn sort(
             .is_some_and(|(until, harm)| until.plus(margin) < harm);
         // A role takes no node down, unless a resource hangs for 20 minutes: the cluster then stops the host.
         let is_hung = timeline.cites(cause, &["resource-hung"]);
+        // A role may be the first to notice the loss of its storage.
+        let is_victim = || has_storage_fault && timeline.cited(&cause.claim).any(lost_volume::blames_storage);
         let is_aside = cause.trouble == RootCause::RoleFailed
             && !is_hung
             && (loss == harm && loss.is_some_and(|loss| cause.from.plus(QUIET / 3) < loss)
+                || worst.is_some() && (is_from_within(timeline, cause) || is_victim())
                 || harm.is_some_and(|harm| is_back_before(timeline, cause, harm.plus(-EPISODE))));
         // A witness matters only to the quorum.
         let is_spare = cause.trouble == RootCause::WitnessLost

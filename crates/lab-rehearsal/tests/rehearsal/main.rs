@@ -8,6 +8,7 @@ mod nights;
 mod noise;
 mod patch_nights;
 mod plan;
+mod random_nights;
 mod replays;
 mod report;
 mod returns;

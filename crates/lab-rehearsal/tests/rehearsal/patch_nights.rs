@@ -185,12 +185,12 @@ fn what_fails_on_one_node_of_an_updating_run_is_no_cause_on_the_next() {
 
 #[test]
 fn a_crashed_guest_does_not_take_the_title_of_a_lost_array() {
-    for (wait, title) in [("5m", "All nodes lost"), ("1m", "VM1 failed. All nodes lost")] {
+    for wait in ["5m", "1m"] {
         let [all, ..] = findings(
             HOSTS,
             &format!("Invoke-LabFault GuestCrash VM1; Wait-Lab {wait}; Invoke-LabFault ArrayDown ARRAY1"),
         );
-        assert!(incidents(&all)[0].title.starts_with(title), "{}", incidents(&all)[0].title);
+        assert!(incidents(&all)[0].title.starts_with("All nodes lost"), "{}", incidents(&all)[0].title);
     }
 }
 

@@ -293,3 +293,51 @@ fn the_title_names_the_drive_and_the_volume_and_the_story_says_why_roles_waited_
     assert!(told.contains("The cluster had waited 4 min for the isolated node."), "{told}");
     assert!(told.contains("moved after it had failed"), "{told}");
 }
+
+#[test]
+fn stale_copies_stay_a_cause_if_a_restart_and_a_drive_cannot_explain_the_loss() {
+    let script = "Set-LabVMDiskLoad SQL1 2Gbps; Suspend-ClusterNode N2 -Drain -Wait; Stop-LabHost N2; Wait-Lab 30m
+        Start-LabHost N2; Wait-Lab 2m; Resume-ClusterNode N2; Wait-Lab 2m
+        Restart-Computer N3 -Force; Wait-Lab 20s; Invoke-LabFault DriveLost WP0001; Wait-Lab 10m; Clear-LabFault";
+    for told in stories("s2d -Nodes 4 -Era 2022", script)[..2].iter().map(text) {
+        assert!(told.contains("after N2 was back, probably before the storage was repaired."), "{told}");
+    }
+}
+
+#[test]
+fn a_node_that_is_resumed_as_another_fails_is_not_called_paused() {
+    let script = "Set-LabVMDiskLoad SQL1 1Gbps; Suspend-ClusterNode N2 -Drain -Wait; Stop-LabHost N2; Wait-Lab 20m
+        Start-LabHost N2; Wait-Lab 2m; Resume-ClusterNode N2; Stop-LabHost N1 -TurnOff; Wait-Lab 10m; Start-LabHost N1";
+    let told = text(&stories("s2d -Nodes 2 -Era 2022", script)[0]);
+    assert!(told.contains("probably before the storage was repaired."), "{told}");
+}
+
+#[test]
+fn a_vm_that_first_notices_the_lost_storage_does_not_hide_the_missing_vote() {
+    let mut lab = lab_after(
+        "Use-LabPreset two-node-csv -Era 2012R2; Wait-Lab 1h; Suspend-ClusterNode HV2 -Drain -Wait; Stop-LabHost HV2
+        Wait-Lab 5m; Disable-LabNic HV1 iSCSI; Wait-Lab 5m; Start-LabHost HV2; Wait-Lab 10m; Enable-LabNic HV1 iSCSI
+        Wait-Lab 70m",
+    );
+    let story = explain(&read(&files_of(&mut lab, &[COLLECTOR, "Get-ClusterLog -Destination ."])));
+    let causes = Vec::from_iter(story.causes.iter().map(|it| it.trouble));
+    assert_eq!(format!("{causes:?}"), "[Planned, WitnessLost, StoragePath, RoleFailed]", "{}", text(&story));
+}
+
+#[test]
+fn a_drain_that_left_roles_behind_is_not_told_as_a_handover() {
+    let script = "New-LabRole COLD -Node N1; Stop-ClusterGroup COLD; Invoke-LabFault HostPowerLost N2 -At Pass1
+        Suspend-ClusterNode N1 -Drain -Wait -ErrorAction Ignore; Restart-Computer N1 -Force; Wait-Lab 20m; Start-LabHost N2";
+    let told = text(&stories("cluster -Era 2022", script)[2]);
+    assert!(told.contains("N1 handed over only some roles, and left"), "{told}");
+}
+
+#[test]
+fn a_saved_guest_is_not_said_to_be_reached_on_a_closed_network() {
+    let mut lab = lab_after(
+        "Use-LabPreset guest-cluster -Era 2022 -Storage iSCSI
+        Move-ClusterVirtualMachineRole G2 -Node N3 -MigrationType Quick; Wait-Lab 10m",
+    );
+    let logs = format!("{:?}", files_of(&mut lab, &["Get-ClusterLog -Cluster GUEST1 -Destination ."]));
+    assert!(logs.contains("[1135]") && !logs.contains("[1569]"), "{logs}");
+}
