@@ -54,6 +54,13 @@ const WITHOUT_WHAT_IF: &str = "
     New-StorageFileServer Set-StorageHealthSetting *-StorageMaintenanceMode New-StoragePool Set-StoragePool
     Set-StorageSubSystem New-StorageTier";
 
+/// On Windows these ask before they act (facts: powershell §1).
+const ASKING: &str = "
+    Clear-ClusterDiskReservation Clear-ClusterNode Remove-Cluster Remove-ClusterGroup Remove-ClusterNode
+    Remove-ClusterResource Stop-Cluster Remove-VM Restart-VM Restore-VMSnapshot Restore-VMCheckpoint Update-VMVersion
+    Disable-NetAdapter Disconnect-IscsiTarget Remove-SmbShare Grant-SmbShareAccess Revoke-SmbShareAccess
+    Unregister-ScheduledTask";
+
 /// What to write for Windows, if only the lab has this parameter.
 pub(crate) fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
     let has_name = |names: &str| names.split(' ').any(|it| it == name);
@@ -62,6 +69,11 @@ pub(crate) fn parameter(cmdlet: &str, name: &str) -> Option<&'static str> {
 
 pub(crate) fn what_if(cmdlet: &str) -> bool {
     is_among(WITHOUT_WHAT_IF, cmdlet)
+}
+
+/// Whether only the lab lets this cmdlet act without a question.
+pub(crate) fn acts_unasked(cmdlet: &str) -> bool {
+    is_among(ASKING, cmdlet)
 }
 
 fn is_among(patterns: &str, cmdlet: &str) -> bool {

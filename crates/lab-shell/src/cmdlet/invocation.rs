@@ -100,6 +100,7 @@ impl<'i> Invocation<'i> {
         let has_acted = self.session().journal().len() > commands;
         if has_acted {
             self.warn_of_unknown_preference();
+            self.warn_of_question();
         }
         if has_acted || self.now() != began {
             self.warn_of_full_host();
@@ -129,6 +130,18 @@ impl<'i> Invocation<'i> {
         if self.cmdlet.changes && (is_named || self.is_what_if()) && lab_only::what_if(cmdlet) {
             let hint = "A call that names either fails there. A preference or default is ignored, and the change is made.";
             self.differs(&format!("On Windows {cmdlet} has neither -WhatIf nor -Confirm."), hint);
+        }
+    }
+
+    /// An unattended script would wait there for ever. Released scripts expect no question, so the lab only warns.
+    fn warn_of_question(&mut self) {
+        let cmdlet = self.cmdlet.name;
+        let is_answered = || self.was_given("Force") || self.was_given("Confirm");
+        if self.is_in_file() && lab_only::acts_unasked(cmdlet) && !is_answered() {
+            let switch = if self.takes("Force") { "-Force" } else { "-Confirm:$false" };
+            self.differs_slightly(&format!(
+                "On Windows {cmdlet} asks for confirmation by default. An unattended script needs {switch}."
+            ));
         }
     }
 

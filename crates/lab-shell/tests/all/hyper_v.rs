@@ -161,3 +161,31 @@ fn a_file_is_warned_that_windows_moves_a_dynamic_disk_faster() {
         assert_eq!((count(&gaps::as_file(&script)), count(&script)), (warnings, 0), "{kind}");
     }
 }
+
+#[test]
+fn a_file_is_warned_where_windows_would_ask() {
+    for (call, needed) in [
+        ("Remove-VM A", Some("-Force.")),
+        ("Checkpoint-VM A; Get-VMSnapshot A | Restore-VMSnapshot", Some("-Confirm:$false.")),
+        ("Remove-VM A -Force", None),
+        ("Remove-VM A -WhatIf", None),
+        ("Start-VM A", None),
+    ] {
+        let script = format!("New-VM A; {call}");
+        let advice = |script: &str| {
+            let lines = gaps::run(script).0;
+            lines.iter().find_map(|it| Some(it.split_once("An unattended script needs ")?.1.to_owned()))
+        };
+        assert_eq!((advice(&gaps::as_file(&script)).as_deref(), advice(&script)), (needed, None), "{call}");
+    }
+}
+
+#[test]
+fn the_list_of_a_virtual_disk_ends_as_on_windows() {
+    let (lines, _) = gaps::run(r"New-VHD C:\a.vhdx 1GB");
+    let names = Vec::from_iter(lines.iter().filter_map(|it| Some(it.split_once(':')?.0.trim())));
+    assert!(
+        names.ends_with(&["DiskNumber", "IsPMEMCompatible", "AddressAbstractionType", "Number"]),
+        "{names:?}"
+    );
+}

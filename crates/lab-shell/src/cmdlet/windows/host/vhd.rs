@@ -370,6 +370,14 @@ fn show(run: &mut Invocation<'_>, host: HostId, path: &str) -> Result<(), ErrorR
         .with("Alignment", 1_u32)
         .with("Attached", is_attached)
         .with("DiskNumber", None::<u32>);
-    run.emit(object);
+    let is_before_2019 = lab_cluster::host_rules(world.hosts[host].era).build < 17_763;
+    run.emit(if is_before_2019 {
+        object
+    } else {
+        object
+            .with("IsPMEMCompatible", false)
+            .with("AddressAbstractionType", "None")
+            .with("Number", None::<u32>)
+    });
     Ok(())
 }
