@@ -60,7 +60,7 @@ pub enum Event {
     OnlyClosedNetwork { host: HostId, peer: HostId, network: NetworkId },
     RouteUp { host: HostId, peer: HostId, network: NetworkId },
     FaultInjected(Fault),
-    /// Faults will strike at this moment of the next migration.
+    /// Faults will strike at this moment of a migration.
     FaultsArmed { at: Moment, count: u32 },
     FaultCleared(Fault),
     /// A SCSI command from the console was answered.

@@ -184,6 +184,29 @@ fn of_two_things_that_each_took_the_spare_vote_the_first_is_named() {
 }
 
 #[test]
+fn a_lost_node_that_the_pool_needs_is_a_cause_while_the_outage_lasts() {
+    let told = printed(
+        "Use-LabPreset s2d; Stop-LabHost N1 -TurnOff; Wait-Lab 5m; Stop-LabHost N2 -TurnOff; Wait-Lab 60s
+        $null = Show-LabWhy SQL1",
+    );
+    let outage = told.lines().find(|it| it.contains("have not been able to reach SQL1"));
+    assert!(outage.is_some_and(|it| it.contains("Two things together caused it")), "{told}");
+}
+
+#[test]
+fn a_resume_is_not_blamed_for_a_drive_that_was_slow_before_the_lesson() {
+    let mut session = Session::new(Start { preset: Preset::Empty, seed: 1 });
+    let start = "Use-LabPreset s2d; Suspend-ClusterNode N2 -Drain -Wait; Invoke-LabFault DriveSlow WP0002; Wait-Lab 2m";
+    Shell::new().run(start, &mut session);
+    let mut lesson = session.frozen();
+    Shell::new().run("Resume-ClusterNode N2; Wait-Lab 11m", &mut lesson);
+    let is_lack = |event| lab_view::explain::sentence(lesson.world(), event).contains("lacks some copies");
+    let lack = lesson.log().iter().rfind(|it| is_lack(&it.event)).expect("the drive has missed writes");
+    let cause = lab_view::story::why(&lesson, lack.id).expect("it is in the log").cause;
+    assert!(cause.contains("WP0002 of N1 answered too late") && !cause.contains("resumed"), "{cause}");
+}
+
+#[test]
 fn the_console_warns_once_of_a_failure_whose_pass_never_came() {
     let warnings = |moment| {
         let told = printed(&format!(

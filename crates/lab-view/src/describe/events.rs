@@ -165,7 +165,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .field("at", &at.to_string())
             .field("faults", count)
             .detail("moment", &crate::explain::moment_words(*at))
-            .text("Failures planned for {moment} of the next migration: {faults}."),
+            .text("Failures planned for {moment} of a migration: {faults}."),
 
         // Arrays and the paths to them
         Event::ArrayAdded(array) => new("ArrayAdded")

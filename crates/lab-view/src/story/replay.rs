@@ -7,9 +7,9 @@ use lab_kernel::{Advance, Engine, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::explore::COPY;
 use lab_units::map::Map;
-use lab_units::{HostId, NodeSet};
+use lab_units::{CsvId, HostId, NodeSet};
 use lab_world::fault::Fault;
-use lab_world::state::MigrationState;
+use lab_world::state::{MigrationState, VmHome};
 use lab_world::upkeep::UpkeepEvent;
 use lab_world::{Command, Event, Refusal, World};
 
@@ -18,6 +18,7 @@ use super::cause::{
     starts_vm, stops_vm, suspect,
 };
 use super::effect::{Effect, LATER, SLACK, is_failed_drain, is_loss_of_volume, may_have_taken_spare};
+use super::sentences::why_volume_is_offline;
 use super::{Cause, Impact, Part, Service, impact_of};
 use crate::explain::root_cause;
 
@@ -44,6 +45,11 @@ fn is_updating(world: &World) -> bool {
 fn nodes_in_service(world: &World) -> Vec<Option<NodeSet>> {
     let of = |world: &World| Some(world.leading()?.members().minus(world.database()?.paused_nodes()));
     world.clusters.ids().map(|it| of(&world.about(Some(it)))).collect()
+}
+
+fn lost_volumes(world: &World) -> usize {
+    let is_lost = |it: &CsvId| why_volume_is_offline(world, VmHome::Csv(*it)).is_some();
+    world.csvs.ids().filter(is_lost).count()
 }
 
 /// The moves that give each role of `world` the owner that it has in `wanted`.
@@ -295,6 +301,11 @@ impl<'a> Trials<'a> {
             return Some(false);
         }
         self.play_to_effect(&mut replay, effect)?;
+        // An outage that still lasts is as long in any replay, but there it may end with a failover.
+        let lasts = matches!(effect, Effect::Outage(outage) if outage.state.is_some());
+        if lacks_node && lasts && lost_volumes(self.session.world()) > lost_volumes(replay.engine.model()) {
+            return Some(false);
+        }
         Some(effect.occurs_within(if lacks_node { JITTER } else { SLACK }, self.session, &replay.engine))
     }
 

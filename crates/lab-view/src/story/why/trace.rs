@@ -4,11 +4,13 @@ use lab_cluster::{ClusterEvent, GroupState, Order};
 use lab_kernel::{EventId, Record, SimDuration};
 use lab_session::Session;
 use lab_units::HostId;
+use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::{Stage, UpkeepEvent};
 use lab_world::{Command, Event};
 
 use super::{Explanation, subject};
 use crate::availability::Reason;
+use crate::explain::copies::spaces_event;
 use crate::explain::{Further, chain, root_cause, sentence};
 use crate::record::cluster_of_reporter;
 use crate::story::cause::{AT_ONCE, leads_to_updating_run, order_in, suspect};
@@ -29,6 +31,9 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
     if let Some(release) = main.clone().find_map(|it| release_before(session, it)) {
         return Some(Cause::of_command(session, release));
     }
+    if let Some(stall) = main.clone().find_map(|it| stall_before(session, it)) {
+        return Some(without_command(session, stall));
+    }
     let command = main
         .find_map(|record| {
             pending_move(session, record)
@@ -41,11 +46,21 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
         Some(index) if suspect(&session.journal()[index].command).is_some() => {
             Cause::of_command(session, index)
         }
-        _ => {
-            let sentence = sentence(session.world(), &root.event);
-            Cause { command, time: root.time, event: Some(root.id), sentence, part: Part::Direct }
-        }
+        _ => Cause { command, ..without_command(session, root) },
     })
+}
+
+fn without_command(session: &Session, record: &Record<Event>) -> Cause {
+    let sentence = sentence(session.world(), &record.event);
+    Cause { command: None, time: record.time, event: Some(record.id), sentence, part: Part::Direct }
+}
+
+/// A slow drive stalls some time after the last repair, so the log blames whatever began that repair.
+fn stall_before<'a>(session: &'a Session, record: &Record<Event>) -> Option<&'a Record<Event>> {
+    spaces_event(&record.event)?;
+    let earlier = (0..=record.id.0).rev().map_while(|id| session.event(EventId(id)));
+    let mut at_once = earlier.take_while(|it| it.time == record.time);
+    at_once.find(|it| matches!(spaces_event(&it.event), Some(Spaces::Stalled(_))))
 }
 
 /// The command that was given just before an event without a cause.
