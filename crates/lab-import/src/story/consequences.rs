@@ -18,11 +18,12 @@ pub(super) fn is_consequence(
         && (!reasons::is_own_fault(timeline, entry) || known.any(|it| may_crash_role(timeline, it, entry)))
 }
 
-/// Of all that befalls a cluster, only the loss of its disks makes a role fail from within.
+/// Of all that befalls a cluster, only the loss of its disks or a stall of its own host makes a role fail from within.
 fn may_crash_role(timeline: &Timeline<'_>, cause: &Cause, failure: &Entry<'_>) -> bool {
     let mut before = timeline.around(failure.at, EPISODE, 0).take(5000);
     !cause.trouble.is_of_work() && before.any(|it| it.is(STORAGE) && it.says != "csv-redirected")
         || cause.trouble == RootCause::StorageDown
+        || cause.trouble == RootCause::NodeLost && cause.on.contains(failure.host())
 }
 
 pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>) -> bool {
@@ -122,7 +123,7 @@ fn is_calm(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
 /// Whether the writer of an entry had got the vote of the witness well after the fault began.
 fn has_won_witness_since(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<'_>) -> bool {
     let mut between = timeline.since(fault.from.plus(30)).take_while(|it| it.index < entry.index).take(5000);
-    between.any(|it| it.is_from(&entry.writer, &["witness-won"]))
+    between.any(|it| it.says == "witness-won" && it.is_about(&entry.writer))
 }
 
 /// Whether the witness kept working for minutes after the network or path failed. It then failed by itself.

@@ -32,7 +32,7 @@ impl<'a> Overlap<'a> {
         let earlier = others.max_by_key(|it| it.back.map_or(i64::MAX, |back| back.millis))?;
         let is_by_later_drive = last.at.plus(5) < loss.at
             && timeline.around(loss.at, 1, 1).take(200).any(|it| it.is_of_drive() && !is_loss(it))
-            && !survives_two_losses(timeline);
+            && !needs_third_loss(timeline, earlier, last, loss);
         let (pauses, at) = (pauses::all(&timeline.all), time_of(last, loss, causes));
         let resumed = earlier
             .back
@@ -114,10 +114,14 @@ impl<'a> Overlap<'a> {
     }
 }
 
-/// Whether every virtual disk in the inventory does. A node and one more drive then take none of them down.
-fn survives_two_losses(timeline: &Timeline<'_>) -> bool {
+/// Whether every virtual disk in the inventory survives two losses, and beside the exit only one node has lost drives.
+fn needs_third_loss(timeline: &Timeline<'_>, earlier: &Absence, exit: &Absence, loss: &Entry<'_>) -> bool {
     let disks = timeline.findings.inventory.of(Kind::VirtualDisk);
+    let back = earlier.back.unwrap_or(exit.at);
+    let since = || timeline.since(back).take_while(|it| it.at <= loss.at.plus(1)).take(5000);
+    let has_lost_drive = |node: &&String| **node != exit.node && since().any(|it| it.names_drive_of(node));
     disks.map(|it| text(it, "redundancy") == Some("2")).min() == Some(true)
+        && timeline.writers.iter().filter(has_lost_drive).count() == 1
 }
 
 /// When a node went. One that fails is removed only later, so the date of its cause counts.

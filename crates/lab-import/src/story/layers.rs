@@ -271,8 +271,13 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         .unwrap_or_else(|| hosts_of(burst, STORAGE));
     let has = |kinds: &[&str]| burst.iter().any(|entry| entry.is(kinds));
     // A host without a path loses the volume until the next owner has it.
+    let folder = |it: &Entry<'_>| it.about.as_deref().map(|name| timeline.folder_of(name).to_owned());
+    let detours =
+        BTreeSet::from_iter(burst.iter().filter(|it| it.says == "csv-redirected").map(|it| folder(it)));
     let is_over = |it: &Entry<'_>| {
-        has_moved && last.is_some_and(|detour| it.index < detour.index) || is_bridged(timeline, it)
+        let has_detour = it.says == "disk-missing" || detours.contains(&folder(it));
+        has_moved && has_detour && last.is_some_and(|detour| it.index < detour.index)
+            || is_bridged(timeline, it)
     };
     let is_lost = burst.iter().any(|it| it.is(&["csv-lost", "disk-missing"]) && !is_over(it));
     let is_redirected = has(&["csv-redirected"]) && !is_lost;

@@ -683,3 +683,42 @@ fn a_failed_resource_without_a_name_is_not_taken_for_a_redirected_disk() {
     );
     assert_eq!(incidents(&files)[0].harm, Harm::RoleFailed);
 }
+
+#[test]
+fn a_lost_heartbeat_within_a_role_follows_from_the_loss_of_its_node() {
+    let own = "2 ERR   [RES] SQL Server Availability Group <AG1>: [hadrag] Failure detected, diagnostics heartbeat is lost
+        2 INFO  [RCM] HandleMonitorReply: FAILURENOTIFICATION for 'AG1', gen(0) result 1/0.
+        2 INFO  [RCM] TransitionToState(AG1) Online-->ProcessingFailure.";
+    let other = "0 ERR   [CORE] Cluster node 'HV1' was removed from the active failover cluster membership.";
+    let causes = |logs: &[_]| Vec::from_iter(explain(&read(logs)).causes.iter().map(|it| it.trouble));
+    assert_eq!(causes(&[("HV1", own)]), [RootCause::RoleFailed]);
+    assert_eq!(causes(&[("HV1", own), ("HV2", other)]), [RootCause::NodeLost]);
+}
+
+/// Each row is "second,node,id,message".
+fn system_log(rows: &[&str]) -> Findings {
+    let rows = rows.iter().map(|row| format!("2026-02-14T10:00:{row}\n"));
+    pasted(&format!("TimeCreated,MachineName,Id,Message\n{}", String::from_iter(rows)))
+}
+
+#[test]
+fn a_redirected_volume_does_not_end_the_loss_of_another() {
+    let findings = system_log(&[
+        "00,HV1,5142,Cluster Shared Volume 'Volume1' ('Cluster Disk 1') is no longer accessible from this cluster node.",
+        "00,HV2,5142,Cluster Shared Volume 'Volume1' ('Cluster Disk 1') is no longer accessible from this cluster node.",
+        "10,HV2,5121,Cluster Shared Volume 'Volume2' ('Cluster Disk 2') is no longer directly accessible from this cluster node.",
+    ]);
+    assert_tells(&findings, &["Volume1", "-Another node still reached the disk"]);
+}
+
+#[test]
+fn a_move_that_is_tried_again_under_the_name_of_its_role_is_a_handover() {
+    let findings = system_log(&[
+        "00,HV1,1641,Clustered role 'WEB1' is moving from cluster node 'HV1' to cluster node 'HV2'.",
+        "10,HV1,21111,Live migration of 'SCVMM SQL1' failed.",
+        "20,HV1,1641,Clustered role 'SCVMM SQL1 Resources' is moving from cluster node 'HV1' to cluster node 'HV2'.",
+        "25,HV1,1074,The process shutdown.exe (HV1) has initiated the restart of computer HV1.",
+        "30,HV1,7036,The Cluster Service service entered the stopped state.",
+    ]);
+    assert_tells(&findings, &["HV1 handed over roles and"]);
+}

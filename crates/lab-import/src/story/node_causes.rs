@@ -306,12 +306,11 @@ impl<'a> Diagnosis<'a> {
         pause.into_iter().chain(steps).filter(|it| start.is_none_or(|start| start.index < it.index)).collect()
     }
 
-    /// Whether this node could not move a role during these steps, and none of them moved it afterwards.
-    fn has_failed_move(&self, steps: &[&Entry<'_>]) -> bool {
-        let role = |it| super::roles::role_of(self.timeline, it);
-        let during = self.timeline.since(steps[0].at).take_while(|it| it.at <= self.absence.at).take(5000);
-        let mut failures = during.filter(|it| it.is_from(&self.absence.node, MOVES) && it.about.is_some());
-        failures.any(|failure| !steps.iter().any(|it| failure.at <= it.at && role(it) == role(failure)))
+    /// Whether this node failed to move a role after its last handover. An earlier failure may have been tried again.
+    fn ends_with_failed_move(&self, steps: &[&Entry<'_>]) -> bool {
+        let Some(last) = steps.iter().rfind(|it| it.is_move()) else { return false };
+        let later = self.timeline.all[last.index..].iter().take_while(|it| it.at <= self.absence.at);
+        later.take(5000).any(|it| it.is_from(&self.absence.node, MOVES))
     }
 
     fn diagnose_eviction(&self) -> Cause {
@@ -348,9 +347,7 @@ impl<'a> Diagnosis<'a> {
             _ if self.pauses.iter().any(|it| it.covers(self.absence) && it.has_failed_drain()) => {
                 &format!(" {NOT_DRAINED}, and later")
             }
-            _ if steps.iter().any(|step| step.is_move()) && self.has_failed_move(&steps) => {
-                " handed over only some roles, and"
-            }
+            _ if self.ends_with_failed_move(&steps) => " handed over only some roles, and",
             _ if steps.iter().any(|step| step.is_move()) => " handed over roles and",
             Some(step) if step.says == "stop-asked" => " was told to stop its cluster service, and",
             Some(step) if step.is(&["node-paused", "node-draining"]) => " was paused, and later",

@@ -341,3 +341,11 @@ fn a_saved_guest_is_not_said_to_be_reached_on_a_closed_network() {
     let logs = format!("{:?}", files_of(&mut lab, &["Get-ClusterLog -Cluster GUEST1 -Destination ."]));
     assert!(logs.contains("[1135]") && !logs.contains("[1569]"), "{logs}");
 }
+
+#[test]
+fn a_finished_repair_is_not_blamed_if_a_restart_and_two_drives_explain_the_loss() {
+    let script = "Restart-Computer N2 -Force; Wait-Lab 20m; Restart-Computer N3 -Force; Wait-Lab 20s
+        Invoke-LabFault DriveLost WP0001, WP0013; Wait-Lab 10m; Clear-LabFault";
+    let told = text(&stories("s2d -Nodes 4 -Era 2022", script)[0]);
+    assert!(told.contains("N4 lost drives then too.") && !told.contains("was repaired"), "{told}");
+}
