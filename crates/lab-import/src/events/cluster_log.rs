@@ -127,7 +127,8 @@ impl ClusterLog {
     }
 
     pub(crate) fn on_line(&mut self, number: u32, text: &str) {
-        let text = text[..text.floor_char_boundary(LINE_BYTES_MAX)].trim();
+        let text = crate::escapes::without_colours(&text[..text.floor_char_boundary(LINE_BYTES_MAX)]);
+        let text = text.trim();
         if let Some(name) = text.strip_prefix("[=== ") {
             self.is_in_table = true;
             return self.tables.on_section(name.trim_end_matches([' ', '=', ']']));

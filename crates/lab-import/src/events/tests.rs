@@ -183,6 +183,15 @@ fn told(texts: &[&str]) -> Vec<String> {
 const REMOVED: &str = "Cluster node 'N2' was removed from the active failover cluster membership.";
 
 #[test]
+fn a_line_of_a_log_is_read_when_it_was_copied_from_a_web_page_or_a_terminal() {
+    let line =
+        "00000a1c.00001b2c::2025/03/04-13:00:01.000 INFO  [QUORUM] Node 1: quorum is arbitrated by node 2";
+    for text in [line.to_owned(), line.replace(' ', "\u{a0}"), format!("\u{1b}[32m{line}\u{1b}[0m")] {
+        assert_eq!(told(&[&text]), ["2025-03-04T13:00:01 witness-won"], "{text}");
+    }
+}
+
+#[test]
 fn events_are_read_once_when_quoted_coloured_or_beside_a_log() {
     let line = "00000a1c.00001b2c::2025/03/04-13:00:01.000 INFO  [RCM] hello";
     let whole = [FORMS[8].replace("Node 'N2' w...", REMOVED), FORMS[9].replace("Node 'N2' left", REMOVED)];
