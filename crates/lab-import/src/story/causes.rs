@@ -141,7 +141,9 @@ fn blame_drive(timeline: &Timeline<'_>, drive: Cause, left: &[Absence], causes: 
     causes.retain(|it| {
         let is_of_volume =
             it.trouble.is_of_storage() || it.on.iter().any(|name| Inventory::is_disk_name(name));
-        !is_of_volume || !blows.iter().any(|at| is_within(*at, it.from, EPISODE))
+        // Neither a drive nor an exit makes a volume need a scan of its data (facts: s2d T3).
+        let needs_scan = timeline.around(it.from, 5, 5).take(500).any(|it| it.id == Some(311));
+        !is_of_volume || needs_scan || !blows.iter().any(|at| is_within(*at, it.from, EPISODE))
     });
     causes.push(drive);
 }

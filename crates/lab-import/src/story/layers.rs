@@ -270,16 +270,8 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         .find(|hosts| !hosts.is_empty())
         .unwrap_or_else(|| hosts_of(burst, STORAGE));
     let has = |kinds: &[&str]| burst.iter().any(|entry| entry.is(kinds));
-    // A host without a path loses the volume until the next owner has it.
-    let folder = |it: &Entry<'_>| it.about.as_deref().map(|name| timeline.folder_of(name).to_owned());
-    let detours =
-        BTreeSet::from_iter(burst.iter().filter(|it| it.says == "csv-redirected").map(|it| folder(it)));
-    let is_over = |it: &Entry<'_>| {
-        let has_detour = it.says == "disk-missing" || detours.contains(&folder(it));
-        has_moved && has_detour && last.is_some_and(|detour| it.index < detour.index)
-            || is_bridged(timeline, it)
-    };
-    let is_lost = burst.iter().any(|it| it.is(&["csv-lost", "disk-missing"]) && !is_over(it));
+    let is_lost =
+        burst.iter().any(|it| it.is(&["csv-lost", "disk-missing"]) && !ends_in_detour(timeline, it));
     let is_redirected = has(&["csv-redirected"]) && !is_lost;
     let is_handed_on = !has(&["csv-lost"]) && last.is_some_and(|it| works_elsewhere(timeline, it));
     let is_everyone = hosts.len() == timeline.writers.len();
@@ -338,6 +330,17 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         .or_else(|| recovery_time(timeline, burst, "csv-normal"));
     cause.claim.facts.splice(..0, Some(origin.index).filter(|it| *it < burst[0].index));
     Cause { from: origin.at, until, ..cause }
+}
+
+/// A host without a path loses a volume only until the next owner has it.
+fn ends_in_detour(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
+    let is_same = |name: &String| {
+        loss.about.as_ref().is_some_and(|lost| timeline.folder_of(lost) == timeline.folder_of(name))
+    };
+    let mut later = timeline.around(loss.at, 0, 30).take(500).filter(|it| loss.index < it.index);
+    later.any(|it| {
+        it.says == "csv-redirected" && (loss.says == "disk-missing" || it.about.iter().any(is_same))
+    })
 }
 
 /// Whether the cluster gave up on a disk, so that no host is known to have had it.

@@ -184,6 +184,18 @@ pub(super) fn without_volume(timeline: &Timeline<'_>) -> Vec<Claim> {
     claims.collect()
 }
 
+/// Whether a resource that had recovered fails minutes later for another stated reason.
+fn fails_anew(timeline: &Timeline<'_>, last: &Entry<'_>, next: &Entry<'_>) -> bool {
+    let reason = |it| reasons::own_errors(timeline, it).last().map(|error| error.quote());
+    let role = role_of(timeline, last);
+    let mut between = timeline.all[last.index..next.index].iter().take(5000);
+    !is_within(last.at, next.at, EPISODE)
+        && between.any(|it| it.says == "resource-online" && it.about == role)
+        && reason(&timeline.all[last.index])
+            .zip(reason(&timeline.all[next.index]))
+            .is_some_and(|(a, b)| a != b)
+}
+
 /// Splits a burst of failures. Another role has a cause of its own if the last failure is over or minutes old.
 pub(super) fn independent<'a>(timeline: &Timeline<'_>, burst: &[&'a Entry<'a>]) -> Vec<Vec<&'a Entry<'a>>> {
     let is_over = |last: &Entry<'_>, next: &Entry<'_>| {
@@ -193,7 +205,12 @@ pub(super) fn independent<'a>(timeline: &Timeline<'_>, burst: &[&'a Entry<'a>]) 
             || !is_within(last.at, next.at, 5) && timeline.all[last.index..next.index].iter().any(is_back)
     };
     let (mut parts, mut places) = (Vec::<Vec<&Entry<'_>>>::new(), BTreeMap::new());
+    let mut failures = BTreeMap::new();
     for &entry in burst {
+        let last = (entry.says == "resource-failed").then(|| failures.insert(&entry.about, entry)).flatten();
+        if last.is_some_and(|last| fails_anew(timeline, last, entry)) {
+            places.clear();
+        }
         let place = places.get(&entry.about).copied().unwrap_or_else(|| {
             *places.entry(role_of(timeline, entry)).or_insert_with(|| {
                 let may_begin = entry.about.is_some() && entry.is(&["resource-failed", "resource-hung"]);

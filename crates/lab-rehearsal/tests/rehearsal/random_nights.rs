@@ -56,7 +56,8 @@ const MENDED: &[u64] = &[
     90, 121, 419, // A guest's crash was taken for a consequence of another fault, or for its cause.
     71, 161, // A node that waited for a crashed one was the first cause.
     138, 298, 358, // A restart hid the failure of a network.
-    272, 468, 482, 1_197, // A dead array, a lost path or a second drive was told as something else.
+    272, 482, // A dead array or a second drive was told as something else.
+    468, 1_197, 2_064, // A lost path was told as lost storage.
     1_053, // A network that the witness did not need hid its loss.
 ];
 const PAUSES: &[u64] = &[5, 30, 90, 240, 600, 1500];

@@ -349,3 +349,22 @@ fn a_finished_repair_is_not_blamed_if_a_restart_and_two_drives_explain_the_loss(
     let told = text(&stories("s2d -Nodes 4 -Era 2022", script)[0]);
     assert!(told.contains("N4 lost drives then too.") && !told.contains("was repaired"), "{told}");
 }
+
+#[test]
+fn an_earlier_crash_of_a_role_does_not_hide_the_loss_of_its_storage() {
+    let mut lab = lab_after(
+        "Use-LabPreset guest-cluster -Era 2022; Wait-Lab 10m; Invoke-LabFault ServiceCrash G2; Wait-Lab 25m
+        Invoke-LabFault ArrayDown ARRAY1; Wait-Lab 5m; Clear-LabFault ArrayDown; Wait-Lab 40m",
+    );
+    let story = explain(&read(&files_of(&mut lab, &["Get-ClusterLog -Cluster GUEST1 -Destination ."])));
+    let causes = String::from_iter(story.causes.iter().map(|it| it.claim.sentence.as_str()));
+    assert!(causes.contains("APP1 failed: its storage cannot be reached"), "{causes}");
+}
+
+#[test]
+fn a_failed_drive_does_not_hide_that_a_volume_needs_a_scan() {
+    let script = "Invoke-LabFault DriveFailed WP0006; Wait-Lab 10m; Invoke-CauRun -Force
+        Invoke-LabFault DirtyRegionLogFull CLUSTER1; Wait-Lab 10m";
+    let [story, ..] = stories("s2d -Nodes 4 -Era 2022", script);
+    assert!(story.causes.iter().any(|it| it.claim.sentence.contains("needs a scan")), "{}", text(&story));
+}
