@@ -136,8 +136,11 @@ impl<'i> Invocation<'i> {
     /// An unattended script would wait there for ever. Released scripts expect no question, so the lab only warns.
     fn warn_of_question(&mut self) {
         let cmdlet = self.cmdlet.name;
-        let is_answered = || self.was_given("Force") || self.was_given("Confirm");
-        if self.is_in_file() && lab_only::acts_unasked(cmdlet) && !is_answered() {
+        if !self.is_in_file() || !lab_only::acts_unasked(cmdlet) {
+            return;
+        }
+        let is_silenced = !self.takes("Force") && self.variable("ConfirmPreference").to_string() == "None";
+        if !(is_silenced || self.was_given("Force") || self.was_given("Confirm")) {
             let switch = if self.takes("Force") { "-Force" } else { "-Confirm:$false" };
             self.differs_slightly(&format!(
                 "On Windows {cmdlet} asks for confirmation by default. An unattended script needs {switch}."
