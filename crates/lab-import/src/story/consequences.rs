@@ -2,7 +2,9 @@
 
 use super::layers::{MOVES, ROLES, STORAGE, is_of_witness};
 use super::quorum::Loss;
-use super::timeline::{DETECTION, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, WITNESS_AWAY, is_within, text};
+use super::timeline::{
+    DETECTION, EPISODE, Entry, KEPT_OUT, QUIET, Timeline, UNHEARD, WITNESS_AWAY, is_within, text,
+};
 use super::{Absence, Cause, RootCause, lost_volume, reasons};
 use crate::inventory::Kind;
 
@@ -23,7 +25,9 @@ fn may_crash_role(timeline: &Timeline<'_>, cause: &Cause, failure: &Entry<'_>) -
     let mut before = timeline.around(failure.at, EPISODE, 0).take(5000);
     !cause.trouble.is_of_work() && before.any(|it| it.is(STORAGE) && it.says != "csv-redirected")
         || cause.trouble == RootCause::StorageDown
-        || cause.trouble == RootCause::NodeLost && cause.on.contains(failure.host())
+        || cause.trouble == RootCause::NodeLost
+            && cause.on.contains(failure.host())
+            && is_within(cause.from, failure.at, EPISODE)
 }
 
 pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>) -> bool {
@@ -55,7 +59,8 @@ pub(super) fn explains(timeline: &Timeline<'_>, cause: &Cause, entry: &Entry<'_>
         RootCause::NetworkDown if entry.is(STORAGE) && spares_storage(timeline, cause, entry) => false,
         RootCause::NetworkDown | RootCause::Flapping => is_soon || is_during,
         RootCause::NodeLost | RootCause::PowerLost | RootCause::NodeCutOff | RootCause::ServiceEnded => {
-            is_victim() || is_soon && !is_second_fault(timeline, cause, entry)
+            let is_over = entry.is(STORAGE) && cause.until.is_some_and(|back| back.plus(EPISODE) < entry.at);
+            is_victim() || is_soon && !is_over && !is_second_fault(timeline, cause, entry)
         }
     }
 }
@@ -112,18 +117,15 @@ fn fails_by_itself(timeline: &Timeline<'_>, fault: &Cause, failure: &Entry<'_>) 
             || is_near_lost_node(timeline, failure))
 }
 
-/// Whether nothing has moved, and no node has come or gone, that could uncover an old fault at this entry.
+/// Whether nothing has moved, and no node has come or gone, that could uncover an old fault at this entry. The stop of
+/// its own writer does not count: that follows from the fault.
 fn is_calm(timeline: &Timeline<'_>, entry: &Entry<'_>) -> bool {
-    let is_change =
-        |it: &Entry<'_>| it.is_move() || it.says.starts_with("node-") || it.says.starts_with("service-");
-    let mut before = timeline.around(entry.at, EPISODE, 0).take(5000);
-    !before.any(|it| is_change(it) && it.index < entry.index) && !is_near_lost_node(timeline, entry)
-}
-
-/// Whether the writer of an entry had got the vote of the witness well after the fault began.
-fn has_won_witness_since(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<'_>) -> bool {
-    let mut between = timeline.since(fault.from.plus(30)).take_while(|it| it.index < entry.index).take(5000);
-    between.any(|it| it.says == "witness-won" && it.is_about(&entry.writer))
+    let is_change = |it: &Entry<'_>| {
+        (it.is_move() || it.says.starts_with("node-") || it.says.starts_with("service-"))
+            && !it.is_from(&entry.writer, &["service-stopped"])
+    };
+    let mut near = timeline.around(entry.at, EPISODE, DETECTION).take(5000);
+    !near.any(|it| is_change(it) && it.index < entry.index || it.is(UNHEARD) || !it.gone.is_empty())
 }
 
 /// Whether the witness kept working for minutes after the network or path failed. It then failed by itself.
@@ -135,8 +137,7 @@ fn is_later_witness_fault(timeline: &Timeline<'_>, fault: &Cause, entry: &Entry<
             .since(fault.from.plus(-DETECTION))
             .take(5000)
             .find(|it| it.is(WITNESS_AWAY))
-            .filter(|first| is_within(first.at, entry.at, 5))
-            .is_some_and(|first| is_calm(timeline, first) || has_won_witness_since(timeline, fault, first))
+            .is_some_and(|first| is_within(first.at, entry.at, 5) && is_calm(timeline, first))
 }
 
 /// Whether a node lost the disks that it had reached for minutes without one of its interfaces.

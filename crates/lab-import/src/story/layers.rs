@@ -233,15 +233,8 @@ fn works_elsewhere(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
 
 /// Whether a shared volume failed only on an owner that had lost its path, and is then reached through the next owner.
 pub(super) fn is_bridged(timeline: &Timeline<'_>, failure: &Entry<'_>) -> bool {
-    let is_of_disk = |it: &Entry<'_>| match &failure.about {
-        Some(disk) => it.is_about(timeline.folder_of(disk)) || it.source.text.contains(&format!("'{disk}'")),
-        None => failure.says == "disk-missing" && it.writer == *failure.host(),
-    };
     failure.is(&["disk-missing", "resource-failed"])
-        && timeline
-            .around(failure.at, 0, 30)
-            .take(500)
-            .any(|it| it.says == "csv-redirected" && is_of_disk(it))
+        && timeline.around(failure.at, 0, 30).take(500).any(|it| redirects(timeline, it, failure))
         && !timeline.around(failure.at, EPISODE, EPISODE).take(5000).any(|it| it.says == "csv-lost")
 }
 
@@ -334,13 +327,19 @@ pub(super) fn diagnose_storage(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
 
 /// A host without a path loses a volume only until the next owner has it.
 fn ends_in_detour(timeline: &Timeline<'_>, loss: &Entry<'_>) -> bool {
-    let is_same = |name: &String| {
-        loss.about.as_ref().is_some_and(|lost| timeline.folder_of(lost) == timeline.folder_of(name))
-    };
     let mut later = timeline.around(loss.at, 0, 30).take(500).filter(|it| loss.index < it.index);
-    later.any(|it| {
-        it.says == "csv-redirected" && (loss.says == "disk-missing" || it.about.iter().any(is_same))
-    })
+    later.any(|it| redirects(timeline, it, loss))
+}
+
+/// Whether an entry reports redirected access to the disk of this failure.
+fn redirects(timeline: &Timeline<'_>, entry: &Entry<'_>, failure: &Entry<'_>) -> bool {
+    entry.says == "csv-redirected"
+        && match &failure.about {
+            Some(disk) => {
+                entry.is_about(timeline.folder_of(disk)) || entry.source.text.contains(&format!("'{disk}'"))
+            }
+            None => failure.says == "disk-missing" && entry.writer == *failure.host(),
+        }
 }
 
 /// Whether the cluster gave up on a disk, so that no host is known to have had it.

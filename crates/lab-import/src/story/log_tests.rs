@@ -695,6 +695,21 @@ fn a_lost_heartbeat_within_a_role_follows_from_the_loss_of_its_node() {
     assert_eq!(causes(&[("HV1", own), ("HV2", other)]), [RootCause::NodeLost]);
 }
 
+#[test]
+fn a_crash_loop_is_one_cause_although_its_lines_differ_in_numbers() {
+    let crash = |at: u32| {
+        format!(
+            "{at} ERR   [RES] Generic Application <APP>: Process {at} ended with error 5.
+            {at} INFO  [RCM] TransitionToState(APP) Online-->ProcessingFailure.
+            {} INFO  [RHS] Resource APP has come online.\n",
+            at + 5
+        )
+    };
+    let log = String::from_iter([100, 400, 700].map(crash));
+    let causes = |log: &str| explain(&read(&[("HV1", log)])).causes.len();
+    assert_eq!((causes(&log), causes(&log.replace("700 ended", "700 was killed"))), (1, 2));
+}
+
 /// Each row is "second,node,id,message".
 fn system_log(rows: &[&str]) -> Findings {
     let rows = rows.iter().map(|row| format!("2026-02-14T10:00:{row}\n"));

@@ -184,9 +184,13 @@ pub(super) fn without_volume(timeline: &Timeline<'_>) -> Vec<Claim> {
     claims.collect()
 }
 
-/// Whether a resource that had recovered fails minutes later for another stated reason.
+/// Whether a resource that had recovered fails minutes later for another stated reason. Words with digits, such as the id
+/// of a process, change in a crash loop too.
 fn fails_anew(timeline: &Timeline<'_>, last: &Entry<'_>, next: &Entry<'_>) -> bool {
-    let reason = |it| reasons::own_errors(timeline, it).last().map(|error| error.quote());
+    let reason = |it| {
+        let quote = reasons::own_errors(timeline, it).last()?.quote();
+        Some(String::from_iter(quote.split(' ').filter(|word| !word.contains(|c: char| c.is_ascii_digit()))))
+    };
     let role = role_of(timeline, last);
     let mut between = timeline.all[last.index..next.index].iter().take(5000);
     !is_within(last.at, next.at, EPISODE)
@@ -209,7 +213,8 @@ pub(super) fn independent<'a>(timeline: &Timeline<'_>, burst: &[&'a Entry<'a>]) 
     for &entry in burst {
         let last = (entry.says == "resource-failed").then(|| failures.insert(&entry.about, entry)).flatten();
         if last.is_some_and(|last| fails_anew(timeline, last, entry)) {
-            places.clear();
+            places.extend([entry.about.clone(), role_of(timeline, entry)].map(|it| (it, parts.len())));
+            parts.push(Vec::new());
         }
         let place = places.get(&entry.about).copied().unwrap_or_else(|| {
             *places.entry(role_of(timeline, entry)).or_insert_with(|| {

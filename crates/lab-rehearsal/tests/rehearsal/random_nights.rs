@@ -58,7 +58,8 @@ const MENDED: &[u64] = &[
     138, 298, 358, // A restart hid the failure of a network.
     272, 482, // A dead array or a second drive was told as something else.
     468, 1_197, 2_064, // A lost path was told as lost storage.
-    1_053, // A network that the witness did not need hid its loss.
+    1_053, 3_026, // A network that the witness did not need hid its loss.
+    2_609, // A node that was back hid the loss of the array.
 ];
 const PAUSES: &[u64] = &[5, 30, 90, 240, 600, 1500];
 /// A shorter outage may leave no line.

@@ -368,3 +368,13 @@ fn a_failed_drive_does_not_hide_that_a_volume_needs_a_scan() {
     let [story, ..] = stories("s2d -Nodes 4 -Era 2022", script);
     assert!(story.causes.iter().any(|it| it.claim.sentence.contains("needs a scan")), "{}", text(&story));
 }
+
+#[test]
+fn a_title_tells_later_faults_in_their_order() {
+    let script =
+        "Invoke-LabFault StoragePathLost N2; Wait-Lab 10m; Invoke-LabFault NetworkDown Heartbeat; Wait-Lab 5m
+        Invoke-LabFault GuestCrash VM3";
+    let title = incidents(&findings("datacenter -Nodes 3 -VMs 6", script)[0]).remove(0).title;
+    let [network, role] = ["Heartbeat was down", "VM3 failed"].map(|it| title.find(it).expect(&title));
+    assert!(network < role, "{title}");
+}

@@ -6,6 +6,7 @@ use lab_text::listed;
 
 use super::grouping::returners;
 use super::{Group, Harm, harm_of};
+use crate::events::Time;
 use crate::story::node_causes::{GRACEFULLY, NOT_DRAINED, ON_PURPOSE};
 use crate::story::order::orderly_exit;
 use crate::story::pauses::{self, Pause};
@@ -34,8 +35,7 @@ pub(super) fn of(
         stranded_roles(timeline, story).or_else(|| missing_spares(timeline, story, pauses, &title)),
         failure_after_work(story).or_else(|| lost_witness(story)),
         stop_after_loss(timeline, story).or_else(|| end_of_detour(timeline, story, entries)),
-        later_roles(story),
-        other_fault(story),
+        Some(in_time_order([later_roles(story), other_fault(story)])),
         failed_drains(story, pauses, harm, &title),
         quarantined(story),
         stop_after_work(timeline, story).filter(|_| harm == Harm::Planned),
@@ -199,19 +199,24 @@ fn end_of_detour(timeline: &Timeline<'_>, story: &Story, entries: &[&Entry<'_>])
     Some(format!(" {DETOUR_ENDED} when {} left.", exit.node))
 }
 
+fn in_time_order(mut sentences: [Option<(Time, String)>; 2]) -> String {
+    sentences.sort();
+    sentences.into_iter().flatten().map(|it| it.1).collect()
+}
+
 /// The roles that failed by themselves after the first failure.
-fn later_roles(story: &Story) -> Option<String> {
+fn later_roles(story: &Story) -> Option<(Time, String)> {
     let first = story.causes.first().filter(|it| {
         it.trouble != RootCause::Planned
             && (story.left.iter().all(|it| it.exit == Exit::InOrder) || it.trouble == RootCause::RoleFailed)
     })?;
     let later = story.causes.iter().filter(|it| it.trouble == RootCause::RoleFailed && first.from < it.from);
-    few(later.flat_map(|it| &it.on).filter(|it| !first.on.contains(it)))
-        .map(|who| format!(" Later {who} failed."))
+    let who = few(later.clone().flat_map(|it| &it.on).filter(|it| !first.on.contains(it)))?;
+    Some((later.map(|it| it.from).min()?, format!(" Later {who} failed.")))
 }
 
 /// A network that cost no node may still have cut the users off, and a lost path may still need repair.
-fn other_fault(story: &Story) -> Option<String> {
+fn other_fault(story: &Story) -> Option<(Time, String)> {
     let first = story.causes.first().filter(|it| it.trouble != RootCause::Planned)?;
     let other = |kind| {
         story.causes.iter().find(|it| it.trouble == kind && it.on != first.on && story.left.is_empty())
@@ -221,7 +226,7 @@ fn other_fault(story: &Story) -> Option<String> {
         .find_map(other)?;
     let order = if outage.from < first.from { "Earlier" } else { "Later" };
     let when = if is_within(outage.from, first.from, 5) { "Also," } else { order };
-    Some(format!(" {when} {}", headline(&outage.claim.sentence).replacen("The ", "the ", 1)))
+    Some((outage.from, format!(" {when} {}", headline(&outage.claim.sentence).replacen("The ", "the ", 1))))
 }
 
 /// The roles that went offline. Those that did so before the work must not read as its result.
