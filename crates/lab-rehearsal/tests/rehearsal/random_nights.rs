@@ -88,7 +88,7 @@ fn the_story_of_a_random_night_agrees_with_the_simulator() {
     let mut found = Vec::new();
     for seed in (first..first + number_from("WOLFPACK_NIGHTS", 20)).chain(MENDED.iter().copied()) {
         let mut night = Night::draw(seed);
-        let findings = read(&files_of(&mut night.lab, &[COLLECTOR, "Get-ClusterLog -Destination ."]));
+        let findings = night.findings();
         let mistakes = night.mistakes(&findings);
         if !mistakes.is_empty() {
             println!("=== seed {seed}: {mistakes:?}\n{}", night.report(&findings));
@@ -96,6 +96,17 @@ fn the_story_of_a_random_night_agrees_with_the_simulator() {
         found.extend(mistakes.into_iter().map(|it| (seed, it.0)));
     }
     assert_eq!(found, []);
+}
+
+#[test]
+fn some_nights_are_still_told_wrongly() {
+    // WRONG: a service that is killed during a shutdown is missed, and a lost path and a dead array become one fault.
+    for (seed, expected) in [(860, &[Mistake::Missed][..]), (2_810, &[Mistake::Misguessed, Mistake::Missed])]
+    {
+        let mut night = Night::draw(seed);
+        let findings = night.findings();
+        assert_eq!(Vec::from_iter(night.mistakes(&findings).iter().map(|it| it.0)), expected, "{seed}");
+    }
 }
 
 struct Night {
@@ -164,6 +175,10 @@ impl Night {
         for command in self.faults.iter().map(|it| Command::Clear(it.2)).chain(starts) {
             let _ = self.lab.submit(command);
         }
+    }
+
+    fn findings(&mut self) -> Findings {
+        read(&files_of(&mut self.lab, &[COLLECTOR, "Get-ClusterLog -Destination ."]))
     }
 
     fn mistakes(&self, findings: &Findings) -> Vec<(Mistake, String)> {
