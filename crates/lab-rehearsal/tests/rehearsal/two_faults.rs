@@ -362,7 +362,7 @@ fn an_earlier_crash_of_a_role_does_not_hide_the_loss_of_its_storage() {
 }
 
 #[test]
-fn a_failed_drive_does_not_hide_that_a_volume_needs_a_scan() {
+fn t3_a_failed_drive_does_not_hide_that_a_volume_needs_a_scan() {
     let script = "Invoke-LabFault DriveFailed WP0006; Wait-Lab 10m; Invoke-CauRun -Force
         Invoke-LabFault DirtyRegionLogFull CLUSTER1; Wait-Lab 10m";
     let [story, ..] = stories("s2d -Nodes 4 -Era 2022", script);

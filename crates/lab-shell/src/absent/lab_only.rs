@@ -57,7 +57,7 @@ const WITHOUT_WHAT_IF: &str = "
 /// On Windows these ask before they act (facts: powershell §1).
 const ASKING: &str = "
     Clear-ClusterDiskReservation Clear-ClusterNode Remove-Cluster Remove-ClusterGroup Remove-ClusterNode
-    Remove-ClusterResource Stop-Cluster Remove-VM Restart-VM Restore-VMSnapshot Restore-VMCheckpoint Update-VMVersion
+    Remove-ClusterResource Stop-Cluster Remove-VM Restart-VM Restore-VMSnapshot Update-VMVersion
     Disable-NetAdapter Disconnect-IscsiTarget Remove-SmbShare Grant-SmbShareAccess Revoke-SmbShareAccess
     Unregister-ScheduledTask";
 

@@ -139,9 +139,12 @@ impl<'i> Invocation<'i> {
         if !self.is_in_file() || !lab_only::acts_unasked(cmdlet) {
             return;
         }
-        let is_silenced = !self.takes("Force") && self.variable("ConfirmPreference").to_string() == "None";
-        if !(is_silenced || self.was_given("Force") || self.was_given("Confirm")) {
-            let switch = if self.takes("Force") { "-Force" } else { "-Confirm:$false" };
+        let (switch, is_silenced) = if self.takes("Force") {
+            ("-Force", self.flag("Force"))
+        } else {
+            ("-Confirm:$false", self.variable("ConfirmPreference").to_string() == "None")
+        };
+        if !is_silenced && !self.was_given("Confirm") {
             self.differs_slightly(&format!(
                 "On Windows {cmdlet} asks for confirmation by default. An unattended script needs {switch}."
             ));

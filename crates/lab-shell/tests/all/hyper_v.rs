@@ -168,6 +168,7 @@ fn a_file_is_warned_where_windows_would_ask() {
         ("Remove-VM A", Some("-Force.")),
         ("Checkpoint-VM A; Get-VMSnapshot A | Restore-VMSnapshot", Some("-Confirm:$false.")),
         (r#"$ConfirmPreference = "None"; Checkpoint-VM A; Get-VMSnapshot A | Restore-VMSnapshot"#, None),
+        ("Remove-VM A -Force:$false", Some("-Force.")),
         ("Remove-VM A -Force", None),
         ("Remove-VM A -WhatIf", None),
         ("Start-VM A", None),

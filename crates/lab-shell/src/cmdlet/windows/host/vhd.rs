@@ -168,7 +168,7 @@ pub(super) fn check_unused(world: &World, host: HostId, path: &Name) -> Result<(
 }
 
 /// The world knows the file of a checkpoint only as a part of its disk, and would call it missing.
-pub(super) fn check_no_layer(world: &World, host: HostId, path: &Name) -> Result<(), ErrorRecord> {
+fn check_no_layer(world: &World, host: HostId, path: &Name) -> Result<(), ErrorRecord> {
     for disk in world.disk_files() {
         let is_it = |layer| path.is(&tidy(&layer_path(world, disk.vm, disk.vhd.path.as_str(), layer)));
         if (1..disk.lengths.len()).any(is_it) && world.sees(host, path, disk.vhd.home) {
