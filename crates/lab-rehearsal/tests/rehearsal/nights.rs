@@ -226,7 +226,7 @@ fn vms_that_fail_apart_are_two_causes() {
         for files in findings(VMS, &script) {
             assert_eq!(incidents(&files)[0].title, "VM2 failed. Later VM3 failed.");
             assert_eq!(explain(&files).causes.len(), 2);
-            assert!(text(&explain(&files)).matches("VM3 hung").count() <= 1);
+            assert!(text(&explain(&files)).lines().all(|claim| claim.matches("VM3 hung").count() <= 1));
         }
     }
 }

@@ -11,6 +11,26 @@ fn a_failed_witness_fails_cluster_group() {
 }
 
 #[test]
+fn events_4_the_owner_of_a_role_logs_its_failures() {
+    let lab = "Use-LabPreset datacenter -Nodes 3 -VMs 6 -Era 2022";
+    let writers = |id: u32| {
+        format!(
+            "(echo N1 N2 N3 | ? {{ Get-WinEvent -ComputerName $_ -ea 0 -FilterHashtable @{{ Id = {id}
+            LogName = 'System', 'Microsoft-Windows-Hyper-V-High-Availability-Admin' }} }}) -join ' '"
+        )
+    };
+    let crash = "Invoke-LabFault GuestCrash VM3; Wait-Lab 1m";
+    check(&format!("{lab}; {crash}; {}", writers(1069)), "N3", 0);
+    // The leader decides the failover in the step in which it learns of the failure.
+    let at_once = "(Get-ClusterResource 'Virtual Machine VM3').RestartThreshold = 0";
+    check(&format!("{lab}; {at_once}; {crash}; (Get-ClusterGroup VM3).OwnerNode.Name -ne 'N3'"), "True", 0);
+    check(&format!("{lab}; {at_once}; {crash}; {}", writers(1069)), "N3", 0);
+    let stuck = "Set-VMDvdDrive -VMName VM2 -ComputerName N2 -Path 'D:\\a.iso'
+        Move-ClusterVirtualMachineRole VM2 -Node N3 -ea 0 | Out-Null";
+    check(&format!("{lab}; {stuck}; {}", writers(21502)), "N2", 0);
+}
+
+#[test]
 fn an_initiator_has_the_full_name_of_its_host() {
     let name = "iqn.1991-05.com.microsoft:hv1.lab.wolfpack";
     check("(Get-InitiatorPort).NodeAddress", name, 0);

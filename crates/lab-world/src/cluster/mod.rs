@@ -3,6 +3,7 @@
 pub mod admin;
 mod create;
 mod disks;
+mod event_writer;
 mod hangs;
 mod host_reports;
 mod isolation;

@@ -379,7 +379,8 @@ impl World {
         // One batch of outputs can cover many groups. A disk's event is the cause of its roles' events, but
         // one role's event is not the cause of the next role's.
         let mut role = None;
-        for out in out {
+        let mut outputs = out.into_iter();
+        while let Some(out) = outputs.next() {
             let other = |group: &GroupId| role.is_none_or(|(last, _)| last != *group);
             if let Some(group) = self.group_of(&out).filter(other) {
                 if let Some((_, before)) = role {
@@ -387,7 +388,8 @@ impl World {
                 }
                 role = self.has_vms(group).then(|| (group, cx.cause()));
             }
-            self.apply_output(host, out, cx);
+            let owner = self.owner_that_logs(host, &out, outputs.as_slice());
+            self.apply_output(owner.unwrap_or(host), out, cx);
         }
         if new_view && leads {
             self.repeat_lost_orders(host, base, is_cold, cx);
