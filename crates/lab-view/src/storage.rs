@@ -305,7 +305,7 @@ pub const fn mode_words(mode: CsvMode) -> &'static str {
 pub fn mode_sentence(host: &str, volume: &str, mode: CsvMode) -> String {
     match mode {
         CsvMode::NoAccess => {
-            format!("{host} cannot reach {volume}, either directly or through the coordinator node.")
+            format!("{host} has no access to {volume}, either directly or through the coordinator node.")
         }
         CsvMode::Direct | CsvMode::FileSystem(_) | CsvMode::Block | CsvMode::Paused => {
             format!("{host} reaches {volume} {}.", mode_words(mode))

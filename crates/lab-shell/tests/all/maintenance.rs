@@ -252,7 +252,7 @@ fn an_answer_leaves_out_no_cause_and_no_downtime() {
         (
             "guest-cluster -Era 2022",
             "Stop-LabHost N2 -TurnOff; Wait-Lab 10m; why G2",
-            "could not reach G2 for 4.9 min",
+            "G2 could not be reached for 4.9 min",
         ),
         (
             "guest-cluster",
@@ -343,7 +343,7 @@ fn a_node_of_a_guest_cluster_is_explained_by_its_own_downtime() {
     let lab = "Use-LabPreset guest-cluster -Era 2022";
     assert_says(
         &format!("{lab}; New-LabRole SQL1 -Node N1; Stop-LabHost N1 -TurnOff; Wait-Lab 15m; why G1"),
-        "Users could not reach G1 for 4.9 min: ",
+        "G1 could not be reached for 4.9 min: ",
     );
     assert_says(
         &format!(

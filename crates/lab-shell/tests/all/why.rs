@@ -43,10 +43,21 @@ fn a_repair_is_explained_by_the_outage_that_it_ended() {
         "Use-LabPreset guest-cluster -Era 2022; Get-ClusterSharedVolume | Stop-ClusterResource; Wait-Lab 10m
         Get-ClusterSharedVolume | Start-ClusterResource; Wait-Lab 3m";
     for (name, hit) in [("G1", "G1"), ("CLUSTER1", "G1 and G2")] {
-        let words =
-            format!("reach {hit} for 10 min: all of it without storage. The cause: an administrator took");
+        let words = format!(
+            "{hit} could not be reached for 10 min: all of it without storage. The cause: an administrator took"
+        );
         assert_says(&format!("{night}; why {name}"), &words);
     }
+}
+
+#[test]
+fn a_wait_for_a_disk_is_no_downtime_yet() {
+    assert_says(
+        "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022; New-LabRole SQL1 -Node N2
+        (Get-ClusterNetwork Public).Role = 0; Wait-Lab 1m; Disable-LabNetwork Heartbeat; Wait-Lab 27s
+        Get-LabEvent | ? Name -eq CsvModeChanged | why",
+        "Users have had no downtime yet. SQL1 is running, but its disk does not answer.",
+    );
 }
 
 #[test]

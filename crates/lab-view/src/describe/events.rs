@@ -157,7 +157,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::FaultInjected(fault) => of_fault("FaultInjected", fault).text(fault.kind().happened),
         Event::FaultCleared(fault) => of_fault("FaultCleared", fault)
             .detail("title", &fault.kind().title)
-            .text("The failure '{title}' ended for {it}."),
+            .text(crate::story::cleared_sentence(*fault)),
         Event::FaultDisarmed(fault) => of_fault("FaultDisarmed", fault)
             .detail("title", &fault.kind().title)
             .text("The planned failure '{title}' was cancelled for {it}."),
@@ -574,7 +574,9 @@ const fn mode_rule(mode: CsvMode) -> &'static str {
             "The coordinator node carries the I/O of a node that cannot write to the volume directly."
         }
         CsvMode::Paused => NEEDS_COORDINATOR,
-        CsvMode::NoAccess => "A node without its own path needs a coordinator node that has one.",
+        CsvMode::NoAccess => {
+            "Only members may write to a shared volume, by their own path or through a coordinator node that has one."
+        }
     }
 }
 

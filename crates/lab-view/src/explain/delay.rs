@@ -57,7 +57,8 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
         ) => {
             let challenged =
                 past.newest_cluster_event(&|event| matches!(event, ClusterEvent::WitnessChallenged));
-            let challenged = challenged.is_some_and(|record| record.time >= cause.time);
+            // The holder removes the challenger without waiting for the end of the challenge.
+            let challenged = gap >= CHALLENGE && challenged.is_some_and(|record| record.time >= cause.time);
             let witness = format!(
                 " Then a node challenged for the witness, and the holder had {} to defend it.",
                 span(CHALLENGE)

@@ -47,7 +47,10 @@ impl Summary {
                 (format!("{volume} serves no I/O."), why)
             }
             CsvMode::Paused => (format!("I/O to {volume} is paused."), pause_reason(world, csv)),
-            CsvMode::NoAccess => (format!("I/O to {volume} is cut off."), way?),
+            CsvMode::NoAccess => (
+                format!("The I/O of {} to {volume} is cut off.", world.host_name(host?)),
+                shut_out_sentence(world, csv, host?).or(way)?,
+            ),
             CsvMode::Block | CsvMode::FileSystem(_) => (detour_sentence(world, csv, host?)?, way?),
         };
         let is_over = last.mode == CsvMode::Direct;
@@ -96,6 +99,11 @@ pub(super) fn pause_sentence(session: &Session, causes: &[Cause]) -> Option<Stri
         _ => None,
     })?;
     Some(format!("No VM went down, but the disk I/O to {} was paused.", volume.folder))
+}
+
+/// A wait for a disk becomes downtime if it lasts, so "no downtime" alone would be premature.
+pub(super) fn stall_sentence(world: &World) -> Option<String> {
+    Some(format!("Users have had no downtime yet. {}", stalled(world)?))
 }
 
 /// The start and length of each pause of a VM's volumes since the set-up and its start. A change of coordinator is too short.
@@ -208,6 +216,20 @@ fn path_lost_at(session: &Session, csv: CsvId, pause: &Change) -> Option<SimTime
     })?;
     let failure = root_cause(session.world(), session.log(), failed.id)?;
     (pause.time.since(failure.time) <= DEFEND + AT_ONCE).then_some(failure.time)
+}
+
+/// Without this, a node that the others have removed seems to have lost a cable.
+fn shut_out_sentence(world: &World, csv: CsvId, host: HostId) -> Option<String> {
+    let volume = &world.csvs[csv];
+    let members = world.hosts[volume.coordinator?].service()?.members();
+    let is_member = members.contains(world.hosts[host].membership.as_ref()?.node);
+    (!is_member && world.reaches_lun(host, volume.lun)).then(|| {
+        let name = world.host_name(host);
+        format!(
+            "{name} still has a path, but is no longer a member, and only members may write to {}.",
+            volume.folder
+        )
+    })
 }
 
 fn pause_reason(world: &World, csv: CsvId) -> String {

@@ -217,15 +217,13 @@ pub(super) fn drop_members(world: &World, impacts: &mut Vec<Impact>) {
             .iter()
             .any(|it| it.who == Service::Application(id) && it.phases.iter().any(|it| it.state.is_lost()))
     };
-    let carriers: Vec<Service> = world
-        .services
-        .iter()
-        .filter(|(id, _)| is_hit(*id))
-        .flat_map(|(_, service)| world.members_of(service))
-        .filter_map(|machine| world.vm_of(machine))
-        .map(Service::Vm)
-        .collect();
-    if !carriers.is_empty() {
-        impacts.retain(|impact| !carriers.contains(&impact.who));
-    }
+    let carriers = carriers(world, is_hit);
+    impacts.retain(|impact| !carriers.contains(&impact.who));
+}
+
+/// The VMs in which the chosen services can run.
+pub(super) fn carriers(world: &World, is_chosen: impl Fn(ServiceId) -> bool) -> Vec<Service> {
+    let services = world.services.iter().filter(|(id, _)| is_chosen(*id));
+    let machines = services.flat_map(|(_, service)| world.members_of(service));
+    machines.filter_map(|machine| world.vm_of(machine)).map(Service::Vm).collect()
 }

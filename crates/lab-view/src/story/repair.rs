@@ -14,6 +14,7 @@ use lab_world::state::{Power, VmHome};
 use lab_world::upkeep::{NameAction, Upkeep};
 use lab_world::{Command, World};
 
+pub(crate) use self::label::cleared_sentence;
 pub use self::label::{clearing_label, repair_label};
 use super::sentences::{exact_reason, is_left_off};
 use crate::availability::{Ledger, Reason};

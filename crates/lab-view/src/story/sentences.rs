@@ -10,6 +10,7 @@ use lab_world::event::VmStop;
 use lab_world::service::{Outage, OutageCause};
 use lab_world::state::{InstanceState, Power, Purpose, VmHome};
 
+use super::impact::carriers;
 use super::{Impact, Service, State};
 use crate::availability::Reason;
 use crate::service::{MIN_REPORTED, down_sentence, left_stopped_on, runs_on};
@@ -159,18 +160,18 @@ fn service_sentence(world: &World, impact: &Impact) -> String {
 }
 
 /// The first sentence of "Why?".
-pub(super) fn impact_sentence(impacts: &[Impact]) -> String {
-    impact_words(impacts, |worst, is_mixed| {
+pub(super) fn impact_sentence(world: &World, impacts: &[Impact]) -> String {
+    impact_words(world, impacts, |worst, is_mixed| {
         if is_mixed { format!(". {}", own_phases(worst)) } else { format!(": {}", phase_list(worst)) }
     })
 }
 
 /// The same, without what the time was spent on.
-pub(super) fn short_impact_sentence(impacts: &[Impact]) -> String {
-    impact_words(impacts, |_, _| String::new())
+pub(super) fn short_impact_sentence(world: &World, impacts: &[Impact]) -> String {
+    impact_words(world, impacts, |_, _| String::new())
 }
 
-fn impact_words(impacts: &[Impact], detail: fn(&Impact, bool) -> String) -> String {
+fn impact_words(world: &World, impacts: &[Impact], detail: fn(&Impact, bool) -> String) -> String {
     let hit = || {
         impacts.iter().filter(|impact| !impact.lost().is_zero() || impact.state.is_some_and(State::is_lost))
     };
@@ -193,21 +194,35 @@ fn impact_words(impacts: &[Impact], detail: fn(&Impact, bool) -> String) -> Stri
         .filter(|impact| impact.state.is_some_and(State::is_lost) == lasts)
         .partition(|impact| lasts || impact.lost() * 2 >= worst.lost());
     let (names, lost) = names_and_loss(&alike);
-    let users = match alike.iter().map(|it| it.percent).max() {
-        Some(percent @ ..100) => format!("{percent} % of the users"),
-        _ => "Users".to_owned(),
-    };
-    let ordered = requested_stop(worst);
+    let (unreached, ordered) = (unreached(world, &alike, &names, lasts), requested_stop(worst));
     if lasts {
-        return format!("{users} have not been able to reach {names} for {lost}.{ordered}");
+        return format!("{unreached} for {lost}.{ordered}");
     }
     let others = (!lesser.is_empty()).then(|| names_and_loss(&lesser));
     let others = others.map(|(names, lost)| format!(" {names} had {lost} of downtime."));
     format!(
-        "{users} could not reach {names} for {lost}{}.{ordered}{}",
+        "{unreached} for {lost}{}.{ordered}{}",
         detail(worst, alike.iter().any(|it| differs(it, worst))),
         others.unwrap_or_default()
     )
+}
+
+/// `Users could not reach WEB1`. A VM that carries a service has no users of its own, and may be only its standby.
+fn unreached(world: &World, impacts: &[&Impact], names: &str, lasts: bool) -> String {
+    let carriers = carriers(world, |_| true);
+    if impacts.iter().all(|it| carriers.contains(&it.who)) {
+        let has = if impacts.len() == 1 { "has" } else { "have" };
+        return if lasts {
+            format!("{names} {has} been out of reach")
+        } else {
+            format!("{names} could not be reached")
+        };
+    }
+    let users = match impacts.iter().map(|it| it.percent).max() {
+        Some(percent @ ..100) => format!("{percent} % of the users"),
+        _ => "Users".to_owned(),
+    };
+    format!("{users} {} reach {names}", if lasts { "have not been able to" } else { "could not" })
 }
 
 /// `SQL1 and WEB1`, and `up to 48 s`.

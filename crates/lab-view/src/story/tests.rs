@@ -171,6 +171,22 @@ fn redirected_io_begins_with_a_pause_and_ends_after_the_repair() {
 }
 
 #[test]
+fn a_node_that_was_voted_out_is_not_said_to_lack_its_path() {
+    let mut session = two_nodes();
+    for network in session.world().cluster_networks().collect::<Vec<_>>() {
+        give(&mut session, Command::CutNetwork { network, between: None });
+    }
+    let detail = (0..60).find_map(|_| {
+        session.advance_by(SimDuration::from_secs(1));
+        Some(Summary::of_disk_io(&session, session.origin())?.detail).filter(|it| it.contains("member"))
+    });
+    assert_eq!(
+        detail.as_deref(),
+        Some("HV2 still has a path, but is no longer a member, and only members may write to Volume1.")
+    );
+}
+
+#[test]
 fn io_is_never_called_normal_between_the_pause_and_the_detour() {
     let mut session = two_nodes();
     let nic = adapter(&session, "iSCSI");

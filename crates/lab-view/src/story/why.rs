@@ -132,7 +132,8 @@ pub(super) fn answer(
     let steps = steps(session, &anchors, without_causes.as_ref().filter(|_| is_confirmed));
     let failed_drain = outage.is_none().then(|| drain::failure_sentence(session, &steps)).flatten();
     let it = Caused { label: if other_causes.is_empty() { "The cause" } else { "One cause" }, ..Caused::IT };
-    let quoted = format!("the event “{}”", sentence(world, &record.event).trim_end_matches('.'));
+    let said = sentence(world, &record.event);
+    let quoted = format!("the event “{}”", said.trim_end_matches('.'));
     let this_event = if failed_drain.is_some() { Caused::DRAIN } else { Caused { object: &quoted, ..it } };
     let pause = felt.is_empty().then(|| disk_io::pause_sentence(session, &causes)).flatten();
     let is_unfelt = felt.is_empty() && pause.is_none() && place == Place::Alone;
@@ -149,15 +150,24 @@ pub(super) fn answer(
         // "It" would read as the downtime, for which one of the causes may have been enough.
         _ => this_event,
     };
+    let is_the_event = |it: &Cause| it.command.is_some() && it.event == Some(event) && it.sentence == said;
     let cause = match place {
         _ if causes.is_empty() => without_cause(session, event, effect.start(), is_from_set_up).to_owned(),
+        // The first sentence already quotes the event.
+        Place::Alone if unrelated.is_some() && causes.iter().all(is_the_event) => {
+            "A command caused that event directly.".to_owned()
+        }
+        Place::Alone if is_unfelt && causes.iter().all(is_the_event) => {
+            format!("{said} A command caused that directly.")
+        }
         Place::Alone => cause_sentence(&causes, effect.start(), caused),
         Place::InTimeline => String::new(),
     };
     let mut answer = Explanation {
         felt: pause
             .or(unrelated)
-            .or_else(|| (is_unfelt || !felt.is_empty()).then(|| sentences::impact_sentence(&felt)))
+            .or_else(|| is_unfelt.then(|| disk_io::stall_sentence(world))?)
+            .or_else(|| (is_unfelt || !felt.is_empty()).then(|| sentences::impact_sentence(world, &felt)))
             .unwrap_or_default(),
         has_impact: !felt.is_empty(),
         cause,

@@ -10,6 +10,9 @@ use crate::story::cause::order_in;
 pub(super) fn sentence(world: &World, command: &Command) -> Option<String> {
     match command {
         Command::Rescan(host) => Some(format!("{} found no new disks.", world.host_name(*host))),
+        Command::InstallGuest { vm, .. } => {
+            Some(format!("You started to install a system in {}.", world.vms.get(*vm)?.name))
+        }
         Command::Spaces(order) if matches!(**order, SpacesOrder::Optimize) => {
             Some("You asked the pool to rebalance its drives.".to_owned())
         }

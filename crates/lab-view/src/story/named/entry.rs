@@ -157,7 +157,9 @@ impl<'a> Entry<'a> {
     pub(super) fn line(&self, session: &Session, previous: Option<&Self>, in_full: bool) -> Line {
         let is_explained = self.answer.is_some();
         let words = match &self.what {
-            What::Outages(outages) => outages.sentence(is_explained || in_full && outages.are_felt()),
+            What::Outages(outages) => {
+                outages.sentence(session.world(), is_explained || in_full && outages.are_felt())
+            }
             What::Event { repeats } if let Some(last) = repeats.last() => {
                 format!(
                     "{} This happened {} times, last at {}.",

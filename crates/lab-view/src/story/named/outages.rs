@@ -82,7 +82,7 @@ impl Outages {
     }
 
     /// `in_full` adds what the time was spent on.
-    pub(super) fn sentence(&self, in_full: bool) -> String {
+    pub(super) fn sentence(&self, world: &World, in_full: bool) -> String {
         let paused = BTreeMap::from_iter(self.iter().map(|it| (it.who, it)));
         let (names, lost) = (Subject::of(paused.values().copied()).names, span(self.worst().lost()));
         match self.all.len() {
@@ -90,8 +90,8 @@ impl Outages {
             count @ 2.. if self.are_blackouts => {
                 format!("Live migrations paused {names}: {count} pauses of up to {lost}.")
             }
-            _ if in_full => impact_sentence(&self.all),
-            _ => short_impact_sentence(&self.all),
+            _ if in_full => impact_sentence(world, &self.all),
+            _ => short_impact_sentence(world, &self.all),
         }
     }
 }

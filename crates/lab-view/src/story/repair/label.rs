@@ -1,4 +1,4 @@
-//! The words on the button of each repair, in the row under the picture and among the actions of an object.
+//! The words for each repair: on its button, in the row under the picture and among the actions of an object, and in the log.
 
 use lab_cluster::{CORE_GROUP, Order};
 use lab_world::fault::{Fault, FaultTarget};
@@ -9,31 +9,53 @@ use crate::cable::cable_name;
 use crate::cluster::is_lost_witness_replaced;
 use crate::record::struck;
 
-/// The label that clears each lasting fault. `{it}` stands for the target.
-const CLEARING: &[(&str, &str)] = &[
-    ("ArrayDown", "Switch {it} on"),
-    ("BackupRunning", "End the backup of {it}"),
-    ("DirectoryDown", "Bring the domain back"),
-    ("DirtyRegionLogFull", "Empty the dirty region log"),
-    ("DnsDenied", "Let {it} register its name"),
-    ("DriveFailed", "Replace the drive {it}"),
-    ("DriveLost", "Put the drive {it} back"),
-    ("DriveSlow", "Bring the drive {it} back to speed"),
-    ("GuestHung", "End the guest hang of {it}"),
-    ("NameDeleted", "Restore the computer object of {it}"),
-    ("NetworkDown", "Bring {it} back"),
-    ("NetworkFlapping", "Make {it} stable"),
-    ("NicReceiveLost", "Let {it} receive again"),
-    ("NicSendLost", "Let {it} send again"),
-    ("NodeHung", "End the hang of {it}"),
-    ("NodeSlow", "Bring {it} back to speed"),
-    ("PoolFull", "Free space in the pool of {it}"),
-    ("ResourceDeadlock", "End the deadlock of {it}"),
-    ("StoragePathLost", "Plug in the storage cable of {it}"),
-    ("VmPaused", "End the pause of {it}"),
-    ("VmStuck", "End the worker hang of {it}"),
-    ("WitnessLost", "Bring the witness back"),
+/// For each lasting fault, the label that clears it and the sentence for the log. `{it}` stands for the target. A fault
+/// also ends when its host, VM, adapter or cluster is removed, so the sentence must not claim a repair of those.
+const CLEARING: &[(&str, &str, &str)] = &[
+    ("ArrayDown", "Switch {it} on", "The array {it} came back."),
+    ("BackupRunning", "End the backup of {it}", "The backup of {it} ended."),
+    ("DirectoryDown", "Bring the domain back", "The outage of the domain controllers of {it} ended."),
+    (
+        "DirtyRegionLogFull",
+        "Empty the dirty region log",
+        "The dirty region log of a volume of {it} was emptied.",
+    ),
+    ("DnsDenied", "Let {it} register its name", "DNS stopped refusing the names of {it}."),
+    ("DriveFailed", "Replace the drive {it}", "The failure of the drive {it} ended."),
+    ("DriveLost", "Put the drive {it} back", "The outage of the drive {it} ended."),
+    ("DriveSlow", "Bring the drive {it} back to speed", "The slowdown of the drive {it} ended."),
+    ("GuestHung", "End the guest hang of {it}", "The hang of the guest of {it} ended."),
+    (
+        "NameDeleted",
+        "Restore the computer object of {it}",
+        "The computer object of {it} is no longer missing.",
+    ),
+    ("NetworkDown", "Bring {it} back", "The network {it} came back."),
+    ("NetworkFlapping", "Make {it} stable", "The network {it} became stable."),
+    ("NicReceiveLost", "Let {it} receive again", "The receive fault of the adapter {it} ended."),
+    ("NicSendLost", "Let {it} send again", "The send fault of the adapter {it} ended."),
+    ("NodeHung", "End the hang of {it}", "The hang of the cluster service of {it} ended."),
+    ("NodeSlow", "Bring {it} back to speed", "The slowdown of the cluster service of {it} ended."),
+    ("PoolFull", "Free space in the pool of {it}", "Space was freed in the pool of {it}."),
+    ("ResourceDeadlock", "End the deadlock of {it}", "The deadlock of the cluster resource of {it} ended."),
+    (
+        "StoragePathLost",
+        "Plug in the storage cable of {it}",
+        "The storage cable of {it} is no longer pulled.",
+    ),
+    ("VmPaused", "End the pause of {it}", "The pause of {it} ended."),
+    ("VmStuck", "End the worker hang of {it}", "The hang of the worker process of {it} ended."),
+    ("WitnessLost", "Bring the witness back", "The outage of the witness of {it} ended."),
 ];
+
+fn clearing(fault: Fault) -> Option<(&'static str, &'static str, &'static str)> {
+    CLEARING.iter().copied().find(|(kind, ..)| *kind == fault.name)
+}
+
+/// The template of the event that ends a fault.
+pub(crate) fn cleared_sentence(fault: Fault) -> &'static str {
+    clearing(fault).map_or("The failure '{title}' ended for {it}.", |(.., sentence)| sentence)
+}
 
 pub fn clearing_label(world: &World, fault: Fault) -> String {
     let name = match fault.struck {
@@ -43,8 +65,8 @@ pub fn clearing_label(world: &World, fault: Fault) -> String {
         FaultTarget::Nic(nic) if world.nics.contains(nic) => cable_name(world, nic),
         target => struck(world, target),
     };
-    match CLEARING.iter().find(|(kind, _)| *kind == fault.name) {
-        Some((_, words)) => words.replace("{it}", &name),
+    match clearing(fault) {
+        Some((_, label, _)) => label.replace("{it}", &name),
         None => format!("Clear the failure {} of {name}", fault.name),
     }
 }
