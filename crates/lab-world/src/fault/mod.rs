@@ -205,9 +205,10 @@ fn set_drive_fault(
     }
 }
 
-/// Recomputes the paths, because a NIC's state is derived from the active faults.
-fn links_changed(world: &mut World, _: FaultTarget, cx: &mut Cx<'_>) {
-    world.on_paths_changed(cx);
+/// Recomputes the paths of the NIC's host, because a NIC's state is derived from the active faults.
+fn links_changed(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Nic(nic) = struck else { return };
+    world.on_paths_of_hosts_changed(&[world.nics[nic].host], cx);
     world.on_storage_changed(cx);
 }
 
