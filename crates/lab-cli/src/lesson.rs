@@ -55,14 +55,10 @@ fn texts_to_test(input: &Input) -> Vec<Result<NamedText, Error>> {
     let of_member = |it: &Member| {
         Ok(NamedText { name: format!("{input}, {}", it.lesson.title), text: it.lesson.source.clone() })
     };
-    match text(input) {
-        Ok(file)
-            if read(&file).is_err()
-                && let Ok(set) = LessonSet::read(&file.text) =>
-        {
-            set.members().iter().map(of_member).collect()
-        }
-        other => vec![other],
+    match look_up(input) {
+        Ok(Named::Set(set)) => set.members().iter().map(of_member).collect(),
+        Ok(Named::Lesson(file, _)) => vec![Ok(file)],
+        Err(error) => vec![Err(error)],
     }
 }
 

@@ -267,6 +267,13 @@ fn a_link_is_found_inside_other_text() {
 }
 
 #[test]
+fn a_chapter_is_tested_by_its_name() {
+    let tested = wolfpack(&["lesson", "test", "first-steps", "no-such-chapter"]);
+    assert!(text(&tested.stdout).contains("first-steps, A host dies"), "{}", text(&tested.stdout));
+    assert!(text(&tested.stderr).contains("nor is it a name that `wolfpack lesson list` gives"));
+}
+
+#[test]
 fn a_lesson_is_tested_packed_and_marked() {
     let lesson = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/scripts/sql1.lesson.md");
     let wrong = script("wrong.lesson.md", "---\nminutes: soon\n---\n");
