@@ -98,6 +98,8 @@ impl Saved {
         let all = [std::slice::from_ref(self), &stored[usize::from(is_stored)..]].concat();
         let mut others = Self::worth_marking(&all).concat();
         others.pop_if(|last| last.is_same_work(self));
+        // An attempt whose only step was started again looks like a new one, and is stored too.
+        others.retain(|it| it.work_alone() != self.work_alone());
         others
     }
 

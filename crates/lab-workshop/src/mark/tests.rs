@@ -557,6 +557,15 @@ fn starting_over_hides_nothing_from_either_kind_of_hand_in() {
 }
 
 #[test]
+fn an_attempt_does_not_go_along_with_itself() {
+    // With two goals, an unfinished step may have points.
+    let second = "```check 1 point: Raise\n(Get-ClusterGroup WEB1).Priority -eq 3000\n```\n```hint";
+    let lesson = Rc::new(Lesson::read(&lesson(2).source.replace("```hint", second)).unwrap());
+    let open = attempt(&lesson, Work::default());
+    assert_eq!(open.hidden_by_starting_over(&[open.clone(), open.clone()]), []);
+}
+
+#[test]
 fn a_better_attempt_goes_along_with_a_later_one() {
     let stored = [Work::default(), PERFECT].map(|work| attempt(&lesson(2), work));
     for known in [&stored[..], &stored[1..]] {
