@@ -48,6 +48,7 @@ fn moves_anyway(world: &World, command: &Command, at: Time, own: &[Fact]) -> boo
 /// Such as `the resume of N1`.
 fn deed(world: &World, command: &Command) -> String {
     let kind = match command {
+        Command::Inject(fault) => &format!("failure {}", fault.name),
         Command::Cluster(Order::Move { group, .. }) => {
             return format!("the move of {}", world.group_name(*group));
         }
