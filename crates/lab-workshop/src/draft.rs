@@ -152,9 +152,14 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
             let vms = format!("Get-VM -ComputerName {name} -ErrorAction Ignore | ? State -eq 'Running'");
             let has_vms = world.vm_of(host).is_none() && !world.vms.is_empty();
             let is_empty = if has_vms { format!("\n@({vms}).Count -eq 0") } else { String::new() };
+            let may_keep_vms = has_vms && world.vms.values().any(|vm| vm.group.is_none());
+            let and_empty = if may_keep_vms { " and runs no VM" } else { "" };
             goals.extend([
                 (format!("{name} can be drained"), format!("{name} can be drained{is_empty}")),
-                (format!("{name} is drained"), format!("({node}).DrainStatus -eq 'Completed'{is_empty}")),
+                (
+                    format!("{name} is drained{and_empty}"),
+                    format!("({node}).DrainStatus -eq 'Completed'{is_empty}"),
+                ),
             ]);
         }
     }

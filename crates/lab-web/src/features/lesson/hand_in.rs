@@ -46,7 +46,8 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
         possible => format!("Your points so far: {points} of {possible}. You can go on and hand in again."),
     });
     let is_in_task = !lesson.is_exam && lesson_state.attempt.borrow().phase() == Phase::Doing;
-    let is_in_set = lesson_set::place_of(&lesson).is_some();
+    // Without storage, the other lessons of a set are forgotten.
+    let can_hand_in_set = lesson_set::place_of(&lesson).is_some() && crate::platform::storage::is_allowed();
     let make = Callback::from(move |name: String| {
         let ((saved, points), site) = ((*work).clone()?, route::site());
         let hand_in = if is_unfinished_exam {
@@ -60,7 +61,7 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
     html! {
         <div class="stack wizard-field">
             if let Some(words) = so_far { <p>{ words }</p> }
-            if is_in_set { <p>{ "This hands in only this lesson. For the whole set, choose “All lessons” and then “Hand in all lessons”." }</p> }
+            if can_hand_in_set { <p>{ "This hands in only this lesson. For the whole set, choose “All lessons” and then “Hand in all lessons”." }</p> }
             if is_in_task { <p>{ "A goal that was met from the start earns its points only when the whole step is done." }</p> }
             if has_earlier { <p>{ "Earlier attempts go along if they may have more points, or had a solution or a mistake." }</p> }
             <HandInForm {make} {onsave} />
