@@ -246,10 +246,7 @@ fn the_form_can_ask_for_a_finished_drain_also_of_a_guest() {
         );
         Shell::new().run(&script, &mut session);
         let mut draft = Draft { start_ends: 0, ..Draft::of(&session) };
-        draft
-            .goals
-            .iter_mut()
-            .for_each(|goal| goal.is_chosen = goal.title == format!("{node} is drained and runs no VM"));
+        draft.goals.iter_mut().for_each(|goal| goal.is_chosen = goal.title == format!("{node} is drained"));
         let text = draft.text();
         assert!(text.ends_with(" -Wait\n```\n"), "{text}");
         assert_eq!(selftest::test(&lesson(&text), 1).err(), None);

@@ -331,8 +331,10 @@ impl ClusterLog {
     }
 }
 
-/// One node of the lab logs the failures of a disk on all nodes. The disk's nearest move tells where it was.
+/// In earlier releases, the node that logs the moves of a disk also logged its failures on other nodes. A move just before
+/// or after tells where it was. Without one, the writer is the owner.
 fn name_disk_owners(facts: &mut [Fact]) {
+    const NEAR_MILLIS: u64 = 5_000;
     for index in 0..facts.len() {
         let fact = &mut facts[index];
         let is_of_lab = (fact.says, fact.id) == ("disk-missing", Some(1069));
@@ -341,7 +343,8 @@ fn name_disk_owners(facts: &mut [Fact]) {
         let is_move = |it: &&Fact| it.says == "role-moving" && it.about == disk;
         let next = facts[index..].iter().take(500).find(is_move).map(|it| (it.at, &it.from));
         let last = facts[..index].iter().rev().take(500).find(is_move).map(|it| (it.at, &it.to));
-        let nearest = next.into_iter().chain(last).min_by_key(|it| it.0.millis.abs_diff(at.millis));
+        let moves = next.into_iter().chain(last).map(|(time, node)| (time.millis.abs_diff(at.millis), node));
+        let nearest = moves.filter(|it| it.0 <= NEAR_MILLIS).min_by_key(|it| it.0);
         facts[index].from = nearest.and_then(|it| it.1.clone());
     }
 }

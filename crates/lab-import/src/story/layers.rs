@@ -452,9 +452,7 @@ pub(super) fn diagnose_role(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Cause
     let is_proved = is_only_one && burst.iter().any(|entry| entry.says == "role-given-up")
         || !reasons::own_errors(timeline, first).is_empty();
     let mut cause = new_cause(burst, RootCause::RoleFailed, is_proved, on, lead);
-    let mut errors = reasons::of_resource(timeline, first);
-    // The lead already says that it hung.
-    errors.retain(|it| !is_hung || it.says != "resource-hung" || it.detail.is_some());
+    let errors = reasons::of_resource(timeline, first);
     reasons::add_quotes(&errors, cause.on.first().filter(|_| !is_hung), &mut cause.claim);
     if errors.is_empty() {
         cause.claim.sentence += " The lines that were understood do not say why.";

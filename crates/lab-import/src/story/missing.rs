@@ -230,6 +230,7 @@ fn open_question(timeline: &Timeline<'_>, story: &Story, cause: &Cause) -> Optio
         RootCause::StoragePath | RootCause::StorageDown => "What broke on the way to the disks, and which VMs had to wait. Check the storage, its paths, and the network to the volume's owner.".into(),
         RootCause::RoleFailed => format!("Why {on} failed. Look in the cluster.log and the Application log of its node, and for a VM in the logs of Hyper-V."),
         RootCause::MoveFailed if targets::why_none(timeline, &story.left, cause).is_some() => return None,
+        RootCause::MoveFailed if timeline.cited(&cause.claim).all(|it| it.says == "drain-failed") => format!("Which roles stayed on {on}, and why. Look in its own logs for events 1137 and 21502."),
         RootCause::MoveFailed if !cites(&["migration-failed", "switch-missing"]) => format!("Whether any node could take {on}. Check the possible owners, anti-affinity, paused nodes and free memory."),
         RootCause::MoveFailed => "How the target differs from the source. Compare Get-VMSwitch and Get-VMHost of both.".into(),
     })

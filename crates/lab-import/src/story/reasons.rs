@@ -142,7 +142,8 @@ pub(super) fn add_quotes(errors: &[&Entry<'_>], subject: Option<&String>, claim:
                 format!("and reported{words}.")
             }
             "resource-error" if is_same_speaker => format!("It also reported{words}."),
-            "resource-error" | "resource-hung" => error.sentence(),
+            "resource-error" => error.sentence(),
+            "resource-hung" if error.detail.is_some() || !error.gives_reason() => error.sentence(),
             _ => format!("The log says{words}."),
         };
         claim.add(&sentence, error.index);

@@ -226,7 +226,7 @@ fn vms_that_fail_apart_are_two_causes() {
         for files in findings(VMS, &script) {
             assert_eq!(incidents(&files)[0].title, "VM2 failed. Later VM3 failed.");
             assert_eq!(explain(&files).causes.len(), 2);
-            assert!(text(&explain(&files)).lines().all(|claim| claim.matches("VM3 hung").count() <= 1));
+            assert!(text(&explain(&files)).matches("VM3 hung").count() <= 1);
         }
     }
 }
@@ -258,6 +258,29 @@ fn a_disk_is_missed_by_its_owner_whoever_logs_that() {
     for files in &findings(&format!("{VMS} -Era 2012"), script)[..2] {
         assert_tells(files, &["N2 lost direct access"], &["N3 lost direct access", "N3 did not see"]);
     }
+}
+
+#[test]
+fn an_old_move_does_not_say_where_a_disk_failed() {
+    let script = "Move-ClusterSharedVolume 'Cluster Disk 1' N2; Move-ClusterGroup 'Cluster Group' N2
+        Move-ClusterSharedVolume 'Cluster Disk 1' N1; Wait-Lab 2h; Invoke-LabFault StoragePathLost N1";
+    for files in &findings(&format!("{VMS} -Era 2022"), script)[..2] {
+        assert_tells(files, &["Another node still reached the disk"], &["N2 did not see"]);
+    }
+}
+
+#[test]
+fn a_deadlock_is_quoted() {
+    let [_, logs, _] = findings(VMS, "Invoke-LabFault ResourceDeadlock VM3");
+    assert_tells(&logs, &["did not return within DeadlockTimeout"], &["do not say why", "Why VM3 failed"]);
+}
+
+#[test]
+fn a_failed_drain_asks_for_the_log_of_its_node() {
+    let script = "Set-VMDvdDrive VM2 -ComputerName N2 -Path 'D:\\a.iso'
+        Suspend-ClusterNode N2 -Drain -Wait -ErrorAction Ignore; Wait-Lab 1m; Stop-LabHost N2 -TurnOff";
+    let [_, logs, _] = findings(&format!("{VMS} -Era 2022"), script);
+    assert_tells(&logs, &["Which roles stayed on N2"], &["could take N2"]);
 }
 
 #[test]
