@@ -52,11 +52,15 @@ fn a_repair_is_explained_by_the_outage_that_it_ended() {
 
 #[test]
 fn a_wait_for_a_disk_is_no_downtime_yet() {
+    let night = "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022; New-LabRole SQL1 -Node N2
+        (Get-ClusterNetwork Public).Role = 0; Wait-Lab 1m; Disable-LabNetwork Heartbeat; Wait-Lab 27s";
+    for question in ["Get-LabEvent | ? Name -eq CsvModeChanged | why", "why N2"] {
+        let words = "Users have had no downtime yet. SQL1 is running, but its disk does not answer.";
+        assert_says(&format!("{night}; {question}"), words);
+    }
     assert_says(
-        "Use-LabPreset cluster -Nodes 2 -Witness Disk -Era 2022; New-LabRole SQL1 -Node N2
-        (Get-ClusterNetwork Public).Role = 0; Wait-Lab 1m; Disable-LabNetwork Heartbeat; Wait-Lab 27s
-        Get-LabEvent | ? Name -eq CsvModeChanged | why",
-        "Users have had no downtime yet. SQL1 is running, but its disk does not answer.",
+        &format!("{night}; Get-LabEvent | ? Name -eq NetworkRoleSet | select -Last 1 | why"),
+        "Users had no downtime. The cluster no longer uses the network Public. A command caused that directly.",
     );
 }
 

@@ -7,13 +7,14 @@ use lab_session::Session;
 use lab_units::{CsvId, HostId, Name, VmId};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::{CsvMode, RedirectCause, VmHome};
+use lab_world::timing::DISK_TIMEOUT;
 use lab_world::{Event, World};
 
 use super::cause::AT_ONCE;
 use super::segment::{Bar, End};
 use super::sentences::{Subject, why_volume_is_offline};
 use super::{Cause, Summary, stalled};
-use crate::explain::root_cause;
+use crate::explain::{is_bad_news, root_cause};
 use crate::mark::Mark;
 use crate::storage::{mode_sentence, redirected};
 
@@ -104,6 +105,11 @@ pub(super) fn pause_sentence(session: &Session, causes: &[Cause]) -> Option<Stri
 /// A wait for a disk becomes downtime if it lasts, so "no downtime" alone would be premature.
 pub(super) fn stall_sentence(world: &World) -> Option<String> {
     Some(format!("Users have had no downtime yet. {}", stalled(world)?))
+}
+
+/// Whether a wait for a disk that is under way can have to do with this event.
+pub(super) fn may_stall(session: &Session, record: &Record<Event>) -> bool {
+    session.now().since(record.time) <= DISK_TIMEOUT && is_bad_news(session.log(), record)
 }
 
 /// The start and length of each pause of a VM's volumes since the set-up and its start. A change of coordinator is too short.

@@ -166,7 +166,9 @@ pub(super) fn answer(
     let mut answer = Explanation {
         felt: pause
             .or(unrelated)
-            .or_else(|| is_unfelt.then(|| disk_io::stall_sentence(world))?)
+            .or_else(|| {
+                (is_unfelt && disk_io::may_stall(session, record)).then(|| disk_io::stall_sentence(world))?
+            })
             .or_else(|| (is_unfelt || !felt.is_empty()).then(|| sentences::impact_sentence(world, &felt)))
             .unwrap_or_default(),
         has_impact: !felt.is_empty(),

@@ -13,6 +13,7 @@ use super::{Thing, unharmed};
 use crate::explain::copies::spaces_event;
 use crate::explain::sentence;
 use crate::story::cause::leads_to_updating_run;
+use crate::story::disk_io::stall_sentence;
 use crate::story::replay::Trials;
 use crate::story::sentences::{Subject, total_sentence};
 use crate::story::why::{Explanation, causes_of};
@@ -138,6 +139,7 @@ impl<'a> Entries<'a> {
         let is_unfelt = self.left_out == 0 && self.all.iter().all(|it| it.outages().is_none());
         let verdict = own
             .and_then(|it| total_sentence(std::slice::from_ref(it)))
+            .or_else(|| (is_unfelt && impacts.is_empty()).then(|| stall_sentence(session.world()))?)
             .or_else(|| {
                 Some(answer.felt.clone()).filter(|it| is_unfelt && impacts.is_empty() && !it.is_empty())
             })
