@@ -237,6 +237,16 @@ fn a_goal_can_name_a_vm_whose_name_has_a_word_of_the_checks() {
 }
 
 #[test]
+fn the_goal_of_a_drain_says_that_a_vm_outside_the_cluster_must_go_too() {
+    let mut session =
+        lab_session::Session::new(Attempt::begin(lesson(EXAMPLE), 1).expect("it starts").1.start());
+    let script = "Use-LabPreset two-node-csv -Era 2022; New-VM LOCAL -NoVHD -ComputerName HV1
+        Suspend-ClusterNode HV1 -Drain -Wait";
+    Shell::new().run(script, &mut session);
+    assert!(Draft::of(&session).goals.iter().any(|goal| goal.title == "HV1 is drained and runs no VM"));
+}
+
+#[test]
 fn the_form_can_ask_for_a_finished_drain_also_of_a_guest() {
     for (preset, node, cluster) in [("two-node-csv", "HV1", "CLUSTER1"), ("guest-cluster", "G1", "GUEST1")] {
         let mut session =
