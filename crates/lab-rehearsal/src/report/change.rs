@@ -121,9 +121,10 @@ fn add_memory(lab: &Session, baseline: &Survey) -> Option<Change> {
     let usable =
         world.cluster_services().count().saturating_sub(world.database()?.paused_nodes().len() as usize);
     let sizes = || world.hosts.values().flat_map(|host| host.instances.values()).map(|vm| vm.memory.0);
-    let share = sizes().sum::<u64>().checked_div(usable.saturating_sub(lost) as u64)?;
-    // VMs do not divide evenly, and the host needs some memory itself.
-    let needed = (share + sizes().max()?).min(sizes().sum());
+    // However the other VMs are placed, some host holds at most an even share of them, and so has room for the last one.
+    let largest = sizes().max()?;
+    let needed = largest + (sizes().sum::<u64>() - largest).checked_div(usable.saturating_sub(lost) as u64)?;
+    // The host needs some memory itself.
     let reserve = world.hosts.values().map(|host| host.memory_reserve.0).max()?;
     let memory =
         Bytes::gib(((needed >> 30) + 4).max((needed + reserve).div_ceil(1 << 30)).next_multiple_of(16));
@@ -132,7 +133,7 @@ fn add_memory(lab: &Session, baseline: &Survey) -> Option<Change> {
     }
     let empty = Session::new(Start { preset: Preset::Empty, ..lab.start() });
     let mut change = Change::new(
-        &format!("Give every host at least {} of memory", size_text(memory)),
+        &format!("Bring every host up to {} of memory", size_text(memory)),
         empty,
         rebuild_steps(lab, memory),
     );

@@ -95,7 +95,7 @@ fn the_report_finds_the_change_that_helps_most() {
             report(&[NODES, GROUPS, "Name,State,Metric,Role\nFront,Up,1,3\n"], &[share]),
             "Add a second cluster network",
         ),
-        (report(&[NODES, GROUPS, NETWORKS], &large), "Give every host at least 96 GB"),
+        (report(&[NODES, GROUPS, NETWORKS], &large), "Bring every host up to 96 GB"),
         (report(&[NODES, GROUPS, NETWORKS], &[share]), "The lab has no change"),
     ] {
         assert!(

@@ -182,7 +182,21 @@ fn the_proposal_of_more_memory_allows_for_the_reserve() {
         ("MemoryStartup", "MemoryAssigned"),
         (r#""Networks""#, r#""Free": [{"CSName": "ELM", "FreePhysicalMemory": 4194304}], "Networks""#),
     ]);
-    assert!(report.markdown().contains("at least 48 GB"), "{}", report.markdown());
+    assert!(report.markdown().contains("up to 48 GB"), "{}", report.markdown());
+}
+
+#[test]
+fn the_proposal_of_more_memory_counts_the_largest_vm_once() {
+    let hosts = ["H1", "H2", "H3"].map(|name| format!("{name},48,{}\n", 256_u64 << 30)).concat();
+    let vms = [("ERP", "H1", 200_u64), ("A", "H2", 100), ("B", "H3", 100)]
+        .map(|(name, host, gib)| format!("{name},{host},Running,{},True\n", gib << 30))
+        .concat();
+    let report = report_on(&[
+        "Name,State,NodeWeight\nH1,Up,1\nH2,Up,1\nH3,Up,1\n",
+        &format!("Name,LogicalProcessorCount,MemoryCapacity\n{hosts}"),
+        &format!("Name,ComputerName,State,MemoryAssigned,IsClustered\n{vms}"),
+    ]);
+    assert_summary(&report.unwrap(), "Bring every host up to 304 GB");
 }
 
 #[test]
