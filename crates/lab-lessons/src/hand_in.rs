@@ -131,7 +131,7 @@ impl Saved {
                 small.source.clear();
             }
             small.leave_out_text();
-            if small.steps.last().is_some_and(|step| step.passed.is_some()) {
+            if !small.needs_run() {
                 small.run.clear();
             }
             let (rules, extras) = (small.rules, std::mem::take(&mut small.extras));
@@ -141,6 +141,17 @@ impl Saved {
         let bytes = postcard::to_allocvec(&latest.iter().map(bundled).collect::<Vec<_>>());
         let attempts = Extra::Attempts(bytes.expect("numbers and texts can be written into memory"));
         Self { extras: vec![attempts], ..Self::default() }
+    }
+
+    /// A step that is passed holds its own run.
+    fn needs_run(&self) -> bool {
+        self.steps.last().is_none_or(|step| step.passed.is_none())
+    }
+
+    /// As [`Self::is_same_work`], but without what a bundle leaves out.
+    pub fn is_same_hand_in(&self, other: &Self) -> bool {
+        (self.variant, &self.steps) == (other.variant, &other.steps)
+            && (!self.needs_run() || self.run == other.run)
     }
 
     pub fn is_bundle(&self) -> bool {

@@ -679,6 +679,14 @@ fn an_attempt_that_is_handed_in_again_counts_once() {
 }
 
 #[test]
+fn the_same_run_is_found_in_both_kinds_of_hand_in() {
+    let work = attempt(&lesson(2), PERFECT);
+    let single = HandIn::new(work.clone(), "P1", "Lesson 2", 3, SITE).unwrap().line;
+    let class = class_of(&[lesson(2)], &format!("{single}\n{}", course_line("P2", &[work], 1)));
+    assert!(notes_of(&class).contains("the same run"), "{}", notes_of(&class));
+}
+
+#[test]
 fn all_who_have_the_same_run_are_flagged_in_any_order_and_listed_once() {
     let lessons = [lesson(1), lesson(2)];
     let work = lessons.each_ref().map(|it| attempt(it, PERFECT));

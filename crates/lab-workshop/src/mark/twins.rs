@@ -47,7 +47,7 @@ fn list_of(names: &[String]) -> String {
 
 fn are_twins(one: &Row, other: &Row) -> bool {
     one.column == other.column
-        && one.saved.as_ref().zip(other.saved.as_ref()).is_some_and(|(one, other)| one.is_same_work(other))
+        && one.saved.as_ref().zip(other.saved.as_ref()).is_some_and(|(one, other)| one.is_same_hand_in(other))
 }
 
 /// One note for each group, with all the lessons in which it has the same run.

@@ -53,6 +53,8 @@ pub(super) struct LessonState {
     commands_seen: Cell<u64>,
     /// The wall clock when it began, less the time that was spent on it before.
     began_ms: f64,
+    /// The clock stops when the lesson is finished, however late it is handed in.
+    seconds_at_finish: Cell<Option<u32>>,
     /// The last card, and the earliest wall time to recompute it while the simulation runs.
     card: RefCell<(Result<Card, LessonError>, f64)>,
 }
@@ -71,6 +73,7 @@ impl LessonState {
                 .map(|place| place.number)
                 .or_else(|| super::progress::number_of(&attempt.lesson)),
             owner: Owner::named(&saved.learner),
+            seconds_at_finish: Cell::new((attempt.phase() == Phase::Summary).then_some(saved.seconds)),
             attempt: attempt.into(),
             printed: RefCell::default(),
             serial: lab.command_mark().0,
@@ -115,7 +118,7 @@ impl LessonState {
     }
 
     fn seconds(&self) -> u32 {
-        ((wall_ms() - self.began_ms) / 1_000.0) as u32
+        self.seconds_at_finish.get().unwrap_or_else(|| ((wall_ms() - self.began_ms) / 1_000.0) as u32)
     }
 
     fn save_with(
@@ -265,6 +268,7 @@ impl CardSource for LessonState {
         // Only the learner's own Finish counts: a link may hold a lesson that somebody else has finished.
         if attempt.phase() == Phase::Summary {
             super::progress::finish(&attempt.lesson);
+            self.seconds_at_finish.set(Some(self.seconds()));
         }
         // Each task of an exam has another lab, of which the old output would be false.
         if attempt.lesson.is_exam && matches!(what, Request::Advance | Request::Skip) {
