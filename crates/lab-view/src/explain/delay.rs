@@ -64,7 +64,8 @@ pub(super) fn delay_sentence(past: &Lookback<'_>, cause: &Record<Event>) -> Opti
                 span(CHALLENGE)
             );
             let witness = if challenged { witness.as_str() } else { "" };
-            let quiet = span(REGROUP_QUIET);
+            // The wait may have begun with the loss of an earlier route.
+            let quiet = span(REGROUP_QUIET.min(gap));
             format!(
                 "{long} later: the remaining nodes agreed on the new membership. {quiet} of that is a wait, so that the other side notices the loss as well.{witness}"
             )
