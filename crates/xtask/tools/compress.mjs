@@ -6,8 +6,20 @@ import { brotliCompress, constants, gzip } from "node:zlib";
 import { filesOf } from "./site-files.mjs";
 
 const [site, before] = process.argv.slice(2);
+// Brotli's result swings by a kilobyte with this setting, and no value is always best. So the two large files that the
+// first lesson waits for are packed with several.
+/** @param {string} name */
+const directCodes = (name) => (/(_bg|opening_chunks)\.wasm$/.test(name) ? [0, 4, 12] : [0]);
+
+/** @param {Buffer} raw @param {string} name */
+async function brotli(raw, name) {
+  const params = (/** @type {number} */ codes) => ({ [constants.BROTLI_PARAM_SIZE_HINT]: raw.length, [constants.BROTLI_PARAM_NDIRECT]: codes });
+  const all = await Promise.all(directCodes(name).map((codes) => promisify(brotliCompress)(raw, { params: params(codes) })));
+  return all.reduce((best, next) => (next.length < best.length ? next : best));
+}
+
 const WAYS = {
-  br: (raw) => promisify(brotliCompress)(raw, { params: { [constants.BROTLI_PARAM_SIZE_HINT]: raw.length } }),
+  br: brotli,
   gz: (raw) => promisify(gzip)(raw, { level: 9 }),
 };
 
@@ -15,7 +27,7 @@ async function compress(name) {
   const [raw, old] = [readFileSync(`${site}/${name}`), `${before}/${name}`];
   const isSame = existsSync(old) && raw.equals(readFileSync(old));
   for (const [ending, pack] of Object.entries(WAYS)) {
-    const packed = isSame && existsSync(`${old}.${ending}`) ? readFileSync(`${old}.${ending}`) : await pack(raw);
+    const packed = isSame && existsSync(`${old}.${ending}`) ? readFileSync(`${old}.${ending}`) : await pack(raw, name);
     writeFileSync(`${site}/${name}.${ending}`, packed);
   }
 }
