@@ -155,7 +155,7 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
             let may_keep_vms = has_vms && world.vms.values().any(|vm| vm.group.is_none());
             let and_empty = if may_keep_vms { " and runs no VM" } else { "" };
             goals.extend([
-                (format!("{name} can be drained"), format!("{name} can be drained{is_empty}")),
+                (format!("{name} can be drained{and_empty}"), format!("{name} can be drained{is_empty}")),
                 (
                     format!("{name} is drained{and_empty}"),
                     format!("({node}).DrainStatus -eq 'Completed'{is_empty}"),
