@@ -95,6 +95,7 @@ pub(super) fn diagnose_network(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
         let host = listed(&hosts, "a node");
         let sentence = match burst.iter().find_map(|entry| entry.detail.as_ref()) {
             Some(network) if unplugged.is_empty() => format!("The interface of {host} on {network} failed."),
+            None if unplugged.is_empty() => format!("A network interface of {host} failed."),
             _ => format!(
                 "{host} lost the network link of {}.",
                 listed(&subjects(burst, &["link-down"]), "an adapter")

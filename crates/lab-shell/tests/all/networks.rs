@@ -60,6 +60,18 @@ fn ending_isolation_says_that_it_clears_the_vlan() {
 }
 
 #[test]
+fn t6_a_member_that_stops_sending_or_receiving_keeps_its_link() {
+    for fault in ["NicSendLost", "NicReceiveLost"] {
+        let lab = &mut lab(&format!("{USUAL}; Invoke-LabFault {fault} N1/NIC2"));
+        let adapters = "Get-NetAdapter NIC2, *SMB2* | % { $_.Status; $_.LinkSpeed }";
+        check(lab, adapters, "Up 10 Gbps Up 20 Gbps");
+        check(lab, "Get-LabSwitchPort N1 NIC2 | % { $_.Link; $_.Carries }", "Up SMB2");
+        check(lab, "Get-HealthFault", "WARNING: There aren't any faults right now.");
+        check(lab, "Disable-LabNic N1 NIC2; (Get-NetAdapter NIC2).Status", "Disconnected");
+    }
+}
+
+#[test]
 fn a7_a_jumbo_ping_needs_every_hop() {
     let (lab, ping) = (&mut lab(USUAL), "(ping 10.71.1.12 -n 1 -f -l 8972)[1]");
     let jumbo =

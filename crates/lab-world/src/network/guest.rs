@@ -129,6 +129,13 @@ impl World {
         }
     }
 
+    /// True if Windows and the switch report a link. They also do for an adapter that has stopped sending or receiving
+    /// (facts: networks T6).
+    pub fn shows_link(&self, id: NicId) -> bool {
+        let nic = &self.nics[id];
+        self.has_link(id) || nic.enabled && !self.networks[nic.network].is_virtual && !self.is_unplugged(id)
+    }
+
     /// True if an adapter has a link, and its switch port carries its VLAN. Windows sees only the first.
     pub fn gets_through(&self, nic: NicId) -> bool {
         self.has_link(nic) && self.passes_vlan(nic)

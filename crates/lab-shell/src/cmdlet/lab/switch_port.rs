@@ -107,7 +107,7 @@ fn list(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
 fn object(world: &World, id: NicId) -> Object {
     let (nic, vlans) = (&world.nics[id], world.adapter_options(id).port_vlans);
     let switch = if world.is_carried(nic.network) { world.lan_of(nic.network) } else { nic.network };
-    let is_up = world.has_link(id) && world.hosts[nic.host].power != lab_world::state::Power::Off;
+    let is_up = world.shows_link(id) && world.hosts[nic.host].power != lab_world::state::Power::Off;
     Object::new("LabSwitchPort")
         .with("Host", world.host_name(nic.host).as_str())
         .with("Adapter", nic.name.as_str())

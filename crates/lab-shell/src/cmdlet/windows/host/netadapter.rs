@@ -574,7 +574,7 @@ fn is_taken_over(world: &World, id: NicId) -> bool {
 
 /// Facts: networks A1.
 pub(super) fn speed(world: &World, id: NicId) -> u64 {
-    if world.has_link(id) { world.link_speed(id).0 } else { 0 }
+    if world.shows_link(id) { world.link_speed(id).0 } else { 0 }
 }
 
 /// The stored settings of an adapter go by its MAC address, which outlasts its name.
@@ -583,7 +583,7 @@ pub(crate) fn store_key(world: &World, id: NicId) -> String {
 }
 
 pub(super) fn adapter_object(world: &World, id: NicId) -> Object {
-    let (nic, is_up) = (&world.nics[id], world.has_link(id));
+    let (nic, is_up) = (&world.nics[id], world.shows_link(id));
     let status = match (nic.is_disabled, is_up) {
         (true, _) => "Disabled",
         (false, false) => "Disconnected",
@@ -627,9 +627,9 @@ pub(crate) fn wmi_adapters(session: &lab_session::Session, host: HostId) -> Sour
         adapter
             .object(world, adapter_object)
             .with("Index", adapter.index(world) - 1)
-            .with("IsUp", world.has_link(nic))
+            .with("IsUp", world.shows_link(nic))
             .with("MacAddress", mac(world, nic).map(|byte| format!("{byte:02X}")).join(":"))
-            .with("IPEnabled", has_address && world.has_link(nic))
+            .with("IPEnabled", has_address && world.shows_link(nic))
             .with("Mask", has_address.then(|| vec![mask; addresses.len()]))
             .with("Address", has_address.then_some(addresses))
     });
@@ -652,5 +652,5 @@ pub(super) fn address_object(world: &World, nic: NicId) -> Object {
         .with("PrefixLength", subnet(world, nic).bits)
         .with("PrefixOrigin", "Manual")
         .with("SuffixOrigin", "Manual")
-        .with("AddressState", if world.has_link(nic) { "Preferred" } else { "Tentative" })
+        .with("AddressState", if world.shows_link(nic) { "Preferred" } else { "Tentative" })
 }

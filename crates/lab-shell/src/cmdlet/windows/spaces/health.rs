@@ -164,7 +164,7 @@ fn of_adapter(scope: &Scope, id: NicId) -> Option<Fault> {
     let (world, nic) = (&scope.world, &scope.world.nics[id]);
     let (kind, reason, remedy) = match world.networks[nic.network].fabric {
         None if nic.is_disabled => ("NetworkAdapter.Disabled", "is disabled", "Enable the adapter."),
-        None if world.has_cable(id) && !world.has_link(id) => {
+        None if world.has_cable(id) && !world.shows_link(id) => {
             ("NetworkAdapter.Disconnected", "is disconnected", "Check its cable and its switch.")
         }
         Some(_) | None => return None,
