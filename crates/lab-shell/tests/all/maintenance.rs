@@ -12,6 +12,16 @@ pub(crate) fn assert_says(script: &str, words: &str) {
 }
 
 #[test]
+fn a_node_in_quarantine_is_refused_as_such() {
+    let quarantine = "1..3 | % { Invoke-LabFault ClusterServiceKilled N2; Wait-Lab 5m }";
+    for order in
+        ["Invoke-CauRun -Force -RequireAllNodesOnline", "Move-ClusterVirtualMachineRole SQL1 -Node N2"]
+    {
+        assert_says(&format!("{quarantine}; {order}"), "N2 is in quarantine");
+    }
+}
+
+#[test]
 fn what_goes_wrong_during_maintenance_is_named() {
     for (script, words) in [
         (

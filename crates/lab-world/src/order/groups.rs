@@ -168,7 +168,7 @@ impl World {
         let name = self.host_name(host);
         let service = self.answering_service();
         if !service.map(ClusterService::members).is_some_and(|members| members.contains(node)) {
-            return Err(ClusterRefusal::NotJoined(name).into());
+            return self.admit_join(host).and(Err(ClusterRefusal::NotJoined(name).into()));
         }
         if database.paused_nodes().contains(node) { Err(Refusal::NodePaused(name)) } else { Ok(()) }
     }
