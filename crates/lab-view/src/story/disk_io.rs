@@ -227,9 +227,8 @@ fn path_lost_at(session: &Session, csv: CsvId, pause: &Change) -> Option<SimTime
 /// Without this, a node that the others have removed seems to have lost a cable.
 fn shut_out_sentence(world: &World, csv: CsvId, host: HostId) -> Option<String> {
     let volume = &world.csvs[csv];
-    let members = world.hosts[volume.coordinator?].service()?.members();
-    let is_member = members.contains(world.hosts[host].membership.as_ref()?.node);
-    (!is_member && world.reaches_lun(host, volume.lun)).then(|| {
+    let coordinator = volume.coordinator.filter(|it| world.hosts[*it].service().is_some())?;
+    (!world.is_in_view_of(coordinator, host) && world.reaches_lun(host, volume.lun)).then(|| {
         let name = world.host_name(host);
         format!(
             "{name} still has a path, but is no longer a member, and only members may write to {}.",

@@ -171,9 +171,10 @@ impl World {
         })
     }
 
-    fn is_in_view_of(&self, leader: HostId, host: HostId) -> bool {
-        let services = self.hosts[leader].service().zip(self.hosts[host].service());
-        services.is_some_and(|(leader, it)| leader.members().contains(it.me()))
+    /// True if the cluster service of `observer` counts `host` as a member, whether or not that still runs.
+    pub fn is_in_view_of(&self, observer: HostId, host: HostId) -> bool {
+        let both = self.hosts[observer].service().zip(self.hosts[host].membership.as_ref());
+        both.is_some_and(|(service, member)| service.members().contains(member.node))
     }
 
     fn repeat_order(&mut self, leader: HostId, order: Order, cx: &mut Cx<'_>) {

@@ -1,6 +1,6 @@
 //! The path from a host to a LUN, and what happens when it breaks.
 
-use lab_cluster::{ClusterService, Group, GroupState, Wanted};
+use lab_cluster::{Group, GroupState, Wanted};
 use lab_units::{ArrayId, CsvId, HostId, LunId};
 
 use crate::command::{ArrayKind, ScsiAction, ScsiSpec};
@@ -133,12 +133,9 @@ impl World {
     /// out is not served even if the network still works, because its VMs may already run elsewhere
     /// (facts: quorum §5).
     pub(crate) fn redirects_for(&self, coordinator: HostId, host: HostId, lun: LunId) -> bool {
-        let member = |service: &ClusterService| {
-            self.hosts[host].membership.as_ref().is_some_and(|member| service.members().contains(member.node))
-        };
         coordinator != host
             && self.may_write(coordinator, lun)
-            && self.hosts[coordinator].service().is_some_and(member)
+            && self.is_in_view_of(coordinator, host)
             && self.redirection_network(host, coordinator).is_some()
     }
 
