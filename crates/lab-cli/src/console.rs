@@ -6,6 +6,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use lab_session::{Session, Start};
+use lab_shell::help::quoted;
 use lab_shell::{ErrorRecord, IsOver, Item, Offer, REAL_FOLDER, Run, Shell, Value};
 use lab_world::preset::Preset;
 
@@ -152,10 +153,6 @@ fn slice() -> IsOver {
 /// The text of an item, with its last line end.
 pub(crate) fn lines(item: &Item) -> String {
     item.lines().into_iter().map(|line| line + "\n").collect()
-}
-
-fn quoted(word: &str) -> String {
-    format!("'{}'", word.replace('\'', "''"))
 }
 
 fn refused(option: &str, error: &ErrorRecord) -> Error {

@@ -6,6 +6,7 @@ use std::borrow::Cow;
 
 use lab_kernel::SimTime;
 use lab_session::{Entry, Session};
+use lab_shell::help::quoted;
 use lab_shell::{ErrorRecord, Outcome, Value};
 use lab_units::{HostId, Name, VmId};
 use lab_view::availability::Ledger;
@@ -349,10 +350,6 @@ fn met_if(is_met: bool) -> Verdict {
 
 fn contains_ignoring_case(text: &str, part: &str) -> bool {
     text.to_lowercase().contains(&part.to_lowercase())
-}
-
-fn quoted(name: &str) -> String {
-    format!("'{}'", name.replace('\'', "''"))
 }
 
 fn not_found(name: &str) -> String {

@@ -1,4 +1,4 @@
-//! Formats numbers, sizes, rates, times and dates, and escapes text for HTML, Markdown and CSV.
+//! Formats numbers, sizes, rates, times and dates, and escapes text for HTML, Markdown, CSV and PowerShell.
 //!
 //! Scripts read what the console prints, so its formats cannot change. Where the page rounds in another way, each way
 //! has its own function. PowerShell's own formats are in lab-script.
@@ -9,6 +9,7 @@ pub mod escapes;
 pub mod html;
 pub mod markdown;
 mod number;
+pub mod powershell;
 mod rate;
 mod size;
 mod time;

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use lab_lessons::{Lesson, LessonError, selftest};
 use lab_session::Session;
 use lab_shell::scenario;
+use lab_text::powershell::quoted;
 
 use crate::one_line;
 
@@ -79,7 +80,7 @@ impl Draft {
             "---\nwolfpack: lesson 1\ntitle: {title}\nminutes: 15\nvariants: {variants}\nhints: {help}\n---\n"
         );
         text += &block("start", &self.with_variant_seed(timed_script(start)));
-        text += &format!("\n{}\n", self.task.trim());
+        text += &format!("\n{}\n", without_headings(self.task.trim()));
         let chosen = self.goals.iter().filter(|goal| goal.is_chosen);
         text.extend(chosen.map(|goal| block(&format!("check 1 point: {}", goal.title), &goal.check)));
         text.extend(self.hints.lines().filter(|it| !it.trim().is_empty()).map(|hint| block("hint", hint)));
@@ -96,6 +97,18 @@ impl Draft {
             None => start,
         }
     }
+}
+
+/// In a lesson file a heading would begin another step, so it becomes a bold paragraph.
+fn without_headings(task: &str) -> String {
+    let mut is_code = false;
+    let line = |line: &str| {
+        is_code ^= line.starts_with("```");
+        line.strip_prefix("## ")
+            .filter(|_| !is_code)
+            .map_or(line.to_owned(), |it| format!("\n**{}**\n", it.trim()))
+    };
+    Vec::from_iter(task.lines().map(line)).join("\n")
 }
 
 /// What to do about a failed test, for an author who sees the form and not the file.
@@ -139,7 +152,7 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
     }
     let volumes = world.spaces().into_iter().flat_map(|spaces| &spaces.volumes).filter(|it| !it.is_history());
     for name in last_named(volumes.map(|it| it.name.as_str()), commands) {
-        let check = format!("(Get-VirtualDisk '{}').HealthStatus -eq 'Healthy'", name.replace('\'', "''"));
+        let check = format!("(Get-VirtualDisk {}).HealthStatus -eq 'Healthy'", quoted(name));
         goals.push((format!("{name} is healthy"), check));
     }
     for host in world.hosts.with_guests().ids() {

@@ -95,6 +95,13 @@ fn a_run_becomes_a_lesson_whose_solution_is_the_rest_of_the_run() {
 }
 
 #[test]
+fn a_heading_in_the_task_stays_in_its_place() {
+    let lab = Attempt::begin(lesson(EXAMPLE), 1).expect("it starts").1;
+    let draft = Draft { task: "Move it.\n## Note\nBe quick.".into(), ..Draft::of(&lab) };
+    assert!(draft.text().contains("\nMove it.\n\n**Note**\n\nBe quick.\n"), "{}", draft.text());
+}
+
+#[test]
 fn a_title_stays_text_in_every_file_and_the_handout_keeps_the_trap_to_itself() {
     let mut pack = Pack::new(lesson(&EXAMPLE.replace("title: ", "title: <i>&\"")), SITE);
     (1..=3).try_for_each(|_| pack.add_variant()).expect("all start");

@@ -25,8 +25,8 @@ use lab_units::{ClusterId, HostId};
 use lab_world::command::HostAccess;
 use lab_world::preset::Preset;
 use lab_world::{Command, World};
-pub(crate) use words::quoted;
 use words::{Line, hosts};
+pub(crate) use words::{ask_why, quoted};
 
 use crate::find;
 

@@ -93,6 +93,11 @@ pub(crate) fn word(name: &str) -> String {
     if is_plain(name) { name.to_string() } else { quoted(name) }
 }
 
+/// The hint for an error about a role or VM, whose name may hold any character.
+pub(crate) fn ask_why(name: &str) -> String {
+    format!("Show-LabWhy {} tells more.", quoted(name))
+}
+
 fn is_plain(name: &str) -> bool {
     name.starts_with(|c: char| c.is_ascii_alphabetic())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '_')

@@ -3,6 +3,7 @@ use std::cmp::Reverse;
 use lab_cluster::Phase as ServicePhase;
 use lab_cluster::{GroupState, Setting, Wait, Wanted};
 use lab_kernel::SimDuration;
+use lab_text::powershell::quoted;
 use lab_units::map::Set;
 use lab_units::{GroupId, LunId, Name, VmId};
 use lab_world::World;
@@ -242,7 +243,8 @@ pub(super) fn ongoing_sentence(world: &World, impact: &Impact) -> Option<String>
                 impact.phases.iter().rev().take(2).any(|it| it.state == State::Vm(Reason::NoDisk));
             match failed_with_storage(world, vm).filter(|_| lacked_storage) {
                 Some(role) => format!(
-                    "{state} Its host reaches its files now. To try at once, run Start-ClusterGroup '{role}'."
+                    "{state} Its host reaches its files now. To try at once, run Start-ClusterGroup {}.",
+                    quoted(role.as_str())
                 ),
                 None => state,
             }

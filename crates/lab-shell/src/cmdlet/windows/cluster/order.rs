@@ -18,6 +18,7 @@ use crate::cmdlet::target_cluster::focused_world;
 use crate::cmdlet::windows::cluster::{NO_MEMORY, lacks_memory};
 use crate::cmdlet::windows::common::wait_limit;
 use crate::error::{Category, ErrorRecord};
+use crate::mirror::ask_why;
 
 /// Longer than saving or copying the largest VM. After it, the cmdlet reports that the work continues.
 const LIMIT: SimDuration = SimDuration::from_secs(4 * 3_600);
@@ -226,7 +227,7 @@ fn move_failed(world: &World, group: GroupId, node: impl Display, failure: VmFai
         _ => format!("{role} stays where it was. "),
     };
     ErrorRecord::refusal(Category::InvalidOperation, "MoveFailed", message)
-        .hint(format!("{stays}Show-LabWhy '{role}' tells more."))
+        .hint(format!("{stays}{}", ask_why(role.as_str())))
         .rule("facts: migration §7, 21502")
 }
 
@@ -245,7 +246,7 @@ fn goal_missed(world: &World, what: &str, group: GroupId) -> ErrorRecord {
     );
     let message = format!("{what} did not succeed: {role} is {now}.");
     ErrorRecord::refusal(Category::InvalidOperation, "OrderNotCarriedOut", message)
-        .hint(format!("Show-LabWhy '{role}' tells more."))
+        .hint(ask_why(role.as_str()))
 }
 
 fn group_failed(world: &World, group: GroupId, why: Option<&str>) -> ErrorRecord {
@@ -254,6 +255,6 @@ fn group_failed(world: &World, group: GroupId, why: Option<&str>) -> ErrorRecord
     let what = if is_stopping { "did not stop cleanly" } else { "could not be brought online" };
     let message = format!("{role} {what}: {}", why.unwrap_or("no node could run it."));
     ErrorRecord::refusal(Category::InvalidOperation, "GroupFailed", message)
-        .hint(format!("Show-LabWhy '{role}' tells more."))
+        .hint(ask_why(role.as_str()))
         .rule("facts: roles §2, 1069")
 }

@@ -11,6 +11,7 @@ use super::start_clustergroup::{IGNORE_AFFINITY, start_order};
 use crate::cmdlet::windows::common::WAIT;
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Need, Run};
 use crate::error::{Category, ErrorRecord};
+use crate::mirror::ask_why;
 
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Start-ClusterResource",
@@ -64,7 +65,7 @@ fn check_witness(run: &Invocation<'_>, resource: &Resource) -> Result<(), ErrorR
     {
         let message = format!("{name} could not be brought online: it does not answer.");
         return Err(ErrorRecord::refusal(Category::InvalidOperation, "GroupFailed", message)
-            .hint(format!("Show-LabWhy '{name}' tells more.")));
+            .hint(ask_why(name.as_str())));
     }
     Ok(())
 }

@@ -12,6 +12,7 @@ use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::windows::common::{VM_HOST, wait};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
+use crate::mirror::ask_why;
 
 /// Longer than copying the largest virtual disk takes.
 pub(super) const LIMIT: SimDuration = SimDuration::from_secs(48 * 3_600);
@@ -130,5 +131,5 @@ pub(super) fn check_arrival(
         "MoveFailed",
         format!("The move of {name} failed."),
     )
-    .hint(format!("{name} stays where it was. Show-LabWhy '{name}' tells more.")))
+    .hint(format!("{name} stays where it was. {}", ask_why(name.as_str()))))
 }
