@@ -474,7 +474,7 @@ pub const fn failure_sentence(failure: VmFailure) -> &'static str {
             "the cluster does not know its disks: refresh the virtual machine's configuration."
         }
         VmFailure::VolumePaths => {
-            r"the volumes of its disk are not known by paths below \\?\GLOBALROOT\: rescan and refresh the disk resource."
+            r"the volumes of its disk are not known by paths below \\?\GLOBALROOT\: look for new disks on its host, and then refresh the volumes of that disk."
         }
         VmFailure::NotBootable => {
             "it finds no disk to start from: a virtual machine of generation 1 needs one on virtual IDE, smaller than 2047.5 GB."

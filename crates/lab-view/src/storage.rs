@@ -43,6 +43,8 @@ pub enum LunPurpose {
     Available,
     /// It holds the data of a clustered service.
     Service,
+    /// It belongs to the role of a VM, which has its files on it or uses it as a pass-through disk.
+    Vm,
     Witness,
     /// A Cluster Shared Volume with this folder.
     Csv(CsvId, Name),
@@ -55,6 +57,7 @@ impl LunPurpose {
             Self::None => "not in the cluster",
             Self::Available => "Available Storage",
             Self::Service => "disk of a service",
+            Self::Vm => "disk of a VM's role",
             Self::Witness => "Disk Witness in Quorum",
             Self::Csv(..) => "Cluster Shared Volume",
         }
@@ -106,6 +109,7 @@ pub fn lun_purpose(world: &World, id: LunId) -> LunPurpose {
         Some((csv, volume)) => LunPurpose::Csv(csv, volume.folder.clone()),
         None if world.configured_witness() == Some(Witness::Disk(id)) => LunPurpose::Witness,
         None if world.has_service(id) => LunPurpose::Service,
+        None if world.group_of_disk(id).is_some_and(|role| world.has_vms(role)) => LunPurpose::Vm,
         None if world.clustered(id) => LunPurpose::Available,
         None => LunPurpose::None,
     }

@@ -2,6 +2,7 @@
 
 use lab_cluster::{Drain, Failback, GroupState, MoveKind, Order};
 use lab_units::{GroupId, HostId, LunId, NodeId, VmId};
+use lab_view::storage::{LunPurpose, lun_purpose};
 use lab_world::command::VmAction;
 use lab_world::service::Service;
 use lab_world::{Command, World};
@@ -114,10 +115,14 @@ fn of_service(world: &World, service: &Service) -> Vec<Action> {
 fn of_disk(world: &World, lun: LunId) -> Vec<Action> {
     let Some(group) = world.group_of_disk(lun) else { return Vec::new() };
     let csv = world.csvs.iter().find(|(_, csv)| csv.lun == lun).map(|(csv, _)| csv);
+    // An order for the disk of a role is one for the whole role, so its users notice it.
+    let is_of_role = matches!(lun_purpose(world, lun), LunPurpose::Vm | LunPurpose::Service);
+    let with_role = is_of_role.then(|| format!("it and {}", world.group_name(group)));
+    let (it, moved) = with_role.as_deref().map_or(("it", "its ownership"), |words| (words, words));
     let mut actions = moves(world, world.owner_of(group), &|host, node| {
         let order = Command::Cluster(Order::Move { group, to: Some(node), kind: MoveKind::Quick });
         let command = csv.map_or(order, |csv| Command::MoveCsv { csv, to: host });
-        safe_action(format!("Move its ownership to {}", world.host_name(host)), command)
+        safe_action(format!("Move {moved} to {}", world.host_name(host)), command)
     });
     if let Some(csv) = csv.filter(|it| world.csvs[*it].redirected) {
         actions.push(safe_action("Switch redirected access off", Command::RedirectCsv { csv, on: false }));
@@ -126,9 +131,9 @@ fn of_disk(world: &World, lun: LunId) -> Vec<Action> {
         actions.push(safe_action("End maintenance mode", Command::MaintainCsv { csv, on: false }));
     }
     actions.push(if world.group(group).is_some_and(|entry| entry.state == GroupState::Online) {
-        order("Take it offline", Order::Offline(group))
+        order(format!("Take {it} offline"), Order::Offline(group))
     } else {
-        order("Bring it online", Order::Online(group))
+        order(format!("Bring {it} online"), Order::Online(group))
     });
     actions
 }

@@ -82,6 +82,24 @@ fn what_the_cluster_is_told_of_a_volume_waits_where_its_disk_is_shown() {
 }
 
 #[test]
+fn the_buttons_of_a_disk_name_the_role_that_goes_with_it() {
+    let lab = after(
+        "Use-LabPreset two-node-csv -Era 2008R2
+        New-LabLun ARRAY1 -Name Boot -Size 50GB -Thin; Grant-LabLun Boot -To HV1, HV2
+        $target = 'iqn.2009-10.lab.wolfpack:array1-boot'; New-LabIscsiTarget ARRAY1 -Lun Boot -AllowMultipleConnections
+        'HV1', 'HV2' | % { Connect-IscsiTarget $target -CimSession $_ }
+        Enter-PSSession HV1; Set-Disk 3 -IsOffline $false; Initialize-Disk 3; Set-Disk 3 -IsOffline $true
+        Add-ClusterDisk Boot; Wait-Lab 5s; Stop-ClusterResource 'Cluster Disk 3'; Stop-VM SQL1
+        Add-VMHardDiskDrive SQL1 -DiskNumber 3; Update-ClusterVirtualMachineConfiguration SQL1
+        Start-ClusterGroup SQL1; Wait-Lab 1m",
+    );
+    let lun = lab.session.world().luns.ids().last().expect("it was made");
+    assert_eq!(lab_view::storage::lun_purpose(lab.session.world(), lun).words(), "disk of a VM's role");
+    let offered = labels(&lab, ObjectRef::Lun(lun), false);
+    assert_eq!(offered[..2], ["Move it and SQL1 to HV2", "Take it and SQL1 offline"]);
+}
+
+#[test]
 fn a_pulled_storage_cable_is_plugged_in_where_the_picture_shows_it() {
     let lab = after("Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault StoragePathLost -Target HV1");
     let (public, iscsi) = (ObjectRef::Cable(NicId(0)), ObjectRef::Cable(NicId(1)));
