@@ -29,6 +29,7 @@ pub(crate) struct Hooks {
     pub(crate) why_cut_off: fn(&Session, &Impact) -> Option<String>,
     pub(crate) suspect: fn(&Edit) -> Option<Suspect>,
     pub(crate) explain: fn(&Session, &Record<Event>, &mut Explanation),
+    obstacle: fn(&Session, &Record<Event>) -> Option<String>,
     row: fn(&Session, Summary) -> Summary,
 }
 
@@ -43,8 +44,14 @@ pub fn install() {
         why_cut_off: users::why_cut_off,
         suspect: why::suspect,
         explain: why::explain,
+        obstacle: why::obstacle,
         row: row::complete,
     });
+}
+
+/// What in the network has kept the migration of this event from getting anything through. No event tells that.
+pub(crate) fn obstacle(session: &Session, record: &Record<Event>) -> Option<String> {
+    (hooks_for(session.world())?.obstacle)(session, record)
 }
 
 pub(crate) fn hooks() -> &'static Hooks {

@@ -501,3 +501,44 @@ fn a_volume_answers_for_the_outage_of_its_maintenance() {
     assert_says(night, "The cause: an administrator put Volume1 into maintenance mode.");
     assert_says(night, "Users could not reach SQL1");
 }
+
+#[test]
+fn frames_that_are_too_large_are_named_on_the_line_of_each_move_that_they_break() {
+    let jumbo = "Set-NetAdapterAdvancedProperty *SMB* -RegistryKeyword *JumboPacket -RegistryValue 9014 -CimSession N1, N2, N3";
+    let (to_n2, lost) = ("Move-ClusterVirtualMachineRole SQL1 -Node N2", "the connection to it, was lost.");
+    let cause = "vEthernet (SMB1) uses jumbo frames of 9014 bytes";
+    assert_says(&format!("{jumbo}; Suspend-ClusterNode N1 -Drain -Wait; why N1"), &format!("{lost} {cause}"));
+    assert_says(&format!("{jumbo}; {to_n2}; why SQL1"), &format!("{lost} The cause: {cause}"));
+    assert_says(
+        &format!("{jumbo}; {to_n2}; Stop-LabHost N1 -TurnOff; Wait-Lab 10m; why SQL1"),
+        &format!("{lost} The cause: {cause}"),
+    );
+}
+
+#[test]
+fn the_hint_to_ask_why_can_be_typed_as_printed() {
+    let vm = "New-LabRole \"Bob's SQL\" -Node N1; Set-NetAdapterAdvancedProperty *SMB* -RegistryKeyword *JumboPacket -RegistryValue 9014 -CimSession N1, N2";
+    let (moved, hint) =
+        (format!("{vm}; Move-ClusterVirtualMachineRole \"Bob's SQL\" -Node N2"), "Show-LabWhy 'Bob''s SQL'");
+    assert_says(&moved, &format!("{hint} tells more."));
+    assert_says(&format!("{moved}; {hint}"), "Bob's SQL could not be moved to N2");
+}
+
+#[test]
+fn frames_that_are_too_large_are_not_blamed_for_another_failure_of_a_move() {
+    let moved = "Set-NetAdapterAdvancedProperty *SMB* -RegistryKeyword *JumboPacket -RegistryValue 9014 -CimSession N1, N2
+        Move-ClusterVirtualMachineRole SQL1 -Node N2 -Wait 0";
+    assert_says(
+        &format!("{moved}; Wait-Lab 3s; Invoke-LabFault GuestCrash SQL1; Wait-Lab 10m; why SQL1"),
+        "went down during the copy. The cause: the guest of SQL1 crashed.",
+    );
+}
+
+#[test]
+fn the_failure_that_took_a_vm_away_is_not_why_it_cannot_move_back() {
+    assert_says(
+        "Use-LabPreset two-node-csv -Era 2019; Stop-LabHost HV1 -TurnOff; Wait-Lab 10m; Start-LabHost HV1; Wait-Lab 10m
+        Set-LabHost HV1 -MigrationPort Blocked; Move-ClusterVirtualMachineRole SQL1 -Node HV1; why SQL1",
+        "blocks TCP port 6600 (0x8007274C). [steps below]",
+    );
+}

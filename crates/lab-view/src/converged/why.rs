@@ -1,15 +1,18 @@
 //! Adds to "Why?" what the log does not show: the state of the networks at the time.
 
 use lab_cluster::settings::table::VLAN;
+use lab_cluster::{ClusterEvent, VmFailure};
 use lab_kernel::{Advance, Engine, Record};
 use lab_session::Session;
 use lab_units::MigrationId;
 use lab_world::converged::{AdapterChange, NetworkEdit};
+use lab_world::state::MigrationState;
 use lab_world::upkeep::edit::{Edit, VmEdit};
 use lab_world::{Event, World};
 
 use super::finding::{Finding, Lab};
 use super::users::{is_cut_off, why_cut_off};
+use crate::explain::cluster_event_of;
 use crate::story::{Explanation, Impact, Service, Suspect, subject};
 
 /// The due entries that the way back to an event may take.
@@ -30,17 +33,14 @@ pub(super) fn suspect(edit: &Edit) -> Option<Suspect> {
 }
 
 pub(super) fn explain(session: &Session, record: &Record<Event>, answer: &mut Explanation) {
-    let lab = Lab::now(session);
-    let migration = lab.migration_at(record);
-    if let Some(reason) =
-        migration.and_then(|id| lost_frames(session, id)).filter(|_| answer.outage.is_none())
-    {
+    if let Some(reason) = obstacle(session, record).filter(|_| answer.outage.is_none()) {
         // The log leads back to the order to move, which is not why the move fails.
         answer.cause = format!("The cause: {reason}");
         (answer.causes, answer.is_confirmed) = (Vec::new(), false);
         return;
     }
-    let slowed = migration.and_then(|id| slowed_storage(session, id));
+    let lab = Lab::now(session);
+    let slowed = lab.migration_at(record).and_then(|id| slowed_storage(session, id));
     if slowed.is_some() && !answer.has_impact {
         "No VM went down, but disk I/O was slowed.".clone_into(&mut answer.felt);
     }
@@ -71,8 +71,17 @@ fn is_rate(event: &Event, id: MigrationId) -> bool {
     matches!(event, Event::MigrationRate { migration, .. } if *migration == id)
 }
 
-fn lost_frames(session: &Session, id: MigrationId) -> Option<String> {
-    session.world().migrations[id].cut?;
+pub(super) fn obstacle(session: &Session, record: &Record<Event>) -> Option<String> {
+    let id = Lab::now(session).migration_at(record)?;
+    let migration = &session.world().migrations[id];
+    let failure = match (cluster_event_of(&record.event), migration.state) {
+        (Some(&ClusterEvent::MoveFailed { failure, .. }), _) | (_, MigrationState::Failed(failure)) => {
+            Some(failure)
+        }
+        _ => None,
+    };
+    // Something else may have ended it first, or have stopped the next move.
+    migration.cut.filter(|_| failure.is_none_or(|it| it == VmFailure::PeerLost))?;
     Lab::of(&run_up_to(session, Lab::now(session).newest(&|it| is_rate(it, id))?)?).jumbo_frames(id)
 }
 

@@ -11,6 +11,7 @@ use lab_units::{GroupId, NodeId, VmId};
 use lab_world::{Command, Event, World};
 
 use crate::availability::Reason;
+use crate::converged;
 use crate::explain::{Step, cluster_event_of, cluster_of, sentence};
 use crate::record::node_name;
 use crate::story::{AT_ONCE, Explanation, State};
@@ -88,11 +89,14 @@ fn obstacles(session: &Session, steps: &[Step]) -> Vec<String> {
         ClusterEvent::DrainMoveFailed { group, node: its } if *its == node => Some(*group),
         _ => None,
     });
+    let mut told = BTreeSet::new();
     let obstacle = |group| {
         let attempt = events.iter().find(
             |it| matches!(note(it), Some(ClusterEvent::MoveFailed { group: its, .. } | ClusterEvent::GroupFailed { group: its, .. }) if *its == group),
         );
-        attempt.map(|it| sentence(world, &it.event)).or_else(|| why_no_node(world, group, node))
+        let Some(attempt) = attempt else { return why_no_node(world, group, node) };
+        let in_network = converged::obstacle(session, attempt).filter(|it| told.insert(it.clone()));
+        Some(sentence(world, &attempt.event) + &in_network.map(|it| format!(" {it}")).unwrap_or_default())
     };
     let mut seen = BTreeSet::new();
     stuck.filter(|group| seen.insert(*group)).filter_map(obstacle).collect()

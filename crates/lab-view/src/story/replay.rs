@@ -19,6 +19,7 @@ use super::cause::{
 };
 use super::effect::{Effect, LATER, SLACK, is_failed_drain, is_loss_of_volume, may_have_taken_spare};
 use super::sentences::why_volume_is_offline;
+use super::why::order_of_failed_move;
 use super::{Cause, Impact, Part, Service, impact_of};
 use crate::explain::root_cause;
 
@@ -230,6 +231,11 @@ impl<'a> Trials<'a> {
     pub(super) fn causes(&mut self, effect: &Effect<'_>) -> Option<Proven> {
         let (mut causes, mut innocent, mut trigger) = (Vec::new(), Vec::new(), None);
         let mut indirect = Map::new();
+        let order = if let Effect::Event(record) = effect {
+            order_of_failed_move(self.session, record)
+        } else {
+            None
+        };
         for (index, kind) in self.suspects(effect) {
             let is_before = self.session.journal()[index].time <= effect.start() + AT_ONCE;
             if kind == Suspect::Order && !self.may_blame_order(effect, index, trigger.is_some()) {
@@ -242,8 +248,8 @@ impl<'a> Trials<'a> {
             if replay.unbuilt_at.is_some_and(|time| time <= effect.start()) {
                 continue;
             }
-            // If the trigger is refused without this command, the replay proves nothing about it.
-            let is_moot = trigger.is_some_and(|trigger| replay.refused.contains(&trigger));
+            // If the trigger or the failed move is refused without this command, the replay proves nothing about it.
+            let is_moot = trigger.into_iter().chain(order).any(|it| replay.refused.contains(&it));
             let only_delays =
                 || kind == Suspect::Failure && effect.comes_sooner_in(self.session, &replay.engine);
             if !is_moot && !effect.occurs_in(self.session, &replay.engine) && !only_delays() {

@@ -61,13 +61,15 @@ pub(super) struct Entry<'a> {
     /// Empty for outages, which may still be joined.
     pub(super) words: String,
     pub(super) causes: Vec<Cause>,
+    /// A cause that no command or event stands for.
+    pub(super) obstacle: Option<String>,
     /// What the answer adds, if this is what it explains.
     pub(super) answer: Option<String>,
 }
 
 impl<'a> Entry<'a> {
     pub(super) fn new(record: &'a Record<Event>, what: What<'a>, words: String) -> Self {
-        Self { record, time: record.time, what, words, causes: Vec::new(), answer: None }
+        Self { record, time: record.time, what, words, causes: Vec::new(), obstacle: None, answer: None }
     }
 
     pub(super) fn of_outages(session: &'a Session, outages: Outages) -> Option<Self> {
@@ -121,6 +123,9 @@ impl<'a> Entry<'a> {
 
     /// Empty if its own words say it all.
     fn cause_sentence(&self) -> String {
+        if let Some(obstacle) = self.obstacle.as_ref().filter(|_| self.answer.is_none()) {
+            return format!("The cause: {obstacle}");
+        }
         let is_said = matches!(self.what, What::Fault { .. } | What::ForcedStart)
             || self.causes.iter().all(|it| self.words.contains(&it.sentence));
         let start = self.outages().map_or(self.time, |it| it.worst().from());

@@ -107,6 +107,7 @@ fn newest<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
                 .or_else(|| {
                     failure_behind(session, news).map(|it| own_exit(thing, &periods, it).unwrap_or(it))
                 })
+                .or_else(|| failed_move(session, thing, news))
                 .unwrap_or(news);
             (earlier_outage(session, thing, failure).unwrap_or(failure), Some(news))
         }
@@ -137,6 +138,17 @@ fn failed_update<'a>(session: &'a Session, name: &str, news: &Record<Event>) -> 
     };
     stage(root_cause(world, session.log(), news.id)?)?;
     run(session).find(|it| stage(it).is_some()).filter(|it| stage(it) == Some(Stage::Failed))
+}
+
+/// A VM that could not move is reported as online again, which is no news of its own.
+fn failed_move<'a>(
+    session: &'a Session,
+    thing: &Thing<'_>,
+    news: &Record<Event>,
+) -> Option<&'a Record<Event>> {
+    let role = session.world().vms[thing.vm?].group?;
+    let mut at_once = run(session).skip_while(|it| it.id > news.id).take_while(|it| it.time == news.time);
+    at_once.find(|it| matches!(it.event, Event::Cluster { note: ClusterEvent::MoveFailed { group, .. }, .. } if group == role))
 }
 
 /// A resume ends the work on a node. This is its start, or what went wrong during it.

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use lab_cluster::ClusterEvent;
 use lab_session::Session;
 use lab_world::spaces::{Event as Spaces, VolumeState};
 
@@ -11,7 +12,7 @@ use super::news::News;
 use super::outages::Outages;
 use super::{Thing, unharmed};
 use crate::explain::copies::spaces_event;
-use crate::explain::sentence;
+use crate::explain::{cluster_event_of, sentence};
 use crate::story::cause::leads_to_updating_run;
 use crate::story::disk_io::stall_sentence;
 use crate::story::replay::Trials;
@@ -53,6 +54,9 @@ impl<'a> Entries<'a> {
         let mut trials = Trials::for_several(session, BUDGETS);
         for entry in &mut all {
             entry.causes = causes_of(session, &mut trials, entry.record, entry.outages().map(Outages::worst));
+            if matches!(entry.what, What::Event { .. }) {
+                entry.obstacle = crate::converged::obstacle(session, entry.record);
+            }
         }
         // These replays come last, so that they cannot spend the budget of another entry's start.
         for entry in &mut all {
@@ -90,7 +94,10 @@ impl<'a> Entries<'a> {
                 .map_or(matches!(&it.what, What::Event { repeats } if repeats.is_empty()), |it| {
                     it.iter().count() == 1
                 });
-            !is_plain || !it.tells(news)
+            // The answer alone would not say that the move failed.
+            let is_failed_move =
+                matches!(cluster_event_of(&it.record.event), Some(ClusterEvent::MoveFailed { .. }));
+            !is_plain || is_failed_move || !it.tells(news)
         })
     }
 

@@ -3,7 +3,7 @@
 use lab_cluster::{ClusterEvent, GroupState, Order};
 use lab_kernel::{EventId, Record, SimDuration};
 use lab_session::Session;
-use lab_units::HostId;
+use lab_units::{GroupId, HostId};
 use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::{Stage, UpkeepEvent};
 use lab_world::{Command, Event};
@@ -109,17 +109,26 @@ fn step_of_run(session: &Session, record: &Record<Event>, led_to_move: bool) -> 
 fn pending_move(session: &Session, record: &Record<Event>) -> Option<usize> {
     let Event::MigrationStarted { vm, from, .. } = record.event else { return None };
     let role = session.world().vms.get(vm)?.group?;
-    let moves = |command: &Command| matches!(order_in(command), Some(Order::Move { group, .. } | Order::MoveAlone { group, .. }) if *group == role);
-    let index = newest_command(session, from, record, moves)?;
-    let is_answer = |event: &Event| match event {
-        Event::MigrationStarted { vm: its, .. } => *its == vm,
-        Event::Cluster { note, .. } => {
-            matches!(note, ClusterEvent::GroupOwner { group, .. } | ClusterEvent::MoveFailed { group, .. } if *group == role)
-        }
-        _ => false,
-    };
+    let index = open_move(session, from, role, record)?;
+    let is_start = |it: &Event| matches!(it, Event::MigrationStarted { vm: its, .. } if *its == vm);
     let waited = record.time.since(session.journal()[index].time);
-    (waited <= HELD && !events_since(session, index, record).any(is_answer)).then_some(index)
+    (waited <= HELD && !events_since(session, index, record).any(is_start)).then_some(index)
+}
+
+/// The order for the move whose failure this event reports, if the move was not the cluster's own idea.
+pub(in crate::story) fn order_of_failed_move(session: &Session, record: &Record<Event>) -> Option<usize> {
+    let Event::Cluster { host, note: ClusterEvent::MoveFailed { group, .. } } = record.event else {
+        return None;
+    };
+    open_move(session, host, group, record)
+}
+
+/// The newest order to move a role, if that move had not ended before this event.
+fn open_move(session: &Session, host: HostId, role: GroupId, record: &Record<Event>) -> Option<usize> {
+    let moves = |command: &Command| matches!(order_in(command), Some(Order::Move { group, .. } | Order::MoveAlone { group, .. }) if *group == role);
+    let index = newest_command(session, host, record, moves)?;
+    let is_end = |event: &Event| matches!(event, Event::Cluster { note: ClusterEvent::GroupOwner { group, .. } | ClusterEvent::MoveFailed { group, .. }, .. } if *group == role);
+    (!events_since(session, index, record).any(is_end)).then_some(index)
 }
 
 /// The order that ends a quarantine logs nothing, but it is why the next start of the service succeeds.
