@@ -1,7 +1,7 @@
 //! The learner's current view of a lesson, with all live values filled in.
 
-use crate::Attempt;
 use crate::lesson::Question;
+use crate::{Attempt, clause};
 
 /// The stage that a step has reached.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -80,5 +80,15 @@ impl Attempt {
     /// How many hints this step has before its solution.
     pub fn hints_of_step(&self) -> usize {
         self.step().hints.len()
+    }
+
+    /// Whether this step has replaced the lab that the learner had worked in.
+    pub fn has_new_lab(&self) -> bool {
+        self.progress.len() > 1 && self.step().start.is_some()
+    }
+
+    /// Whether a goal of this step is about what would happen, which the learner's own lab need not show.
+    pub fn has_goal_on_copy(&self) -> bool {
+        self.step().checks.iter().flat_map(|check| clause::read(&check.test)).any(|(_, it)| it.looks_ahead())
     }
 }

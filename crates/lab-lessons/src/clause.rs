@@ -39,6 +39,15 @@ pub(crate) enum Clause {
 }
 
 impl Clause {
+    /// Whether it tries a move or a failure on the copy of the lab, or waits there.
+    pub(crate) fn looks_ahead(&self) -> bool {
+        match self {
+            Self::Movable(..) | Self::Drainable(_) | Self::Survives(..) | Self::Lose(_) => true,
+            Self::Console(script) => script.to_lowercase().contains("wait"),
+            _ => false,
+        }
+    }
+
     /// Whether it is about a cluster, and does not say which.
     pub(crate) fn implies_cluster(&self) -> bool {
         matches!(

@@ -706,6 +706,19 @@ fn the_test_warns_of_a_solution_that_does_its_harm_after_the_pass() {
 }
 
 #[test]
+fn a_step_knows_whether_its_lab_is_new_and_whether_a_copy_looks_ahead() {
+    let start = "```start\nUse-LabPreset two-node-csv\n```";
+    let steps = [(start, "SQL1 online"), ("", "wait 1m; SQL1 online"), (start, "SQL1 can move to HV2")]
+        .map(|(start, check)| format!("## Step\n{start}\nDo it.\n```check 1 point: Done\n{check}\n```\n"));
+    let (mut attempt, mut lab) = begin(&format!("---\ntitle: Test\n---\n{}", steps.concat()));
+    for expected in [(false, false), (false, true), (true, true)] {
+        assert_eq!(attempt.look(&lab, "").expect("it has a card").phase, Phase::Passed);
+        assert_eq!((attempt.has_new_lab(), attempt.has_goal_on_copy()), expected);
+        attempt.advance(&mut lab).expect("the next step starts");
+    }
+}
+
+#[test]
 fn a_harmless_drain_brings_no_warning() {
     let check = "HV1 can be drained; used Drain\n```\n\n```check 1 point: Safe\nat most 5 seconds lost";
     let lesson = with_check("Use-LabPreset two-node-csv -Era 2022", check, "Suspend-ClusterNode HV1 -Drain");

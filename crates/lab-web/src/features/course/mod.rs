@@ -126,7 +126,7 @@ fn progress(stops: &[Stop]) -> Html {
     let earned = results.reduce(|sum, one| (sum.0 + one.0, sum.1 + one.1));
     let earned = earned.map(|it| format!(", with {}", points(it))).unwrap_or_default();
     let kept = match crate::platform::storage::is_allowed() {
-        true => "A lesson counts once you press Finish. This browser keeps your progress.",
+        true => "A lesson is done once you press Finish. This browser keeps your progress.",
         false => "This browser cannot keep your progress, so press Hand in at the end of each lesson.",
     };
     html! {

@@ -285,6 +285,11 @@ impl CardSource for LessonState {
         crate::state::lesson_set::place_of(&self.lesson()).map(|place| place.list())
     }
 
+    fn about_lab(&self) -> Option<String> {
+        (self.attempt.borrow().has_new_lab() && !self.is_exam())
+            .then(|| "This step begins in a new lab.".into())
+    }
+
     fn about_question(&self) -> Option<String> {
         score::of_question(&self.attempt.borrow())
     }

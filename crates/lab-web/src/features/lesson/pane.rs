@@ -194,7 +194,10 @@ impl Draw<'_> {
             Phase::Doing => self.task_html(card),
             Phase::Passed | Phase::Summary => self.source.clone().result_html(self, card),
         };
-        html! { <><h2 id="lesson-title" tabindex="-1">{ title }</h2>{ body }</> }
+        let is_first_card =
+            card.phase == Phase::Asking || card.phase == Phase::Doing && card.question.is_none();
+        let about_lab = self.source.about_lab().filter(|_| is_first_card);
+        html! { <><h2 id="lesson-title" tabindex="-1">{ title }</h2>{ aside(about_lab) }{ body }</> }
     }
 
     /// A check may fail only in a state that its author did not foresee, so the learner gets a way back.
@@ -314,6 +317,7 @@ impl Draw<'_> {
         html! {
             <>
                 { goals(&card.goals) }
+                { aside(attempt.has_goal_on_copy().then(|| "A copy of the lab was used to look ahead, so your own lab may not show all of this.".into())) }
                 { aside(score::of_goals(&attempt, card)) }
                 if let Some((question, picked)) = card.question.as_ref().zip(card.picked) {
                     <p class="quiet">{ self.prose.line(&question.asks) }</p>

@@ -27,6 +27,10 @@ pub(super) trait CardSource: LessonHandle {
     fn current_card(&self, lab: &Lab, is_in_wizard: bool) -> Result<Card, LessonError>;
     /// What the last button printed.
     fn printed(&self) -> String;
+    /// Says so if the step has replaced the lab.
+    fn about_lab(&self) -> Option<String> {
+        None
+    }
     /// What the question is worth, or has earned.
     fn about_question(&self) -> Option<String>;
     /// What the goals pay, where that is not simply their points.

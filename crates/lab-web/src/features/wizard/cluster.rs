@@ -247,9 +247,9 @@ pub(super) static MIGRATION: Wizard = Wizard {
             used.into_iter().map(|(id, network)| numeric_choice(id, network.name.as_str())).collect();
         let now = Some(now.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join("\n"));
         let words = if world.is_converged() {
-            "SMB uses all the fastest networks at once. Without SMB, the first one that works is used. None ticked: the cluster chooses."
+            "SMB uses all the fastest networks at once. Without SMB, the first one that works is used."
         } else {
-            "Memory is copied over the first one that works, in this order. None ticked: the cluster chooses."
+            "Memory is copied over the first one that works, in this order."
         };
         // A lesson may leave the boxes empty, which would read as the present setting.
         let chosen =
@@ -258,7 +258,10 @@ pub(super) static MIGRATION: Wizard = Wizard {
         vec![Step::new(
             "Networks",
             format!("{words} Chosen so far: {}.", listed(&chosen, "none")),
-            vec![Field::many("networks", "Live migration uses", networks, now)],
+            vec![
+                Field::many("networks", "Live migration uses", networks, now)
+                    .help("With none ticked, the cluster chooses."),
+            ],
         )]
     },
     next: |_, entries, done| {
