@@ -228,3 +228,27 @@ fn random_commands_pass_a_step_only_by_ways_that_were_read_and_found_right() {
     expect_test::expect_file!["../lesson-luck.txt"].assert_eq(&lucky.into_iter().collect::<String>());
     assert!(errors.is_empty(), "{errors:#?}");
 }
+
+/// A learner's own way is longer than the solution, so half of SCORM's 4,096 characters must stay free.
+#[test]
+fn each_solved_lesson_of_the_course_takes_at_most_half_of_the_suspend_data() {
+    for lesson in course::lessons().map(|(_, lesson)| Rc::new(lesson)) {
+        let (mut attempt, mut lab) = Attempt::begin(lesson.clone(), 1).expect("it starts");
+        while attempt.phase() != Phase::Summary {
+            let question = attempt.look(&lab, "").expect("it has a card").question;
+            question.into_iter().for_each(|question| attempt.pick(question.right));
+            attempt.solve(&mut lab).expect("its solution runs");
+            let is_passed = (0..12).any(|doublings| {
+                let phase = attempt.look(&lab, "").expect("its checks run").phase;
+                lab.advance_by(SimDuration::from_secs(1 << doublings));
+                phase == Phase::Passed
+            });
+            assert!(is_passed, "{}", lesson.title);
+            attempt.advance(&mut lab).expect("the next step starts");
+        }
+        let mut saved = Saved::brief(&attempt, &lab).expect("it fits into a link");
+        saved.source.clear();
+        let length = saved.link().expect("it fits into a link").len();
+        assert!(length <= 2_048, "{}: {length}", lesson.title);
+    }
+}
