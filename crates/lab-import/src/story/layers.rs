@@ -93,13 +93,14 @@ pub(super) fn diagnose_network(timeline: &Timeline<'_>, burst: &Burst<'_>) -> Ca
     let is_reported = !networks.is_empty();
     let cause = if hosts.len() <= 1 && (!is_reported || !unplugged.is_empty() && timeline.writers.len() > 1) {
         let host = listed(&hosts, "a node");
-        let sentence = match burst.iter().find_map(|entry| entry.detail.as_ref()) {
-            Some(network) if unplugged.is_empty() => format!("The interface of {host} on {network} failed."),
-            None if unplugged.is_empty() => format!("A network interface of {host} failed."),
-            _ => format!(
+        let sentence = match &distinct(burst.iter().flat_map(|entry| &entry.detail))[..] {
+            _ if !unplugged.is_empty() => format!(
                 "{host} lost the network link of {}.",
                 listed(&subjects(burst, &["link-down"]), "an adapter")
             ),
+            [] => format!("A network interface of {host} failed."),
+            [network] => format!("The interface of {host} on {network} failed."),
+            several => format!("The interfaces of {host} on {} failed.", listed(several, "")),
         };
         new_cause(burst, RootCause::NodeCutOff, false, hosts, sentence)
     } else {

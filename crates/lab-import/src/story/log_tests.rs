@@ -634,6 +634,13 @@ fn a_network_that_is_up_with_a_failed_interface_is_not_repaired() {
 }
 
 #[test]
+fn interfaces_that_fail_together_are_all_named() {
+    let lines = "01:00 [1127] The interface of N2 on SMB1 failed.
+        01:00 [1127] The interface of N2 on SMB2 failed.";
+    assert_tells(&of_lab(lines, None), &["The interfaces of N2 on SMB1 and SMB2 failed."]);
+}
+
+#[test]
 fn redirected_access_holds_up_the_move_of_a_disk_but_not_of_a_vm() {
     for (role, causes) in [("Cluster Disk 2", 1), ("VM2", 2)] {
         let lines = format!(
