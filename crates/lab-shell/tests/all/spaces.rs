@@ -320,3 +320,31 @@ fn a_job_leads_to_its_volume() {
     let it = &mut lab("Use-LabPreset s2d; Invoke-LabFault DriveFailed WP0001; $job = @(Get-StorageJob)[-1]");
     check(it, "($job | Get-VirtualDisk).FriendlyName + '-Repair' -eq $job.Name", "True");
 }
+
+#[test]
+fn v9_a_move_of_files_fails_if_the_pool_cannot_hold_them() {
+    let lab = &mut lab(
+        r"Use-LabPreset s2d -Nodes 2 -Era 2025 -Bare; Add-LabDrive N1, N2 -Media SSD -Size 20GB -Count 4
+        Enable-ClusterS2D -Confirm:$false; 'T', 'U' | % { New-Volume -FriendlyName $_ -Size 1TB -ProvisioningType Thin }
+        Enter-PSSession N1; New-VM DB 2GB -Path C:\ClusterStorage\T -NewVHDPath C:\ClusterStorage\T\db.vhdx -NewVHDSizeBytes 40GB
+        Start-VM DB; Set-LabVMDiskLoad DB 800Mbps; Wait-Lab 10m",
+    );
+    let moved =
+        r"Move-VMStorage DB C:\ClusterStorage\U -ErrorAction Ignore -WarningAction Ignore; Wait-Lab 5m";
+    check(lab, &format!("{moved}; Get-VM DB | % {{ $_.State; $_.Path }}"), r"Running C:\ClusterStorage\T…");
+}
+
+#[test]
+fn v9_a_thin_volume_takes_space_for_moved_files_at_once_and_none_for_a_fixed_disk() {
+    let lab = &mut lab(
+        r"Use-LabPreset s2d -Era 2025; Enter-PSSession N1; New-Volume -FriendlyName T -Size 10TB -ProvisioningType Thin
+        Wait-Lab 1h; Set-LabVMDiskLoad SQL1 0; $empty = (Get-VirtualDisk T).FootprintOnPool
+        Move-VMStorage SQL1 C:\ClusterStorage\T; Wait-Lab 1s; $moved = (Get-VirtualDisk T).FootprintOnPool
+        New-VHD C:\ClusterStorage\T\big.vhdx -Fixed -SizeBytes 8TB; Set-LabVMDiskLoad SQL1 1Mbps; Wait-Lab 5m",
+    );
+    check(
+        lab,
+        "$moved -gt $empty + 10GB; (Get-VirtualDisk T).FootprintOnPool -lt $moved + 10GB",
+        "True True",
+    );
+}

@@ -125,7 +125,7 @@ impl World {
         let room = self.free_space(lun);
         self.compute_part().vms[id].files.open.0 += wanted.min(room).0;
         self.watch_free_space(id, lun, cx);
-        if !self.write_blocks(lun, self.written_space(lun), cx) {
+        if !self.write_blocks(lun, self.data_on(lun), cx) {
             self.on_storage_changed(cx);
         } else if wanted > room {
             self.pause_for_space(id, host, lun, cx);

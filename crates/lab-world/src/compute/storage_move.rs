@@ -135,7 +135,12 @@ impl World {
 
     pub(crate) fn on_mirrored(&mut self, vm: VmId, cx: &mut Cx<'_>) {
         let Some(plan) = self.vms.get(vm).and_then(|vm| vm.moving.clone()) else { return };
-        let from = self.vm_place(vm);
+        let (from, guest) = (self.vm_place(vm), &self.vms[vm]);
+        let target = self.lun_at(plan.home).filter(|_| plan.home != guest.home);
+        if let Some(lun) = target.filter(|lun| !self.has_blocks_for(*lun, guest.files.size())) {
+            cx.emit_as_cause(Event::PoolExhausted { array: self.luns[lun].array, lun });
+            return self.fail_storage_move(vm, cx);
+        }
         match plan.to {
             _ if !self.may_open_other_homes(from, vm) => self.fail_storage_move(vm, cx),
             None if self.may_open(from, plan.home) => self.switch_to_new_files(vm, cx),
@@ -168,6 +173,9 @@ impl World {
         self.move_drives_to_folder(vm);
         cx.emit_as_cause(Event::StorageMoved(vm));
         self.on_drives_changed(vm, cx);
+        if self.lun_of(&self.vms[vm]).is_some_and(|lun| !self.write_blocks(lun, self.data_on(lun), cx)) {
+            self.on_storage_changed(cx);
+        }
         self.schedule_rate_update(cx);
     }
 

@@ -18,7 +18,7 @@ impl World {
 
     /// True if the guest writes to a thin LUN that finds no free block. Assumed: it then waits as for a disk
     /// that does not answer (facts: storage §2: unsourced).
-    pub(crate) fn is_out_of_blocks(&self, vm: VmId) -> bool {
+    pub fn is_out_of_blocks(&self, vm: VmId) -> bool {
         let guest = &self.vms[vm];
         let full = |lun: LunId| {
             let disk = &self.luns[lun];
@@ -26,6 +26,19 @@ impl World {
         };
         guest.disk_load.0 > 0
             && self.lun_of(guest).into_iter().chain(guest.pass_through.iter().map(|disk| disk.lun)).any(full)
+    }
+
+    /// What a volume's files need blocks for. Assumed: making a fixed virtual disk writes no data.
+    pub(crate) fn data_on(&self, lun: LunId) -> Bytes {
+        self.written_space(lun).saturating_sub(self.space_of_fixed_disks(lun))
+    }
+
+    /// True if the pool has the blocks for so much more data on a LUN.
+    pub(crate) fn has_blocks_for(&self, lun: LunId, more: Bytes) -> bool {
+        let disk = &self.luns[lun];
+        !disk.thin
+            || (self.data_on(lun).0 + more.0).min(disk.size.0)
+                <= disk.allocated.0 + self.pool_free(disk.array).0
     }
 
     /// Grows a thin LUN's allocation to `written` bytes in total. Returns false if the pool runs out.
@@ -40,7 +53,7 @@ impl World {
         let there = Bytes(disk.allocated.0 + free.0);
         disk.allocated = wanted.min(there);
         if wanted > there {
-            cx.emit(Event::PoolExhausted { array, lun });
+            cx.emit_as_cause(Event::PoolExhausted { array, lun });
         }
         wanted <= there
     }

@@ -117,6 +117,10 @@ impl World {
         self.loose_disks(lun).map(|vhd| self.space_of(vhd)).sum()
     }
 
+    pub(crate) fn space_of_fixed_disks(&self, lun: LunId) -> Bytes {
+        self.loose_disks(lun).filter(|vhd| self.is_fixed(vhd)).map(|vhd| vhd.size).sum()
+    }
+
     pub(crate) fn space_of(&self, vhd: &Vhd) -> Bytes {
         self.contents(vhd).map_or(Bytes::ZERO, |it| if it.format.is_fixed { vhd.size } else { it.written })
     }
