@@ -542,3 +542,21 @@ fn the_failure_that_took_a_vm_away_is_not_why_it_cannot_move_back() {
         "blocks TCP port 6600 (0x8007274C). [steps below]",
     );
 }
+
+#[test]
+fn an_eviction_that_retires_drives_is_not_blamed_on_them() {
+    assert_says(
+        "Use-LabPreset s2d -Nodes 4; Remove-ClusterNode N4 -CleanupDisks -Force; Wait-Lab 5m; why N4",
+        "evicted from the cluster. The cause: an administrator ordered the eviction of N4 with -CleanupDisks.",
+    );
+}
+
+#[test]
+fn a_full_pool_is_not_blamed_on_the_move_that_brought_the_vm() {
+    let night = r"Use-LabPreset s2d -Nodes 2 -Era 2025 -Bare; Add-LabDrive N1, N2 -Media SSD -Size 20GB -Count 4
+        Enable-ClusterS2D -Confirm:$false; New-Volume -FriendlyName T -Size 1TB -ProvisioningType Thin; Enter-PSSession N1
+        New-VM DB 2GB -Path C:\VMs -NewVHDPath C:\VMs\db.vhdx -NewVHDSizeBytes 100GB | Start-VM
+        Move-VMStorage DB C:\ClusterStorage\T; Set-LabVMDiskLoad DB 800Mbps; Wait-Lab 20m; why DB";
+    assert_says(night, "It began with this: the pool is full, so T cannot grow.");
+    assert_says(&night.replace("Wait-Lab 20m", "Wait-Lab 1h"), "The storage is thin, and its pool is full.");
+}

@@ -33,7 +33,7 @@ pub(crate) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             drive_state(world, *state).field("host", host).field("count", &drives.len()).detail("drives", &which)
         }
         Event::Retired(drive, true) => of_drive("DriveRetired", drive).text("The drive {it} was retired.")
-            .rule("facts: s2d J1", "The pool retires a drive that has failed or has been missing for 15 minutes, unless its whole node is down."),
+            .rule("facts: s2d J1", "A drive is retired by a command, or by the pool if it has failed or has been missing for 15 minutes while its node is up."),
         Event::Retired(drive, false) => of_drive("DriveUsed", drive).text("The pool uses the drive {it} again."),
         Event::Stalled(drive) => of_drive("DriveStalled", drive).text("The drive {it} answered too late, and missed writes."),
         Event::Rebound(drive) => of_drive("CacheRebound", drive).text("The drives behind the cache drive {it} went on without it.")

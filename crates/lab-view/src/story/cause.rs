@@ -77,10 +77,11 @@ pub(super) fn suspect(command: &Command) -> Option<Suspect> {
         | Command::Upkeep(Upkeep::Edit(Edit::Vm(_, VmEdit::Connect(_, None) | VmEdit::RemoveAdapter(_)))) => {
             Some(Suspect::Failure)
         }
-        Command::Spaces(order) => {
-            matches!(**order, SpacesOrder::Maintain(_, true) | SpacesOrder::Retire(_, true))
-                .then_some(Suspect::Failure)
-        }
+        Command::Spaces(order) => matches!(
+            **order,
+            SpacesOrder::Maintain(_, true) | SpacesOrder::Retire(_, true) | SpacesOrder::EmptyNode(_)
+        )
+        .then_some(Suspect::Failure),
         Command::Cluster(order) | Command::ClusterAt { order, .. } => match order {
             Order::Pause { .. }
             | Order::Drain { .. }
@@ -251,6 +252,9 @@ pub(super) fn command_sentence(world: &World, command: &Command) -> Option<Strin
         }
         Command::Spaces(order) if matches!(**order, SpacesOrder::Maintain(_, true)) => {
             format!("put the drives of {} into maintenance mode", hosts(order.hosts()))
+        }
+        Command::Spaces(order) if let SpacesOrder::EmptyNode(host) = **order => {
+            format!("ordered the eviction of {} with -CleanupDisks", hosts(&[host]))
         }
         Command::Upkeep(
             Upkeep::Update(true) | Upkeep::UpdateWith(_) | Upkeep::UpdateWithRepairTimeout(..),

@@ -17,8 +17,8 @@ use super::drain::events_of_drain;
 use super::why::{lacks_storage, trace_root};
 use super::{Impact, Service, State, impact_of};
 use crate::availability::Reason;
-use crate::explain::cluster_event_of;
 use crate::explain::copies::spaces_event;
+use crate::explain::{cluster_event_of, root_cause};
 use crate::record::{Entry, entry};
 
 /// A failure that has nothing to do with an effect can still shift it: a message takes another network, or a timer
@@ -138,6 +138,13 @@ impl Effect<'_> {
             Self::Event(_) => SimDuration::ZERO,
         };
         !without_disk(from + SLACK * 2).is_zero() && without_disk(until) * 2 >= until.since(from)
+    }
+
+    /// True for an outage that began when a guest's writes found no room. No order is its trigger.
+    pub(super) fn is_by_writes(&self, session: &Session) -> bool {
+        let Self::Outage(outage) = self else { return false };
+        let root = outage.phases.first().and_then(|it| root_cause(session.world(), session.log(), it.event));
+        root.is_some_and(|it| matches!(it.event, Event::PoolExhausted { .. } | Event::DiskLoadSet { .. }))
     }
 
     /// True for an outage that began with a request to stop.

@@ -236,9 +236,12 @@ impl<'a> Trials<'a> {
         } else {
             None
         };
+        let is_by_writes = effect.is_by_writes(self.session);
         for (index, kind) in self.suspects(effect) {
             let is_before = self.session.journal()[index].time <= effect.start() + AT_ONCE;
-            if kind == Suspect::Order && !self.may_blame_order(effect, index, trigger.is_some()) {
+            if kind == Suspect::Order
+                && !self.may_blame_order(effect, index, trigger.is_some() || is_by_writes)
+            {
                 continue;
             }
             if trigger.is_some() && effect.is_requested() {

@@ -313,12 +313,13 @@ pub(super) fn is_left_off(world: &World, vm: VmId) -> bool {
 }
 
 fn has_storage(world: &World, vm: VmId) -> bool {
-    world.vm_homes(vm).all(|home| match home {
-        // The disk of a failed role is not mounted.
-        VmHome::Lun(lun) => world.reaches_lun(world.vm_place(vm), lun),
-        VmHome::Csv(csv) if world.csvs.get(csv).is_some_and(|it| it.maintenance) => false,
-        home => world.reaches_home(world.vm_place(vm), home),
-    })
+    !world.is_out_of_blocks(vm)
+        && world.vm_homes(vm).all(|home| match home {
+            // The disk of a failed role is not mounted.
+            VmHome::Lun(lun) => world.reaches_lun(world.vm_place(vm), lun),
+            VmHome::Csv(csv) if world.csvs.get(csv).is_some_and(|it| it.maintenance) => false,
+            home => world.reaches_home(world.vm_place(vm), home),
+        })
 }
 
 /// The log does not show why the cluster stops a VM, nor that a failed VM has its storage back or was taken offline.
@@ -514,7 +515,11 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             down("The cluster has lost quorum: too few votes are left, so no node may run a VM.")
         }
         (Reason::NoDisk, _) => {
-            let why = why_offline(&world, vm).map(|why| format!(" {why}")).unwrap_or_default();
+            let is_full = || {
+                world.is_out_of_blocks(vm).then(|| "The storage is thin, and its pool is full.".to_owned())
+            };
+            let why =
+                why_offline(&world, vm).or_else(is_full).map(|why| format!(" {why}")).unwrap_or_default();
             format!("{names} {is} down because {its} storage does not answer.{why}")
         }
         (Reason::VolumeFull, _) => format!("{names} {is} paused because {its} volume is full."),
