@@ -227,14 +227,18 @@ fn path_lost_at(session: &Session, csv: CsvId, pause: &Change) -> Option<SimTime
 /// Without this, a node that the others have removed seems to have lost a cable.
 fn shut_out_sentence(world: &World, csv: CsvId, host: HostId) -> Option<String> {
     let volume = &world.csvs[csv];
-    let coordinator = volume.coordinator.filter(|it| world.hosts[*it].service().is_some())?;
-    (!world.is_in_view_of(coordinator, host) && world.reaches_lun(host, volume.lun)).then(|| {
-        let name = world.host_name(host);
-        format!(
-            "{name} still has a path, but is no longer a member, and only members may write to {}.",
-            volume.folder
-        )
-    })
+    let coordinator = volume.coordinator?;
+    let (own, theirs) = (world.hosts[host].service(), world.hosts[coordinator].service()?);
+    // Only a forced start makes two sides. Otherwise the node has just not learnt yet that it is out.
+    let is_split =
+        own.is_some_and(|own| !own.members().is_empty() && (own.is_forced() || theirs.is_forced()));
+    let why = if is_split {
+        "the other side of the split brain has taken"
+    } else {
+        "is no longer a member, and only members may write to"
+    };
+    (!world.is_in_view_of(coordinator, host) && world.reaches_lun(host, volume.lun))
+        .then(|| format!("{} still has a path, but {why} {}.", world.host_name(host), volume.folder))
 }
 
 fn pause_reason(world: &World, csv: CsvId) -> String {

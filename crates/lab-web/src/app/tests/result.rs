@@ -491,3 +491,21 @@ fn the_details_are_not_green_where_the_tree_is_amber() {
     let row = &details(ObjectRef::Host(HostId(0))).lists[0].rows[0];
     assert_eq!((row.name.as_str(), row.state), ("SQL1", "held by backup"));
 }
+
+#[test]
+fn in_a_split_brain_neither_side_is_said_to_be_out_of_the_cluster() {
+    let mut lab = after_script(
+        "cluster -Nodes 5 -Witness None -Era 2022; New-LabRole SQL1 -Node N1 -Memory 2GB
+        'Public', 'Heartbeat' | % { Disable-LabNetwork $_ -Between N1, N2, N3 -And N4, N5 }",
+    );
+    lab_shell::Shell::new().run("Start-ClusterNode N4 -ForceQuorum", &mut lab.session);
+    let told = Vec::from_iter((0..120).map(|_| {
+        lab.session.advance_by(SimDuration::from_millis(500));
+        words_of(&lab)
+    }));
+    let is_told = |words| told.iter().any(|it| it.contains(words));
+    assert!(
+        is_told("the other side of the split brain has taken Volume1") && !is_told("no longer a member"),
+        "{told:#?}"
+    );
+}
