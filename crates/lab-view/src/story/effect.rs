@@ -143,8 +143,12 @@ impl Effect<'_> {
     /// True for an outage that began when a guest's writes found no room. No order is its trigger.
     pub(super) fn is_by_writes(&self, session: &Session) -> bool {
         let Self::Outage(outage) = self else { return false };
-        let root = outage.phases.first().and_then(|it| root_cause(session.world(), session.log(), it.event));
-        root.is_some_and(|it| matches!(it.event, Event::PoolExhausted { .. } | Event::DiskLoadSet { .. }))
+        let world = session.world();
+        let root = outage.phases.first().and_then(|it| root_cause(world, session.log(), it.event));
+        // A guest that begins to write to a pool that is already full logs nothing about the pool.
+        let waits_for_room = outage.state == Some(State::Vm(Reason::NoDisk))
+            && matches!(outage.who, Service::Vm(vm) if world.vms.contains(vm) && world.is_out_of_blocks(vm));
+        waits_for_room || root.is_some_and(|it| matches!(it.event, Event::PoolExhausted { .. }))
     }
 
     /// True for an outage that began with a request to stop.
