@@ -332,6 +332,11 @@ fn v9_a_move_of_files_fails_if_the_pool_cannot_hold_them() {
     let moved =
         r"Move-VMStorage DB C:\ClusterStorage\U -ErrorAction Ignore -WarningAction Ignore; Wait-Lab 5m";
     check(lab, &format!("{moved}; Get-VM DB | % {{ $_.State; $_.Path }}"), r"Running C:\ClusterStorage\T…");
+    check(
+        lab,
+        "(Get-LabEvent | Select-Object -Last 2).Message",
+        "The pool is full, so U cannot grow. The files of DB were not moved; it stays with the old ones.",
+    );
 }
 
 #[test]

@@ -559,4 +559,10 @@ fn a_full_pool_is_not_blamed_on_the_move_that_brought_the_vm() {
         Move-VMStorage DB C:\ClusterStorage\T; Set-LabVMDiskLoad DB 800Mbps; Wait-Lab 20m; why DB";
     assert_says(night, "It began with this: the pool is full, so T cannot grow.");
     assert_says(&night.replace("Wait-Lab 20m", "Wait-Lab 1h"), "The storage is thin, and its pool is full.");
+    let idle = r"New-VM WEB 2GB -Path C:\VMs -NewVHDPath C:\VMs\web.vhdx -NewVHDSizeBytes 1GB | Start-VM
+        Move-VMStorage WEB C:\ClusterStorage\T; Move-VMStorage DB";
+    let later =
+        night.replace("Move-VMStorage DB", idle) + "; Set-LabVMDiskLoad WEB 1Mbps; Wait-Lab 5m; why WEB";
+    // WRONG: the cause is the full pool. Only the sentence about the present state names it.
+    assert_says(&later, "reach WEB for 5 min. Its start has no cause in this run");
 }
