@@ -227,12 +227,9 @@ fn path_lost_at(session: &Session, csv: CsvId, pause: &Change) -> Option<SimTime
 /// Without this, a node that the others have removed seems to have lost a cable.
 fn shut_out_sentence(world: &World, csv: CsvId, host: HostId) -> Option<String> {
     let volume = &world.csvs[csv];
-    let coordinator = volume.coordinator?;
-    let (own, theirs) = (world.hosts[host].service(), world.hosts[coordinator].service()?);
-    // Only a forced start makes two sides. Otherwise the node has just not learnt yet that it is out.
-    let is_split =
-        own.is_some_and(|own| !own.members().is_empty() && (own.is_forced() || theirs.is_forced()));
-    let why = if is_split {
+    let coordinator = volume.coordinator.filter(|it| world.hosts[*it].service().is_some())?;
+    let has_own_side = world.hosts[host].service().is_some_and(|own| !own.members().is_empty());
+    let why = if has_own_side && world.may_be_split(host, coordinator) {
         "the other side of the split brain has taken"
     } else {
         "is no longer a member, and only members may write to"

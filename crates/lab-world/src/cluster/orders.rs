@@ -159,16 +159,19 @@ impl World {
         self.repeat_removals(leader, cx);
     }
 
-    /// False if the service that took the order is in the leader's view, or runs on the other side of a split. Only a
-    /// forced start makes two sides: otherwise the node has just not learnt yet that it is out.
+    /// False if the service that took the order is in the leader's view, or runs on the other side of a split.
     fn has_lost_its_node(&self, sent: &SentOrder, leader: HostId) -> bool {
         let taker = self.hosts.get(sent.host).and_then(|host| host.service());
         taker.filter(|_| self.service_run(sent.host) == sent.run).is_none_or(|taker| {
-            let is_split =
-                taker.is_forced() || self.hosts[leader].service().is_some_and(ClusterService::is_forced);
-            let runs_apart = is_split && taker.is_quorate() && !self.hangs(sent.host);
+            let runs_apart =
+                self.may_be_split(leader, sent.host) && taker.is_quorate() && !self.hangs(sent.host);
             !runs_apart && !self.is_in_view_of(leader, sent.host)
         })
+    }
+
+    /// Only a forced start makes two sides. Otherwise a node outside the view has just not learnt yet that it is out.
+    pub fn may_be_split(&self, one: HostId, other: HostId) -> bool {
+        [one, other].into_iter().any(|host| self.hosts[host].service().is_some_and(ClusterService::is_forced))
     }
 
     /// True if the cluster service of `observer` counts `host` as a member, whether or not that still runs.

@@ -116,7 +116,8 @@ impl World {
         self.nics[nic].enabled && passes(nic) && self.uplink(nic).is_some_and(passes)
     }
 
-    /// True if the adapter and its network work, be that a virtual switch or a wire.
+    /// True if the adapter and its network work, be that a virtual switch or a wire. What Windows reports can differ:
+    /// see [`Self::shows_link`].
     pub fn has_link(&self, id: NicId) -> bool {
         let nic = &self.nics[id];
         let network = &self.networks[nic.network];
