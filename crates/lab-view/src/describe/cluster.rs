@@ -105,7 +105,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &ClusterEvent) -> Descriptio
 
         // Votes and the witness
         ClusterEvent::QuorumLost { votes, total, adjusting } => with_vote_count(new("QuorumLost"), *votes, *total, *adjusting)
-            .text("{who} has {votes} of {total} votes{remark} and needs {needed}: its cluster service stops.")
+            .text("{who} has {votes} of {total} votes{witness} and needs {needed}: its cluster service stops.{adjustment}")
             .rule("facts: quorum R1", MAJORITY),
         ClusterEvent::CannotForm { votes, total, outdated, adjusting } => {
             let event = with_vote_count(new("CannotForm"), *votes, *total, *adjusting).field("outdated", outdated);
@@ -115,7 +115,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &ClusterEvent) -> Descriptio
                     .rule("facts: quorum §4", "Only a node with the latest configuration may form the cluster.")
             } else {
                 event
-                    .text("{who} cannot form the cluster: it reaches {votes} of {total} votes{remark} and needs {needed}.")
+                    .text("{who} cannot form the cluster: it reaches {votes} of {total} votes{witness} and needs {needed}.{adjustment}")
                     .rule("facts: quorum R1", MAJORITY)
             }
         }
@@ -300,8 +300,8 @@ fn view_installed(event: Description<'_>, members: NodeSet, votes: u32, total: u
 
 fn with_vote_count(event: Description<'_>, votes: u32, total: u32, adjusting: bool) -> Description<'_> {
     // The figures are those of the count that it misses, which may be either.
-    let old = if adjusting {
-        " (no majority confirmed the adjustment, so the old and the new count both apply)"
+    let adjustment = if adjusting {
+        " No majority has confirmed the last adjustment of the votes, so it needs a majority of both the old and the new votes."
     } else {
         ""
     };
@@ -309,7 +309,8 @@ fn with_vote_count(event: Description<'_>, votes: u32, total: u32, adjusting: bo
     event
         .field("votes", &votes)
         .field("total", &total)
-        .detail("remark", &format!("{old}{witness}"))
+        .detail("witness", &witness)
+        .detail("adjustment", &adjustment)
         .detail("needed", &Votes(total).majority().0)
 }
 
