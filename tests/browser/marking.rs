@@ -43,19 +43,19 @@ fn one_line_holds_two_lessons_and_the_one_that_the_trainer_lacks_gets_no_mark() 
         tab.script(store, &[EXERCISE.into()]);
         tab.goto(&line[line.find('#').expect("it has a link")..]);
         tab.wait_for_text("1 of 1: Took a wrong way, and was told “Priority decides");
-        tab.find("button", "2 of 2, 1 solution");
+        tab.find("button", "2 of 2, a solution was used");
         change(
             tab,
             ".marking label:nth-of-type(2) select",
             "Half the points of its goals, rounded up",
             "change",
         );
-        tab.find("button", "1 of 2, 1 solution").click();
+        tab.find("button", "1 of 2, a solution was used").click();
         tab.wait_for_text("1 hint · 1 solution");
         tab.wait_for_text("1, then the solution");
         assert_accessible_everywhere(tab);
         escape(tab);
         tab.press(&[Key::Right]);
-        tab.wait_for_script("document.activeElement.textContent.endsWith('no mark, with a note')");
+        tab.wait_for_script("document.activeElement.textContent.endsWith('no mark, there is a note')");
     });
 }

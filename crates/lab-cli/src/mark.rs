@@ -194,15 +194,13 @@ fn overview(table: &ClassTable<'_>, mut grid: Rows) -> String {
         ]
     }));
     let notes: Rows = table.notes().iter().map(|it| vec![format!("{}: {}", it.subject(), it.text)]).collect();
-    let key = "S: a solution was used. !: there is a note. -: not handed in.\n";
-    let parts = [align_columns(&grid) + key, align_columns(&lessons), align_columns(&notes)];
+    let key = format!("{} -: not handed in.\n", Cell::KEY);
+    let parts = [align_columns(&grid) + &key, align_columns(&lessons), align_columns(&notes)];
     format!("{}\n", parts.join("\n").trim_end())
 }
 
 fn signs(cell: Option<&Cell<'_>>) -> String {
-    let Some(cell) = cell else { return "-".into() };
-    let signs = [(cell.tally.is_some_and(|it| it.solutions > 0), 'S'), (!cell.notes().is_empty(), '!')];
-    signs.into_iter().filter(|(applies, _)| *applies).map(|(_, sign)| sign).collect()
+    cell.map_or_else(|| "-".into(), |cell| cell.signs().map(|(sign, _)| sign).collect())
 }
 
 /// Names and titles come from learners, so no control character reaches the terminal.

@@ -3,7 +3,7 @@
 use std::iter::Sum;
 use std::rc::Rc;
 
-use lab_lessons::{Lesson, Saved, SolutionCost, StepResult};
+use lab_lessons::{Lesson, Saved, SolutionCost, Standing, StepResult};
 
 use super::Column;
 
@@ -66,6 +66,13 @@ impl Row {
             hints: self.steps.iter().map(|step| step.hints).sum(),
             solutions: self.steps.iter().filter(|step| step.is_solution_shown).count(),
         })
+    }
+
+    /// Whether it was handed in with steps still to do. Pressing Finish is no step.
+    pub(super) fn is_unfinished(&self) -> bool {
+        let (Some(saved), Some(lesson)) = (&self.saved, &self.lesson) else { return false };
+        let Standing { is_finished, step: (step, steps), .. } = saved.standing(lesson);
+        !is_finished && (step < steps || self.steps.last().is_none_or(|it| !it.is_passed))
     }
 
     /// Whether it stands for the trainer's own link, which a chat or a reply often repeats.

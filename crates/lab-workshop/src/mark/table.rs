@@ -220,6 +220,19 @@ impl<'a> Learner<'a> {
 }
 
 impl<'a> Cell<'a> {
+    /// What the signs of a cell mean.
+    pub const KEY: &'static str = "U: unfinished. S: a solution was used. !: there is a note.";
+
+    /// The signs that stand after its points, each with its meaning.
+    pub fn signs(&self) -> impl Iterator<Item = (char, &'static str)> {
+        let signs = [
+            (self.row.is_unfinished(), 'U', "unfinished"),
+            (self.tally.is_some_and(|it| it.solutions > 0), 'S', "a solution was used"),
+            (!self.notes().is_empty(), '!', "there is a note"),
+        ];
+        signs.into_iter().filter(|(applies, ..)| *applies).map(|(_, sign, meaning)| (sign, meaning))
+    }
+
     fn of(mut rows: Vec<&'a Row>, Rules { counts, solution_cost }: Rules) -> Option<Self> {
         rows.sort_by_key(|row| row.handed_in_at());
         let is_final = |at: &usize| !rows[at + 1..].iter().any(|later| later.may_continue(rows[*at]));

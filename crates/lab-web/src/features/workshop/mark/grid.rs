@@ -1,6 +1,5 @@
 //! Learners by lessons. The table is one stop for the Tab key, and the arrow keys move within it.
 
-use lab_text::counted;
 use lab_workshop::mark::{Cell, ClassTable, Learner, LessonSummary, Tally};
 use yew::prelude::*;
 
@@ -54,7 +53,7 @@ pub(super) fn grid(
                     <tbody>{ for table.learners.iter().enumerate().map(line) }</tbody>
                 </table>
             </div>
-            <p class="quiet small">{ "A mark opens its answers, hints and run. S: a solution was used. !: there is a note. –: not handed in." }</p>
+            <p class="quiet small">{ format!("A mark opens its answers, hints and run. {} –: not handed in.", Cell::KEY) }</p>
         </>
     }
 }
@@ -69,28 +68,28 @@ fn heading(LessonSummary { title, out_of, .. }: &LessonSummary) -> Html {
 }
 
 fn cell(cell: Option<&Cell<'_>>, lesson: &LessonSummary, at: Position, current: Position) -> Html {
-    let (tally, has_note) = (cell.and_then(|it| it.tally), cell.is_some_and(|it| !it.notes().is_empty()));
-    let (shown, shade, spoken) = match tally {
+    let (shown, shade, mut spoken) = match cell.and_then(|it| it.tally) {
         None if cell.is_none() => ("–".to_owned(), None, "not handed in".to_owned()),
         None => (String::new(), None, "no mark".to_owned()),
-        Some(Tally { points, out_of, solutions, .. }) => {
+        Some(Tally { points, out_of, .. }) => {
             let most = if Some(out_of) == lesson.out_of { String::new() } else { format!("/{out_of}") };
             let shade = match points {
                 _ if points == out_of => "is-full",
                 0 => "is-zero",
                 _ => "is-part",
             };
-            let used =
-                if solutions > 0 { format!(", {}", counted(solutions, "solution")) } else { String::new() };
-            (format!("{points}{most}"), Some(shade), format!("{points} of {out_of}{used}"))
+            (format!("{points}{most}"), Some(shade), format!("{points} of {out_of}"))
         }
     };
-    let signs = [tally.is_some_and(|it| it.solutions > 0).then_some("S"), has_note.then_some("!")];
-    let spoken = spoken + if has_note { ", with a note" } else { "" };
+    let mut signs = String::new();
+    for (sign, meaning) in cell.into_iter().flat_map(Cell::signs) {
+        signs.push(sign);
+        spoken.extend([", ", meaning]);
+    }
     html! {
         <td>
             <button type="button" id={id_of(at)} class={shade} tabindex={if at == current { "0" } else { "-1" }} aria-haspopup="dialog">
-                <span aria-hidden="true">{ shown }<small>{ signs.into_iter().flatten().collect::<String>() }</small></span>
+                <span aria-hidden="true">{ shown }<small>{ signs }</small></span>
                 <span class="unseen">{ spoken }</span>
             </button>
         </td>
