@@ -253,6 +253,7 @@ fn without_storage_next_asks_for_the_variant_that_a_reload_has_lost() {
         set.variant = 2;
         tab.goto(&format!("monday.html{}", set.address(&set.members()[0])));
         finish_lesson(tab);
+        tab.wait_for_text("This browser forgets your result");
         tab.find("link", "Next: Choose your variant again").click();
         tab.find("link", "Variant 2").click();
         tab.find("link", "Start lesson 2").click();

@@ -11,7 +11,7 @@ use super::progress;
 use super::prose::Prose;
 use super::score;
 use super::source::CardSource;
-use crate::platform::dom;
+use crate::platform::{dom, storage};
 use crate::state::lab::{Lab, use_lab};
 use crate::state::lesson_set;
 use crate::state::page::{Page, current_page};
@@ -342,14 +342,19 @@ impl Draw<'_> {
             if has_others { attempt.variant % attempt.lesson.variants + 1 } else { attempt.variant };
         let (page, lesson) = (self.page.clone(), attempt.lesson.clone());
         let onagain = Callback::from(move |()| super::resume::start_over(&page, &lesson, variant));
+        let next = next_link(&attempt.lesson);
+        let would_be_lost = next.is_some() && super::resume::is_on() && !storage::is_allowed();
         html! {
             <>
                 <p class={classes!("lesson-note", "lesson-score", (card.points == attempt.lesson.points()).then_some("is-ok"))}>
                     <strong>{ score::total(&attempt, card) }</strong>{ " " }{ score::account(&attempt) }
                 </p>
                 { self.prose.text(&card.text) }
+                if would_be_lost {
+                    <p class="lesson-note is-warn">{ "This browser forgets your result when you close or reload the page. Press Hand in before you go on." }</p>
+                }
                 <div class="lesson-tools">
-                    if let Some((href, label)) = next_link(&attempt.lesson) {
+                    if let Some((href, label)) = next {
                         <a class="button primary" {href}>{ label }</a>
                     } else {
                         { self.hand_in_button(Weight::Primary) }
