@@ -34,7 +34,7 @@ pub use impact::{Impact, Phase, State, impact_of, impacts};
 pub use live_migration::missed_faults;
 pub use named::{Line, NamedAnswer, Timeline, why_named};
 pub(crate) use repair::cleared_sentence;
-pub use repair::{Repair, clearing_label, repair, repair_label};
+pub use repair::{Repair, clearing_label, last_repaired_failure, repair, repair_label};
 pub use segment::{End, Segment, Timing};
 pub use summary::Summary;
 pub use why::{Explanation, why};

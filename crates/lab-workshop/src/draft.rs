@@ -6,6 +6,7 @@ use lab_lessons::{Lesson, LessonError, selftest};
 use lab_session::Session;
 use lab_shell::scenario;
 use lab_text::powershell::quoted;
+use lab_view::story::last_repaired_failure;
 
 use crate::one_line;
 
@@ -40,7 +41,6 @@ pub struct Draft {
 }
 
 impl Draft {
-    /// The start ends at the moment that the run shows.
     pub fn of(session: &Session) -> Self {
         let commands = scenario::steps(session);
         Self {
@@ -55,7 +55,7 @@ impl Draft {
                 .map(|(at, (title, check))| Goal { title, check, is_chosen: at == 0 })
                 .collect(),
             commands,
-            start_ends: session.played(),
+            start_ends: end_of_start(session),
         }
     }
 
@@ -97,6 +97,13 @@ impl Draft {
             None => start,
         }
     }
+}
+
+/// The moment to which the author has rewound the run. Without one, a repair is taken to be the solution.
+fn end_of_start(session: &Session) -> usize {
+    let is_rewound = session.played() < session.journal().len();
+    let failure = if is_rewound { None } else { last_repaired_failure(session) };
+    failure.map_or(session.played(), |index| index + 1)
 }
 
 /// In a lesson file a heading would begin another step, so it becomes a bold paragraph.

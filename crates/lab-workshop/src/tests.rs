@@ -163,6 +163,17 @@ fn draft_of(script: &str) -> Draft {
 }
 
 #[test]
+fn the_start_ends_with_the_last_failure_that_was_repaired() {
+    let both_off = "Stop-LabHost HV1 -TurnOff; Stop-LabHost HV2 -TurnOff; Wait-Lab 1m";
+    let repaired = draft_of(&format!("{both_off}; Start-LabHost HV1, HV2; Wait-Lab 10m"));
+    assert_eq!(repaired.start_ends, 2, "{:?}", repaired.commands);
+    assert_eq!(selftest::test(&lesson(&repaired.text()), 1).err(), None);
+    let unrepaired =
+        draft_of("Stop-LabHost HV1 -TurnOff; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000");
+    assert_eq!(unrepaired.start_ends + 1, unrepaired.commands.len());
+}
+
+#[test]
 fn a_solution_of_several_commands_has_only_round_waits_between_them() {
     let run = "Stop-ClusterGroup SQL1; (Get-ClusterGroup SQL1).Priority = 3000; Start-ClusterGroup SQL1; \
                Move-ClusterVirtualMachineRole SQL1 -Node HV2";

@@ -100,7 +100,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-rehearsal",
         ],
     ),
-    ("lab-workshop", &["lab-session", "lab-charts", "lab-shell", "lab-lessons"]),
+    ("lab-workshop", &["lab-session", "lab-view", "lab-charts", "lab-shell", "lab-lessons"]),
     ("lab-import", &[]),
     (
         "lab-rehearsal",

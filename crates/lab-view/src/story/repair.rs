@@ -2,6 +2,8 @@
 
 mod label;
 
+use std::mem::discriminant;
+
 use lab_cluster::{CORE_GROUP, Drain, GroupState, Order, StartMode};
 use lab_session::Session;
 use lab_units::map::Set;
@@ -16,6 +18,7 @@ use lab_world::{Command, World};
 
 pub(crate) use self::label::cleared_sentence;
 pub use self::label::{clearing_label, repair_label};
+use super::cause::suspect;
 use super::sentences::{exact_reason, is_left_off};
 use crate::availability::{Ledger, Reason};
 use crate::cluster::{is_lost_witness_replaced, witness_to_start};
@@ -63,6 +66,20 @@ pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
         .or_else(|| start_own_service(session))
         .or_else(|| world.clusters.ids().find_map(|it| restart_core(session, it)))
         .or_else(|| undo(end_pause))
+}
+
+/// The index in the journal of the newest failure that a later command has repaired.
+pub fn last_repaired_failure(session: &Session) -> Option<usize> {
+    let played = &session.journal()[..session.played()];
+    let is_repaired = |failure: &usize| {
+        let (command, after) = (&played[*failure].command, session.before_command(failure + 1));
+        let repair = reverse(&after.model().about(after.model().cluster_named_by(command)), command.inner());
+        // By its kind alone, because one command may switch several hosts on.
+        let kind = repair.and_then(|it| Some(discriminant(it.commands.first()?.inner())));
+        played[failure + 1..].iter().any(|later| Some(discriminant(later.command.inner())) == kind)
+    };
+    let newest_first = (0..played.len().saturating_sub(1)).rev().take(RECENT_COMMANDS);
+    newest_first.filter(|it| suspect(&played[*it].command).is_some()).find(is_repaired)
 }
 
 /// A failed volume or role stays failed until its next retry, although its storage is back, and the end of a volume's
