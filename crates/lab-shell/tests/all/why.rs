@@ -475,7 +475,7 @@ fn what_makes_a_node_ask_a_lost_witness_again_is_no_cause_of_its_silence() {
                 "Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault WitnessLost; Wait-Lab 2m; {stop}; Wait-Lab 2m
                 Start-LabHost HV2; Wait-Lab 3m; why (Get-LabEvent | ? Message -like 'The witness does not*')[-1].Number"
             ),
-            "The cause of the event: the witness of CLUSTER1 was lost.",
+            "The witness does not answer HV2. The cause of the event: the witness of CLUSTER1 was lost.",
         );
     }
 }
@@ -563,6 +563,14 @@ fn a_full_pool_is_not_blamed_on_the_move_that_brought_the_vm() {
         Move-VMStorage WEB C:\ClusterStorage\T; Move-VMStorage DB";
     let later =
         night.replace("Move-VMStorage DB", idle) + "; Set-LabVMDiskLoad WEB 1Mbps; Wait-Lab 5m; why WEB";
-    // WRONG: the cause is the full pool. Only the sentence about the present state names it.
-    assert_says(&later, "reach WEB for 5 min. Its start has no cause in this run");
+    assert_says(&later, "reach WEB for 5 min. It began with this: the pool is full, so T cannot grow.");
+}
+
+#[test]
+fn a_cancelled_move_is_not_its_own_cause() {
+    assert_says(
+        "Use-LabPreset two-node-csv; Move-ClusterVirtualMachineRole SQL1 -Node HV2 -Wait 0; Wait-Lab 2s
+        Move-ClusterVirtualMachineRole SQL1 -Cancel; Wait-Lab 1m; why SQL1",
+        "The cause: an administrator cancelled the move of SQL1.",
+    );
 }

@@ -8,6 +8,7 @@ mod outages;
 mod periods;
 mod timeline;
 
+use lab_kernel::EventId;
 use lab_kernel::Record;
 use lab_session::Session;
 use lab_units::{ClusterId, CsvId, HostId, Name, VmId};
@@ -18,10 +19,10 @@ pub use self::entry::Line;
 pub(super) use self::entry::clock;
 use self::news::News;
 pub use self::timeline::Timeline;
-use super::why::{Explanation, Place, answer};
+use super::why::{Explanation, Place, answer, why};
 use super::{Impact, impacts};
 use crate::availability::Ledger;
-use crate::explain::is_hidden;
+use crate::explain::{is_hidden, sentence};
 
 /// What happened to a thing.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,6 +31,22 @@ pub struct NamedAnswer {
     pub timeline: Option<Timeline>,
     /// The explanation of the last thing that mattered.
     pub answer: Explanation,
+}
+
+/// Explains an event for a reader who has only given its number. `None` if there is no such event.
+pub fn why_numbered(session: &Session, event: EventId) -> Option<NamedAnswer> {
+    let mut answer = why(session, event)?;
+    tell_event(session.world(), &session.event(event)?.event, &mut answer);
+    Some(NamedAnswer { timeline: None, answer })
+}
+
+/// Without downtime to tell, an answer may give a cause and never say of what.
+fn tell_event(world: &World, event: &Event, answer: &mut Explanation) {
+    let said = sentence(world, event);
+    let is_told = [&answer.felt, &answer.cause].iter().any(|it| it.contains(said.trim_end_matches('.')));
+    if !answer.has_impact && answer.outage.is_none() && !is_told {
+        answer.cause = format!("{said} {}", answer.cause);
+    }
 }
 
 /// Explains what happened to a thing. `None` if the log has nothing about it.
@@ -53,6 +70,8 @@ pub fn why_named(session: &Session, name: &str) -> Option<NamedAnswer> {
         answer.has_impact = false;
         answer.felt = format!("The newest event about {name} itself is part of the lab's set-up.");
         answer.cause = "If a command was refused since, only its error gives the reason.".to_owned();
+    } else {
+        tell_event(world, &news.record.event, &mut answer);
     }
     let is_in_doubt = news.is_set_up(session) || !all.is_empty() && news.outage.is_none();
     if let Some(verdict) = unharmed(world, name, &all).filter(|_| is_in_doubt) {

@@ -2,7 +2,7 @@
 
 use lab_kernel::EventId;
 use lab_view::rules::anchor;
-use lab_view::story::{NamedAnswer, Timeline, why, why_named};
+use lab_view::story::{NamedAnswer, Timeline, why_named, why_numbered};
 use lab_world::World;
 
 use super::time_of;
@@ -82,10 +82,8 @@ fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<NamedAnswer, Error
         _ => None,
     };
     if let Some(number) = number {
-        let answer = u32::try_from(number).ok().and_then(|id| why(run.session(), EventId(id)));
-        return answer
-            .map(|answer| NamedAnswer { timeline: None, answer })
-            .ok_or_else(|| no_such_event(&format!("There is no event with the number {number}.")));
+        let answer = u32::try_from(number).ok().and_then(|id| why_numbered(run.session(), EventId(id)));
+        return answer.ok_or_else(|| no_such_event(&format!("There is no event with the number {number}.")));
     }
     let name = match given {
         Value::Object(object) => {

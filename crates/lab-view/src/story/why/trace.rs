@@ -31,8 +31,10 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
     if let Some(release) = main.clone().find_map(|it| release_before(session, it)) {
         return Some(Cause::of_command(session, release));
     }
-    if let Some(stall) = main.clone().find_map(|it| stall_before(session, it)) {
-        return Some(without_command(session, stall));
+    if let Some(earlier) =
+        main.clone().find_map(|it| stall_before(session, it)).or_else(|| full_pool_before(session, root))
+    {
+        return Some(without_command(session, earlier));
     }
     let command = main
         .find_map(|record| {
@@ -43,11 +45,14 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
         .or_else(|| earlier_order(session, root, root.id == event))
         .or_else(|| command_at(session, root));
     Some(match command {
-        Some(index) if suspect(&session.journal()[index].command).is_some() => {
-            Cause::of_command(session, index)
-        }
+        Some(index) if is_told_itself(&session.journal()[index].command) => Cause::of_command(session, index),
         _ => Cause { command, ..without_command(session, root) },
     })
+}
+
+/// Any other command is told by its first event. That of a cancelled move would be given as its own cause.
+fn is_told_itself(command: &Command) -> bool {
+    suspect(command).is_some() || matches!(order_in(command), Some(Order::CancelMove(_)))
 }
 
 fn without_command(session: &Session, record: &Record<Event>) -> Cause {
@@ -61,6 +66,15 @@ fn stall_before<'a>(session: &'a Session, record: &Record<Event>) -> Option<&'a 
     let earlier = (0..=record.id.0).rev().map_while(|id| session.event(EventId(id)));
     let mut at_once = earlier.take_while(|it| it.time == record.time);
     at_once.find(|it| matches!(spaces_event(&it.event), Some(Spaces::Stalled(_))))
+}
+
+/// A guest that begins to write to a pool that is already full logs nothing about the pool.
+fn full_pool_before<'a>(session: &'a Session, root: &Record<Event>) -> Option<&'a Record<Event>> {
+    let Event::VmCritical { vm, critical: true, .. } = root.event else { return None };
+    let world = session.world();
+    let mut earlier = (0..root.id.0).rev().map_while(|id| session.event(EventId(id)));
+    (world.vms.contains(vm) && world.is_out_of_blocks(vm))
+        .then(|| earlier.find(|it| matches!(it.event, Event::PoolExhausted { .. })))?
 }
 
 /// The command that was given just before an event without a cause.
