@@ -168,9 +168,17 @@ fn the_start_ends_with_the_last_failure_that_was_repaired() {
     let repaired = draft_of(&format!("{both_off}; Start-LabHost HV1, HV2; Wait-Lab 10m"));
     assert_eq!(repaired.start_ends, 2, "{:?}", repaired.commands);
     assert_eq!(selftest::test(&lesson(&repaired.text()), 1).err(), None);
-    let unrepaired =
-        draft_of("Stop-LabHost HV1 -TurnOff; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000");
-    assert_eq!(unrepaired.start_ends + 1, unrepaired.commands.len());
+    let adapter = |verb| format!("{verb}-NetAdapter iSCSI -CimSession HV1 -Confirm:$false");
+    let (off, on) = (adapter("Disable"), adapter("Enable"));
+    assert_eq!(draft_of(&format!("{off}; {on}")).start_ends, 1);
+    for unrepaired in [
+        "Stop-LabHost HV1 -TurnOff; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000",
+        "Disable-LabNic HV1 iSCSI; Disable-LabNic HV2 iSCSI",
+        &format!("{off}; {on}; Stop-LabHost HV2 -TurnOff"),
+    ] {
+        let draft = draft_of(unrepaired);
+        assert_eq!(draft.start_ends + 1, draft.commands.len(), "{unrepaired}");
+    }
 }
 
 #[test]

@@ -2,8 +2,6 @@
 
 mod label;
 
-use std::mem::discriminant;
-
 use lab_cluster::{CORE_GROUP, Drain, GroupState, Order, StartMode};
 use lab_session::Session;
 use lab_units::map::Set;
@@ -68,18 +66,21 @@ pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
         .or_else(|| undo(end_pause))
 }
 
-/// The index in the journal of the newest failure that a later command has repaired.
+/// The index in the journal of the newest failure that can be reversed, if later commands have done so.
 pub fn last_repaired_failure(session: &Session) -> Option<usize> {
     let played = &session.journal()[..session.played()];
-    let is_repaired = |failure: &usize| {
-        let (command, after) = (&played[*failure].command, session.before_command(failure + 1));
-        let repair = reverse(&after.model().about(after.model().cluster_named_by(command)), command.inner());
-        // By its kind alone, because one command may switch several hosts on.
-        let kind = repair.and_then(|it| Some(discriminant(it.commands.first()?.inner())));
-        played[failure + 1..].iter().any(|later| Some(discriminant(later.command.inner())) == kind)
+    let repair_in = |world: &World, failure: usize| {
+        let command = &played[failure].command;
+        reverse(&world.about(world.cluster_named_by(command)), command.inner())
     };
-    let newest_first = (0..played.len().saturating_sub(1)).rev().take(RECENT_COMMANDS);
-    newest_first.filter(|it| suspect(&played[*it].command).is_some()).find(is_repaired)
+    let is_open = |failure| repair_in(session.world(), failure).is_some_and(|it| it.is_admitted(session));
+    let was_open = |failure| {
+        failure + 1 < played.len()
+            && repair_in(session.before_command(failure + 1).model(), failure).is_some()
+    };
+    let newest_first = (0..played.len()).rev().take(RECENT_COMMANDS);
+    let mut failures = newest_first.filter(|it| suspect(&played[*it].command).is_some());
+    failures.find(|it| is_open(*it) || was_open(*it)).filter(|it| !is_open(*it))
 }
 
 /// A failed volume or role stays failed until its next retry, although its storage is back, and the end of a volume's
