@@ -351,7 +351,7 @@ impl Draw<'_> {
                 </p>
                 { self.prose.text(&card.text) }
                 if would_be_lost {
-                    <p class="lesson-note is-warn">{ "This browser forgets your result when you close or reload the page. Press Hand in before you go on." }</p>
+                    <p class="lesson-note is-warn">{ "This browser forgets your result when you close or reload the page, so hand it in before then." }</p>
                 }
                 <div class="lesson-tools">
                     if let Some((href, label)) = next {
