@@ -564,6 +564,9 @@ fn a_full_pool_is_not_blamed_on_the_move_that_brought_the_vm() {
     let later =
         night.replace("Move-VMStorage DB", idle) + "; Set-LabVMDiskLoad WEB 1Mbps; Wait-Lab 5m; why WEB";
     assert_says(&later, "reach WEB for 5 min. It began with this: the pool is full, so T cannot grow.");
+    let repaired =
+        later.replace("why WEB", "Add-LabDrive N1, N2 -Media SSD -Size 500GB -Count 4; Wait-Lab 5m; why WEB");
+    assert_says(&repaired, "It began with this: the pool is full, so T cannot grow.");
 }
 
 #[test]

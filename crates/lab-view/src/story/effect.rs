@@ -14,7 +14,7 @@ use lab_world::{Command, Event, World};
 pub(super) use self::stall::Stall;
 use super::cause::{is_planned_stop, leads_to_updating_run, starts_maintenance};
 use super::drain::events_of_drain;
-use super::why::{lacks_storage, trace_root};
+use super::why::{lacking_blocks, lacks_storage, trace_root};
 use super::{Impact, Service, State, impact_of};
 use crate::availability::Reason;
 use crate::explain::copies::spaces_event;
@@ -146,8 +146,8 @@ impl Effect<'_> {
         let world = session.world();
         let root = outage.phases.first().and_then(|it| root_cause(world, session.log(), it.event));
         // A guest that begins to write to a pool that is already full logs nothing about the pool.
-        let waits_for_room = outage.state == Some(State::Vm(Reason::NoDisk))
-            && matches!(outage.who, Service::Vm(vm) if world.vms.contains(vm) && world.is_out_of_blocks(vm));
+        let waits_for_room = outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::NoDisk))
+            && matches!(outage.who, Service::Vm(vm) if lacking_blocks(session, vm, outage.from()).is_some());
         waits_for_room || root.is_some_and(|it| matches!(it.event, Event::PoolExhausted { .. }))
     }
 

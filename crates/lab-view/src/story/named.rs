@@ -40,11 +40,10 @@ pub fn why_numbered(session: &Session, event: EventId) -> Option<NamedAnswer> {
     Some(NamedAnswer { timeline: None, answer })
 }
 
-/// Without downtime to tell, an answer may give a cause and never say of what.
+/// An answer must not speak of "the event" and never say which.
 fn tell_event(world: &World, event: &Event, answer: &mut Explanation) {
     let said = sentence(world, event);
-    let is_told = [&answer.felt, &answer.cause].iter().any(|it| it.contains(said.trim_end_matches('.')));
-    if !answer.has_impact && answer.outage.is_none() && !is_told {
+    if answer.speaks_of_event() && !answer.felt.contains(said.trim_end_matches('.')) {
         answer.cause = format!("{said} {}", answer.cause);
     }
 }

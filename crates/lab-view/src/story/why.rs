@@ -19,7 +19,7 @@ use lab_world::{Event, World};
 pub(super) use self::downtime::lacks_storage;
 use self::downtime::{Downtime, apart_sentence, total_sentence, unrelated_sentence};
 use self::trace::placement_sentence;
-pub(super) use self::trace::{order_of_failed_move, trace_root};
+pub(super) use self::trace::{lacking_blocks, order_of_failed_move, trace_root};
 use super::cause::{AT_ONCE, Suspect, ends_pause, fails_back_to, is_maintenance, order_in, suspect};
 use super::effect::{Effect, Stall};
 use super::named::clock;
@@ -76,6 +76,13 @@ pub struct Explanation {
     pub steps: Vec<Step>,
     /// What prolongs the outage, if it is ongoing, or what is still wrong with the network.
     pub now: Option<String>,
+}
+
+impl Explanation {
+    /// True if the sentence about the cause calls its effect only "the event".
+    pub(super) fn speaks_of_event(&self) -> bool {
+        [Caused::EVENT.label, Caused::EVENT.subject].iter().any(|it| self.cause.starts_with(it))
+    }
 }
 
 /// Explains an event. If it is part of an outage, the whole outage is explained. `None` if there is no such event.

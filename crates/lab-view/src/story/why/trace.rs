@@ -1,12 +1,12 @@
 //! Follows the log back from an event to the command behind it.
 
 use lab_cluster::{ClusterEvent, GroupState, Order};
-use lab_kernel::{EventId, Record, SimDuration};
+use lab_kernel::{EventId, Record, SimDuration, SimTime};
 use lab_session::Session;
-use lab_units::{GroupId, HostId};
+use lab_units::{GroupId, HostId, VmId};
 use lab_world::spaces::Event as Spaces;
 use lab_world::upkeep::{Stage, UpkeepEvent};
-use lab_world::{Command, Event};
+use lab_world::{Command, Event, World};
 
 use super::{Explanation, subject};
 use crate::availability::Reason;
@@ -71,10 +71,17 @@ fn stall_before<'a>(session: &'a Session, record: &Record<Event>) -> Option<&'a 
 /// A guest that begins to write to a pool that is already full logs nothing about the pool.
 fn full_pool_before<'a>(session: &'a Session, root: &Record<Event>) -> Option<&'a Record<Event>> {
     let Event::VmCritical { vm, critical: true, .. } = root.event else { return None };
-    let world = session.world();
+    let world = lacking_blocks(session, vm, root.time)?;
     let mut earlier = (0..root.id.0).rev().map_while(|id| session.event(EventId(id)));
-    (world.vms.contains(vm) && world.is_out_of_blocks(vm))
-        .then(|| earlier.find(|it| matches!(it.event, Event::PoolExhausted { .. })))?
+    earlier.find(|it| matches!(it.event, Event::PoolExhausted { array, .. } if world.pool_free(array).0 == 0))
+}
+
+/// The lab as it was after this moment, if the VM's writes found no room in it. Only a command makes room again.
+pub(in crate::story) fn lacking_blocks(session: &Session, vm: VmId, time: SimTime) -> Option<World> {
+    session.world().luns.values().find(|it| it.thin)?;
+    let next = session.journal()[..session.played()].iter().position(|it| it.time > time);
+    let world = next.map_or_else(|| session.world().clone(), |it| session.before_command(it).model().clone());
+    (world.vms.contains(vm) && world.is_out_of_blocks(vm)).then_some(world)
 }
 
 /// The command that was given just before an event without a cause.
