@@ -3,7 +3,7 @@
 use lab_text::listed;
 
 use super::timeline::{BACK, EPISODE, Entry, Timeline, WITNESS_AWAY, distinct, is_within, text};
-use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX};
+use super::{Absence, Claim, Confidence, Exit, STATEMENTS_MAX, Story};
 use crate::events::Time;
 use crate::inventory::Kind;
 
@@ -17,6 +17,20 @@ pub struct Quorum {
     /// The node that got the vote of the witness.
     pub witness: Option<String>,
     pub why: String,
+}
+
+impl Story {
+    /// Whether the cluster kept running. It can also end without a loss of quorum, as when all its nodes are stopped.
+    pub fn quorum_sentence(&self) -> &'static str {
+        match self.quorum_kept {
+            Some(true) => "The files do not show that the whole cluster lost its quorum.",
+            Some(false) if self.quorum.lost_by.is_empty() => {
+                "The whole cluster was down, but no node reports a loss of quorum."
+            }
+            Some(false) => "The cluster lost its quorum.",
+            None => "The files do not say whether the cluster kept its quorum.",
+        }
+    }
 }
 
 /// One node lost the quorum.

@@ -94,8 +94,17 @@ fn a_stopped_service_is_no_lost_node() {
     );
     for files in findings("cluster", "Stop-Cluster -Force; Wait-Lab 5m; Start-Cluster") {
         assert_eq!(explain(&files).quorum_kept, Some(false));
+        assert!(explain(&files).quorum_sentence().ends_with("no node reports a loss of quorum."));
         assert!(incidents(&files)[0].title.starts_with("N1 and N2 left the cluster"));
     }
+}
+
+#[test]
+fn a_title_doubts_only_the_return_of_the_node_that_stayed_out() {
+    let [_, logs, _] =
+        findings("cluster -Nodes 3", "Stop-Cluster -Force; Restart-Computer N2, N3 -Force; Wait-Lab 10m");
+    let title = &incidents(&logs)[0].title;
+    assert!(title.contains("the return of N1 nor"), "{title}");
 }
 
 #[test]

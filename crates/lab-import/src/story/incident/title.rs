@@ -125,8 +125,8 @@ fn unexplained_stop(timeline: &Timeline<'_>, story: &Story) -> Option<String> {
             && missing::is_bare_stop(timeline, stop)
             && !timeline.all.iter().any(|it| explains(stop, it))
     };
-    let doubt = " The files show neither a return nor that anybody intended the stop.";
-    story.causes.iter().any(is_open).then(|| doubt.to_owned())
+    few(story.causes.iter().filter(|it| is_open(it)).flat_map(|it| &it.on))
+        .map(|who| format!(" The files show neither the return of {who} nor that anybody intended the stop."))
 }
 
 /// The nodes that did not come back from work from which others did.

@@ -81,11 +81,6 @@ pub(super) fn explanation(state: &State, findings: &Findings, story: &Story, quo
         let (shown, pager) = state.pages.of(title, &claims, CLAIMS_PER_PAGE);
         html! { if !shown.is_empty() { <div><h3>{ title }</h3><ol>{ for shown.iter().map(|&(it, at)| claim(findings, it, at, quote)) }</ol>{ pager }</div> } }
     };
-    let quorum = match story.quorum_kept {
-        Some(true) => "The files do not show that the whole cluster lost its quorum.",
-        Some(false) => "The cluster lost its quorum.",
-        None => "The files do not say whether the cluster kept its quorum.",
-    };
     let (causes, work) = story.causes_and_work();
     let [causes, work] = [causes, work].map(|list| list.into_iter().map(|it| (&it.claim, Some(it.from))));
     let (earlier, later) = story.claims.iter().map(|it| (it, None)).partition(|(it, _)| it.is_before_cause());
@@ -95,7 +90,7 @@ pub(super) fn explanation(state: &State, findings: &Findings, story: &Story, quo
             <div class="own-cause">
                 if story.causes.is_empty() { <p>{ "These events name no cause." }</p> }
                 { list("The first cause", causes.clone().take(1).collect()) }
-                <p>{ quorum }</p>
+                <p>{ story.quorum_sentence() }</p>
             </div>
             { list("Further causes", causes.skip(1).collect()) }
             { list("Planned work", work.collect()) }
