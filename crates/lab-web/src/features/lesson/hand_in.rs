@@ -62,7 +62,7 @@ pub(super) fn HandInDialog(HandInProps { lesson_state }: &HandInProps) -> Html {
         <div class="stack wizard-field">
             if let Some(words) = so_far { <p>{ words }</p> }
             if can_hand_in_set { <p>{ "This hands in only this lesson. For the whole set, choose “All lessons” and then “Hand in all lessons”." }</p> }
-            if is_in_task { <p>{ "A goal that was met from the start earns its points only when the whole step is done." }</p> }
+            if is_in_task { <p>{ "A goal that is met without your doing earns its points only when the whole step is done." }</p> }
             if has_earlier { <p>{ "Earlier attempts go along if they may have more points, or had a solution or a mistake." }</p> }
             <HandInForm {make} {onsave} />
         </div>

@@ -354,10 +354,9 @@ impl Draw<'_> {
                     <p class="lesson-note is-warn">{ "This browser forgets your result when you close or reload the page, so hand it in before then." }</p>
                 }
                 <div class="lesson-tools">
+                    if next.is_none() || would_be_lost { { self.hand_in_button(Weight::Primary) } }
                     if let Some((href, label)) = next {
-                        <a class="button primary" {href}>{ label }</a>
-                    } else {
-                        { self.hand_in_button(Weight::Primary) }
+                        <a class={classes!("button", (!would_be_lost).then_some("primary"))} {href}>{ label }</a>
                     }
                     { Button::text(if has_others { "Try another variant" } else { "Do it again" }, onagain).html() }
                 </div>
