@@ -180,6 +180,7 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
                     format!("{name} is drained{and_empty}"),
                     format!("({node}).DrainStatus -eq 'Completed'{is_empty}"),
                 ),
+                (format!("{name} is up and not paused"), format!("({node}).State -eq 'Up'")),
             ]);
         }
     }

@@ -134,6 +134,8 @@ fn a_repair_of_storage_becomes_an_exercise_with_a_solution_of_one_line() {
     let mut draft = Draft { start_ends: 1, ..Draft::of(&session) };
     let drains = draft.goals.iter().map(|it| it.title.as_str()).filter(|it| it.contains("drained"));
     assert_eq!(Vec::from_iter(drains), ["N2 can be drained", "N2 is drained"]);
+    draft.goals.iter_mut().for_each(|goal| goal.is_chosen = goal.title == "N2 is up and not paused");
+    assert_eq!(selftest::test(&lesson(&draft.text()), 1).err(), None);
     draft.goals.iter_mut().for_each(|goal| goal.is_chosen = goal.title == "Volume1 is healthy");
     let text = draft.text();
     assert!(text.ends_with("```solution\nResume-ClusterNode N2\n```\n"), "{text}");

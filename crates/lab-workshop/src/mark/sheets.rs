@@ -59,8 +59,10 @@ impl ClassTable<'_> {
         sheet.header.push("Notes".into());
         for (row, learner) in sheet.rows.iter_mut().zip(&self.learners) {
             let of_lesson = |(lesson, cell): (&LessonSummary, &Option<Cell<'_>>)| {
-                let mut notes = cell.as_ref()?.notes();
+                let cell = cell.as_ref()?;
+                let mut notes = cell.notes();
                 notes.retain(|note| note != OTHER_RELEASE);
+                notes.extend(cell.row.is_unfinished().then(|| "Unfinished.".to_owned()));
                 (!notes.is_empty()).then(|| format!("{}: {}", lesson.title, notes.join(" ")))
             };
             let notes: Vec<_> = self.lessons.iter().zip(&learner.cells).filter_map(of_lesson).collect();

@@ -487,6 +487,7 @@ fn a_step_that_is_not_passed_names_its_unmet_goals_and_has_a_sign() {
         let class = class_of(&[lesson(2)], &course_line("P1", &[attempt(&lesson(2), work)], 1));
         assert_eq!(class.rows[0].steps[0].unmet_goals, unmet);
         let table = class.table(Rules::default());
+        assert_eq!(table.class_sheet_with_notes().csv().contains("Unfinished."), signs == "U");
         assert_eq!(
             String::from_iter(table.learners[0].cells[0].iter().flat_map(Cell::signs).map(|it| it.0)),
             signs

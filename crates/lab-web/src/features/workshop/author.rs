@@ -117,6 +117,9 @@ pub(crate) fn Author(props: &AuthorProps) -> Html {
         html! {
             <>
                 <p class="lead">{ "Build a lab, then choose Share and Make an exercise. Or edit a lesson file here: " }<a href="docs/lessons.html" target="_blank">{ "the format" }</a>{ "." }</p>
+                if !crate::platform::storage::is_allowed() {
+                    <p class="lesson-note is-warn">{ "This browser keeps no exercise. Save the lesson file before you leave this page; a set can take that file." }</p>
+                }
                 <div class="workbench">
                     <section class="card stack">
                         <h2>{ "1. Write it" }</h2>
