@@ -2,7 +2,7 @@
 
 use lab_cluster::StopReason;
 use lab_units::{MigrationId, NicId};
-use lab_world::command::{ArrayChange, GuestSan, HostAccess, PathPolicy};
+use lab_world::command::{ArrayChange, GuestSan, HostAccess, Licence, PathPolicy};
 use lab_world::event::VmStop;
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::{CsvMode, NetworkRole};
@@ -179,7 +179,8 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
         Event::ArraySet { array, change } => new("ArraySet")
             .field("array", array)
             .field("change", &array_change(world, *change))
-            .text("A setting of the array {array} was changed."),
+            .detail("what", &array_change_words(world, *change))
+            .text("The array {array} {what}."),
         Event::LunAdded(lun) => new("LunAdded")
             .field("lun", lun)
             .text_either(world.luns.contains(*lun), "The LUN {lun} was created.", "A LUN was created."),
@@ -557,6 +558,19 @@ fn array_change(world: &World, change: ArrayChange) -> String {
     match change {
         ArrayChange::Portal(network) => format!("Portal({})", network.text(world)),
         other => format!("{other:?}").replace(' ', ""),
+    }
+}
+
+fn array_change_words(world: &World, change: ArrayChange) -> String {
+    match change {
+        ArrayChange::HomeMade => "is now a computer with newly installed target software".to_owned(),
+        ArrayChange::Port { port, open } => {
+            format!("{} port {port} in its firewall", if open { "opened" } else { "closed" })
+        }
+        ArrayChange::Licence(Licence::Valid) => "got a valid licence".to_owned(),
+        ArrayChange::Licence(Licence::None | Licence::Expired) => "no longer has a valid licence".to_owned(),
+        ArrayChange::Cache(on) => format!("switched its cache {}", if on { "on" } else { "off" }),
+        ArrayChange::Portal(network) => format!("got a portal on {}", network.text(world)),
     }
 }
 
