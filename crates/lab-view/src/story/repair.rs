@@ -3,6 +3,7 @@
 mod label;
 
 use lab_cluster::{CORE_GROUP, Drain, GroupState, Order, StartMode};
+use lab_kernel::Model;
 use lab_session::Session;
 use lab_units::map::Set;
 use lab_units::{ClusterId, GroupId, HostId, VmId};
@@ -69,14 +70,15 @@ pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
 /// The index in the journal of the newest failure that can be reversed, if later commands have done so.
 pub fn last_repaired_failure(session: &Session) -> Option<usize> {
     let played = &session.journal()[..session.played()];
-    let repair_in = |world: &World, failure: usize| {
+    let is_open_in = |world: &World, now, failure: usize| {
         let command = &played[failure].command;
-        reverse(&world.about(world.cluster_named_by(command)), command.inner())
+        let repair = reverse(&world.about(world.cluster_named_by(command)), command.inner());
+        repair.is_some_and(|it| it.commands.iter().any(|it| world.admit(now, it).is_ok()))
     };
-    let is_open = |failure| repair_in(session.world(), failure).is_some_and(|it| it.is_admitted(session));
-    let was_open = |failure| {
-        failure + 1 < played.len()
-            && repair_in(session.before_command(failure + 1).model(), failure).is_some()
+    let is_open = |failure| is_open_in(session.world(), session.now(), failure);
+    let was_open = |failure: usize| {
+        let next = played.get(failure + 1);
+        next.is_some_and(|next| is_open_in(session.before_command(failure + 1).model(), next.time, failure))
     };
     let newest_first = (0..played.len()).rev().take(RECENT_COMMANDS);
     let mut failures = newest_first.filter(|it| suspect(&played[*it].command).is_some());
