@@ -32,7 +32,9 @@ impl World {
             let asks = self.is_granted(host, lun)
                 && self.hosts[host].power != Power::Off
                 && !self.storage_cut.contains(&host);
-            return unit.up && asks && self.may_open(self.host_under(host), vhd.home);
+            let under = self.host_under(host);
+            let is_served = || self.may_open(under, vhd.home) || self.awaits_failover(under, vhd.home);
+            return unit.up && asks && is_served();
         }
         unit.up
             && self.is_granted(host, lun)
@@ -104,6 +106,16 @@ impl World {
             })
         };
         self.reaches_home(host, home) || matches!(home, VmHome::Csv(csv) if pauses(csv))
+    }
+
+    /// True if the coordinator of a CSV has lost the disk, and another member still reaches it. The cluster has not noticed
+    /// yet, and holds the I/O of `host` until the volume has failed over (facts: storage §6).
+    fn awaits_failover(&self, host: HostId, home: VmHome) -> bool {
+        let VmHome::Csv(csv) = home else { return false };
+        let Some(volume) = self.csvs.get(csv) else { return false };
+        let could_serve = |node| self.is_in_view_of(host, node) && self.reaches_lun(node, volume.lun);
+        volume.coordinator.is_some_and(|it| !self.reaches_lun(it, volume.lun))
+            && self.about(Some(volume.cluster)).node_hosts().any(could_serve)
     }
 
     /// True while a CSV is changing its coordinator. I/O waits briefly during that time.
