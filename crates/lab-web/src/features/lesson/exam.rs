@@ -117,6 +117,7 @@ fn report(page: &Page, state: &LessonState, card: &Card) -> Html {
             <h2 id="lesson-title" tabindex="-1">{ format!("Your result: {}", points((card.points, attempt.lesson.points()))) }</h2>
             { Prose::default().text(&card.text) }
             <ul class="exam-skills" aria-label="Result by skill">{ for skills.iter().map(|it| skill(it, &titles)) }</ul>
+            { super::resume::warning_of_loss() }
             <p class="exam-tools">
                 { hand_in_button(page).html() }
                 // Another exam would not count for the set.

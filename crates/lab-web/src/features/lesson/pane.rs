@@ -11,7 +11,7 @@ use super::progress;
 use super::prose::Prose;
 use super::score;
 use super::source::CardSource;
-use crate::platform::{dom, storage};
+use crate::platform::dom;
 use crate::state::lab::{Lab, use_lab};
 use crate::state::lesson_set;
 use crate::state::page::{Page, current_page};
@@ -343,16 +343,15 @@ impl Draw<'_> {
         let (page, lesson) = (self.page.clone(), attempt.lesson.clone());
         let onagain = Callback::from(move |()| super::resume::start_over(&page, &lesson, variant));
         let next = next_link(&attempt.lesson);
-        let would_be_lost = next.is_some() && super::resume::is_on() && !storage::is_allowed();
+        let warning = super::resume::warning_of_loss();
+        let would_be_lost = warning.is_some();
         html! {
             <>
                 <p class={classes!("lesson-note", "lesson-score", (card.points == attempt.lesson.points()).then_some("is-ok"))}>
                     <strong>{ score::total(&attempt, card) }</strong>{ " " }{ score::account(&attempt) }
                 </p>
                 { self.prose.text(&card.text) }
-                if would_be_lost {
-                    <p class="lesson-note is-warn">{ "This browser forgets your result when you close or reload the page, so hand it in before then." }</p>
-                }
+                { warning }
                 <div class="lesson-tools">
                     if next.is_none() || would_be_lost { { self.hand_in_button(Weight::Primary) } }
                     if let Some((href, label)) = next {

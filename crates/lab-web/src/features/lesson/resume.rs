@@ -1,9 +1,10 @@
 //! Continues a begun lesson at its address, or starts it over.
 
 use lab_lessons::{Lesson, Member, Saved};
+use yew::{Html, html};
 
 use super::{lesson_of, open, to_reason};
-use crate::platform::switches;
+use crate::platform::{storage, switches};
 use crate::state::attempts;
 use crate::state::autosave::{SavedLesson, saved_lessons, tab};
 use crate::state::lab::Lab;
@@ -22,6 +23,13 @@ pub(super) const WORK: &str = "&work=";
 /// A learning platform turns it off, because it keeps the attempt itself.
 pub(super) fn is_on() -> bool {
     !switches::is_set("resume", "off")
+}
+
+/// Stands beside a result that nothing will keep.
+pub(super) fn warning_of_loss() -> Option<Html> {
+    let words =
+        "This browser forgets your result when you leave or reload the page, so hand it in before then.";
+    (is_on() && !storage::is_allowed()).then(|| html! { <p class="lesson-note is-warn">{ words }</p> })
 }
 
 /// The link of the latest attempt at the lesson that `asked` would start, unless that attempt is finished.
