@@ -190,7 +190,7 @@ fn offered_goals(session: &Session, commands: &[String]) -> Vec<(String, String)
     } else {
         goals.push(("The cluster never stops".into(), "quorum kept".into()));
     }
-    goals.push(("Nothing is down for more than 5 seconds".into(), "at most 5 seconds lost".into()));
+    goals.push(("Nothing goes down for more than 5 seconds".into(), "at most 5 seconds lost".into()));
     goals
 }
 

@@ -173,6 +173,7 @@ fn the_start_ends_with_the_last_failure_that_was_repaired() {
     let adapter = |verb| format!("{verb}-NetAdapter iSCSI -CimSession HV1 -Confirm:$false");
     let (off, on) = (adapter("Disable"), adapter("Enable"));
     assert_eq!(draft_of(&format!("{off}; {on}")).start_ends, 1);
+    assert_eq!(draft_of("Stop-ClusterGroup SQL1; Start-ClusterGroup SQL1").start_ends, 1);
     for unrepaired in [
         "Stop-LabHost HV1 -TurnOff; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000",
         "Invoke-LabFault GuestCrash -Target SQL1; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000",
@@ -259,7 +260,6 @@ fn a_goal_can_name_a_vm_whose_name_has_a_word_of_the_checks() {
             "New-LabRole '{name}' -Node HV1 -Memory 1GB; Stop-ClusterGroup '{name}'; Start-ClusterGroup '{name}'"
         ));
         draft.goals.iter_mut().for_each(|goal| goal.is_chosen = goal.title.contains(name));
-        draft.start_ends -= 1;
         let lesson = lesson(&draft.text());
         assert_eq!((lesson.points(), selftest::test(&lesson, 1).err()), (3, None), "{name}");
     }

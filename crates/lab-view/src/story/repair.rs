@@ -17,7 +17,7 @@ use lab_world::{Command, World};
 
 pub(crate) use self::label::cleared_sentence;
 pub use self::label::{clearing_label, repair_label};
-use super::cause::suspect;
+use super::cause::{starts_vm, stops_vm, suspect};
 use super::sentences::{exact_reason, is_left_off};
 use crate::availability::{Ledger, Reason};
 use crate::cluster::{is_lost_witness_replaced, witness_to_start};
@@ -67,7 +67,8 @@ pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
         .or_else(|| undo(end_pause))
 }
 
-/// The index in the journal of the newest failure that can be reversed, if later commands have done so.
+/// The index in the journal of the newest failure that can be reversed, if later commands have done so. In a run
+/// without such a failure, that of the last stop of a role before the last start of one.
 pub fn last_repaired_failure(session: &Session) -> Option<usize> {
     let played = &session.journal()[..session.played()];
     let is_open_in = |world: &World, now, failure: usize| {
@@ -82,7 +83,13 @@ pub fn last_repaired_failure(session: &Session) -> Option<usize> {
     };
     let newest_first = (0..played.len()).rev().take(RECENT_COMMANDS);
     let mut failures = newest_first.filter(|it| suspect(&played[*it].command).is_some());
-    failures.find(|it| is_open(*it) || was_open(*it)).filter(|it| !is_open(*it))
+    match failures.find(|it| is_open(*it) || was_open(*it)) {
+        Some(failure) => (!is_open(failure)).then_some(failure),
+        None => {
+            let start = played.iter().rposition(|it| starts_vm(&it.command))?;
+            played[..start].iter().rposition(|it| stops_vm(&it.command))
+        }
+    }
 }
 
 /// A failed volume or role stays failed until its next retry, although its storage is back, and the end of a volume's
