@@ -576,4 +576,54 @@ fn a_cancelled_move_is_not_its_own_cause() {
         Move-ClusterVirtualMachineRole SQL1 -Cancel; Wait-Lab 1m; why SQL1",
         "The cause: an administrator cancelled the move of SQL1.",
     );
+    assert_says(
+        "Use-LabPreset two-node-csv; Move-ClusterVirtualMachineRole SQL1 -Node HV2 -Wait 0; Wait-Lab 2s
+        Stop-LabMigration SQL1; Wait-Lab 1m; why SQL1",
+        "The cause: an administrator cancelled the live migration of SQL1.",
+    );
+}
+
+#[test]
+fn a_retry_in_the_instant_of_a_failure_is_not_its_cause() {
+    assert_says(
+        "Use-LabPreset two-node-csv; Invoke-LabFault NetworkDown Heartbeat -At Pass1
+        1..2 | % { Move-ClusterVirtualMachineRole SQL1 -Node HV2 -ErrorAction Ignore }; why SQL1",
+        "was lost. The cause: the network Heartbeat went down during pass 1 of a migration.",
+    );
+}
+
+#[test]
+fn a_power_cut_of_several_hosts_has_a_step_for_each() {
+    assert_says(
+        "Use-LabPreset cluster -Nodes 5 -Witness None; New-LabRole SQL1 -Node N1; Wait-Lab 1m
+        Stop-LabHost N3, N4, N5 -TurnOff; Wait-Lab 1m; (why SQL1 | select -First 3).Computer -join ','",
+        "N3,N4,N5",
+    );
+}
+
+#[test]
+fn a_saved_vm_is_told_its_own_reason() {
+    let lab = "Use-LabPreset datacenter -Nodes 3 -VMs 6; (Get-ClusterGroup VM4).Priority = 0";
+    assert_says(
+        &format!(
+            "{lab}; (Get-ClusterGroup VM1).Priority = 1000; Invoke-CauRun -Force -NodeOrder N1, N2, N3; why VM1"
+        ),
+        "VM1 was not moved live, because its priority of 1000",
+    );
+    assert_says(
+        &format!(
+            "{lab}; Get-ClusterResource 'Virtual Machine VM1' | Set-ClusterParameter DefaultMoveType 1
+            Suspend-ClusterNode N1 -Drain -Wait; why VM1"
+        ),
+        "VM1 was not moved live, because its DefaultMoveType asks for another kind of move.",
+    );
+}
+
+#[test]
+fn a_guest_keeps_its_shared_virtual_disk_while_the_volume_under_it_fails_over() {
+    let night = "Use-LabPreset guest-cluster -Storage VHDSet; Move-ClusterGroup APP1 -Node G1 -Cluster GUEST1; Wait-Lab 1m
+        Invoke-LabFault StoragePathLost N1; Wait-Lab 3m
+        'On {0}, with {1} errors.' -f (Get-ClusterGroup APP1 -Cluster GUEST1).OwnerNode,
+            @(Get-LabEvent | ? { $_.Computer -like 'G?' -and $_.Id -in 1069, 1558 }).Count";
+    assert_says(night, "On G1, with 0 errors.");
 }

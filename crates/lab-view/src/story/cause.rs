@@ -200,6 +200,17 @@ impl Cause {
         }
     }
 
+    /// Its first event, and one for each further host whose power it has cut.
+    pub(super) fn events(&self, session: &Session) -> Vec<EventId> {
+        let command = self.command.map(|it| session.journal()[it].command.inner());
+        let (Some(first), Some(Command::CutPower(hosts))) = (self.event, command) else {
+            return Vec::from_iter(self.event);
+        };
+        let at_once = session.log().iter_from(first.0 as usize).take_while(|it| it.time == self.time);
+        let is_cut = |event: &Event| matches!(event, Event::PowerCut(host) if hosts.contains(host));
+        at_once.filter(|it| it.id == first || is_cut(&it.event)).map(|it| it.id).collect()
+    }
+
     /// The sentence as a part of another one.
     pub(super) fn clause(&self) -> String {
         clause(&self.sentence)
@@ -267,6 +278,9 @@ pub(super) fn command_sentence(world: &World, command: &Command) -> Option<Strin
         }
         Command::MoveStorage { vm, .. } => {
             format!("ordered a move of the files of {}", world.vms.get(*vm)?.name)
+        }
+        Command::CancelMigration(id) => {
+            format!("cancelled the live migration of {}", world.vms.get(world.migrations.get(*id)?.vm)?.name)
         }
         Command::MaintainCsv { csv, on: true } => {
             format!("put {} into maintenance mode", world.csvs.get(*csv)?.folder)

@@ -14,7 +14,7 @@ use crate::availability::Reason;
 use crate::converged;
 use crate::explain::{Step, cluster_event_of, cluster_of, sentence};
 use crate::record::node_name;
-use crate::story::{AT_ONCE, Explanation, State};
+use crate::story::{AT_ONCE, Explanation, Impact, State};
 use crate::text::listed;
 use crate::weak_point::Service;
 
@@ -34,14 +34,19 @@ pub(super) fn failure_sentence(session: &Session, steps: &[Step]) -> Option<Stri
     (!all.is_empty()).then(|| format!("The drain failed because {}", all.join(" ")))
 }
 
-/// If a drain saved a VM because of its priority, names the two settings (facts: maintenance D3).
+/// If a drain or a shutdown saved a VM, names the settings that decided it (facts: maintenance D3).
 pub(super) fn quick_move_sentence(session: &Session, answer: &Explanation) -> Option<String> {
     let mut records = answer.steps.iter().filter_map(|step| session.event(step.event.id));
     let is_shutdown = |it: &Record<Event>| matches!(it.event, Event::HostShuttingDown(_));
     let drain = records.find(|it| {
         is_shutdown(it) || matches!(note(it), Some(ClusterEvent::NodeDrain { drain: Drain::InProgress, .. }))
     })?;
-    let vm = records.find_map(|it| if let Event::VmSaving(vm) = it.event { Some(vm) } else { None })?;
+    // The steps may also have the save of a VM that went first.
+    let is_other = |vm| matches!(&answer.outage, Some(Impact { who: Service::Vm(own), .. }) if *own != vm);
+    let vm = records.find_map(|it| match it.event {
+        Event::VmSaving(vm) if !is_other(vm) => Some(vm),
+        _ => None,
+    })?;
     // The last node saves its VMs because nobody can take them.
     let mut moves = records.filter(|it| matches!(note(it), Some(ClusterEvent::GroupOwner { .. })));
     if is_shutdown(drain) && moves.next().is_none() {
@@ -58,6 +63,7 @@ pub(super) fn quick_move_sentence(session: &Session, answer: &Explanation) -> Op
     let is_undrained = may_move_live && is_shutdown(drain) && !database.drains_on_shutdown();
     let reasons = [
         is_undrained.then(|| "DrainOnShutdown is 0".to_owned()),
+        (!may_move_live).then(|| "its DefaultMoveType asks for another kind of move".to_owned()),
         is_low.then(|| format!("its priority of {priority} is below the MoveTypeThreshold of {threshold}")),
     ];
     let reasons = Vec::from_iter(reasons.into_iter().flatten()).join(" and ");

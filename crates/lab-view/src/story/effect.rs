@@ -14,7 +14,7 @@ use lab_world::{Command, Event, World};
 pub(super) use self::stall::Stall;
 use super::cause::{is_planned_stop, leads_to_updating_run, starts_maintenance};
 use super::drain::events_of_drain;
-use super::why::{lacking_blocks, lacks_storage, trace_root};
+use super::why::{commands_before, lacking_blocks, lacks_storage, trace_root};
 use super::{Impact, Service, State, impact_of};
 use crate::availability::Reason;
 use crate::explain::copies::spaces_event;
@@ -53,6 +53,14 @@ impl Effect<'_> {
             Self::Outage(outage) => outage.until(),
             Self::Stall(stall) => stall.until,
             Self::Event(record) => record.time,
+        }
+    }
+
+    /// How many commands may have a part in it.
+    pub(super) fn commands_until_end(&self, session: &Session) -> usize {
+        match self {
+            Self::Event(record) => commands_before(session, record),
+            _ => session.journal()[..session.played()].partition_point(|it| it.time <= self.end()),
         }
     }
 

@@ -423,8 +423,8 @@ impl<'a> Trials<'a> {
     }
 
     fn suspects(&self, effect: &Effect<'_>) -> Vec<(usize, Suspect)> {
-        let played = self.session.journal()[..self.session.played()].iter().enumerate().rev();
-        let played = played.filter(|(_, entry)| entry.time <= effect.end());
+        let played =
+            self.session.journal()[..effect.commands_until_end(self.session)].iter().enumerate().rev();
         // Many orders at once must not push the failures out.
         let mut counts = [0; 2];
         played
@@ -449,7 +449,7 @@ impl<'a> Trials<'a> {
             return self.play(replay, self.session.played(), effect.end() + SLACK);
         }
         replay.may_start_each = true;
-        self.play(replay, self.session.played(), effect.end())?;
+        self.play(replay, effect.commands_until_end(self.session), effect.end())?;
         self.advance(&mut replay.engine, effect.end() + LATER)?;
         // A run that gives up one node reaches the next sooner. That is not why it drains or restarts that one.
         while is_updating(replay.engine.model())

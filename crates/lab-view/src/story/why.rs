@@ -19,7 +19,7 @@ use lab_world::{Event, World};
 pub(super) use self::downtime::lacks_storage;
 use self::downtime::{Downtime, apart_sentence, total_sentence, unrelated_sentence};
 use self::trace::placement_sentence;
-pub(super) use self::trace::{lacking_blocks, order_of_failed_move, trace_root};
+pub(super) use self::trace::{commands_before, lacking_blocks, order_of_failed_move, trace_root};
 use super::cause::{AT_ONCE, Suspect, ends_pause, fails_back_to, is_maintenance, order_in, suspect};
 use super::effect::{Effect, Stall};
 use super::named::clock;
@@ -131,7 +131,7 @@ pub(super) fn answer(
         causes
             .iter()
             .chain(&other_causes)
-            .filter_map(|cause| cause.event)
+            .flat_map(|cause| cause.events(session))
             .chain([event])
             .chain(cited.concat())
             .chain(sequels.iter().copied()),

@@ -52,7 +52,9 @@ pub(in crate::story) fn trace_root(session: &Session, event: EventId) -> Option<
 
 /// Any other command is told by its first event. That of a cancelled move would be given as its own cause.
 fn is_told_itself(command: &Command) -> bool {
-    suspect(command).is_some() || matches!(order_in(command), Some(Order::CancelMove(_)))
+    suspect(command).is_some()
+        || matches!(order_in(command), Some(Order::CancelMove(_)))
+        || matches!(command.inner(), Command::CancelMigration(_))
 }
 
 fn without_command(session: &Session, record: &Record<Event>) -> Cause {
@@ -201,11 +203,23 @@ fn newest_command(
 ) -> Option<usize> {
     let world = session.world();
     let id = |cluster| world.about(cluster).cluster_id();
-    session.journal()[..session.played()].iter().rposition(|entry| {
-        entry.time <= record.time
-            && fits(&entry.command)
-            && id(world.cluster_named_by(&entry.command)) == id(cluster_of_reporter(world, host))
-    })
+    let is_own = |it: &Command| id(world.cluster_named_by(it)) == id(cluster_of_reporter(world, host));
+    let played = session.journal()[..session.played()].iter().enumerate();
+    let mut fitting =
+        played.filter(|(_, it)| fits(&it.command) && is_own(&it.command)).map(|(index, _)| index);
+    fitting.rfind(|index| is_given_before(session, *index, record))
+}
+
+/// How many commands were given before an event.
+pub(in crate::story) fn commands_before(session: &Session, record: &Record<Event>) -> usize {
+    Vec::from_iter(0..session.played()).partition_point(|index| is_given_before(session, *index, record))
+}
+
+/// A script that waits for an event gives its next command in the same instant.
+fn is_given_before(session: &Session, command: usize, record: &Record<Event>) -> bool {
+    let time = session.journal()[command].time;
+    time < record.time
+        || time == record.time && session.before_command(command).log().len() <= record.id.0 as usize
 }
 
 /// A failure that is long over can be a cause only because it moved the role. Unexplained, that reads as a double failure.
