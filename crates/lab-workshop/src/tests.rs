@@ -177,6 +177,8 @@ fn the_start_ends_with_the_last_failure_that_was_repaired() {
     for unrepaired in [
         "Stop-LabHost HV1 -TurnOff; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000",
         "Invoke-LabFault GuestCrash -Target SQL1; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000",
+        "Stop-ClusterGroup SQL1; Start-ClusterGroup TEST1",
+        "Stop-ClusterGroup SQL1; Start-ClusterGroup SQL1; Stop-ClusterGroup SQL1",
         "Disable-LabNic HV1 iSCSI; Disable-LabNic HV2 iSCSI",
         &format!("{off}; {on}; Stop-LabHost HV2 -TurnOff"),
     ] {

@@ -4,7 +4,7 @@ mod label;
 
 use lab_cluster::{CORE_GROUP, Drain, GroupState, Order, StartMode};
 use lab_kernel::Model;
-use lab_session::Session;
+use lab_session::{Entry, Session};
 use lab_units::map::Set;
 use lab_units::{ClusterId, GroupId, HostId, VmId};
 use lab_world::admin::Admin;
@@ -17,7 +17,7 @@ use lab_world::{Command, World};
 
 pub(crate) use self::label::cleared_sentence;
 pub use self::label::{clearing_label, repair_label};
-use super::cause::{starts_vm, stops_vm, suspect};
+use super::cause::{stops_vm, suspect};
 use super::sentences::{exact_reason, is_left_off};
 use crate::availability::{Ledger, Reason};
 use crate::cluster::{is_lost_witness_replaced, witness_to_start};
@@ -68,7 +68,7 @@ pub fn repair(session: &Session, ledger: &Ledger) -> Option<Repair> {
 }
 
 /// The index in the journal of the newest failure that can be reversed, if later commands have done so. In a run
-/// without such a failure, that of the last stop of a role before the last start of one.
+/// without such a failure, a stop of a VM or role counts as one.
 pub fn last_repaired_failure(session: &Session) -> Option<usize> {
     let played = &session.journal()[..session.played()];
     let is_open_in = |world: &World, now, failure: usize| {
@@ -85,11 +85,20 @@ pub fn last_repaired_failure(session: &Session) -> Option<usize> {
     let mut failures = newest_first.filter(|it| suspect(&played[*it].command).is_some());
     match failures.find(|it| is_open(*it) || was_open(*it)) {
         Some(failure) => (!is_open(failure)).then_some(failure),
-        None => {
-            let start = played.iter().rposition(|it| starts_vm(&it.command))?;
-            played[..start].iter().rposition(|it| stops_vm(&it.command))
-        }
+        None => last_reversed_stop(played),
     }
+}
+
+/// The last stop of a VM or role, if that was started again and no fault has followed.
+fn last_reversed_stop(played: &[Entry<Command>]) -> Option<usize> {
+    let stop = played.iter().rposition(|it| stops_vm(&it.command))?;
+    let start = match *played[stop].command.inner() {
+        Command::Vm { vm, .. } => Command::Vm { vm, action: VmAction::Start },
+        Command::Cluster(Order::Offline(group)) => Command::Cluster(Order::Online(group)),
+        _ => return None,
+    };
+    let later = || played[stop + 1..].iter().map(|it| it.command.inner());
+    (later().any(|it| *it == start) && !later().any(|it| matches!(it, Command::Inject(_)))).then_some(stop)
 }
 
 /// A failed volume or role stays failed until its next retry, although its storage is back, and the end of a volume's
