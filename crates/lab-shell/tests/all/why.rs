@@ -615,7 +615,7 @@ fn a_saved_vm_is_told_its_own_reason() {
             "{lab}; Get-ClusterResource 'Virtual Machine VM1' | Set-ClusterParameter DefaultMoveType 1
             Suspend-ClusterNode N1 -Drain -Wait; why VM1"
         ),
-        "VM1 was not moved live, because its DefaultMoveType asks for another kind of move.",
+        "VM1 was not moved live, because its DefaultMoveType rules that out.",
     );
 }
 

@@ -60,10 +60,10 @@ pub(super) fn quick_move_sentence(session: &Session, answer: &Explanation) -> Op
     let (priority, threshold) = (role.priority, database.properties.get(Property::MoveTypeThreshold));
     let is_low = role.policy.default_move().is_none() && database.drain_move_kind(role) != MoveKind::Live;
     let may_move_live = role.policy.default_move().is_none_or(|kind| kind == MoveKind::Live);
-    let is_undrained = may_move_live && is_shutdown(drain) && !database.drains_on_shutdown();
+    let is_undrained = is_shutdown(drain) && !database.drains_on_shutdown();
     let reasons = [
         is_undrained.then(|| "DrainOnShutdown is 0".to_owned()),
-        (!may_move_live).then(|| "its DefaultMoveType asks for another kind of move".to_owned()),
+        (!may_move_live).then(|| "its DefaultMoveType rules that out".to_owned()),
         is_low.then(|| format!("its priority of {priority} is below the MoveTypeThreshold of {threshold}")),
     ];
     let reasons = Vec::from_iter(reasons.into_iter().flatten()).join(" and ");
