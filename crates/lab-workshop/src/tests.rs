@@ -174,6 +174,10 @@ fn the_start_ends_with_the_last_failure_that_was_repaired() {
     let (off, on) = (adapter("Disable"), adapter("Enable"));
     assert_eq!(draft_of(&format!("{off}; {on}")).start_ends, 1);
     assert_eq!(draft_of("Stop-ClusterGroup SQL1; Start-ClusterGroup SQL1").start_ends, 1);
+    assert_eq!(
+        draft_of("Stop-VM SQL1 -ComputerName HV1 -Force; Start-VM SQL1 -ComputerName HV1").start_ends,
+        1
+    );
     for unrepaired in [
         "Stop-LabHost HV1 -TurnOff; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000",
         "Invoke-LabFault GuestCrash -Target SQL1; Wait-Lab 5m; (Get-ClusterGroup SQL1).Priority = 3000",

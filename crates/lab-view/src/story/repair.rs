@@ -17,7 +17,7 @@ use lab_world::{Command, World};
 
 pub(crate) use self::label::cleared_sentence;
 pub use self::label::{clearing_label, repair_label};
-use super::cause::{stops_vm, suspect};
+use super::cause::{starts_vm, stops_vm, suspect};
 use super::sentences::{exact_reason, is_left_off};
 use crate::availability::{Ledger, Reason};
 use crate::cluster::{is_lost_witness_replaced, witness_to_start};
@@ -85,20 +85,23 @@ pub fn last_repaired_failure(session: &Session) -> Option<usize> {
     let mut failures = newest_first.filter(|it| suspect(&played[*it].command).is_some());
     match failures.find(|it| is_open(*it) || was_open(*it)) {
         Some(failure) => (!is_open(failure)).then_some(failure),
-        None => last_reversed_stop(played),
+        None => last_reversed_stop(session.world(), played),
     }
 }
 
 /// The last stop of a VM or role, if that was started again and no fault has followed.
-fn last_reversed_stop(played: &[Entry<Command>]) -> Option<usize> {
-    let stop = played.iter().rposition(|it| stops_vm(&it.command))?;
-    let start = match *played[stop].command.inner() {
-        Command::Vm { vm, .. } => Command::Vm { vm, action: VmAction::Start },
-        Command::Cluster(Order::Offline(group)) => Command::Cluster(Order::Online(group)),
-        _ => return None,
+fn last_reversed_stop(world: &World, played: &[Entry<Command>]) -> Option<usize> {
+    let vms_of = |command: &Command| match *command.inner() {
+        Command::Vm { vm, .. } => vec![vm],
+        Command::Cluster(Order::Offline(group) | Order::Online(group) | Order::OnlineAlone(group)) => {
+            world.vms_of(group).collect()
+        }
+        _ => Vec::new(),
     };
+    let stop = played.iter().rposition(|it| stops_vm(&it.command))?;
     let later = || played[stop + 1..].iter().map(|it| it.command.inner());
-    (later().any(|it| *it == start) && !later().any(|it| matches!(it, Command::Inject(_)))).then_some(stop)
+    let is_started = later().any(|it| starts_vm(it) && vms_of(it) == vms_of(&played[stop].command));
+    (is_started && !later().any(|it| matches!(it, Command::Inject(_)))).then_some(stop)
 }
 
 /// A failed volume or role stays failed until its next retry, although its storage is back, and the end of a volume's
