@@ -593,6 +593,36 @@ fn a_retry_in_the_instant_of_a_failure_is_not_its_cause() {
 }
 
 #[test]
+fn a_failed_move_that_left_a_vm_ahead_in_the_queue_only_makes_an_outage_longer() {
+    assert_says(
+        "Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault NetworkDown Heartbeat -At Pass1; Wait-Lab 1h
+        Move-ClusterVirtualMachineRole SQL1 -Node HV2 -ErrorAction Ignore; Clear-LabFault; Wait-Lab 1m
+        Disable-LabNic HV1 Public; Wait-Lab 5m; why WEB1",
+        "The cause: the adapter Public of HV1 was unplugged. Earlier, the network Heartbeat went down during pass 1 of a \
+         migration at 01:03:10, which only made the outage longer.",
+    );
+}
+
+#[test]
+fn a_planned_fault_is_not_taken_for_the_same_fault_by_hand() {
+    assert_says(
+        "Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault GuestCrash WEB1 -At Pass1; Wait-Lab 10m
+        Invoke-LabFault GuestCrash WEB1; Wait-Lab 1h; Move-ClusterVirtualMachineRole SQL1 -Node HV2; Wait-Lab 5m
+        'First step in hour ' + (why WEB1)[0].Time.Hours",
+        "First step in hour 1",
+    );
+}
+
+#[test]
+fn the_only_other_host_is_a_cause_while_a_vm_is_cut_off() {
+    assert_says(
+        "Use-LabPreset two-node-csv -Era 2022; Stop-LabHost HV2 -TurnOff; Wait-Lab 10m; Disable-LabNic HV1 Public
+        Wait-Lab 2m; why WEB1",
+        "Two things together caused it",
+    );
+}
+
+#[test]
 fn a_power_cut_of_several_hosts_has_a_step_for_each() {
     assert_says(
         "Use-LabPreset cluster -Nodes 5 -Witness None; New-LabRole SQL1 -Node N1; Wait-Lab 1m

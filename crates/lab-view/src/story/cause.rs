@@ -1,16 +1,18 @@
 //! The commands that can cause an outage, and their words.
 
 use lab_cluster::{Order, StartMode};
-use lab_kernel::{EventId, SimDuration, SimTime};
+use lab_kernel::{EventId, Record, SimDuration, SimTime};
 use lab_session::Session;
 use lab_units::{HostId, NodeId};
 use lab_world::command::VmAction;
+use lab_world::fault::Fault;
 use lab_world::guest_os::GuestCommand;
 use lab_world::spaces::Order as SpacesOrder;
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, VmEdit};
 use lab_world::{Command, Event, World};
 
+use super::replay::strikes;
 use crate::explain::{moment_words, sentence};
 use crate::record::node_name;
 use crate::text::listed;
@@ -191,10 +193,11 @@ impl Cause {
         let first =
             first.filter(|it| it.time.since(entry.time) <= AT_ONCE && (own.is_none() || it.cause.is_none()));
         let sentence = own.or_else(|| first.map(|record| sentence(&world, &record.event)));
+        let strike = first.and_then(|first| strike_of(session, &entry.command, first.id));
         Self {
             command: Some(index),
-            time: entry.time,
-            event: first.map(|record| record.id),
+            time: strike.map_or(entry.time, |it| it.time),
+            event: strike.or(first).map(|record| record.id),
             sentence: sentence.unwrap_or_else(|| "An administrator gave a command.".to_owned()),
             part: Part::Direct,
         }
@@ -223,6 +226,15 @@ fn clause(sentence: &str) -> String {
         Some((article @ ("The" | "A" | "An"), rest)) => format!("{} {rest}", article.to_ascii_lowercase()),
         _ => text.to_owned(),
     }
+}
+
+/// A fault that waits for a migration happens when it strikes, not when it is `planned`.
+fn strike_of<'a>(session: &'a Session, command: &Command, planned: EventId) -> Option<&'a Record<Event>> {
+    let Command::InjectAt { faults, .. } = command.inner() else { return None };
+    let strikes = strikes(session);
+    let is_strike = |time, fault: Fault| faults.contains(&fault) && strikes.contains(&(time, fault));
+    let mut later = session.log().iter_from(planned.0 as usize);
+    later.find(|it| matches!(it.event, Event::FaultInjected(fault) if is_strike(it.time, fault)))
 }
 
 /// Forcing a joining node is recorded as a stop and a start. If this command is that stop, returns the start.

@@ -134,18 +134,22 @@ impl Effect<'_> {
                 >= count(session.world(), session.log(), session.now())
     }
 
-    /// True if in another run the storage is missing as this outage begins, and for at least half of it.
+    /// True if in another run the storage or the network is missing as this outage begins, and for at least half of it.
     pub(super) fn is_only_shorter_in(&self, run: &Engine<World>) -> bool {
         let (from, until) = (self.start(), self.end());
-        let without_disk = |end| match self {
-            Self::Outage(outage) => impact_of(run.model(), run.log(), outage.who, run.now())
-                .map_or(SimDuration::ZERO, |it| {
-                    it.time(from, end, |it| it.state == State::Vm(Reason::NoDisk))
-                }),
+        let lacking = |end| match self {
+            Self::Outage(outage) => {
+                // While that lasts, the earlier failure may have taken the only way out.
+                let is_cut_off = outage.state.is_none()
+                    && outage.phases.first().is_some_and(|it| it.state == State::Vm(Reason::Unreachable));
+                let state = State::Vm(if is_cut_off { Reason::Unreachable } else { Reason::NoDisk });
+                let other = impact_of(run.model(), run.log(), outage.who, run.now());
+                other.map_or(SimDuration::ZERO, |it| it.time(from, end, |it| it.state == state))
+            }
             Self::Stall(stall) => stall.time_in(run.log(), end),
             Self::Event(_) => SimDuration::ZERO,
         };
-        !without_disk(from + SLACK * 2).is_zero() && without_disk(until) * 2 >= until.since(from)
+        !lacking(from + SLACK * 2).is_zero() && lacking(until) * 2 >= until.since(from)
     }
 
     /// True for an outage that began when a guest's writes found no room. No order is its trigger.

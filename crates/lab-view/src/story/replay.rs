@@ -117,7 +117,7 @@ fn was_stopped_on_request(run: &Engine<World>, host: HostId) -> bool {
 }
 
 /// When each fault struck that had waited for a migration.
-fn strikes(session: &Session) -> Vec<(SimTime, Fault)> {
+pub(super) fn strikes(session: &Session) -> Vec<(SimTime, Fault)> {
     let armed = session.journal().iter().flat_map(|it| match it.command.inner() {
         Command::InjectAt { faults, .. } => &faults[..],
         _ => &[],

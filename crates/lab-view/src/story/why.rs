@@ -288,7 +288,7 @@ fn find_causes(
         confirmed.sort_unstable();
         confirmed.dedup();
     }
-    let causes: Vec<Cause> = if confirmed.is_empty() {
+    let mut causes: Vec<Cause> = if confirmed.is_empty() {
         traced.into_iter().collect()
     } else {
         let cause = |index: &usize| Cause {
@@ -297,6 +297,7 @@ fn find_causes(
         };
         confirmed.iter().map(cause).collect()
     };
+    causes.sort_by_key(|it| it.time);
     Found { causes, is_confirmed: !confirmed.is_empty(), is_from_set_up: set_up.is_some() }
 }
 
