@@ -41,7 +41,7 @@ const CANDIDATES: &str = r"
 pub struct PageElement<'a> {
     tab: &'a Tab,
     element: Element,
-    /// The selector that found it, by which a click finds its successor if the page has drawn it again.
+    /// The selector that found it, by which a click or a reading finds its successor if the page has drawn it again.
     selector: Option<String>,
 }
 
@@ -170,7 +170,14 @@ impl<'a> PageElement<'a> {
 
     /// Its visible text.
     pub fn text(&self) -> String {
-        self.tab.session().wait("reading text", self.element.text())
+        match (self.tab.session().try_wait(self.element.text()), &self.selector) {
+            (Err(CmdError::Standard(why)), Some(selector))
+                if why.error == ErrorStatus::StaleElementReference =>
+            {
+                self.tab.css(selector).text()
+            }
+            (text, _) => text.unwrap_or_else(|error| panic!("reading text: {error}")),
+        }
     }
 
     /// An attribute as it is written.
