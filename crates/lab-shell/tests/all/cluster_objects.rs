@@ -76,6 +76,16 @@ fn an_interface_is_named_after_its_adapter() {
 }
 
 #[test]
+fn the_address_of_the_cluster_outlives_its_network() {
+    let state = "Wait-Lab 5m; \"$((Get-ClusterResource 'Cluster IP Address').State)\"";
+    for fault in ["Invoke-LabFault NetworkDown Public", "Disable-LabNic HV1 Public"] {
+        // WRONG: on Windows the address fails, and Cluster Group fails or moves.
+        let script = format!("{fault}; {state} + ' on ' + (Get-ClusterGroup 'Cluster Group').OwnerNode.Name");
+        check(&script, "Online on HV1", 0);
+    }
+}
+
+#[test]
 fn empty_available_storage_does_not_stop_a_script_that_moves_every_group() {
     check(
         "Get-ClusterGroup | Move-ClusterGroup -Node HV2 -ErrorAction Stop; @(Get-ClusterNode HV1 | Get-ClusterGroup).Count",
