@@ -779,7 +779,8 @@ fn a_failed_drain_is_blamed_on_the_obstacle_that_it_met() {
     let run = format!("{lab}; Invoke-LabFault ArrayDown ARRAY1 -At Pass1; Invoke-CauRun -Force; why N2");
     assert_says(
         &run,
-        "last at 00:07:21. Two things together caused it: an administrator started an updating run and the array ARRAY1",
+        "last at 00:07:21. Two things together caused it: an administrator started an updating run and the array ARRAY1 \
+         went down during pass 1 of a migration.",
     );
     assert_says(&run, "counts N2 as failed.” The causes are the same.");
 }

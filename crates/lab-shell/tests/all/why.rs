@@ -647,6 +647,13 @@ fn a_saved_vm_is_told_its_own_reason() {
         ),
         "VM1 was not moved live, because its DefaultMoveType rules that out.",
     );
+    assert_says(
+        &format!(
+            "{lab}; Get-ClusterResource 'Virtual Machine VM1' | Set-ClusterParameter DefaultMoveType 1
+            (Get-Cluster).DrainOnShutdown = 0; Stop-LabHost N1; Wait-Lab 5m; why VM1"
+        ),
+        "because DrainOnShutdown is 0 and its DefaultMoveType rules that out.",
+    );
 }
 
 #[test]
