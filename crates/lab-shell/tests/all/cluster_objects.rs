@@ -146,12 +146,19 @@ fn event_1069_does_not_name_an_address_on_a_network_without_clients() {
 }
 
 #[test]
-fn a_node_without_any_link_logs_a_move_of_cluster_group_that_never_arrives() {
-    let night = "Exit-PSSession; Use-LabPreset s2d -Nodes 3; Disable-LabNic N1 NIC1; Wait-Lab 1m
-        Invoke-LabFault NetworkDown Switch2; Wait-Lab 2m";
-    let log = "Get-WinEvent -ComputerName N2 -LogName Microsoft-Windows-FailoverClustering/Operational";
-    // WRONG: N2 should log one move, after the regroup. The first is the decision of N1, which nobody heard.
-    check(&format!("{night}; @({log} | where Id -eq 1641).Count"), "2", 0);
+fn events_4_a_move_that_nobody_heard_of_is_only_in_the_log_of_the_old_owner() {
+    let cut_off = "Exit-PSSession; Use-LabPreset s2d -Nodes 3; 'NIC1', 'NIC2' | % { Disable-LabNic N1 $_ }";
+    let repair = "Wait-Lab 2m; 'NIC1', 'NIC2' | % { Enable-LabNic N1 $_ }; Wait-Lab 5m";
+    let log = "Get-WinEvent -ComputerName $_ -LogName Microsoft-Windows-FailoverClustering/Operational";
+    let moves = format!("{log} | where Id -eq 1641 | % {{ $_.Properties.Value[1, 2] -join '>' }}");
+    let logs = format!("('N1', 'N2', 'N3' | % {{ ({moves}) -join ' ' }}) -join ', '");
+    // N1 gives the group away because it has lost the witness, or by order.
+    for (order, expected) in [
+        ("", "N1>N2, N1>N2, "),
+        ("$null = Move-ClusterGroup 'Cluster Group' N3 -Wait 0", "N1>N3, N2>N3 N1>N2, N2>N3"),
+    ] {
+        check(&format!("{cut_off}; {order}; {repair}; {logs}"), expected, 0);
+    }
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use lab_cluster::{CORE_GROUP, ClusterEvent, Database, GroupState, Witness};
 use lab_kernel::{EventId, Record, SimTime};
@@ -265,23 +266,39 @@ struct Owners<'w> {
 
 impl<'w> Owners<'w> {
     fn of(session: &'w Session, cluster: Option<ClusterId>) -> Self {
-        let (world, mut moves, mut views) = (session.world(), BTreeMap::new(), BTreeMap::new());
-        for record in session.log().iter() {
-            if let Event::Cluster { note: ClusterEvent::GroupOwner { group, from, to, .. }, .. } =
-                record.event
-                && cluster_of(world, &record.event) == cluster
-            {
-                moves.insert((group, record.id.0), (from, to));
-            }
-            if let Event::Cluster { note: ClusterEvent::ViewInstalled { members, .. }, .. } = record.event
-                && cluster_of(world, &record.event) == cluster
-            {
-                views.insert(record.time, members);
-            }
-        }
+        let world = session.world();
         let nodes = cluster.into_iter().flat_map(|cluster| world.clusters[cluster].nodes.values());
         let copies = nodes.filter_map(|host| world.hosts[*host].stored_database());
-        Owners { moves, views, latest: copies.max_by_key(|database| database.tag) }
+        let latest = copies.max_by_key(|database| database.tag);
+        let mut owners = Owners { moves: BTreeMap::new(), views: BTreeMap::new(), latest };
+        let mut last_view = 0;
+        for record in session.log().iter() {
+            let Event::Cluster { note, .. } = &record.event else { continue };
+            let is_ours = || cluster_of(world, &record.event) == cluster;
+            match *note {
+                ClusterEvent::GroupOwner { group, from, to, .. } if is_ours() => {
+                    owners.moves.insert((group, record.id.0), (from, to));
+                }
+                ClusterEvent::ViewInstalled { members, .. } if is_ours() => {
+                    owners.views.insert(record.time, members);
+                    owners.take_back_unheard_moves(last_view..record.id.0, members);
+                    last_view = record.id.0;
+                }
+                _ => (),
+            }
+        }
+        owners
+    }
+
+    /// Cluster Group changes hands with the next view. If another move comes first, and that view parts the two nodes,
+    /// the old owner was cut off when it gave the group away. Only it knows of that move.
+    fn take_back_unheard_moves(&mut self, events: Range<u32>, members: NodeSet) {
+        let since_last_view = self.moves.range_mut((CORE_GROUP, events.start)..(CORE_GROUP, events.end));
+        for (_, (from, to)) in since_last_view.rev().skip(1) {
+            if members.contains(*from) != members.contains(*to) {
+                *to = *from;
+            }
+        }
     }
 
     /// The old owner in a move, if it is still a member.
