@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::log_line::NO_THREAD;
+use super::log_line::words_of_lab;
 use super::log_tables::{Tables, field};
 use super::time::DAY;
 use super::{
@@ -178,7 +178,7 @@ impl ClusterLog {
     }
 
     fn read_line(&mut self, number: u32, text: &str, line: &LogLine<'_>) {
-        let of_lab = line.message.strip_prefix("[System]").filter(|_| text.starts_with(NO_THREAD));
+        let of_lab = words_of_lab(text, line.message);
         self.is_from_lab = Some(self.is_from_lab != Some(false) && of_lab.is_some());
         self.now = line.at.map(|at| self.with_date(at)).or(self.now);
         if let Some(id) = line.writer_id().filter(|id| !self.has_head && *id <= 256) {

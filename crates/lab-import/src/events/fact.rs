@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use super::log_line::{LogLine, words_of_lab};
 use super::{Time, Zone};
 use crate::Source;
 
@@ -36,7 +37,8 @@ pub struct Fact {
 impl Fact {
     /// Whether it is a line of the lab's own `Get-ClusterLog`, which has no process or thread.
     pub fn is_from_lab(&self) -> bool {
-        self.source.text.starts_with(super::log_line::NO_THREAD) && self.source.text.contains("[System]")
+        let text = &self.source.text;
+        words_of_lab(text, LogLine::of(text).message).is_some()
     }
 
     /// Whether a drive of a pool failed or was lost. Storage Spaces also logs this for each drive of a node that restarts

@@ -39,7 +39,7 @@ pub(super) fn line(line: &LogLine<'_>, at: Time) -> Option<Fact> {
 
 /// A line of the lab's own Get-ClusterLog, after `[System]`: ` [1135] The node…`, or the same without an id.
 pub(super) fn line_of_lab(message: &str, at: Time) -> Option<Fact> {
-    let (id, words) = message.strip_prefix(" [").and_then(|it| it.split_once(']')).unwrap_or(("", message));
+    let (id, words) = message.strip_prefix('[').and_then(|it| it.split_once(']')).unwrap_or(("", message));
     let (pattern, values) = LAB_TABLE.find(words.trim())?;
     let id = id.parse().ok();
     let fits = pattern.ids.iter().all(|wanted| id == Some(*wanted));
@@ -81,7 +81,7 @@ pub(super) fn event(record: &EventRecord, at: Time) -> Option<Fact> {
     if fact.about.is_none()
         && quoted.is_empty()
         && !message.contains("resource")
-        && let Some(own) = line_of_lab(&format!(" [{id}] {message}"), at).filter(|it| it.says == fact.says)
+        && let Some(own) = line_of_lab(&format!("[{id}] {message}"), at).filter(|it| it.says == fact.says)
     {
         fact = Fact { about: own.about, from: fact.from.or(own.from), to: fact.to.or(own.to), ..fact };
     }

@@ -6,7 +6,7 @@ use super::time::DAY;
 use super::{Time, after, between};
 use crate::log::Level;
 
-pub(super) const NO_THREAD: &str = "00000000.00000000";
+const NO_THREAD: &str = "00000000.00000000";
 /// The level is among this many first words.
 const HEAD_WORDS: usize = 6;
 /// These components begin a line with the id of its writer.
@@ -93,6 +93,11 @@ impl<'a> LogLine<'a> {
             Some((name.trim_matches([' ', '\'']), rest.split_once(')')?.0.parse().ok()?))
         })
     }
+}
+
+/// The message of a line without its component, if the lab's own `Get-ClusterLog` wrote the line.
+pub(super) fn words_of_lab<'a>(line: &str, message: &'a str) -> Option<&'a str> {
+    message.strip_prefix("[System] ").filter(|_| line.starts_with(NO_THREAD))
 }
 
 /// The name, if there is one, and the words of `[RES] TYPE <NAME>: WORDS`.

@@ -2,7 +2,7 @@
 
 use lab_text::listed;
 
-use super::log_line::{NO_THREAD, resource_words};
+use super::log_line::{resource_words, words_of_lab};
 use super::{Fact, LogLine, Time, has_any, node_with_id, status};
 
 /// Sentences that begin like this give general advice, and say nothing of the case.
@@ -32,7 +32,7 @@ pub(super) fn is_advice(sentence: &str) -> bool {
 pub(crate) fn quote(text: &str) -> String {
     let event = text.strip_prefix("Event ").and_then(|rest| super::after(rest, ": "));
     let message = event.unwrap_or_else(|| LogLine::of(text).message);
-    let of_lab = message.strip_prefix("[System] ").filter(|_| text.starts_with(NO_THREAD));
+    let of_lab = words_of_lab(text, message);
     let message =
         of_lab.map_or(message, |it| it.strip_prefix('[').and_then(|it| super::after(it, "] ")).unwrap_or(it));
     let words = resource_words(message).map_or(message, |(_, words)| words);
