@@ -29,7 +29,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         Param::new(
             "ForceQuorum",
             Kind::Switch,
-            "Runs without a majority; this node's configuration becomes authoritative.",
+            "Runs without a majority; this node's configuration becomes authoritative. A service that waits for quorum is stopped first.",
         )
         .not_with(&["PreventQuorum"])
         .alias(&["FixQuorum", "FQ"]),
