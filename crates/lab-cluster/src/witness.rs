@@ -594,10 +594,13 @@ impl Running {
 
     /// Leader: an administrator brings a stopped or failed witness online without waiting.
     pub(crate) fn restart_witness(&mut self, out: &mut Vec<Output>) {
+        let is_down = self.witness.holder.failed;
         if self.db.witness_stopped {
             self.change(Change::Wanted(CORE_GROUP, Wanted::Online), out);
+            // The stop was no failure, so a failed start is the first one.
+            (self.witness.holder.failed, self.witness.reported) = Default::default();
         }
-        if self.witness.holder.failed {
+        if is_down {
             self.witness.start_round();
             self.ensure_witness(out);
         }

@@ -62,7 +62,8 @@ pub struct Step {
     pub after: u32,
     /// The cluster answers.
     pub alive: bool,
-    /// The rule that decided: a row of facts: quorum §3, §4 for the witness, or a rule of the pool or the volumes (see [`Self::layer`]).
+    /// The rule that decided: a row of facts: quorum §3, or §4 for the witness. For the pool and the volumes, see
+    /// [`Self::layer`].
     pub rule: &'static str,
 }
 

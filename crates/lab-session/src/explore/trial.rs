@@ -3,7 +3,7 @@
 use lab_cluster::{ClusterService, Database, Phase, deciding_rule};
 use lab_kernel::{Digest, Engine, Model, SimDuration};
 use lab_units::{ClusterId, HostId, NodeId, NodeSet, Votes};
-use lab_world::fault::{Fault, FaultTarget, NODE_HUNG};
+use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::Power;
 use lab_world::{Command, World};
 
@@ -42,9 +42,7 @@ fn running(world: &World) -> NodeSet {
 
 /// A service that hangs keeps its last state, in which it may still have quorum.
 fn working_service(world: &World, host: HostId) -> Option<&ClusterService> {
-    let hangs = world.has_fault(NODE_HUNG, FaultTarget::Host(host))
-        || world.vm_of(host).is_some_and(|vm| world.is_hung(vm));
-    world.hosts[host].service().filter(|_| !hangs)
+    world.hosts[host].service().filter(|_| !world.stays_hung(host))
 }
 
 /// The running nodes that are not about to go by themselves.

@@ -149,7 +149,8 @@ fn the_vm_of_a_new_share_is_not_blamed_for_the_old_one() {
     let night = r"New-LabRole FS2 -Node N2; Stop-VM FS2 -ComputerName N2; Wait-Lab 1m; Stop-VM FS1 -ComputerName N1; Wait-Lab 1m
         Start-VM FS2 -ComputerName N2; Wait-Lab 2m; Set-ClusterQuorum -FileShareWitness \\FS2\W";
     let answer = "(Get-LabEvent | where Name -eq WitnessFailed)[0] | why | Out-String";
-    assert_says(&format!("{SHARE_IN_A_VM}; {night}; \"[$(({answer}) -match 'FS2')]\""), "[False]");
+    let names = format!("$why = {answer}; \"[$($why -match 'witness') $($why -match 'FS2')]\"");
+    assert_says(&format!("{SHARE_IN_A_VM}; {night}; {names}"), "[True False]");
 }
 
 #[test]
@@ -161,6 +162,18 @@ fn quorum_4_the_matrix_counts_no_vote_of_a_witness_that_the_survivors_cannot_rea
             &format!("{lab}; (Get-LabQuorumMatrix)[1, 2].Because"),
             "1 of 3 votes left, 2 needed, and no survivor reaches the witness. 2 of 3 votes left, 2 needed.",
         );
+    }
+}
+
+#[test]
+fn the_matrix_leaves_out_a_guest_that_does_not_go_on_by_itself() {
+    for (trouble, up) in [
+        ("Invoke-LabFault GuestHung G1", "[G2]"),
+        ("Stop-ClusterGroup G1", "[G2]"),
+        ("Invoke-LabFault VmPaused G1", "[G1 G2]"),
+    ] {
+        let lab = format!("Use-LabPreset three-designs -Era 2022; $null = {trouble}; Wait-Lab 2s");
+        assert_says(&format!("{lab}; \"[$((Get-LabQuorumMatrix -Cluster G2)[0].Up)]\""), up);
     }
 }
 
@@ -178,7 +191,6 @@ fn a_stopped_witness_that_cannot_be_started_explains_cluster_group() {
     let lab =
         "Use-LabPreset two-node-csv -Era 2022; Suspend-ClusterNode HV2; Stop-ClusterResource 'Cluster Disk 1'
         Invoke-LabFault WitnessLost; Start-ClusterResource 'Cluster Disk 1'; Wait-Lab 5m";
-    // WRONG: the failed start should log 1069. The owner takes the stop for a failure that it has logged already.
-    assert_says(&format!("{lab}; \"[$(@(Get-LabEvent | where Name -eq WitnessOffline).Count)]\""), "[0]");
+    assert_says(&format!("{lab}; \"[$(@(Get-LabEvent | where Name -eq WitnessOffline).Count)]\""), "[1]");
     assert_says(&format!("{lab}; why 'Cluster Group'"), "the witness of CLUSTER1 was lost");
 }

@@ -34,6 +34,18 @@ impl World {
         self.has_fault(fault::NODE_HUNG, FaultTarget::Host(host)) || self.is_paused(host)
     }
 
+    /// True if the service hangs until somebody steps in. A guest that is paused for a moment, or for the end of a live
+    /// migration, goes on by itself.
+    #[must_use]
+    pub fn stays_hung(&self, host: HostId) -> bool {
+        let goes_on = |vm| {
+            !self.is_hung(vm)
+                && (self.has_fault(fault::VM_PAUSED, FaultTarget::Vm(vm)) || self.migration_of(vm).is_some())
+        };
+        self.has_fault(fault::NODE_HUNG, FaultTarget::Host(host))
+            || self.is_paused(host) && !self.vm_of(host).is_some_and(goes_on)
+    }
+
     /// True if this host's service may be out of date because it is or was hung or slow. It either has queued
     /// inputs, or lost its witness while it was not defending it.
     pub fn is_behind(&self, host: HostId) -> bool {
