@@ -30,6 +30,7 @@ use crate::describe::Description;
 use crate::record::described;
 
 pub use crate::describe::decision::wait_words;
+pub(crate) use about::newest_in;
 pub use about::{cluster_of, concerns_cluster, is_about, newest_about};
 pub use objects::objects_of;
 pub(crate) use subject::{group_in, vm_in};

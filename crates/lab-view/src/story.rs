@@ -32,7 +32,7 @@ pub(crate) use cause::{AT_ONCE, Suspect};
 pub use cause::{Cause, Part};
 pub use impact::{Impact, Phase, State, impact_of, impacts};
 pub use live_migration::missed_faults;
-pub use named::{Line, NamedAnswer, Timeline, why_named, why_numbered};
+pub use named::{Line, NamedAnswer, Timeline, why_named, why_named_in, why_numbered};
 pub(crate) use repair::cleared_sentence;
 pub use repair::{Repair, clearing_label, last_repaired_failure, repair, repair_label};
 pub use segment::{End, Segment, Timing};

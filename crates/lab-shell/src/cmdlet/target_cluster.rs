@@ -135,6 +135,11 @@ fn member_in_reach(run: &Invocation<'_>) -> Option<HostId> {
     Some(members.find(|host| why_cut_off(run.lab(), *host).is_none()).unwrap_or(first))
 }
 
+/// The target of a command that has no `-Cluster`.
+pub(super) fn implied_cluster(run: &Invocation<'_>) -> Result<ClusterId, ErrorRecord> {
+    Ok(implied_focus(run)?.map_or(ClusterId::FIRST, |it| it.cluster))
+}
+
 /// The target without `-Cluster`.
 fn implied_focus(run: &Invocation<'_>) -> Result<Option<Focus>, ErrorRecord> {
     let (world, own) = (run.world(), own_partition(run));

@@ -178,6 +178,22 @@ fn the_matrix_leaves_out_a_guest_that_does_not_go_on_by_itself() {
 }
 
 #[test]
+fn cluster_group_is_that_of_the_cluster_that_is_asked() {
+    let of_hosts = "$null = Move-ClusterGroup 'Cluster Group'; Wait-Lab 1m";
+    let of_guests = "$null = Move-ClusterGroup 'Cluster Group' -Cluster GUEST1; Wait-Lab 1m";
+    for moves in [[of_hosts, of_guests], [of_guests, of_hosts]] {
+        let lab = format!("Use-LabPreset three-designs -Era 2022; {}", moves.join("; "));
+        for (question, answer) in [
+            ("why 'Cluster Group'", "moved from N1 to N2"),
+            ("Enter-PSSession G1; why 'Cluster Group'", "moved from G1 to G2"),
+            ("Get-ClusterGroup 'Cluster Group' -Cluster GUEST1 | why", "moved from G1 to G2"),
+        ] {
+            assert_says(&format!("{lab}; {question}"), answer);
+        }
+    }
+}
+
+#[test]
 fn a_stopped_witness_does_not_hide_the_failed_address() {
     assert_says(
         "Use-LabPreset two-node-csv -Era 2022; Invoke-LabFault NetworkDown Public; Invoke-LabFault NetworkDown Management

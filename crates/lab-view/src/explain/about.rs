@@ -13,8 +13,19 @@ use crate::record::{cluster_of_reporter, entry, host_of_or_former, struck};
 
 /// The newest event about an object's state. For a host, only events of its power, service and membership count.
 pub fn newest_about<'a>(world: &World, log: &'a Log<Record<Event>>, name: &str) -> Option<&'a Record<Event>> {
+    newest_in(world, log, None, name)
+}
+
+/// As [`newest_about`], without the events of clusters other than `within`.
+pub(crate) fn newest_in<'a>(
+    world: &World,
+    log: &'a Log<Record<Event>>,
+    within: Option<ClusterId>,
+    name: &str,
+) -> Option<&'a Record<Event>> {
+    let is_elsewhere = |event| within.is_some_and(|own| cluster_of(world, event).is_some_and(|it| it != own));
     let newest = |fits: &dyn Fn(&Event) -> bool| {
-        log.iter().rev().find(|record| fits(&record.event) && !super::is_hidden(log, record))
+        log.iter().rev().find(|it| fits(&it.event) && !super::is_hidden(log, it) && !is_elsewhere(&it.event))
     };
     let host = world.hosts.iter().find(|(_, host)| host.name.is(name)).map(|(id, _)| id);
     let disk = world.csvs.values().find(|csv| csv.folder.is(name)).map(|csv| world.group_name(csv.group));

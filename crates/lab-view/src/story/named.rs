@@ -50,7 +50,12 @@ fn tell_event(world: &World, event: &Event, answer: &mut Explanation) {
 
 /// Explains what happened to a thing. `None` if the log has nothing about it.
 pub fn why_named(session: &Session, name: &str) -> Option<NamedAnswer> {
-    let (world, thing) = (session.world(), Thing::named(session.world(), name));
+    why_named_in(session, ClusterId::FIRST, name)
+}
+
+/// As [`why_named`]. If several clusters have a group of this name, such as Cluster Group, that of `cluster` is meant.
+pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option<NamedAnswer> {
+    let (world, thing) = (session.world(), Thing::named(session.world(), cluster, name));
     let all = impacts(world, session.log(), &mut Ledger::default(), session.origin(), session.now());
     let mut entries = timeline::Entries::of(session, &thing, &all);
     let news = News::of(session, &thing, &entries)?;
@@ -82,6 +87,8 @@ pub fn why_named(session: &Session, name: &str) -> Option<NamedAnswer> {
 /// What a name stands for. A node of a guest cluster is both a host and a VM.
 struct Thing<'a> {
     name: &'a str,
+    /// The cluster that has a group of this name, if another has one too.
+    within: Option<ClusterId>,
     cluster: Option<ClusterId>,
     host: Option<HostId>,
     vm: Option<VmId>,
@@ -95,10 +102,17 @@ impl<'a> Thing<'a> {
         world.virtual_disk(volume.lun).map(|_| volume.cluster)
     }
 
-    fn named(world: &World, name: &'a str) -> Self {
-        let mut volumes = world.csvs.iter();
+    fn named(world: &World, asked: ClusterId, name: &'a str) -> Self {
+        let has_group = |cluster: &ClusterId| {
+            let world = world.about(Some(*cluster));
+            world.database().is_some_and(|it| it.groups.keys().any(|id| world.group_name(*id).is(name)))
+        };
+        let homes = Vec::from_iter(world.clusters.ids().filter(has_group));
+        let within = (homes.len() > 1 && homes.contains(&asked)).then_some(asked);
+        let mut volumes = world.csvs.iter().filter(|(_, it)| within.is_none_or(|own| own == it.cluster));
         Self {
             name,
+            within,
             cluster: world.clusters.iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
             host: world.hosts.with_guests().iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),
             vm: world.vms.iter().find(|(_, it)| it.name.is(name)).map(|it| it.0),

@@ -2,13 +2,15 @@
 
 use lab_cluster::ClusterEvent;
 use lab_kernel::EventId;
+use lab_units::ClusterId;
 use lab_view::rules::anchor;
-use lab_view::story::{NamedAnswer, Timeline, why_named, why_numbered};
+use lab_view::story::{NamedAnswer, Timeline, why_named_in, why_numbered};
 use lab_world::admin::CLUSTER_ADDRESS;
 use lab_world::{Event, World};
 
 use super::time_of;
 use crate::bind::signature::{Kind, Param, Pipe};
+use crate::cmdlet::target_cluster::implied_cluster;
 use crate::cmdlet::windows::cluster::{CLUSTER_NAME, find_network, group_of_resource, witness_name};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::{Category, ErrorRecord};
@@ -101,11 +103,12 @@ fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<NamedAnswer, Error
     }
     let events = run.session().log().len();
     run.charge(events)?;
-    let names = names_in_log(run.world(), &name);
+    let cluster = implied_cluster(run)?;
+    let names = names_in_log(&run.world().about(Some(cluster)), &name);
     names
         .iter()
-        .find_map(|it| why_named(run.session(), it))
-        .or_else(|| why_address_failed(run, &name))
+        .find_map(|it| why_named_in(run.session(), cluster, it))
+        .or_else(|| why_address_failed(run, cluster, &name))
         .ok_or_else(|| no_such_event(&format!("No event names '{name}'.")))
 }
 
@@ -131,10 +134,10 @@ fn is_witness(world: &World, name: &str) -> bool {
 }
 
 /// The newest failure of the cluster's address, whose events do not name it. The cluster's name fails with it.
-fn why_address_failed(run: &mut Invocation<'_>, name: &str) -> Option<NamedAnswer> {
+fn why_address_failed(run: &mut Invocation<'_>, cluster: ClusterId, name: &str) -> Option<NamedAnswer> {
     let is_address = name.to_lowercase().starts_with(&CLUSTER_ADDRESS.to_lowercase())
         || name.eq_ignore_ascii_case(CLUSTER_NAME);
-    let nodes = Vec::from_iter(run.world().node_hosts());
+    let nodes = Vec::from_iter(run.world().about(Some(cluster)).node_hosts());
     let is_failure = |event: &Event| match event {
         Event::Cluster { host, note: ClusterEvent::AddressOffline } => is_address && nodes.contains(host),
         _ => false,

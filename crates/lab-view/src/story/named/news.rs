@@ -13,7 +13,7 @@ use super::periods::{self, Period};
 use super::timeline::Entries;
 use super::{Thing, is_warning, run};
 use crate::explain::copies::spaces_event;
-use crate::explain::{cluster_of, concerns_cluster, is_bad_news, is_hidden, newest_about, root_cause};
+use crate::explain::{cluster_of, concerns_cluster, is_bad_news, is_hidden, newest_in, root_cause};
 use crate::story::cause::{is_maintenance, leads_to_updating_run};
 use crate::story::effect::SLACK;
 use crate::story::why::{is_blackout, is_set_up, outage_of, subject, trace_root};
@@ -91,7 +91,7 @@ fn graver_than_update<'e>(session: &Session, entries: &'e Entries<'_>, told: &Im
 fn newest<'a>(session: &'a Session, thing: &Thing<'_>) -> Option<News<'a>> {
     let (name, periods) =
         (thing.name, if thing.cluster.is_some() { Vec::new() } else { periods::of(session, thing) });
-    let own = newest_about(session.world(), session.log(), name);
+    let own = newest_in(session.world(), session.log(), thing.within, name);
     let news = own
         .into_iter()
         .chain(thing.cluster.and_then(|id| news_of_cluster(session, id)))
