@@ -159,6 +159,15 @@ fn events_4_a_move_that_nobody_heard_of_is_only_in_the_log_of_the_old_owner() {
     ] {
         check(&format!("{cut_off}; {order}; {repair}; {logs}"), expected, 0);
     }
+    let of_n2 = format!("@('N2' | % {{ {log} -ErrorAction Ignore }} | where Id -eq 1641).Count");
+    check(&format!("{cut_off}; Wait-Lab 5s; {of_n2}"), "0", 0);
+    let lab = "Exit-PSSession; Use-LabPreset s2d -Nodes 3";
+    check(&format!("{lab}; $null = Move-ClusterGroup 'Cluster Group' N2; {of_n2}"), "1", 0);
+    let blackout = "Invoke-LabFault NetworkDown Switch1 -With NetworkDown:Switch2; Wait-Lab 2m
+        Clear-LabFault NetworkDown Switch1; Clear-LabFault NetworkDown Switch2; Wait-Lab 5m";
+    let early =
+        format!("@('N2' | % {{ {log} }} | where {{ $_.Id -eq 1641 -and $_.TimeCreated.Minute -eq 6 }})");
+    check(&format!("{lab}; {blackout}; {early}.Count"), "0", 0);
 }
 
 #[test]

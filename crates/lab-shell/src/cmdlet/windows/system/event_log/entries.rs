@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 
 use lab_cluster::{CORE_GROUP, ClusterEvent, Database, GroupState, Witness};
 use lab_kernel::{EventId, Record, SimTime};
@@ -271,31 +270,40 @@ impl<'w> Owners<'w> {
         let copies = nodes.filter_map(|host| world.hosts[*host].stored_database());
         let latest = copies.max_by_key(|database| database.tag);
         let mut owners = Owners { moves: BTreeMap::new(), views: BTreeMap::new(), latest };
-        let mut last_view = 0;
+        // The moves of Cluster Group since the last view, which is what completes them.
+        let mut open = Vec::new();
         for record in session.log().iter() {
-            let Event::Cluster { note, .. } = &record.event else { continue };
+            let Event::Cluster { note, host } = &record.event else { continue };
             let is_ours = || cluster_of(world, &record.event) == cluster;
             match *note {
                 ClusterEvent::GroupOwner { group, from, to, .. } if is_ours() => {
                     owners.moves.insert((group, record.id.0), (from, to));
+                    open.extend((group == CORE_GROUP).then_some(record.id));
                 }
                 ClusterEvent::ViewInstalled { members, .. } if is_ours() => {
                     owners.views.insert(record.time, members);
-                    owners.take_back_unheard_moves(last_view..record.id.0, members);
-                    last_view = record.id.0;
+                    // The last one has led to this view. An earlier one went unheard if the view parts its nodes.
+                    open.pop();
+                    owners.take_back(&open, |from, to| members.contains(from) != members.contains(to));
+                    open.clear();
+                }
+                ClusterEvent::QuorumLost { .. } if is_ours() => {
+                    let loser = world.node_of(*host);
+                    owners.take_back(&open, |from, _| Some(from) == loser);
                 }
                 _ => (),
             }
         }
+        owners.take_back(&open, |_, _| true);
         owners
     }
 
-    /// Cluster Group changes hands with the next view. If another move comes first, and that view parts the two nodes,
-    /// the old owner was cut off when it gave the group away. Only it knows of that move.
-    fn take_back_unheard_moves(&mut self, events: Range<u32>, members: NodeSet) {
-        let since_last_view = self.moves.range_mut((CORE_GROUP, events.start)..(CORE_GROUP, events.end));
-        for (_, (from, to)) in since_last_view.rev().skip(1) {
-            if members.contains(*from) != members.contains(*to) {
+    /// An owner that is cut off can give Cluster Group away. Only it knows of that move.
+    fn take_back(&mut self, moves: &[EventId], is_unheard: impl Fn(NodeId, NodeId) -> bool) {
+        for event in moves {
+            if let Some((from, to)) = self.moves.get_mut(&(CORE_GROUP, event.0))
+                && is_unheard(*from, *to)
+            {
                 *to = *from;
             }
         }
