@@ -170,7 +170,9 @@ fn the_matrix_leaves_out_a_guest_that_does_not_go_on_by_itself() {
     for (trouble, up) in [
         ("Invoke-LabFault GuestHung G1", "[G2]"),
         ("Stop-ClusterGroup G1", "[G2]"),
+        ("Invoke-LabFault VmPaused G1; Save-VM G1 -ComputerName N1", "[G2]"),
         ("Invoke-LabFault VmPaused G1", "[G1 G2]"),
+        ("Move-ClusterVirtualMachineRole G1 N2 -MigrationType Quick -Wait 0", "[G1 G2]"),
     ] {
         let lab = format!("Use-LabPreset three-designs -Era 2022; $null = {trouble}; Wait-Lab 2s");
         assert_says(&format!("{lab}; \"[$((Get-LabQuorumMatrix -Cluster G2)[0].Up)]\""), up);

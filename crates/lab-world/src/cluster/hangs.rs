@@ -6,9 +6,9 @@
 
 use std::collections::VecDeque;
 
-use lab_cluster::{ClusterService, Input, StopReason, Witness, rules};
+use lab_cluster::{ClusterService, GroupState, Input, StopReason, Wanted, Witness, rules};
 use lab_kernel::SimDuration;
-use lab_units::HostId;
+use lab_units::{HostId, VmId};
 
 use crate::due::Due;
 use crate::fault::{self, Fault, FaultTarget};
@@ -34,16 +34,23 @@ impl World {
         self.has_fault(fault::NODE_HUNG, FaultTarget::Host(host)) || self.is_paused(host)
     }
 
-    /// True if the service hangs until somebody steps in. A guest that is paused for a moment, or for the end of a live
-    /// migration, goes on by itself.
+    /// True if the service hangs until somebody steps in. A guest that is paused for a moment, or for a migration, goes on
+    /// by itself.
     #[must_use]
     pub fn stays_hung(&self, host: HostId) -> bool {
-        let goes_on = |vm| {
-            !self.is_hung(vm)
-                && (self.has_fault(fault::VM_PAUSED, FaultTarget::Vm(vm)) || self.migration_of(vm).is_some())
-        };
         self.has_fault(fault::NODE_HUNG, FaultTarget::Host(host))
-            || self.is_paused(host) && !self.vm_of(host).is_some_and(goes_on)
+            || self.is_paused(host) && !self.vm_of(host).is_some_and(|vm| self.goes_on_by_itself(vm))
+    }
+
+    fn goes_on_by_itself(&self, vm: VmId) -> bool {
+        use GroupState::{OfflinePending, OnlinePending};
+        let group = |id| self.database_of(self.cluster_of_group(id)?)?.groups.get(&id);
+        // A quick migration takes the role offline on its way.
+        let is_on_its_way = self.vms[vm].group.and_then(group).is_some_and(|it| {
+            it.wanted == Wanted::Online && matches!(it.state, OfflinePending | OnlinePending)
+        });
+        let pauses = self.has_fault(fault::VM_PAUSED, FaultTarget::Vm(vm)) && self.vms[vm].saved.is_none();
+        !self.is_hung(vm) && (is_on_its_way || pauses || self.migration_of(vm).is_some())
     }
 
     /// True if this host's service may be out of date because it is or was hung or slow. It either has queued
