@@ -187,7 +187,10 @@ fn cluster_group_is_that_of_the_cluster_that_is_asked() {
         let lab = format!("Use-LabPreset three-designs -Era 2022; {}", moves.join("; "));
         for (question, answer) in [
             ("why 'Cluster Group'", "moved from N1 to N2"),
+            ("Stop-Cluster GUEST1 -Force; Wait-Lab 3m; why 'Cluster Group'", "moved from N1 to N2"),
             ("Enter-PSSession G1; why 'Cluster Group'", "moved from G1 to G2"),
+            ("Enter-PSSession G1; why 'Virtual Machine WEB1'", "WEB1 had no downtime"),
+            ("Enter-PSSession G1; why GUEST1-Witness.vhds", "about GUEST1-Witness.vhds"),
             ("Get-ClusterGroup 'Cluster Group' -Cluster GUEST1 | why", "moved from G1 to G2"),
         ] {
             assert_says(&format!("{lab}; {question}"), answer);

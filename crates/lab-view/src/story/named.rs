@@ -8,8 +8,8 @@ mod outages;
 mod periods;
 mod timeline;
 
-use lab_kernel::EventId;
-use lab_kernel::Record;
+use lab_cluster::CORE_GROUP;
+use lab_kernel::{EventId, Record};
 use lab_session::Session;
 use lab_units::{ClusterId, CsvId, HostId, Name, VmId};
 use lab_world::event::Level;
@@ -103,9 +103,8 @@ impl<'a> Thing<'a> {
     }
 
     fn named(world: &World, asked: ClusterId, name: &'a str) -> Self {
-        let has_group = |cluster: &ClusterId| {
-            let world = world.about(Some(*cluster));
-            world.database().is_some_and(|it| it.groups.keys().any(|id| world.group_name(*id).is(name)))
+        let has_group = |id: &ClusterId| {
+            world.group_name(CORE_GROUP).is(name) || world.clusters[*id].labels.values().any(|it| it.is(name))
         };
         let homes = Vec::from_iter(world.clusters.ids().filter(has_group));
         let within = (homes.len() > 1 && homes.contains(&asked)).then_some(asked);

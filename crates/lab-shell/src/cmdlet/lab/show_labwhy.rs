@@ -104,7 +104,7 @@ fn explain(run: &mut Invocation<'_>, given: &Value) -> Result<NamedAnswer, Error
     let events = run.session().log().len();
     run.charge(events)?;
     let cluster = implied_cluster(run)?;
-    let names = names_in_log(&run.world().about(Some(cluster)), &name);
+    let names = names_in_log(run.world(), &name);
     names
         .iter()
         .find_map(|it| why_named_in(run.session(), cluster, it))
