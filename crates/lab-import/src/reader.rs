@@ -30,7 +30,11 @@ pub struct FileReport {
 
 impl FileReport {
     pub(crate) fn is_cluster_log(&self) -> bool {
-        self.reads.iter().any(|(key, how)| *key == "form" && how == "cluster log")
+        self.is_read_as("form", "cluster log")
+    }
+
+    pub(crate) fn is_read_as(&self, key: &str, how: &str) -> bool {
+        self.reads.iter().any(|it| it.0 == key && it.1 == how)
     }
 }
 

@@ -173,6 +173,13 @@ fn a_silence_is_counted_back_by_what_its_line_says() {
 }
 
 #[test]
+fn a_cluster_log_without_its_head_may_be_on_another_clock_than_local_events() {
+    let events = "TimeCreated,Id,MachineName,ProviderName,Message
+        2026-01-05 01:08:00,1069,N2,Microsoft-Windows-FailoverClustering,Cluster resource 'Till' failed.";
+    assert_tells(&silent_node_beside("events.csv", events), &["both are read as one clock"]);
+}
+
+#[test]
 fn a_second_clock_does_not_hide_what_came_before_the_cause() {
     let events = r#"[{"TimeCreated": "2026-01-05T00:08:00Z", "Id": 1069, "MachineName": "N2",
         "ProviderName": "Microsoft-Windows-FailoverClustering", "Message": "Cluster resource 'Till' failed."}]"#;

@@ -175,6 +175,10 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
             "Which roles ran on the nodes that left, and where they went. A move is logged in the cluster.log of the node that took the role.",
         ),
         (
+            !timeline.has_two_clocks() && may_have_two_clocks(&timeline.findings.files),
+            "The cluster.log is probably in UTC and the events in local time, but both are read as one clock. So one failure may appear twice, and the order may be wrong. Add the whole cluster.log, whose head states its clock.",
+        ),
+        (
             timeline.has_two_clocks() && is_log_zoneless,
             "Some times are UTC and others have no zone, so their order may be wrong. Add the whole cluster.log, whose head states its clock.",
         ),
@@ -192,6 +196,12 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
         ),
     ];
     gaps.into_iter().filter(|gap| gap.0).map(|gap| gap.1)
+}
+
+/// Without its head, a cluster.log does not say that it is in UTC, which is the default.
+fn may_have_two_clocks(files: &[FileReport]) -> bool {
+    files.iter().any(|it| it.is_cluster_log() && it.is_read_as("clock", "not said"))
+        && files.iter().any(|it| !it.is_cluster_log() && it.is_read_as("clock", "local time, zone not said"))
 }
 
 /// A graceful stop without a sign of maintenance. Nobody may have meant it: a group policy stops a service in the same way.
