@@ -183,10 +183,9 @@ impl Explorer {
         let settle = self.matrix.settle;
         let trial = self.trial.get_or_insert_with(|| {
             *budget = budget.saturating_sub(COPY);
-            Trial::begin(from.clone(), self.matrix.cluster, lost, settle)
+            Trial::begin(from.clone(), self.matrix.cluster, lost, settle).of_layer(self.layer)
         });
         let Some(step) = trial.advance(budget) else { return false };
-        let step = self.layer.judge(&trial.world().about(Some(self.matrix.cluster)), step);
         let engine = self.trial.take().filter(|_| step.alive).map(Trial::into_engine);
         self.record_outcome(job, Some(step), engine);
         true

@@ -1,18 +1,22 @@
 //! One step of a run in a copy of the lab: inject a loss, let the cluster settle, and read the outcome.
 
 use lab_cluster::{ClusterService, Database, Phase, deciding_rule};
-use lab_kernel::{Digest, Engine, Model, SimDuration};
+use lab_kernel::{Digest, Engine, Model, SimDuration, SimTime};
 use lab_units::{ClusterId, HostId, NodeId, NodeSet, Votes};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::state::Power;
 use lab_world::{Command, World};
 
+use super::layer::Layer;
 use super::matrix::{Lost, Step};
 use super::rehearsal::Rehearsal;
 
 /// The time from detecting a loss until the votes have settled: regroup 4.2 s, its stages 5 s each, arbitration up to
 /// 20 s. A service that lost quorum restarts after a minute, so this is shorter and still sees it down.
 pub const SETTLE_AFTER_DETECTION: SimDuration = SimDuration::from_secs(40);
+
+/// How often a trial looks at the pool and the volumes.
+const LOOK_EVERY: SimDuration = SimDuration::from_secs(1);
 
 /// The time between two losses: enough to detect one and to settle.
 pub fn settle_time(world: &World) -> SimDuration {
@@ -103,6 +107,11 @@ pub(super) struct Trial {
     cluster: ClusterId,
     /// The step to report if the cluster survives, and the one if it does not.
     outcomes: [Step; 2],
+    layer: Layer,
+    /// When the layer is judged next.
+    next_look: SimTime,
+    /// The first outage of the pool or a volume. A node that is restarting may end it before the trial does.
+    outage: Option<Step>,
 }
 
 impl Trial {
@@ -122,25 +131,29 @@ impl Trial {
             && !survivors_reach_witness(&copy.engine().model().about(Some(cluster)), survivors);
         let outcomes =
             outcomes.map(|step| if is_cut_off { step.without_witness(witness_vote) } else { step });
-        Self { copy, cluster, outcomes }
+        Self { next_look: copy.deadline(), copy, cluster, outcomes, layer: Layer::Cluster, outage: None }
+    }
+
+    /// The same trial, with the outcome for this layer.
+    pub(super) fn of_layer(self, layer: Layer) -> Self {
+        let first_look = self.copy.engine().now() + LOOK_EVERY;
+        Self { layer, next_look: if layer == Layer::Cluster { self.next_look } else { first_look }, ..self }
     }
 
     /// Lets the copy settle, and returns the outcome once it has.
     pub(super) fn advance(&mut self, budget: &mut u64) -> Option<Step> {
-        let is_settled = self.copy.advance(self.copy.deadline(), budget);
-        is_settled.then(|| {
+        while self.copy.advance(self.next_look, budget) {
             let world = &self.copy.engine().model().about(Some(self.cluster));
             let [alive, dead] = self.outcomes;
-            if is_alive(world, alive) {
-                Step { after: world.database().map_or(0, total), ..alive }
-            } else {
-                dead
+            if self.next_look >= self.copy.deadline() {
+                let survived = Step { after: world.database().map_or(0, total), ..alive };
+                let outcome = || self.outage.unwrap_or_else(|| self.layer.judge(world, survived));
+                return Some(if is_alive(world, alive) { outcome() } else { dead });
             }
-        })
-    }
-
-    pub(super) fn world(&self) -> &World {
-        self.copy.engine().model()
+            self.outage = self.outage.or_else(|| Some(self.layer.judge(world, alive)).filter(|it| !it.alive));
+            self.next_look += LOOK_EVERY;
+        }
+        None
     }
 
     pub(super) fn into_engine(self) -> Engine<World> {

@@ -180,6 +180,14 @@ fn the_matrix_leaves_out_a_guest_that_does_not_go_on_by_itself() {
 }
 
 #[test]
+fn s2d_p3_a_node_that_returns_during_a_trial_does_not_hide_the_loss_of_the_pool() {
+    let lab = "Use-LabPreset s2d -Era 2019; Restart-Computer N2 -Force; Wait-Lab 30s";
+    let row =
+        "$row = (Get-LabQuorumMatrix)[1]; \"[$($row.Down) $($row.Verdict) $($row.Pool) $($row.Volumes)]\"";
+    assert_says(&format!("{lab}; {row}"), "[N1 Alive Dead Dead]");
+}
+
+#[test]
 fn cluster_group_is_that_of_the_cluster_that_is_asked() {
     let of_hosts = "$null = Move-ClusterGroup 'Cluster Group'; Wait-Lab 1m";
     let of_guests = "$null = Move-ClusterGroup 'Cluster Group' -Cluster GUEST1; Wait-Lab 1m";
