@@ -189,7 +189,7 @@ async fn write(output: Output, order: Order, set_status: SetStatus) {
         false if order.site.contains("://") => Ok(String::new()),
         false if order.is_for_one_file() && output != Output::Links => Ok(String::new()),
         false => Err(
-            "Enter the whole address at which participants open the lab, such as https://example.org/lab/.",
+            "Enter the whole address at which participants open the lab, such as https://example.org/lab/ or file:///S:/class/wolfpack.html.",
         ),
     };
     match lab.map_err(str::to_owned).and_then(|lab| Ok((lab, order.pack()?))) {
