@@ -477,8 +477,11 @@ fn the_copy_that_is_left_after_a_split_decides_whether_a_vm_is_down() {
 
 #[test]
 fn the_answer_about_an_event_keeps_its_effects_apart() {
-    let mut cut = why("guest-cluster -Era 2022", "New-LabRole SQL1 -Node N1; Stop-LabHost N1 -TurnOff");
-    assert_has(&cut(&last_event("power of N1 was cut")), "to boot. SQL1 had 56.5 s of downtime.");
+    // G1 is still being restored, so it does not wait for its node.
+    let night = "Stop-ClusterGroup G1; Start-ClusterGroup G1 -Wait 0; Wait-Lab 1s
+        New-LabRole SQL1 -Node N1; Stop-LabHost N1 -TurnOff";
+    let mut cut = why("guest-cluster -Era 2022", night);
+    assert_has(&cut(&last_event("power of N1 was cut")), "to boot. G1 had 40.5 s of downtime.");
     let mut held = why(HOSTS, "Invoke-LabFault BackupRunning VM1; Suspend-ClusterNode N1 -Drain");
     assert_has(&held(&last_event("could not be drained")), "together caused the drain to fail: a backup");
 }

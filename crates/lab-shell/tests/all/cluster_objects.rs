@@ -171,6 +171,14 @@ fn events_4_a_move_that_nobody_heard_of_is_only_in_the_log_of_the_old_owner() {
 }
 
 #[test]
+fn membership_5_a_vm_that_has_just_started_on_the_leader_waits_for_its_isolated_node() {
+    let lab = "Exit-PSSession; Use-LabPreset cluster -Nodes 3 -Era 2022; $null = New-LabRole APP1 -Node N1";
+    for loss in ["Stop-LabHost N1 -TurnOff", "'Public', 'Heartbeat' | % { Disable-LabNic N1 $_ }"] {
+        check(&format!("{lab}; {loss}; Wait-Lab 70s; (Get-ClusterGroup APP1).OwnerNode.Name"), "N1", 0);
+    }
+}
+
+#[test]
 fn roles_1_only_the_network_of_the_address_moves_cluster_group() {
     check(&format!("Disable-LabNic HV1 Public; {CORE}"), "Online Online Online HV2", 0);
     check(&format!("Disable-LabNic HV1 Management; {CORE}"), "Online Online Online HV1", 0);

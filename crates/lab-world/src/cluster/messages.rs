@@ -66,6 +66,9 @@ impl World {
     ) {
         cx.count_steps(receivers.len() as u64 - 1);
         let (cause, mut outlet) = (cx.cause(), self.outlet(sender));
+        // On Windows a change shows only once a majority has it (Microsoft, “Additional Information About Quorum Modes”).
+        // Here it shows as it is sent, so a failure of the leader in that same instant must not take it back.
+        let has_left = matches!(message, Message::Update { .. });
         for &to in receivers {
             let events = cx.events();
             cx.set_cause(cause);
@@ -73,6 +76,7 @@ impl World {
                 self.hold_while_paused(Due::Deliver { to, from, message: Box::new(message.clone()), sender });
             } else if !self.would_ignore(to, from, message)
                 && match &outlet {
+                    _ if has_left => true,
                     Some(outlet) => self.network_from(outlet, to).is_some(),
                     None => self.reaches_after_eviction(sender, to),
                 }
