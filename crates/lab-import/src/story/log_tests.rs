@@ -177,6 +177,8 @@ fn a_cluster_log_without_its_head_may_be_on_another_clock_than_local_events() {
     let events = "TimeCreated,Id,MachineName,ProviderName,Message
         2026-01-05 01:08:00,1069,N2,Microsoft-Windows-FailoverClustering,Cluster resource 'Till' failed.";
     assert_tells(&silent_node_beside("events.csv", events), &["both are read as one clock"]);
+    let unused = events.replace("1069", "9").replace("Cluster resource 'Till' failed.", "Nothing happened.");
+    assert_tells(&silent_node_beside("events.csv", &unused), &["-both are read as one clock"]);
 }
 
 #[test]

@@ -8,9 +8,9 @@ use super::layers::NETWORK;
 use super::nodes::UNNAMED;
 use super::timeline::{BACK, BOOT, DETECTION, EPISODE, Entry, KEPT_OUT, Timeline, WITNESS_AWAY, distinct};
 use super::{Cause, Exit, RootCause, STATEMENTS_MAX, Story, targets, unseen};
-use crate::FileReport;
 use crate::events::{LEFT_OUT, Time, Zone};
 use crate::inventory::Kind;
+use crate::{FileReport, Findings};
 
 pub(super) fn all(timeline: &Timeline<'_>, story: &Story) -> Vec<String> {
     if timeline.all.is_empty() {
@@ -175,7 +175,7 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
             "Which roles ran on the nodes that left, and where they went. A move is logged in the cluster.log of the node that took the role.",
         ),
         (
-            !timeline.has_two_clocks() && may_have_two_clocks(&timeline.findings.files),
+            !timeline.has_two_clocks() && may_have_two_clocks(timeline.findings),
             "The cluster.log is probably in UTC and the events in local time, but both are read as one clock. So one failure may appear twice, and the order may be wrong. Add the whole cluster.log, whose head states its clock.",
         ),
         (
@@ -199,9 +199,12 @@ fn gaps(timeline: &Timeline<'_>, story: &Story) -> impl Iterator<Item = &'static
 }
 
 /// Without its head, a cluster.log does not say that it is in UTC, which is the default.
-fn may_have_two_clocks(files: &[FileReport]) -> bool {
+fn may_have_two_clocks(Findings { files, events, .. }: &Findings) -> bool {
+    let is_local =
+        |it: &FileReport| !it.is_cluster_log() && it.is_read_as("clock", "local time, zone not said");
+    let has_times = |file| events.iter().any(|it| it.source.file == file && it.at.is_known());
     files.iter().any(|it| it.is_cluster_log() && it.is_read_as("clock", "not said"))
-        && files.iter().any(|it| !it.is_cluster_log() && it.is_read_as("clock", "local time, zone not said"))
+        && files.iter().enumerate().any(|(index, it)| is_local(it) && has_times(index))
 }
 
 /// A graceful stop without a sign of maintenance. Nobody may have meant it: a group policy stops a service in the same way.
