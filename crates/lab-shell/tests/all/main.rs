@@ -34,6 +34,7 @@ mod patch_scripts;
 mod portability;
 mod processes;
 mod prompts;
+mod quorum_matrix;
 mod remote_order;
 mod set_up_scripts;
 mod shipped;
