@@ -37,7 +37,7 @@ pub(super) fn line(line: &LogLine<'_>, at: Time) -> Option<Fact> {
     }
 }
 
-/// A line of the lab's own Get-ClusterLog, after `[System]`: ` [1135] The node…`, or the same without an id.
+/// A line of the lab's own Get-ClusterLog, without its component: `[1135] The node…`, or the same without an id.
 pub(super) fn line_of_lab(message: &str, at: Time) -> Option<Fact> {
     let (id, words) = message.strip_prefix('[').and_then(|it| it.split_once(']')).unwrap_or(("", message));
     let (pattern, values) = LAB_TABLE.find(words.trim())?;
