@@ -53,7 +53,8 @@ pub fn why_named(session: &Session, name: &str) -> Option<NamedAnswer> {
     why_named_in(session, ClusterId::FIRST, name)
 }
 
-/// As [`why_named`]. If several clusters have a group of this name, such as Cluster Group, that of `cluster` is meant.
+/// Explains what happened to a thing. Several clusters can have a group of the same name, such as Cluster Group; the
+/// answer is then about the group in `cluster`.
 pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option<NamedAnswer> {
     let (world, thing) = (session.world(), Thing::named(session.world(), cluster, name));
     let all = impacts(world, session.log(), &mut Ledger::default(), session.origin(), session.now());
