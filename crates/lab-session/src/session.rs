@@ -318,7 +318,12 @@ impl Session {
 
     /// Like [`Self::undo`], in slices. The caller advances to the time of the returned command.
     pub fn begin_undo(&mut self) -> Option<UndoneCommand> {
-        let undone = self.timeline.begin_undo()?;
+        self.begin_undo_from(self.played().checked_sub(1)?)
+    }
+
+    /// Like [`Self::begin_undo`], for all commands from the journal index `first` up to now. Returns the first of them.
+    pub fn begin_undo_from(&mut self, first: usize) -> Option<UndoneCommand> {
+        let undone = self.timeline.begin_undo_from(first)?;
         self.again_to = Some(undone.time);
         Some(undone)
     }

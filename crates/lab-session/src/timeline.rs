@@ -217,16 +217,24 @@ impl<M: Model<Command: PartialEq>> Timeline<M> {
 
     /// Like [`Self::undo`], but only restores a checkpoint. The caller advances to the time of the returned command.
     pub fn begin_undo(&mut self) -> Option<Entry<M::Command>> {
-        if self.played == 0 {
-            return None;
-        }
+        self.begin_undo_from(self.played.checked_sub(1)?)
+    }
+
+    /// Like [`Self::begin_undo`], for all commands from the journal index `first` up to now. Returns the first of them.
+    pub fn begin_undo_from(&mut self, first: usize) -> Option<Entry<M::Command>> {
+        let entry = self.journal[..self.played].get(first)?.clone();
         if self.played < self.journal.len() {
             self.fork();
         }
-        let entry = self.journal.pop().expect("commands played are in the journal");
-        self.aside.undone.push(Undone { entry: entry.clone(), seen_at: self.now(), horizon: self.horizon });
-        self.restore(self.journal.len(), entry.time);
-        self.horizon = entry.time;
+        let mut seen_at = self.now();
+        while self.journal.len() > first
+            && let Some(entry) = self.journal.pop()
+        {
+            let time = entry.time;
+            self.aside.undone.push(Undone { entry, seen_at, horizon: self.horizon });
+            (seen_at, self.horizon) = (time, time);
+        }
+        self.restore(first, entry.time);
         Some(entry)
     }
 

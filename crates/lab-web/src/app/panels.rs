@@ -36,6 +36,7 @@ use crate::features::timeline::slider::TimeSlider;
 use crate::features::tree::ClusterTree;
 use crate::features::wizard::toolbar::Toolbar;
 use crate::features::wizard::toolbar::menu::WizardMenu;
+use crate::features::workbench::Workbench;
 use crate::state::console::ConsoleShell;
 use crate::state::object::ObjectRef;
 
@@ -43,6 +44,7 @@ use crate::state::object::ObjectRef;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Piece {
     Datacenter,
+    Workbench,
     Tree,
     Details,
     Console,
@@ -69,6 +71,7 @@ pub(crate) enum Piece {
 pub fn view(name: &'static str) -> Html {
     let piece = match name {
         "datacenter" => Piece::Datacenter,
+        "build" => Piece::Workbench,
         "migration" => Piece::Migration,
         "console" => Piece::Console,
         "editor" => Piece::Editor,
@@ -102,6 +105,10 @@ pub(super) fn draw_picture(piece: Piece) -> Html {
     }
 }
 
+pub(super) fn draw_workbench(_: Piece) -> Html {
+    html! { <Workbench /> }
+}
+
 pub(super) fn draw_editor(_: Piece) -> Html {
     html! { <Editor load_shell={load_shell()} /> }
 }
@@ -130,6 +137,7 @@ pub(super) fn draw_others(piece: Piece) -> Html {
         Piece::Dialog => html! { <DialogContent /> },
         Piece::Listeners => html! { <><Drag /><MenuOnClick /><FailureNotices /></> },
         Piece::Datacenter
+        | Piece::Workbench
         | Piece::Tree
         | Piece::Details
         | Piece::Console

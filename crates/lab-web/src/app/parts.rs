@@ -102,6 +102,7 @@ entries! {
     figures: figure -> fn(String) = crate::app::figures::show;
     figures: other_design -> DrawPiece = panels::draw_other_design;
     panels: other_panels -> DrawPiece = with_late(panels::draw_others);
+    workbench: workbench -> DrawPiece = with_late(panels::draw_workbench);
     console: shell -> Box<dyn ConsoleShell> = with_late(Box::new(ShellAdapter::default()));
     console: script_writer -> fn(&Session) -> String = with_late(lab_shell::scenario::write_checked);
     samples: samples -> &'static [&'static str] = SAMPLE_TEXTS;
@@ -209,11 +210,12 @@ enum Part {
     Figures,
     Panels,
     Editor,
+    Workbench,
 }
 
 thread_local! {
     /// By [`Part`]. A panel that was fetched once reopens without a "Loading…".
-    static FETCHED: [Cell<Option<DrawPiece>>; 5] = Default::default();
+    static FETCHED: [Cell<Option<DrawPiece>>; 6] = Default::default();
     static STAGE: Cell<Option<DrawPiece>> = const { Cell::new(None) };
 }
 
@@ -223,6 +225,7 @@ fn part_of(piece: Piece) -> Part {
         Piece::Migration => Part::Moves,
         Piece::OtherDesign => Part::Figures,
         Piece::Editor => Part::Editor,
+        Piece::Workbench => Part::Workbench,
         _ => Part::Panels,
     }
 }
@@ -236,6 +239,10 @@ pub(super) async fn fetch(piece: Piece) -> Result<DrawPiece, LoadFailed> {
         Part::Panels => {
             load_later_styles().await;
             with_figure_styles(entry::other_panels()).await?
+        }
+        Part::Workbench => {
+            load_later_styles().await;
+            entry::workbench().await?
         }
         Part::Editor if load_console_styles().await => entry::editor_panel().await?,
         Part::Editor => return Err(LoadFailed),

@@ -29,4 +29,5 @@ pub mod tree;
 pub(crate) mod why;
 pub(crate) mod windows_versions;
 pub(crate) mod wizard;
+pub(crate) mod workbench;
 pub(crate) mod workshop;

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::lab::{Lab, use_lab_cached};
 use super::object::{ObjectRef, use_cluster};
 use super::store::Store;
-use super::ui::{Dialog, PauseOn, UiState};
+use super::ui::{PauseOn, UiState};
 use super::wizards::WizardRequest;
 use crate::widget::button::Button;
 use crate::widget::form::{option, value};
@@ -52,7 +52,7 @@ pub(crate) fn command_button(
 
 /// A button that opens a wizard.
 pub(crate) fn wizard_button(ui: &Store<UiState>, request: WizardRequest) -> Html {
-    let onpress = ui.callback(move |ui, ()| ui.dialog = Some(Dialog::Wizard(request)));
+    let onpress = ui.callback(move |ui, ()| ui.open_wizard(request));
     Button::text(format!("{}…", request.title), onpress).html()
 }
 

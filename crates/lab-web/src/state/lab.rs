@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lab_cluster::{MoveKind, Order};
 use lab_kernel::{Advance, EventId, SimDuration};
-use lab_session::{Session, Start};
+use lab_session::{Session, Start, UndoneCommand};
 use lab_units::{ClusterId, VmId, WindowsVersion};
 use lab_view::command::takes_time;
 use lab_world::event::{LAB, Level};
@@ -32,7 +32,7 @@ const LONGEST_STEP: SimDuration = SimDuration::from_secs(60);
 
 /// The console's greeting for an empty rack.
 const BUILD: [&str; 2] = [
-    "This rack is empty. The steps to your first live migration are above the picture. The commands of each step appear here.",
+    "This rack is empty. Add hosts, networks and storage in the Build tab. The commands of each step appear here.",
     "To build with commands only, start with New-LabNetwork, New-LabHost and Add-LabNic. Get-Help and a name shows examples.",
 ];
 const SHARED: &str = "You opened this run from a link. Export-LabScenario prints its commands.";
@@ -66,6 +66,8 @@ pub struct Lab {
     pub(super) take_step: fn(&Store<Lab>, Step) -> bool,
     /// The console line of a command, for the notes of undo and redo. A lesson's preview does without its 25 kB.
     pub(crate) mirror: Option<fn(&World, &Command) -> String>,
+    /// The commands that are undone and redone with the one before them; see [`Lab::as_one_step`].
+    pub(super) joined: Vec<UndoneCommand>,
     /// Tells labs apart that were opened one after the other.
     serial: u64,
 }
@@ -193,6 +195,7 @@ impl Lab {
             pause_event: None,
             take_step: seek::take_step,
             mirror: None,
+            joined: Vec::new(),
             serial: LABS.replace(LABS.get() + 1),
         }
     }
@@ -254,11 +257,12 @@ impl Lab {
             .collect()
     }
 
-    /// Logs a note about a command, such as that it was undone.
-    pub(crate) fn note_command(&mut self, what: &str, command: &Command) {
+    /// Logs a note about a command and the `more` that followed it, such as that they were undone.
+    pub(crate) fn note_command(&mut self, what: &str, command: &Command, more: usize) {
         let line =
             self.mirror.map(|line| format!(": {}", line(self.session.world(), command))).unwrap_or_default();
-        self.console.note(&format!("{what}{line}. Time is paused."));
+        let more = if more > 0 { format!(", and {more} more") } else { String::new() };
+        self.console.note(&format!("{what}{line}{more}. Time is paused."));
     }
 
     /// Why a command would be refused now.

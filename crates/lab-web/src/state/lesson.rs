@@ -66,11 +66,16 @@ impl Lab {
         self.lesson.as_ref().is_some_and(|lesson| lesson.is_preview())
     }
 
+    /// See [`LessonHandle::settled_commands`].
+    pub(super) fn settled_commands(&self) -> usize {
+        self.lesson.as_ref().map_or(0, |lesson| lesson.settled_commands())
+    }
+
     /// Why nothing can be undone, if so.
     pub(crate) fn undo_refusal(&self) -> Option<&'static str> {
         match self.session.played() {
             0 => Some("There is nothing to undo yet."),
-            played if self.lesson.as_ref().is_some_and(|lesson| played <= lesson.settled_commands()) => {
+            played if played <= self.settled_commands() => {
                 Some("The remaining commands belong to steps that you have passed, so they stay.")
             }
             _ => None,

@@ -78,6 +78,7 @@ impl Page {
             ui.selected = subject.map(ObjectRef::Vm).or(service).map(|it| it.key().into());
             ui.centre = match route {
                 Route::Watch => "migration",
+                Route::Build => "build",
                 Route::Cloud => "cloud",
                 Route::Designs => "services",
                 _ => "datacenter",

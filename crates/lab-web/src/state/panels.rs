@@ -33,8 +33,9 @@ pub struct Tab {
 }
 
 /// In the default order. Those that often appear during a run come last, so that they move no other tab.
-pub const TABS: [Tab; 13] = [
+pub const TABS: [Tab; 14] = [
     Tab { name: "datacenter", title: "Datacenter", icon: Icon::Network, place: Place::Centre },
+    Tab { name: "build", title: "Build", icon: Icon::Bricks, place: Place::Centre },
     Tab { name: "console", title: "Console", icon: Icon::Console, place: Place::Dock },
     Tab { name: "events", title: "Events", icon: Icon::Events, place: Place::Dock },
     Tab { name: "lists", title: "Lists", icon: Icon::Events, place: Place::Centre },

@@ -162,7 +162,7 @@ impl Lab {
         let commands = self.played().map_or(0, |played| played.commands.len());
         for _ in 0..commands {
             if let Some(entry) = self.session.undo() {
-                self.note_command("Undone", &entry.command);
+                self.note_command("Undone", &entry.command, 0);
             }
         }
         if commands > 0 {

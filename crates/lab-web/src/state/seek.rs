@@ -5,6 +5,7 @@ use std::cell::RefCell;
 
 use lab_kernel::{Advance, SimDuration, SimTime};
 use lab_session::{Session, UndoneCommand};
+use lab_world::Command;
 
 use super::lab::{Lab, Stamp};
 use super::store::Store;
@@ -251,19 +252,41 @@ impl Lab {
         self.seek(self.session.origin() + since.saturating_sub(SimDuration::from_secs(1)))
     }
 
-    /// Undoes the last command and logs a note; `None` if that is refused.
-    pub fn undo(&self) -> Option<Seek> {
-        let mut session = self.undo_refusal().is_none().then(|| self.session.clone())?;
-        let entry = session.begin_undo()?;
-        let goal = entry.time;
-        Some(seek_with_note("Undoing the last command", session, goal, "Undone", entry))
+    /// Makes the commands that were played since the journal index `first` one step for Undo and Redo.
+    pub fn as_one_step(&mut self, first: usize) {
+        let played = &self.session.journal()[..self.session.played()];
+        self.joined.extend(played.iter().skip(first + 1).cloned());
     }
 
-    /// Redoes the last undone command and logs a note; `None` if there is none.
+    /// Branches and undone commands share their entries with the journal, so the address tells a command from an equal
+    /// one that was given in its place.
+    fn is_joined(&self, command: &Command) -> bool {
+        self.joined.iter().any(|entry| std::ptr::eq(&*entry.command, command))
+    }
+
+    /// Undoes the last step and logs a note; `None` if that is refused.
+    pub fn undo(&self) -> Option<Seek> {
+        let mut session = self.undo_refusal().is_none().then(|| self.session.clone())?;
+        let (last, settled) = (session.played() - 1, self.settled_commands());
+        let mut first = last;
+        while first > settled && self.is_joined(&session.journal()[first].command) {
+            first -= 1;
+        }
+        let entry = session.begin_undo_from(first)?;
+        let goal = entry.time;
+        Some(seek_with_note("Undoing the last command", session, goal, "Undone", entry, last - first))
+    }
+
+    /// Redoes the last undone step and logs a note; `None` if there is none.
     pub fn redo(&self) -> Option<Seek> {
         let mut session = self.session.clone();
-        let (entry, goal) = session.begin_redo()?;
-        Some(seek_with_note("Redoing the command", session, goal, "Redone", entry))
+        let (entry, mut goal) = session.begin_redo()?;
+        let mut more = 0;
+        while session.to_redo().is_some_and(|next| self.is_joined(next)) {
+            (_, goal) = session.begin_redo()?;
+            more += 1;
+        }
+        Some(seek_with_note("Redoing the command", session, goal, "Redone", entry, more))
     }
 }
 
@@ -273,10 +296,11 @@ fn seek_with_note(
     goal: SimTime,
     note: &'static str,
     entry: UndoneCommand,
+    more: usize,
 ) -> Seek {
     let on_arrival = move |lab: &mut Lab, session| {
         lab.session = session;
-        lab.note_command(note, &entry.command);
+        lab.note_command(note, &entry.command, more);
         None
     };
     Seek { on_arrival: Box::new(on_arrival), ..Seek::new(what, session, goal) }
@@ -285,7 +309,6 @@ fn seek_with_note(
 #[cfg(test)]
 mod tests {
     use lab_units::HostId;
-    use lab_world::Command;
 
     use super::*;
     use crate::state::route::Route;
@@ -348,6 +371,61 @@ mod tests {
         in_slices(seek, &mut lab);
         assert_eq!(lab.session.digest(), before);
         assert!(lab.redo().is_none());
+    }
+
+    /// Both hosts lose their power and one comes back, as one step after the two commands of [`lab`].
+    fn lab_with_step() -> Lab {
+        let mut lab = lab();
+        let [first, second] = [0, 1].map(|host| vec![HostId(host)]);
+        for command in [Command::CutPower(first.clone()), Command::CutPower(second), Command::PowerOn(first)]
+        {
+            lab.submit(command).expect("it can be done");
+            lab.session.advance_by(SimDuration::from_secs(100));
+        }
+        lab.as_one_step(2);
+        lab
+    }
+
+    /// Returns the number of commands that are played afterwards.
+    fn take(lab: &mut Lab, step: Step) -> usize {
+        in_slices(step.plan(lab).expect("there is such a step"), lab);
+        lab.session.played()
+    }
+
+    #[test]
+    fn the_commands_of_one_step_are_undone_and_redone_together_with_one_note() {
+        let mut lab = lab_with_step();
+        let (end, lines) = ((lab.session.now(), lab.session.digest()), lab.console.lines().len());
+        assert_eq!(take(&mut lab, Step::Undo), 2);
+        assert_eq!(lab.session.digest(), self::lab().session.digest());
+        assert_eq!(lab.console.lines().len(), lines + 1);
+        let note = lab.console.lines().last().map(|line| line.text.to_string());
+        assert_eq!(note.as_deref(), Some("Undone: Stop-LabHost HV1 -TurnOff, and 2 more. Time is paused."));
+        assert_eq!([Step::Undo, Step::Redo, Step::Redo].map(|step| take(&mut lab, step)), [1, 2, 5]);
+        assert_eq!((lab.session.now(), lab.session.digest()), end);
+    }
+
+    #[test]
+    fn commands_after_a_step_or_in_its_place_are_no_part_of_it() {
+        let mut lab = lab_with_step();
+        lab.session.submit(Command::PowerOn(vec![HostId(1)])).expect("it is off");
+        assert_eq!([Step::Undo; 2].map(|step| take(&mut lab, step)), [5, 2]);
+        for entry in &lab_with_step().session.journal()[2..] {
+            lab.session.advance_to(entry.time, u64::MAX);
+            lab.session.replay_entry(entry);
+        }
+        assert_eq!(take(&mut lab, Step::Undo), 4);
+    }
+
+    #[test]
+    fn a_step_stays_one_in_every_branch() {
+        let mut lab = lab_with_step();
+        let (main, middle) = (lab.branch(), lab.session.journal()[3].time);
+        lab.seek(middle).at_once(&mut lab);
+        assert_eq!([Step::Undo, Step::Redo].map(|step| take(&mut lab, step)), [2, 4]);
+        lab.session.switch_branch(&main).expect("the old future has kept its name");
+        lab.session.seek(lab.session.horizon());
+        assert_eq!((lab.session.played(), take(&mut lab, Step::Undo)), (5, 2));
     }
 
     /// A branch is played out for a limited amount of work, to which its earlier rest must not count.

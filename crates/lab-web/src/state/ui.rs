@@ -201,7 +201,9 @@ pub struct UiState {
     ///
     /// [`Lab::command_mark`]: crate::state::lab::Lab::command_mark
     pub done: Option<(AttrValue, CommandMark)>,
-    /// Whether to suggest next steps.
+    /// The name of the replaced wizard that was asked for, until the Build tab has pointed at what does its work.
+    pub build_hint: Option<&'static str>,
+    /// Whether to suggest failures to try.
     pub hints: bool,
     /// The panels of a lesson, which replace the user's own layout.
     pub simple: Option<ReducedLayout>,
@@ -237,6 +239,7 @@ impl Default for UiState {
             letters: true,
             toasts: Vec::new(),
             done: None,
+            build_hint: None,
             hints: true,
             simple: None,
             own_hidden_layers: Vec::new(),
@@ -253,6 +256,7 @@ impl UiState {
     /// Forgets what the last lab has opened, and takes the layers of the new one's lesson.
     pub(crate) fn begin_lab(&mut self, lesson_hidden_layers: Option<Vec<Layer>>) {
         self.opened_panels.clear();
+        self.build_hint = None;
         self.dock = UiState::default().dock;
         self.close_dock();
         self.lesson_hidden_layers = lesson_hidden_layers;
@@ -422,6 +426,16 @@ impl UiState {
         self.opened_panels.insert(name);
         self.folded.remove(&part);
         self.reveal(part);
+    }
+
+    /// Opens a wizard, or the Build tab if that has replaced it.
+    pub fn open_wizard(&mut self, request: WizardRequest) {
+        if request.is_replaced() {
+            self.build_hint = Some(request.name);
+            self.open("build");
+        } else {
+            self.dialog = Some(Dialog::Wizard(request));
+        }
     }
 
     /// Brings a part into view: a phone switches to it, and the dock opens.
@@ -603,7 +617,8 @@ fn merge_settings(stored: &str, before: &str, now: &str) -> String {
     merged
 }
 
-/// Parses the stored panel places. A panel that is not listed gets its default place.
+/// Parses the stored panel places. A panel that is not listed gets its default place, after the one that it
+/// follows by default.
 fn panel_places(stored: &str, first: &[PanelPlace]) -> Vec<PanelPlace> {
     let known = |one: &str| {
         let (name, place) = one.split_once(':')?;
@@ -611,10 +626,18 @@ fn panel_places(stored: &str, first: &[PanelPlace]) -> Vec<PanelPlace> {
         Some((*name, [Place::Centre, Place::Dock].into_iter().find(|p| p.name() == place)))
     };
     let mut all: Vec<PanelPlace> = Vec::new();
-    for entry in stored.split(',').filter_map(known).chain(first.iter().copied()) {
+    for entry in stored.split(',').filter_map(known) {
         if !all.iter().any(|(name, _)| *name == entry.0) {
             all.push(entry);
         }
+    }
+    let mut next = 0;
+    for entry in first {
+        match all.iter().position(|(name, _)| *name == entry.0) {
+            Some(at) => next = at,
+            None => all.insert(next, *entry),
+        }
+        next += 1;
     }
     let is_empty = |place| !all.iter().any(|(_, entry)| *entry == Some(place));
     if is_empty(Place::Centre) || is_empty(Place::Dock) { first.to_vec() } else { all }
@@ -656,10 +679,11 @@ mod tests {
     #[test]
     fn a_panel_that_is_new_or_gone_disturbs_no_arrangement() {
         let ui = UiState::read("panels=quorum:dock,palantir:centre,datacenter:centre,console:centre\n");
-        assert_eq!(
-            ui.panel_places[..2],
-            [("quorum", Some(Place::Dock)), ("datacenter", Some(Place::Centre))]
-        );
+        let centre = panels::tabs(Place::Centre, &ui.panel_places);
+        let names =
+            Vec::from_iter(centre.iter().map(|tab| tab.name).skip_while(|name| *name != "datacenter"));
+        assert_eq!(ui.panel_places[0], ("quorum", Some(Place::Dock)));
+        assert_eq!(names[..3], ["datacenter", "build", "console"]);
         assert_eq!(ui.panel_places.len(), UiState::default().panel_places.len());
         // Reject a layout that hides every panel of a place: nothing could be opened there again.
         let away = "panels=console:away,events:away,timeline:away";
@@ -714,6 +738,14 @@ mod tests {
         assert!(ui.is_dock_open);
         ui.show_only(&["datacenter", "console", "events"]);
         assert!(ui.is_dock_open);
+    }
+
+    #[test]
+    fn a_wizard_that_was_replaced_opens_the_build_tab_even_in_a_lesson_without_it() {
+        let mut ui = UiState::default();
+        ui.show_only(&["datacenter"]);
+        ui.open_wizard(crate::state::wizards::request("lun", None).expect("lessons name it"));
+        assert_eq!((ui.tabs(Place::Centre, &[]).1, ui.build_hint, &ui.dialog), ("build", Some("lun"), &None));
     }
 
     #[test]

@@ -27,9 +27,10 @@ pub(crate) fn oldest_version(lab: &Lab) -> (Option<WindowsVersion>, &'static str
         Route::Cloud => {
             (None, "You cannot change the version here, because CloudStack's agent needs 2012 R2.")
         }
-        Route::Build => {
-            (Some(WindowsVersion::Ws2008), "You can also choose a version for each host that you add.")
-        }
+        Route::Build => (
+            Some(WindowsVersion::Ws2008),
+            "In the console, New-LabHost -Era gives a single host another version.",
+        ),
         Route::Watch | Route::Break | Route::Free => {
             (Some(WindowsVersion::Ws2008R2), "This lab has a shared volume, which needs 2008 R2 or later.")
         }

@@ -18,44 +18,28 @@ pub struct WizardRequest {
 }
 
 /// In the order in which a cluster is built.
-const TITLES: [(&str, &str); 43] = [
-    ("network", "New network"),
-    ("host", "New host"),
-    ("nic", "New network adapter"),
-    ("array", "New storage array"),
-    ("lun", "New LUN"),
-    ("grant", "Mask a LUN"),
-    ("features", "Install roles and features"),
-    ("switch", "New virtual switch"),
+const TITLES: [(&str, &str); 27] = [
     ("converged", "Build a converged network"),
     ("adapter", "Change a virtual adapter"),
     ("port-vlans", "Set the VLANs of a switch port"),
     ("smb-limit", "Limit live migration"),
-    ("connect", "Connect hosts to storage"),
-    ("disk", "Initialise and format a disk"),
     ("validate", "Validate a configuration"),
     ("cluster", "Create a cluster"),
-    ("csv", "Add a Cluster Shared Volume"),
     ("s2d", "Enable Storage Spaces Direct"),
     ("volume", "New volume"),
     ("quorum", "Configure the quorum"),
     ("rename", "Rename a clustered disk"),
     ("folders", "Set default folders"),
     ("vm", "New virtual machine"),
-    ("role", "Make a virtual machine highly available"),
-    ("attach", "Attach a disk (pass-through)"),
     ("migration", "Choose networks for live migration"),
     ("file-server", "Make a file server highly available"),
     ("role-settings", "Change role settings"),
     ("balancer", "Set the balancer"),
     ("upgrade", "Upgrade a node"),
-    ("enlarge", "Enlarge a LUN"),
     ("move-storage", "Move the storage of a VM"),
     ("forced-start", "Force the cluster to start"),
     ("guest-cluster", "Create a guest cluster"),
     ("balanced", "Create a load-balanced service"),
-    ("fabric", "New Fibre Channel fabric"),
-    ("zone", "Zone a fabric"),
     ("cloud", "Set up a cloud"),
     ("cloud-storage", "Add primary storage"),
     ("cloud-offering", "Add a compute offering"),
@@ -64,9 +48,35 @@ const TITLES: [(&str, &str); 43] = [
     ("cloud-setting", "Change global settings"),
 ];
 
-/// A request for every wizard.
+/// The wizards whose work is done in the Build tab. Stored lessons name them, so their links and buttons lead there.
+const REPLACED: [(&str, &str); 16] = [
+    ("network", "New network"),
+    ("host", "New host"),
+    ("nic", "New network adapter"),
+    ("array", "New storage array"),
+    ("lun", "New LUN"),
+    ("grant", "Mask a LUN"),
+    ("features", "Install roles and features"),
+    ("switch", "New virtual switch"),
+    ("connect", "Connect hosts to storage"),
+    ("disk", "Initialise and format a disk"),
+    ("csv", "Add a Cluster Shared Volume"),
+    ("role", "Make a virtual machine highly available"),
+    ("attach", "Attach a disk (pass-through)"),
+    ("fabric", "New Fibre Channel fabric"),
+    ("zone", "Zone a fabric"),
+    ("enlarge", "Enlarge a LUN"),
+];
+
+impl WizardRequest {
+    pub(crate) fn is_replaced(&self) -> bool {
+        REPLACED.iter().any(|(name, _)| *name == self.name)
+    }
+}
+
+/// A request for every wizard, also for those that were replaced.
 pub(crate) fn all(about: Option<ObjectRef>) -> impl Iterator<Item = WizardRequest> {
-    TITLES.iter().map(move |&(name, title)| WizardRequest { name, title, about })
+    REPLACED.iter().chain(&TITLES).map(move |&(name, title)| WizardRequest { name, title, about })
 }
 
 pub(crate) fn request(name: &str, about: Option<ObjectRef>) -> Option<WizardRequest> {

@@ -36,6 +36,7 @@ pub enum Icon {
     Find,
     Flask,
     FullScreen,
+    Bricks,
 }
 
 impl Icon {
@@ -55,6 +56,7 @@ impl Icon {
             Icon::Find => "M7 2.5a4.5 4.5 0 1 0 0 9 4.5 4.5 0 0 0 0-9zM10.2 10.2l3.3 3.3",
             Icon::Flask => "M5.5 2.5h5M6.5 2.5v4L3 13.5h10L9.5 6.5v-4M4.8 10h6.4",
             Icon::FullScreen => "M2.5 6V2.5H6M10 2.5h3.5V6M13.5 10v3.5H10M6 13.5H2.5V10",
+            Icon::Bricks => "M2 8h12v5H2zM8 8v5M5 8V3h6v5",
             Icon::More => "M3.5 8h.01M8 8h.01M12.5 8h.01",
             Icon::Host => "M2.5 3h11v4h-11zM2.5 9h11v4h-11zM5 5h.01M5 11h.01",
             Icon::Vm => "M2.5 3h11v7.5h-11zM5.5 13.5h5M8 10.5v3",

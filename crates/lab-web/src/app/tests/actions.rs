@@ -8,7 +8,7 @@ use lab_world::state::InstanceState;
 use lab_world::{Command, Refusal};
 
 use crate::features::details::fix::{Fix, fix};
-use crate::features::wizard::tests::play;
+use crate::features::wizard::tests::{play, run};
 use crate::state::actions;
 use crate::state::actions::setup::more_actions;
 use crate::state::object::ObjectRef;
@@ -34,9 +34,10 @@ fn s3_53_a_pass_through_vm_is_set_up_by_what_the_page_offers() {
     let (host1, host2, lun) =
         (ObjectRef::Host(HostId(0)), ObjectRef::Host(HostId(1)), ObjectRef::Lun(LunId(2)));
     // 1, 2: provision, map, connect, look for new disks on every node.
-    let spec = [("name", "VDI-C"), ("size", "2047GB"), ("thin", "true"), ("alua", "true")];
-    play(&mut session, "lun", None, &spec);
-    play(&mut session, "connect", Some(lun), &[]);
+    let script = "New-LabLun (Get-LabArray).Name VDI-C 2047GB -Thin -Alua | Grant-LabLun -To HV1, HV2
+        New-LabIscsiTarget (Get-LabArray).Name -Lun VDI-C -AllowMultipleConnections
+        Invoke-Command HV1, HV2 { Get-IscsiTarget | ? IsConnected -eq $false | Connect-IscsiTarget -IsPersistent $true }";
+    run(&mut session, script);
     press(&mut session, host1, "Look for new disks on HV1");
     press(&mut session, host2, "Look for new disks on HV2");
     // 3, 4: into the cluster, named, offline.
@@ -49,7 +50,7 @@ fn s3_53_a_pass_through_vm_is_set_up_by_what_the_page_offers() {
     let id =
         session.world().vms.iter().find(|(_, vm)| vm.name.is("VDI1")).map(|(id, _)| id).expect("it was made");
     let vm = ObjectRef::Vm(id);
-    play(&mut session, "attach", Some(vm), &[("disk", "3")]);
+    session.submit(Command::AddPassThrough { vm: id, disk: 3, ide: true }).expect("the disk is offline");
     press(&mut session, vm, "Refresh the configuration of VDI1");
     // 7, 8: install from the host's drive, shut down.
     press(&mut session, vm, "Insert the installation DVD into VDI1");
@@ -142,7 +143,6 @@ fn wizards_of_upkeep_order_only_what_was_changed() {
     assert_eq!(play(&mut session, "role-settings", Some(vm), &answers).len(), 3);
     assert_eq!(play(&mut session, "role-settings", Some(vm), &[("FailbackWindowStart", "")]).len(), 1);
     assert_eq!(play(&mut session, "balancer", None, &[("level", "3")]).len(), 1);
-    assert_eq!(play(&mut session, "enlarge", Some(ObjectRef::Lun(LunId(1))), &[]).len(), 1);
     for label in ["Take a checkpoint", "Delete and merge Checkpoint1", "Move to the best node"] {
         press(&mut session, vm, label);
     }
@@ -151,9 +151,9 @@ fn wizards_of_upkeep_order_only_what_was_changed() {
 #[test]
 fn nothing_is_offered_for_what_undo_took_away() {
     let mut session = crate::features::wizard::tests::empty();
-    for wizard in ["network", "host", "array", "lun"] {
-        crate::features::wizard::tests::play(&mut session, wizard, None, &[]);
-    }
+    let script = "New-LabNetwork LAN -Subnet 10.0.1.0/24; New-LabHost HV1; Add-LabNic HV1 -Network LAN
+        New-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network LAN; New-LabLun ARRAY1 Quorum 1GB";
+    run(&mut session, script);
     let world = session.world();
     let hosts = world.hosts.ids().map(ObjectRef::Host);
     let luns = world.luns.ids().map(ObjectRef::Lun);

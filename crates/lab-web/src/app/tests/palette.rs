@@ -38,7 +38,8 @@ fn objects_and_panels_are_found_without_a_selection() {
 #[test]
 fn every_wizard_is_found_and_one_of_no_use_says_why() {
     for wizard in crate::state::wizards::all(None) {
-        let found = labels(&format!("{} wizard", wizard.title.to_lowercase()), None);
+        let kind = if wizard.is_replaced() { "build" } else { "wizard" };
+        let found = labels(&format!("{} {kind}", wizard.title.to_lowercase()), None);
         assert!(found.iter().any(|(label, _)| *label == format!("{}…", wizard.title)), "{}", wizard.title);
     }
     let lab = Lab::open(&Route::Build).expect("is a lab");
@@ -47,7 +48,7 @@ fn every_wizard_is_found_and_one_of_no_use_says_why() {
         let item = found.into_iter().next().unwrap_or_else(|| panic!("{typed} finds nothing"));
         (item.label, item.refused.map(|reason| reason.fact.to_string()))
     };
-    assert_eq!(found("new host wizard").1, None);
+    assert_eq!(found("new host"), ("New host…".to_owned(), None));
     assert_eq!(found("quorum wizard").1.as_deref(), Some("There is no cluster."));
     assert!(found("create cluster wizard").1.is_some(), "there is no host");
 }

@@ -36,7 +36,7 @@ fn after(commands: &[Command], seconds: u64) -> String {
 #[test]
 fn each_suggestion_gets_its_own_reason() {
     let tries =
-        crate::features::wizard::toolbar::guide::suggestions(&Lab::open(&Route::Break).expect("it is a lab"));
+        crate::features::wizard::toolbar::tips::suggestions(&Lab::open(&Route::Break).expect("it is a lab"));
     let [power, heartbeat, storage, witness] = [0, 1, 2, 3].map(|at| tries[at].2.command.clone());
     let off = Command::Vm { vm: lab_units::VmId(0), action: lab_world::command::VmAction::TurnOff };
     let table = [
@@ -131,8 +131,7 @@ fn the_question_who_restarts_the_vms_is_answered_on_the_spot() {
 fn each_suggestion_has_a_repair_until_it_is_repaired() {
     let open = || Lab::open(&Route::Break).expect("it is a lab");
     let labels = ["Switch HV1 on", "Mend Heartbeat", "Plug in iSCSI of HV1", "Bring the witness back"];
-    for (tried, label) in
-        crate::features::wizard::toolbar::guide::suggestions(&open()).into_iter().zip(labels)
+    for (tried, label) in crate::features::wizard::toolbar::tips::suggestions(&open()).into_iter().zip(labels)
     {
         let mut lab = open();
         lab.session.submit(tried.2.command).expect("it can be done");

@@ -94,5 +94,5 @@ fn open_wizard(wizard: WizardRequest) {
     let Some(page) = crate::state::page::current_page() else { return };
     let selected = page.ui.read(|ui| ui.selected.as_deref().and_then(ObjectRef::parse));
     let about = selected.filter(|object| page.lab.read(|lab| object.is_in(lab.session.world())));
-    page.ui.write(|ui| ui.dialog = Some(crate::state::ui::Dialog::Wizard(WizardRequest { about, ..wizard })));
+    page.ui.write(|ui| ui.open_wizard(WizardRequest { about, ..wizard }));
 }

@@ -120,9 +120,7 @@ pub(super) fn run_item(item: &MenuItem) {
         Effect::Chooser => page.ui.write(|ui| ui.dialog = Some(crate::state::ui::Dialog::Chooser)),
         Effect::Arrange => page.ui.write(|ui| ui.dialog = Some(crate::state::ui::Dialog::Arrange)),
         Effect::Invariants => page.ui.write(|ui| ui.dialog = Some(crate::state::ui::Dialog::Invariants)),
-        Effect::Wizard(request) => {
-            page.ui.write(|ui| ui.dialog = Some(crate::state::ui::Dialog::Wizard(*request)))
-        }
+        Effect::Wizard(request) => page.ui.write(|ui| ui.open_wizard(*request)),
         Effect::Branch(name, compare) => {
             let plan = if *compare { Lab::compare_with } else { Lab::show_branch };
             if let Some(seek) = page.lab.read(|lab| plan(lab, name)) {

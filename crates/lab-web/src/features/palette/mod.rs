@@ -190,7 +190,8 @@ fn of_wizards(lab: &Lab, selected: Option<ObjectRef>) -> impl Iterator<Item = Me
     let fitting = selected.map(|object| wizards(lab.session.world(), object)).unwrap_or_default();
     crate::state::wizards::all(None).map(move |one| {
         let about = selected.filter(|_| fitting.contains(&one.name));
-        MenuItem::new(format!("{}…", one.title), "wizard", Effect::Wizard(WizardRequest { about, ..one }))
+        let note = if one.is_replaced() { "in the Build tab" } else { "wizard" };
+        MenuItem::new(format!("{}…", one.title), note, Effect::Wizard(WizardRequest { about, ..one }))
     })
 }
 

@@ -1,23 +1,20 @@
-//! Wizards that validate and create a cluster, and add volumes and a witness.
+//! Wizards that validate and create a cluster, and change its roles, networks and disks.
 
-use lab_cluster::{ClusterService, Group, GroupState, Order};
+use lab_cluster::{ClusterService, Group, GroupState};
 use lab_text::{counted, listed};
 use lab_units::{HostId, Name, NetworkId};
 use lab_world::state::{Outcome, ValidationReport};
-use lab_world::{Command, Refusal, World};
+use lab_world::{Command, World};
 
-use super::arrays::{lun_choices, lun_of};
-use super::disks::is_free_disk;
-use super::entries::none_to_choose;
+use super::disks::{is_free_disk, lun_choices, lun_of};
+use super::entries::{hosts_field, none_to_choose, numeric_choice};
 use super::quorum::QUORUM;
-use super::rack::{hosts_field, numeric_choice};
-use super::{Entries, Field, Next, Problem, Step, Todo, Wizard, address, report, role, upkeep};
+use super::{Entries, Field, Next, Problem, Step, Todo, Wizard, address, report, role, upkeep, witness};
 use crate::state::object::free_name;
 
 /// The wizards that change an existing cluster.
-pub(super) static CLUSTER_SCOPED: [&Wizard; 11] = [
+pub(super) static CLUSTER_SCOPED: [&Wizard; 10] = [
     &super::forced_start::FORCED_START,
-    &CSV,
     &QUORUM,
     &FILE_SERVER,
     &MIGRATION,
@@ -57,7 +54,7 @@ pub(super) static CREATE: Wizard = Wizard {
             "Hosts with the same version of Windows and the feature Failover Clustering.",
             vec![hosts_field(world, entries, "Nodes")],
         );
-        vec![nodes, validation_step(world, entries), name_step(world, entries)]
+        vec![nodes, validation_step(world, entries), name_step(world, entries), witness::step(world, entries)]
     },
     next: create,
     reports: false,
@@ -85,9 +82,7 @@ fn name_step(world: &World, entries: &Entries) -> Step {
         vec![
             Field::text("name", "Name of the cluster", free_name("CLUSTER", taken)),
             address::field(world, &hosts),
-            Field::check("storage", "Add the disks that all nodes see", true).help(
-                "Raw disks are left out. The cluster uses the smallest as the witness, if it needs one.",
-            ),
+            Field::check("storage", "Add the disks that all nodes see", true).help("Raw disks are left out."),
         ],
     )
 }
@@ -111,12 +106,19 @@ fn create(world: &World, entries: &Entries, done: &[Command]) -> Next {
             Command::CreateCluster { name: entries.name("name"), hosts, no_storage },
         ));
     }
+    let quorum = witness::chosen(entries)?;
     if !is_formed(world, &hosts) {
         return Ok(Todo::Wait("the cluster has formed"));
     }
     let own = world.about(world.cluster_of(hosts[0]));
-    let storage = entries.is("storage").then(|| next_storage_step(&own, &hosts, done)).flatten();
-    Ok(storage.or(address.map(|address| address::assign(world, hosts[0], address))).unwrap_or(Todo::Done))
+    if let Some(storage) = entries.is("storage").then(|| next_storage_step(&own, done)).flatten() {
+        return Ok(storage);
+    }
+    Ok(match quorum.next(&own, done)? {
+        Todo::Do(field, command) => Todo::Do(field, own.address(command)),
+        Todo::Done => address.map_or(Todo::Done, |address| address::assign(world, hosts[0], address)),
+        other => other,
+    })
 }
 
 /// The command that creates a cluster takes every disk that some node sees, even a raw one.
@@ -129,25 +131,21 @@ fn must_pick_disks(world: &World, hosts: &[HostId]) -> bool {
     })
 }
 
-/// Adds the disks that all nodes see to a new cluster, and then makes one of them its witness.
-fn next_storage_step(world: &World, hosts: &[HostId], done: &[Command]) -> Option<Todo> {
+/// Adds the disks that all nodes see to a new cluster.
+fn next_storage_step(world: &World, done: &[Command]) -> Option<Todo> {
     let added = |command: &Command| match command.inner() {
         Command::AddClusterDisk(lun) => Some(*lun),
         _ => None,
     };
-    let disks: Vec<_> = done.iter().filter_map(added).collect();
-    if !disks.iter().all(|lun| world.group_of_disk(*lun).is_some() || world.configured_witness().is_some()) {
+    // A disk that becomes the witness leaves its group.
+    let is_ordered = |command: &Command| matches!(command.inner(), Command::Cluster(_));
+    if !done.iter().any(is_ordered)
+        && done.iter().filter_map(added).any(|lun| world.group_of_disk(lun).is_none())
+    {
         return Some(Todo::Wait("the cluster has its disks"));
     }
-    let command = match world.unclustered_disks().find(|lun| world.admit_shared_disk(*lun).is_ok()) {
-        Some(lun) => Command::AddClusterDisk(lun),
-        None => {
-            added(done.last()?)?;
-            let witness = world.typical_witness(world.hosts[hosts[0]].era, hosts.len(), &disks)?;
-            Command::Cluster(Order::SetQuorum { witness: Some(witness), disk_only: false })
-        }
-    };
-    Some(Todo::Do("storage", world.address(command)))
+    let lun = world.unclustered_disks().find(|lun| world.admit_shared_disk(*lun).is_ok())?;
+    Some(Todo::Do("storage", world.address(Command::AddClusterDisk(lun))))
 }
 
 /// Whether these hosts have passed validation, and the report is still current.
@@ -181,64 +179,6 @@ fn is_formed(world: &World, hosts: &[HostId]) -> bool {
             held && database.prior_votes.is_none() && database.groups.values().all(settled)
         })
 }
-
-/// A disk becomes a Cluster Shared Volume.
-pub(super) static CSV: Wizard = Wizard {
-    name: "csv",
-    verb: "Add volume",
-    steps: |world, entries| {
-        let fits = |lun| is_free_disk(world, lun);
-        let disk = Field::choice("lun", "Disk", lun_choices(world, fits), entries.subject_id("lun"));
-        let mut steps = vec![Step::new(
-            "The disk",
-            "Every node can read and write the volume, under C:\\ClusterStorage. Choose a formatted disk that is empty.",
-            vec![disk],
-        )];
-        if world.cluster().is_some_and(|cluster| !cluster.csv_enabled) {
-            let notice = "In this version of Windows, shared volumes are only for the files of Hyper-V. Other files on them may be damaged.";
-            let read = Field::check("read", "I have read the above notice", false);
-            steps.insert(0, Step::new("Notice", notice, vec![read]));
-        }
-        steps
-    },
-    next: |world, entries, _| {
-        let Some(cluster) = world.cluster() else {
-            return Err(Todo::Wrong("lun", (&Refusal::NoCluster).into()));
-        };
-        if !cluster.csv_enabled {
-            let unread = || {
-                Todo::Wrong(
-                    "read",
-                    Problem::new("You have not confirmed the notice.", "Read it and tick the box."),
-                )
-            };
-            return if entries.is("read") { Ok(Todo::Do("read", Command::EnableCsv)) } else { Err(unread()) };
-        }
-        let (lun, _) = lun_of(world, entries).ok_or_else(|| {
-            let fact = "The cluster has no disk that can become a shared volume.";
-            Todo::Wrong(
-                "lun",
-                Problem::new(fact, "Create a LUN, connect every node to it and format it on one node."),
-            )
-        })?;
-        if let Some(csv) = world.csvs.values().find(|csv| csv.lun == lun) {
-            let ready = csv.coordinator.is_some();
-            return Ok(if ready { Todo::Done } else { Todo::Wait("a node coordinates the volume") });
-        }
-        if !world.clustered(lun) {
-            return Ok(Todo::Do("lun", Command::AddClusterDisk(lun)));
-        }
-        let online = world
-            .group_of_disk(lun)
-            .is_some_and(|group| world.group(group).is_some_and(|group| group.state == GroupState::Online));
-        Ok(if online {
-            Todo::Do("lun", Command::AddCsv(lun))
-        } else {
-            Todo::Wait("the disk is online in the cluster")
-        })
-    },
-    reports: false,
-};
 
 /// A clustered file server on a disk of Available Storage.
 pub(super) static FILE_SERVER: Wizard = Wizard {

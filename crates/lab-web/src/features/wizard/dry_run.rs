@@ -42,10 +42,6 @@ impl From<&Refusal> for Problem {
     }
 }
 
-/// Each finds a command that Windows would treat differently.
-const WARNINGS: [fn(&World, &Command) -> Option<String>; 2] =
-    [super::vms::second_switch, super::forced_start::lost_roles];
-
 /// How a rehearsal went.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub(crate) struct DryRun {
@@ -53,7 +49,7 @@ pub(crate) struct DryRun {
     pub(crate) lines: Vec<String>,
     /// The field and what is wrong with it.
     pub(crate) problem: Option<(&'static str, Problem)>,
-    /// Where Windows would differ.
+    /// What the commands would cost, although they are accepted.
     pub(crate) warning: Option<String>,
 }
 
@@ -67,8 +63,7 @@ pub(crate) fn run_dry(session: &Session, wizard: &Wizard, entries: &Entries, to_
         match wizard.todo(copy.model(), entries, &done) {
             Todo::Do(field, command) => {
                 let line = mirror::line(copy.model(), &command);
-                out.warning =
-                    out.warning.or_else(|| WARNINGS.iter().find_map(|check| check(copy.model(), &command)));
+                out.warning = out.warning.or_else(|| super::forced_start::lost_roles(copy.model(), &command));
                 if let Err(refusal) = copy.submit(command.clone()) {
                     let field = field_of(&refusal).filter(|it| entries.answer(it).is_some()).unwrap_or(field);
                     out.problem = Some((field, Problem::from(&refusal)));
@@ -157,14 +152,11 @@ pub(super) fn field_of(refusal: &Refusal) -> Option<&'static str> {
                 )
             ),
         ),
-        ("cores", matches!(refusal, Refusal::QuantityOutOfRange(Quantity::Cores(_)))),
         ("bandwidth", matches!(refusal, Refusal::QuantityOutOfRange(Quantity::Bandwidth))),
         ("size", matches!(refusal, Refusal::QuantityOutOfRange(Quantity::Disk) | Refusal::PoolFull { .. })),
         ("subnet", matches!(refusal, Refusal::QuantityOutOfRange(Quantity::Address))),
         ("hosts", of_hosts),
         ("switch", matches!(refusal, Refusal::NoSuchSwitch { .. })),
-        ("letter", matches!(refusal, Refusal::LetterUnusable(_))),
-        ("style", matches!(refusal, Refusal::MbrTooSmall(_))),
     ];
     fields.into_iter().find(|(_, is_so)| *is_so).map(|(field, _)| field)
 }

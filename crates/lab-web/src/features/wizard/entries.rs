@@ -175,13 +175,18 @@ pub(crate) fn network_choices(world: &World, is_fabric: bool) -> Vec<Choice> {
     choices(fit.map(|(id, network)| (id, &network.name)))
 }
 
-/// The networks that a cable can be plugged into.
-pub(crate) fn switch_choices(world: &World) -> Vec<Choice> {
-    let fit =
-        world.networks.iter().filter(|(id, network)| network.fabric.is_none() && !world.is_carried(*id));
-    choices(fit.map(|(id, network)| (id, &network.name)))
-}
-
 pub(crate) fn host_choices(world: &World) -> Vec<Choice> {
     world.hosts.iter().map(|(id, host)| (id.0.to_string(), host.name.to_string())).collect()
+}
+
+/// A list of hosts. The selected host is ticked by default, or else all are.
+pub(super) fn hosts_field(world: &World, entries: &Entries, label: &'static str) -> Field {
+    let hosts = host_choices(world);
+    let default = Some(entries.subject_id("host")).filter(|id| hosts.iter().any(|(host, _)| host == id));
+    Field::many("hosts", label, hosts, default)
+}
+
+/// An option with a numeric value.
+pub(super) fn numeric_choice(value: impl Into<u32>, label: impl Into<String>) -> Choice {
+    (value.into().to_string(), label.into())
 }

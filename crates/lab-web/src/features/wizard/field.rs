@@ -5,15 +5,20 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::dry_run::Problem;
+use super::votes::Outlook;
 use super::{Choice, Field, FieldKind};
 use crate::platform::dom;
 use crate::widget::form::option;
 use crate::widget::status::{Mark, dot};
 
-/// The id of a field's first control.
-pub(super) fn first_id(field: &Field) -> Option<String> {
+/// The id of the control at which the keyboard enters a field.
+pub(super) fn first_id(field: &Field, answer: &str) -> Option<String> {
+    let of = |(value, _): &Choice| format!("w-{}-{value}", field.name);
     match &field.kind {
-        FieldKind::Many(choices) => choices.first().map(|(value, _)| format!("w-{}-{value}", field.name)),
+        FieldKind::Many(choices) => choices.first().map(of),
+        FieldKind::Choice(choices) if !field.votes.is_empty() => {
+            choices.iter().find(|(value, _)| value == answer && !field.is_open).or(choices.first()).map(of)
+        }
         FieldKind::Text | FieldKind::Choice(_) | FieldKind::Check => Some(format!("w-{}", field.name)),
     }
 }
@@ -40,6 +45,9 @@ pub(super) fn field_html(
                         aria-invalid={invalid} aria-describedby={note.clone()} />
                 </label>
             }
+        }
+        FieldKind::Choice(choices) if !field.votes.is_empty() => {
+            cards(field, choices, answer, &note, onanswer, is_first)
         }
         FieldKind::Choice(choices) => {
             let onchange = answer_callback(field, onanswer, |event: Event| {
@@ -82,6 +90,36 @@ pub(super) fn field_html(
                 if let Some(problem) = problem { { dot(Mark::Warn) }{ problem.sentence() } } else { { field.help } }
             </p>
         </div>
+    }
+}
+
+/// Radio buttons, each with the votes that it gives.
+fn cards(
+    field: &Field,
+    choices: &[Choice],
+    answer: &str,
+    note: &str,
+    onanswer: &Callback<(&'static str, String)>,
+    is_first: bool,
+) -> Html {
+    let (name, focused) = (field.name, first_id(field, answer).filter(|_| is_first));
+    let card = |((value, label), outlook): (&Choice, &Outlook)| {
+        let (id, chosen) = (format!("w-{name}-{value}"), value.clone());
+        let onchange = onanswer.reform(move |_: Event| (name, chosen.clone()));
+        html! {
+            <label class="witness-card" key={value.clone()}>
+                <input id={id.clone()} type="radio" {name} checked={!field.is_open && value == answer} {onchange}
+                    autofocus={focused.as_ref() == Some(&id)} aria-label={label.clone()} aria-describedby={format!("{id}-votes")} />
+                <span class="witness-name">{ label }</span>
+                { outlook.html(format!("{id}-votes")) }
+            </label>
+        }
+    };
+    html! {
+        <fieldset id={format!("w-{name}")} tabindex="-1" aria-describedby={note.to_owned()}>
+            <legend>{ field.label }</legend>
+            <div class="witness-cards">{ for choices.iter().zip(&field.votes).map(card) }</div>
+        </fieldset>
     }
 }
 

@@ -5,7 +5,7 @@ use lab_units::HostId;
 
 use lab_world::{Command, Refusal, World};
 
-use super::rack::numeric_choice;
+use super::entries::numeric_choice;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
 use crate::state::wizards::can_be_forced;
 

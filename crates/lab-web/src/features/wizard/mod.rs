@@ -9,7 +9,6 @@
 //! The same `next` drives the real lab once the last button is pressed, so the summary shows what will run.
 
 mod address;
-mod arrays;
 mod asked;
 mod cloud;
 mod cluster;
@@ -21,10 +20,8 @@ mod entries;
 mod field;
 mod forced_start;
 mod guests;
-mod missing_luns;
 mod move_storage;
 mod quorum;
-mod rack;
 mod report;
 mod role;
 mod run;
@@ -35,6 +32,8 @@ pub(crate) mod toolbar;
 mod upkeep;
 mod view;
 mod vms;
+mod votes;
+mod witness;
 
 use lab_session::Session;
 use lab_world::state::Finding;
@@ -85,8 +84,10 @@ pub(crate) struct Field {
     /// The answer until another one is given.
     pub(crate) default: String,
     pub(crate) help: &'static str,
-    /// A lesson has left it to the learner, who has not answered yet.
+    /// It has no default, or a lesson has left it to the learner, and there is no answer yet.
     pub(crate) is_open: bool,
+    /// For a choice of witness, the votes that each option gives.
+    pub(crate) votes: Vec<votes::Outlook>,
 }
 
 /// An option: value and label.
@@ -120,44 +121,28 @@ pub(crate) enum Todo {
 pub(crate) type Next = Result<Todo, Todo>;
 
 /// Every wizard, in the order in which a cluster is built.
-pub(crate) static ALL: [&Wizard; 43] = [
-    &rack::NETWORK,
-    &rack::HOST,
-    &rack::NIC,
-    &arrays::ARRAY,
-    &arrays::LUN,
-    &arrays::GRANT,
-    &vms::FEATURES,
-    &vms::SWITCH,
+pub(crate) static ALL: [&Wizard; 27] = [
     &converged::BUILD,
     &converged::ADAPTER,
     &converged::PORT_VLANS,
     &converged::SMB_LIMIT,
-    &disks::CONNECT,
-    &disks::DISK,
     &cluster::VALIDATE,
     &cluster::CREATE,
-    &cluster::CSV,
     &spaces::ENABLE,
     &spaces::VOLUME,
     &quorum::QUORUM,
     &cluster::RENAME,
     &vms::FOLDERS,
     &vms::VM,
-    &vms::ROLE,
-    &vms::ATTACH,
     &cluster::MIGRATION,
     &cluster::FILE_SERVER,
     &role::SETTINGS,
     &upkeep::BALANCER,
     &upkeep::UPGRADE,
-    &upkeep::ENLARGE,
     &move_storage::MOVE_STORAGE,
     &forced_start::FORCED_START,
     &guests::CLUSTER,
     &guests::BALANCED,
-    &rack::FABRIC,
-    &rack::ZONE,
     &cloud::SET_UP,
     &cloud::STORAGE,
     &cloud::OFFERING,
@@ -257,7 +242,7 @@ impl Step {
 
 impl Field {
     fn new(name: &'static str, label: &'static str, kind: FieldKind, default: impl Into<String>) -> Field {
-        Field { name, label, kind, default: default.into(), help: "", is_open: false }
+        Field { name, label, kind, default: default.into(), help: "", is_open: false, votes: Vec::new() }
     }
 
     fn text(name: &'static str, label: &'static str, default: impl Into<String>) -> Field {
@@ -278,9 +263,9 @@ impl Field {
     /// A choice among numbers that have names. A present value without a name is offered too.
     fn numbered(name: &'static str, label: &'static str, all: &[(u32, &str)], present: u32) -> Field {
         let mut choices: Vec<Choice> =
-            all.iter().map(|(value, words)| rack::numeric_choice(*value, *words)).collect();
+            all.iter().map(|(value, words)| entries::numeric_choice(*value, *words)).collect();
         if all.iter().all(|(value, _)| *value != present) {
-            choices.push(rack::numeric_choice(present, present.to_string()));
+            choices.push(entries::numeric_choice(present, present.to_string()));
         }
         Field::choice(name, label, choices, present.to_string())
     }

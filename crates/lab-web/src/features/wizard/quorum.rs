@@ -1,46 +1,85 @@
-//! The wizard that chooses the witness.
+//! The wizard that changes the witness, and the commands that set one.
 
 use lab_cluster::{Order, Witness, rules};
 use lab_units::{LunId, Name};
+use lab_view::record::node_name;
 use lab_world::{Command, Refusal, World};
 
-use super::arrays::lun_choices;
+use super::disks::lun_choices;
+use super::votes::Outlook;
 use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
 use crate::state::object::free_name;
+
+pub(super) const WORDS: &str = "A cluster runs while it has more than half of the votes. A witness adds a vote that no host \
+                                takes with it. From 2012 R2 on, always add one; before, with an even number of nodes.";
 
 /// Chooses the witness.
 pub(super) static QUORUM: Wizard = Wizard {
     name: "quorum",
     verb: "Set quorum",
     steps: |world, entries| {
-        let mut fields = vec![Field::choice("model", "Who votes", models(world), model_now(world))];
-        match witness_of(entries) {
-            Some(Witness::FileShare) => fields.push(
-                Field::text("path", "Path of the share", path_now(world).unwrap_or_else(|| free_path(world)))
-                    .help("A server that the lab does not have is set up outside the cluster."),
-            ),
-            Some(Witness::Cloud) => fields.push(
-                Field::text("account", "Storage account", account_now(world).unwrap_or("labwitness"))
-                    .help("The lab sets it up. A real cluster also needs its access key."),
-            ),
-            Some(Witness::Disk(_)) | None => (),
-        }
-        let words = "A witness decides if half of the voting nodes fail. From 2012 R2 on, always add one; before, with an even number of nodes.";
-        vec![Step::new("Quorum", words, fields)]
+        let models = models(world);
+        let votes = outlooks(world, &models);
+        let field = Field { votes, ..Field::choice("model", "Who votes", models, model_now(world)) };
+        let place = place_field(world, entries.text("model"), true);
+        vec![Step::new("Quorum", WORDS, [field].into_iter().chain(place).collect())]
     },
-    next: |world, entries, done| {
-        if let Some(place) = Place::of(entries)?.filter(|place| !place.is_set_up(world)) {
-            return place.set_up(world, done);
-        }
-        if done.is_empty() && entries.text("model") == model_now(world) {
+    next: |world, entries, done| match Quorum::entered("model", entries)?.next(world, done)? {
+        Todo::Done if done.is_empty() => {
             let fact = "This is how the quorum is set now.";
-            return Err(Todo::Wrong("model", Problem::new(fact, "Choose another setting to change it.")));
+            Err(Todo::Wrong("model", Problem::new(fact, "Choose another setting to change it.")))
         }
-        let disk_only = entries.text("model").starts_with("only-");
-        Ok(set_quorum(world, witness_of(entries), disk_only, done))
+        todo => Ok(todo),
     },
     reports: false,
 };
+
+/// Empty for a cluster that does not run.
+fn outlooks(world: &World, models: &[Choice]) -> Vec<Outlook> {
+    let Some((database, leader)) = world.database().zip(world.leading()) else { return Vec::new() };
+    let name = |node| node_name(world, node);
+    models.iter().map(|(value, _)| Outlook::of(database, leader.members(), value, &name)).collect()
+}
+
+/// Asks where the share or the blob of this option is. A cluster that exists may already have one.
+pub(super) fn place_field(world: &World, value: &str, exists: bool) -> Option<Field> {
+    match model(value).0? {
+        Witness::FileShare => {
+            let path = path_now(world).filter(|_| exists).unwrap_or_else(|| free_path(world));
+            let help = "A server that the lab does not have is set up outside the cluster.";
+            Some(Field::text("path", "Path of the share", path).help(help))
+        }
+        Witness::Cloud => {
+            let account = account_now(world).filter(|_| exists).unwrap_or("labwitness");
+            let help = "The lab sets it up. A real cluster also needs its access key.";
+            Some(Field::text("account", "Storage account", account).help(help))
+        }
+        Witness::Disk(_) => None,
+    }
+}
+
+/// The quorum that was entered.
+pub(super) struct Quorum {
+    field: &'static str,
+    witness: Option<Witness>,
+    disk_only: bool,
+    place: Option<Place>,
+}
+
+impl Quorum {
+    pub(super) fn entered(field: &'static str, entries: &Entries) -> Result<Self, Todo> {
+        let (witness, disk_only) = model(entries.text(field));
+        Ok(Self { field, witness, disk_only, place: Place::of(witness, entries)? })
+    }
+
+    /// What the cluster in focus still needs to have it.
+    pub(super) fn next(self, world: &World, done: &[Command]) -> Next {
+        match self.place.filter(|place| !place.is_set_up(world)) {
+            Some(place) => place.set_up(self.field, world, done),
+            None => Ok(set_quorum(self.field, world, self.witness, self.disk_only, done)),
+        }
+    }
+}
 
 /// The file share or the storage account that was entered.
 struct Place {
@@ -51,8 +90,8 @@ struct Place {
 }
 
 impl Place {
-    fn of(entries: &Entries) -> Result<Option<Self>, Todo> {
-        Ok(match witness_of(entries) {
+    fn of(witness: Option<Witness>, entries: &Entries) -> Result<Option<Self>, Todo> {
+        Ok(match witness {
             Some(Witness::Cloud) => {
                 Some(Self { field: "account", name: entries.name("account"), server: None })
             }
@@ -76,29 +115,38 @@ impl Place {
     }
 
     /// A cluster has one share or account, so it first gives up the one that it uses.
-    fn set_up(self, world: &World, done: &[Command]) -> Next {
+    fn set_up(self, choice: &'static str, world: &World, done: &[Command]) -> Next {
         let cloud = self.server.is_none();
         let wrong = |refusal: Refusal| Todo::Wrong(self.field, (&refusal).into());
         world.admit_share_on(self.server.as_deref()).map_err(wrong)?;
         world.admit_share_name(&self.name, cloud).map_err(wrong)?;
-        let is_giving_up = world.may_use_share() || !done.is_empty();
-        Ok(match set_quorum(world, None, false, done) {
+        let is_giving_up = world.may_use_share() || is_ordered(None, false, done);
+        Ok(match set_quorum(choice, world, None, false, done) {
             todo if is_giving_up && todo != Todo::Done => todo,
             _ => Todo::Do(self.field, Command::AddWitnessShare { name: self.name, cloud }),
         })
     }
 }
 
-/// Gives the order once, then waits for its effect.
-fn set_quorum(world: &World, witness: Option<Witness>, disk_only: bool, done: &[Command]) -> Todo {
-    let command = Command::Cluster(Order::SetQuorum { witness, disk_only });
-    if !done.iter().any(|earlier| *earlier.inner() == command) {
-        return Todo::Do("model", command);
+/// Gives the order once if it is needed, then waits for its effect.
+fn set_quorum(
+    field: &'static str,
+    world: &World,
+    witness: Option<Witness>,
+    disk_only: bool,
+    done: &[Command],
+) -> Todo {
+    let database = world.database().filter(|it| (it.witness, it.disk_only) == (witness, disk_only));
+    match (database, is_ordered(witness, disk_only, done)) {
+        (None, false) => Todo::Do(field, Command::Cluster(Order::SetQuorum { witness, disk_only })),
+        (Some(_), false) => Todo::Done,
+        (Some(database), true) if database.prior_votes.is_none() => Todo::Done,
+        (_, true) => Todo::Wait("the votes are settled"),
     }
-    let is_set = world.database().is_some_and(|database| {
-        (database.witness, database.disk_only) == (witness, disk_only) && database.prior_votes.is_none()
-    });
-    if is_set { Todo::Done } else { Todo::Wait("the votes are settled") }
+}
+
+fn is_ordered(witness: Option<Witness>, disk_only: bool, done: &[Command]) -> bool {
+    done.iter().any(|earlier| *earlier.inner() == Command::Cluster(Order::SetQuorum { witness, disk_only }))
 }
 
 fn models(world: &World) -> Vec<Choice> {
@@ -130,15 +178,16 @@ fn model_now(world: &World) -> String {
     }
 }
 
-fn witness_of(entries: &Entries) -> Option<Witness> {
-    let model = entries.text("model");
-    let disk = model.strip_prefix("disk-").or(model.strip_prefix("only-"));
-    match (model, disk.and_then(|id| id.parse().ok())) {
+/// The witness that an option stands for, and whether it alone decides.
+pub(super) fn model(value: &str) -> (Option<Witness>, bool) {
+    let only = value.strip_prefix("only-");
+    let witness = match (value, value.strip_prefix("disk-").or(only).and_then(|id| id.parse().ok())) {
         (_, Some(id)) => Some(Witness::Disk(LunId(id))),
         ("share", _) => Some(Witness::FileShare),
         ("cloud", _) => Some(Witness::Cloud),
         (_, None) => None,
-    }
+    };
+    (witness, only.is_some())
 }
 
 fn account_now(world: &World) -> Option<&str> {

@@ -7,7 +7,7 @@ use lab_view::record::node_name;
 use lab_view::roles::priority_word;
 use lab_world::{Command, World};
 
-use super::rack::numeric_choice;
+use super::entries::numeric_choice;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
 
 /// It opens with the present settings, and orders only those that were changed.

@@ -3,7 +3,6 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use lab_units::Name;
 use lab_world::upkeep::Upkeep;
 use lab_world::{Command, World};
 use yew::prelude::*;
@@ -15,6 +14,7 @@ use crate::platform::pump::{BUDGET_MS, wall_ms};
 use crate::state::lab::Lab;
 use crate::state::object::ObjectRef;
 use crate::state::store::Store;
+use crate::widget::button::Reason;
 
 /// A running wizard's progress.
 #[derive(Clone, Debug, PartialEq, Default)]
@@ -54,7 +54,7 @@ pub(super) async fn run_wizard(
             Todo::Done => break None,
             Todo::Wrong(field, problem) => break Some((field, problem)),
             Todo::Do(field, command) => {
-                if let Err(reason) = store.write(|lab| lab.submit(command.clone())) {
+                if let Err(reason) = store.write(|lab| submit(lab, command.clone(), done.is_empty())) {
                     break Some((field, Problem::new(reason.fact.to_string(), reason.remedy.to_string())));
                 }
                 done.push(command);
@@ -74,6 +74,16 @@ pub(super) async fn run_wizard(
         browser::yield_for(browser::FRAME).await;
     };
     Ended { done, problem }
+}
+
+/// One Undo takes back the whole wizard, also if it was stopped.
+fn submit(lab: &mut Lab, command: Command, is_first: bool) -> Result<(), Reason> {
+    let played = lab.session.played();
+    lab.submit(command)?;
+    if let Some(previous) = played.checked_sub(1).filter(|_| !is_first) {
+        lab.as_one_step(previous);
+    }
+    Ok(())
 }
 
 /// Advances until an event is logged or the wait ends, for up to one frame. Returns false if nothing more is scheduled.
@@ -100,40 +110,11 @@ pub(super) fn created(world: &World, done: &[Command]) -> Option<ObjectRef> {
             .find(|it| it.1.spec.name == spec.name)
             .map(|it| ObjectRef::Service(it.0));
     }
-    // The physical switches of a converged network are only a means.
-    if done.iter().any(|command| super::converged::teamed_host(command).is_some()) {
-        return None;
-    }
-    let name = |of: fn(&Command) -> Option<&Name>| done.iter().find_map(of);
-    let host = name(|command| if let Command::AddHost(spec) = command { Some(&spec.name) } else { None });
-    let network =
-        name(|command| if let Command::AddNetwork(spec) = command { Some(&spec.name) } else { None });
-    let array = name(|command| if let Command::AddArray(spec) = command { Some(&spec.name) } else { None });
-    let lun = name(|command| if let Command::AddLun(spec) = command { Some(&spec.name) } else { None });
-    let vm = name(|command| {
-        if let Command::AddVm(spec) | Command::Upkeep(Upkeep::CreateVm(spec, ..)) = command {
-            Some(&spec.name)
-        } else {
-            None
-        }
+    let vm = done.iter().find_map(|command| match command {
+        Command::AddVm(spec) | Command::Upkeep(Upkeep::CreateVm(spec, ..)) => Some(&spec.name),
+        _ => None,
     });
     let cluster = done.iter().any(|command| matches!(command, Command::CreateCluster { .. }));
-    world
-        .hosts
-        .iter()
-        .find(|(_, it)| Some(&it.name) == host)
-        .map(|(id, _)| ObjectRef::Host(id))
-        .or_else(|| {
-            world
-                .networks
-                .iter()
-                .find(|(_, it)| Some(&it.name) == network)
-                .map(|(id, _)| ObjectRef::Network(id))
-        })
-        .or_else(|| {
-            world.arrays.iter().find(|(_, it)| Some(&it.name) == array).map(|(id, _)| ObjectRef::Array(id))
-        })
-        .or_else(|| world.luns.iter().find(|(_, it)| Some(&it.name) == lun).map(|(id, _)| ObjectRef::Lun(id)))
-        .or_else(|| world.vms.iter().find(|(_, it)| Some(&it.name) == vm).map(|(id, _)| ObjectRef::Vm(id)))
-        .or_else(|| world.clusters.ids().next_back().filter(|_| cluster).map(ObjectRef::Cluster))
+    let vm = world.vms.iter().find(|(_, it)| Some(&it.name) == vm).map(|(id, _)| ObjectRef::Vm(id));
+    vm.or_else(|| world.clusters.ids().next_back().filter(|_| cluster).map(ObjectRef::Cluster))
 }

@@ -1,4 +1,4 @@
-//! Tests wizards without a browser: building a cluster from an empty rack, and the messages for bad entries.
+//! Tests wizards without a browser: what they build, and the messages for bad entries.
 
 use std::collections::BTreeSet;
 
@@ -71,35 +71,35 @@ pub(super) fn problem_text(
     run_dry(session, wizard, &entries, false).problem.map(|(field, problem)| (field, problem.sentence()))
 }
 
-/// Rack, storage and Windows, up to the point where the disks are formatted on the first node (S1-26 …
-/// S1-39).
-fn racked() -> Session {
+/// Runs lines of the console, all of which must succeed.
+pub(crate) fn run(session: &mut Session, script: &str) {
+    let script = format!("$ErrorActionPreference = 'Stop'\n{script}\n'The end'");
+    let lines = lab_shell::Shell::new().run(&script, session).lines();
+    assert_eq!(lines.last().map(String::as_str), Some("The end"), "{lines:#?}");
+}
+
+/// Hosts that are ready for a cluster, with two formatted disks.
+fn racked_with(era: WindowsVersion, hosts: u32) -> Session {
     let mut session = empty();
-    for _ in 0..4 {
-        play(&mut session, "network", None, &[]);
-    }
-    play(&mut session, "host", None, &[("name", "CLUSTERNODE-1"), ("era", "2008R2")]);
-    play(&mut session, "host", None, &[("name", "CLUSTERNODE-2")]);
-    play(&mut session, "array", None, &[]);
-    play(&mut session, "lun", None, &[]);
-    play(&mut session, "lun", None, &[]);
-    play(&mut session, "features", None, &[]);
-    play(&mut session, "switch", None, &[]);
-    play(&mut session, "connect", None, &[]);
-    play(&mut session, "disk", Some(ObjectRef::Lun(LunId(0))), &[]);
-    play(&mut session, "disk", Some(ObjectRef::Lun(LunId(1))), &[]);
+    let script = "'Public', 'iSCSI', 'Heartbeat' | % { $n += 1; New-LabNetwork $_ -Subnet \"10.0.$n.0/24\" }
+        $all | % { New-LabHost $_ -Era $era -Edition Datacenter -Memory 48GB }
+        'Public', 'iSCSI', 'Heartbeat' | % { Add-LabNic $all -Network $_ }
+        New-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network iSCSI
+        New-LabLun ARRAY1 Quorum 1GB; New-LabLun ARRAY1 Volume1 500GB; Grant-LabLun Quorum, Volume1 -To $all
+        New-LabIscsiTarget ARRAY1 -Lun Quorum, Volume1 -AllowMultipleConnections
+        $all | % { Install-WindowsFeature Hyper-V, Failover-Clustering -ComputerName $_ -Restart }; Wait-Lab 5m
+        New-VMSwitch Users -NetAdapterName Public -ComputerName $all
+        Invoke-Command $all { New-IscsiTargetPortal ARRAY1; Get-IscsiTarget | Connect-IscsiTarget -IsPersistent $true }
+        Invoke-Command HV1 { 1, 2 | % { Set-Disk $_ -IsOffline $false; Initialize-Disk $_; New-Partition $_ -UseMaximumSize | Format-Volume } }";
+    run(&mut session, &format!("$era = '{}'; $all = 1..{hosts} | % {{ \"HV$_\" }}\n{script}", era.short()));
     session
 }
 
-#[test]
-fn connecting_again_makes_the_sessions_persistent() {
-    let mut session = racked();
-    play(&mut session, "lun", None, &[]);
-    let connected = play(&mut session, "connect", None, &[("persistent", "false")]);
-    assert_eq!(play(&mut session, "connect", None, &[]).len(), connected.len());
-    let sessions = session.world().hosts.values().flat_map(|host| host.sessions.values());
-    assert!(sessions.flat_map(|paths| paths.values()).all(|path| path.persistent));
+fn racked() -> Session {
+    racked_with(WindowsVersion::Ws2008R2, 2)
 }
+
+const DISK_WITNESS: (&str, &str) = ("witness", "disk-0");
 
 #[test]
 fn a_new_cluster_gets_only_the_initialized_disks_that_all_nodes_see() {
@@ -112,7 +112,8 @@ fn a_new_cluster_gets_only_the_initialized_disks_that_all_nodes_see() {
         1..3 | % { Initialize-Disk $_; New-Partition $_ -UseMaximumSize | Format-Volume }";
     lab_shell::Shell::new().run(script, &mut session);
     assert_eq!(session.world().luns.values().filter(|lun| lun.volume().is_some()).count(), 3);
-    play(&mut session, "cluster", None, &[("validate", "false")]);
+    assert_eq!(witnesses(&session), ["Disk Small", "Disk Large", "File share", "Cloud", "No witness"]);
+    play(&mut session, "cluster", None, &[("validate", "false"), DISK_WITNESS]);
     session.advance_to(session.now() + SimDuration::from_secs(30), u64::MAX);
     let world = session.world();
     assert_eq!(Vec::from_iter(world.luns.ids().filter(|lun| world.clustered(*lun))), [LunId(0), LunId(1)]);
@@ -120,19 +121,14 @@ fn a_new_cluster_gets_only_the_initialized_disks_that_all_nodes_see() {
 }
 
 #[test]
-fn s1_26_a_whole_cluster_is_built_by_wizards_alone() {
+fn s1_26_the_wizards_lead_from_ready_hosts_to_a_vm_that_moves() {
     let mut session = racked();
-    let world = session.world();
-    // S1-27, S1-28, S1-33, S1-34, S1-35, S1-37
-    assert_eq!((world.networks.len(), world.nics.len(), world.luns.len()), (4, 8, 2));
-    assert!(world.hosts.values().all(|host| host.disks.len() == 2 && host.switches.len() == 1));
-    // S1-36: on the first node, with the letters F and G.
-    let letters: Vec<_> = world.luns.values().filter_map(|lun| lun.letter()).collect();
-    assert_eq!(letters, ['F', 'G']);
-    assert!(world.luns.values().all(|lun| lun.volume().is_some_and(|volume| !volume.damaged)));
     play(&mut session, "validate", None, &[]);
-    play(&mut session, "cluster", None, &[]);
-    play(&mut session, "csv", None, &[("read", "true")]);
+    play(&mut session, "cluster", None, &[DISK_WITNESS]);
+    for command in [Command::EnableCsv, Command::AddCsv(LunId(1))] {
+        session.submit(command).expect("the disk is in the cluster");
+        session.advance_by(SimDuration::from_secs(10));
+    }
     play(&mut session, "folders", None, &[]);
     let created = play(&mut session, "vm", None, &[]);
     assert!(
@@ -141,7 +137,7 @@ fn s1_26_a_whole_cluster_is_built_by_wizards_alone() {
     );
     let world = session.world();
     assert_eq!(world.vms[VmId(0)].path.as_str(), r"C:\ClusterStorage\Volume1\Hyper-V");
-    assert_eq!(world.vms[VmId(0)].switch.as_ref().map(|name| name.as_str()), Some("Public Virtual Network"));
+    assert_eq!(world.vms[VmId(0)].switch.as_ref().map(|name| name.as_str()), Some("Users"));
     assert_eq!(world.vm_instance(VmId(0)), Some((HostId(0), InstanceState::Running)));
     // S1-56
     let group = world.vms[VmId(0)].group.expect("it is a role");
@@ -153,22 +149,104 @@ fn s1_26_a_whole_cluster_is_built_by_wizards_alone() {
 }
 
 #[test]
-fn the_preset_cluster_gets_a_witness_and_a_volume_by_wizards() {
+fn a_cluster_gets_another_witness_and_a_disk_another_name() {
     let mut session = racked();
-    play(&mut session, "cluster", None, &[("validate", "false")]);
+    play(&mut session, "cluster", None, &[("validate", "false"), DISK_WITNESS]);
     play(&mut session, "quorum", None, &[("model", "share")]);
     assert_eq!(session.world().configured_witness(), Some(lab_cluster::Witness::FileShare));
     play(&mut session, "quorum", None, &[("model", "disk-0")]);
     assert_eq!(session.world().configured_witness(), Some(lab_cluster::Witness::Disk(LunId(0))));
     play(&mut session, "rename", None, &[("lun", "1"), ("name", "Machines")]);
-    play(&mut session, "csv", Some(ObjectRef::Lun(LunId(1))), &[("read", "true")]);
-    assert_eq!(session.world().csvs.len(), 1);
+    assert!(session.world().name_in_cluster(LunId(1)).is_some_and(|name| name.is("Machines")));
+}
+
+fn witness_field(session: &Session) -> Field {
+    let all = fields(&super::cluster::CREATE, session, &Entries::default());
+    all.into_iter().find(|it| it.name == "witness").expect("it asks for one")
+}
+
+fn options(field: &Field) -> &[super::Choice] {
+    let FieldKind::Choice(choices) = &field.kind else { panic!("it is a choice") };
+    choices
+}
+
+fn witnesses(session: &Session) -> Vec<String> {
+    options(&witness_field(session)).iter().map(|(_, label)| label.clone()).collect()
+}
+
+#[test]
+fn a_new_cluster_waits_for_the_choice_of_its_witness() {
+    let session = racked();
+    assert!(witness_field(&session).is_open);
+    assert_eq!(problem_text(&session, "cluster", &[]).map(|(field, _)| field), Some("witness"));
+    assert_eq!(witnesses(&session), ["Disk Quorum", "Disk Volume1", "File share", "No witness"]);
+    let bad_path = problem_text(&session, "cluster", &[("witness", "share"), ("path", "Votes")]);
+    assert_eq!(bad_path.map(|(field, _)| field), Some("path"));
+}
+
+#[test]
+fn the_votes_of_a_witness_follow_the_version() {
+    for (era, hosts, value, count, verdict) in [
+        (WindowsVersion::Ws2008R2, 2, "none", "2 votes, 2 needed", "Stops if any host fails"),
+        (WindowsVersion::Ws2022, 2, "none", "1 vote, 1 needed", "Stops if HV1 fails"),
+        (WindowsVersion::Ws2022, 2, "cloud", "3 votes, 2 needed", "Survives the loss of any host"),
+        (WindowsVersion::Ws2008R2, 3, "share", "4 votes, 3 needed", "Survives the loss of any host"),
+        (
+            WindowsVersion::Ws2022,
+            3,
+            "share",
+            "3 votes, 2 needed; the witness is in reserve",
+            "Survives the loss of any host",
+        ),
+    ] {
+        let field = witness_field(&racked_with(era, hosts));
+        let outlook = &field.votes[options(&field).iter().position(|it| it.0 == value).expect(value)];
+        assert_eq!((&*outlook.count, &*outlook.verdict), (count, verdict), "{era}");
+    }
+}
+
+#[test]
+fn every_witness_is_set_as_chosen_and_its_forecast_comes_true() {
+    let eras = [WindowsVersion::Ws2008R2, WindowsVersion::Ws2012, WindowsVersion::Ws2022];
+    for (era, hosts, storage) in
+        eras.into_iter().flat_map(|era| [(era, 2, "true"), (era, 2, "false"), (era, 3, "true")])
+    {
+        let ready = racked_with(era, hosts);
+        let field = witness_field(&ready);
+        for ((value, _), outlook) in options(&field).iter().zip(&field.votes) {
+            let (mut session, case) = (ready.clone(), format!("{era}, {hosts} hosts, {value}"));
+            play(&mut session, "cluster", None, &[("storage", storage), ("witness", value)]);
+            session.advance_by(SimDuration::from_secs(60));
+            assert_eq!(session.world().configured_witness(), super::quorum::model(value).0, "{case}");
+            let now = fields(&super::quorum::QUORUM, &session, &Entries::default()).remove(0);
+            let at = options(&now).iter().position(|it| it.0 == *value).expect("it is set");
+            assert_eq!(now.votes[at], *outlook, "{case}");
+            for host in (0..hosts).map(HostId) {
+                let mut copy = session.clone();
+                copy.submit(Command::CutPower(vec![host])).expect("it has power");
+                copy.advance_by(SimDuration::from_secs(120));
+                let names = ["any host".to_owned(), copy.world().host_name(host).to_string()];
+                let stops = names.iter().any(|name| outlook.verdict == format!("Stops if {name} fails"));
+                assert_eq!(copy.world().answering().is_none(), stops, "{case}, without {host:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_witness_of_a_second_cluster_leaves_the_first_alone() {
+    let mut session = racked_with(WindowsVersion::Ws2022, 4);
+    for (hosts, witness) in [("0\n1", "cloud"), ("2\n3", "share")] {
+        play(&mut session, "cluster", None, &[("hosts", hosts), ("storage", "false"), ("witness", witness)]);
+    }
+    let witness = |id| session.world().about(Some(ClusterId(id))).configured_witness();
+    assert_eq!([0, 1].map(witness), [lab_cluster::Witness::Cloud, lab_cluster::Witness::FileShare].map(Some));
 }
 
 #[test]
 fn the_quorum_wizard_opens_with_what_is_set_and_changes_nothing_by_itself() {
     let mut session = racked();
-    play(&mut session, "cluster", None, &[("validate", "false")]);
+    play(&mut session, "cluster", None, &[("validate", "false"), DISK_WITNESS]);
     play(&mut session, "quorum", None, &[("model", "share")]);
     let wizard = named("quorum").expect("it is in the list");
     let (_, entries) = apply_defaults(wizard, session.world(), &Entries::about(None));
@@ -182,41 +260,19 @@ fn the_quorum_wizard_opens_with_what_is_set_and_changes_nothing_by_itself() {
 fn bad_answers_are_said_beside_their_field_in_the_consoles_words() {
     let session = racked();
     type Answers = &'static [(&'static str, &'static str)];
-    let cases: [(&str, Answers, &str, &str); 16] = [
-        ("host", &[("name", "clusternode-1")], "name", "The name 'clusternode-1' is taken."),
-        ("host", &[("name", "  ")], "name", "The name cannot be used."),
-        ("host", &[("memory", "1,5 GB")], "memory", "'1,5 GB' is not a size such as 500GB."),
-        ("host", &[("memory", "0,500 GB")], "memory", "'0,500 GB' is not a size such as 500GB."),
-        ("lun", &[("size", "5,120 GB")], "size", "The pool has 3.5 TB free, and 5 TB are asked for."),
-        ("host", &[("memory", "2,000")], "memory", "'2,000' is not a size such as 500GB."),
-        ("host", &[("memory", "much")], "memory", "'much' is not a size such as 500GB."),
-        (
-            "host",
-            &[("memory", "1MB")],
-            "memory",
-            "A host with Windows Server 2008 R2 has 32 MB to 1 TB of memory.",
-        ),
-        ("network", &[("bandwidth", "1000")], "bandwidth", "'1000' is not a rate such as 1Gbps."),
-        ("network", &[("subnet", "10.0.1")], "subnet", "An address is four numbers"),
-        ("network", &[("bandwidth", "fast")], "bandwidth", "'fast' is not a rate such as 1Gbps."),
-        (
-            "lun",
-            &[("size", "90TB")],
-            "size",
-            "The size must be between 1 MB and 64 TB, a pool up to 16,384 TB.",
-        ),
-        ("lun", &[("size", "5TB")], "size", "The pool has 3.5 TB free, and 5 TB are asked for."),
-        ("disk", &[("letter", "F")], "letter", ""),
+    let cases: [(&str, Answers, &str, &str); 9] = [
+        ("cluster", &[("name", "hv1")], "name", "The name 'hv1' is taken."),
+        ("vm", &[("name", "  ")], "name", "The name cannot be used."),
+        ("vm", &[("memory", "1,5 GB")], "memory", "'1,5 GB' is not a size such as 500GB."),
+        ("vm", &[("memory", "0,500 GB")], "memory", "'0,500 GB' is not a size such as 500GB."),
+        ("vm", &[("memory", "2,000")], "memory", "'2,000' is not a size such as 500GB."),
+        ("vm", &[("memory", "much")], "memory", "'much' is not a size such as 500GB."),
+        ("vm", &[("memory", " ")], "memory", "Enter a size such as 500GB."),
+        ("vm", &[("memory", "1MB")], "memory", "A VM"),
         ("cluster", &[("hosts", "")], "hosts", "No host is named."),
-        ("csv", &[], "lun", "There is no cluster."),
     ];
     for (wizard, answers, field, words) in cases {
         let problem_text = problem_text(&session, wizard, answers);
-        if words.is_empty() {
-            // Both disks are already partitioned, so no command uses the letter.
-            assert_eq!(problem_text, None, "{wizard} {answers:?}");
-            continue;
-        }
         let (at, sentence) = problem_text.unwrap_or_else(|| panic!("{wizard} says nothing to {answers:?}"));
         assert_eq!(at, field, "{wizard} {answers:?}: {sentence}");
         assert!(sentence.starts_with(words), "{wizard} {answers:?}: {sentence}");
@@ -252,7 +308,7 @@ fn every_wizard_opens_in_every_world() {
                 let FieldKind::Choice(choices) = &field.kind else { continue };
                 let answer = entries.text(field.name);
                 assert!(
-                    choices.is_empty() || choices.iter().any(|(value, _)| value == answer),
+                    field.is_open || choices.is_empty() || choices.iter().any(|(value, _)| value == answer),
                     "{} {}",
                     wizard.name,
                     field.name
@@ -265,15 +321,20 @@ fn every_wizard_opens_in_every_world() {
 #[test]
 fn a_choice_that_has_gone_is_replaced_and_everything_else_stays() {
     let session = racked();
-    let wizard = named("disk").expect("it is in the list");
-    let entered = Entries::default().with("disk", "77".into()).with("label", "Mine".into());
+    let wizard = named("vm").expect("it is in the list");
+    let entered = Entries::default().with("host", "77".into()).with("name", "Mine".into());
     let (_, entries) = apply_defaults(wizard, session.world(), &entered);
-    assert_eq!((entries.text("disk"), entries.text("label")), ("1", "Mine"));
+    assert_eq!((entries.text("host"), entries.text("name")), ("0", "Mine"));
 }
 
 #[test]
 fn names_are_unique_and_each_has_a_title() {
-    assert!(crate::state::wizards::all(None).map(|it| it.name).eq(ALL.map(|it| it.name)));
+    assert!(
+        crate::state::wizards::all(None)
+            .filter(|it| !it.is_replaced())
+            .map(|it| it.name)
+            .eq(ALL.map(|it| it.name))
+    );
     for wizard in ALL {
         assert_eq!(ALL.iter().filter(|other| other.name == wizard.name).count(), 1, "{}", wizard.name);
     }
@@ -360,33 +421,6 @@ fn the_quorum_wizard_leads_from_every_witness_to_every_other() {
     assert!(!offered(&hosts(WindowsVersion::Ws2012R2), "quorum").contains("cloud witness"));
 }
 
-#[test]
-fn a_new_lun_is_found_formatted_and_made_the_witness() {
-    let mut session = hosts(WindowsVersion::Ws2022);
-    play(&mut session, "lun", None, &[("name", "Votes"), ("size", "1GB")]);
-    let lun = session.world().luns.ids().next_back().expect("it was made");
-    let done = play(&mut session, "disk", None, &[]);
-    assert_eq!(done.iter().filter(|it| matches!(it, Command::Rescan(_))).count(), 3);
-    play(&mut session, "quorum", None, &[("model", &format!("disk-{}", lun.0))]);
-    assert_eq!(session.world().configured_witness(), Some(lab_cluster::Witness::Disk(lun)));
-}
-
-#[test]
-fn the_format_wizard_says_why_a_lun_is_missing() {
-    type Answers = &'static [(&'static str, &'static str)];
-    let cases: [(Answers, &str); 3] = [
-        (&[("hosts", "1")], "Volume2 is not granted to CLUSTERNODE-1."),
-        (&[("target", "false")], "No iSCSI target offers Volume2."),
-        (&[], "CLUSTERNODE-1 is not connected to the target of Volume2."),
-    ];
-    for (answers, words) in cases {
-        let mut session = racked();
-        play(&mut session, "lun", None, answers);
-        let (field, sentence) = problem_text(&session, "disk", &[]).expect("it cannot be formatted");
-        assert!(field == "disk" && sentence.starts_with(words), "{sentence}");
-    }
-}
-
 fn fields(wizard: &Wizard, session: &Session, entered: &Entries) -> Vec<Field> {
     apply_defaults(wizard, session.world(), entered).0.into_iter().flat_map(|step| step.fields).collect()
 }
@@ -400,10 +434,9 @@ fn offered(session: &Session, name: &str) -> String {
 fn no_wizard_offers_what_the_version_lacks() {
     let [old, new] = [WindowsVersion::Ws2008R2, WindowsVersion::Ws2022]
         .map(|era| Session::new(Start { preset: Preset::TwoNodeCsv(era), seed: 1 }));
-    for (name, words) in [("disk", "ReFS instead"), ("quorum", "cloud witness"), ("array", "SMB")] {
+    for (name, words) in [("quorum", "cloud witness"), ("cluster", "Cloud"), ("vm", "UEFI")] {
         assert!(!offered(&old, name).contains(words) && offered(&new, name).contains(words), "{words}");
     }
-    assert!(offered(&old, "host").contains("Enterprise") && !offered(&new, "host").contains("Enterprise"));
     for name in ["balancer", "upgrade"] {
         assert!(super::obstacle(name, &old).is_some() && super::obstacle(name, &new).is_none(), "{name}");
     }
@@ -423,7 +456,7 @@ fn s1_43_a_cluster_gets_a_name_and_an_address() {
             problem_text(&session, "cluster", &[("address", address)]).expect("it is refused");
         assert!(field == "address" && sentence.contains(words), "{sentence}");
     }
-    play(&mut session, "cluster", None, &[("address", " 10.0.1.50 ")]);
+    play(&mut session, "cluster", None, &[("address", " 10.0.1.50 "), DISK_WITNESS]);
     let line = "(Get-ClusterResource 'Cluster IP Address' | Get-ClusterParameter Address).Value";
     assert_eq!(lab_shell::Shell::new().run(line, &mut session).lines(), ["10.0.1.50"]);
     let line = "Get-ClusterResource 'Cluster IP Address' | Set-ClusterParameter Address 10.0.1.60";
@@ -433,8 +466,9 @@ fn s1_43_a_cluster_gets_a_name_and_an_address() {
 
 #[test]
 fn a_field_that_a_lesson_asks_for_is_open_until_it_is_answered() {
-    let (session, wizard) = (racked(), named("lun").expect("it is in the list"));
-    let labels = ["Array", "Size", "Granted to", "Allow multiple connections"].map(String::from);
+    let (session, wizard) = (racked(), named("cluster").expect("it is in the list"));
+    let labels =
+        ["Nodes", "Name of the cluster", "Add the disks that all nodes see", "Witness"].map(String::from);
     let open = |answers: &[(&'static str, &str)]| {
         let entered =
             answers.iter().fold(Entries::default(), |all, (name, answer)| all.with(name, (*answer).into()));
@@ -447,21 +481,19 @@ fn a_field_that_a_lesson_asks_for_is_open_until_it_is_answered() {
             .map(|it| it.name)
             .collect::<Vec<_>>()
     };
-    assert_eq!(open(&[]), ["array", "size", "hosts", "multiple"]);
+    assert_eq!(open(&[]), ["hosts", "name", "storage", "witness"]);
     assert_eq!(
-        open(&[("array", "7"), ("size", " "), ("hosts", ""), ("multiple", "false")]),
-        ["array", "size", "hosts"]
+        open(&[("hosts", ""), ("name", " "), ("storage", "false"), ("witness", "disk-7")]),
+        ["hosts", "name", "witness"]
     );
-    assert!(open(&[("array", "0"), ("size", "1GB"), ("hosts", "1"), ("multiple", "true")]).is_empty());
+    assert!(open(&[("hosts", "1"), ("name", "A"), ("storage", "true"), ("witness", "none")]).is_empty());
 }
 
 #[test]
 fn the_test_of_lessons_knows_the_label_of_every_field() {
     let mut labels = BTreeSet::new();
     let mut old = racked();
-    play(&mut old, "cluster", None, &[]);
-    // Only a raw disk is asked for its partition table and letter.
-    play(&mut old, "lun", None, &[]);
+    play(&mut old, "cluster", None, &[DISK_WITNESS]);
     for session in &[
         old,
         with_spaces(3, WitnessKind::Cloud, false),
@@ -479,7 +511,7 @@ fn the_test_of_lessons_knows_the_label_of_every_field() {
         }
     }
     assert!(labels.iter().all(|label| !label.contains(',')), "a comma separates the labels of `ask:`");
-    let listed = lab_lessons::selftest::WIZARD_FIELDS.lines().collect();
+    let listed = lab_lessons::selftest::WIZARD_FIELDS.lines().take_while(|line| !line.is_empty()).collect();
     let differences: Vec<_> = labels.symmetric_difference(&listed).collect();
     assert!(differences.is_empty(), "add to or remove from lab-lessons/wizard-fields.txt: {differences:#?}");
 }
@@ -517,21 +549,8 @@ fn the_s2d_wizards_say_what_each_design_survives_and_build_it() {
 fn a_wizard_names_what_the_rack_lacks() {
     let obstacle = |wizard: &Wizard| wizard.obstacle(&empty()).map(|it| it.sentence());
     assert!(ALL.into_iter().filter_map(obstacle).all(|words| !words.contains("''")));
-    assert_eq!(
-        named("lun").and_then(obstacle).as_deref(),
-        Some("There is no array to choose. Add one first.")
-    );
+    assert_eq!(named("vm").and_then(obstacle).as_deref(), Some("There is no host to choose. Add one first."));
     assert!(named("cloud-offering").and_then(obstacle).is_some());
-    let blank = problem_text(&empty(), "host", &[("memory", " ")]);
-    assert_eq!(blank, Some(("memory", "Enter a size such as 500GB.".into())));
-}
-
-#[test]
-fn a_new_network_is_offered_a_free_subnet() {
-    let mut session = empty();
-    play(&mut session, "network", None, &[("subnet", "10.0.2.0/24")]);
-    play(&mut session, "network", None, &[]);
-    assert!(session.world().networks.values().any(|it| it.subnet.is("10.0.3.0/24")));
 }
 
 #[test]
@@ -553,21 +572,6 @@ fn the_summary_of_a_guest_cluster_runs_in_the_console() {
     assert_eq!(session.world().services.len(), 1, "{script}\n{:#?}", outcome.lines());
 }
 
-#[test]
-fn a_second_switch_takes_a_free_adapter_or_brings_a_warning() {
-    let (mut session, mut shell) = (empty(), lab_shell::Shell::new());
-    let script = "New-LabNetwork LAN -Subnet 10.0.0.0/24 -Bandwidth 1Gbps; New-LabHost HV1
-        1, 2 | ForEach-Object { Add-LabNic HV1 -Network LAN -Name NIC$_ }
-        Install-WindowsFeature Hyper-V -ComputerName HV1 -Restart; Wait-Lab 5m";
-    let built = shell.run(script, &mut session).lines();
-    let wizard = named("switch").expect("there is such a wizard");
-    for (name, warns) in [("A", false), ("B", false), ("C", true)] {
-        let (_, entries) = apply_defaults(wizard, session.world(), &Entries::about(None));
-        assert_eq!(run_dry(&session, wizard, &entries, true).warning.is_some(), warns, "{name}: {built:?}");
-        play(&mut session, "switch", None, &[("name", name)]);
-    }
-}
-
 fn after(script: &str) -> Session {
     let mut session = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2019), seed: 1 });
     lab_shell::Shell::new().run(script, &mut session);
@@ -579,25 +583,6 @@ fn foreseen(session: &Session, name: &str, entered: &Entries) -> String {
     let wizard = named(name).expect("it is in the list");
     let (_, entries) = apply_defaults(wizard, session.world(), entered);
     run_dry(session, wizard, &entries, true).problem.map(|(_, it)| it.sentence()).unwrap_or_default()
-}
-
-#[test]
-fn masking_lists_the_guests_that_have_the_disk() {
-    let session = after("Use-LabPreset guest-cluster -Era 2012R2 -Storage iSCSI");
-    let (lun, _) = session.world().luns.iter().find(|(_, it)| it.name.is("GUEST1-Witness")).unwrap();
-    let (steps, _) =
-        apply_defaults(named("grant").unwrap(), session.world(), &Entries::about(Some(ObjectRef::Lun(lun))));
-    let FieldKind::Many(choices) = &steps[1].fields[0].kind else { panic!("it is a list of boxes") };
-    assert_eq!(Vec::from_iter(choices.iter().map(|it| &it.1)), ["N1", "N2", "N3", "G1", "G2"]);
-}
-
-#[test]
-fn the_nodes_of_a_running_cluster_restart_in_turn() {
-    let mut session = after("");
-    play(&mut session, "features", None, &[("mpio", "true")]);
-    let restarts = session.journal().iter().filter(|it| matches!(*it.command, Command::Restart(_)));
-    let times = Vec::from_iter(restarts.map(|it| it.time));
-    assert!(times[1].since(times[0]) > lab_world::timing::HOST_START);
 }
 
 #[test]

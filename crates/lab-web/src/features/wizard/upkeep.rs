@@ -1,13 +1,11 @@
-//! Upkeep of a running cluster: the balancer, the upgrade of a node, a larger LUN.
+//! Upkeep of a running cluster: the balancer, and the upgrade of a node.
 
 use lab_cluster::{Drain, Failback, Order, Properties, Property};
-use lab_units::{HostId, LunId, WindowsVersion};
-use lab_view::san::is_on_array;
+use lab_units::{HostId, WindowsVersion};
 use lab_world::upkeep::Upkeep;
 use lab_world::{Command, Refusal, World};
 
-use super::entries::{choices, none_to_choose};
-use super::rack::numeric_choice;
+use super::entries::numeric_choice;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard};
 use crate::state::view_model::{BALANCER_LEVELS, BALANCER_MODES};
 
@@ -18,10 +16,6 @@ pub(super) static BALANCER: Wizard =
 /// One step of a rolling upgrade.
 pub(super) static UPGRADE: Wizard =
     Wizard { name: "upgrade", verb: "Upgrade", steps: upgrade_steps, next: upgrade_next, reports: false };
-
-/// A LUN grows, and its volume with it.
-pub(super) static ENLARGE: Wizard =
-    Wizard { name: "enlarge", verb: "Enlarge", steps: enlarge_steps, next: enlarge_next, reports: false };
 
 fn balancer_steps(world: &World, _: &Entries) -> Vec<Step> {
     let defaults = Properties::of(Property::AutoBalancerMode.since());
@@ -105,27 +99,9 @@ fn upgrade_next(world: &World, entries: &Entries, done: &[Command]) -> Next {
 }
 
 /// Whether a node that was restarted is a member again.
-pub(super) fn is_back(world: &World, host: HostId) -> bool {
+fn is_back(world: &World, host: HostId) -> bool {
     let machine = &world.hosts[host];
     !machine.restarting
         && machine.service().is_some_and(|it| it.is_quorate())
         && world.about(world.cluster_of(host)).is_stored_everywhere()
-}
-
-fn enlarge_steps(world: &World, entries: &Entries) -> Vec<Step> {
-    let luns =
-        choices(world.luns.iter().filter(|(id, _)| is_on_array(world, *id)).map(|(id, lun)| (id, &lun.name)));
-    let lun = entries.number("lun").and_then(|id| world.luns.get(LunId(id)));
-    let double = lun.map(|lun| format!("{}GB", (lun.size.0 * 2).div_ceil(1 << 30)));
-    let fields = vec![
-        Field::choice("lun", "LUN", luns, entries.subject_id("lun")),
-        Field::text("size", "New size", double.unwrap_or_default()),
-    ];
-    vec![Step::new("The LUN", "The volume on it grows too, and stays online.", fields)]
-}
-
-fn enlarge_next(_: &World, entries: &Entries, done: &[Command]) -> Next {
-    let lun = entries.number("lun").ok_or_else(|| none_to_choose("lun", "LUN"))?;
-    let command = Command::Upkeep(Upkeep::ExtendLun(LunId(lun), entries.size("size")?));
-    Ok(if done.is_empty() { Todo::Do("size", command) } else { Todo::Done })
 }

@@ -123,7 +123,8 @@ pub(crate) fn WizardView(props: &WizardProps) -> Html {
     use_effect_with((page.at, std::mem::discriminant(&*phase)), {
         let asks = *phase == Phase::Asking;
         let step = page.steps.get(page.at).filter(|_| asks);
-        let first = step.and_then(|step| step.fields.first()).and_then(first_id);
+        let first =
+            step.and_then(|step| step.fields.first()).and_then(|it| first_id(it, page.entries.text(it.name)));
         move |_| dom::focus_id(first.as_deref().unwrap_or("wizard-go"))
     });
     let close = ui.callback(move |ui, ()| ui.dialog = None);
@@ -258,7 +259,10 @@ fn form_html(
         let entries = if field.is_open { &place.entered } else { &page.entries };
         field_html(field, entries.text(field.name), problem.map(|(_, it)| it), &onanswer, go, i == 0)
     };
-    let is_tall = page.steps.iter().any(|step| step.forecast.is_some());
+    let is_tall = page
+        .steps
+        .iter()
+        .any(|step| step.forecast.is_some() || step.fields.iter().any(|it| it.votes.len() > 4));
     html! {
         <form class={classes!("wizard", is_tall.then_some("is-tall"))} {onsubmit} novalidate=true>
             <ol class="wizard-steps" aria-label="Steps">
@@ -369,7 +373,7 @@ fn submitted_text(count: usize) -> String {
     match count {
         0 => "No command had run before that.".to_owned(),
         1 => "1 command had run before that. Undo reverses it.".to_owned(),
-        count => format!("{count} commands had run before that. Undo reverses them one by one."),
+        count => format!("{count} commands had run before that. One Undo reverses them all."),
     }
 }
 

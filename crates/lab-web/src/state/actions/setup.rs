@@ -248,7 +248,7 @@ fn of_host(world: &World, id: HostId) -> Vec<Action> {
     actions
 }
 
-pub(crate) fn claim_iscsi(host: HostId) -> Command {
+fn claim_iscsi(host: HostId) -> Command {
     Command::Upkeep(Upkeep::Edit(Edit::Host(host, HostEdit::MpioClaim(Bus::Iscsi, true))))
 }
 

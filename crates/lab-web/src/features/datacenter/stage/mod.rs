@@ -21,6 +21,7 @@ use crate::state::spotlight::{Spotlight, use_spotlight};
 use crate::state::store::{Store, use_store};
 use crate::state::ui::UiState;
 use crate::state::view_model::is_large;
+use crate::widget::button::Button;
 use crate::widget::measure;
 
 /// Redraws a second while time runs fast or memory is copied: for a small lab, and for a large one.
@@ -96,6 +97,7 @@ pub(super) fn Stage(StageProps { plug }: &StageProps) -> Html {
         // The browser may have rounded the size up, and half a pixel too much would bring scroll bars.
         (width > 0).then(|| Rc::new(lab_stage::layout::draw(scene, (width as i32 - 1, height as i32 - 1))))
     });
+    let onbuild = view.is_empty.then(|| ui.callback(|ui, ()| ui.open("build")));
     let onselect = use_callback(ui, |object: Option<ObjectRef>, ui| match object {
         Some(object) => ui.write(|ui| ui.select(object.key().into())),
         None => ui.write(|ui| ui.selected = None),
@@ -113,7 +115,7 @@ pub(super) fn Stage(StageProps { plug }: &StageProps) -> Html {
     html! {
         <div class={classes!("stage", past.is_some().then_some("is-past"))}>
             <p class="stage-moment" role="status">{ past.as_ref().map(moment) }</p>
-            <div class="diagram" ref={frame}>{ picture }{ view.is_empty.then(empty_rack) }</div>
+            <div class="diagram" ref={frame}>{ picture }{ onbuild.map(empty_rack) }</div>
             <p class={if view.is_large { "stage-summary" } else { "unseen" }}>{ &view.scene.summary }</p>
             <p class="unseen">{ drawing.as_deref().map(unselectable_words) }</p>
         </div>
@@ -130,12 +132,12 @@ fn moment(past: &Spotlight) -> String {
     format!("As it was at {}", lab_view::text::clock(past.session.now()))
 }
 
-fn empty_rack() -> Html {
+fn empty_rack(onbuild: Callback<()>) -> Html {
     html! {
         <div class="card empty">
             <h2>{ "The rack is empty" }</h2>
-            <p>{ "Add hosts, networks and storage with the button above, or with the console:" }</p>
-            <p><code>{ "New-LabNetwork Public -Subnet 10.0.1.0/24" }</code></p>
+            <p>{ "Add hosts, networks and storage in the Build tab." }</p>
+            <p>{ Button::text("Start building", onbuild).html() }</p>
         </div>
     }
 }

@@ -11,7 +11,7 @@ use lab_world::{Command, World};
 
 use super::port::belongs_to;
 use super::{Entries, Field, NONE, Step, Todo, Wizard, is_none, or_none, until_same, vlan, weight, wrong};
-use crate::features::wizard::rack::numeric_choice;
+use crate::features::wizard::entries::numeric_choice;
 use crate::state::object::ObjectRef;
 
 pub(crate) static ADAPTER: Wizard = Wizard {

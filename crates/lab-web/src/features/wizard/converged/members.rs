@@ -5,8 +5,9 @@ use lab_world::command::{NetworkSpec, NicSpec};
 use lab_world::{Command, World};
 
 use super::{Entries, Field, Todo, layout, wrong};
-use crate::features::wizard::rack::LATENCY_NANOS;
 use crate::state::hardware::members_on;
+
+const LATENCY_NANOS: u64 = 100_000;
 
 const WAYS: [(&str, &str); 3] = [
     ("two", "Two new adapters on two switches"),

@@ -94,7 +94,7 @@ fn next_of_layout(
 }
 
 /// The host on which a command makes the virtual switch.
-pub(super) fn teamed_host(command: &Command) -> Option<HostId> {
+fn teamed_host(command: &Command) -> Option<HostId> {
     let Command::Upkeep(Upkeep::Edit(Edit::Network(edit))) = command.inner() else { return None };
     edit.host().filter(|_| matches!(**edit, NetworkEdit::AddSwitch(_)))
 }

@@ -5,7 +5,7 @@ use lab_world::World;
 use lab_world::converged::{AdapterChange, NetworkEdit};
 
 use super::{Entries, Field, NONE, Step, Todo, Wizard, until_same, wrong};
-use crate::features::wizard::rack::numeric_choice;
+use crate::features::wizard::entries::numeric_choice;
 use crate::state::hardware::{cable_name, port_vlans};
 use crate::state::object::ObjectRef;
 

@@ -8,7 +8,7 @@ use lab_world::preset::WitnessKind;
 
 use super::*;
 use crate::features::wizard::apply_defaults;
-use crate::features::wizard::tests::{play, problem_text, with_spaces};
+use crate::features::wizard::tests::{play, problem_text, run, with_spaces};
 use crate::state::actions::{actions, toggle};
 use crate::state::object::ObjectRef;
 
@@ -62,17 +62,16 @@ fn b2_t6_the_forecast_comes_true_before_and_after_a_switch_fails() {
 }
 
 #[test]
-fn a_host_joins_the_preset_by_wizards_alone() {
+fn a_host_joins_the_preset_with_the_same_converged_network() {
     let mut session = lab(false);
-    assert_eq!(play(&mut session, "host", None, &[]).len(), 3, "one adapter for each physical switch");
-    play(&mut session, "features", None, &[]);
+    let script = "New-LabHost N3 -Era 2025; Add-LabNic N3 -Network Public
+        1, 2 | % { Add-LabNic N3 -Network Switch$_ -Name NIC$_ }
+        Install-WindowsFeature Hyper-V, Failover-Clustering -ComputerName N3 -Restart; Wait-Lab 5m";
+    run(&mut session, script);
     play(&mut session, "converged", None, &[]);
     session.submit(Command::AddNode(HostId(2))).expect("it is like the others");
     wait(&mut session, 30);
     assert_eq!((channels(&session, 2), session.world().networks.len()), (2, 5));
-    assert!(problem_text(&session, "switch", &[("name", "Second")]).is_some_and(|it| it.1.contains("NIC1")));
-    play(&mut session, "nic", None, &[]);
-    play(&mut session, "switch", None, &[("hosts", "0"), ("name", "Second")]);
 }
 
 #[test]

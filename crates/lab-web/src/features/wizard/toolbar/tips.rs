@@ -1,0 +1,160 @@
+//! The failures that the row above the picture suggests.
+
+use lab_units::{ClusterId, HostId};
+use lab_view::hosts::{self, Purpose};
+use lab_view::service::contrast::Failure;
+use lab_world::fault::{Fault, FaultTarget};
+use lab_world::{Command, World};
+use yew::prelude::*;
+
+use crate::state::actions::{Action, actions};
+use crate::state::lab::{Lab, reason};
+use crate::state::object::ObjectRef;
+use crate::state::route::Route;
+use crate::state::store::Store;
+use crate::state::ui::UiState;
+use crate::widget::button::{Button, Reason};
+use crate::widget::dropdown::Dropdown;
+use crate::widget::icon::Icon;
+
+/// What the row says, and the buttons beside it.
+#[derive(Default)]
+pub(super) struct Tip {
+    pub(super) text: Html,
+    pub(super) buttons: Html,
+}
+
+/// A failure to try: what it teaches, its target, its action, and why it is refused.
+pub(super) type Suggestion = (&'static str, ObjectRef, Action, Option<Reason>);
+
+/// The failures to suggest first.
+pub(crate) fn suggestions(lab: &Lab) -> Vec<Suggestion> {
+    if lab.route == Route::Guests {
+        return against_guests(lab);
+    }
+    if lab.route != Route::Break {
+        return Vec::new();
+    }
+    let world = lab.session.world();
+    let host = ObjectRef::Host(HostId(0));
+    let network =
+        |wanted| hosts::networks(world).into_iter().find(|one| one.purpose == wanted).map(|one| one.id);
+    let all = [
+        ("Who restarts the VMs of a dead host, and when?", Some((host, Command::CutPower(vec![HostId(0)])))),
+        (
+            "Does the cluster stay up without this network?",
+            network(Purpose::Heartbeat)
+                .map(|network| (ObjectRef::Network(network), Command::CutNetwork { network, between: None })),
+        ),
+        (
+            "Do its VMs keep running without a path to the array?",
+            network(Purpose::Storage)
+                .and_then(|network| storage_nic(world, network))
+                .map(|command| (host, command)),
+        ),
+        (
+            "What happens if a host then fails too?",
+            Some((
+                ObjectRef::FIRST_CLUSTER,
+                Command::Inject(Fault {
+                    name: "WitnessLost",
+                    struck: FaultTarget::Witness(ClusterId::FIRST),
+                }),
+            )),
+        ),
+    ];
+    let of = |(why, what): (&'static str, Option<(ObjectRef, Command)>)| {
+        let (object, command) = what?;
+        let action = actions(world, object).into_iter().find(|action| action.command == command)?;
+        Some((why, object, action, lab.session.admit(&command).err().map(|refusal| reason(&refusal))))
+    };
+    all.into_iter().filter_map(of).collect()
+}
+
+/// The failures that a guest cluster is built for.
+fn against_guests(lab: &Lab) -> Vec<Suggestion> {
+    let world = lab.session.world();
+    let all = [
+        ("Does the service wait for its VM?", Failure::PowerCut),
+        ("Can the host cluster help with this?", Failure::GuestCrash),
+        ("Do patches cost downtime?", Failure::PatchRestart),
+        ("Who restarts the application?", Failure::ServiceCrash),
+    ];
+    let of = |(why, failure)| {
+        let (id, service) = world.services.iter().next()?;
+        let action = crate::state::actions::service_failure(world, service, failure)?;
+        let refused = lab.refusal(&action.command);
+        Some((why, ObjectRef::Service(id), action, refused))
+    };
+    all.into_iter().filter_map(of).collect()
+}
+
+/// Unplugs the first host from a network.
+fn storage_nic(world: &World, network: lab_units::NetworkId) -> Option<Command> {
+    let found = world.nics.iter().find(|(_, nic)| nic.host == HostId(0) && nic.network == network);
+    found.map(|(nic, _)| Command::SetNicEnabled { nic, enabled: false })
+}
+
+/// The first suggestion, a list of the others, and a button that dismisses them all.
+pub(super) fn suggestion_tip(tries: &[Suggestion], lab: &Store<Lab>, ui: &Store<UiState>) -> Option<Tip> {
+    let button = |(_, object, action, refused): &Suggestion| {
+        let onrefused = ui.callback(move |ui, reason: Reason| ui.refuse(&reason));
+        let button = button_for(action, *object, lab, ui);
+        // The label must differ from that of the same action in the details panel.
+        let label = format!("Try: {}", lowercase_first(&action.label));
+        Button { label: label.into(), refused: refused.clone(), onrefused, ..button }.html()
+    };
+    let (first, others) = tries.split_first()?;
+    let item =
+        |other: &Suggestion| html! { <li>{ button(other) }<span class="quiet">{ other.0 }</span></li> };
+    let content = html! { <ul>{ for others.iter().map(item) }</ul> };
+    let more = Dropdown { name: "tries", label: "More to try".into(), about: "Things to break", content };
+    Some(Tip {
+        text: html! { <p><strong>{ "Break something. " }</strong>{ first.0 }</p> },
+        buttons: html! { <>{ button(first) }if !others.is_empty() { { more.html() } }{ hide(ui) }</> },
+    })
+}
+
+fn lowercase_first(words: &str) -> String {
+    let mut letters = words.chars();
+    letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
+}
+
+fn button_for(action: &Action, object: ObjectRef, lab: &Store<Lab>, ui: &Store<UiState>) -> Button {
+    let (lab, ui, command) = (lab.clone(), ui.clone(), action.command.clone());
+    let onpress = Callback::from(move |()| {
+        let done = lab.write(|lab| lab.submit(command.clone()));
+        ui.write(|ui| match done {
+            Ok(()) => (ui.selected, ui.done) = (Some(object.key().into()), None),
+            Err(reason) => ui.refuse(&reason),
+        });
+    });
+    Button { once: true, ..Button::text(action.label.clone(), onpress) }
+}
+
+fn hide(ui: &Store<UiState>) -> Html {
+    let onpress = ui.callback(move |ui, ()| ui.hints = false);
+    Button::icon("Hide these tips", Icon::Close, onpress).html()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn four_failures_are_proposed_and_only_where_one_came_to_break() {
+        let mut lab = Lab::open(&Route::Break).expect("a lab opens");
+        let tries = suggestions(&lab);
+        assert_eq!(tries.len(), 4);
+        for (why, _, action, refused) in tries {
+            assert_eq!(refused, None, "{why}");
+            lab.submit(action.command).unwrap_or_else(|reason| panic!("{why}: {reason:?}"));
+        }
+        let after = suggestions(&lab);
+        assert!(
+            after.len() == 4 && after.iter().all(|(.., refused)| refused.is_some()),
+            "they keep their places"
+        );
+        assert_eq!(suggestions(&Lab::open(&Route::Free).expect("a lab opens")), []);
+    }
+}

@@ -1,0 +1,79 @@
+//! What a choice of witness means: the votes that it gives, and whether the cluster survives the loss of a host.
+
+use lab_cluster::quorum::carries;
+use lab_cluster::{Database, WitnessHealth};
+use lab_text::{counted, listed};
+use lab_units::{NodeId, NodeSet, Votes};
+use yew::prelude::*;
+
+use super::quorum::model;
+use crate::widget::status::{Mark, dot};
+
+/// More nodes than this are only counted.
+const MOST_DRAWN: usize = 8;
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Outlook {
+    /// Whether each node has a vote.
+    nodes: Vec<bool>,
+    /// Whether the witness has one, if there is a witness.
+    witness: Option<bool>,
+    pub(super) count: String,
+    pub(super) mark: Mark,
+    pub(super) verdict: String,
+}
+
+impl Outlook {
+    /// For a cluster whose `members` are up, with the quorum that the option `value` stands for.
+    pub(super) fn of(
+        now: &Database,
+        members: NodeSet,
+        value: &str,
+        name: &dyn Fn(NodeId) -> String,
+    ) -> Outlook {
+        let (witness, disk_only) = model(value);
+        let votes =
+            Database { witness, disk_only, ..now.clone() }.wanted_votes(members, WitnessHealth::Online);
+        let voters = if disk_only { NodeSet::EMPTY } else { votes.nodes };
+        let total = voters.len() + votes.witness.0;
+        let is_fatal = |node: &NodeId| members.len() == 1 || !carries(&votes, members.without(*node), true);
+        let fatal: Vec<String> = members.iter().filter(is_fatal).map(name).collect();
+        let (mark, verdict) = match fatal.len() {
+            0 if disk_only => (Mark::Warn, "Survives the loss of a host, but not of the disk".to_owned()),
+            0 => (Mark::Ok, "Survives the loss of any host".to_owned()),
+            count if count > 1 && count == members.len() as usize => {
+                (Mark::Bad, "Stops if any host fails".to_owned())
+            }
+            1 => (Mark::Bad, format!("Stops if {} fails", fatal[0])),
+            _ => (Mark::Bad, format!("Stops if one of {} fails", listed(&fatal, ""))),
+        };
+        let has_vote = witness.map(|_| votes.witness.0 > 0);
+        let idle = if has_vote == Some(false) { "; the witness is in reserve" } else { "" };
+        Outlook {
+            nodes: now.all_nodes().iter().map(|node| voters.contains(node)).collect(),
+            witness: has_vote,
+            count: format!("{}, {} needed{idle}", counted(total as usize, "vote"), Votes(total).majority().0),
+            mark,
+            verdict,
+        }
+    }
+
+    /// A square for each node and a circle for the witness, filled if it has a vote.
+    pub(super) fn html(&self, id: String) -> Html {
+        let voter = |kind: &'static str, has_vote: bool| html! { <i class={classes!(kind, has_vote.then_some("has-vote"))}></i> };
+        html! {
+            <span {id} class="outlook">
+                <span class="outlook-count">
+                    if self.nodes.len() <= MOST_DRAWN {
+                        <span class="outlook-voters" aria-hidden="true">
+                            { for self.nodes.iter().map(|has_vote| voter("is-node", *has_vote)) }
+                            { for self.witness.map(|has_vote| voter("is-witness", has_vote)) }
+                        </span>
+                    }
+                    <span>{ &self.count }<span class="unseen">{ ". " }</span></span>
+                </span>
+                <span class="outlook-verdict">{ dot(self.mark) }<span>{ &self.verdict }</span></span>
+            </span>
+        }
+    }
+}

@@ -1,0 +1,8 @@
+//! The Build tab.
+
+use yew::prelude::*;
+
+#[component]
+pub(crate) fn Workbench() -> Html {
+    Html::default()
+}
