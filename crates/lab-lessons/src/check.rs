@@ -11,9 +11,9 @@ use lab_shell::{ErrorRecord, Outcome, Value};
 use lab_units::{HostId, Name, VmId};
 use lab_view::availability::Ledger;
 use lab_view::service::contrast::WATCHED;
-use lab_view::story;
 use lab_view::text::span;
 use lab_view::vm::{VmState, vm_state};
+use lab_view::{proof, story};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 
@@ -387,11 +387,7 @@ fn running_hosts(world: &World, name: &str) -> Result<Vec<HostId>, String> {
         return Ok(world.serving(service));
     }
     let vm: VmId = world.vms.ids().find(|vm| world.vms[*vm].name.is(name)).ok_or_else(|| not_found(name))?;
-    Ok(if matches!(vm_state(world, vm), VmState::Running | VmState::Moving | VmState::Blackout) {
-        vec![world.vm_place(vm)]
-    } else {
-        Vec::new()
-    })
+    Ok(if proof::runs(world, vm) { vec![world.vm_place(vm)] } else { Vec::new() })
 }
 
 fn check_online(world: &World, name: &str, host: Option<&str>) -> Verdict {
@@ -435,9 +431,7 @@ fn host_named(world: &World, name: &str) -> Result<HostId, String> {
 
 /// The services that do not answer now, and the VMs that are down other than by an order.
 pub(crate) fn losing_time(lab: &Session) -> Vec<&Name> {
-    let mut ledger = Ledger::default();
-    ledger.catch_up(lab.world(), lab.log());
-    let down = ledger.reasons(lab.now()).filter(|(_, reason)| reason.is_some_and(|it| it.cause().is_lost()));
+    let down = proof::unserved(lab).into_iter();
     let services = lab.world().services.values().filter(|it| it.outage.is_some()).map(|it| &it.spec.name);
     down.filter_map(|(vm, _)| Some(&lab.world().vms.get(vm)?.name)).chain(services).collect()
 }
@@ -484,9 +478,7 @@ fn check_survives(lab: &Session, name: &str, target: &Target, needs_users: bool)
     check_online(lab.world(), name, None)?;
     let shown = display_name(lab.world(), name);
     for (what, loss) in failure_commands(lab.world(), target)? {
-        let mut copy = lab.clone();
-        copy.replay(loss);
-        copy.advance_by(WATCHED);
+        let copy = proof::after_loss(lab, loss);
         check_online(copy.world(), name, None).map_err(|_| {
             format!("In a test, {shown} was still down {} after {what} had failed.", span(WATCHED))
         })?;

@@ -8,8 +8,9 @@ use lab_units::WindowsVersion;
 use crate::Saved;
 
 /// The panels that a lesson can open.
-pub const PANELS: [&str; 14] = [
+pub const PANELS: [&str; 15] = [
     "datacenter",
+    "build",
     "migration",
     "lists",
     "placement",

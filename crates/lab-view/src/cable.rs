@@ -1,6 +1,6 @@
 //! What is wrong with the cable of an adapter.
 
-use lab_units::NicId;
+use lab_units::{HostId, NicId};
 use lab_world::World;
 use lab_world::command::SwitchKind;
 use lab_world::fault::FaultTarget;
@@ -61,6 +61,12 @@ impl CableFault {
 /// True for a host's adapter on a virtual switch, and for that of an LBFO team.
 pub(crate) fn is_virtual_adapter(world: &World, id: NicId) -> bool {
     world.nics.contains(id) && !world.has_cable(id)
+}
+
+/// Whether a host has a cable of its own to arrays that are on no network.
+pub fn has_storage_cable(world: &World, host: HostId) -> bool {
+    world.vm_of(host).is_none()
+        && world.arrays.iter().any(|(id, array)| array.is_direct() && !world.is_hidden_array(id))
 }
 
 /// Where the arrays are on a network, a host's storage cable is that of its adapter there.

@@ -21,6 +21,7 @@ pub mod migration;
 pub mod moves;
 pub mod object;
 pub mod placement;
+pub mod proof;
 pub mod record;
 pub mod roles;
 pub mod rules;

@@ -35,8 +35,7 @@ pub(super) fn links_of_host(world: &World, host: HostId) -> [Links; 3] {
             link
         }
     });
-    let is_cabled = world.vm_of(host).is_none() && cabled_arrays(world).next().is_some();
-    let storage = (is_cabled || world.storage_cut.contains(&host))
+    let storage = (lab_view::cable::has_storage_cable(world, host) || world.storage_cut.contains(&host))
         .then(|| Link::new(ObjectRef::StorageCable(host), "Storage cable"));
     [
         Links::new("Cables", cables.chain(storage)),

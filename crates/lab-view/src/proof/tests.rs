@@ -1,0 +1,136 @@
+use lab_kernel::SimDuration;
+use lab_session::Start;
+use lab_units::{Bytes, NetworkId, WindowsVersion};
+use lab_world::command::{SwitchKind, SwitchSpec, VmAction, VmSpec};
+use lab_world::preset::{Preset, WitnessKind};
+
+use super::*;
+
+const SHARED: &str = r"C:\ClusterStorage\Volume1";
+
+fn cluster(witness: WitnessKind) -> Session {
+    Session::new(Start {
+        preset: Preset::Cluster { nodes: 2, witness, era: WindowsVersion::Ws2022 },
+        seed: 1,
+    })
+}
+
+fn give(lab: &mut Session, command: Command) {
+    lab.submit(command).expect("the lab accepts it");
+    lab.advance_by(SimDuration::from_secs(60));
+}
+
+/// Starts a VM on N1.
+fn start_vm(lab: &mut Session, path: &str, switch: Option<&str>) -> VmId {
+    let (memory, path, switch) = (Bytes::gib(1), Some(path.into()), switch.map(Into::into));
+    let name = format!("VM{}", lab.world().vms.len() + 1).into();
+    give(lab, Command::AddVm(VmSpec { host: HostId(0), name, memory, path, vhd: Some(memory), switch }));
+    let vm = lab.world().vms.ids().last().expect("it was just created");
+    give(lab, Command::Vm { vm, action: VmAction::Start });
+    vm
+}
+
+fn verdict(lab: &Session, proof: Proof) -> Verdict {
+    let mut proving = Proving::new(lab, proof);
+    std::iter::repeat_with(|| proving.step()).flatten().next().expect("every proof ends")
+}
+
+fn sentences(lab: &Session) -> String {
+    let line = |proof| {
+        let Verdict { has_passed, sentence, failure } = verdict(lab, proof);
+        let watched = failure.map(|it| format!(" [{}]", it.part.key())).unwrap_or_default();
+        format!("{} {sentence}{watched}\n", if has_passed { "passed:" } else { "failed:" })
+    };
+    Proof::ALL.map(line).concat()
+}
+
+#[test]
+fn a_sound_cluster_passes_one_trial_at_a_time_and_is_left_alone() {
+    let lab = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2022), seed: 1 });
+    let digest = lab.digest();
+    expect_test::expect![[r#"
+        passed: Every VM moves to another node while it runs.
+        passed: Every VM survives the loss of any host (2 hosts tried).
+        passed: Every VM survives the loss of any cable (8 cables tried).
+    "#]]
+    .assert_eq(&sentences(&lab));
+    let mut proving = Proving::new(&lab, Proof::HostLoss);
+    assert_eq!((proving.progress(), proving.step(), proving.progress()), ((0, 2), None, (1, 2)));
+    assert!(proving.step().is_some_and(|it| it.has_passed));
+    assert_eq!(lab.digest(), digest);
+}
+
+#[test]
+fn nothing_is_proved_without_a_running_vm() {
+    let lab = cluster(WitnessKind::Disk);
+    assert_eq!(sentences(&lab), "failed: No VM is running. Start one, and try again.\n".repeat(3));
+}
+
+#[test]
+fn a_vm_that_is_no_role_or_on_a_local_disk_fails() {
+    let with_vm_in = |path| {
+        let mut lab = cluster(WitnessKind::Disk);
+        start_vm(&mut lab, path, None);
+        sentences(&lab)
+    };
+    expect_test::expect![[r#"
+        failed: The cluster cannot move VM1. It is not highly available, so no other host takes it over.
+        failed: When N1 loses power, VM1 stays down. It is not highly available, so no other host takes it over. [host-0]
+        passed: VM1 survives the loss of any cable (6 cables tried).
+    "#]].assert_eq(&with_vm_in(SHARED));
+    expect_test::expect![[r#"
+        failed: The cluster cannot move VM1. Its files are on a local disk of N1, which no other host sees.
+        failed: When N1 loses power, VM1 stays down. Its files are on a local disk of N1, which no other host sees. [host-0]
+        passed: VM1 survives the loss of any cable (6 cables tried).
+    "#]].assert_eq(&with_vm_in(r"C:\VMs"));
+}
+
+#[test]
+fn the_commands_of_a_failure_repeat_it_in_the_real_lab() {
+    let mut lab = cluster(WitnessKind::None);
+    let vm = start_vm(&mut lab, SHARED, None);
+    give(&mut lab, Command::AddVmRole(vm));
+    let Verdict { sentence, failure, .. } = verdict(&lab, Proof::HostLoss);
+    expect_test::expect![
+        "When N1 loses power, VM1 stays down. Too few votes are left, so the cluster stops."
+    ]
+    .assert_eq(&sentence);
+    failure.expect("it can be watched").commands.into_iter().for_each(|command| give(&mut lab, command));
+    lab.advance_by(SimDuration::from_secs(600));
+    assert!(!runs(lab.world(), vm));
+}
+
+#[test]
+fn a_switch_on_one_host_only_or_a_dvd_stops_the_move() {
+    let mut lab = cluster(WitnessKind::Disk);
+    let nic = lab.world().nic_on(HostId(0), NetworkId(0)).expect("N1 is on every network");
+    let spec = SwitchSpec { host: HostId(0), name: "Office".into(), kind: SwitchKind::External(nic) };
+    give(&mut lab, Command::AddSwitch(spec));
+    let vm = start_vm(&mut lab, SHARED, Some("Office"));
+    give(&mut lab, Command::AddVmRole(vm));
+    expect_test::expect![[r#"
+        failed: VM1 could not be moved to N2: the virtual switch it is connected to does not exist there (21159). Create a switch of the same name on that host. [vm-0]
+        failed: When N1 loses power, VM1 stays down. No remaining node can start it. [host-0]
+        failed: When the cable Heartbeat of N1 is pulled, VM1 runs, but its users cannot reach it. [cable-0]
+    "#]].assert_eq(&sentences(&lab));
+
+    let mut lab = cluster(WitnessKind::Disk);
+    let vm = start_vm(&mut lab, SHARED, None);
+    give(&mut lab, Command::AddVmRole(vm));
+    give(&mut lab, Command::SetDvd { vm, attached: true });
+    expect_test::expect![
+        "VM1 could not be moved to N2: a DVD or ISO of one host is attached (0xC03A0014). Remove it first."
+    ]
+    .assert_eq(&verdict(&lab, Proof::LiveMove).sentence);
+}
+
+#[test]
+fn before_protected_networks_a_pulled_cable_cuts_users_off() {
+    let lab = Session::new(Start { preset: Preset::TwoNodeCsv(WindowsVersion::Ws2008R2), seed: 1 });
+    expect_test::expect![[r#"
+        passed: Every VM moves to another node while it runs.
+        passed: Every VM survives the loss of any host (2 hosts tried).
+        failed: When the cable Public of HV1 is pulled, SQL1 runs, but its users cannot reach it. [cable-0]
+    "#]]
+    .assert_eq(&sentences(&lab));
+}
