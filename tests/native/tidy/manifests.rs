@@ -39,6 +39,11 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "lab-workbench",
+        // Its tests play the exported script.
+        &["lab-kernel", "lab-units", "lab-cluster", "lab-world", "lab-session", "lab-view", "lab-shell"],
+    ),
+    (
         "lab-figures",
         &[
             "lab-kernel",
@@ -112,6 +117,7 @@ const MAY_KNOW: &[(&str, &[&str])] = &[
             "lab-charts",
             "lab-stage",
             "lab-figures",
+            "lab-workbench",
             "lab-lessons",
             "lab-workshop",
             "lab-import",

@@ -106,7 +106,7 @@ pub(super) fn draw_picture(piece: Piece) -> Html {
 }
 
 pub(super) fn draw_workbench(_: Piece) -> Html {
-    html! { <Workbench /> }
+    html! { <Workbench story={html! { <StoryRow /> }} /> }
 }
 
 pub(super) fn draw_editor(_: Piece) -> Html {

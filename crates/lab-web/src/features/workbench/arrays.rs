@@ -1,0 +1,51 @@
+//! An array, with one row for the way of each LUN.
+
+use std::cmp::Ordering;
+
+use lab_workbench::picture::{ArrayCard, Stage, Way};
+use yew::prelude::*;
+
+use super::tiles::Painter;
+use crate::widget::status::Mark;
+
+impl Painter<'_> {
+    pub(super) fn array(&self, place: usize, array: &ArrayCard) -> Html {
+        let course = |owner: usize, _| match owner.cmp(&place) {
+            Ordering::Less => "",
+            Ordering::Equal => "arrives",
+            Ordering::Greater => "passes",
+        };
+        let part = array.tile.part;
+        html! {
+            <div key={part.key()} class="rack-row">
+                { self.uplinks(course) }
+                <div class={classes!("array-card", self.light(part))} data-drop={part.key()} role="group" aria-label={array.tile.name.clone()}>
+                    { self.heading(&array.tile, "array-name") }
+                    if array.ways.is_empty() { <p class="quiet small">{ "It has no disks yet. Drop a LUN here." }</p> }
+                    <div class="lun-ways">{ for array.ways.iter().map(|way| self.way(way)) }</div>
+                </div>
+            </div>
+        }
+    }
+
+    fn way(&self, way: &Way) -> Html {
+        let tile = way.tile.as_ref();
+        html! {
+            <div key={tile.map(|it| it.part.key()).unwrap_or_default()} class={classes!("lun-way", tile.and_then(|it| self.light(it.part)))}
+                data-drop={tile.map(|it| it.part.key())} role="group" aria-label={tile.map_or("Drives".to_owned(), |it| it.name.clone())}>
+                { for tile.map(|tile| self.heading(tile, "lun")) }
+                <ol class="detail">{ for way.stages.iter().map(|stage| self.stage(stage)) }</ol>
+            </div>
+        }
+    }
+
+    fn stage(&self, stage: &Stage) -> Html {
+        let is_reached = stage.chips.iter().any(|chip| chip.mark != Mark::Off);
+        html! {
+            <li class={is_reached.then_some("is-reached")}>
+                <span>{ stage.title }</span>
+                <div class="steps">{ for stage.chips.iter().map(|chip| self.chip(chip)) }</div>
+            </li>
+        }
+    }
+}

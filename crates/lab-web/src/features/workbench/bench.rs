@@ -1,0 +1,148 @@
+//! What the workbench remembers, and how a gesture reaches the lab.
+
+use std::rc::Rc;
+
+use lab_workbench::{Gesture, Part, Plan, Problem, table};
+use yew::prelude::*;
+
+use crate::platform::dom;
+use crate::state::lab::{CommandMark, Lab};
+use crate::state::store::Store;
+use crate::state::ui::UiState;
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Bench {
+    pub(super) lab: Store<Lab>,
+    pub(super) ui: Store<UiState>,
+    pub(super) state: Store<State>,
+}
+
+#[derive(Clone, Default, PartialEq)]
+pub(super) struct State {
+    /// The part whose menu is open.
+    pub(super) selected: Option<Part>,
+    pub(super) carried: Option<Rc<Carried>>,
+    /// The gesture that Show me is acting out, with the lab that it is for.
+    pub(super) demonstrated: Option<(Gesture, CommandMark)>,
+    pub(super) report: Option<Report>,
+    /// The details that only a builder needs are hidden.
+    pub(super) is_plain: bool,
+}
+
+/// A part that is being dragged.
+#[derive(PartialEq)]
+pub(super) struct Carried {
+    pub(super) part: Part,
+    pub(super) mark: CommandMark,
+    pub(super) targets: Vec<Target>,
+}
+
+#[derive(PartialEq)]
+pub(super) struct Target {
+    pub(super) part: Part,
+    pub(super) gesture: Gesture,
+    pub(super) problem: Option<Problem>,
+}
+
+/// The line under the picture. It holds until the next command or Undo.
+#[derive(Clone, PartialEq)]
+pub(super) struct Report {
+    pub(super) mark: CommandMark,
+    pub(super) kind: ReportKind,
+    pub(super) sentence: String,
+    /// The console lines of the gesture.
+    pub(super) lines: Vec<String>,
+    /// The parts that it is about.
+    pub(super) parts: Vec<Part>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum ReportKind {
+    Done,
+    /// The gesture has started something that takes time.
+    Started,
+    Refused,
+    Hint,
+}
+
+pub(super) fn id_of(part: Part) -> String {
+    format!("bench-{}", part.key())
+}
+
+impl Bench {
+    pub(super) fn callback<T>(&self, act: impl Fn(&Bench, T) + 'static) -> Callback<T> {
+        let bench = self.clone();
+        Callback::from(move |value| act(&bench, value))
+    }
+
+    pub(super) fn mark(&self) -> CommandMark {
+        self.lab.read(Lab::command_mark)
+    }
+
+    pub(super) fn gesture_for_drop(&self, what: Part, onto: Part) -> Option<Gesture> {
+        self.lab.read(|lab| table::drop(lab.session.world(), lab.version(), what, onto))
+    }
+
+    pub(super) fn rehearse(&self, gesture: &Gesture) -> Result<Plan, Problem> {
+        self.lab.read(|lab| gesture.rehearse(&lab.session))
+    }
+
+    /// Does a gesture or says why not. One that was made before the last command, at `mark`, is ignored.
+    pub(super) fn perform(&self, gesture: &Gesture, mark: CommandMark) {
+        if mark == self.mark()
+            && let Err(problem) = self.try_to_perform(gesture)
+        {
+            self.say(ReportKind::Refused, problem.sentence(), vec![gesture.at]);
+        }
+    }
+
+    pub(super) fn try_to_perform(&self, gesture: &Gesture) -> Result<(), Problem> {
+        let plan = self.rehearse(gesture)?;
+        let mut lines = Vec::new();
+        self.lab.write(|lab| {
+            let first = lab.session.played();
+            plan.carry_out(&mut lab.session, |world, command| {
+                let line = lab_shell::mirror::line(world, command);
+                crate::platform::crash::note_command(&line);
+                lab.console.mirror(&line);
+                lines.push(line);
+            });
+            lab.as_one_step(first);
+            lab.is_running |= plan.is_worth_watching;
+        });
+        let kind = if plan.is_worth_watching { ReportKind::Started } else { ReportKind::Done };
+        let parts = vec![plan.made.unwrap_or(gesture.at)];
+        let report = Report { mark: self.mark(), kind, sentence: plan.sentence, lines, parts };
+        self.state.write(|state| state.report = Some(report));
+        Ok(())
+    }
+
+    pub(super) fn say(&self, kind: ReportKind, sentence: String, parts: Vec<Part>) {
+        let report = Report { mark: self.mark(), kind, sentence, lines: Vec::new(), parts };
+        self.state.write(|state| state.report = Some(report));
+    }
+
+    /// Opens the menu of a part, or closes it again. A part on the shelf that needs no place is added at once.
+    pub(super) fn click(&self, part: Part) {
+        match self.gesture_for_drop(part, Part::Rack) {
+            Some(gesture) => {
+                self.close_menu();
+                self.perform(&gesture, self.mark());
+            }
+            None => self.state.write(|state| state.selected = Some(part).filter(|_| state.selected != Some(part))),
+        }
+    }
+
+    pub(super) fn close_menu(&self) {
+        if self.state.read(|state| state.selected.is_some()) {
+            self.state.write(|state| state.selected = None);
+        }
+    }
+
+    /// Also gives the focus back to the part, or to the picture if the part is gone.
+    pub(super) fn leave_menu(&self, part: Part) {
+        let is_there = self.lab.read(|lab| part.is_in(lab.session.world()));
+        dom::focus_id(&id_of(if is_there { part } else { Part::Rack }));
+        self.close_menu();
+    }
+}

@@ -1,0 +1,44 @@
+//! The row under the picture: what the last gesture did, its commands, and Show me.
+
+use yew::prelude::*;
+
+use super::bench::ReportKind;
+use super::demonstration;
+use super::tiles::Painter;
+use crate::widget::button::{Button, Weight};
+use crate::widget::command::command_text;
+use crate::widget::status::{Mark, dot};
+
+impl Painter<'_> {
+    pub(super) fn status(&self, story: &Html) -> Html {
+        let report = self.report();
+        let (mark, sentence) = match report {
+            Some(it) if it.kind == ReportKind::Refused => (Some(Mark::Bad), it.sentence.as_str()),
+            Some(it) => (None, it.sentence.as_str()),
+            None => (None, self.advice()),
+        };
+        let is_started = report.is_some_and(|it| it.kind == ReportKind::Started);
+        let lines = report.map(|it| it.lines.join("; ")).filter(|it| !it.is_empty());
+        let watch = Button::text("Watch in Datacenter", self.bench.ui.callback(|ui, ()| ui.open("datacenter")));
+        let show = Button::text("Show me", self.bench.callback(|bench, ()| demonstration::show_next_step(bench)));
+        html! {
+            <section class="bench-status" aria-label="Result">
+                <div>
+                    <p role="status" class={is_started.then_some("unseen")}>{ for mark.map(dot) }{ sentence }</p>
+                    if is_started { { story.clone() } }
+                    if let Some(lines) = lines { <code title={lines.clone()}>{ "PS> " }{ command_text(&lines) }</code> }
+                </div>
+                if is_started { { watch.html() } }
+                if self.view.offers_help { { Button { weight: Weight::Primary, class: "show-me", ..show }.html() } }
+            </section>
+        }
+    }
+
+    fn advice(&self) -> &str {
+        match self.next_need().and_then(|need| need.findings.first()) {
+            _ if !self.view.offers_help => "Drag a part onto another, or click it to see what it can do.",
+            Some(finding) => &finding.text,
+            None => demonstration::FINISHED,
+        }
+    }
+}

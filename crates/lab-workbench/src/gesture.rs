@@ -1,0 +1,104 @@
+//! One thing that a builder does, and why it may be refused.
+
+use std::rc::Rc;
+
+use lab_session::Session;
+use lab_world::Refusal;
+use lab_world::refusal::StorageRefusal;
+
+use crate::Part;
+use crate::rehearsal::{Plan, Rehearsal};
+
+/// The sentence that says what a gesture has achieved.
+pub(crate) type Outcome = Result<String, Problem>;
+
+/// It belongs to the lab from which it was made, and must not be used once that lab has changed.
+#[derive(Clone)]
+pub struct Gesture {
+    /// What it will do, for a button or the pointer.
+    pub label: String,
+    /// The part that a demonstration drags. Without one, it clicks.
+    pub from: Option<Part>,
+    /// The part that a demonstration drops on, or clicks.
+    pub at: Part,
+    act: Rc<dyn Fn(&mut Rehearsal) -> Outcome>,
+}
+
+impl Gesture {
+    pub(crate) fn click(at: Part, label: String, act: impl Fn(&mut Rehearsal) -> Outcome + 'static) -> Self {
+        Self { label, from: None, at, act: Rc::new(act) }
+    }
+
+    pub(crate) fn drag(
+        (from, at): (Part, Part),
+        label: String,
+        act: impl Fn(&mut Rehearsal) -> Outcome + 'static,
+    ) -> Self {
+        Self { from: Some(from), ..Self::click(at, label, act) }
+    }
+
+    /// Tries it on a copy of the lab, so that it is either done whole or not at all.
+    pub fn rehearse(&self, session: &Session) -> Result<Plan, Problem> {
+        let mut rehearsal = Rehearsal::new(session);
+        let sentence = self.perform(&mut rehearsal)?;
+        Ok(rehearsal.into_plan(sentence))
+    }
+
+    /// As a step of a larger gesture.
+    pub(crate) fn perform(&self, lab: &mut Rehearsal) -> Outcome {
+        (self.act)(lab)
+    }
+}
+
+impl PartialEq for Gesture {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.label, self.from, self.at) == (&other.label, other.from, other.at)
+    }
+}
+
+impl std::fmt::Debug for Gesture {
+    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        formatter.write_str(&self.label)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    pub fact: String,
+    pub remedy: String,
+}
+
+impl Problem {
+    pub(crate) fn new(fact: impl Into<String>, remedy: impl Into<String>) -> Self {
+        Self { fact: fact.into(), remedy: remedy.into() }
+    }
+
+    pub fn sentence(&self) -> String {
+        format!("{} {}", self.fact, self.remedy).trim_end().to_owned()
+    }
+}
+
+impl From<Refusal> for Problem {
+    fn from(refusal: Refusal) -> Self {
+        Self::new(refusal.to_string(), remedy_by_hand(&refusal).unwrap_or_else(|| refusal.remedy().into()))
+    }
+}
+
+/// Replaces the remedies that name a cmdlet, where a gesture does the same.
+fn remedy_by_hand(refusal: &Refusal) -> Option<String> {
+    Some(match refusal {
+        Refusal::NoCluster => "Press “Create a cluster…” first.".to_owned(),
+        Refusal::NotANode(host) => format!("Drag {host} into the cluster first."),
+        Refusal::FeatureMissing { host, .. } => format!("Click the role in {host} to install it."),
+        Refusal::NoNicOnPortalNetwork { host, network } => format!("Drag {network} onto {host} first."),
+        Refusal::NoSuchSwitch { switch, host } => format!("Give {host} a virtual switch named {switch}."),
+        Refusal::DiskOffline(_) => "Bring it online on one host first.".to_owned(),
+        Refusal::DiskNotShared(_) => "Allow every node to see it, and log each node in.".to_owned(),
+        Refusal::VmHasLocalMedia(_) => "Eject the DVD first.".to_owned(),
+        Refusal::VmNotOnClusterStorage(vm) => format!("Drag {vm} onto a Cluster Shared Volume first."),
+        Refusal::TargetBusy(_) => "Select the LUN, and let its target accept several initiators.".to_owned(),
+        Refusal::Storage(StorageRefusal::DiskNotOffline { .. }) => "Take it offline first.".to_owned(),
+        Refusal::Storage(StorageRefusal::LunInUse(_)) => "Take it out of the cluster first.".to_owned(),
+        _ => return None,
+    })
+}

@@ -1,0 +1,107 @@
+//! The cluster, its witness and its VMs.
+
+use lab_cluster::rules;
+use lab_units::{HostId, LunId, VmId};
+use lab_view::mark::{Mark, witness_mark};
+use lab_view::vm::{VmState, vm_state};
+use lab_world::state::VmHome;
+
+use super::storage::volume_for_vms;
+use super::{Finding, Site};
+use crate::gestures::{cluster, vms};
+use crate::{Part, defaults, table, way};
+
+pub(super) fn nodes(site: &Site<'_>) -> Vec<Finding> {
+    let world = site.world;
+    let Some(info) = world.cluster() else {
+        let fix = cluster::form(world, &site.hosts);
+        return vec![Finding::missing("Validate the hosts, and create the cluster.", Some(fix))];
+    };
+    let finding = |host: &HostId| {
+        let (name, parts) = (world.host_name(*host), vec![Part::Host(*host)]);
+        if world.cluster_of(*host).is_none() {
+            let fix = cluster::add_node(world, site.cluster, *host);
+            return Some(Finding::warning(format!("{name} is not a node of {}.", info.name), parts, Some(fix)));
+        }
+        let is_member = world.hosts[*host].service().is_some_and(|it| it.is_quorate());
+        let text = || format!("{name} is a node, but has not joined {}.", info.name);
+        (!is_member).then(|| Finding::warning(text(), parts, Some(cluster::rejoin(world, *host))))
+    };
+    site.hosts.iter().filter_map(finding).collect()
+}
+
+pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
+    let (world, parts) = (site.world, vec![Part::Witness(site.cluster)]);
+    let Some(database) = lab_view::cluster::known(world) else {
+        return vec![Finding::missing("A witness votes when half of the nodes are lost.", None)];
+    };
+    if database.witness.is_some() {
+        let (mark, state) = witness_mark(world);
+        let failed = (mark == Mark::Bad).then(|| Finding::warning(format!("The witness is {state}."), parts, None));
+        return failed.into_iter().collect();
+    }
+    // An odd number of nodes cannot tie. Newer versions switch the witness's vote off then (facts: quorum §1).
+    if !database.nodes.len().is_multiple_of(2) && !rules(database.era).dynamic_witness {
+        return Vec::new();
+    }
+    let fits = |lun: &LunId| {
+        !defaults::has_room_for_vms(world, *lun) && table::is_free(world, *lun) && world.admit_shared_disk(*lun).is_ok()
+    };
+    let disks: Vec<_> = way::luns(world).filter(fits).collect();
+    let disk = match world.typical_witness(database.era, 2, &disks) {
+        Some(lab_cluster::Witness::Disk(lun)) => Some(lun),
+        _ => None,
+    };
+    let text = "Without a witness, the cluster can stop when half of its nodes are lost.".to_owned();
+    vec![Finding::warning(text, parts, Some(cluster::set_witness(world, site.cluster, disk)))]
+}
+
+pub(super) fn vms(site: &Site<'_>) -> Vec<Finding> {
+    let world = site.world;
+    let own: Vec<VmId> = world.vms.iter().filter(|(_, vm)| site.hosts.contains(&vm.registered)).map(|(id, _)| id).collect();
+    let is_protected = |id: &VmId| world.vms[*id].group.is_some();
+    let mut findings: Vec<Finding> = own.iter().filter_map(|vm| flaw(site, *vm)).take(MOST_FLAWS).collect();
+    let is_running = |id: &VmId| matches!(vm_state(world, *id), VmState::Running | VmState::Moving | VmState::Blackout);
+    if !own.iter().filter(|it| is_protected(it)).any(is_running) {
+        findings.push(match own.iter().find(|it| is_protected(it)) {
+            Some(vm) => Finding::missing(format!("{} is not running.", world.vms[*vm].name), Some(vms::start(world, *vm))),
+            None => {
+                let volume = volume_for_vms(site).filter(|_| world.cluster().is_some());
+                Finding::missing("Drop a VM on the shared volume.", volume.map(|lun| vms::add_on(world, lun, None)))
+            }
+        });
+    }
+    findings
+}
+
+/// A large lab may have thousands of VMs with the same flaw.
+const MOST_FLAWS: usize = 20;
+
+/// What keeps a VM from moving to another node, or from serving its users.
+fn flaw(site: &Site<'_>, id: VmId) -> Option<Finding> {
+    let (world, vm) = (site.world, &site.world.vms[id]);
+    let (name, host) = (&vm.name, world.vm_place(id));
+    let (text, fix) = if vm.dvd {
+        (format!("{name} has a DVD in a drive that only one host has."), Some(vms::set_dvd(world, id, false)))
+    } else if matches!(vm.home, VmHome::Local(_)) || vm.group.is_none() && !is_shared(site, id) {
+        let volume = volume_for_vms(site).filter(|_| vms::can_move_files(world, id));
+        let text = format!("The files of {name} are on a disk that only {} can use.", world.host_name(host));
+        (text, volume.map(|lun| vms::move_files(world, id, Some(lun))))
+    } else if vm.group.is_none() {
+        let is_too_late = world.vm_instance(id).is_some() && !lab_cluster::host_rules(world.hosts[host].era).clusters_running_vms;
+        let fix = if is_too_late { vms::shut_down(world, id) } else { vms::make_role(world, id) };
+        (format!("{name} is not highly available, so nothing restarts it if its host fails."), Some(fix))
+    } else if world.switches_of(id).next().is_none() {
+        let machine = &world.hosts[host];
+        let place = machine.switches.iter().position(|it| Some(&it.name) == defaults::switch_for_vms(machine));
+        (format!("{name} is not connected to a virtual switch."), place.map(|place| vms::connect(world, id, place)))
+    } else {
+        return None;
+    };
+    Some(Finding::warning(text, vec![Part::Vm(id)], fix))
+}
+
+fn is_shared(site: &Site<'_>, id: VmId) -> bool {
+    let (world, vm) = (site.world, &site.world.vms[id]);
+    world.on_cluster_storage(vm) || world.lun_of(vm).is_some_and(|lun| world.clustered(lun))
+}

@@ -1,0 +1,134 @@
+//! Hosts, their roles, networks and virtual switches.
+
+use lab_units::{HostId, NetworkId, NicId};
+use lab_view::hosts::{Purpose, purpose};
+use lab_view::mark::Mark;
+use lab_world::command::{Feature, SwitchKind};
+use lab_world::state::{Host, Power};
+use lab_world::validate::{Subject, Topic};
+
+use super::{Finding, Site};
+use crate::gestures::{hardware, removal, windows};
+use crate::table::is_cabled;
+use crate::{Gesture, Part, Stock, defaults, fields};
+
+const ROLES: [Feature; 2] = [Feature::HyperV, Feature::FailoverClustering];
+
+pub(super) fn count(site: &Site<'_>) -> Vec<Finding> {
+    let world = site.world;
+    if site.hosts.len() < 2 {
+        let text = "A cluster needs a second host that can take over.";
+        let text = if site.hosts.is_empty() { "Take a host from the shelf." } else { text };
+        return vec![Finding::missing(text, Some(hardware::add_host(world, site.version)))];
+    }
+    let is_off = |host: &&HostId| world.hosts[**host].power != Power::On;
+    let finding = |host: &HostId| {
+        let text = format!("{} is not running.", world.host_name(*host));
+        Finding::warning(text, vec![Part::Host(*host)], Some(hardware::power_on(world, *host)))
+    };
+    site.hosts.iter().filter(is_off).map(finding).collect()
+}
+
+pub(super) fn roles(site: &Site<'_>) -> Vec<Finding> {
+    let world = site.world;
+    let has = |host: &Host, role| host.features.contains(role) || host.pending.contains(role);
+    let fix = |host: HostId| match ROLES.iter().find(|role| !has(&world.hosts[host], role)) {
+        Some(role) => Some(windows::install(world, host, *role)),
+        None => (!world.hosts[host].pending.is_empty()).then(|| windows::restart(world, host)),
+    };
+    let is_anywhere = |role| site.hosts.iter().any(|host| has(&world.hosts[*host], role));
+    let mut findings = match ROLES.map(|role| is_anywhere(&role)) {
+        [false, false] => return vec![Finding::missing("Each host needs Hyper-V and Failover Clustering.", fix(site.hosts[0]))],
+        [false, true] => vec![Finding::missing("No host has Hyper-V, so none can run VMs.", fix(site.hosts[0]))],
+        [true, _] => Vec::new(),
+    };
+    findings.extend(site.validated(Topic::Roles, |it| if let Subject::Host(host) = it { fix(host) } else { None }));
+    findings.extend(site.validated(Topic::System, |_| None));
+    findings
+}
+
+pub(super) fn networks(site: &Site<'_>) -> Vec<Finding> {
+    let world = site.world;
+    let mut findings = site.validated(Topic::Networks, |subject| match subject {
+        Subject::Nic(nic) => fix_address(site, nic),
+        _ => None,
+    });
+    // These are about what is missing between the hosts, and one more cable helps them all.
+    for finding in findings.iter_mut().filter(|it| !matches!(it.parts.first(), Some(Part::Port(_)))) {
+        finding.fix = next_cable(site);
+    }
+    if site.hosts.iter().all(|host| world.nics.ids_of(*host).next().is_none()) {
+        return vec![Finding::missing("Add two networks, and drag each onto every host.", next_cable(site))];
+    }
+    findings
+}
+
+/// Plugs a cable back in, completes a network that is not for storage, or adds the second one.
+fn next_cable(site: &Site<'_>) -> Option<Gesture> {
+    let world = site.world;
+    let is_for_nodes = |id: &NetworkId| world.networks[*id].fabric.is_none() && purpose(world, *id) != Purpose::Storage;
+    let mut networks: Vec<_> = defaults::wired_networks(world).filter(is_for_nodes).collect();
+    let lacking = |id| site.hosts.iter().copied().filter(move |host| !is_cabled(world, *host, id));
+    networks.sort_by_key(|id| lacking(*id).count());
+    let mut nics = site.hosts.iter().flat_map(|host| world.nics.ids_of(*host));
+    let unplugged = nics.find(|nic| !world.nics[*nic].enabled).map(|nic| hardware::set_plugged(world, nic, true));
+    let cable = || networks.iter().take(2).find_map(|id| Some(hardware::cable(world, lacking(*id).next()?, *id)));
+    unplugged.or_else(cable).or_else(|| (networks.len() < 2).then(|| hardware::add_network(world, Stock::Network, None)))
+}
+
+/// A second adapter on one network is removed. Otherwise its network gets a subnet of its own.
+fn fix_address(site: &Site<'_>, nic: NicId) -> Option<Gesture> {
+    let (world, adapter) = (site.world, &site.world.nics[nic]);
+    let twins: Vec<_> = world.nics.ids_of(adapter.host).filter(|it| world.nics[*it].network == adapter.network).collect();
+    if twins.len() > 1 {
+        return twins.into_iter().rfind(|it| world.switch_with(*it).is_none()).map(|it| removal::cable(world, it));
+    }
+    let subnet = &world.networks[adapter.network].subnet;
+    let newest = world.networks.iter().filter(|(_, it)| it.subnet == *subnet).last()?.0;
+    let field = fields::of(world, Part::Network(newest)).into_iter().find(|it| it.value == subnet.as_str())?;
+    Some(field.set(Part::Network(newest), defaults::free_subnet(world).as_str()))
+}
+
+pub(super) fn switches(site: &Site<'_>) -> Vec<Finding> {
+    let world = site.world;
+    let has_external = |host: &HostId| world.hosts[*host].switches.iter().any(|it| is_external(it.kind));
+    let mut findings = site.validated(Topic::Switches, |it| match it {
+        Subject::Host(host) => fix_switch(site, host),
+        _ => None,
+    });
+    if !site.hosts.iter().any(has_external) {
+        let fix = windows::add_external_switch(world, site.hosts[0], None);
+        findings.push(Finding::missing("VMs reach their users through a virtual switch in each host.", Some(fix)));
+    } else if findings.is_empty() {
+        findings.extend(site.hosts.iter().filter(|host| !has_external(host)).map(|host| Finding {
+            text: format!("No virtual switch of {} has a cable.", world.host_name(*host)),
+            mark: Mark::Warn,
+            parts: vec![Part::Host(*host)],
+            fix: None,
+        }));
+    }
+    findings
+}
+
+/// Gives a host the switches of the first host that has any. A switch under another name is renamed.
+fn fix_switch(site: &Site<'_>, host: HostId) -> Option<Gesture> {
+    let world = site.world;
+    let has = |host: HostId, name| world.hosts[host].switches.iter().any(|it| it.name == *name);
+    let mut all = site.hosts.iter().flat_map(|id| world.hosts[*id].switches.iter().map(move |it| (*id, it)));
+    let (owner, wanted) = all.find(|(_, it)| !has(host, &it.name))?;
+    let mut own = world.hosts[host].switches.iter();
+    let misnamed = own.position(|it| is_external(it.kind) == is_external(wanted.kind) && !has(owner, &it.name));
+    Some(match misnamed {
+        Some(place) if owner < host => windows::rename_switch(world, host, place, wanted.name.clone()),
+        Some(place) => {
+            let theirs = world.hosts[owner].switches.iter().position(|it| it == wanted)?;
+            windows::rename_switch(world, owner, theirs, world.hosts[host].switches[place].name.clone())
+        }
+        None if is_external(wanted.kind) => windows::add_external_switch(world, host, None),
+        None => windows::add_inner_switch(world, host, wanted.kind),
+    })
+}
+
+fn is_external(kind: SwitchKind) -> bool {
+    matches!(kind, SwitchKind::External(_))
+}

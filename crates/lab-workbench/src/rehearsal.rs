@@ -1,0 +1,93 @@
+//! A gesture runs on a copy of the lab first. The real lab then repeats its commands at the same times.
+
+use lab_kernel::{Engine, SimDuration, SimTime};
+use lab_session::Session;
+use lab_units::ClusterId;
+use lab_world::{Command, World};
+
+use crate::{Part, Problem};
+
+const LONGEST_WAIT: SimDuration = SimDuration::from_secs(600);
+
+pub(crate) struct Rehearsal {
+    engine: Engine<World>,
+    commands: Vec<(SimTime, Command)>,
+    /// The part that the gesture has made.
+    pub(crate) made: Option<Part>,
+    /// The gesture has started something that is worth watching, such as a migration.
+    pub(crate) is_worth_watching: bool,
+}
+
+/// A gesture that the lab will accept.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Plan {
+    pub commands: Vec<(SimTime, Command)>,
+    /// When the gesture is complete. Nobody wants to watch a restart, so the lab skips to this time.
+    pub end: SimTime,
+    /// What the gesture achieves.
+    pub sentence: String,
+    pub made: Option<Part>,
+    /// The simulation should run afterwards.
+    pub is_worth_watching: bool,
+}
+
+impl Rehearsal {
+    pub(crate) fn new(session: &Session) -> Self {
+        Self { engine: session.fork(), commands: Vec::new(), made: None, is_worth_watching: false }
+    }
+
+    pub(crate) fn world(&self) -> &World {
+        self.engine.model()
+    }
+
+    pub(crate) fn give(&mut self, command: impl Into<Command>) -> Result<(), Problem> {
+        let (command, now) = (command.into(), self.engine.now());
+        self.engine.submit(command.clone())?;
+        self.engine.advance_to(now, u64::MAX);
+        self.commands.push((now, command));
+        Ok(())
+    }
+
+    pub(crate) fn give_to(&mut self, cluster: ClusterId, command: Command) -> Result<(), Problem> {
+        self.give(self.world().about(Some(cluster)).address(command))
+    }
+
+    /// Lets time pass until `is_done`. `goal` completes “This would not happen within ten minutes:”.
+    pub(crate) fn wait(&mut self, goal: &str, is_done: &dyn Fn(&World) -> bool) -> Result<(), Problem> {
+        let limit = self.engine.now() + LONGEST_WAIT;
+        while !is_done(self.world()) {
+            let Some(next) = self.engine.next_due().filter(|next| *next <= limit) else {
+                let fact = format!("This would not happen within ten minutes: {goal}.");
+                return Err(Problem::new(fact, "Repair what the list shows first."));
+            };
+            self.engine.advance_to(next, u64::MAX);
+        }
+        Ok(())
+    }
+
+    /// As [`Self::wait`], but no time passes if it would take too long.
+    pub(crate) fn try_to_wait(&mut self, is_done: &dyn Fn(&World) -> bool) -> bool {
+        let before = self.engine.clone();
+        self.wait("", is_done).inspect_err(|_| self.engine = before).is_ok()
+    }
+
+    pub(crate) fn into_plan(self, sentence: String) -> Plan {
+        let Self { engine, commands, made, is_worth_watching } = self;
+        Plan { commands, end: engine.now(), sentence, made, is_worth_watching }
+    }
+}
+
+impl Plan {
+    /// Changes the lab on which it was rehearsed. `before` sees each command with the lab that receives it.
+    pub fn carry_out(&self, session: &mut Session, mut before: impl FnMut(&World, &Command)) {
+        for (time, command) in &self.commands {
+            // After a rewind, advancing would replay the old commands of this instant.
+            if *time > session.now() {
+                session.advance_to(*time, u64::MAX);
+            }
+            before(session.world(), command);
+            session.submit(command.clone()).expect("a copy of this lab accepted it");
+        }
+        session.advance_to(self.end, u64::MAX);
+    }
+}

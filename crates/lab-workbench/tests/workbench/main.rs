@@ -1,0 +1,4 @@
+mod bench;
+mod builds;
+mod mistakes;
+mod random;

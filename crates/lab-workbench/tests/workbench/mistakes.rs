@@ -1,0 +1,71 @@
+//! The classic mistakes can be made, show in the picture and in the list, and can be repaired.
+
+use crate::bench::Bench;
+
+/// `pinned` is the part that carries the finding.
+fn check(mut bench: Bench, mistake: impl Fn(&mut Bench), pinned: &str, text: &str) {
+    let (right, known) = (bench.picture(), bench.findings());
+    mistake(&mut bench);
+    assert_ne!(bench.picture(), right);
+    let findings = bench.findings();
+    let finding = findings.iter().find(|it| it.text.contains(text) && !known.contains(it));
+    let finding = finding.unwrap_or_else(|| panic!("“{text}” is not among {findings:?}"));
+    assert!(finding.parts.contains(&bench.part(pinned)), "{finding:?}");
+    bench.finish().unwrap_or_else(|problem| panic!("{}", problem.sentence()));
+    bench.assert_works();
+}
+
+#[test]
+fn a_lun_granted_to_one_host() {
+    let hide = |bench: &mut Bench| bench.click("Hide Volume1 from HV2");
+    check(Bench::with_disks(), hide, "Volume1", "HV2 is not allowed to see Volume1.");
+}
+
+#[test]
+fn one_disk_online_on_both_hosts() {
+    let online = |bench: &mut Bench| bench.click("Bring Volume1 online on HV2");
+    check(Bench::with_disks(), online, "Disk 2 · Volume1 on HV2", "Volume1 is online on HV1 and HV2.");
+}
+
+#[test]
+fn unequal_switch_names() {
+    let rename = |bench: &mut Bench| bench.set("Users on HV2", "Name", "LAN");
+    check(Bench::with_disks(), rename, "HV2", "'Users' does not exist on HV2");
+}
+
+#[test]
+fn a_single_network() {
+    let remove = |bench: &mut Bench| bench.choose("Heartbeat", "Remove Heartbeat");
+    check(Bench::with_disks(), remove, "Public", "single point of failure");
+}
+
+#[test]
+fn two_adapters_on_one_network() {
+    check(Bench::with_disks(), |bench| bench.drag("Public", "HV1"), "Public 1 of HV1", "subnet");
+}
+
+#[test]
+fn two_networks_with_one_subnet() {
+    let renumber = |bench: &mut Bench| bench.set("Heartbeat", "Subnet", "10.0.1.0/24");
+    check(Bench::with_disks(), renumber, "Heartbeat of HV1", "subnet");
+}
+
+#[test]
+fn a_vm_on_a_local_disk() {
+    let create = |bench: &mut Bench| {
+        bench.drag("Virtual machine", "HV1");
+        let refused = bench.try_to(&bench.drop("VM2", "CLUSTER1")).expect_err("no other node reaches its files");
+        assert_eq!(refused.remedy, "Drag VM2 onto a Cluster Shared Volume first.");
+    };
+    check(Bench::finished(), create, "VM2", "on a disk that only HV1 can use");
+}
+
+#[test]
+fn a_dvd_left_in() {
+    let insert = |bench: &mut Bench| {
+        bench.drag("DVD", "VM1");
+        let refused = bench.try_to(&bench.drop("VM1", "HV2")).expect_err("HV2 lacks the DVD");
+        assert_eq!(refused.remedy, "Eject the DVD first.");
+    };
+    check(Bench::finished(), insert, "VM1", "has a DVD");
+}
