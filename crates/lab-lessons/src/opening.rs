@@ -153,7 +153,8 @@ impl Opening {
         [&self.start[..]].into_iter().chain(buttons)
     }
 
-    /// Whether its start or a button needs the code of Storage Spaces Direct or of teams, which a page fetches later.
+    /// Whether its start or a button needs the code of Storage Spaces Direct, of teams or of edits to hardware, which a
+    /// page fetches later.
     pub fn needs_late_code(&self) -> bool {
         self.runs().filter_map(|run| link::read(run).ok()).any(|run| {
             matches!(run.start.preset, Preset::Spaces { .. })
@@ -171,7 +172,7 @@ impl Opening {
 fn is_late(command: &Command) -> bool {
     match command {
         Command::In { command, .. } => is_late(command),
-        Command::Upkeep(lab_world::upkeep::Upkeep::Edit(edit)) => edit.is_converged(),
+        Command::Upkeep(lab_world::upkeep::Upkeep::Edit(edit)) => edit.is_late(),
         other => matches!(other, Command::Spaces(_)),
     }
 }

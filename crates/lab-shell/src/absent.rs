@@ -48,7 +48,7 @@ const COMMANDS: &[Absent] = &[
         &["*-ItemProperty*", "*-Acl", "*-PSDrive"],
         "Hosts of the lab have no access lists. Get-ItemProperty and Set-ItemProperty reach their registry.",
     ),
-    (&["Rename-Computer"], "A machine of the lab keeps its name; choose the name in New-LabHost."),
+    (&["Rename-Computer"], "Set-LabHost -NewName renames a host at once, without a restart."),
     (
         &["*-SecureString", "*-PSRemoting", "*-WSMan*"],
         "The lab has one administrator, who may do everything; leave the line out.",

@@ -33,7 +33,7 @@ pub fn takes_time(world: &World, command: &Command) -> Option<ObjectRef> {
         }
         Command::Vm { vm, .. } | Command::MoveStorage { vm, .. } => Some(ObjectRef::Vm(*vm)),
         Command::SetNicEnabled { nic, .. } | Command::SetNicAdminStatus { nic, .. } => {
-            world.nics.get(*nic).map(|nic| ObjectRef::Host(nic.host))
+            world.nic_on_record(*nic).map(|nic| ObjectRef::Host(nic.host))
         }
         Command::Inject(fault) | Command::Clear(fault) => Some(of_fault_target(world, fault.struck)),
         Command::MoveCsv { csv, .. }
@@ -112,7 +112,7 @@ pub fn of_fault_target(world: &World, struck: FaultTarget) -> ObjectRef {
         FaultTarget::Vm(id) => ObjectRef::Vm(id),
         FaultTarget::Network(id) => ObjectRef::Network(id),
         FaultTarget::Nic(id) => {
-            world.nics.get(id).map_or(ObjectRef::FIRST_CLUSTER, |nic| ObjectRef::Host(nic.host))
+            world.nic_on_record(id).map_or(ObjectRef::FIRST_CLUSTER, |nic| ObjectRef::Host(nic.host))
         }
     }
 }

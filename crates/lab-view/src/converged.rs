@@ -1,4 +1,4 @@
-//! All ways into the words about teams and VLANs, so that a page can fetch them later.
+//! All ways into the words about teams, VLANs and edits to hardware, so that a page can fetch them later.
 //!
 //! Windows logs nothing about a missing VLAN, a frame that is too large or a full port. So these stories are read from
 //! the state of the lab: the present one for the row, and a replayed one for "Why?".
@@ -15,15 +15,18 @@ use std::sync::OnceLock;
 
 use lab_kernel::Record;
 use lab_session::Session;
+use lab_units::Name;
 use lab_world::converged::{NetworkEdit, TeamEvent};
+use lab_world::hardware::HardwareEdit;
 use lab_world::upkeep::edit::Edit;
 use lab_world::{Event, World};
 
-use crate::describe::{Description, networks};
+use crate::describe::{Description, hardware, networks};
 use crate::story::{Explanation, Impact, Summary, Suspect};
 
 pub(crate) struct Hooks {
     pub(crate) team_event: for<'a> fn(&'a World, &TeamEvent) -> Description<'a>,
+    pub(crate) hardware_event: for<'a> fn(&'a World, &Name, &HardwareEdit) -> Description<'a>,
     pub(crate) predicate: fn(&World, &NetworkEdit) -> String,
     pub(crate) reword: for<'a> fn(Description<'a>, &Event) -> Description<'a>,
     pub(crate) why_cut_off: fn(&Session, &Impact) -> Option<String>,
@@ -35,10 +38,11 @@ pub(crate) struct Hooks {
 
 static HOOKS: OnceLock<Hooks> = OnceLock::new();
 
-/// With the feature `late`, this must be called before a lab that [`World::is_converged`] is shown.
+/// With the feature `late`, this must be called before a lab that has had an edit that [`Edit::is_late`] is shown.
 pub fn install() {
     HOOKS.get_or_init(|| Hooks {
         team_event: networks::team_event,
+        hardware_event: hardware::describe,
         predicate: networks::predicate,
         reword: networks::reword,
         why_cut_off: users::why_cut_off,

@@ -9,6 +9,7 @@ pub(crate) mod decision;
 mod edit;
 mod events;
 mod guest;
+pub(crate) mod hardware;
 pub(crate) mod networks;
 pub(crate) mod spaces;
 mod upkeep;

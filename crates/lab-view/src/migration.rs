@@ -178,7 +178,7 @@ fn view(world: &World, id: MigrationId, migration: &Migration, now: SimTime) -> 
         name: migration.vm.text(world).into(),
         from: world.host_name(migration.from),
         to: world.host_name(migration.to),
-        network: world.networks[migration.network].name.clone(),
+        network: world.network_name(migration.network),
         rate: migration.rate,
         memory: migration.memory,
         stage,

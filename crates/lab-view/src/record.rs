@@ -59,8 +59,7 @@ pub fn struck(world: &World, struck: FaultTarget) -> String {
         FaultTarget::Host(id) => world.host_name(id).to_string(),
         FaultTarget::Network(id) => id.text(world),
         FaultTarget::Nic(id) => world
-            .nics
-            .get(id)
+            .nic_on_record(id)
             .map_or_else(|| "?".to_owned(), |nic| format!("{}/{}", world.host_name(nic.host), nic.name)),
         FaultTarget::Vm(id) => id.text(world),
     }

@@ -181,7 +181,7 @@ pub fn handover(session: &Session, id: LunId) -> Option<&Event> {
         world.group(volume.group)?.wanted == Wanted::Online && lun_state(world, id) == LunState::Paused;
     let recent =
         session.log().iter().rev().take_while(|it| is_awaited && session.now().since(it.time) < HANDOVER);
-    recent.map(|it| &it.event).find(|it| **it == Event::CsvHandedOver(csv))
+    recent.map(|it| &it.event).find(|it| matches!(it, Event::CsvHandedOver(its) if *its == csv))
 }
 
 /// Whether the cluster of the pool is stopped.

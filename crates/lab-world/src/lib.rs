@@ -9,6 +9,7 @@ pub mod due;
 pub mod event;
 pub mod fault;
 pub mod guest_os;
+pub mod hardware;
 pub mod invariant;
 pub mod preset;
 pub mod refusal;

@@ -1,7 +1,7 @@
 //! The limits of the lab's hardware, and the checks of names, ranges and hosts that all parts share.
 
 use lab_cluster::host_rules;
-use lab_units::{Bytes, HostId, Name, WindowsVersion};
+use lab_units::{BitsPerSec, Bytes, HostId, Name, WindowsVersion};
 
 use crate::refusal::{GuestRefusal, HostRefusal, Quantity, Refusal};
 use crate::state::{Host, Power};
@@ -69,6 +69,21 @@ pub(crate) fn admit_range<T: PartialOrd>(
     quantity: Quantity,
 ) -> Result<(), Refusal> {
     if (low..=high).contains(&value) { Ok(()) } else { Err(Refusal::QuantityOutOfRange(quantity)) }
+}
+
+/// The range of a port's bandwidth.
+pub(crate) fn admit_bandwidth(rate: BitsPerSec) -> Result<(), Refusal> {
+    admit_range(rate, BitsPerSec(1_000), BitsPerSec::giga(1_000), Quantity::Bandwidth)
+}
+
+/// The range of an array's pool.
+pub(crate) fn admit_capacity(size: Bytes) -> Result<(), Refusal> {
+    admit_range(size, Bytes::mib(1), Bytes::gib(16_384 * 1_024), Quantity::Disk)
+}
+
+/// The range of a LUN's size.
+pub(crate) fn admit_lun_size(size: Bytes) -> Result<(), Refusal> {
+    admit_range(size, Bytes::mib(1), Bytes::gib(64 * 1_024), Quantity::Disk)
 }
 
 /// Refuses a list that names something twice.

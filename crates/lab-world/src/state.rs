@@ -534,6 +534,8 @@ pub struct Migration {
     pub from: HostId,
     pub to: HostId,
     pub network: NetworkId,
+    /// The bandwidth of that network while it ran. No rule reads it.
+    pub bandwidth: lab_units::BitsPerSec,
     pub started: SimTime,
     /// When the VM was paused.
     pub paused: Option<SimTime>,
@@ -710,9 +712,10 @@ pub struct Finding {
     /// Category as in the report.
     pub category: &'static str,
     pub test: &'static str,
+    pub topic: crate::validate::Topic,
     pub outcome: Outcome,
     /// What was found, one line each.
-    pub lines: Vec<String>,
+    pub lines: Vec<crate::validate::Line>,
 }
 
 /// How a validation test ended (facts: validation §1).

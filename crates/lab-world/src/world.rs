@@ -2,12 +2,13 @@
 
 use lab_cluster::{DiskCommand, Timer};
 use lab_kernel::{Digest, Model, SimDuration, SimTime};
-use lab_units::{HostId, Name};
+use lab_units::{ArrayId, HostId, LunId, Name, NetworkId, NicId};
 
 use crate::command::Command;
 use crate::due::Due;
 use crate::event::Event;
 use crate::refusal::Refusal;
+use crate::state::Nic;
 
 pub use crate::parts::{Defect, State, World};
 
@@ -17,9 +18,32 @@ pub type Cx<'a> = lab_kernel::Cx<'a, World>;
 impl World {
     /// The host's name, even after it was removed.
     pub fn host_name(&self, host: HostId) -> Name {
-        let former = || self.former_hosts.iter().find(|(id, _)| *id == host).map(|(_, name)| name);
-        self.hosts.get(host).map(|host| &host.name).or_else(former).map_or_else(|| "?".into(), Name::clone)
+        or_former(self.hosts.get(host).map(|it| &it.name), &self.former_hosts, host)
     }
+
+    /// The same for a network.
+    pub fn network_name(&self, network: NetworkId) -> Name {
+        or_former(self.networks.get(network).map(|it| &it.name), &self.former_networks, network)
+    }
+
+    /// The same for an array.
+    pub fn array_name(&self, array: ArrayId) -> Name {
+        or_former(self.arrays.get(array).map(|it| &it.name), &self.former_arrays, array)
+    }
+
+    /// The same for a LUN.
+    pub fn lun_name(&self, lun: LunId) -> Name {
+        or_former(self.luns.get(lun).map(|it| &it.name), &self.former_luns, lun)
+    }
+
+    /// An adapter, or its last state if it was taken out of its host.
+    pub fn nic_on_record(&self, nic: NicId) -> Option<&Nic> {
+        self.nics.get(nic).or_else(|| Some(&self.former_nics.iter().find(|it| it.0 == nic)?.1))
+    }
+}
+
+fn or_former<Id: Copy + PartialEq>(name: Option<&Name>, former: &[(Id, Name)], id: Id) -> Name {
+    name.or_else(|| Some(&former.iter().find(|it| it.0 == id)?.1)).map_or_else(|| "?".into(), Name::clone)
 }
 
 impl Model for World {

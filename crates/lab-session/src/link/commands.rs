@@ -27,6 +27,7 @@ use lab_world::command::{
 use lab_world::fault::{self, Fault, FaultTarget, Moment};
 use lab_world::guest::{Pattern, Profile};
 use lab_world::guest_os::GuestCommand;
+use lab_world::hardware::HardwareEdit;
 use lab_world::multipath::Bus;
 use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::service::{ServiceKind, ServiceSpec};
@@ -286,6 +287,20 @@ coded! { Edit {
     3 => File(host, edit);
     4 => Domain(name);
     5 => Network(edit);
+    6 => Hardware(edit);
+} }
+coded! { HardwareEdit {
+    0 => RenameHost(host, name);
+    1 => RenameNetwork(network, name);
+    2 => RenameArray(array, name);
+    3 => RenameLun(lun, name);
+    4 => Subnet(network, subnet);
+    5 => Bandwidth(network, rate);
+    6 => Capacity(array, size);
+    7 => LunSize(lun, size);
+    8 => RemoveNic(nic);
+    9 => RemoveNetwork(network);
+    10 => RemoveArray(array);
 } }
 coded! { FileEdit { 0 => Create(path, size, format); 1 => Copy(from, to); 2 => Move(from, to); 3 => Delete(path); } }
 record! { DiskFormat { is_fixed, parent, block, logical_sector, physical_sector } }

@@ -19,6 +19,7 @@ use lab_world::converged::{
 use lab_world::fault::{self, Fault, FaultTarget, Moment};
 use lab_world::guest::Pattern;
 use lab_world::guest_os::GuestCommand;
+use lab_world::hardware::HardwareEdit;
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
@@ -48,6 +49,7 @@ pub fn commands() -> Vec<Command> {
     all.extend(upkeep());
     all.extend(updating());
     all.extend(networks());
+    all.extend(hardware_edits());
     all.extend(Order::samples().into_iter().chain(orders()).map(Command::Cluster));
     all
 }
@@ -91,6 +93,23 @@ fn networks() -> impl Iterator<Item = Command> {
         .chain(of_team.map(|change| NetworkEdit::ChangeTeam(HOST, nic, change)))
         .chain(of_adapter.map(|change| NetworkEdit::ChangeAdapter(HOST, nic, change)))
         .map(Command::from)
+}
+
+fn hardware_edits() -> [Command; 11] {
+    [
+        HardwareEdit::RenameHost(HOST, "Node B".into()),
+        HardwareEdit::RenameNetwork(NETWORK, "Cluster only".into()),
+        HardwareEdit::RenameArray(ARRAY, "SAN 1".into()),
+        HardwareEdit::RenameLun(LUN, "VM files".into()),
+        HardwareEdit::Subnet(NETWORK, "192.168.7.0/24".into()),
+        HardwareEdit::Bandwidth(NETWORK, BitsPerSec::giga(25)),
+        HardwareEdit::Capacity(ARRAY, Bytes::gib(9_000)),
+        HardwareEdit::LunSize(LUN, Bytes::gib(900)),
+        HardwareEdit::RemoveNic(NicId(6)),
+        HardwareEdit::RemoveNetwork(NETWORK),
+        HardwareEdit::RemoveArray(ARRAY),
+    ]
+    .map(Command::from)
 }
 
 /// Every scenario is also played from its link, which covers the other kinds.

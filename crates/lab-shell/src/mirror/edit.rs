@@ -18,6 +18,7 @@ pub(super) fn edit(world: &World, edit: &Edit) -> Line {
         Edit::File(host, edit) => of_file(world.host_name(*host).as_str(), edit),
         Edit::Array(id, edit) => of_target(world, edit).name("ComputerName", array(world, *id).as_str()),
         Edit::Network(edit) => super::networks::edit(world, edit),
+        Edit::Hardware(edit) => super::hardware::edit(world, edit),
         Edit::Domain(name) => Line::new("Set-LabDomain").arg(name.as_str()),
     }
 }
@@ -117,7 +118,7 @@ fn in_folder(to: &Name, line: Line) -> Line {
 fn of_host(world: &World, id: HostId, edit: &HostEdit) -> Line {
     let host = world.host_name(id);
     let line = |cmdlet| Line::new(cmdlet).name("CimSession", host.as_str());
-    let nic = |id: &NicId| world.nics.get(*id).map_or("?", |nic| nic.name.as_str());
+    let nic = |id: &NicId| world.nic_on_record(*id).map_or("?", |nic| nic.name.as_str());
     let on_host = |cmdlet| Line::new(cmdlet).name("ComputerName", host.as_str());
     let adapter =
         |cmdlet, name: Option<&Name>| optional(on_host(cmdlet).switch("ManagementOS", true), "Name", name);

@@ -17,7 +17,7 @@ pub(super) fn guest(world: &World, command: &GuestCommand) -> Line {
         Line::new(cmdlet).arg(path.as_str()).name("ComputerName", world.host_name(*host).as_str())
     };
     let adapter = |nic: &NicId| {
-        world.nics.get(*nic).map_or((HostId(u32::MAX), "?"), |nic| (nic.host, nic.name.as_str()))
+        world.nic_on_record(*nic).map_or((HostId(u32::MAX), "?"), |nic| (nic.host, nic.name.as_str()))
     };
     match command {
         GuestCommand::Deploy(id, era) => {

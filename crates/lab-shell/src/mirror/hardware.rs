@@ -8,6 +8,7 @@ use lab_world::command::{
     ScsiSpec, TargetSpec, WorkloadSpec,
 };
 use lab_world::fault::{Fault, FaultTarget, Moment};
+use lab_world::hardware::HardwareEdit;
 
 use super::upkeep::truth;
 use super::words::{Line, duration, hosts, rate, size};
@@ -36,6 +37,23 @@ pub(super) fn set_array(world: &World, id: lab_units::ArrayId, change: ArrayChan
         ArrayChange::Licence(Licence::Expired) => line.raw("Licence", "Expired"),
         ArrayChange::Portal(network) => line.name("AddPortal", self::network(world, network).as_str()),
         ArrayChange::Cache(on) => line.raw("Cache", truth(on)),
+    }
+}
+
+pub(super) fn edit(world: &World, edit: &HardwareEdit) -> Line {
+    let line = |cmdlet| Line::new(cmdlet).arg(edit.part_name(world).as_str());
+    match edit {
+        HardwareEdit::RenameHost(_, name) => line("Set-LabHost").name("NewName", name.as_str()),
+        HardwareEdit::RenameNetwork(_, name) => line("Set-LabNetwork").name("NewName", name.as_str()),
+        HardwareEdit::RenameArray(_, name) => line("Set-LabArray").name("NewName", name.as_str()),
+        HardwareEdit::RenameLun(_, name) => line("Set-LabLun").name("NewName", name.as_str()),
+        HardwareEdit::Subnet(_, subnet) => line("Set-LabNetwork").name("Subnet", subnet.as_str()),
+        HardwareEdit::Bandwidth(_, bandwidth) => line("Set-LabNetwork").raw("Bandwidth", rate(*bandwidth)),
+        HardwareEdit::Capacity(_, pool) => line("Set-LabArray").raw("Pool", size(*pool)),
+        HardwareEdit::LunSize(_, bytes) => line("Set-LabLun").raw("Size", size(*bytes)),
+        HardwareEdit::RemoveNic(nic) => nic_line(world, "Remove-LabNic", *nic),
+        HardwareEdit::RemoveNetwork(_) => line("Remove-LabNetwork"),
+        HardwareEdit::RemoveArray(_) => line("Remove-LabArray"),
     }
 }
 
@@ -151,7 +169,7 @@ pub(super) fn add_target(world: &World, spec: &TargetSpec) -> Line {
 
 pub(super) fn nic_line(world: &World, cmdlet: &str, nic: NicId) -> Line {
     let line = Line::new(cmdlet);
-    match world.nics.get(nic) {
+    match world.nic_on_record(nic) {
         Some(nic) => line.arg(world.host_name(nic.host).as_str()).arg(nic.name.as_str()),
         None => line.arg("?"),
     }
@@ -225,15 +243,15 @@ pub(super) fn options(slow: Option<bool>, differences: Option<bool>) -> Line {
 }
 
 pub(super) fn network(world: &World, id: NetworkId) -> Name {
-    world.networks.get(id).map_or_else(|| "?".into(), |network| network.name.clone())
+    world.network_name(id)
 }
 
 pub(super) fn array(world: &World, id: lab_units::ArrayId) -> Name {
-    world.arrays.get(id).map_or_else(|| "?".into(), |array| array.name.clone())
+    world.array_name(id)
 }
 
 pub(super) fn lun(world: &World, id: LunId) -> Name {
-    world.luns.get(id).map_or_else(|| "?".into(), |lun| lun.name.clone())
+    world.lun_name(id)
 }
 
 pub(super) fn vm(world: &World, id: VmId) -> Name {

@@ -19,7 +19,8 @@ pub(super) fn install(world: &World, host: HostId, feature: Feature) -> Line {
 }
 
 pub(super) fn portal(world: &World, host: HostId, array: ArrayId) -> Line {
-    let array = world.arrays.get(array).map_or("?", |array| array.name.as_str());
+    let array = world.array_name(array);
+    let array = array.as_str();
     at(Line::new("New-IscsiTargetPortal").name("TargetPortalAddress", array), world, host)
 }
 
@@ -161,7 +162,7 @@ fn at(line: Line, world: &World, host: HostId) -> Line {
 
 /// Windows changes one binding at a time; both at once is a Lab verb.
 pub(super) fn bindings(world: &World, nic: NicId, client: bool, sharing: bool) -> Line {
-    let Some(now) = world.nics.get(nic) else { return Line::new("Set-LabNic").arg("?") };
+    let Some(now) = world.nic_on_record(nic) else { return Line::new("Set-LabNic").arg("?") };
     let host = world.host_name(now.host);
     let one = |component, enabled| {
         Line::new("Set-NetAdapterBinding")
@@ -185,7 +186,7 @@ pub(super) fn add_switch(world: &World, spec: &SwitchSpec) -> Line {
     let line = Line::new("New-VMSwitch").arg(spec.name.as_str());
     let line = match spec.kind {
         SwitchKind::External(nic) => {
-            line.name("NetAdapterName", world.nics.get(nic).map_or("?", |nic| nic.name.as_str()))
+            line.name("NetAdapterName", world.nic_on_record(nic).map_or("?", |nic| nic.name.as_str()))
         }
         SwitchKind::Internal => line.raw("SwitchType", "Internal"),
         SwitchKind::Private => line.raw("SwitchType", "Private"),

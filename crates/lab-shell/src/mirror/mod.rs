@@ -217,9 +217,7 @@ fn line_in_focus(world: &World, command: &Command) -> Line {
             words::word(crate::cmdlet::windows::cluster::network_name(world, *network).as_str()),
             role.number()
         )),
-        Command::RemoveLun(lun) => {
-            Line::new("Remove-LabLun").arg(world.luns.get(*lun).map_or("?", |lun| lun.name.as_str()))
-        }
+        Command::RemoveLun(lun) => Line::new("Remove-LabLun").arg(world.lun_name(*lun).as_str()),
         Command::RemoveTarget(target) => Line::new("Remove-LabIscsiTarget").arg(host::iqn(world, *target)),
         Command::AddWitnessShare { name, cloud } => {
             Line::new("New-LabWitnessShare").arg(name.as_str()).switch("Cloud", *cloud)

@@ -65,7 +65,7 @@ fn on(world: &World, host: HostId, line: Line) -> Line {
 }
 
 fn name(world: &World, nic: NicId) -> &str {
-    world.nics.get(nic).map_or("?", |it| it.name.as_str())
+    world.nic_on_record(nic).map_or("?", |it| it.name.as_str())
 }
 
 fn names(world: &World, nics: &[NicId]) -> Vec<Name> {
@@ -154,7 +154,7 @@ fn start_traffic(world: &World, stream: &Stream) -> Line {
             None => continue,
             Some(Endpoint::Vm(id, adapter)) => (vm(world, *id), adapter.as_str()),
             Some(Endpoint::Adapter(nic)) => (
-                world.nics.get(*nic).map_or_else(|| "?".into(), |it| world.host_name(it.host)),
+                world.nic_on_record(*nic).map_or_else(|| "?".into(), |it| world.host_name(it.host)),
                 name(world, *nic),
             ),
         };

@@ -18,9 +18,8 @@ pub(super) fn subject(world: &World, edit: &Edit) -> (&'static str, String) {
             (_, None) => ("lab", "The lab".to_owned()),
         },
         Edit::Domain(_) => ("domain", "The domain".to_owned()),
-        Edit::Array(array, _) => {
-            ("array", world.arrays.get(*array).map_or("?", |it| it.name.as_str()).to_owned())
-        }
+        Edit::Array(array, _) => ("array", world.array_name(*array).to_string()),
+        Edit::Hardware(_) => unreachable!("it has an event of its own"),
     }
 }
 
@@ -35,6 +34,7 @@ pub(super) fn predicate(world: &World, edit: &Edit) -> String {
         Edit::File(_, FileEdit::Delete(path)) => format!("deleted {path}"),
         Edit::Array(_, TargetEdit::Create(name)) => format!("got the target {name}"),
         Edit::Network(edit) => (crate::converged::hooks().predicate)(world, edit),
+        Edit::Hardware(_) => unreachable!("it has an event of its own"),
         Edit::Domain(name) => format!("got the name {name}"),
         Edit::Array(_, TargetEdit::Initiators(id, _) | TargetEdit::InitiatorIds(id, _)) => {
             format!("changed the initiators of {}", world.target_name(*id))

@@ -17,7 +17,7 @@ use crate::text::{count, rate};
 
 pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
     let new = |name| Description::new(world, name);
-    let of_nic = |name, nic: &NicId| match world.nics.get(*nic) {
+    let of_nic = |name, nic: &NicId| match world.nic_on_record(*nic) {
         Some(adapter) => new(name).by(&adapter.host).field("nic", nic),
         None => new(name).field("nic", nic),
     };
@@ -90,7 +90,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             new("NetworkAdded").field("network", network).text("The network {network} was created.")
         }
         Event::NicAdded(nic) => of_nic("NicAdded", nic)
-            .detail("network", &world.nics.get(*nic).map(|nic| nic.network))
+            .detail("network", &world.nic_on_record(*nic).map(|nic| nic.network))
             .text("{who} was plugged into {network}."),
         Event::NetworkCut { network, pairs } => new("NetworkCut")
             .field("network", network)
@@ -174,7 +174,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &Event) -> Description<'a> {
             .text_either(
                 world.arrays.contains(*array),
                 "The array {array} was added with a pool of {pool}.",
-                "An array was added.",
+                "The array {array} was added.",
             ),
         Event::ArraySet { array, change } => new("ArraySet")
             .field("array", array)
@@ -543,7 +543,7 @@ const fn on_off(on: bool) -> &'static str {
 fn target_name(world: &World, fault: Fault) -> String {
     match fault.struck {
         FaultTarget::Nic(nic) => {
-            format!("{} of {}", nic.text(world), world.nics.get(nic).map(|nic| nic.host).text(world))
+            format!("{} of {}", nic.text(world), world.nic_on_record(nic).map(|nic| nic.host).text(world))
         }
         FaultTarget::Witness(cluster) => FaultTarget::Cluster(cluster).text(world),
         other => other.text(world),

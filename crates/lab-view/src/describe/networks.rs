@@ -61,9 +61,11 @@ pub(crate) fn reword<'a>(plain: Description<'a>, event: &Event) -> Description<'
             "The adapter {nic} of {who} was enabled.",
             "The adapter {nic} of {who} was disabled.",
         ),
-        Event::NicAdded(nic) if !world.nics.contains(nic) => plain.text("A former adapter was added."),
+        Event::NicAdded(nic) if world.nic_on_record(nic).is_none() => {
+            plain.text("A former adapter was added.")
+        }
         Event::NicAdminStatus { nic, enabled } | Event::NicEnabled { nic, enabled }
-            if !world.nics.contains(nic) =>
+            if world.nic_on_record(nic).is_none() =>
         {
             plain.text_either(enabled, "A former adapter was enabled.", "A former adapter was disabled.")
         }
@@ -108,7 +110,7 @@ fn port_vlans(list: Option<&Name>) -> String {
 }
 
 fn adapter(world: &World, nic: NicId) -> Name {
-    world.nics.get(nic).map_or_else(|| "an adapter".into(), |it| it.name.clone())
+    world.nic_on_record(nic).map_or_else(|| "an adapter".into(), |it| it.name.clone())
 }
 
 /// The rest of the sentence, after the machine's name.

@@ -20,6 +20,7 @@ pub(super) fn describe<'a>(world: &'a World, event: &UpkeepEvent) -> Description
         UpkeepEvent::UpdateBlocked(host, obstacle) => update_obstacle(world, *obstacle).field("host", host),
         UpkeepEvent::Run(event) => run_event(world, *event),
         UpkeepEvent::Team(event) => (crate::converged::hooks().team_event)(world, event),
+        UpkeepEvent::Hardware(it) => (crate::converged::hooks().hardware_event)(world, &it.0, &it.1),
         UpkeepEvent::Edited(change) => {
             let (key, name) = edit::subject(world, change);
             new("Edited")

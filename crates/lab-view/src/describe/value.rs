@@ -36,10 +36,7 @@ macro_rules! named {
         }
     )*};
 }
-named!(
-    ArrayId: arrays.name, NetworkId: networks.name, NicId: nics.name,
-    ServiceId: services.spec.name, TargetId: targets.iqn
-);
+named!(ServiceId: services.spec.name, TargetId: targets.iqn);
 
 macro_rules! looked_up {
     ($($type:ty: $text:expr),*) => {$(
@@ -53,7 +50,10 @@ macro_rules! looked_up {
 looked_up!(
     FaultTarget: struck,
     CsvId: |world: &World, id| or_former(world.csvs.get(id).map(|it| &it.folder), &world.former_csvs, id),
-    LunId: |world: &World, id| or_former(world.luns.get(id).map(|it| &it.name), &world.former_luns, id),
+    LunId: |world: &World, id| world.lun_name(id).to_string(),
+    ArrayId: |world: &World, id| world.array_name(id).to_string(),
+    NetworkId: |world: &World, id| world.network_name(id).to_string(),
+    NicId: |world: &World, id| world.nic_on_record(id).map_or("?", |it| it.name.as_str()).to_owned(),
     VmId: |world: &World, id| or_former(world.vms.get(id).map(|it| &it.name), &world.former_vms, id),
     NodeId: node_name,
     NodeSet: node_names,

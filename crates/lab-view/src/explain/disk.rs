@@ -33,7 +33,7 @@ impl<'a> Lookback<'a> {
             FaultTarget::Host(id) => id == host || id == self.world.host_under(host),
             FaultTarget::Array(id) => Some(id) == array,
             FaultTarget::Network(network) => portal(network),
-            FaultTarget::Nic(nic) => self.world.nics.get(nic).is_some_and(|nic| nic.host == host),
+            FaultTarget::Nic(nic) => self.world.nic_on_record(nic).is_some_and(|nic| nic.host == host),
             FaultTarget::Witness(cluster) => may_be_witness && cluster == self.world.cluster_id(),
             FaultTarget::Cluster(_) | FaultTarget::Vm(_) | FaultTarget::Drive(_) => false,
         };
@@ -41,7 +41,7 @@ impl<'a> Lookback<'a> {
             Event::FaultInjected(fault) | Event::FaultCleared(fault) => at(fault),
             Event::NetworkCut { network, .. } | Event::NetworkMended(network) => portal(*network),
             Event::NicEnabled { nic, .. } | Event::NicAdminStatus { nic, .. } => {
-                self.world.nics.get(*nic).is_some_and(|nic| nic.host == host && portal(nic.network))
+                self.world.nic_on_record(*nic).is_some_and(|nic| nic.host == host && portal(nic.network))
             }
             Event::LunRevoked { lun: id, host: who } => Some(*id) == lun && *who == host,
             Event::FabricPath { host: who, array: id, up: false, .. } => *who == host && Some(*id) == array,

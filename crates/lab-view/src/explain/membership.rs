@@ -89,10 +89,10 @@ impl<'a> Lookback<'a> {
             Event::NicAdded(nic)
             | Event::NicEnabled { nic, enabled: true }
             | Event::NicAdminStatus { nic, enabled: true } => {
-                self.world.nics.get(*nic).is_some_and(|nic| ends(nic.host) && nic.network == network)
+                self.world.nic_on_record(*nic).is_some_and(|nic| ends(nic.host) && nic.network == network)
             }
             Event::FaultCleared(fault) => match fault.struck {
-                FaultTarget::Nic(nic) => self.world.nics.get(nic).is_some_and(|nic| ends(nic.host)),
+                FaultTarget::Nic(nic) => self.world.nic_on_record(nic).is_some_and(|nic| ends(nic.host)),
                 FaultTarget::Network(id) => id == network,
                 FaultTarget::Host(id) => ends(id),
                 FaultTarget::Witness(_)

@@ -50,7 +50,7 @@ pub fn of(world: &World, id: MigrationId, now: SimTime) -> Move {
         sends: Bytes(rate.bytes_per_sec() * PAGE_BYTES / u64::from(migration.policy.costs.page_bytes)),
         is_compressed: migration.transport == Transport::Compression,
         changes: Bytes(migration.work.per_second * PAGE_BYTES),
-        limit: rate_limit(world, migration, rate),
+        limit: rate_limit(migration, rate),
         reason: migration.reason,
     };
     Move {
@@ -96,14 +96,14 @@ fn steps(migration: &Migration, now: SimTime) -> Vec<Step> {
     steps
 }
 
-fn rate_limit(world: &World, migration: &Migration, rate: BitsPerSec) -> RateLimit {
+fn rate_limit(migration: &Migration, rate: BitsPerSec) -> RateLimit {
     let reaches = |limit: BitsPerSec| rate.0 >= limit.0 / 100 * 95;
     if migration.cut.is_some() {
         RateLimit::Cut
     } else if migration.policy.max_bandwidth.is_some_and(reaches) {
         RateLimit::Setting
-    } else if reaches(world.payload_rate(migration.network)) {
-        RateLimit::Network(world.networks[migration.network].bandwidth)
+    } else if reaches(migration.payload_rate()) {
+        RateLimit::Network(migration.bandwidth)
     } else if reaches(migration.transport.most()) {
         RateLimit::Transport(migration.transport)
     } else {

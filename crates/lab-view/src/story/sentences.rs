@@ -558,7 +558,7 @@ fn state_sentence(world: &World, reason: Reason, impacts: &[&Impact]) -> String 
             let network = world
                 .network_of_users(vm)
                 .filter(|_| world.teams().is_empty())
-                .map(|network| format!(" on {}", world.networks[network].name));
+                .map(|network| format!(" on {}", world.network_name(network)));
             format!("{names} {is} running, but {its} users{} cannot reach {it}.", network.unwrap_or_default())
         }
     }

@@ -1,11 +1,12 @@
 //! The network that an IP address of a cluster or role depends on (facts: roles §1).
 
 use lab_cluster::{CORE_GROUP, ClusterService, Database, InterfaceState};
-use lab_units::{ClusterId, GroupId, HostId, NicId};
+use lab_units::{ClusterId, GroupId, HostId, Name, NicId};
 
 use crate::admin::Key;
 use crate::network::connectivity::bits_of;
 use crate::state::{NetworkRole, Nic};
+use crate::upkeep::edit::Stored;
 use crate::upkeep::store::Place;
 use crate::world::{Cx, World};
 
@@ -78,6 +79,23 @@ impl World {
             holds,
         );
         has_first || stored(FURTHER_ADDRESSES).is_some_and(|all| all.split(';').any(holds))
+    }
+
+    /// The name of a cluster that has an address, its own or a role's, in the subnet of one of these adapters.
+    pub(crate) fn cluster_with_address_on(&self, nics: &[NicId]) -> Option<Name> {
+        let holds = |nic: &NicId| {
+            let cluster = self.cluster_of(self.nics[*nic].host)?;
+            let is_address = |(place, stored): &&(Place, Stored)| {
+                matches!(place, Place::Cluster(its, Key::Resource(..)) if *its == cluster)
+                    && [FIRST_ADDRESS, FURTHER_ADDRESSES].iter().any(|it| stored.key.is(it))
+            };
+            let mut given =
+                self.settings.iter().filter(is_address).flat_map(|it| it.1.value.as_str().split(';'));
+            (self.is_on_network_of(cluster, CORE_GROUP, *nic)
+                || given.any(|it| self.is_in_subnet_of(*nic, it)))
+            .then(|| self.clusters[cluster].name.clone())
+        };
+        nics.iter().find_map(holds)
     }
 
     fn is_in_subnet_of(&self, nic: NicId, address: &str) -> bool {

@@ -2,6 +2,7 @@
 
 use lab_units::{HostId, NetworkId};
 
+use crate::admin::Key;
 use crate::event::Event;
 use crate::network::connectivity::is_named_for_storage;
 use crate::state::NetworkRole;
@@ -35,6 +36,17 @@ impl World {
         self.merge_roles(&nodes, &known, &mut roles);
         for (network, role) in roles {
             self.cluster_mut().networks.entry(network).or_insert(role);
+        }
+    }
+
+    /// No cluster keeps a role, a setting or a place in its lists for a network that is removed.
+    pub(crate) fn forget_network_in_clusters(&mut self, network: NetworkId) {
+        for id in self.clusters.ids().collect::<Vec<_>>() {
+            let cluster = &mut self.cluster_part().clusters[id];
+            cluster.networks.remove(&network);
+            cluster.migration.order.retain(|it| *it != network);
+            cluster.migration.excluded.retain(|it| *it != network);
+            self.forget_settings(id, &|key| *key == Key::Network(network));
         }
     }
 

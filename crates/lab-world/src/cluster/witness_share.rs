@@ -65,6 +65,15 @@ impl World {
         })
     }
 
+    /// The name of a cluster whose witness is a share of this server.
+    pub(crate) fn cluster_with_share_on(&self, server: &Name) -> Option<Name> {
+        let is_there =
+            |share: &WitnessShare| WitnessShare::server(share.name.as_str()).is_some_and(|it| server.is(it));
+        let uses = |id| self.about(Some(id)).configured_witness() == Some(Witness::FileShare);
+        let (id, _) = self.witness_shares.iter().find(|(id, share)| is_there(share) && uses(**id))?;
+        Some(self.clusters.get(*id)?.name.clone())
+    }
+
     pub fn serves(&self, vm: VmId) -> bool {
         let state = self.vm_instance(vm).map(|(_, state)| state);
         matches!(state, Some(InstanceState::Running | InstanceState::Blackout))

@@ -74,6 +74,18 @@ impl World {
         self.count_storage_change();
     }
 
+    /// A guest's path knows its fabric by name.
+    pub(crate) fn rename_fabric_of_guests(&mut self, fabric: NetworkId, old: &Name, new: &Name) {
+        for vm in self.vms.ids().filter(|vm| self.vms[*vm].hbas.contains(&fabric)).collect::<Vec<_>>() {
+            for place in 0..self.vms[vm].san.len() {
+                let path = &self.vms[vm].san[place];
+                if path.over == *old && self.array_of(path.lun).1 == ArrayKind::FibreChannel {
+                    self.compute_part().vms[vm].san[place].over = new.clone();
+                }
+            }
+        }
+    }
+
     /// True if a LUN is unmasked for the addresses that a VM uses now.
     pub(crate) fn is_granted_to_vm(&self, vm: VmId, lun: LunId) -> bool {
         let lun = &self.luns[lun];

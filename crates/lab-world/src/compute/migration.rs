@@ -136,11 +136,13 @@ impl World {
         policy.costs.setup += wait;
         let copy = Precopy::new(policy, self.vms[vm].layout.clone(), cx.now());
         let (memory, work) = (self.vms[vm].assigned, self.vms[vm].work);
+        let bandwidth = self.networks[network].bandwidth;
         let migration = self.compute_part().migrations.insert(Migration {
             vm,
             from,
             to,
             network,
+            bandwidth,
             started: cx.now(),
             paused: None,
             ended: None,
@@ -398,12 +400,28 @@ impl World {
         }
     }
 
+    /// The running copies on a network go on with its new bandwidth.
+    pub(crate) fn on_bandwidth_changed(&mut self, network: NetworkId, cx: &mut Cx<'_>) {
+        let bandwidth = self.networks[network].bandwidth;
+        for (_, migration) in self.compute_part().migrations.iter_mut() {
+            if migration.network == network && migration.state == MigrationState::Running {
+                migration.bandwidth = bandwidth;
+            }
+        }
+        self.schedule_rate_update(cx);
+    }
+
     pub(crate) fn skip_migration_id(&mut self) {
         self.compute_part().migrations.skip();
     }
 }
 
 impl Migration {
+    /// The rate of its network after protocol overhead.
+    pub fn payload_rate(&self) -> BitsPerSec {
+        crate::network::connectivity::payload_of(self.bandwidth)
+    }
+
     /// True if all pages have arrived, but a cut link blocks the handover.
     fn waits_for_its_link(&self) -> bool {
         self.cut.is_some() && self.copy.as_ref().is_some_and(|copy| copy.phase() == Phase::Handover)

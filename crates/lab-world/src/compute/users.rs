@@ -28,6 +28,11 @@ impl World {
         self.users.get(&vm).map(|users| users.network)
     }
 
+    /// The VMs whose users were on a removed network find new ones when they next run.
+    pub(crate) fn forget_users_on(&mut self, network: NetworkId) {
+        self.compute_part().users.retain(|_, users| users.network != network);
+    }
+
     /// Checks the VMs on these hosts, and the VMs in which these guests run.
     pub(crate) fn watch_users_on(&mut self, machines: &[HostId], cx: &mut Cx<'_>) {
         let on =

@@ -3,12 +3,13 @@
 use lab_units::map::{Map, Set};
 
 use lab_kernel::SimTime;
-use lab_units::{Bytes, HostId, Shared};
+use lab_units::{Bytes, HostId, Name, Shared};
 
 use crate::command::{HostSpec, PathPolicy};
 use crate::event::Event;
+use crate::hardware::admit_new_name;
 use crate::limits::{Limit, admit_count, admit_hardware};
-use crate::refusal::Refusal;
+use crate::refusal::{HardwareRefusal, Refusal};
 use crate::state::{Host, Power};
 use crate::transport::Transport;
 use crate::upkeep::Trust;
@@ -87,6 +88,26 @@ impl World {
         machine.migration_port = port.unwrap_or(machine.migration_port);
         let (drive, port) = (machine.system_drive, machine.migration_port);
         cx.emit(Event::HostSet { host, drive, port });
+    }
+
+    /// Simplified: the new name holds at once, where Windows needs a restart.
+    pub(crate) fn admit_rename_host(&self, id: HostId, name: &Name) -> Result<(), Refusal> {
+        let host = self.hosts.get(id).ok_or(Refusal::Gone)?;
+        self.admit_physical(id)?;
+        if host.membership.is_some() {
+            return Err(HardwareRefusal::NodeKeepsName(host.name.clone()).into());
+        }
+        if let Some(cluster) = self.cluster_with_share_on(&host.name) {
+            return Err(HardwareRefusal::NameInPath(host.name.clone(), cluster).into());
+        }
+        let arrays = self.arrays.values().filter(|_| self.target_server_on(id).is_some());
+        admit_new_name(&host.name, name, arrays.map(|it| &it.name))?;
+        if host.name.is(name.as_str()) { Ok(()) } else { self.admit_computer_name(name) }
+    }
+
+    pub(crate) fn rename_host(&mut self, host: HostId, name: Name) {
+        self.rename_storage_of(host, &name);
+        self.host_part().hosts[host].name = name;
     }
 
     /// Takes a host out of the rack. Nothing may refer to it any more.

@@ -134,9 +134,7 @@ impl World {
 
     /// A link's rate after protocol overhead.
     pub fn payload_rate(&self, network: NetworkId) -> BitsPerSec {
-        let (data, frame) = timing::LINK_PAYLOAD;
-        let whole = u128::from(self.networks[network].bandwidth.0) * u128::from(data);
-        BitsPerSec((whole / u128::from(frame)) as u64)
+        payload_of(self.networks[network].bandwidth)
     }
 
     /// Networks that the cluster uses, those without clients first.
@@ -384,6 +382,9 @@ impl World {
     }
 
     pub(crate) fn on_route_due(&mut self, key: RouteKey, generation: u32, cx: &mut Cx<'_>) {
+        if !self.networks.contains(key.2) {
+            return;
+        }
         let (now, loss) = (cx.now(), self.loss(key));
         let Some(route) =
             self.network_part().routes.get_mut(&key).filter(|route| route.generation == generation)
@@ -533,6 +534,11 @@ fn watch_route(route: &mut Route, (host, peer, network): RouteKey, loss: Loss, c
     if let Some(at) = next {
         cx.at(at, Due::Route { host, peer, network, generation: route.generation });
     }
+}
+
+pub(crate) fn payload_of(bandwidth: BitsPerSec) -> BitsPerSec {
+    let (data, frame) = timing::LINK_PAYLOAD;
+    BitsPerSec((u128::from(bandwidth.0) * u128::from(data) / u128::from(frame)) as u64)
 }
 
 pub(crate) fn is_named_for_storage(network: &Name) -> bool {

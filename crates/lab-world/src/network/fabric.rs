@@ -13,8 +13,8 @@ use lab_units::{ArrayId, BitsPerSec, HostId, Name, NetworkId, NicId};
 
 use crate::command::{ArrayKind, HbaSpec, ZoneMembers};
 use crate::event::Event;
-use crate::limits::{Limit, admit_count, admit_name, admit_once, admit_range};
-use crate::refusal::{Quantity, Refusal, StorageRefusal};
+use crate::limits::{Limit, admit_bandwidth, admit_count, admit_name, admit_once};
+use crate::refusal::{Refusal, StorageRefusal};
 use crate::state::{Array, Network, Nic, Power, Zone};
 use crate::world::{Cx, World};
 
@@ -73,7 +73,7 @@ impl World {
     pub(crate) fn admit_fabric(&self, name: &Name, bandwidth: BitsPerSec) -> Result<(), Refusal> {
         admit_name(name, self.networks.values().map(|network| &network.name))?;
         admit_count(self.networks.len(), Limit::NETWORKS)?;
-        admit_range(bandwidth, BitsPerSec(1_000), BitsPerSec::giga(1_000), Quantity::Bandwidth)
+        admit_bandwidth(bandwidth)
     }
 
     pub(crate) fn add_fabric(&mut self, name: Name, bandwidth: BitsPerSec, cx: &mut Cx<'_>) {
@@ -177,6 +177,15 @@ impl World {
             }
         }
         *self.network_part().networks = networks;
+    }
+
+    /// Removes an array from all zones, and its paths without an event.
+    pub(crate) fn forget_ports_of_array(&mut self, array: ArrayId) {
+        let part = self.network_part();
+        part.fabric_paths.retain(|path| path.1 != array);
+        for zone in part.networks.iter_mut().flat_map(|(_, network)| network.fabric.iter_mut().flatten()) {
+            zone.members.arrays.retain(|it| *it != array);
+        }
     }
 
     /// Logs each fabric path that came up or went down, except for hosts that are off.

@@ -7,7 +7,7 @@ use lab_units::{BitsPerSec, HostId, Name, NicId};
 
 use crate::command::{NetworkSpec, NicSpec};
 use crate::event::Event;
-use crate::limits::{Limit, admit_count, admit_name, admit_range};
+use crate::limits::{Limit, admit_bandwidth, admit_count, admit_name, admit_range};
 use crate::network::connectivity::{admit_address, bits_of, prefix_of};
 use crate::refusal::{Quantity, Refusal};
 use crate::state::{Network, Nic, Power};
@@ -36,7 +36,7 @@ impl World {
         admit_name(&spec.name, self.networks.values().map(|network| &network.name))?;
         admit_address(spec.subnet.as_str(), true)?;
         admit_count(self.networks.len(), Limit::NETWORKS)?;
-        admit_range(spec.bandwidth, BitsPerSec(1_000), BitsPerSec::giga(1_000), Quantity::Bandwidth)?;
+        admit_bandwidth(spec.bandwidth)?;
         admit_range(spec.latency_nanos, 0, SimDuration::from_secs(10).as_nanos(), Quantity::Latency)?;
         admit_range(spec.loss_permille, 0, 1_000, Quantity::Loss)
     }
@@ -160,10 +160,12 @@ impl World {
                 let [a, b, c, d] = bits.to_be_bytes();
                 Name::from(format!("{a}.{b}.{c}.{d}"))
             })
-            .find(|address| {
-                self.nics.values().all(|nic| nic.address != *address) && !self.is_address_of_role(address)
-            })
+            .find(|address| self.is_free_address(address))
             .expect("numbers do not run out")
+    }
+
+    pub(super) fn is_free_address(&self, address: &Name) -> bool {
+        self.nics.values().all(|nic| nic.address != *address) && !self.is_address_of_role(address)
     }
 
     /// False for a host's adapter on a virtual switch or a team. A guest takes its adapters for hardware.

@@ -2,6 +2,7 @@
 
 pub(crate) mod connectivity;
 pub mod converged;
+mod edit;
 mod fabric;
 pub(crate) mod guest;
 mod hardware;

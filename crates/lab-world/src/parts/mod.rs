@@ -17,8 +17,8 @@ use lab_units::map::{Map, Set};
 use lab_cluster::Witness;
 use lab_kernel::SimTime;
 use lab_units::{
-    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, Name, NetworkId, ServiceId, Shared, TargetId,
-    VmId,
+    Arena, ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, Name, NetworkId, NicId, ServiceId, Shared,
+    TargetId, VmId,
 };
 
 use crate::fault::{Armed, Fault};
@@ -27,7 +27,7 @@ use crate::precopy::Policy;
 use crate::route::Route;
 use crate::service::Service;
 use crate::state::{
-    Array, ClusterInfo, Csv, Lun, Migrations, Network, Target, Transfer, ValidationReport, WitnessShare,
+    Array, ClusterInfo, Csv, Lun, Migrations, Network, Nic, Target, Transfer, ValidationReport, WitnessShare,
 };
 use crate::upkeep::UpkeepDue;
 use crate::upkeep::edit::{Devices, Stored};
@@ -129,6 +129,9 @@ state! {
         /// Switches with their subnets.
         pub networks: Arena<NetworkId, Network>,
         pub nics: Nics,
+        /// What old events say of removed networks and adapters. No rule reads them.
+        pub(crate) former_networks: Vec<(NetworkId, Name)>,
+        pub(crate) former_nics: Vec<(NicId, Nic)>,
         /// Who hears whom on which network: (listener, speaker, network).
         pub routes: Shared<Map<(HostId, HostId, NetworkId), Route>>,
         /// Teams, and the virtual adapters of hosts.
@@ -143,8 +146,9 @@ state! {
         pub luns: Arena<LunId, Lun>,
         pub targets: Arena<TargetId, Target>,
         pub csvs: Arena<CsvId, Csv>,
-        /// The names that deleted disks and volumes have in old events. No rule reads them.
-        pub former_luns: Vec<(LunId, Name)>,
+        /// The names that deleted arrays, disks and volumes have in old events. No rule reads them.
+        pub(crate) former_arrays: Vec<(ArrayId, Name)>,
+        pub(crate) former_luns: Vec<(LunId, Name)>,
         pub former_csvs: Vec<(CsvId, Name)>,
         /// The shared volumes that were removed, with their disks and folders. Their files are still there.
         pub(crate) unshared_disks: Vec<(CsvId, LunId, Name)>,
@@ -306,6 +310,9 @@ impl World {
             csvs: Arena::default(),
             former_vms: Vec::new(),
             former_roles: Vec::new(),
+            former_networks: Vec::new(),
+            former_nics: Vec::new(),
+            former_arrays: Vec::new(),
             former_luns: Vec::new(),
             former_csvs: Vec::new(),
             unshared_disks: Vec::new(),

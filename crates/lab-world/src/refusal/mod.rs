@@ -6,6 +6,7 @@ mod affinity;
 mod arrangement;
 mod cluster;
 mod guest;
+mod hardware;
 mod host;
 mod network;
 mod quantity;
@@ -17,6 +18,7 @@ pub use affinity::AffinityRefusal;
 pub use arrangement::ArrangementRefusal;
 pub use cluster::ClusterRefusal;
 pub use guest::GuestRefusal;
+pub use hardware::HardwareRefusal;
 pub use host::HostRefusal;
 pub use network::NetworkRefusal;
 pub use quantity::Quantity;
@@ -314,6 +316,7 @@ refusals! {
             remedy it.words().1, rule "facts: cloudstack §8";
         Spaces(it: lab_spaces::Refusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Network(it: NetworkRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
+        Hardware(it: HardwareRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Guest(it: GuestRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
         Affinity(it: AffinityRefusal) as it.code() => "{it}", remedy it.remedy(), rule it.rule();
     }

@@ -7,8 +7,8 @@ use lab_units::{ArrayId, Bytes, HostId, LunId, Name, TargetId, VmId};
 
 use crate::command::{ArrayKind, ArraySpec, LunSpec, TargetSpec};
 use crate::event::Event;
-use crate::limits::{Limit, admit_count, admit_name, admit_once, admit_range};
-use crate::refusal::{Quantity, Refusal, StorageRefusal};
+use crate::limits::{Limit, admit_capacity, admit_count, admit_lun_size, admit_name, admit_once};
+use crate::refusal::{Refusal, StorageRefusal};
 use crate::scsi::{Abilities, LogicalUnit};
 use crate::state::{Array, Lun, Target, VmHome};
 use crate::upkeep::{UpkeepEvent, log};
@@ -60,7 +60,7 @@ impl Lun {
 impl World {
     pub(crate) fn admit_array(&self, spec: &ArraySpec) -> Result<(), Refusal> {
         admit_name(&spec.name, self.arrays.values().map(|array| &array.name))?;
-        admit_range(spec.pool, Bytes::mib(1), Bytes::gib(16_384 * 1_024), Quantity::Disk)?;
+        admit_capacity(spec.pool)?;
         match (spec.kind, spec.network) {
             (ArrayKind::Iscsi | ArrayKind::Smb, None) => Err(Refusal::PortalWithoutNetwork),
             (kind, Some(network)) => self.admit_wire(network, kind == ArrayKind::FibreChannel).map(|_| ()),
@@ -78,7 +78,7 @@ impl World {
         admit_name(&spec.name, self.luns.values().map(|lun| &lun.name))?;
         self.admit_file_on_server(spec)?;
         admit_count(self.luns.len(), Limit::LUNS)?;
-        admit_range(spec.size, Bytes::mib(1), Bytes::gib(64 * 1_024), Quantity::Disk)?;
+        admit_lun_size(spec.size)?;
         if spec.thin { Ok(()) } else { self.admit_pool_room(spec.array, spec.size) }
     }
 
@@ -170,9 +170,13 @@ impl World {
     }
 
     pub(crate) fn extend_lun(&mut self, id: LunId, size: Bytes, cx: &mut Cx<'_>) {
-        let lun = &mut self.storage_part().luns[id];
-        (lun.size, lun.allocated) = (size, if lun.thin { lun.allocated } else { size });
+        self.resize_lun(id, size);
         log(UpkeepEvent::LunExtended(id, size), cx);
+    }
+
+    pub(super) fn resize_lun(&mut self, id: LunId, size: Bytes) {
+        let lun = &mut self.storage_part().luns[id];
+        (lun.size, lun.allocated) = (size, if lun.thin { lun.allocated.min(size) } else { size });
     }
 
     pub(crate) fn admit_target(&self, spec: &TargetSpec) -> Result<(), Refusal> {

@@ -3,6 +3,7 @@
 pub(crate) mod backup;
 mod csvfs;
 pub(crate) mod disk;
+mod edit;
 mod hardware;
 mod held_reads;
 mod initiator;

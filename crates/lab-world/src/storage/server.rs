@@ -6,8 +6,8 @@
 use lab_units::{ArrayId, Bytes, HostId, LunId, Name, NetworkId};
 
 use crate::command::{ArrayKind, ArraySpec, LunSpec};
-use crate::limits::{Limit, admit_count, admit_name, admit_range};
-use crate::refusal::{Quantity, Refusal};
+use crate::limits::{Limit, admit_count, admit_lun_size, admit_name};
+use crate::refusal::Refusal;
 use crate::upkeep::edit::{Owner, Stored};
 use crate::upkeep::store::Place;
 use crate::world::{Cx, World};
@@ -103,7 +103,7 @@ impl World {
             admit_name(&LOCAL_DRIVES.into(), self.arrays.values().map(|array| &array.name))?;
         }
         admit_count(self.luns.len(), Limit::LUNS)?;
-        admit_range(size, Bytes::mib(1), Bytes::gib(64 * 1_024), Quantity::Disk)?;
+        admit_lun_size(size)?;
         self.local_drives.map_or(Ok(()), |array| self.admit_pool_room(array, size))
     }
 

@@ -7,6 +7,7 @@ use lab_units::{Bytes, GroupId, HostId, LunId, Name, VmId, WindowsVersion, filin
 use super::edit::Edit;
 use super::{NameState, Obstacle, RunEvent, Stage, TrustChange, VmChange};
 use crate::converged::{MemberState, TeamEvent};
+use crate::hardware::HardwareEdit;
 use crate::invariant::Touched;
 use crate::{BackupState, World};
 
@@ -62,6 +63,8 @@ pub enum UpkeepEvent {
     Team(Box<TeamEvent>),
     /// Quorum was forced from a database that lacks this role.
     RoleLost(GroupId),
+    /// The part that had this name was changed or removed.
+    Hardware(Box<(Name, HardwareEdit)>),
 }
 
 filings! { pub(crate) UpkeepEvent {
@@ -93,7 +96,7 @@ filings! { pub(crate) UpkeepEvent {
     Self::VmRemoved(_) => Information, VMMS, 13003;
     Self::Renumbered(..) | Self::RoleLost(_) | Self::DiskTest(_, true) | Self::Leftover(_, true) => Warning, LAB;
     Self::Vm(..) | Self::Edited(_) | Self::Memory(..) | Self::Trust(..) | Self::Upgraded(..) | Self::LetterSet(..)
-    | Self::LunExtended(..) | Self::DiskTest(_, false) | Self::Leftover(_, false)
+    | Self::LunExtended(..) | Self::DiskTest(_, false) | Self::Leftover(_, false) | Self::Hardware(_)
         => Information, LAB;
 } }
 

@@ -61,7 +61,7 @@ commands! { |world, now, cx|
                 Edit::Vm(vm, _) => world.cluster_of_vm(*vm),
                 Edit::Host(host, _) | Edit::File(host, _) => world.cluster_of(*host),
                 Edit::Network(edit) => edit.host().and_then(|host| world.cluster_of(host)),
-                Edit::Array(..) | Edit::Domain(_) => None,
+                Edit::Array(..) | Edit::Domain(_) | Edit::Hardware(_) => None,
             },
             skip edit.skip_ids(world);
         Vm(vm: VmId, change: VmChange) =>

@@ -5,7 +5,7 @@
 
 use lab_units::{HostId, NicId};
 
-use super::{Run, Test, Verdict, network};
+use super::{Line, Run, Subject, Test, Topic, Verdict, network};
 use crate::converged::Endpoint;
 use crate::state::{Finding, Outcome, Switch};
 use crate::world::World;
@@ -28,7 +28,7 @@ pub(crate) fn refine(world: &World, hosts: &[HostId], findings: &mut Vec<Finding
     }
     if adapters().filter_map(|nic| world.team_with(nic)).any(|team| team.is_embedded()) {
         findings.extend(world.finding(
-            &Test { category: TEAMING.0, name: TEAMING.1, run: Run::Hosts(teaming) },
+            &Test { category: TEAMING.0, name: TEAMING.1, topic: Topic::Switches, run: Run::Hosts(teaming) },
             hosts,
             &[],
         ));
@@ -46,8 +46,7 @@ fn interfaces(world: &World, hosts: &[HostId], host: HostId) -> Vec<NicId> {
 
 /// Assumed: the test fails only if two nodes have no path at all.
 fn communication(world: &World, hosts: &[HostId]) -> Verdict {
-    let nodes: Vec<_> =
-        hosts.iter().map(|it| (world.host_name(*it), interfaces(world, hosts, *it))).collect();
+    let nodes: Vec<_> = hosts.iter().map(|it| (*it, interfaces(world, hosts, *it))).collect();
     let (mut outcome, mut lines) = (Outcome::Warning, Vec::new());
     for (index, (one, own)) in nodes.iter().enumerate() {
         for (other, theirs) in &nodes[index + 1..] {
@@ -57,12 +56,17 @@ fn communication(world: &World, hosts: &[HostId]) -> Verdict {
             match working.len() {
                 0 => {
                     outcome = Outcome::Failed;
-                    lines.push(format!("{one} and {other} do not reach each other."));
+                    lines.push(network::apart(world, *one, *other));
                 }
-                1 => lines.push(format!(
-                    "Node {other} is reachable from node {one} by only one pair of network interfaces. \
-                     Make sure that this path is highly available, or add a network."
-                )),
+                1 => {
+                    let text = format!(
+                        "Node {} is reachable from node {} by only one pair of network interfaces. \
+                         Make sure that this path is highly available, or add a network.",
+                        world.host_name(*other),
+                        world.host_name(*one)
+                    );
+                    lines.push(Line::new(&[Subject::Network(world.nics[working[0].0].network)], text));
+                }
                 _ => (),
             }
         }
@@ -71,15 +75,17 @@ fn communication(world: &World, hosts: &[HostId]) -> Verdict {
 }
 
 /// `None` if they are in different subnets, and so need not reach each other.
-fn unreachable(world: &World, from: NicId, to: NicId) -> Option<String> {
+fn unreachable(world: &World, from: NicId, to: NicId) -> Option<Line> {
     (world.subnet_of_adapter(from)? == world.subnet_of_adapter(to)?).then(|| {
+        let about = [Subject::Nic(from), Subject::Nic(to)];
         let (from, to) = (&world.nics[from], &world.nics[to]);
         let [one, other] = [from, to].map(|nic| format!("{} - {}", world.host_name(nic.host), nic.name));
-        format!(
+        let text = format!(
             "Network interfaces {one} and {other} are on the same cluster network, yet address {} is not \
              reachable from {} using UDP on port 3343.",
             to.address, from.address
-        )
+        );
+        Line::new(&about, text)
     })
 }
 
@@ -90,9 +96,10 @@ fn teaming(world: &World, hosts: &[HostId]) -> Verdict {
         let (first, namesake) = switches().find(|(_, it)| it.name == switch.name)?;
         let mut settings = settings(world, first, namesake).into_iter().zip(settings(world, host, switch));
         let ((what, one), (_, other)) = settings.find(|(one, other)| one != other)?;
-        let (name, first, host) = (&switch.name, world.host_name(first), world.host_name(host));
-        Some(format!(
-            "The virtual switch '{name}' differs in {what}: {one} on {first}, but {other} on {host}."
+        let (name, first, own) = (&switch.name, world.host_name(first), world.host_name(host));
+        Some(Line::of_host(
+            host,
+            format!("The virtual switch '{name}' differs in {what}: {one} on {first}, but {other} on {own}."),
         ))
     };
     let differences = switches().filter_map(difference).collect();

@@ -8,22 +8,75 @@ mod storage;
 mod system;
 
 use lab_cluster::{Order, Wanted, Witness};
-use lab_units::{HostId, LunId};
+use lab_units::{HostId, LunId, NetworkId, NicId};
 
 use crate::command::Feature;
 use crate::due::Due;
 use crate::event::Event;
 use crate::refusal::Refusal;
-use crate::state::{Finding, Outcome, ValidationReport};
+use crate::state::{Finding, Host, Outcome, ValidationReport};
 use crate::upkeep::{UpkeepDue, UpkeepEvent};
 use crate::world::{Cx, World};
 
 crate::parts::part!(validate_part -> ValidatePart);
 
+/// What a test is concerned with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Topic {
+    /// The Hyper-V role and the required services.
+    Roles,
+    Switches,
+    Networks,
+    /// Potential disks, arbitration and reservations.
+    SharedDisks,
+    FileSystems,
+    System,
+}
+
+/// A part that something is wrong with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Subject {
+    Host(HostId),
+    Network(NetworkId),
+    Nic(NicId),
+    Lun(LunId),
+    /// A LUN as one host sees it, or fails to.
+    Disk(HostId, LunId),
+}
+
+/// One line of a finding.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    pub text: String,
+    /// Empty if the line reports nothing wrong, or concerns no part. A test may succeed although a line has subjects.
+    pub about: Vec<Subject>,
+}
+
+impl Line {
+    /// A line about no part.
+    pub fn plain(text: impl Into<String>) -> Self {
+        Self { text: text.into(), about: Vec::new() }
+    }
+
+    fn new(about: &[Subject], text: String) -> Self {
+        Self { text, about: about.to_vec() }
+    }
+
+    fn of_host(host: HostId, text: String) -> Self {
+        Self::new(&[Subject::Host(host)], text)
+    }
+}
+
+/// A line for each host of which `say` has something to say.
+fn host_lines(world: &World, hosts: &[HostId], say: &dyn Fn(&Host) -> Option<String>) -> Vec<Line> {
+    hosts.iter().filter_map(|host| Some(Line::of_host(*host, say(&world.hosts[*host])?))).collect()
+}
+
 /// One test of the wizard.
 struct Test {
     category: &'static str,
     name: &'static str,
+    topic: Topic,
     run: Run,
 }
 
@@ -37,16 +90,16 @@ enum Run {
 /// How a test ended, with what it found.
 struct Verdict {
     outcome: Outcome,
-    lines: Vec<String>,
+    lines: Vec<Line>,
 }
 
 impl Verdict {
     fn success(line: impl Into<String>) -> Self {
-        Self { outcome: Outcome::Success, lines: vec![line.into()] }
+        Self { outcome: Outcome::Success, lines: vec![Line::plain(line)] }
     }
 
     /// Returns `outcome` with the problems, or success with the text `fine` if there are none.
-    fn unless(problems: Vec<String>, outcome: Outcome, fine: &str) -> Self {
+    fn unless(problems: Vec<Line>, outcome: Outcome, fine: &str) -> Self {
         if problems.is_empty() { Self::success(fine) } else { Self { outcome, lines: problems } }
     }
 }
@@ -56,61 +109,97 @@ const TESTS: &[Test] = &[
     Test {
         category: "Hyper-V Configuration",
         name: "Validate Hyper-V Role Installed",
+        topic: Topic::Roles,
         run: Run::Hosts(system::hyper_v),
     },
     Test {
         category: "Hyper-V Configuration",
         name: "Validate Hyper-V Virtual Machine Network Configuration",
+        topic: Topic::Switches,
         run: Run::Hosts(system::switches),
     },
     Test {
         category: "Hyper-V Configuration",
         name: "Validate Matching Processor Manufacturers",
+        topic: Topic::System,
         run: Run::Hosts(system::processors),
     },
     Test {
         category: "Network",
         name: "Validate Cluster Network Configuration",
+        topic: Topic::Networks,
         run: Run::Hosts(network::configuration),
     },
-    Test { category: "Network", name: "Validate IP Configuration", run: Run::Hosts(network::addresses) },
-    Test { category: "Network", name: network::COMMUNICATION, run: Run::Hosts(network::communication) },
-    Test { category: "Storage", name: "List Potential Cluster Disks", run: Run::ListDisks },
-    Test { category: "Storage", name: "Validate Disk Arbitration", run: Run::Disks(storage::arbitration) },
-    Test { category: "Storage", name: "Validate File System", run: Run::Disks(storage::file_system) },
+    Test {
+        category: "Network",
+        name: "Validate IP Configuration",
+        topic: Topic::Networks,
+        run: Run::Hosts(network::addresses),
+    },
+    Test {
+        category: "Network",
+        name: network::COMMUNICATION,
+        topic: Topic::Networks,
+        run: Run::Hosts(network::communication),
+    },
+    Test {
+        category: "Storage",
+        name: "List Potential Cluster Disks",
+        topic: Topic::SharedDisks,
+        run: Run::ListDisks,
+    },
+    Test {
+        category: "Storage",
+        name: "Validate Disk Arbitration",
+        topic: Topic::SharedDisks,
+        run: Run::Disks(storage::arbitration),
+    },
+    Test {
+        category: "Storage",
+        name: "Validate File System",
+        topic: Topic::FileSystems,
+        run: Run::Disks(storage::file_system),
+    },
     Test {
         category: "Storage",
         name: "Validate SCSI-3 Persistent Reservation",
+        topic: Topic::SharedDisks,
         run: Run::Disks(storage::persistent_reservation),
     },
     Test {
         category: "System Configuration",
         name: "Validate Active Directory Configuration",
+        topic: Topic::System,
         run: Run::Hosts(system::domain),
     },
     Test {
         category: "System Configuration",
         name: "Validate Operating System Edition",
+        topic: Topic::System,
         run: Run::Hosts(system::edition),
     },
     Test {
         category: "System Configuration",
         name: "Validate Operating System Version",
+        topic: Topic::System,
         run: Run::Hosts(system::version),
     },
     Test {
         category: "System Configuration",
         name: "Validate Required Services",
+        topic: Topic::Roles,
         run: Run::Hosts(system::services),
     },
     Test {
         category: "System Configuration",
         name: "Validate Software Update Levels",
+        topic: Topic::System,
         run: Run::Hosts(system::updates),
     },
     Test {
         category: "System Configuration",
         name: "Validate System Drive Variable",
+        topic: Topic::System,
         run: Run::Hosts(system::drives),
     },
 ];
@@ -157,7 +246,7 @@ impl World {
             Run::ListDisks => storage::potential_disks(self, hosts, skipped),
             Run::Disks(run) => storage::run(run, self, hosts, skipped)?,
         };
-        Some(Finding { category: test.category, test: test.name, outcome, lines })
+        Some(Finding { category: test.category, test: test.name, topic: test.topic, outcome, lines })
     }
 
     pub(crate) fn admit_disk_test(&self, lun: LunId) -> Result<(), Refusal> {

@@ -1,10 +1,10 @@
 //! Networks among the hosts.
 
+use lab_cluster::host_rules;
 use lab_units::map::{Map, Set};
+use lab_units::{HostId, NetworkId, NicId};
 
-use lab_units::{HostId, NetworkId};
-
-use super::Verdict;
+use super::{Line, Subject, Verdict};
 use crate::state::Outcome;
 use crate::world::World;
 
@@ -21,30 +21,82 @@ pub(super) fn configuration(world: &World, hosts: &[HostId]) -> Verdict {
     match common(world, hosts).as_slice() {
         [] => Verdict {
             outcome: Outcome::Failed,
-            lines: vec!["No network connects all nodes, not counting storage.".to_owned()],
+            lines: vec![Line::plain("No network connects all nodes, not counting storage.")],
         },
         [only] => Verdict {
             outcome: Outcome::Warning,
-            lines: vec![format!(
-                "Only the network {} connects all nodes: it is a single point of failure.",
-                world.networks[*only].name
+            lines: vec![Line::new(
+                &[Subject::Network(*only)],
+                format!(
+                    "Only the network {} connects all nodes: it is a single point of failure.",
+                    world.networks[*only].name
+                ),
             )],
         },
         many => Verdict::success(format!("{} networks connect all nodes, not counting storage.", many.len())),
     }
 }
 
-pub(super) fn addresses(world: &World, _: &[HostId]) -> Verdict {
-    let mut owners: Map<&str, Vec<String>> = Map::new();
-    for nic in world.nics.values().filter(|nic| nic.has_address()) {
-        owners.entry(nic.address.as_str()).or_default().push(world.host_name(nic.host).to_string());
+/// Facts: validation §5.
+pub(super) fn addresses(world: &World, hosts: &[HostId]) -> Verdict {
+    let mut lines = duplicates(world);
+    let outcome = if lines.is_empty() { Outcome::Warning } else { Outcome::Failed };
+    for host in hosts {
+        let mut earlier = Vec::new();
+        for id in world.nics.ids_of(*host).filter(|id| world.nics[*id].enabled) {
+            let nic = &world.nics[id];
+            if nic.address.as_str().starts_with("169.254.") {
+                let text = format!(
+                    "The adapter {} of {} has the automatic private address {} (APIPA).",
+                    nic.name,
+                    world.host_name(*host),
+                    nic.address
+                );
+                lines.push(Line::new(&[Subject::Nic(id)], text));
+            } else {
+                lines.extend(earlier.iter().find_map(|first| shared_subnet(world, *first, id)));
+                earlier.push(id);
+            }
+        }
     }
-    let twice = owners
-        .into_iter()
-        .filter(|(_, hosts)| hosts.len() > 1)
-        .map(|(address, hosts)| format!("The address {address} is in use on {}.", hosts.join(" and ")))
-        .collect();
-    Verdict::unless(twice, Outcome::Failed, "No address is in use twice.")
+    Verdict::unless(lines, outcome, "No address is in use twice.")
+}
+
+fn duplicates(world: &World) -> Vec<Line> {
+    let mut owners: Map<&str, Vec<NicId>> = Map::new();
+    for (id, nic) in world.nics.iter().filter(|(_, nic)| nic.has_address()) {
+        owners.entry(nic.address.as_str()).or_default().push(id);
+    }
+    let line = |(address, nics): (&str, Vec<NicId>)| {
+        let hosts: Vec<String> =
+            nics.iter().map(|it| world.host_name(world.nics[*it].host).to_string()).collect();
+        let text = format!("The address {address} is in use on {}.", hosts.join(" and "));
+        Line { text, about: nics.into_iter().map(Subject::Nic).collect() }
+    };
+    owners.into_iter().filter(|(_, nics)| nics.len() > 1).map(line).collect()
+}
+
+/// From 2016 on, two adapters of a host may share a subnet if they are on the same switch.
+fn shared_subnet(world: &World, first: NicId, second: NicId) -> Option<Line> {
+    let subnet = world.subnet_of_adapter(first).filter(|it| world.subnet_of_adapter(second) == Some(*it))?;
+    let (one, other) = (&world.nics[first], &world.nics[second]);
+    let host = &world.hosts[one.host];
+    let why = match world.lan_of(one.network) == world.lan_of(other.network) {
+        true if host_rules(host.era).several_adapters_per_subnet => return None,
+        true => "a cluster uses only the first",
+        false => "a cluster takes their two networks for one",
+    };
+    let text = format!(
+        "The adapters {} and {} of {} are both in the subnet {subnet}: {why}.",
+        one.name, other.name, host.name
+    );
+    Some(Line::new(&[Subject::Nic(first), Subject::Nic(second)], text))
+}
+
+/// Two hosts without any path.
+pub(super) fn apart(world: &World, one: HostId, other: HostId) -> Line {
+    let text = format!("{} and {} do not reach each other.", world.host_name(one), world.host_name(other));
+    Line::new(&[Subject::Host(one), Subject::Host(other)], text)
 }
 
 /// Two nodes that only one network connects have a single point of failure, too (facts: validation §5).
@@ -62,11 +114,7 @@ pub(super) fn communication(world: &World, hosts: &[HostId]) -> Verdict {
                 lone.insert(*only);
             }
             if talking.is_empty() {
-                deaf.push(format!(
-                    "{} and {} do not reach each other.",
-                    world.host_name(*a),
-                    world.host_name(*b)
-                ));
+                deaf.push(apart(world, *a, *b));
             }
         }
     }
@@ -75,7 +123,8 @@ pub(super) fn communication(world: &World, hosts: &[HostId]) -> Verdict {
     }
     let single = |network: &NetworkId| {
         let name = &world.networks[*network].name;
-        format!("Some nodes reach each other on {name} alone: it is a single point of failure.")
+        let text = format!("Some nodes reach each other on {name} alone: it is a single point of failure.");
+        Line::new(&[Subject::Network(*network)], text)
     };
     Verdict::unless(lone.iter().map(single).collect(), Outcome::Warning, "All nodes reach each other.")
 }

@@ -6,7 +6,7 @@ use lab_cluster::Witness;
 use lab_spaces::{Contents, Drive, DriveFault, Media, Refusal, Rules, Spaces};
 use lab_units::{BitsPerSec, HostId};
 
-use super::{Run, Test, Verdict};
+use super::{Line, Run, Subject, Test, Topic, Verdict};
 use crate::command::Edition;
 use crate::spaces::local::PLAIN_MODEL;
 use crate::state::{Finding, Outcome};
@@ -15,8 +15,18 @@ use crate::world::World;
 pub const CATEGORY: &str = "Storage Spaces Direct";
 
 const TESTS: &[Test] = &[
-    Test { category: CATEGORY, name: "Validate Storage Spaces Direct Support", run: Run::Hosts(support) },
-    Test { category: CATEGORY, name: "Verify Node and Disk Configuration", run: Run::Hosts(drives) },
+    Test {
+        category: CATEGORY,
+        name: "Validate Storage Spaces Direct Support",
+        topic: Topic::System,
+        run: Run::Hosts(support),
+    },
+    Test {
+        category: CATEGORY,
+        name: "Verify Node and Disk Configuration",
+        topic: Topic::SharedDisks,
+        run: Run::Hosts(drives),
+    },
 ];
 
 /// Every test by category and name.
@@ -32,8 +42,8 @@ pub fn findings(world: &World, hosts: &[HostId]) -> Vec<Finding> {
 
 #[derive(Default)]
 struct Problems {
-    failures: Vec<String>,
-    warnings: Vec<String>,
+    failures: Vec<Line>,
+    warnings: Vec<Line>,
 }
 
 impl Problems {
@@ -46,12 +56,16 @@ impl Problems {
 /// Facts: s2d D1.
 fn support(world: &World, hosts: &[HostId]) -> Verdict {
     let mut found = Problems::default();
-    found.failures.extend(Spaces::default().check_node_count(hosts.len()).err().map(|it| it.to_string()));
-    for host in hosts.iter().map(|host| &world.hosts[*host]) {
+    found
+        .failures
+        .extend(Spaces::default().check_node_count(hosts.len()).err().map(|it| Line::plain(it.to_string())));
+    for (id, host) in hosts.iter().map(|host| (*host, &world.hosts[*host])) {
         if !Rules::of(host.era).exists {
-            found.failures.push(format!("{} needs Windows Server 2016 or later.", host.name));
+            found
+                .failures
+                .push(Line::of_host(id, format!("{} needs Windows Server 2016 or later.", host.name)));
         } else if host.edition != Edition::Datacenter {
-            found.failures.push(Refusal::edition(&host.name).to_string());
+            found.failures.push(Line::of_host(id, Refusal::edition(&host.name).to_string()));
         }
     }
     let is_on_fast_network = |host: &HostId| {
@@ -62,12 +76,15 @@ fn support(world: &World, hosts: &[HostId]) -> Verdict {
         world.hosts[*host].guest.is_some() || fast.any(|(id, _)| world.nic_on(*host, id).is_some())
     };
     for host in hosts.iter().filter(|host| !is_on_fast_network(host)) {
-        found.warnings.push(format!("{} has no network of 10 Gbit/s or more.", world.host_name(*host)));
+        let text = format!("{} has no network of 10 Gbit/s or more.", world.host_name(*host));
+        found.warnings.push(Line::of_host(*host, text));
     }
     match world.configured_witness().filter(|_| hosts.iter().any(|host| world.node_of(*host).is_some())) {
-        Some(Witness::Disk(_)) => found.failures.push(Refusal::disk_witness().to_string()),
+        Some(Witness::Disk(lun)) => {
+            found.failures.push(Line::new(&[Subject::Lun(lun)], Refusal::disk_witness().to_string()))
+        }
         None if hosts.len() == 2 => {
-            found.warnings.push("Two nodes need a file share or cloud witness.".into())
+            found.warnings.push(Line::plain("Two nodes need a file share or cloud witness."))
         }
         Some(Witness::FileShare | Witness::Cloud) | None => (),
     }
@@ -94,8 +111,11 @@ fn drives(world: &World, hosts: &[HostId]) -> Verdict {
             + world.plain_drives(host).count();
         if all > own.len() {
             let (name, left_out) = (world.host_name(host), all - own.len());
-            found.warnings.push(format!(
-                "The pool cannot use {left_out} of the drives of {name}; Get-PhysicalDisk shows why."
+            found.warnings.push(Line::of_host(
+                host,
+                format!(
+                    "The pool cannot use {left_out} of the drives of {name}; Get-PhysicalDisk shows why."
+                ),
             ));
         }
     }
@@ -106,9 +126,8 @@ fn drives(world: &World, hosts: &[HostId]) -> Verdict {
             .zip(&kinds)
             .map(|(host, it)| format!("{} has {it}", world.host_name(*host)))
             .collect();
-        found
-            .warnings
-            .push(format!("All nodes need the same types and number of drives: {}.", each.join(", ")));
+        let text = format!("All nodes need the same types and number of drives: {}.", each.join(", "));
+        found.warnings.push(Line { text, about: hosts.iter().copied().map(Subject::Host).collect() });
     }
     found.verdict(&format!("Every node has {}.", kinds.first().map_or("none", String::as_str)))
 }
@@ -122,12 +141,15 @@ fn check_counts(world: &World, host: HostId, own: &[&Drive], cache: &[&Drive], f
         let is_enough_for_course = capacity >= Spaces::capacity_drives_needed(true)
             && own.iter().all(|it| it.spec.model.is(PLAIN_MODEL));
         let list = if is_enough_for_course { &mut found.warnings } else { &mut found.failures };
-        list.push(format!("{name} needs {needed} capacity drives, and has {capacity}."));
+        list.push(Line::of_host(host, format!("{name} needs {needed} capacity drives, and has {capacity}.")));
     }
     if !cache.is_empty() {
-        found.failures.extend(Spaces::check_cache_drives(&name, &own_cache).err().map(|it| it.to_string()));
+        let refusal = Spaces::check_cache_drives(&name, &own_cache).err();
+        found.failures.extend(refusal.map(|it| Line::of_host(host, it.to_string())));
     } else if !is_virtual && own.iter().any(|it| it.spec.media == Media::Hdd) {
-        found.warnings.push(format!("The HDDs of {name} need a cache of SSD or NVMe drives."));
+        found
+            .warnings
+            .push(Line::of_host(host, format!("The HDDs of {name} need a cache of SSD or NVMe drives.")));
     }
 }
 

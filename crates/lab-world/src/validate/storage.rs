@@ -3,7 +3,7 @@
 use lab_cluster::{GroupKind, GroupState, Witness, host_rules};
 use lab_units::{HostId, LunId};
 
-use super::Verdict;
+use super::{Line, Subject, Verdict};
 use crate::state::Outcome;
 use crate::world::World;
 
@@ -53,31 +53,33 @@ pub(super) fn run(test: DiskTest, world: &World, hosts: &[HostId], skipped: &[Lu
 
 /// The tests that depend on a disk every node sees do not run without one (facts: validation §1).
 fn canceled() -> Verdict {
-    Verdict { outcome: Outcome::Canceled, lines: vec!["There is no disk that every node sees.".to_owned()] }
+    Verdict { outcome: Outcome::Canceled, lines: vec![Line::plain("There is no disk that every node sees.")] }
 }
 
 /// From 2012 on a disk that only some nodes see can be clustered, too (facts: validation §5).
 pub(super) fn potential_disks(world: &World, hosts: &[HostId], skipped: &[LunId]) -> Verdict {
     let disks = disks(world, hosts);
     let partly = hosts.iter().all(|host| host_rules(world.hosts[*host].era).takes_partly_shared_disks);
-    let lines: Vec<String> = disks
+    let lines: Vec<Line> = disks
         .iter()
         .map(|(lun, all)| {
             let name = &world.luns[*lun].name;
-            match (*all, partly) {
+            let text = match (*all, partly) {
                 (true, _) if skipped.contains(lun) => format!("{name} is in use, so it is not tested."),
                 (true, _) => format!("{name} is seen by every node."),
                 (false, true) => {
                     format!("{name} is not seen by every node: only those that see it can own it.")
                 }
                 (false, false) => format!("{name} is not seen by every node."),
-            }
+            };
+            let blind = hosts.iter().filter(|host| world.disk_number(**host, *lun).is_none());
+            Line { text, about: blind.map(|host| Subject::Disk(*host, *lun)).collect() }
         })
         .collect();
     if disks.iter().any(|(_, all)| *all || partly) {
         return Verdict { outcome: Outcome::Success, lines };
     }
-    let lines = if lines.is_empty() { vec!["No node sees a shared disk.".to_owned()] } else { lines };
+    let lines = if lines.is_empty() { vec![Line::plain("No node sees a shared disk.")] } else { lines };
     Verdict { outcome: Outcome::Warning, lines }
 }
 
@@ -86,7 +88,10 @@ pub(super) fn persistent_reservation(world: &World, _: &[HostId], disks: Vec<Lun
     let wrong = disks
         .into_iter()
         .filter(|lun| !world.luns[*lun].unit.abilities().reservations)
-        .map(|lun| format!("The disk {} does not support persistent reservations.", world.luns[lun].name))
+        .map(|lun| {
+            let text = format!("The disk {} does not support persistent reservations.", world.luns[lun].name);
+            Line::new(&[Subject::Lun(lun)], text)
+        })
         .collect();
     Verdict::unless(wrong, Outcome::Failed, "Every tested disk supports persistent reservations.")
 }
@@ -96,7 +101,10 @@ pub(super) fn arbitration(world: &World, hosts: &[HostId], disks: Vec<LunId>) ->
         .into_iter()
         .flat_map(|lun| hosts.iter().map(move |host| (lun, *host)))
         .filter(|(lun, host)| !world.reaches_lun(*host, *lun))
-        .map(|(lun, host)| format!("{} does not answer {}.", world.luns[lun].name, world.host_name(host)))
+        .map(|(lun, host)| {
+            let text = format!("{} does not answer {}.", world.luns[lun].name, world.host_name(host));
+            Line::new(&[Subject::Disk(host, lun)], text)
+        })
         .collect();
     Verdict::unless(wrong, Outcome::Failed, "Every node can take every tested disk.")
 }
@@ -104,11 +112,14 @@ pub(super) fn arbitration(world: &World, hosts: &[HostId], disks: Vec<LunId>) ->
 pub(super) fn file_system(world: &World, _: &[HostId], disks: Vec<LunId>) -> Verdict {
     let wrong = disks
         .into_iter()
-        .map(|lun| &world.luns[lun])
-        .filter(|lun| lun.volume().is_none_or(|volume| volume.damaged))
-        .map(|lun| match lun.volume() {
-            Some(_) => format!("The file system on {} is damaged.", lun.name),
-            None => format!("The disk {} is not formatted.", lun.name),
+        .filter_map(|id| {
+            let lun = &world.luns[id];
+            let text = match lun.volume() {
+                Some(volume) if volume.damaged => format!("The file system on {} is damaged.", lun.name),
+                Some(_) => return None,
+                None => format!("The disk {} is not formatted.", lun.name),
+            };
+            Some(Line::new(&[Subject::Lun(id)], text))
         })
         .collect();
     Verdict::unless(

@@ -21,6 +21,7 @@ use lab_world::command::{
 use lab_world::fault::Moment;
 use lab_world::guest::{Pattern, Profile};
 use lab_world::guest_os::GuestCommand as Gst;
+use lab_world::hardware::HardwareEdit;
 use lab_world::service::{ServiceKind, ServiceSpec};
 use lab_world::state::NetworkRole;
 use lab_world::transport::Transport;
@@ -94,6 +95,22 @@ fn target_edit(
     edit: impl FnOnce(&mut Dice<'_>) -> Option<TargetEdit>,
 ) -> Option<Command> {
     Some(Upkeep(Upk::Edit(Edit::Array(dice.array()?, edit(dice)?))))
+}
+
+fn hardware_edit(dice: &mut Dice<'_>) -> Option<HardwareEdit> {
+    Some(match dice.below(14) {
+        0 => HardwareEdit::RenameHost(dice.host()?, dice.new_name()),
+        1 => HardwareEdit::RenameNetwork(dice.network()?, dice.new_name()),
+        2 => HardwareEdit::RenameArray(dice.array()?, dice.new_name()),
+        3 => HardwareEdit::RenameLun(dice.lun()?, dice.new_name()),
+        4 => HardwareEdit::Subnet(dice.network()?, format!("10.{}.0.0/24", 20 + dice.below(200)).into()),
+        5 => HardwareEdit::Bandwidth(dice.network()?, BitsPerSec::giga(dice.one_of([1, 10, 25]))),
+        6 => HardwareEdit::Capacity(dice.array()?, Bytes::gib(dice.one_of([600, 4_096, 65_536]))),
+        7 => HardwareEdit::LunSize(dice.lun()?, dice.size()),
+        8..11 => HardwareEdit::RemoveNic(dice.nic()?),
+        11 | 12 => HardwareEdit::RemoveNetwork(dice.network()?),
+        _ => HardwareEdit::RemoveArray(dice.array()?),
+    })
 }
 
 fn run_options(dice: &mut Dice<'_>) -> RunOptions {
@@ -522,6 +539,7 @@ kinds! { |d|
         Some(TargetEdit::InitiatorIds(d.target()?, vec![format!("DnsName:{}", d.name()).into()]))
     })?;
     1, Upkeep(Upk::Edit(Edit::Domain(_))) => Upkeep(Upk::Edit(Edit::Domain("contoso.com".into())));
+    14, Upkeep(Upk::Edit(Edit::Hardware(_))) => hardware_edit(d)?.into();
     3, AddPassThrough { .. } => AddPassThrough { vm: d.vm()?, disk: d.disk()?, ide: d.flag() };
     4, RemovePassThrough { .. } => RemovePassThrough { vm: d.vm()?, disk: d.disk()? };
     4, AddClusterDisk(_) => AddClusterDisk(d.lun()?);

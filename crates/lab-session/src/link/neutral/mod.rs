@@ -14,6 +14,7 @@ use lab_cluster::{DomainChange, Order};
 use lab_units::Name;
 use lab_units::map::{Map, Set};
 use lab_world::admin::Admin;
+use lab_world::hardware::HardwareEdit;
 use lab_world::preset::Preset;
 use lab_world::upkeep::Upkeep;
 use lab_world::upkeep::edit::{Edit, HostEdit};
@@ -93,6 +94,12 @@ impl NeutralNames {
             Command::Cluster(Order::ChangeDomain(DomainChange::Create(name, _))) => {
                 self.add_unless_generic(name, "Location");
             }
+            Command::Upkeep(Upkeep::Edit(Edit::Hardware(edit))) => match &**edit {
+                HardwareEdit::RenameHost(_, name) => self.add(name.as_str(), "HOST"),
+                HardwareEdit::RenameNetwork(_, name) => self.add_unless_generic(name, "Network"),
+                HardwareEdit::RenameLun(_, name) => self.add_unless_generic(name, "Volume"),
+                _ => (),
+            },
             Command::Spaces(order) => {
                 if let spaces::Order::AddVolume(spec) = &**order {
                     self.add_unless_generic(&spec.name, "Volume");

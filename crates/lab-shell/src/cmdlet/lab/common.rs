@@ -32,6 +32,16 @@ pub(super) const HOST_NAMES: Param = Param::new("Name", Kind::List(&Names::Host.
     .at(0)
     .required()
     .from_pipe(Pipe::Either);
+pub(super) const NEW_NAME: Param = Param::new("NewName", Kind::Text, "Its new name.");
+
+/// Carries out the changes of the part that `-Name` names.
+pub(super) fn edit_part(run: &mut Invocation<'_>, commands: Vec<Command>) -> Result<(), ErrorRecord> {
+    if commands.is_empty() {
+        return Err(nothing_to_set(run));
+    }
+    let name = run.word("Name");
+    commands.into_iter().try_for_each(|command| run.carry_out(&name, command).map(drop))
+}
 
 /// Submits a command for each object that `param` names.
 pub(super) fn submit_for_each<Id>(

@@ -30,6 +30,7 @@ mod get_labhost;
 mod get_lablink;
 mod get_lablun;
 mod get_labmigration;
+mod get_labnetwork;
 mod get_labpath;
 mod get_labplacement;
 mod get_labquorummatrix;
@@ -55,9 +56,12 @@ mod new_labservice;
 mod new_labwitnessshare;
 mod new_labzone;
 mod redo_lab;
+mod remove_labarray;
 mod remove_labhost;
 mod remove_labiscsitarget;
 mod remove_lablun;
+mod remove_labnetwork;
+mod remove_labnic;
 mod remove_labzone;
 mod rename_labbranch;
 mod resize_lablun;
@@ -66,8 +70,10 @@ mod set_labarray;
 mod set_labdomain;
 pub(crate) mod set_labhost;
 mod set_labiscsitarget;
+mod set_lablun;
 mod set_labmigrationnetwork;
 pub(crate) mod set_labmigrationpolicy;
+mod set_labnetwork;
 mod set_labnic;
 mod set_labtime;
 mod set_labvm;
@@ -149,6 +155,7 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &get_lablink::CMDLET,
     &get_lablun::CMDLET,
     &get_labmigration::CMDLET,
+    &get_labnetwork::CMDLET,
     &get_labpath::CMDLET,
     &get_labplacement::CMDLET,
     &get_labquorummatrix::CMDLET,
@@ -174,9 +181,12 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &new_labwitnessshare::CMDLET,
     &new_labzone::CMDLET,
     &redo_lab::CMDLET,
+    &remove_labarray::CMDLET,
     &remove_labhost::CMDLET,
     &remove_labiscsitarget::CMDLET,
     &remove_lablun::CMDLET,
+    &remove_labnetwork::CMDLET,
+    &remove_labnic::CMDLET,
     &remove_labzone::CMDLET,
     &rename_labbranch::CMDLET,
     &resize_lablun::CMDLET,
@@ -185,8 +195,10 @@ pub(super) const ALL: &[&Cmdlet] = &[
     &set_labdomain::CMDLET,
     &set_labhost::CMDLET,
     &set_labiscsitarget::CMDLET,
+    &set_lablun::CMDLET,
     &set_labmigrationnetwork::CMDLET,
     &set_labmigrationpolicy::CMDLET,
+    &set_labnetwork::CMDLET,
     &set_labnic::CMDLET,
     &set_labtime::CMDLET,
     &set_labvm::CMDLET,

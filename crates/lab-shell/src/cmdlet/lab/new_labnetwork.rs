@@ -8,7 +8,7 @@ use super::common::rate;
 use crate::bind::signature::{Kind, Param};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
-use crate::value::{Object, TimeSpan};
+use crate::value::TimeSpan;
 
 /// One switch between two machines of a rack; assumed.
 const LATENCY: TimeSpan = TimeSpan::from_nanos(100_000);
@@ -43,14 +43,9 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         latency_nanos: u64::try_from(latency.nanos()).unwrap_or(u64::MAX),
         loss_permille: run.count("LossPermille").unwrap_or(0),
     };
-    let object = Object::new("LabNetwork")
-        .with("Name", spec.name.as_str())
-        .with("Subnet", spec.subnet.as_str())
-        .with("Bandwidth", spec.bandwidth.to_string())
-        .with("Latency", latency)
-        .with("LossPermille", spec.loss_permille);
+    let network = run.world().networks.next_id();
     if run.carry_out(&run.word("Name"), Command::AddNetwork(spec))? {
-        run.emit(object);
+        run.emit(super::get_labnetwork::object(run.world(), network));
     }
     Ok(())
 }

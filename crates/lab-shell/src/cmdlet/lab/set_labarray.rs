@@ -1,9 +1,10 @@
-//! `Set-LabArray`: an array's target software and portals.
+//! `Set-LabArray`: an array's name, pool, target software and portals.
 
 use lab_world::Command;
 use lab_world::command::{ArrayChange, Licence};
+use lab_world::hardware::HardwareEdit;
 
-use super::common::nothing_to_set;
+use super::common::{NEW_NAME, edit_part};
 use crate::bind::signature::{Kind, Param, Pipe};
 use crate::cmdlet::{Cmdlet, Example, Input, Invocation, Run};
 use crate::error::ErrorRecord;
@@ -15,9 +16,14 @@ const PORT: Kind = Kind::List(&Kind::IntIn(1, 65_535));
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-LabArray",
     aliases: &[],
-    synopsis: "Makes an iSCSI array an ordinary computer with target software: its firewall, its licence, its cache. Gives any iSCSI array a further portal.",
+    synopsis: "Makes an iSCSI array an ordinary computer with target software: its firewall, its licence, its cache. Gives any iSCSI array a further portal, and any array another pool or name.",
     signature: &[
-        Param::new("Name", Names::Array.kind(), "Which array.").at(0).required().from_pipe(Pipe::Either),
+        // Released scripts may abbreviate it to -N.
+        Param::new("Name", Names::Array.kind(), "Which array.")
+            .at(0)
+            .required()
+            .alias(&["N"])
+            .from_pipe(Pipe::Either),
         Param::new(
             "HomeMade",
             Kind::Switch,
@@ -36,6 +42,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
         ),
         Param::new("Cache", Kind::Bool, "Caches its slow disks."),
         Param::new("AddPortal", Names::Network.kind(), "Any iSCSI array: one more portal, on this network."),
+        Param::new("Pool", Kind::Size, "The capacity of its pool; at least what is taken."),
+        NEW_NAME,
     ],
     input: Input::Each,
     changes: true,
@@ -47,16 +55,15 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
 };
 
 fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
-    let name = run.word("Name");
-    let array = find::array(run.world(), &name)?;
+    let array = find::array(run.world(), &run.word("Name"))?;
     let portal = run.text("AddPortal").map(|name| find::network(run.world(), name)).transpose()?;
-    if portal.is_none() && changes(run).is_empty() {
-        return Err(nothing_to_set(run));
-    }
-    for change in changes(run).into_iter().chain(portal.map(ArrayChange::Portal)) {
-        run.carry_out(&name, Command::SetArray { array, change })?;
-    }
-    Ok(())
+    let changes = changes(run).into_iter().chain(portal.map(ArrayChange::Portal));
+    let edits = [
+        run.bytes("Pool").map(|size| HardwareEdit::Capacity(array, size)),
+        run.text("NewName").map(|name| HardwareEdit::RenameArray(array, name.into())),
+    ];
+    let commands = changes.map(|change| Command::SetArray { array, change });
+    edit_part(run, commands.chain(edits.into_iter().flatten().map(Command::from)).collect())
 }
 
 fn changes(run: &Invocation<'_>) -> Vec<ArrayChange> {

@@ -1,7 +1,8 @@
-//! `Set-LabHost`: a host's memory and its reserve, system drive, firewall, authentication and MPIO policy.
+//! `Set-LabHost`: a host's name, memory and its reserve, system drive, firewall, authentication and MPIO policy.
 
 use lab_world::Command;
 use lab_world::command::{HostAccess, PathPolicy};
+use lab_world::hardware::HardwareEdit;
 use lab_world::upkeep::edit::{Edit, HostEdit};
 use lab_world::upkeep::{TrustChange, Upkeep};
 
@@ -15,7 +16,7 @@ use crate::lab::Names;
 pub(super) const CMDLET: Cmdlet = Cmdlet {
     name: "Set-LabHost",
     aliases: &[],
-    synopsis: "Sets a host's memory and its reserve, system drive, firewall, clock, delegation or multipath policy.",
+    synopsis: "Sets a host's name, memory and its reserve, system drive, firewall, clock, delegation or multipath policy.",
     signature: &[
         Param::new("Host", Kind::List(&Names::Host.kind()), "Which hosts.")
             .at(0)
@@ -52,6 +53,7 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
             Kind::Size,
             "The memory that Windows keeps from the VMs; 2GB by default, or half of a smaller host.",
         ),
+        Param::new("NewName", Kind::Text, "Its new name, which holds at once; not for a node."),
     ],
     input: Input::None,
     changes: true,
@@ -133,6 +135,7 @@ fn run(run: &mut Invocation<'_>) -> Result<(), ErrorRecord> {
         commands.extend(
             sizes.into_iter().flatten().map(|edit| Command::Upkeep(Upkeep::Edit(Edit::Host(host, edit)))),
         );
+        commands.extend(run.text("NewName").map(|name| HardwareEdit::RenameHost(host, name.into()).into()));
         if commands.is_empty() {
             return Err(nothing_to_set(run));
         }

@@ -81,7 +81,7 @@ impl<'a> Period<'a> {
             Condition::Paused(host) => (world.host_name(host), "paused"),
             Condition::Out(host) => (world.host_name(host), "out of the cluster"),
             Condition::CutOff(host, network) => (
-                format!("The interface of {} on {}", world.host_name(host), world.networks[network].name)
+                format!("The interface of {} on {}", world.host_name(host), world.network_name(network))
                     .into(),
                 "failed or unreachable",
             ),

@@ -37,7 +37,7 @@ pub(super) fn report_html(findings: &[Finding]) -> Html {
         findings.iter().filter(move |finding| finding.outcome == outcome).map(move |finding| {
             html! {
                 <tr>
-                    <th scope="row">{ finding.test }<p class="quiet small">{ finding.lines.join(" ") }</p></th>
+                    <th scope="row">{ finding.test }<p class="quiet small">{ finding.lines.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join(" ") }</p></th>
                     <td>{ status(mark, word) }</td>
                 </tr>
             }

@@ -57,7 +57,7 @@ impl World {
         if nic.host == host { Ok(nic) } else { Err(Refusal::NicOfOtherHost) }
     }
 
-    pub(super) fn admit_physical_adapter(&self, nic: NicId) -> Result<(), Refusal> {
+    pub(in crate::network) fn admit_physical_adapter(&self, nic: NicId) -> Result<(), Refusal> {
         if self.is_physical(nic) {
             Ok(())
         } else {

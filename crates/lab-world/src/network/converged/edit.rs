@@ -97,6 +97,11 @@ impl From<NetworkEdit> for Command {
 
 impl Edit {
     /// True if it needs the code that [`install`](super::install) brings.
+    pub fn is_late(&self) -> bool {
+        self.is_converged() || matches!(self, Self::Hardware(_))
+    }
+
+    /// True if it is about teams, the virtual adapters of hosts, VLANs or limits.
     pub fn is_converged(&self) -> bool {
         use HostEdit::{AddAdapter, AddSwitch, AddressInSubnet, RemoveAdapter, RenameAdapter};
         match self {
@@ -199,7 +204,7 @@ impl World {
                 let vm = &self.vms[vm];
                 vm.guest.or((!vm.san.is_empty()).then_some(vm.registered))
             }
-            Edit::Array(..) | Edit::File(..) | Edit::Domain(_) => None,
+            Edit::Array(..) | Edit::File(..) | Edit::Domain(_) | Edit::Hardware(_) => None,
         };
         // A new link between switches may have put the adapters of any machine on another network.
         if self.switching.linked.len() > links {

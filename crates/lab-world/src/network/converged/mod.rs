@@ -34,6 +34,7 @@ pub use streams::Stream;
 pub use teams::{TeamChange, TeamEvent};
 pub use vlans::vlan_ids;
 
+use crate::hardware::HardwareEdit;
 use crate::refusal::Refusal;
 use crate::spaces::Paths;
 use crate::state::VmHome;
@@ -76,7 +77,8 @@ impl Switching {
     }
 }
 
-/// All ways from the rest of the World into this code. A page leaves it out of its first load, and calls [`install`].
+/// All ways from the rest of the World into this code, and into that of [`HardwareEdit`]. A page leaves both out of its
+/// first load, and calls [`install`].
 pub(crate) struct Hooks {
     pub(crate) admit: fn(&World, &Edit) -> Result<(), Refusal>,
     pub(crate) admit_plain_switch: fn(&World, NicId) -> Result<(), Refusal>,
@@ -84,6 +86,8 @@ pub(crate) struct Hooks {
     pub(crate) admit_upgrade: fn(&World, HostId, WindowsVersion) -> Result<(), Refusal>,
     pub(crate) validate: fn(&World, &[HostId], &mut Vec<crate::state::Finding>),
     pub(crate) edit: fn(&mut World, Edit, &mut Cx<'_>),
+    pub(crate) admit_hardware: fn(&World, &HardwareEdit) -> Result<(), Refusal>,
+    pub(crate) edit_hardware: fn(&mut World, HardwareEdit, &mut Cx<'_>),
     pub(crate) watch_teams: fn(&mut World, &mut Cx<'_>),
     pub(crate) watch_vm: fn(&mut World, VmId, &mut Cx<'_>),
     pub(crate) forget_removed: fn(&mut World),
@@ -107,7 +111,7 @@ pub(crate) struct Hooks {
 
 static HOOKS: OnceLock<Hooks> = OnceLock::new();
 
-/// With the feature `late`, this must be called before the first edit that [`Edit::is_converged`].
+/// With the feature `late`, this must be called before the first edit that [`Edit::is_late`].
 pub fn install() {
     HOOKS.get_or_init(|| Hooks {
         admit: World::admit_converged,
@@ -116,6 +120,8 @@ pub fn install() {
         admit_upgrade: World::admit_switches_in,
         validate: crate::validate::converged::refine,
         edit: World::edit_converged,
+        admit_hardware: World::admit_hardware_edit,
+        edit_hardware: World::edit_hardware,
         watch_teams: World::watch_teams,
         watch_vm: World::watch_vm_on_team,
         forget_removed: World::forget_removed_adapters,

@@ -53,6 +53,18 @@ impl World {
         self.copy_cuts(first);
     }
 
+    /// Forgets a network that is removed. Returns the first of the switches that stay linked without it.
+    pub(in crate::network) fn unlink_switch(&mut self, gone: NetworkId) -> Option<NetworkId> {
+        let heir = self.networks_beside(gone).find(|it| *it != gone && !self.is_carried(*it))?;
+        let switching = &mut **self.network_part().switching;
+        switching.copied.remove(&gone);
+        for pairs in [&mut switching.linked, &mut switching.carried] {
+            pairs.iter_mut().filter(|it| it.1 == gone).for_each(|it| it.1 = heir);
+            pairs.retain(|it| it.0 != gone && it.0 != it.1);
+        }
+        Some(heir)
+    }
+
     /// Linked switches with the same subnet are one network to the adapters on teams.
     pub(super) fn first_with_subnet(&self, network: NetworkId) -> NetworkId {
         if self.lan_of(network) == network {
@@ -89,7 +101,7 @@ impl World {
 
     /// After `changed` was cut or repaired: a carried subnet has the cuts of all its switches, and is down once they all
     /// are. What was done to the subnet itself stays.
-    pub(super) fn copy_cuts(&mut self, changed: NetworkId) {
+    pub(in crate::network) fn copy_cuts(&mut self, changed: NetworkId) {
         let (carried, switches): (Vec<_>, Vec<_>) =
             self.networks_beside(changed).partition(|it| self.is_carried(*it));
         let are_down = switches.iter().all(|it| self.networks[*it].down);

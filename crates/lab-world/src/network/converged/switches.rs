@@ -45,7 +45,7 @@ impl World {
     }
 
     /// Refuses an adapter that a virtual switch or a team has, or that is on a virtual switch itself.
-    pub(super) fn admit_free_adapter(&self, id: NicId) -> Result<(), Refusal> {
+    pub(in crate::network) fn admit_free_adapter(&self, id: NicId) -> Result<(), Refusal> {
         let name = self.nics[id].name.clone();
         match (self.switch_with(id), self.team_with(id).filter(|team| team.adapter != id)) {
             (Some(switch), _) => Err(HostRefusal::AdapterInSwitch(name, switch.name.clone()).into()),
@@ -177,7 +177,7 @@ impl World {
         self.forget_removed_adapters();
     }
 
-    pub(super) fn forget_removed_adapters(&mut self) {
+    pub(in crate::network) fn forget_removed_adapters(&mut self) {
         let part = self.network_part();
         part.switching.adapters.retain(|nic, _| part.nics.contains(*nic));
         part.switching.options.retain(|nic, _| part.nics.contains(*nic));

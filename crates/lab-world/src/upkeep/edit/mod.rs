@@ -12,6 +12,7 @@ use lab_units::{ArrayId, HostId, LunId, Name, TargetId, VmId};
 use super::store::admit_value;
 use super::{UpkeepEvent, log};
 use crate::converged::{NetworkEdit, hooks};
+use crate::hardware::HardwareEdit;
 use crate::refusal::Refusal;
 use crate::state::VmHome;
 use crate::world::{Cx, World};
@@ -37,6 +38,8 @@ pub enum Edit {
     Domain(Name),
     /// Of teams, VLANs and limits.
     Network(Box<NetworkEdit>),
+    /// Of the parts in the rack.
+    Hardware(Box<HardwareEdit>),
 }
 
 impl Edit {
@@ -55,7 +58,8 @@ impl Edit {
             | Self::Host(..)
             | Self::Array(..)
             | Self::File(..)
-            | Self::Domain(_) => (),
+            | Self::Domain(_)
+            | Self::Hardware(_) => (),
         }
     }
 }
@@ -137,17 +141,22 @@ impl World {
             Edit::File(host, edit) => self.admit_file_edit(*host, edit),
             Edit::Domain(name) => self.admit_domain_name(name),
             Edit::Network(_) => Ok(()),
+            Edit::Hardware(edit) => (hooks().admit_hardware)(self, edit),
         }?;
         if edit.is_converged() { (hooks().admit)(self, edit) } else { Ok(()) }
     }
 
     pub(super) fn edit(&mut self, edit: Edit, cx: &mut Cx<'_>) {
-        // A medium has an event of its own.
-        if !matches!(&edit, Edit::Vm(_, VmEdit::Store(stored)) if stored.key.is(DVD_DRIVE)) {
+        let has_own_event = match &edit {
+            Edit::Vm(_, VmEdit::Store(stored)) => stored.key.is(DVD_DRIVE),
+            other => matches!(other, Edit::Hardware(_)),
+        };
+        if !has_own_event {
             log(UpkeepEvent::Edited(Box::new(edit.clone())), cx);
         }
         match edit {
             Edit::Network(_) => (hooks().edit)(self, edit, cx),
+            Edit::Hardware(edit) => (hooks().edit_hardware)(self, *edit, cx),
             _ if edit.is_converged() => (hooks().edit)(self, edit, cx),
             Edit::Vm(vm, edit) => self.edit_vm(vm, edit, cx),
             Edit::Host(host, edit) => self.edit_host(host, edit, cx),

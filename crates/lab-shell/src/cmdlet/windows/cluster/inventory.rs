@@ -3,6 +3,7 @@
 use lab_units::HostId;
 use lab_world::World;
 use lab_world::state::{Finding, Outcome};
+use lab_world::validate::{Line, Topic};
 
 use crate::cmdlet::windows::hardware::{caption, make};
 use crate::cmdlet::windows::host::initiator_name;
@@ -35,6 +36,12 @@ pub(super) fn tests() -> impl Iterator<Item = (&'static str, &'static str)> {
 pub(super) fn findings(world: &World, hosts: &[HostId]) -> [Finding; 4] {
     LISTS.map(|(test, describe)| {
         let lines = hosts.iter().map(|&host| format!("{}: {}", world.host_name(host), describe(world, host)));
-        Finding { category: CATEGORY, test, outcome: Outcome::Success, lines: lines.collect() }
+        Finding {
+            category: CATEGORY,
+            test,
+            topic: Topic::System,
+            outcome: Outcome::Success,
+            lines: lines.map(Line::plain).collect(),
+        }
     })
 }

@@ -109,8 +109,7 @@ fn has_path(world: &World, from: NodeId, to: NodeId, network: NetworkId) -> bool
 
 /// The name that a switch has in the cluster. Until it is renamed, that is its name in the lab.
 pub(crate) fn network_name(world: &World, id: NetworkId) -> Name {
-    let of_switch = world.networks.get(id).map_or("?", |network| network.name.as_str());
-    world.written(&Key::Network(id), "Name").unwrap_or(of_switch).into()
+    world.written(&Key::Network(id), "Name").map_or_else(|| world.network_name(id), Name::from)
 }
 
 /// A network by its name in the cluster, else by that of a switch, which an object from before a renaming has.

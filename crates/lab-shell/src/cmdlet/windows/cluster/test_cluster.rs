@@ -252,7 +252,7 @@ fn report_object(
                 .with("Category", finding.category)
                 .with("Test", finding.test)
                 .with("Result", outcome_word(finding.outcome))
-                .with("Details", finding.lines.clone())
+                .with("Details", finding.lines.iter().map(|line| line.text.clone()).collect::<Vec<_>>())
         })
         .collect();
     let report =
@@ -289,7 +289,7 @@ fn report_text(written: &str, hosts: &[String], findings: &[Finding]) -> String 
             lines.extend([String::new(), category.to_string()]);
         }
         lines.push(format!("  {}: {}", finding.test, outcome_word(finding.outcome)));
-        lines.extend(finding.lines.iter().map(|line| format!("    {line}")));
+        lines.extend(finding.lines.iter().map(|line| format!("    {}", line.text)));
     }
     lines.join("\n")
 }
