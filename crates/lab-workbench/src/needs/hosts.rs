@@ -1,6 +1,6 @@
 //! Hosts, their roles, networks and virtual switches.
 
-use lab_units::{HostId, NetworkId, NicId};
+use lab_units::{HostId, Name, NetworkId, NicId};
 use lab_view::hosts::{Purpose, purpose};
 use lab_view::mark::Mark;
 use lab_world::command::{Feature, SwitchKind};
@@ -31,12 +31,12 @@ pub(super) fn count(site: &Site<'_>) -> Vec<Finding> {
 
 pub(super) fn roles(site: &Site<'_>) -> Vec<Finding> {
     let world = site.world;
-    let has = |host: &Host, role| host.features.contains(role) || host.pending.contains(role);
+    let has = |host: &Host, role: &Feature| host.features.contains(role) || host.pending.contains(role);
     let fix = |host: HostId| match ROLES.iter().find(|role| !has(&world.hosts[host], role)) {
         Some(role) => Some(windows::install(world, host, *role)),
         None => (!world.hosts[host].pending.is_empty()).then(|| windows::restart(world, host)),
     };
-    let is_anywhere = |role| site.hosts.iter().any(|host| has(&world.hosts[*host], role));
+    let is_anywhere = |role: &Feature| site.hosts.iter().any(|host| has(&world.hosts[*host], role));
     let mut findings = match ROLES.map(|role| is_anywhere(&role)) {
         [false, false] => return vec![Finding::missing("Each host needs Hyper-V and Failover Clustering.", fix(site.hosts[0]))],
         [false, true] => vec![Finding::missing("No host has Hyper-V, so none can run VMs.", fix(site.hosts[0]))],
@@ -113,7 +113,7 @@ pub(super) fn switches(site: &Site<'_>) -> Vec<Finding> {
 /// Gives a host the switches of the first host that has any. A switch under another name is renamed.
 fn fix_switch(site: &Site<'_>, host: HostId) -> Option<Gesture> {
     let world = site.world;
-    let has = |host: HostId, name| world.hosts[host].switches.iter().any(|it| it.name == *name);
+    let has = |host: HostId, name: &Name| world.hosts[host].switches.iter().any(|it| it.name == *name);
     let mut all = site.hosts.iter().flat_map(|id| world.hosts[*id].switches.iter().map(move |it| (*id, it)));
     let (owner, wanted) = all.find(|(_, it)| !has(host, &it.name))?;
     let mut own = world.hosts[host].switches.iter();
