@@ -2,7 +2,7 @@
 
 use crate::Lesson;
 
-/// Begins the title of a chapter's last lesson.
+/// Begins the titles of the lessons that end a chapter.
 const CHALLENGE: &str = "Challenge: ";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,10 @@ pub const ALL: [Chapter; 9] = [
         title: "First steps",
         outcome: "move a running VM, and say what happens when a host, a cable or the witness fails",
     },
-    Chapter { title: "Build a cluster", outcome: "turn bare hosts and an array into a validated cluster" },
+    Chapter {
+        title: "Build a cluster",
+        outcome: "turn bare hosts and an array into a validated cluster, and prove what it survives",
+    },
     Chapter {
         title: "Run a cluster",
         outcome: "patch hosts without downtime, decide where VMs run, and recover after a large failure",

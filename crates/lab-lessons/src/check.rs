@@ -208,6 +208,10 @@ impl<'a> Checker<'a> {
             Clause::Movable(name, host) => self.check_movable(line, name, host, copy)?,
             Clause::Drainable(host) => self.check_drainable(line, host, copy)?,
             Clause::Survives(name, target) => check_survives(copy, name, target, !self.has_allowance),
+            Clause::Proved(proof) => {
+                let verdict = proof::Proving::new(copy, *proof).finish();
+                if verdict.has_passed { Ok(()) } else { Err(verdict.sentence) }
+            }
             Clause::LostAtMost(name, most) => match self.worst_loss(copy, name.as_deref()) {
                 Some((lost, who)) if lost > *most => Err(format!("{who} was down for {}.", span(lost))),
                 Some(_) => self

@@ -2,10 +2,11 @@
 
 use lab_kernel::SimDuration;
 use lab_shell::Shell;
+use lab_view::proof::Proof;
 
 use crate::lesson::{LessonError, Text};
 
-const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, quorum of CLUSTER kept, quorum of CLUSTER lost, used TEXT, not used TEXT, used TEXT then used TEXT, back to the first TEXT, back to the last TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
+const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, every VM can move, every VM survives the loss of any host, every VM survives the loss of any cable, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, quorum of CLUSTER kept, quorum of CLUSTER lost, used TEXT, not used TEXT, used TEXT then used TEXT, back to the first TEXT, back to the last TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
 
 /// One clause of a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,6 +20,8 @@ pub(crate) enum Clause {
     Movable(String, String),
     Drainable(String),
     Survives(String, Target),
+    /// One of the proofs of the Build tab passes.
+    Proved(Proof),
     /// Downtime in this step: of one VM or service, or of each.
     LostAtMost(Option<String>, SimDuration),
     /// Of the named cluster, or else of the first.
@@ -44,7 +47,9 @@ impl Clause {
     /// Whether it tries a move or a failure on the copy of the lab, or waits there.
     pub(crate) fn looks_ahead(&self) -> bool {
         match self {
-            Self::Movable(..) | Self::Drainable(_) | Self::Survives(..) | Self::Lose(_) => true,
+            Self::Movable(..) | Self::Drainable(_) | Self::Survives(..) | Self::Proved(_) | Self::Lose(_) => {
+                true
+            }
             Self::Console(script) => script.to_lowercase().contains("wait"),
             _ => false,
         }
@@ -108,6 +113,9 @@ fn parse_short_form(text: &str) -> Option<Clause> {
         ["quorum", "lost"] => Clause::QuorumLost(None),
         ["quorum", "of", cluster, "kept"] => Clause::QuorumKept(Some(unquoted(cluster))),
         ["quorum", "of", cluster, "lost"] => Clause::QuorumLost(Some(unquoted(cluster))),
+        ["every", "VM", "can", "move"] => Clause::Proved(Proof::LiveMove),
+        ["every", "VM", "survives", "the", "loss", "of", "any", "host"] => Clause::Proved(Proof::HostLoss),
+        ["every", "VM", "survives", "the", "loss", "of", "any", "cable"] => Clause::Proved(Proof::CableLoss),
         ["used", _, ..] => {
             let text = words[1..].join(" ");
             match text.split_once(" then used ") {

@@ -126,6 +126,15 @@ impl Proving {
         })
     }
 
+    /// Runs all remaining trials at once.
+    pub fn finish(mut self) -> Verdict {
+        loop {
+            if let Some(verdict) = self.step() {
+                return verdict;
+            }
+        }
+    }
+
     /// Why no trial would mean anything.
     fn obstacle(&self) -> Option<String> {
         let world = self.lab.world();

@@ -85,3 +85,24 @@ fn validating_first_as_the_hint_says_is_no_wrong_way() {
         assert_eq!(attempt.results()[0].wrong_ways, [0; 0], "{variant}");
     }
 }
+
+#[test]
+fn the_solution_of_a_design_challenge_reaches_its_par() {
+    for name in ["challenge-fewest-parts", "challenge-two-arrays", "challenge-least-memory"] {
+        for variant in 1..=3 {
+            let (mut attempt, mut lab) = at_step(name, variant, 1);
+            attempt.solve(&mut lab).unwrap();
+            let budget = run_until_passed(&mut attempt, &mut lab, "").unwrap().0.goals.pop().unwrap();
+            let words = budget.title.split(|it: char| !it.is_ascii_digit());
+            let numbers: Vec<u32> = words.filter_map(|it| it.parse().ok()).collect();
+            assert!(matches!(numbers[..], [most, count, par] if count == par && par < most), "{budget:?}");
+        }
+    }
+}
+
+#[test]
+fn a_proof_that_fails_tells_the_learner_why() {
+    let (mut attempt, mut lab) = at_step("challenge-least-memory", 2, 1);
+    let goal = type_and_wait(&mut attempt, &mut lab, "Add-ClusterNode HV3, HV4").goals.remove(0);
+    assert!(goal.why.ends_with("stays down. No remaining node has enough free memory for it."), "{goal:?}");
+}

@@ -40,13 +40,13 @@ fn every_lesson_names_its_version_and_its_skill_sums_up_and_gives_no_points_for_
 }
 
 #[test]
-fn the_chapters_come_in_their_order_and_each_ends_in_its_only_challenge() {
+fn the_chapters_come_in_their_order_and_each_ends_in_its_challenges() {
     let course: Vec<Lesson> = lessons().map(|(_, lesson)| lesson).collect();
     let found: Vec<&[Lesson]> = course.chunk_by(|one, next| one.chapter == next.chapter).collect();
     assert_eq!(found.iter().map(|it| &it[0].chapter).collect::<Vec<_>>(), chapters::ALL.map(|it| it.title));
     for chapter in found {
-        let first_challenge = chapter.iter().position(|lesson| lesson.challenge().is_some());
-        assert_eq!(first_challenge, Some(chapter.len() - 1), "{}", chapter[0].chapter);
+        let are_challenges: Vec<bool> = chapter.iter().map(|lesson| lesson.challenge().is_some()).collect();
+        assert!(are_challenges.is_sorted() && are_challenges.contains(&true), "{}", chapter[0].chapter);
     }
 }
 
@@ -205,6 +205,7 @@ fn panels_named(text: &str) -> Vec<&'static str> {
         ("picture", "datacenter"),
         ("select ", "datacenter"),
         ("green lines", "datacenter"),
+        ("the shelf", "build"),
         ("list beside", "tree"),
         ("read event", "events"),
     ];
@@ -222,7 +223,10 @@ fn a_step_shows_each_panel_that_its_text_or_its_hints_name() {
         let mut shown = lesson.panels.clone();
         for step in &lesson.steps {
             let mut require = |text: &Text, shown: &[&str]| {
-                let missing = panels_named(&text.text).into_iter().filter(|it| !shown.contains(it));
+                // The Build tab has a picture too.
+                let is_shown =
+                    |it: &&str| shown.contains(it) || *it == "datacenter" && shown.contains(&"build");
+                let missing = panels_named(&text.text).into_iter().filter(|it| !is_shown(it));
                 hidden.extend(missing.map(|panel| format!("{name}, line {}: {panel}", text.line)));
             };
             // The step's own panels open only after its prediction.

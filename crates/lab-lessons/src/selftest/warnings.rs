@@ -56,7 +56,11 @@ fn broken_later(attempt: &Attempt, solved: &Session) -> Vec<LessonError> {
     let is_promise = |(_, it): &(usize, Clause)| {
         matches!(
             it,
-            Clause::LostAtMost(..) | Clause::QuorumKept(_) | Clause::Reached(_) | Clause::Survives(..)
+            Clause::LostAtMost(..)
+                | Clause::QuorumKept(_)
+                | Clause::Reached(_)
+                | Clause::Survives(..)
+                | Clause::Proved(_)
         )
     };
     let later = std::cell::LazyCell::new(|| {

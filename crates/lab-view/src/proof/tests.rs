@@ -31,8 +31,7 @@ fn start_vm(lab: &mut Session, path: &str, switch: Option<&str>) -> VmId {
 }
 
 fn verdict(lab: &Session, proof: Proof) -> Verdict {
-    let mut proving = Proving::new(lab, proof);
-    std::iter::repeat_with(|| proving.step()).flatten().next().expect("every proof ends")
+    Proving::new(lab, proof).finish()
 }
 
 fn sentences(lab: &Session) -> String {

@@ -1,4 +1,4 @@
-//! A chapter as a trail: its lessons on a line that ends in its challenge.
+//! A chapter as a trail: its lessons on a line that ends in its challenges.
 
 use lab_lessons::chapters::{self, Chapter};
 use yew::prelude::*;
