@@ -165,11 +165,16 @@ fn wizards(tab: &Tab, look: &mut dyn FnMut(&str)) {
     press(tab, "#tab-datacenter");
     tab.script("document.getElementById('builder-list').showPopover()", &[]);
     look("the bar, unfolded");
-    let titles =
-        asked(tab, "return [...document.querySelectorAll('.builder-all button')].map((b) => b.textContent)");
-    assert!(titles.len() >= 23, "{titles:?}");
+    let titles = asked(
+        tab,
+        "return [...document.querySelectorAll('.builder-groups > :not(:first-child) button')].map((b) => b.textContent)",
+    );
+    assert!(titles.len() >= 22, "{titles:?}");
     for (at, title) in titles.iter().enumerate() {
-        tab.script("document.querySelectorAll('.builder-all button')[arguments[0]].click()", &[at.into()]);
+        tab.script(
+            "document.querySelectorAll('.builder-groups > :not(:first-child) button')[arguments[0]].click()",
+            &[at.into()],
+        );
         tab.wait_until(title, |tab| {
             tab.script("return document.querySelector('dialog[open] .wizard-steps') !== null", &[]) == true
         });

@@ -1,23 +1,34 @@
-//! Builds a two-node cluster from an empty rack, by mouse and by keyboard.
+//! The wizards, from hosts that are ready for a cluster to a VM that moves.
 
 use lab_lessons::Lesson;
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{escape, fill};
+use super::helpers::{assert_accessible_everywhere, escape, fill, look_at, type_line, wait_for_parts};
 
-/// Opens the empty rack with its build bar.
-pub(super) fn rack(tab: &Tab) {
-    tab.wait_for_lab();
-    tab.css("#build").click();
-    tab.wait_until("the first step is offered", |tab| tab.has("button", "New network…"));
+/// Opens a lab of two hosts that have everything but a cluster.
+pub(super) fn ready_hosts(tab: &Tab, era: &str) {
+    let script = "'Public', 'iSCSI', 'Heartbeat' | % { $n += 1; New-LabNetwork $_ -Subnet \"10.0.$n.0/24\" }; \
+        'HV1', 'HV2' | % { New-LabHost $_ -Era $era -Edition Datacenter }; \
+        'Public', 'iSCSI', 'Heartbeat' | % { Add-LabNic HV1, HV2 -Network $_ }; \
+        New-LabArray ARRAY1 -Kind iSCSI -Pool 4TB -Network iSCSI; \
+        New-LabLun ARRAY1 Quorum 1GB; New-LabLun ARRAY1 Volume1 500GB; Grant-LabLun Quorum, Volume1 -To HV1, HV2; \
+        New-LabIscsiTarget ARRAY1 -Lun Quorum, Volume1 -AllowMultipleConnections; \
+        'HV1', 'HV2' | % { Install-WindowsFeature Hyper-V, Failover-Clustering -ComputerName $_ -Restart }; Wait-Lab 5m; \
+        New-VMSwitch Users -NetAdapterName Public -ComputerName HV1, HV2; \
+        Invoke-Command HV1, HV2 { New-IscsiTargetPortal ARRAY1; Get-IscsiTarget | Connect-IscsiTarget -IsPersistent $true }; \
+        Invoke-Command HV1 { 1, 2 | % { Set-Disk $_ -IsOffline $false; Initialize-Disk $_; \
+        New-Partition $_ -UseMaximumSize | Format-Volume } }";
+    tab.goto("#build");
+    tab.find("tab", "Datacenter").click();
+    wait_for_parts(tab);
+    type_line(tab, &format!("$era = '{era}'; {script}; 'ready' + 1"));
+    tab.wait_for_text("ready1");
 }
 
-/// Opens the empty rack with 2008 R2, the version of S1.
-pub(super) fn rack_of_2008_r2(tab: &Tab) {
-    rack(tab);
-    tab.find("button", "Version: 2022").click();
-    tab.find("button", "Start with 2008 R2").click();
-    tab.find("button", "Version: 2008 R2");
+/// Opens a wizard from the list in the Datacenter tab.
+pub(super) fn open_wizard(tab: &Tab, title: &str) {
+    tab.find("button", "Add or change…").click();
+    tab.find("group", "Add or change").find("button", title).click();
 }
 
 /// Accepts the defaults of the open wizard, and presses its last button.
@@ -32,40 +43,6 @@ pub(super) fn through(tab: &Tab, verb: &str) {
     tab.wait_until("the wizard has done its work", |tab| tab.all("dialog").is_empty());
 }
 
-/// Opens the wizard that is offered as the next step and goes through it.
-pub(super) fn next(tab: &Tab, title: &str, verb: &str) {
-    tab.find("region", "Build").find("button", title).click();
-    through(tab, verb);
-}
-
-/// Everything up to the cluster.
-fn build_cluster(tab: &Tab) {
-    for _ in 0..4 {
-        next(tab, "New network…", "Add network");
-    }
-    for name in ["CLUSTERNODE-1", "CLUSTERNODE-2"] {
-        tab.find("region", "Build").find("button", "New host…").click();
-        fill(tab, "Name", name);
-        through(tab, "Add host");
-    }
-    next(tab, "New storage array…", "Add array");
-    next(tab, "New LUN…", "Make LUN");
-    next(tab, "New LUN…", "Make LUN");
-    next(tab, "Install roles and features…", "Install");
-    next(tab, "New virtual switch…", "Make switch");
-    next(tab, "Connect hosts to storage…", "Connect");
-    // The wizard proposes the first unformatted disk: Quorum first, then Volume1.
-    next(tab, "Initialise and format a disk…", "Make it usable");
-    next(tab, "Initialise and format a disk…", "Make it usable");
-    tab.find("region", "Build").find("button", "Validate a configuration…").click();
-    tab.find("button", "Next").click();
-    tab.find("button", "Run all tests").click();
-    tab.wait_until("the report is there", |tab| tab.has("table", "Validation report"));
-    tab.screenshot("wizard-report");
-    tab.find("button", "Close the report").click();
-    next(tab, "Create a cluster…", "Create cluster");
-}
-
 /// Chooses from a list as the keyboard does.
 pub(super) fn choose(tab: &Tab, name: &str, option: &str) {
     let select = tab.find("combobox", name);
@@ -76,74 +53,68 @@ pub(super) fn choose(tab: &Tab, name: &str, option: &str) {
 }
 
 #[test]
-fn s1_26_the_first_documents_cluster_is_built_by_mouse() {
+fn s1_26_the_first_documents_cluster_is_validated_and_created_by_mouse() {
     in_browser(|tab| {
-        rack_of_2008_r2(tab);
-        tab.screenshot("builder-empty");
-        build_cluster(tab);
-        tab.find("region", "Build").find("button", "Add a Cluster Shared Volume…").click();
-        // S1-47: the wizard does not continue until the notice is confirmed.
+        ready_hosts(tab, "2008R2");
+        open_wizard(tab, "Validate a configuration…");
         tab.find("button", "Next").click();
-        tab.wait_until("the notice stands in the way", |tab| {
-            tab.text().contains("You have not confirmed the notice.")
-        });
-        tab.find("checkbox", "I have read the above notice").click();
-        through(tab, "Add volume");
-        next(tab, "Set default folders…", "Set folders");
-        next(tab, "New virtual machine…", "Make it");
-        tab.wait_until("the machine is selected and runs", |tab| {
-            tab.has("heading", "VM1") && tab.text().contains("Running")
-        });
-        tab.screenshot("builder-built");
-        // S1-56: the bar offers the live migration as the next step.
-        tab.find("region", "Build").find("button", "Move VM1 live").click();
-        tab.wait_until("it waits", |tab| tab.text().contains("Ready to start, but time is paused"));
-        tab.find("button", "Run").click();
-        tab.wait_until("the machine is on its way", |tab| tab.text().contains("VM1 is moving."));
-        let text = tab.text();
-        for line in [
-            "New-LabHost CLUSTERNODE-1",
-            "Add-ClusterSharedVolume -Name 'Cluster Disk 2'",
-            "Move-ClusterVirtualMachineRole",
-        ] {
-            assert!(text.contains(line), "the console shows {line}: {text}");
+        tab.find("button", "Run all tests").click();
+        tab.find("table", "Validation report");
+        tab.screenshot("wizard-report");
+        tab.find("button", "Close the report").click();
+        open_wizard(tab, "Create a cluster…");
+        tab.find("button", "Summary").click();
+        tab.find("button", "Go to Witness").click();
+        tab.wait_for_text("Stops if any host fails");
+        tab.find("radio", "Disk Quorum").click();
+        through(tab, "Create cluster");
+        type_line(
+            tab,
+            "(Get-Cluster).EnableSharedVolumes = 'Enabled'; Add-ClusterSharedVolume 'Cluster Disk 2'; 'shared' + 1",
+        );
+        tab.wait_for_text("shared1");
+        for (title, verb) in [("Set default folders…", "Set folders"), ("New virtual machine…", "Make it")]
+        {
+            open_wizard(tab, title);
+            through(tab, verb);
         }
+        // S1-56
+        press(tab, "Move VM1 to HV2, live");
+        tab.find("button", "Run").click();
+        tab.wait_for_text("Move-ClusterVirtualMachineRole");
+        tab.wait_for_text("moving");
     });
 }
 
 #[test]
-fn s1_26_the_same_cluster_is_built_by_keys_alone() {
+fn a_new_cluster_waits_for_its_witness_and_shows_the_votes_of_each() {
     in_browser(|tab| {
-        rack(tab);
-        let mut pressed = 0;
-        let mut press = |key: Key| {
-            tab.press(&[key]);
-            pressed += 1;
-        };
-        // A keyboard user starts in the middle of the page: the tabs, the bar.
-        while tab.focused().name() != "New network…" {
-            press(Key::Tab);
+        ready_hosts(tab, "2022");
+        open_wizard(tab, "Create a cluster…");
+        for step in ["Validation", "Name and address", "Witness"] {
+            tab.find("button", "Next").click();
+            tab.wait_until(step, |tab| tab.css(".wizard-steps [aria-current]").text() == step);
         }
-        while !tab.has("heading", "VM1") {
-            press(Key::Enter);
-            tab.wait_until("the wizard is open", |tab| !tab.all("dialog").is_empty());
-            // Enter accepts the default of every field, and presses the last button.
-            while !tab.all("dialog").is_empty() {
-                if tab.focused().name() == "I have read the above notice" {
-                    press(Key::Space);
-                }
-                let before = tab.text();
-                press(Key::Enter);
-                tab.wait_until("it goes on", |tab| {
-                    tab.text() != before && !tab.has("progressbar", "Progress")
-                });
-            }
-            tab.wait_until("the bar has the focus again", |tab| {
-                tab.has("heading", "VM1") || tab.focused().name().ends_with('…')
-            });
-        }
-        assert!(pressed <= 90, "{pressed} keys were pressed");
-        tab.screenshot("builder-by-keys");
+        tab.wait_until("the first option has the focus", |tab| tab.focused().name() == "Disk Quorum");
+        tab.press(&[Key::Enter]);
+        tab.wait_for_text("Choose one to go on.");
+        assert!(tab.text().contains("3 votes, 2 needed") && tab.text().contains("Stops if HV1 fails"));
+        tab.find("radio", "Disk Volume1").click();
+        tab.press(&[Key::Down]);
+        tab.find("textbox", "Path of the share");
+        look_at(tab, "witness");
+        assert_accessible_everywhere(tab);
+        through(tab, "Create cluster");
+        open_wizard(tab, "Configure the quorum…");
+        tab.wait_until("the present setting has the focus", |tab| {
+            tab.focused().name() == "Nodes and a file share"
+        });
+        tab.wait_for_text("Survives the loss of a host, but not of the disk");
+        look_at(tab, "quorum-wizard");
+        escape(tab);
+        tab.find("button", "Undo").click();
+        tab.wait_for_text("Undone: Test-Cluster");
+        assert!(!tab.has("heading", "CLUSTER1"));
     });
 }
 
@@ -248,33 +219,28 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
 #[test]
 fn a_wizard_is_answered_by_keys_alone_says_what_is_wrong_and_leaves_no_trace() {
     in_browser(|tab| {
-        rack(tab);
-        tab.script("document.querySelector('.next-step').focus()", &[]);
+        tab.goto("#free");
+        open_wizard(tab, "New virtual machine…");
+        tab.wait_until("the first field has the focus", |tab| tab.focused().name() == "On host");
         tab.press(&[Key::Enter]);
-        tab.wait_until("the first field has the focus", |tab| tab.focused().name() == "Name");
-        tab.press(&[Key::Enter]);
-        tab.wait_until("the next step is there", |tab| tab.text().contains("Each selected host"));
+        tab.wait_for_text("Folder for its files");
         escape(tab);
-        assert!(tab.has("heading", "The rack is empty"));
-        tab.press(&[Key::Enter]);
-        tab.wait_until("it opens again where it was left", |tab| tab.focused().name() == "Name");
-        fill(tab, "Bandwidth of every port", "fast");
-        tab.wait_until("the console's words stand beside the field", |tab| {
-            tab.text().contains("'fast' is not a rate such as 1Gbps.")
-        });
-        fill(tab, "Bandwidth of every port", "10Gbps");
-        // Next, next, and the last button, which has the focus on the summary.
-        tab.press(&[Key::Enter]);
-        tab.wait_until("adapters", |tab| tab.text().contains("Each selected host"));
-        tab.press(&[Key::Enter]);
-        tab.wait_until("the summary", |tab| tab.text().contains("New-LabNetwork Public"));
+        assert!(!tab.text().contains("VM1"));
+        open_wizard(tab, "New virtual machine…");
+        fill(tab, "Memory", "much");
+        tab.wait_for_text("'much' is not a size such as 500GB.");
+        fill(tab, "Memory", "2GB");
+        for next in ["Folder for its files", "Start it", "New-VM"] {
+            tab.press(&[Key::Enter]);
+            tab.wait_for_text(next);
+        }
         for dark in [false, true] {
             tab.prefer(dark, true);
             tab.assert_accessible();
             tab.screenshot(if dark { "wizard-dark" } else { "wizard-light" });
         }
         tab.press(&[Key::Enter]);
-        tab.wait_until("the network is there", |tab| tab.has("heading", "Public"));
+        tab.wait_until("the VM is there", |tab| tab.has("heading", "VM1"));
     });
 }
 
@@ -306,17 +272,17 @@ fn storage_is_shown_from_the_array_to_the_host_in_both_themes_at_three_sizes() {
 }
 
 const ASKING: &str = "---
-title: One more disk
+title: One more VM
 ---
 ```start
 Use-LabPreset two-node-csv -Era 2008R2
 ```
-Use **New LUN…**
+Use **New virtual machine…**
 ```show
-ask: Size, SCSI-3 persistent reservations
+ask: Memory, Start it
 ```
-```check 1 point: There is a third LUN
-@(Get-LabLun | ? Size -eq 7GB).Count -eq 1
+```check 1 point: There is a new VM
+@(Get-VM -ComputerName HV1 | ? MemoryStartup -eq 7GB).Count -eq 1
 ```
 ```answer
 That was your own size.
@@ -328,18 +294,20 @@ fn a_wizard_waits_for_the_answers_that_a_lesson_asks_for() {
     in_browser(|tab| {
         tab.wait_for_lab();
         tab.goto(&Lesson::read(ASKING).and_then(|lesson| lesson.link(1)).expect("it is a small lesson"));
-        tab.find("button", "New LUN…").click();
+        tab.find("button", "New virtual machine…").click();
         tab.wait_for_text("You decide this.");
         tab.find("button", "Summary").click();
-        tab.wait_for_text("“Size” still needs your answer.");
+        tab.wait_for_text("“Memory” still needs your answer.");
         assert!(!tab.has("group", "Console lines"), "they would show the defaults");
-        tab.find("button", "Go to The LUN").click();
+        tab.find("button", "Go to The VM").click();
         tab.wait_for_text("Fill this in to go on.");
-        fill(tab, "Size", "7GB");
-        tab.find("button", "Next").click();
-        tab.wait_for_text("Choose one to go on.");
-        choose(tab, "SCSI-3 persistent reservations", "Yes");
-        through(tab, "Make LUN");
+        fill(tab, "Memory", "7GB");
+        for next in ["Folder for its files", "Start it", "Choose one to go on."] {
+            tab.find("button", "Next").click();
+            tab.wait_for_text(next);
+        }
+        choose(tab, "Start it", "No");
+        through(tab, "Make it");
         tab.wait_for_text("That was your own size.");
     });
 }

@@ -101,16 +101,16 @@ fn the_console_runs_line_after_line_with_history_and_completion() {
 fn a_wizard_checks_and_runs_the_last_answers_once() {
     in_browser(|tab| {
         free_lab(tab);
-        open_wizard(tab, "new network wizard");
-        burst(tab, "const f = one('#w-name'); set(f, 'Public'); f.form.requestSubmit()");
+        open_wizard(tab, "new virtual machine wizard");
+        burst(tab, "const f = one('#w-name'); set(f, 'SQL1'); f.form.requestSubmit()");
         tab.css("#w-name[aria-invalid=true]");
         burst(
             tab,
             "const f = one('#w-name'), form = f.form; set(f, 'Backup7'); for (let i = 0; i < 6; i += 1) form.requestSubmit()",
         );
-        tab.wait_for_text("Done: New network: Backup7");
+        tab.wait_for_text("Done: New virtual machine: Backup7");
         let log = burst(tab, "return one('.console-log').textContent");
-        assert_eq!(log.matches("New-LabNetwork").count(), 1, "{log}");
+        assert_eq!(log.matches("New-VM ").count(), 1, "{log}");
 
         open_wizard(tab, "choose networks");
         let boxes = "[...document.querySelectorAll('.wizard-many input')]";

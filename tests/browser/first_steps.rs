@@ -3,6 +3,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
+use super::builder::open_wizard;
 use super::helpers::broken;
 
 /// The position of an element: left, top, width, height.
@@ -63,26 +64,27 @@ fn four_things_to_break_are_proposed_until_they_are_put_away() {
 fn the_buttons_of_a_wizard_keep_their_places_and_it_says_what_it_has_done() {
     in_browser(|tab| {
         tab.wait_for_lab();
-        tab.css("#build").click();
-        tab.find("button", "New network…").click();
+        tab.css("#free").click();
+        open_wizard(tab, "New virtual machine…");
         tab.find("textbox", "Name");
         let first = place(tab, "#wizard-go");
         let mut steps = 0;
-        while !tab.has("button", "Add network") {
+        while !tab.has("button", "Make it") {
             tab.find("button", "Next").click();
             steps += 1;
             assert!(steps < 5, "it does not end");
-            if !tab.has("button", "Add network") {
+            if !tab.has("button", "Make it") {
                 assert_eq!(place(tab, "#wizard-go"), first, "after {steps} steps");
             }
         }
         let foot = |text: String| text.split(' ').nth(1).map(str::to_owned);
         assert_eq!(foot(place(tab, "#wizard-go")), foot(first), "as high as before");
-        tab.find("button", "Add network").click();
-        tab.wait_until("it says so", |tab| tab.text().contains("Done: New network: Public."));
-        assert!(tab.text().contains("of 16 steps"));
+        tab.find("button", "Make it").click();
+        tab.wait_for_text("Done: New virtual machine: VM1.");
         tab.find("button", "Undo").click();
-        tab.wait_until("what was taken back was not done", |tab| !tab.text().contains("Done: New network"));
+        tab.wait_until("one Undo has taken all its commands back", |tab| {
+            !tab.text().contains("Done: New virtual machine") && !tab.has("heading", "VM1")
+        });
     });
 }
 

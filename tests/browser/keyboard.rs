@@ -5,7 +5,8 @@ use std::cell::Cell;
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::builder::{next, rack_of_2008_r2, through};
+use super::builder::{open_wizard, ready_hosts, through};
+use super::helpers::type_line;
 
 /// Whether the focused element is in the window and visibly focused.
 const FOCUS: &str = "
@@ -210,76 +211,28 @@ fn s3_53_a_pass_through_vm_is_set_up_by_keys_alone() {
     });
 }
 
-/// Types lines into the page's console.
-fn type_lines(tab: &Tab, lines: &[String]) {
-    tab.find("tab", "Console").click();
-    tab.css(".console-entry textarea").click();
-    for line in lines {
-        tab.paste(line);
-        tab.press(&[Key::Enter]);
-    }
-}
-
-/// The console's output lines that mention this name.
-fn lines_about(tab: &Tab, name: &str) -> Vec<String> {
-    let text = tab.script("return document.querySelector('.console-log').innerText", &[]);
-    let lines = text
-        .as_str()
-        .unwrap_or_default()
-        .lines()
-        .map(str::trim)
-        .filter(|line| line.contains(name) && line.contains("-Lab"));
-    lines.map(|line| line.trim_start_matches("PS> ").to_owned()).collect()
-}
-
 #[test]
-fn s1_26_the_first_documents_cluster_is_built_by_mouse_keys_and_console_by_turns() {
+fn a_cluster_is_built_by_mouse_keys_and_console_by_turns() {
     in_browser(|tab| {
-        rack_of_2008_r2(tab);
+        ready_hosts(tab, "2022");
         let keys = Keys::of(tab);
-        for _ in 0..4 {
-            next(tab, "New network…", "Add network");
+        keys.open("create a cluster");
+        for next in ["Run the validation tests first", "Name of the cluster", "Disk Quorum"] {
+            keys.press(Key::Enter);
+            tab.wait_until(next, |tab| tab.focused().name() == next);
         }
-        // Add the first host by keyboard, and the second with the lines that the first one left on the console.
-        keys.open("new host");
-        keys.fill("Name", "CLUSTERNODE-1");
+        keys.press(Key::Space);
         keys.enter_to_the_end();
-        let lines = lines_about(tab, "CLUSTERNODE-1");
-        assert!(lines.len() >= 2, "the console shows how a host is made: {}", tab.text());
-        let second: Vec<String> =
-            lines.iter().map(|line| line.replace("CLUSTERNODE-1", "CLUSTERNODE-2")).collect();
-        type_lines(tab, &second);
-        tab.wait_until("both hosts are there", |tab| tab.has("button", "New storage array…"));
-        next(tab, "New storage array…", "Add array");
-        keys.open("new lun");
-        keys.enter_to_the_end();
-        next(tab, "New LUN…", "Make LUN");
-        keys.open("install roles");
-        keys.enter_to_the_end();
-        next(tab, "New virtual switch…", "Make switch");
-        next(tab, "Connect hosts to storage…", "Connect");
-        next(tab, "Initialise and format a disk…", "Make it usable");
-        keys.open("initialise and");
-        keys.enter_to_the_end();
-        type_lines(
-            tab,
-            &[
-                "Test-Cluster -Node CLUSTERNODE-1, CLUSTERNODE-2 | Out-Null".into(),
-                "New-Cluster CLUSTER1 -Node CLUSTERNODE-1, CLUSTERNODE-2".into(),
-            ],
-        );
-        tab.wait_until("the cluster is there", |tab| tab.has("button", "Add a Cluster Shared Volume…"));
-        tab.find("region", "Build").find("button", "Add a Cluster Shared Volume…").click();
-        tab.find("button", "Next").click();
-        tab.find("checkbox", "I have read the above notice").click();
-        through(tab, "Add volume");
+        type_line(tab, "Add-ClusterSharedVolume 'Cluster Disk 2'; 'shared' + 1");
+        tab.wait_for_text("shared1");
         keys.open("set default fol");
         keys.enter_to_the_end();
-        next(tab, "New virtual machine…", "Make it");
+        open_wizard(tab, "New virtual machine…");
+        through(tab, "Make it");
         tab.wait_until("the machine is selected and runs", |tab| {
             tab.has("heading", "VM1") && tab.text().contains("Running")
         });
-        type_lines(tab, &["Move-ClusterVirtualMachineRole VM1 -Node CLUSTERNODE-2 -Wait 0".into()]);
+        type_line(tab, "Move-ClusterVirtualMachineRole VM1 -Node HV2 -Wait 0");
         tab.find("button", "Run").click();
         tab.wait_until("the machine is on its way", |tab| tab.text().contains("moving"));
         tab.screenshot("builder-mixed");

@@ -308,10 +308,15 @@ fn seek_with_note(
 
 #[cfg(test)]
 mod tests {
+    use std::rc::Rc;
+
     use lab_units::HostId;
+    use yew::Html;
 
     use super::*;
+    use crate::state::lesson::{LessonHandle, Score};
     use crate::state::route::Route;
+    use crate::widget::button::Reason;
 
     /// A lab in which a host was lost and came back, with minutes between.
     fn lab() -> Lab {
@@ -426,6 +431,45 @@ mod tests {
         lab.session.switch_branch(&main).expect("the old future has kept its name");
         lab.session.seek(lab.session.horizon());
         assert_eq!((lab.session.played(), take(&mut lab, Step::Undo)), (5, 2));
+    }
+
+    /// A lesson whose passed steps have given this many commands.
+    struct Passed(usize);
+
+    impl LessonHandle for Passed {
+        fn settled_commands(&self) -> usize {
+            self.0
+        }
+        fn title(&self) -> String {
+            String::new()
+        }
+        fn panels(&self) -> Vec<&'static str> {
+            Vec::new()
+        }
+        fn revision(&self) -> u32 {
+            0
+        }
+        fn link(&self, _: &Session) -> Result<String, Reason> {
+            Ok(String::new())
+        }
+        fn score(&self, _: &Session) -> Option<Score> {
+            None
+        }
+        fn hand_in(self: Rc<Self>) -> Html {
+            Html::default()
+        }
+        fn view(self: Rc<Self>) -> Html {
+            Html::default()
+        }
+    }
+
+    #[test]
+    fn the_part_of_a_step_that_a_lesson_has_settled_stays() {
+        let mut lab = lab_with_step();
+        lab.lesson = Some(Rc::new(Passed(3)));
+        assert_eq!(take(&mut lab, Step::Undo), 3);
+        assert!(lab.undo().is_none());
+        assert_eq!(take(&mut lab, Step::Redo), 5);
     }
 
     /// A branch is played out for a limited amount of work, to which its earlier rest must not count.

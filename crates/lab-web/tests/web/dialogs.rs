@@ -18,6 +18,9 @@ use super::panels::{empty, large, typical};
 use super::wait::{settle, there, until, wait_for, words};
 use super::{all, find, new_root, one};
 
+/// The entries of "Add or change…" that open a wizard.
+const WIZARDS: &str = ".builder-groups > :not(:first-child) button";
+
 /// The whole page for a lab. Dropping this unmounts it, because a mounted page keeps driving its lab.
 struct Layout {
     root: Element,
@@ -120,11 +123,11 @@ async fn every_wizard_opens_in_every_lab_and_keeps_what_makes_no_sense() {
     for lab in [empty(), typical(), large()] {
         let shown = whole(lab).await;
         let (root, page) = (shown.root.clone(), shown.page.clone());
-        until("the bar is there", || all(&root, ".builder-all button") > 0).await;
-        let count = buttons(&root, ".builder-all button").len();
-        assert!(count >= 23, "{count} wizards are offered");
+        until("the bar is there", || all(&root, WIZARDS) > 0).await;
+        let count = buttons(&root, WIZARDS).len();
+        assert!(count >= 18, "{count} wizards are offered");
         for at in 0..count {
-            let button = buttons(&root, ".builder-all button").swap_remove(at);
+            let button = buttons(&root, WIZARDS).swap_remove(at);
             let title = button.text_content().unwrap_or_default();
             button.click();
             until(
@@ -156,12 +159,24 @@ async fn every_wizard_opens_in_every_lab_and_keeps_what_makes_no_sense() {
 }
 
 #[wasm_bindgen_test]
+async fn the_empty_rack_and_the_list_of_wizards_lead_to_the_build_tab() {
+    let shown = whole(empty()).await;
+    for way in [".stage .empty button", ".builder-groups button"] {
+        shown.page.ui.write(|ui| ui.open("datacenter"));
+        until(way, || all(&shown.root, way) > 0).await;
+        one(&shown.root, way).click();
+        there(&shown.root, "#panel-build").await;
+        assert_eq!(shown.page.ui.read(|ui| ui.centre.clone()), "build");
+    }
+}
+
+#[wasm_bindgen_test]
 async fn an_open_wizard_follows_the_lab() {
     let shown = whole(typical()).await;
     let (root, page) = (shown.root.clone(), shown.page.clone());
-    until("the bar is there", || all(&root, ".builder-all button") > 0).await;
-    let all_buttons = buttons(&root, ".builder-all button");
-    let wanted = |b: &HtmlElement| words(b).starts_with("Install roles and features");
+    until("the bar is there", || all(&root, WIZARDS) > 0).await;
+    let all_buttons = buttons(&root, WIZARDS);
+    let wanted = |b: &HtmlElement| words(b).starts_with("Validate a configuration");
     all_buttons.into_iter().find(wanted).expect("it is offered").click();
     until("the hosts are there", || find(&root, "dialog").is_some_and(|ui| words(&ui).contains("HV2"))).await;
     assert!(!words(&one(&root, "dialog")).contains("HV9"));

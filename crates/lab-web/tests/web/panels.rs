@@ -28,7 +28,15 @@ struct Row {
     changed: &'static str,
 }
 
-const ROWS: [Row; 13] = [
+const ROWS: [Row; 14] = [
+    Row {
+        panel: "build",
+        empty: "Storage array",
+        typical: "SQL1",
+        large: "Storage array",
+        change: |lab| drop(lab_shell::Shell::new().run("New-LabHost SPARE", &mut lab.session)),
+        changed: "SPARE",
+    },
     Row {
         panel: "editor",
         empty: "Try a script on this lab",

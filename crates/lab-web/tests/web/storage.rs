@@ -1,4 +1,4 @@
-//! The storage panel and the build toolbar in empty, typical and large labs, and after a change.
+//! The storage panel in empty, typical and large labs, and after a change.
 
 use lab_kernel::SimDuration;
 use lab_shell::Shell;
@@ -89,16 +89,4 @@ async fn sixteen_nodes_and_sixty_luns_are_shown() {
     says(&root, "L60").await;
     assert_eq!(all(&root, "section[aria-labelledby='st-hosts'] button"), 16);
     assert_eq!(all(&root, "section[aria-labelledby^='st-host-']"), 1, "one host is unfolded");
-}
-
-#[wasm_bindgen_test]
-async fn the_bar_offers_the_next_step_and_forgets_it_when_it_is_done() {
-    let (root, lab) = fetched(&Route::Build, "datacenter").await;
-    assert_eq!(one(&root, ".next-step").inner_text(), "New network…");
-    lab.write(|lab| {
-        Shell::new().run("New-LabHost HV1", &mut lab.session);
-    });
-    until("the next step is offered", || one(&root, ".next-step").inner_text() == "New host…").await;
-    let (root, _) = fetched(&Route::Free, "datacenter").await;
-    assert_eq!(all(&root, ".next-step"), 0, "a whole cluster needs no next step");
 }

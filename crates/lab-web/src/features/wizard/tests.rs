@@ -268,7 +268,7 @@ fn bad_answers_are_said_beside_their_field_in_the_consoles_words() {
         ("vm", &[("memory", "2,000")], "memory", "'2,000' is not a size such as 500GB."),
         ("vm", &[("memory", "much")], "memory", "'much' is not a size such as 500GB."),
         ("vm", &[("memory", " ")], "memory", "Enter a size such as 500GB."),
-        ("vm", &[("memory", "1MB")], "memory", "A VM"),
+        ("vm", &[("memory", "1MB")], "memory", "A virtual machine has 32 MB to 1 TB of memory"),
         ("cluster", &[("hosts", "")], "hosts", "No host is named."),
     ];
     for (wizard, answers, field, words) in cases {

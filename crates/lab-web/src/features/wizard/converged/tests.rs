@@ -64,7 +64,7 @@ fn b2_t6_the_forecast_comes_true_before_and_after_a_switch_fails() {
 #[test]
 fn a_host_joins_the_preset_with_the_same_converged_network() {
     let mut session = lab(false);
-    let script = "New-LabHost N3 -Era 2025; Add-LabNic N3 -Network Public
+    let script = "New-LabHost N3 -Era 2025
         1, 2 | % { Add-LabNic N3 -Network Switch$_ -Name NIC$_ }
         Install-WindowsFeature Hyper-V, Failover-Clustering -ComputerName N3 -Restart; Wait-Lab 5m";
     run(&mut session, script);
