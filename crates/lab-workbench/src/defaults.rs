@@ -104,7 +104,11 @@ pub(crate) fn arrays(world: &World) -> impl Iterator<Item = ArrayId> {
 pub(crate) fn adapter_name(world: &World, host: HostId, network: NetworkId) -> Name {
     let name = &world.networks[network].name;
     let taken = || world.nics.ids_of(host).map(|id| &world.nics[id].name);
-    if taken().any(|other| other.is(name.as_str())) { free_name(&format!("{name} "), taken()) } else { name.clone() }
+    if taken().any(|other| other.is(name.as_str())) {
+        free_name(&format!("{name} "), taken())
+    } else {
+        name.clone()
+    }
 }
 
 /// A name that other hosts use and this one lacks, so that VMs can move between them.
@@ -131,7 +135,9 @@ pub(crate) fn switch_for_vms(host: &Host) -> Option<&Name> {
 pub(crate) fn adapter_for_switch(world: &World, host: HostId) -> Option<NicId> {
     let is_free = |id: &NicId| {
         let nic = &world.nics[*id];
-        nic.switch.is_none() && world.networks[nic.network].fabric.is_none() && world.switch_with(*id).is_none()
+        nic.switch.is_none()
+            && world.networks[nic.network].fabric.is_none()
+            && world.switch_with(*id).is_none()
     };
     let rank = |id: &NicId| match purpose(world, world.nics[*id].network) {
         Purpose::Client => 0,

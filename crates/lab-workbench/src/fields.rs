@@ -39,7 +39,11 @@ impl Field {
         Self { label, value: lab_text::bytes_exact(value.0), change: Rc::new(change) }
     }
 
-    fn rate(label: &'static str, value: BitsPerSec, to: impl Fn(BitsPerSec) -> HardwareEdit + 'static) -> Self {
+    fn rate(
+        label: &'static str,
+        value: BitsPerSec,
+        to: impl Fn(BitsPerSec) -> HardwareEdit + 'static,
+    ) -> Self {
         let change = move |text: &str| Ok(to(rate(text).ok_or_else(|| invalid(text, RATE))?).into());
         Self { label, value: lab_text::rate_exact(value.0), change: Rc::new(change) }
     }
@@ -67,12 +71,15 @@ pub fn of(world: &World, part: Part) -> Vec<Field> {
         Part::Port(id) => {
             let (nic, host) = (&world.nics[id], world.nics[id].host);
             let name = Field::text("Name", &nic.name, move |to| on_host(host, HostEdit::RenameNic(id, to)));
-            let address = Field::text("Address", &nic.address, move |to| on_host(host, HostEdit::Address(id, to)));
+            let address =
+                Field::text("Address", &nic.address, move |to| on_host(host, HostEdit::Address(id, to)));
             if world.networks[nic.network].fabric.is_some() { vec![name] } else { vec![name, address] }
         }
         Part::Switch(host, place) => {
             let name = world.hosts[host].switches[place].name.clone();
-            vec![Field::text("Name", &name.clone(), move |to| on_host(host, HostEdit::RenameSwitch(name.clone(), to)))]
+            vec![Field::text("Name", &name.clone(), move |to| {
+                on_host(host, HostEdit::RenameSwitch(name.clone(), to))
+            })]
         }
         Part::Network(id) => {
             let network = &world.networks[id];

@@ -73,7 +73,8 @@ const NEEDS: [(&str, Check); 10] = [
 pub fn of(world: &World, version: WindowsVersion) -> Vec<Need> {
     let cluster = world.hosts.ids().find_map(|host| world.cluster_of(host)).unwrap_or(ClusterId::FIRST);
     let world = &*world.about(Some(cluster));
-    let hosts: Vec<_> = world.hosts.ids().filter(|it| world.cluster_of(*it).is_none_or(|its| its == cluster)).collect();
+    let hosts: Vec<_> =
+        world.hosts.ids().filter(|it| world.cluster_of(*it).is_none_or(|its| its == cluster)).collect();
     let validation = if hosts.len() < 2 { Vec::new() } else { world.findings(&hosts) };
     let site = Site { world, version, cluster, hosts, validation };
     let need = |(place, (title, check)): (usize, (&'static str, Check))| {

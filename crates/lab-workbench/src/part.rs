@@ -25,7 +25,8 @@ impl Stock {
     /// What a first cluster is made of.
     pub const COMMON: [Self; 7] =
         [Self::Host, Self::Network, Self::Array, Self::Lun, Self::Switch, Self::Vm, Self::Share];
-    pub const MORE: [Self; 5] = [Self::ThinLun, Self::Fabric, Self::FibreChannelArray, Self::Drives, Self::Dvd];
+    pub const MORE: [Self; 5] =
+        [Self::ThinLun, Self::Fabric, Self::FibreChannelArray, Self::Drives, Self::Dvd];
 
     pub const fn title(self) -> &'static str {
         match self {

@@ -82,7 +82,8 @@ impl Chip {
 
 impl Picture {
     pub fn of(world: &World) -> Self {
-        let ids: Vec<NetworkId> = world.networks.iter().filter(|(_, it)| !it.is_virtual).map(|(id, _)| id).collect();
+        let ids: Vec<NetworkId> =
+            world.networks.iter().filter(|(_, it)| !it.is_virtual).map(|(id, _)| id).collect();
         let mut cards = hosts::cards(world, &ids);
         let clusters = world.clusters.ids().filter(|id| !world.is_guest_cluster(*id)).map(Some);
         let group = |id: Option<ClusterId>| Group {
@@ -92,7 +93,10 @@ impl Picture {
         Self {
             groups: clusters.chain([None]).map(group).collect(),
             networks: ids.iter().map(|id| bus(world, *id)).collect(),
-            arrays: defaults::arrays(world).map(|id| storage::array(world, id, &ids)).chain(storage::pool(world)).collect(),
+            arrays: defaults::arrays(world)
+                .map(|id| storage::array(world, id, &ids))
+                .chain(storage::pool(world))
+                .collect(),
         }
     }
 
@@ -101,9 +105,16 @@ impl Picture {
     }
 
     pub fn tiles(&self) -> impl Iterator<Item = &Tile> {
-        let boundaries = self.groups.iter().flat_map(|it| &it.cluster).flat_map(|it| [&it.cluster, &it.witness]);
-        let arrays = self.arrays.iter().flat_map(|it| [&it.tile].into_iter().chain(it.ways.iter().flat_map(|way| &way.tile)));
-        boundaries.chain(self.hosts().flat_map(HostCard::tiles)).chain(self.networks.iter().map(|it| &it.tile)).chain(arrays)
+        let boundaries =
+            self.groups.iter().flat_map(|it| &it.cluster).flat_map(|it| [&it.cluster, &it.witness]);
+        let arrays = self
+            .arrays
+            .iter()
+            .flat_map(|it| [&it.tile].into_iter().chain(it.ways.iter().flat_map(|way| &way.tile)));
+        boundaries
+            .chain(self.hosts().flat_map(HostCard::tiles))
+            .chain(self.networks.iter().map(|it| &it.tile))
+            .chain(arrays)
     }
 
     pub fn chips(&self) -> impl Iterator<Item = &Chip> {

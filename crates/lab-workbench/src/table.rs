@@ -20,20 +20,20 @@ pub fn drop(world: &World, version: WindowsVersion, what: Part, onto: Part) -> O
     }
     Some(match (what, onto) {
         (Shelf(stock), _) => return new_part(world, version, stock, onto),
-        (Host(host) | FreePort(host), Network(id)) | (Network(id), Host(host)) => hardware::cable(world, host, id),
+        (Host(host) | FreePort(host), Network(id)) | (Network(id), Host(host)) => {
+            hardware::cable(world, host, id)
+        }
         (Array(array), Network(id)) | (Network(id), Array(array)) => hardware::add_portal(world, array, id),
         (Array(array), Host(host)) | (Host(host), Array(array)) if needs_zone(world, host, array) => {
             storage::zone(world, host, array)
         }
         (Host(host), Cluster(id)) if world.cluster_of(host).is_none() => cluster::add_node(world, id, host),
         (Lun(lun), Host(host)) if !world.is_virtual_disk(lun) => next_gate(world, host, lun)?,
-        (Lun(lun) | Disk(_, lun), Cluster(id)) if !world.is_share(lun) => {
-            match world.clustered(lun) {
-                false => cluster::add_disk(world, id, lun),
-                true if is_available(world, lun) => cluster::make_csv(world, id, lun),
-                true => return None,
-            }
-        }
+        (Lun(lun) | Disk(_, lun), Cluster(id)) if !world.is_share(lun) => match world.clustered(lun) {
+            false => cluster::add_disk(world, id, lun),
+            true if is_available(world, lun) => cluster::make_csv(world, id, lun),
+            true => return None,
+        },
         (Lun(lun) | Disk(_, lun), Part::Witness(id)) if !is_witness(world, lun) => {
             cluster::set_witness(world, id, Some(lun))
         }
@@ -62,13 +62,19 @@ fn new_part(world: &World, version: WindowsVersion, stock: Stock, onto: Part) ->
         (Stock::Network | Stock::Fabric, Rack) => hardware::add_network(world, stock, None),
         (Stock::Network | Stock::Fabric, Host(host)) => hardware::add_network(world, stock, Some(host)),
         (Stock::Array, Rack | Network(_)) => hardware::add_array(world, ArrayKind::Iscsi, network),
-        (Stock::FibreChannelArray, Rack | Network(_)) => hardware::add_array(world, ArrayKind::FibreChannel, network),
+        (Stock::FibreChannelArray, Rack | Network(_)) => {
+            hardware::add_array(world, ArrayKind::FibreChannel, network)
+        }
         (Stock::Lun | Stock::ThinLun, Rack) => storage::add_lun(world, stock, None),
-        (Stock::Lun | Stock::ThinLun, Array(id)) if !is_file_server(id) => storage::add_lun(world, stock, Some(id)),
+        (Stock::Lun | Stock::ThinLun, Array(id)) if !is_file_server(id) => {
+            storage::add_lun(world, stock, Some(id))
+        }
         (Stock::Lun, Pool) => cluster::add_volume(world, world.spaces_cluster()?),
         (Stock::Share, Rack | Network(_)) => storage::add_share(world, None, network),
         (Stock::Share, Array(id)) if is_file_server(id) => storage::add_share(world, Some(id), None),
-        (Stock::Share, Part::Witness(id)) if !has_share_witness(world, id) => cluster::set_witness(world, id, None),
+        (Stock::Share, Part::Witness(id)) if !has_share_witness(world, id) => {
+            cluster::set_witness(world, id, None)
+        }
         (Stock::Switch, Host(host)) => windows::add_external_switch(world, host, None),
         (Stock::Switch, Port(nic)) => windows::add_external_switch(world, world.nics[nic].host, Some(nic)),
         (Stock::Vm, Host(host) | LocalDisk(host)) => vms::add_local(world, host),
@@ -90,7 +96,8 @@ pub fn menu(world: &World, version: WindowsVersion, part: Part) -> Vec<Gesture> 
     if !part.is_in(world) {
         return Vec::new();
     }
-    let onto = |places: Vec<Part>| places.into_iter().filter_map(move |onto| drop(world, version, part, onto));
+    let onto =
+        |places: Vec<Part>| places.into_iter().filter_map(move |onto| drop(world, version, part, onto));
     let (hosts, networks) = (|| world.hosts.ids().map(Part::Host), || defaults::wired_networks(world));
     let (id, luns) = (cluster_for(world, part), || all_luns(world).map(Part::Lun));
     let mut gestures = Vec::new();
@@ -101,10 +108,17 @@ pub fn menu(world: &World, version: WindowsVersion, part: Part) -> Vec<Gesture> 
         }
         Part::Host(host) => {
             gestures.extend(of_windows(world, host));
-            gestures.extend(onto(networks().filter(|it| !is_cabled(world, host, *it)).map(Part::Network).collect()));
+            gestures.extend(onto(
+                networks().filter(|it| !is_cabled(world, host, *it)).map(Part::Network).collect(),
+            ));
             gestures.push(windows::add_external_switch(world, host, None));
-            gestures.extend(onto(world.clusters.ids().filter(|it| !world.is_guest_cluster(*it)).map(Part::Cluster).collect()));
-            gestures.extend([SwitchKind::Private, SwitchKind::Internal].map(|it| windows::add_inner_switch(world, host, it)));
+            gestures.extend(onto(
+                world.clusters.ids().filter(|it| !world.is_guest_cluster(*it)).map(Part::Cluster).collect(),
+            ));
+            gestures.extend(
+                [SwitchKind::Private, SwitchKind::Internal]
+                    .map(|it| windows::add_inner_switch(world, host, it)),
+            );
             gestures.push(removal::host(world, host));
         }
         Part::FreePort(_) => gestures.extend(onto(networks().map(Part::Network).collect())),
@@ -135,16 +149,21 @@ pub fn menu(world: &World, version: WindowsVersion, part: Part) -> Vec<Gesture> 
         Part::Lun(lun) => {
             gestures.extend(world.hosts.ids().flat_map(|host| on_the_way(world, host, lun)));
             gestures.extend(of_disk(world, id, lun));
-            gestures.extend(onto(world.vms.ids().take(MOST_VMS).map(Part::Vm).filter(|_| is_free(world, lun)).collect()));
+            gestures.extend(onto(
+                world.vms.ids().take(MOST_VMS).map(Part::Vm).filter(|_| is_free(world, lun)).collect(),
+            ));
             gestures.extend((!world.is_virtual_disk(lun)).then(|| removal::lun(world, lun)));
         }
         Part::Disk(host, lun) => gestures.extend(on_the_way(world, host, lun).chain(of_disk(world, id, lun))),
         Part::Vm(vm) => {
             let host = world.vm_place(vm);
             let switches = (0..world.hosts[host].switches.len()).map(|place| Part::Switch(host, place));
-            let folders = all_luns(world).filter(|lun| defaults::folder_on(world, *lun).is_some()).map(Part::Lun);
+            let folders =
+                all_luns(world).filter(|lun| defaults::folder_on(world, *lun).is_some()).map(Part::Lun);
             gestures.extend(of_vm(world, vm));
-            gestures.extend(onto([Part::Cluster(id)].into_iter().chain(hosts()).chain(folders).chain(switches).collect()));
+            gestures.extend(onto(
+                [Part::Cluster(id)].into_iter().chain(hosts()).chain(folders).chain(switches).collect(),
+            ));
             gestures.push(removal::vm(world, vm));
         }
         Part::Cluster(_) | Part::Witness(_) => {
@@ -176,12 +195,17 @@ fn on_the_way(world: &World, host: HostId, lun: LunId) -> impl Iterator<Item = G
     let is_on_array = !world.is_virtual_disk(lun);
     let gate = way::closed_gate(world, host, lun).filter(|it| matches!(it, Gate::Rescan | Gate::BusyTarget));
     let opener = gate.and_then(|it| it.opener(world, host, lun));
-    let all = [Some(of_masking(world, host, lun)), of_login(world, host, lun), opener, of_online(world, host, lun)];
+    let all =
+        [Some(of_masking(world, host, lun)), of_login(world, host, lun), opener, of_online(world, host, lun)];
     all.into_iter().flatten().filter(move |_| is_on_array)
 }
 
 pub(crate) fn of_masking(world: &World, host: HostId, lun: LunId) -> Gesture {
-    if world.is_granted(host, lun) { storage::hide(world, lun, host) } else { storage::allow(world, lun, &[host]) }
+    if world.is_granted(host, lun) {
+        storage::hide(world, lun, host)
+    } else {
+        storage::allow(world, lun, &[host])
+    }
 }
 
 pub(crate) fn of_login(world: &World, host: HostId, lun: LunId) -> Option<Gesture> {
@@ -250,7 +274,8 @@ fn of_disk(world: &World, id: ClusterId, lun: LunId) -> impl Iterator<Item = Ges
 }
 
 fn of_vm(world: &World, vm: VmId) -> [Gesture; 2] {
-    let power = if world.vm_instance(vm).is_some() { vms::shut_down(world, vm) } else { vms::start(world, vm) };
+    let power =
+        if world.vm_instance(vm).is_some() { vms::shut_down(world, vm) } else { vms::start(world, vm) };
     [power, vms::set_dvd(world, vm, !world.vms[vm].dvd)]
 }
 

@@ -96,7 +96,9 @@ impl Gate {
             }
             Self::Zone => format!("No zone connects {host} to {array}."),
             Self::Login => format!("The initiator of {host} has not logged in to the target of {lun}."),
-            Self::BusyTarget => format!("The target of {lun} accepts only one initiator, so {host} is turned away."),
+            Self::BusyTarget => {
+                format!("The target of {lun} accepts only one initiator, so {host} is turned away.")
+            }
             Self::Path => format!("{host} has no working path to {lun}."),
             Self::Rescan => format!("{host} has not found {lun} yet, and needs a rescan."),
         }

@@ -17,12 +17,16 @@ pub(crate) fn form(world: &World, hosts: &[HostId]) -> Gesture {
     let machines = world.hosts.with_guests().values().map(|host| &host.name);
     let name = free_name("CLUSTER", machines.chain(world.clusters.values().map(|it| &it.name)));
     let hosts = hosts.to_vec();
-    Gesture::click(Part::Cluster(ClusterId::FIRST), format!("Validate the hosts and create {name}"), move |lab| {
-        lab.give(Command::Validate(hosts.clone()))?;
-        lab.give(Command::CreateCluster { name: name.clone(), hosts: hosts.clone(), no_storage: true })?;
-        hosts.iter().try_for_each(|host| wait_for_member(lab, *host))?;
-        Ok(format!("The hosts are now the nodes of {name}. Each node has one vote."))
-    })
+    Gesture::click(
+        Part::Cluster(ClusterId::FIRST),
+        format!("Validate the hosts and create {name}"),
+        move |lab| {
+            lab.give(Command::Validate(hosts.clone()))?;
+            lab.give(Command::CreateCluster { name: name.clone(), hosts: hosts.clone(), no_storage: true })?;
+            hosts.iter().try_for_each(|host| wait_for_member(lab, *host))?;
+            Ok(format!("The hosts are now the nodes of {name}. Each node has one vote."))
+        },
+    )
 }
 
 fn wait_for_member(lab: &mut Rehearsal, host: HostId) -> Result<(), Problem> {
@@ -39,7 +43,8 @@ pub(crate) fn add_node(world: &World, cluster: ClusterId, host: HostId) -> Gestu
         lab.give_to(cluster, Command::AddNode(host))?;
         wait_for_member(lab, host)?;
         let world = lab.world();
-        let unseen = world.clusters[cluster].disks.keys().find(|lun| world.disk_number(host, **lun).is_none());
+        let unseen =
+            world.clusters[cluster].disks.keys().find(|lun| world.disk_number(host, **lun).is_none());
         let warning = unseen.map(|lun| format!(" It does not see {}.", world.luns[*lun].name));
         Ok(format!("{name} is a node of {to}.{}", warning.unwrap_or_default()))
     })
@@ -152,12 +157,18 @@ pub(crate) fn enable_pool(world: &World, cluster: ClusterId) -> Gesture {
 
 pub(crate) fn add_volume(world: &World, cluster: ClusterId) -> Gesture {
     let name = free_name("Volume", world.luns.values().map(|lun| &lun.name));
-    Gesture::drag((Part::Shelf(Stock::Lun), Part::Pool), format!("Add the volume {name} to the pool"), move |lab| {
-        let order = spaces::Order::AddVolume(VolumeSpec::new(name.clone(), Bytes::gib(500)));
-        lab.give_to(cluster, Command::Spaces(Box::new(order)))?;
-        let lun = lab.world().lun_of_virtual_disk(&name).ok_or(Refusal::Gone)?;
-        lab.made = Some(Part::Lun(lun));
-        wait_for_coordinator(lab, lun)?;
-        Ok(format!("{name} is a Cluster Shared Volume at once: it needs no masking, login or formatting."))
-    })
+    Gesture::drag(
+        (Part::Shelf(Stock::Lun), Part::Pool),
+        format!("Add the volume {name} to the pool"),
+        move |lab| {
+            let order = spaces::Order::AddVolume(VolumeSpec::new(name.clone(), Bytes::gib(500)));
+            lab.give_to(cluster, Command::Spaces(Box::new(order)))?;
+            let lun = lab.world().lun_of_virtual_disk(&name).ok_or(Refusal::Gone)?;
+            lab.made = Some(Part::Lun(lun));
+            wait_for_coordinator(lab, lun)?;
+            Ok(format!(
+                "{name} is a Cluster Shared Volume at once: it needs no masking, login or formatting."
+            ))
+        },
+    )
 }

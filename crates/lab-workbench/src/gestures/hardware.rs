@@ -57,9 +57,18 @@ pub(crate) fn cable(world: &World, host: HostId, network: NetworkId) -> Gesture 
         lab.made = Some(Part::Port(id));
         if lab.world().networks[network].fabric.is_some() {
             lab.give(Command::AddHba(HbaSpec { host, fabric: network, name, wwpn: None, npiv: true }))?;
-            return Ok(format!("{host_name} has a host bus adapter on {network_name}. To reach an array, it needs a zone."));
+            return Ok(format!(
+                "{host_name} has a host bus adapter on {network_name}. To reach an array, it needs a zone."
+            ));
         }
-        lab.give(Command::AddNic(NicSpec { host, network, name, address: None, client: true, sharing: true }))?;
+        lab.give(Command::AddNic(NicSpec {
+            host,
+            network,
+            name,
+            address: None,
+            client: true,
+            sharing: true,
+        }))?;
         Ok(format!("{host_name} is on {network_name}, with the address {}.", lab.world().nics[id].address))
     })
 }
@@ -67,7 +76,8 @@ pub(crate) fn cable(world: &World, host: HostId, network: NetworkId) -> Gesture 
 /// Pulls a cable, or plugs it back in.
 pub(crate) fn set_plugged(world: &World, nic: NicId, enabled: bool) -> Gesture {
     let adapter = &world.nics[nic];
-    let cable = format!("cable from {} to {}", world.host_name(adapter.host), world.networks[adapter.network].name);
+    let cable =
+        format!("cable from {} to {}", world.host_name(adapter.host), world.networks[adapter.network].name);
     let (verb, state) = if enabled { ("Plug in", "plugged in") } else { ("Unplug", "unplugged") };
     Gesture::click(Part::Port(nic), format!("{verb} the {cable}"), move |lab| {
         lab.give(Command::SetNicEnabled { nic, enabled })?;

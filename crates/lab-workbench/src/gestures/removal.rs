@@ -42,7 +42,11 @@ pub(crate) fn host(world: &World, host: HostId) -> Gesture {
 
 pub(crate) fn cable(world: &World, nic: NicId) -> Gesture {
     let adapter = &world.nics[nic];
-    let what = format!("the cable from {} to {}", world.host_name(adapter.host), world.networks[adapter.network].name);
+    let what = format!(
+        "the cable from {} to {}",
+        world.host_name(adapter.host),
+        world.networks[adapter.network].name
+    );
     remove(Part::Port(nic), what, move |lab| lab.give(HardwareEdit::RemoveNic(nic)))
 }
 
@@ -59,11 +63,15 @@ pub(crate) fn network(world: &World, network: NetworkId) -> Gesture {
 pub(crate) fn switch(world: &World, host: HostId, place: usize) -> Gesture {
     let name = world.hosts[host].switches[place].name.clone();
     let what = format!("{name} from {}", world.host_name(host));
-    remove(Part::Switch(host, place), what, move |lab| lab.give(on_host(host, HostEdit::RemoveSwitch(name.clone()))))
+    remove(Part::Switch(host, place), what, move |lab| {
+        lab.give(on_host(host, HostEdit::RemoveSwitch(name.clone())))
+    })
 }
 
 pub(crate) fn array(world: &World, array: ArrayId) -> Gesture {
-    remove(Part::Array(array), &world.arrays[array].name, move |lab| lab.give(HardwareEdit::RemoveArray(array)))
+    remove(Part::Array(array), &world.arrays[array].name, move |lab| {
+        lab.give(HardwareEdit::RemoveArray(array))
+    })
 }
 
 pub(crate) fn lun(world: &World, lun: LunId) -> Gesture {

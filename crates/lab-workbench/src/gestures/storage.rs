@@ -21,7 +21,8 @@ pub(crate) fn add_lun(world: &World, stock: Stock, array: Option<ArrayId>) -> Ge
     Gesture::drag(path, format!("Add the LUN {name}{place}"), move |lab| {
         let array = array.map_or_else(|| new_array(lab, ArrayKind::Iscsi, None), Ok)?;
         let size = if thin { size } else { defaults::fitted(lab.world(), array, size) };
-        let spec = LunSpec { array, name: name.clone(), size, thin, persistent_reservation: true, alua: false };
+        let spec =
+            LunSpec { array, name: name.clone(), size, thin, persistent_reservation: true, alua: false };
         let lun = new_lun(lab, spec)?;
         if lab.world().arrays[array].kind == ArrayKind::Iscsi {
             new_target(lab, vec![lun])?;
@@ -37,7 +38,17 @@ pub(crate) fn add_share(world: &World, server: Option<ArrayId>, network: Option<
     Gesture::drag((Part::Shelf(Stock::Share), at), format!("Add the file share {name}"), move |lab| {
         let array = server.map_or_else(|| new_array(lab, ArrayKind::Smb, network), Ok)?;
         let size = defaults::fitted(lab.world(), array, Bytes::gib(500));
-        new_lun(lab, LunSpec { array, name: name.clone(), size, thin: false, persistent_reservation: true, alua: false })?;
+        new_lun(
+            lab,
+            LunSpec {
+                array,
+                name: name.clone(),
+                size,
+                thin: false,
+                persistent_reservation: true,
+                alua: false,
+            },
+        )?;
         Ok(format!("{name} can be a witness. It can also hold VMs, if the hosts have permission to use it."))
     })
 }
@@ -120,7 +131,11 @@ pub(crate) fn unused_paths(world: &World, host: HostId, target: TargetId) -> Vec
     let (machine, array) = (&world.hosts[host], world.targets[target].array);
     let session = machine.sessions.get(&target).filter(|_| machine.features.contains(&Feature::MultipathIo));
     let is_unused = |network: &NetworkId| session.is_some_and(|paths| !paths.contains_key(network));
-    world.arrays[array].portals().filter(is_unused).filter(|it| world.portal_answers(host, array, *it)).collect()
+    world.arrays[array]
+        .portals()
+        .filter(is_unused)
+        .filter(|it| world.portal_answers(host, array, *it))
+        .collect()
 }
 
 pub(crate) fn log_out(world: &World, lun: LunId, host: HostId) -> Gesture {
@@ -163,8 +178,10 @@ pub(crate) fn zone(world: &World, host: HostId, array: ArrayId) -> Gesture {
     let (who, name) = (world.host_name(host), world.arrays[array].name.clone());
     Gesture::drag((Part::Array(array), Part::Host(host)), format!("Zone {who} with {name}"), move |lab| {
         let world = lab.world();
-        let ports_on = |fabric| world.nics.ids_of(host).filter(|it| world.nics[*it].network == fabric).collect();
-        let mut zones: Vec<(NetworkId, Vec<_>)> = world.arrays[array].portals().map(|it| (it, ports_on(it))).collect();
+        let ports_on =
+            |fabric| world.nics.ids_of(host).filter(|it| world.nics[*it].network == fabric).collect();
+        let mut zones: Vec<(NetworkId, Vec<_>)> =
+            world.arrays[array].portals().map(|it| (it, ports_on(it))).collect();
         zones.retain(|(_, ports)| !ports.is_empty());
         if zones.is_empty() {
             let fact = format!("{who} has no host bus adapter on the fabric of {name}.");
@@ -191,7 +208,11 @@ pub(crate) fn remove_zones(world: &World, host: HostId, array: ArrayId) -> Gestu
                     continue;
                 }
                 // A zone cannot be changed, so one that has other members is made anew.
-                lab.give(Command::SetZone { fabric, name: zone.name.clone(), members: ZoneMembers::default() })?;
+                lab.give(Command::SetZone {
+                    fabric,
+                    name: zone.name.clone(),
+                    members: ZoneMembers::default(),
+                })?;
                 if !others.ports.is_empty() || !others.guests.is_empty() {
                     lab.give(Command::SetZone { fabric, name: zone.name.clone(), members: others })?;
                 }
@@ -206,14 +227,19 @@ pub(super) fn disk_number(world: &World, host: HostId, lun: LunId) -> Result<u32
     world.disk_number(host, lun).ok_or_else(|| {
         let gate = way::closed_gate(world, host, lun);
         let remedy = gate.and_then(|it| it.opener(world, host, lun)).map(|it| format!("{} first.", it.label));
-        let fact = gate.map_or_else(|| "A file share is not a disk.".to_owned(), |it| it.sentence(world, host, lun));
+        let fact =
+            gate.map_or_else(|| "A file share is not a disk.".to_owned(), |it| it.sentence(world, host, lun));
         Problem::new(fact, remedy.unwrap_or_default())
     })
 }
 
 pub(crate) fn set_online(world: &World, lun: LunId, host: HostId, online: bool) -> Gesture {
     let (name, who) = (world.luns[lun].name.clone(), world.host_name(host));
-    let label = if online { format!("Bring {name} online on {who}") } else { format!("Take {name} offline on {who}") };
+    let label = if online {
+        format!("Bring {name} online on {who}")
+    } else {
+        format!("Take {name} offline on {who}")
+    };
     Gesture::click(Part::Disk(host, lun), label, move |lab| {
         lab.give(Command::SetDiskOnline { host, disk: disk_number(lab.world(), host, lun)?, online })?;
         let users = way::online_on(lab.world(), lun);
@@ -224,20 +250,29 @@ pub(crate) fn set_online(world: &World, lun: LunId, host: HostId, online: bool) 
                 host_names(lab.world(), &users)
             ),
             Some(_) => format!("{who} has mounted {name}. Outside a cluster, only one host may do that."),
-            None => format!("{name} is online on {who}. It is RAW, which means that it has no file system yet."),
+            None => {
+                format!("{name} is online on {who}. It is RAW, which means that it has no file system yet.")
+            }
         })
     })
 }
 
 /// Stops or starts a disk of Available Storage.
 pub(crate) fn set_resource_online(world: &World, lun: LunId, online: bool) -> Option<Gesture> {
-    let (name, group) = (world.luns[lun].name.clone(), world.about(world.cluster_of_disk(lun)).group_of_disk(lun)?);
+    let (name, group) =
+        (world.luns[lun].name.clone(), world.about(world.cluster_of_disk(lun)).group_of_disk(lun)?);
     let who = lab_view::san::owner_name(world, lun)?;
-    let label = if online { format!("Bring {name} online on {who}") } else { format!("Take {name} offline on {who}") };
+    let label = if online {
+        format!("Bring {name} online on {who}")
+    } else {
+        format!("Take {name} offline on {who}")
+    };
     Some(Gesture::click(Part::Lun(lun), label, move |lab| {
         lab.give(Command::Cluster(if online { Order::Online(group) } else { Order::Offline(group) }))?;
         let wanted = if online { GroupState::Online } else { GroupState::Offline };
-        lab.wait("the cluster has done it", &|world| world.group(group).is_some_and(|it| it.state == wanted))?;
+        lab.wait("the cluster has done it", &|world| {
+            world.group(group).is_some_and(|it| it.state == wanted)
+        })?;
         Ok(format!("{name} is {}, and stays in the cluster.", if online { "online" } else { "offline" }))
     }))
 }
@@ -261,6 +296,8 @@ pub(crate) fn format(world: &World, lun: LunId) -> Gesture {
         }
         lab.give(Command::FormatVolume { host, disk, label: name.clone(), full: false })?;
         let who = lab.world().host_name(host);
-        Ok(format!("{who} has formatted {name} with NTFS. Once is enough, because all hosts see the same disk."))
+        Ok(format!(
+            "{who} has formatted {name} with NTFS. Once is enough, because all hosts see the same disk."
+        ))
     })
 }

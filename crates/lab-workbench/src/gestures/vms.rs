@@ -56,7 +56,9 @@ fn folder(world: &World, lun: LunId) -> Result<Name, Problem> {
 /// A host that can open the folder, and preferably one with Hyper-V.
 fn host_for(world: &World, folder: &Name) -> Option<HostId> {
     let able = world.hosts.ids().filter(|host| world.home_of(*host, folder).is_ok());
-    able.min_by_key(|id| (!world.hosts[*id].features.contains(&Feature::HyperV), world.cluster_of(*id).is_none()))
+    able.min_by_key(|id| {
+        (!world.hosts[*id].features.contains(&Feature::HyperV), world.cluster_of(*id).is_none())
+    })
 }
 
 fn create(lab: &mut Rehearsal, host: HostId, name: &Name, folder: Name) -> Result<VmId, Problem> {
@@ -77,13 +79,20 @@ fn create(lab: &mut Rehearsal, host: HostId, name: &Name, folder: Name) -> Resul
 pub(crate) fn make_role(world: &World, vm: VmId) -> Gesture {
     let name = world.vms[vm].name.clone();
     let cluster = world.cluster_of(world.vm_place(vm)).unwrap_or(lab_units::ClusterId::FIRST);
-    Gesture::drag((Part::Vm(vm), Part::Cluster(cluster)), format!("Make {name} highly available"), move |lab| {
-        lab.give_to(cluster, Command::AddVmRole(vm))?;
-        lab.wait("the cluster knows the role", &|world| {
-            world.vms[vm].group.is_some_and(|it| world.group(it).is_some()) && !world.about(Some(cluster)).orders_are_open()
-        })?;
-        Ok(format!("{name} is a role of the cluster, which restarts it on another node if its host fails."))
-    })
+    Gesture::drag(
+        (Part::Vm(vm), Part::Cluster(cluster)),
+        format!("Make {name} highly available"),
+        move |lab| {
+            lab.give_to(cluster, Command::AddVmRole(vm))?;
+            lab.wait("the cluster knows the role", &|world| {
+                world.vms[vm].group.is_some_and(|it| world.group(it).is_some())
+                    && !world.about(Some(cluster)).orders_are_open()
+            })?;
+            Ok(format!(
+                "{name} is a role of the cluster, which restarts it on another node if its host fails."
+            ))
+        },
+    )
 }
 
 pub(crate) fn start(world: &World, vm: VmId) -> Gesture {
@@ -167,7 +176,8 @@ pub(crate) fn can_move_files(world: &World, vm: VmId) -> bool {
 
 pub(crate) fn set_dvd(world: &World, vm: VmId, attached: bool) -> Gesture {
     let name = world.vms[vm].name.clone();
-    let label = if attached { format!("Insert a DVD into {name}") } else { format!("Eject the DVD of {name}") };
+    let label =
+        if attached { format!("Insert a DVD into {name}") } else { format!("Eject the DVD of {name}") };
     let mut gesture = Gesture::click(Part::Vm(vm), label, move |lab| {
         lab.give(Command::SetDvd { vm, attached })?;
         Ok(if attached {
@@ -183,14 +193,18 @@ pub(crate) fn set_dvd(world: &World, vm: VmId, attached: bool) -> Gesture {
 pub(crate) fn connect(world: &World, vm: VmId, place: usize) -> Gesture {
     let (name, host) = (world.vms[vm].name.clone(), world.vm_place(vm));
     let switch = world.hosts[host].switches[place].name.clone();
-    Gesture::drag((Part::Vm(vm), Part::Switch(host, place)), format!("Connect {name} to {switch}"), move |lab| {
-        let edit = match lab.world().vm_adapters(vm).first() {
-            Some(adapter) => VmEdit::Connect(adapter.name.clone(), Some(switch.clone())),
-            None => VmEdit::AddAdapter("Network Adapter".into(), Some(switch.clone())),
-        };
-        lab.give(Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, edit))))?;
-        Ok(format!("{name} is connected to the virtual switch {switch}."))
-    })
+    Gesture::drag(
+        (Part::Vm(vm), Part::Switch(host, place)),
+        format!("Connect {name} to {switch}"),
+        move |lab| {
+            let edit = match lab.world().vm_adapters(vm).first() {
+                Some(adapter) => VmEdit::Connect(adapter.name.clone(), Some(switch.clone())),
+                None => VmEdit::AddAdapter("Network Adapter".into(), Some(switch.clone())),
+            };
+            lab.give(Command::Upkeep(Upkeep::Edit(Edit::Vm(vm, edit))))?;
+            Ok(format!("{name} is connected to the virtual switch {switch}."))
+        },
+    )
 }
 
 /// A VM without a disk of its own boots from it, so it goes on the IDE controller.
@@ -201,7 +215,9 @@ pub(crate) fn pass_through(world: &World, lun: LunId, vm: VmId) -> Gesture {
         let ide = guest.vhd.is_none() && guest.pass_through.is_empty() && !guest.config.is_generation_2;
         lab.give(Command::AddPassThrough { vm, disk: disk_number(world, world.vm_place(vm), lun)?, ide })?;
         let controller = if ide { "IDE" } else { "SCSI" };
-        Ok(format!("{name} has all of {disk} on its {controller} controller. The disk stays offline on the host."))
+        Ok(format!(
+            "{name} has all of {disk} on its {controller} controller. The disk stays offline on the host."
+        ))
     })
 }
 

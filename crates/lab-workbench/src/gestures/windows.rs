@@ -51,7 +51,10 @@ pub(crate) fn add_external_switch(world: &World, host: HostId, nic: Option<NicId
     Gesture::drag(path, format!("Add a virtual switch to {name}{on}"), move |lab| {
         let world = lab.world();
         let nic = nic.or(defaults::adapter_for_switch(world, host)).ok_or_else(|| {
-            Problem::new(format!("{name} has no free network adapter."), format!("Drag a network onto {name} first."))
+            Problem::new(
+                format!("{name} has no free network adapter."),
+                format!("Drag a network onto {name} first."),
+            )
         })?;
         // The World accepts this for the sake of stored hand-ins, but Windows does not.
         if let Some(first) = world.switch_with(nic) {
@@ -94,7 +97,9 @@ pub(crate) fn rename_switch(world: &World, host: HostId, place: usize, to: Name)
     let (name, from) = (world.host_name(host), world.hosts[host].switches[place].name.clone());
     Gesture::click(Part::Switch(host, place), format!("Rename {from} on {name} to {to}"), move |lab| {
         lab.give(on_host(host, HostEdit::RenameSwitch(from.clone(), to.clone())))?;
-        Ok(format!("The switch on {name} is now named {to}. A VM moves only between switches of the same name."))
+        Ok(format!(
+            "The switch on {name} is now named {to}. A VM moves only between switches of the same name."
+        ))
     })
 }
 

@@ -21,7 +21,11 @@ pub(super) fn nodes(site: &Site<'_>) -> Vec<Finding> {
         let (name, parts) = (world.host_name(*host), vec![Part::Host(*host)]);
         if world.cluster_of(*host).is_none() {
             let fix = cluster::add_node(world, site.cluster, *host);
-            return Some(Finding::warning(format!("{name} is not a node of {}.", info.name), parts, Some(fix)));
+            return Some(Finding::warning(
+                format!("{name} is not a node of {}.", info.name),
+                parts,
+                Some(fix),
+            ));
         }
         let is_member = world.hosts[*host].service().is_some_and(|it| it.is_quorate());
         let text = || format!("{name} is a node, but has not joined {}.", info.name);
@@ -37,7 +41,8 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
     };
     if database.witness.is_some() {
         let (mark, state) = witness_mark(world);
-        let failed = (mark == Mark::Bad).then(|| Finding::warning(format!("The witness is {state}."), parts, None));
+        let failed =
+            (mark == Mark::Bad).then(|| Finding::warning(format!("The witness is {state}."), parts, None));
         return failed.into_iter().collect();
     }
     // An odd number of nodes cannot tie. Newer versions switch the witness's vote off then (facts: quorum §1).
@@ -45,7 +50,9 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
         return Vec::new();
     }
     let fits = |lun: &LunId| {
-        !defaults::has_room_for_vms(world, *lun) && table::is_free(world, *lun) && world.admit_shared_disk(*lun).is_ok()
+        !defaults::has_room_for_vms(world, *lun)
+            && table::is_free(world, *lun)
+            && world.admit_shared_disk(*lun).is_ok()
     };
     let disks: Vec<_> = way::luns(world).filter(fits).collect();
     let disk = match world.typical_witness(database.era, 2, &disks) {
@@ -58,16 +65,24 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
 
 pub(super) fn vms(site: &Site<'_>) -> Vec<Finding> {
     let world = site.world;
-    let own: Vec<VmId> = world.vms.iter().filter(|(_, vm)| site.hosts.contains(&vm.registered)).map(|(id, _)| id).collect();
+    let own: Vec<VmId> =
+        world.vms.iter().filter(|(_, vm)| site.hosts.contains(&vm.registered)).map(|(id, _)| id).collect();
     let is_protected = |id: &VmId| world.vms[*id].group.is_some();
     let mut findings: Vec<Finding> = own.iter().filter_map(|vm| flaw(site, *vm)).take(MOST_FLAWS).collect();
-    let is_running = |id: &VmId| matches!(vm_state(world, *id), VmState::Running | VmState::Moving | VmState::Blackout);
+    let is_running =
+        |id: &VmId| matches!(vm_state(world, *id), VmState::Running | VmState::Moving | VmState::Blackout);
     if !own.iter().filter(|it| is_protected(it)).any(is_running) {
         findings.push(match own.iter().find(|it| is_protected(it)) {
-            Some(vm) => Finding::missing(format!("{} is not running.", world.vms[*vm].name), Some(vms::start(world, *vm))),
+            Some(vm) => Finding::missing(
+                format!("{} is not running.", world.vms[*vm].name),
+                Some(vms::start(world, *vm)),
+            ),
             None => {
                 let volume = volume_for_vms(site).filter(|_| world.cluster().is_some());
-                Finding::missing("Drop a VM on the shared volume.", volume.map(|lun| vms::add_on(world, lun, None)))
+                Finding::missing(
+                    "Drop a VM on the shared volume.",
+                    volume.map(|lun| vms::add_on(world, lun, None)),
+                )
             }
         });
     }
@@ -88,13 +103,18 @@ fn flaw(site: &Site<'_>, id: VmId) -> Option<Finding> {
         let text = format!("The files of {name} are on a disk that only {} can use.", world.host_name(host));
         (text, volume.map(|lun| vms::move_files(world, id, Some(lun))))
     } else if vm.group.is_none() {
-        let is_too_late = world.vm_instance(id).is_some() && !lab_cluster::host_rules(world.hosts[host].era).clusters_running_vms;
+        let is_too_late = world.vm_instance(id).is_some()
+            && !lab_cluster::host_rules(world.hosts[host].era).clusters_running_vms;
         let fix = if is_too_late { vms::shut_down(world, id) } else { vms::make_role(world, id) };
         (format!("{name} is not highly available, so nothing restarts it if its host fails."), Some(fix))
     } else if world.switches_of(id).next().is_none() {
         let machine = &world.hosts[host];
-        let place = machine.switches.iter().position(|it| Some(&it.name) == defaults::switch_for_vms(machine));
-        (format!("{name} is not connected to a virtual switch."), place.map(|place| vms::connect(world, id, place)))
+        let place =
+            machine.switches.iter().position(|it| Some(&it.name) == defaults::switch_for_vms(machine));
+        (
+            format!("{name} is not connected to a virtual switch."),
+            place.map(|place| vms::connect(world, id, place)),
+        )
     } else {
         return None;
     };

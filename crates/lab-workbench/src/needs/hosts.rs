@@ -38,11 +38,20 @@ pub(super) fn roles(site: &Site<'_>) -> Vec<Finding> {
     };
     let is_anywhere = |role: &Feature| site.hosts.iter().any(|host| has(&world.hosts[*host], role));
     let mut findings = match ROLES.map(|role| is_anywhere(&role)) {
-        [false, false] => return vec![Finding::missing("Each host needs Hyper-V and Failover Clustering.", fix(site.hosts[0]))],
-        [false, true] => vec![Finding::missing("No host has Hyper-V, so none can run VMs.", fix(site.hosts[0]))],
+        [false, false] => {
+            return vec![Finding::missing(
+                "Each host needs Hyper-V and Failover Clustering.",
+                fix(site.hosts[0]),
+            )];
+        }
+        [false, true] => {
+            vec![Finding::missing("No host has Hyper-V, so none can run VMs.", fix(site.hosts[0]))]
+        }
         [true, _] => Vec::new(),
     };
-    findings.extend(site.validated(Topic::Roles, |it| if let Subject::Host(host) = it { fix(host) } else { None }));
+    findings.extend(
+        site.validated(Topic::Roles, |it| if let Subject::Host(host) = it { fix(host) } else { None }),
+    );
     findings.extend(site.validated(Topic::System, |_| None));
     findings
 }
@@ -66,26 +75,36 @@ pub(super) fn networks(site: &Site<'_>) -> Vec<Finding> {
 /// Plugs a cable back in, completes a network that is not for storage, or adds the second one.
 fn next_cable(site: &Site<'_>) -> Option<Gesture> {
     let world = site.world;
-    let is_for_nodes = |id: &NetworkId| world.networks[*id].fabric.is_none() && purpose(world, *id) != Purpose::Storage;
+    let is_for_nodes =
+        |id: &NetworkId| world.networks[*id].fabric.is_none() && purpose(world, *id) != Purpose::Storage;
     let mut networks: Vec<_> = defaults::wired_networks(world).filter(is_for_nodes).collect();
     let lacking = |id| site.hosts.iter().copied().filter(move |host| !is_cabled(world, *host, id));
     networks.sort_by_key(|id| lacking(*id).count());
     let mut nics = site.hosts.iter().flat_map(|host| world.nics.ids_of(*host));
-    let unplugged = nics.find(|nic| !world.nics[*nic].enabled).map(|nic| hardware::set_plugged(world, nic, true));
-    let cable = || networks.iter().take(2).find_map(|id| Some(hardware::cable(world, lacking(*id).next()?, *id)));
-    unplugged.or_else(cable).or_else(|| (networks.len() < 2).then(|| hardware::add_network(world, Stock::Network, None)))
+    let unplugged =
+        nics.find(|nic| !world.nics[*nic].enabled).map(|nic| hardware::set_plugged(world, nic, true));
+    let cable =
+        || networks.iter().take(2).find_map(|id| Some(hardware::cable(world, lacking(*id).next()?, *id)));
+    unplugged
+        .or_else(cable)
+        .or_else(|| (networks.len() < 2).then(|| hardware::add_network(world, Stock::Network, None)))
 }
 
 /// A second adapter on one network is removed. Otherwise its network gets a subnet of its own.
 fn fix_address(site: &Site<'_>, nic: NicId) -> Option<Gesture> {
     let (world, adapter) = (site.world, &site.world.nics[nic]);
-    let twins: Vec<_> = world.nics.ids_of(adapter.host).filter(|it| world.nics[*it].network == adapter.network).collect();
+    let twins: Vec<_> =
+        world.nics.ids_of(adapter.host).filter(|it| world.nics[*it].network == adapter.network).collect();
     if twins.len() > 1 {
-        return twins.into_iter().rfind(|it| world.switch_with(*it).is_none()).map(|it| removal::cable(world, it));
+        return twins
+            .into_iter()
+            .rfind(|it| world.switch_with(*it).is_none())
+            .map(|it| removal::cable(world, it));
     }
     let subnet = &world.networks[adapter.network].subnet;
     let newest = world.networks.iter().filter(|(_, it)| it.subnet == *subnet).last()?.0;
-    let field = fields::of(world, Part::Network(newest)).into_iter().find(|it| it.value == subnet.as_str())?;
+    let field =
+        fields::of(world, Part::Network(newest)).into_iter().find(|it| it.value == subnet.as_str())?;
     Some(field.set(Part::Network(newest), defaults::free_subnet(world).as_str()))
 }
 
@@ -98,7 +117,10 @@ pub(super) fn switches(site: &Site<'_>) -> Vec<Finding> {
     });
     if !site.hosts.iter().any(has_external) {
         let fix = windows::add_external_switch(world, site.hosts[0], None);
-        findings.push(Finding::missing("VMs reach their users through a virtual switch in each host.", Some(fix)));
+        findings.push(Finding::missing(
+            "VMs reach their users through a virtual switch in each host.",
+            Some(fix),
+        ));
     } else if findings.is_empty() {
         findings.extend(site.hosts.iter().filter(|host| !has_external(host)).map(|host| Finding {
             text: format!("No virtual switch of {} has a cable.", world.host_name(*host)),
@@ -117,7 +139,8 @@ fn fix_switch(site: &Site<'_>, host: HostId) -> Option<Gesture> {
     let mut all = site.hosts.iter().flat_map(|id| world.hosts[*id].switches.iter().map(move |it| (*id, it)));
     let (owner, wanted) = all.find(|(_, it)| !has(host, &it.name))?;
     let mut own = world.hosts[host].switches.iter();
-    let misnamed = own.position(|it| is_external(it.kind) == is_external(wanted.kind) && !has(owner, &it.name));
+    let misnamed =
+        own.position(|it| is_external(it.kind) == is_external(wanted.kind) && !has(owner, &it.name));
     Some(match misnamed {
         Some(place) if owner < host => windows::rename_switch(world, host, place, wanted.name.clone()),
         Some(place) => {

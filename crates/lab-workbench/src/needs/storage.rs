@@ -23,7 +23,8 @@ impl Site<'_> {
 
     /// Its VMs are to live on the drives of its hosts.
     fn uses_pool(&self) -> bool {
-        self.world.drives().next().is_some() && self.luns().all(|lun| !defaults::has_room_for_vms(self.world, lun))
+        self.world.drives().next().is_some()
+            && self.luns().all(|lun| !defaults::has_room_for_vms(self.world, lun))
     }
 }
 
@@ -41,10 +42,13 @@ pub(super) fn shared_disks(site: &Site<'_>) -> Vec<Finding> {
             let text = format!("{} has no drives for the pool.", world.host_name(*host));
             Finding::warning(text, vec![Part::Host(*host)], Some(hardware::add_drives(world, *host)))
         }));
-    } else if site.luns().all(|lun| !defaults::has_room_for_vms(world, lun) || table::is_witness(world, lun)) {
+    } else if site.luns().all(|lun| !defaults::has_room_for_vms(world, lun) || table::is_witness(world, lun))
+    {
         let has_array = defaults::arrays(world).any(|id| world.arrays[id].kind != ArrayKind::Smb);
         findings.push(match has_array {
-            true => Finding::missing("The VMs need a large LUN.", Some(storage::add_lun(world, Stock::Lun, None))),
+            true => {
+                Finding::missing("The VMs need a large LUN.", Some(storage::add_lun(world, Stock::Lun, None)))
+            }
             false => Finding::missing(
                 "A host can take over a VM only from storage that both can reach.",
                 Some(hardware::add_array(world, ArrayKind::Iscsi, None)),
@@ -64,7 +68,11 @@ fn unseen(site: &Site<'_>, lun: LunId) -> Vec<Finding> {
     let finding = |host: &HostId| {
         let parts = vec![Part::Lun(lun), Part::Host(*host)];
         if let Some(gate) = way::closed_gate(world, *host, lun) {
-            return Some(Finding::warning(gate.sentence(world, *host, lun), parts, gate.opener(world, *host, lun)));
+            return Some(Finding::warning(
+                gate.sentence(world, *host, lun),
+                parts,
+                gate.opener(world, *host, lun),
+            ));
         }
         way::has_temporary_login(world, *host, lun).then(|| {
             let text = format!("{} would lose {name} at its next restart.", world.host_name(*host));
@@ -139,9 +147,14 @@ pub(super) fn shared_volume(site: &Site<'_>) -> Vec<Finding> {
         return Vec::new();
     }
     if site.uses_pool() {
-        return vec![Finding::missing("The drives must become a pool with a volume.", Some(table::of_pool(world)))];
+        return vec![Finding::missing(
+            "The drives must become a pool with a volume.",
+            Some(table::of_pool(world)),
+        )];
     }
-    let fits = |lun: &LunId| defaults::has_room_for_vms(world, *lun) && table::is_free(world, *lun) && !world.is_share(*lun);
+    let fits = |lun: &LunId| {
+        defaults::has_room_for_vms(world, *lun) && table::is_free(world, *lun) && !world.is_share(*lun)
+    };
     let fix = match site.luns().find(fits) {
         Some(lun) if rules(world.level_of(site.hosts[0])).csv => cluster::make_csv(world, site.cluster, lun),
         Some(lun) => cluster::add_disk(world, site.cluster, lun),

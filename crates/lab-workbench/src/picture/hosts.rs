@@ -39,7 +39,10 @@ pub struct Port {
 impl HostCard {
     pub(super) fn tiles(&self) -> impl Iterator<Item = &Tile> {
         let inside = self.vms.iter().chain(&self.switches).chain(&self.disks);
-        [&self.tile, &self.free_port].into_iter().chain(inside).chain(self.ports.iter().map(|port| &port.tile))
+        [&self.tile, &self.free_port]
+            .into_iter()
+            .chain(inside)
+            .chain(self.ports.iter().map(|port| &port.tile))
     }
 }
 
@@ -47,7 +50,11 @@ impl HostCard {
 pub(super) fn cards(world: &World, networks: &[NetworkId]) -> Vec<(Option<ClusterId>, HostCard)> {
     let mut vms = vec![Vec::new(); world.hosts.next_id().0 as usize];
     Placement::of(world).iter().for_each(|(vm, host, state)| vms[host.0 as usize].push((vm, state)));
-    world.hosts.ids().map(|id| (world.cluster_of(id), card(world, id, &vms[id.0 as usize], networks))).collect()
+    world
+        .hosts
+        .ids()
+        .map(|id| (world.cluster_of(id), card(world, id, &vms[id.0 as usize], networks)))
+        .collect()
 }
 
 fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkId]) -> HostCard {
@@ -57,16 +64,36 @@ fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkI
     let disks: Vec<_> = host.disks.iter().filter(|(_, it)| !world.is_virtual_disk(it.lun)).collect();
     let drives = world.drives().filter(|drive| drive.host == id).count();
     let more = |count: usize, what| (count > MOST_TILES).then(|| lab_text::counted(count - MOST_TILES, what));
-    let rest = [more(vms.len(), "more VM"), more(disks.len(), "more disk"), (drives > 0).then(|| lab_text::counted(drives, "local drive"))];
-    let shared = disks.into_iter().take(MOST_TILES).map(|(number, it)| disk(world, id, *number, it).placed("on", &host.name));
+    let rest = [
+        more(vms.len(), "more VM"),
+        more(disks.len(), "more disk"),
+        (drives > 0).then(|| lab_text::counted(drives, "local drive")),
+    ];
+    let shared = disks
+        .into_iter()
+        .take(MOST_TILES)
+        .map(|(number, it)| disk(world, id, *number, it).placed("on", &host.name));
     let mut ports: Vec<Port> = world.nics.ids_of(id).filter_map(|nic| port(world, nic, networks)).collect();
     ports.sort_by_key(|port| port.bus);
     HostCard {
-        tile: Tile::new(Part::Host(id), &host.name, if mark == Mark::Ok { memory } else { format!("{memory}, {state}") }, mark),
+        tile: Tile::new(
+            Part::Host(id),
+            &host.name,
+            if mark == Mark::Ok { memory } else { format!("{memory}, {state}") },
+            mark,
+        ),
         roles: roles(world, id),
         vms: vms.iter().take(MOST_TILES).map(|(id, state)| vm(world, *id, *state)).collect(),
-        switches: host.switches.iter().enumerate().map(|(place, it)| switch(world, Part::Switch(id, place), it).placed("on", &host.name)).collect(),
-        disks: [Tile::new(Part::LocalDisk(id), "Local disk", "C:", Mark::Ok).placed("of", &host.name)].into_iter().chain(shared).collect(),
+        switches: host
+            .switches
+            .iter()
+            .enumerate()
+            .map(|(place, it)| switch(world, Part::Switch(id, place), it).placed("on", &host.name))
+            .collect(),
+        disks: [Tile::new(Part::LocalDisk(id), "Local disk", "C:", Mark::Ok).placed("of", &host.name)]
+            .into_iter()
+            .chain(shared)
+            .collect(),
         rest: rest.into_iter().flatten().collect(),
         ports,
         free_port: Tile::new(Part::FreePort(id), "Free port", "", Mark::Off).placed("of", &host.name),
@@ -77,13 +104,22 @@ fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkI
 fn roles(world: &World, id: HostId) -> Vec<Chip> {
     let host = &world.hosts[id];
     let has_two_paths = world.arrays.values().any(|array| !array.more_portals.is_empty());
-    let role = |(feature, name): (Feature, &str)| match (host.features.contains(&feature), host.pending.contains(&feature)) {
+    let role = |(feature, name): (Feature, &str)| match (
+        host.features.contains(&feature),
+        host.pending.contains(&feature),
+    ) {
         (true, _) => Some(Chip::new(name, Mark::Ok, None)),
-        (_, true) => Some(Chip::new(format!("{name}: restart"), Mark::Warn, Some(windows::restart(world, id)))),
+        (_, true) => {
+            Some(Chip::new(format!("{name}: restart"), Mark::Warn, Some(windows::restart(world, id))))
+        }
         _ if feature == Feature::MultipathIo && !has_two_paths => None,
         _ => Some(Chip::new(name, Mark::Off, Some(windows::install(world, id, feature)))),
     };
-    let all = [(Feature::HyperV, "Hyper-V"), (Feature::FailoverClustering, "Clustering"), (Feature::MultipathIo, "MPIO")];
+    let all = [
+        (Feature::HyperV, "Hyper-V"),
+        (Feature::FailoverClustering, "Clustering"),
+        (Feature::MultipathIo, "MPIO"),
+    ];
     all.into_iter().filter_map(role).collect()
 }
 
@@ -136,7 +172,8 @@ fn disk(world: &World, host: HostId, number: u32, disk: &Disk) -> Tile {
 fn port(world: &World, id: NicId, networks: &[NetworkId]) -> Option<Port> {
     let nic = &world.nics[id];
     let bus = networks.iter().position(|network| *network == nic.network)?;
-    let lacks_smb = world.networks[nic.network].fabric.is_none() && nic.has_address() && !(nic.client && nic.sharing);
+    let lacks_smb =
+        world.networks[nic.network].fabric.is_none() && nic.has_address() && !(nic.client && nic.sharing);
     let (mark, state) = match world.has_link(id) {
         false => (Mark::Bad, ", no link"),
         true if lacks_smb => (Mark::Warn, ", SMB disabled"),

@@ -46,24 +46,32 @@ pub(super) fn array(world: &World, id: ArrayId, networks: &[NetworkId]) -> Array
     ArrayCard {
         tile: Tile::new(Part::Array(id), &array.name, note, array_mark(world, id).0),
         buses: array.portals().filter_map(|portal| networks.iter().position(|it| *it == portal)).collect(),
-        ways: way::luns(world).filter(|lun| world.luns[*lun].array == id).map(|lun| way_of(world, lun)).collect(),
+        ways: way::luns(world)
+            .filter(|lun| world.luns[*lun].array == id)
+            .map(|lun| way_of(world, lun))
+            .collect(),
     }
 }
 
 fn way_of(world: &World, lun: LunId) -> Way {
     let array = world.luns[lun].array;
     let masking = |title| {
-        let chip = |host| (done_if(world.is_granted(host, lun)), "", Some(table::of_masking(world, host, lun)));
+        let chip =
+            |host| (done_if(world.is_granted(host, lun)), "", Some(table::of_masking(world, host, lun)));
         by_host(world, title, chip, Some(&|hosts| storage::allow(world, lun, hosts)))
     };
     let access = |title| by_host(world, title, |host| access(world, host, lun), None);
     let mut stages = match world.arrays[array].kind {
         ArrayKind::Iscsi => {
             let for_all = |hosts: &[HostId]| storage::log_in(world, lun, hosts);
-            vec![masking("Masking allows"), by_host(world, "Initiator logged in", |it| login(world, it, lun), Some(&for_all))]
+            vec![
+                masking("Masking allows"),
+                by_host(world, "Initiator logged in", |it| login(world, it, lun), Some(&for_all)),
+            ]
         }
         ArrayKind::FibreChannel => {
-            let zone = |host| (done_if(way::is_zoned(world, host, array)), "", table::of_zone(world, host, array));
+            let zone =
+                |host| (done_if(way::is_zoned(world, host, array)), "", table::of_zone(world, host, array));
             vec![by_host(world, "Zoned", zone, None), masking("Masking allows"), access("Disk found")]
         }
         ArrayKind::Smb => vec![masking("Permission"), access("Reachable")],
@@ -92,12 +100,14 @@ fn by_host(
     for_all: Option<&dyn Fn(&[HostId]) -> Gesture>,
 ) -> Stage {
     let states: Vec<_> = world.hosts.ids().map(|host| (host, state(host))).collect();
-    let missing: Vec<HostId> = states.iter().filter(|(_, it)| it.0 == Mark::Off).map(|(host, _)| *host).collect();
+    let missing: Vec<HostId> =
+        states.iter().filter(|(_, it)| it.0 == Mark::Off).map(|(host, _)| *host).collect();
     let (count, done) = (states.len(), states.iter().filter(|(_, it)| it.0 == Mark::Ok).count());
     let chip = |(host, (mark, word, gesture)): (HostId, HostState)| {
         Chip::new(format!("{}{word}", world.host_name(host)), mark, gesture)
     };
-    let all = for_all.filter(|_| missing.len() > 2).map(|all| Chip::new("All", Mark::Off, Some(all(&missing))));
+    let all =
+        for_all.filter(|_| missing.len() > 2).map(|all| Chip::new("All", Mark::Off, Some(all(&missing))));
     if count <= MOST_HOSTS {
         return Stage { title, chips: states.into_iter().map(chip).chain(all).collect() };
     }
@@ -136,7 +146,11 @@ fn online(world: &World, lun: LunId) -> Stage {
     const TITLE: &str = "Online on";
     if world.clustered(lun) {
         let (mounted, gesture) = (&world.luns[lun].mounted, table::of_resource(world, lun));
-        let chip = match mounted.first().copied().or(lab_view::storage::witness_owner(world).filter(|_| table::is_witness(world, lun))) {
+        let chip = match mounted
+            .first()
+            .copied()
+            .or(lab_view::storage::witness_owner(world).filter(|_| table::is_witness(world, lun)))
+        {
             Some(_) if table::is_csv(world, lun) => Chip::new("all nodes", Mark::Ok, None),
             Some(owner) => Chip::new(world.host_name(owner), Mark::Ok, gesture),
             None => Chip::new("no node", Mark::Off, gesture),
@@ -145,7 +159,8 @@ fn online(world: &World, lun: LunId) -> Stage {
     }
     let hosts = way::online_on(world, lun);
     let mark = if hosts.len() > 1 { Mark::Bad } else { Mark::Ok };
-    let state = |host| (if hosts.contains(&host) { mark } else { Mark::Off }, "", table::of_online(world, host, lun));
+    let state =
+        |host| (if hosts.contains(&host) { mark } else { Mark::Off }, "", table::of_online(world, host, lun));
     by_host(world, TITLE, state, None)
 }
 
@@ -183,8 +198,15 @@ fn in_cluster(world: &World, lun: LunId) -> Stage {
     } else if world.is_share(lun) {
         chips.push(Chip::new("Witness", Mark::Off, Some(cluster::set_witness(world, id, Some(lun)))));
     } else {
-        chips.push(Chip::new("Disk", done_if(is_clustered), (!is_clustered).then(|| cluster::add_disk(world, id, lun))));
-        chips.extend(table::is_free(world, lun).then(|| Chip::new("CSV", Mark::Off, Some(cluster::make_csv(world, id, lun)))));
+        chips.push(Chip::new(
+            "Disk",
+            done_if(is_clustered),
+            (!is_clustered).then(|| cluster::add_disk(world, id, lun)),
+        ));
+        chips.extend(
+            table::is_free(world, lun)
+                .then(|| Chip::new("CSV", Mark::Off, Some(cluster::make_csv(world, id, lun)))),
+        );
     }
     Stage { title: "In the cluster", chips }
 }
@@ -206,17 +228,33 @@ pub(super) fn pool(world: &World) -> Option<ArrayCard> {
     let stages = vec![
         by_host(world, "Has drives", drives, None),
         by_host(world, "Is a node", node, None),
-        single("Pool", Chip::new("Enabled", done_if(pool.is_some()), pool.is_none().then(|| table::of_pool(world)))),
+        single(
+            "Pool",
+            Chip::new("Enabled", done_if(pool.is_some()), pool.is_none().then(|| table::of_pool(world))),
+        ),
         single("Volumes", Chip::new("Add one", Mark::Off, Some(cluster::add_volume(world, id)))),
     ];
     let volume = |lun: LunId| {
-        let tiers = world.virtual_disk(lun)?.tiers.iter().map(|tier| Chip::new(tier.resiliency.name(), Mark::Ok, None));
-        let stages = vec![Stage { title: "Resiliency", chips: tiers.collect() }, formatted(world, lun), in_cluster(world, lun)];
+        let tiers = world
+            .virtual_disk(lun)?
+            .tiers
+            .iter()
+            .map(|tier| Chip::new(tier.resiliency.name(), Mark::Ok, None));
+        let stages = vec![
+            Stage { title: "Resiliency", chips: tiers.collect() },
+            formatted(world, lun),
+            in_cluster(world, lun),
+        ];
         Some(Way { tile: Some(lun_tile(world, lun)), stages })
     };
     let name = pool.map_or("Local drives", |it| it.name.as_str());
     Some(ArrayCard {
-        tile: Tile::new(Part::Pool, name, lab_text::counted(world.drives().count(), "drive"), done_if(pool.is_some())),
+        tile: Tile::new(
+            Part::Pool,
+            name,
+            lab_text::counted(world.drives().count(), "drive"),
+            done_if(pool.is_some()),
+        ),
         buses: Vec::new(),
         ways: [Way { tile: None, stages }].into_iter().chain(world.luns.ids().filter_map(volume)).collect(),
     })

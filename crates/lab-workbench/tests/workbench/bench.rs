@@ -108,7 +108,8 @@ impl Bench {
 
     /// Presses a chip of the picture.
     pub(crate) fn click(&mut self, label: &str) {
-        let chip = self.picture().chips().filter_map(|chip| chip.gesture.clone()).find(|it| it.label == label);
+        let chip =
+            self.picture().chips().filter_map(|chip| chip.gesture.clone()).find(|it| it.label == label);
         self.perform(&chip.unwrap_or_else(|| panic!("no chip does “{label}”")));
     }
 
@@ -129,7 +130,8 @@ impl Bench {
     }
 
     pub(crate) fn show_me(&mut self) {
-        let step = needs::next_step(&self.session, self.version).unwrap_or_else(|it| panic!("{}", it.sentence()));
+        let step =
+            needs::next_step(&self.session, self.version).unwrap_or_else(|it| panic!("{}", it.sentence()));
         self.perform(&step.expect("something is missing"));
     }
 

@@ -27,7 +27,11 @@ fn show_me_builds_a_working_cluster_in_every_version() {
         assert!(steps.len() <= 40, "{version}: {steps:?}");
         let verdict = bench.prove(Proof::HostLoss);
         assert!(verdict.has_passed, "{version}: {}", verdict.sentence);
-        assert_eq!(bench.prove(Proof::LiveMove).has_passed, lab_cluster::rules(version).live_migration, "{version}");
+        assert_eq!(
+            bench.prove(Proof::LiveMove).has_passed,
+            lab_cluster::rules(version).live_migration,
+            "{version}"
+        );
     }
 }
 
@@ -41,7 +45,12 @@ fn a_host_shows_its_own_view_of_a_disk_at_each_stage() {
         bench.drag("Quorum", host);
         bench.drag("Quorum", host);
     }
-    for step in ["Bring Quorum online on HV1", "Format Quorum", "Add Quorum to CLUSTER1", "Make Quorum a Cluster Shared Volume"] {
+    for step in [
+        "Bring Quorum online on HV1",
+        "Format Quorum",
+        "Add Quorum to CLUSTER1",
+        "Make Quorum a Cluster Shared Volume",
+    ] {
         if step.starts_with("Add") {
             bench.session.submit(create_cluster(&bench)).expect("the hosts are ready");
             bench.pass(30);
@@ -69,7 +78,12 @@ fn fibre_channel_needs_a_zone_masking_and_a_rescan() {
     bench.add("Fibre Channel array");
     bench.add("LUN");
     let steps = bench.finish().expect("nothing is wrong");
-    let expected = ["Allow HV1 to see Quorum", "Connect HV1 to Fabric1", "Zone HV1 with ARRAY1", "Rescan the disks of HV1"];
+    let expected = [
+        "Allow HV1 to see Quorum",
+        "Connect HV1 to Fabric1",
+        "Zone HV1 with ARRAY1",
+        "Rescan the disks of HV1",
+    ];
     assert_eq!(steps[..4], expected);
     bench.assert_works();
 }
@@ -150,7 +164,8 @@ fn a_refused_gesture_changes_nothing_and_names_a_remedy() {
     let mut bench = Bench::empty();
     ["Host", "LUN"].into_iter().for_each(|stock| bench.add(stock));
     bench.drag("Quorum", "HV1");
-    let (before, login) = (bench.session.digest(), table::menu(bench.session.world(), bench.version, bench.part("Quorum")));
+    let (before, login) =
+        (bench.session.digest(), table::menu(bench.session.world(), bench.version, bench.part("Quorum")));
     let login = login.iter().find(|it| it.label == "Log in to Quorum from HV1").expect("it is offered");
     let refused = [login.clone(), bench.drop("Virtual machine", "HV1"), bench.typing("HV1", "Memory", "64")];
     let expected = [

@@ -54,7 +54,8 @@ fn two_networks_with_one_subnet() {
 fn a_vm_on_a_local_disk() {
     let create = |bench: &mut Bench| {
         bench.drag("Virtual machine", "HV1");
-        let refused = bench.try_to(&bench.drop("VM2", "CLUSTER1")).expect_err("no other node reaches its files");
+        let refused =
+            bench.try_to(&bench.drop("VM2", "CLUSTER1")).expect_err("no other node reaches its files");
         assert_eq!(refused.remedy, "Drag VM2 onto a Cluster Shared Volume first.");
     };
     check(Bench::finished(), create, "VM2", "on a disk that only HV1 can use");

@@ -12,7 +12,8 @@ use lab_world::state::Outcome;
 use crate::bench::Bench;
 
 const RUNS: u64 = 200;
-const TEXTS: [&str; 9] = ["HV1", "LAN", "O'Neil $x", "2GB", "64GB", "600GB", "10Gbps", "10.0.1.0/24", "10.9.0.0/30"];
+const TEXTS: [&str; 9] =
+    ["HV1", "LAN", "O'Neil $x", "2GB", "64GB", "600GB", "10Gbps", "10.0.1.0/24", "10.9.0.0/30"];
 
 fn pick<T: Clone>(rng: &mut Rng, from: &[T]) -> Option<T> {
     from.get(rng.below(from.len().max(1) as u32) as usize).cloned()
@@ -23,7 +24,8 @@ fn random_gesture(bench: &Bench, rng: &mut Rng) -> Option<Gesture> {
     let places: Vec<Part> = picture.tiles().map(|tile| tile.part).chain([Part::Rack]).collect();
     let shelf: Vec<Part> = Stock::COMMON.into_iter().chain(Stock::MORE).map(Part::Shelf).collect();
     let part = pick(rng, &places)?;
-    let drops = |what| places.iter().filter_map(|onto| table::drop(world, bench.version, what, *onto)).collect();
+    let drops =
+        |what| places.iter().filter_map(|onto| table::drop(world, bench.version, what, *onto)).collect();
     let gestures: Vec<Gesture> = match rng.below(10) {
         0 => drops(pick(rng, &shelf)?),
         1 | 2 => drops(part),
@@ -71,14 +73,21 @@ fn assert_list_is_true(bench: &Bench) {
     let world = bench.session.world();
     let hosts = || world.hosts.values();
     let disks = || world.luns.ids().filter(|lun| !world.is_share(*lun) && !world.is_virtual_disk(*lun));
-    let talk = |network| world.hosts.ids().all(|a| world.hosts.ids().all(|b| a == b || world.path(a, b, network)));
+    let talk =
+        |network| world.hosts.ids().all(|a| world.hosts.ids().all(|b| a == b || world.path(a, b, network)));
     let truths = [
         hosts().count() >= 2,
         hosts().all(|host| host.features.contains(&lab_world::command::Feature::HyperV)),
         world.networks.ids().filter(|network| talk(*network)).count() >= 2,
-        hosts().all(|a| !a.switches.is_empty() && hosts().all(|b| a.switches.iter().all(|it| b.switches.iter().any(|its| its.name == it.name)))),
+        hosts().all(|a| {
+            !a.switches.is_empty()
+                && hosts()
+                    .all(|b| a.switches.iter().all(|it| b.switches.iter().any(|its| its.name == it.name)))
+        }),
         disks().all(|lun| world.hosts.ids().all(|host| world.reaches_lun(host, lun))),
-        disks().all(|lun| world.user_of(lun).is_some() || world.luns[lun].volume().is_some_and(|it| !it.damaged)),
+        disks().all(|lun| {
+            world.user_of(lun).is_some() || world.luns[lun].volume().is_some_and(|it| !it.damaged)
+        }),
         hosts().all(|host| host.service().is_some_and(|it| it.is_quorate())),
         lab_view::cluster::known(world).is_some_and(|it| it.witness.is_some() || it.nodes.len() % 2 == 1),
         world.luns.ids().any(|lun| world.clustered(lun) || world.is_share(lun)),

@@ -129,7 +129,9 @@ impl Bench {
                 self.close_menu();
                 self.perform(&gesture, self.mark());
             }
-            None => self.state.write(|state| state.selected = Some(part).filter(|_| state.selected != Some(part))),
+            None => {
+                self.state.write(|state| state.selected = Some(part).filter(|_| state.selected != Some(part)))
+            }
         }
     }
 

@@ -35,7 +35,9 @@ async fn act_out(bench: Bench, gesture: Gesture) {
     let tile = |part| dom::by_id(&id_of(part)).map(Element::from);
     let chip = gloo::utils::document().query_selector("#bench .step.is-target").ok().flatten();
     let source = gesture.from.and_then(tile);
-    if let Some(target) = chip.filter(|_| source.is_none()).or_else(|| tile(gesture.at)).filter(|_| is_current()) {
+    if let Some(target) =
+        chip.filter(|_| source.is_none()).or_else(|| tile(gesture.at)).filter(|_| is_current())
+    {
         overlay::reveal_element(&target);
         let name = source.as_ref().and_then(|it| it.get_attribute("data-name"));
         let (from, to) = (overlay::centre(source.as_ref().unwrap_or(&target)), overlay::centre(&target));
@@ -66,7 +68,8 @@ pub(super) fn use_wizard_hint(bench: &Bench) {
         let Some((sentence, is_meant)) = wizard.map(hint) else { return };
         let picture = bench.lab.read(|lab| Picture::of(lab.session.world()));
         let shelf = Stock::COMMON.into_iter().chain(Stock::MORE).map(Part::Shelf);
-        let parts: Vec<Part> = shelf.chain(picture.tiles().map(|tile| tile.part)).filter(|it| is_meant(*it)).collect();
+        let parts: Vec<Part> =
+            shelf.chain(picture.tiles().map(|tile| tile.part)).filter(|it| is_meant(*it)).collect();
         parts.iter().take(1).for_each(|part| overlay::reveal(*part));
         bench.say(ReportKind::Hint, sentence.to_owned(), parts);
         bench.ui.write(|ui| ui.build_hint = None);
@@ -78,13 +81,27 @@ fn hint(wizard: &str) -> (&'static str, fn(Part) -> bool) {
     let is_lun: fn(Part) -> bool = |it| matches!(it, Part::Lun(_));
     match wizard {
         "host" => ("Click Host on the shelf.", |it| it == Part::Shelf(Stock::Host)),
-        "network" => ("Click Network on the shelf, then drag the network onto each host.", |it| it == Part::Shelf(Stock::Network)),
+        "network" => ("Click Network on the shelf, then drag the network onto each host.", |it| {
+            it == Part::Shelf(Stock::Network)
+        }),
         "nic" => ("Drag a host's free port onto a network.", |it| matches!(it, Part::FreePort(_))),
-        "array" => ("Drag Storage array from the shelf onto its network.", |it| it == Part::Shelf(Stock::Array)),
-        "lun" => ("Click LUN on the shelf. Click the new LUN to set its size, and drag it onto each host.", |it| it == Part::Shelf(Stock::Lun)),
+        "array" => {
+            ("Drag Storage array from the shelf onto its network.", |it| it == Part::Shelf(Stock::Array))
+        }
+        "lun" => {
+            ("Click LUN on the shelf. Click the new LUN to set its size, and drag it onto each host.", |it| {
+                it == Part::Shelf(Stock::Lun)
+            })
+        }
         "features" => ("Click Hyper-V and Clustering in each host.", |it| matches!(it, Part::Host(_))),
-        "switch" => ("Drag Virtual switch from the shelf onto each host. Click a switch to rename it.", |it| it == Part::Shelf(Stock::Switch)),
-        "fabric" => ("Click Fibre Channel fabric on the shelf, then drag the fabric onto each host.", |it| it == Part::Shelf(Stock::Fabric)),
+        "switch" => {
+            ("Drag Virtual switch from the shelf onto each host. Click a switch to rename it.", |it| {
+                it == Part::Shelf(Stock::Switch)
+            })
+        }
+        "fabric" => ("Click Fibre Channel fabric on the shelf, then drag the fabric onto each host.", |it| {
+            it == Part::Shelf(Stock::Fabric)
+        }),
         "zone" => ("Drag a Fibre Channel array onto a host to zone them.", |it| matches!(it, Part::Array(_))),
         "role" => ("Drag the VM onto the name of the cluster.", |it| matches!(it, Part::Vm(_))),
         "grant" => ("In the row of the LUN, click the hosts under “Masking allows”.", is_lun),

@@ -49,7 +49,8 @@ pub(super) fn use_drag(bench: &Bench) {
         let (shared, window) = (Shared::default(), gloo::utils::window());
         let on = |name: &'static str, act: fn(&Bench, &Shared, &Event)| {
             let (bench, shared) = (bench.clone(), shared.clone());
-            let options = EventListenerOptions { passive: false, ..EventListenerOptions::run_in_capture_phase() };
+            let options =
+                EventListenerOptions { passive: false, ..EventListenerOptions::run_in_capture_phase() };
             EventListener::new_with_options(&window, name, options, move |event| act(&bench, &shared, event))
         };
         let listeners = [
@@ -96,12 +97,14 @@ fn follow(bench: &Bench, shared: &Shared, event: &Event) {
     let Some((held, at)) = pointer.held.as_mut().zip(event.dyn_ref().map(place_of)) else { return };
     held.at = at;
     if held.scrolling.is_none() {
-        if (at.0 - held.from.0).hypot(at.1 - held.from.1) < LEAST_PX || pick_up(bench, &held.source).is_none() {
+        if (at.0 - held.from.0).hypot(at.1 - held.from.1) < LEAST_PX || pick_up(bench, &held.source).is_none()
+        {
             return;
         }
         let (bench, shared) = (bench.clone(), Rc::downgrade(shared));
         held.scrolling = Some(Interval::new(SCROLL_MS, move || {
-            if let Some(held) = shared.upgrade().as_ref().map(|it| it.borrow_mut()).as_mut().and_then(|it| it.held.as_mut())
+            if let Some(held) =
+                shared.upgrade().as_ref().map(|it| it.borrow_mut()).as_mut().and_then(|it| it.held.as_mut())
                 && scroll_at_edges(held.at)
             {
                 show(&bench, held);
@@ -126,7 +129,8 @@ fn pick_up(bench: &Bench, source: &Element) -> Option<()> {
         let gesture = bench.gesture_for_drop(part, onto)?;
         Some(Target { part: onto, problem: bench.rehearse(&gesture).err(), gesture })
     };
-    let carried = Carried { part, mark: bench.mark(), targets: places.into_iter().filter_map(target).collect() };
+    let carried =
+        Carried { part, mark: bench.mark(), targets: places.into_iter().filter_map(target).collect() };
     bench.state.write(|state| (state.carried, state.selected) = (Some(Rc::new(carried)), None));
     Some(())
 }
@@ -172,8 +176,12 @@ fn scroll_at_edges((x, y): Point) -> bool {
         _ => 0.0,
     };
     let scroll = |scroller: web_sys::HtmlElement| {
-        let (place, before) = (scroller.get_bounding_client_rect(), (scroller.scroll_left(), scroller.scroll_top()));
-        scroller.scroll_by_with_x_and_y(towards(x, place.left(), place.right()), towards(y, place.top(), place.bottom()));
+        let (place, before) =
+            (scroller.get_bounding_client_rect(), (scroller.scroll_left(), scroller.scroll_top()));
+        scroller.scroll_by_with_x_and_y(
+            towards(x, place.left(), place.right()),
+            towards(y, place.top(), place.bottom()),
+        );
         before != (scroller.scroll_left(), scroller.scroll_top())
     };
     SCROLLERS.into_iter().filter_map(dom::by_id).map(scroll).fold(false, |any, it| any | it)
@@ -181,13 +189,21 @@ fn scroll_at_edges((x, y): Point) -> bool {
 
 fn release(bench: &Bench, shared: &Shared, event: &Event) {
     let carried = bench.state.read(|state| state.carried.clone());
-    let target = carried.as_deref().zip(event.dyn_ref().map(place_of)).and_then(|(it, at)| Some((it.mark, target_at(it, at)?.1)));
+    let target = carried
+        .as_deref()
+        .zip(event.dyn_ref().map(place_of))
+        .and_then(|(it, at)| Some((it.mark, target_at(it, at)?.1)));
     end(bench, shared);
     match (target, &carried) {
         (Some((mark, target)), _) => bench.perform(&target.gesture, mark),
         (None, Some(carried)) => {
-            let places: Vec<Part> = carried.targets.iter().filter(|it| it.problem.is_none()).map(|it| it.part).collect();
-            let advice = if places.is_empty() { "Click it to see what it can do." } else { "Drop it on a highlighted place." };
+            let places: Vec<Part> =
+                carried.targets.iter().filter(|it| it.problem.is_none()).map(|it| it.part).collect();
+            let advice = if places.is_empty() {
+                "Click it to see what it can do."
+            } else {
+                "Drop it on a highlighted place."
+            };
             bench.say(ReportKind::Hint, format!("Nothing has changed. {advice}"), places);
         }
         (None, None) => (),

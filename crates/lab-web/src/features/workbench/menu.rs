@@ -35,8 +35,13 @@ pub(super) fn Menu(MenuProps { bench, view, part }: &MenuProps) -> Html {
         }
     });
     let tile = view.picture.tiles().find(|tile| tile.part == part);
-    let title = if let Part::Shelf(stock) = part { stock.title().to_owned() } else { tile.map(|it| it.full_name()).unwrap_or_default() };
-    let (fields, object) = bench.lab.read(|lab| (fields::of(lab.session.world(), part), part.object(lab.session.world())));
+    let title = if let Part::Shelf(stock) = part {
+        stock.title().to_owned()
+    } else {
+        tile.map(|it| it.full_name()).unwrap_or_default()
+    };
+    let (fields, object) =
+        bench.lab.read(|lab| (fields::of(lab.session.world(), part), part.object(lab.session.world())));
     let button = |(gesture, problem): &(Gesture, Option<Problem>)| {
         let chosen = gesture.clone();
         let onclick = bench.callback(move |bench, _| {
@@ -56,7 +61,10 @@ pub(super) fn Menu(MenuProps { bench, view, part }: &MenuProps) -> Html {
             let place = node.cast::<HtmlElement>().map(|it| it.get_bounding_client_rect());
             let at = place.map_or((0, 0), |it| (it.left() as i32, it.top() as i32));
             bench.leave_menu(part);
-            bench.ui.write(|ui| (ui.selected, ui.dialog) = (Some(object.key().into()), Some(Dialog::Menu(object.key().into(), at))));
+            bench.ui.write(|ui| {
+                (ui.selected, ui.dialog) =
+                    (Some(object.key().into()), Some(Dialog::Menu(object.key().into(), at)))
+            });
         });
         Button::text("More actions…", onpress).html()
     });
@@ -83,15 +91,24 @@ pub(super) fn Menu(MenuProps { bench, view, part }: &MenuProps) -> Html {
 fn tried_gestures(bench: &Bench, part: Part) -> Vec<(Gesture, Option<Problem>)> {
     let mut all: Vec<_> = bench.lab.read(|lab| {
         let world = lab.session.world();
-        let problem = |gesture: &Gesture| if is_large(world) { None } else { gesture.rehearse(&lab.session).err() };
-        table::menu(world, lab.version(), part).into_iter().map(|it| (problem(&it), it)).map(|(a, b)| (b, a)).collect()
+        let problem =
+            |gesture: &Gesture| if is_large(world) { None } else { gesture.rehearse(&lab.session).err() };
+        table::menu(world, lab.version(), part)
+            .into_iter()
+            .map(|it| (problem(&it), it))
+            .map(|(a, b)| (b, a))
+            .collect()
     });
     all.sort_by_key(|(_, problem)| problem.is_some());
     all
 }
 
 fn missing_place(part: Part) -> &'static str {
-    if part == Part::Shelf(Stock::Dvd) { "It goes into a VM. Create one first." } else { "It goes into a host. Add one first." }
+    if part == Part::Shelf(Stock::Dvd) {
+        "It goes into a VM. Create one first."
+    } else {
+        "It goes into a host. Add one first."
+    }
 }
 
 #[derive(Properties, PartialEq)]
@@ -113,9 +130,17 @@ fn FieldRow(FieldRowProps { bench, part, field }: &FieldRowProps) -> Html {
         let (part, label, problem) = (*part, field.label, problem.setter());
         bench.callback(move |bench, event: Event| {
             let text = crate::widget::form::value(&event);
-            let field = bench.lab.read(|lab| fields::of(lab.session.world(), part)).into_iter().find(|it| it.label == label);
+            let field = bench
+                .lab
+                .read(|lab| fields::of(lab.session.world(), part))
+                .into_iter()
+                .find(|it| it.label == label);
             let changed = field.filter(|it| it.value != text.trim());
-            problem.set(changed.and_then(|it| bench.try_to_perform(&it.set(part, &text)).err()).map(|it| it.sentence()));
+            problem.set(
+                changed
+                    .and_then(|it| bench.try_to_perform(&it.set(part, &text)).err())
+                    .map(|it| it.sentence()),
+            );
         })
     };
     html! {

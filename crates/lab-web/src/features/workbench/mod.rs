@@ -68,8 +68,10 @@ pub(crate) struct WorkbenchProps {
 pub(crate) fn Workbench(props: &WorkbenchProps) -> Html {
     let lab = use_context::<Store<Lab>>().expect("the page provides the lab");
     let ui = use_context::<Store<UiState>>().expect("the page provides the UI state");
-    let bench = (*use_memo((), |()| Bench { lab: lab.clone(), ui, state: Store::new(State::default()) })).clone();
-    let view = use_memo(use_lab_unhurried(redraw_key), |_| lab.read(View::of));
+    let bench =
+        (*use_memo((), |()| Bench { lab: lab.clone(), ui, state: Store::new(State::default()) })).clone();
+    let key = use_lab_unhurried(redraw_key);
+    let view = use_memo(key, |_| lab.read(View::of));
     let state = bench.state.read(State::clone);
     use_watch(bench.state.clone(), {
         let shown = state.clone();
@@ -82,12 +84,17 @@ pub(crate) fn Workbench(props: &WorkbenchProps) -> Html {
     let selected = state.selected.filter(|part| lab.read(|lab| part.is_in(lab.session.world())));
     let onclick = bench.callback(|bench, event: MouseEvent| {
         let target = event.target().and_then(|it| it.dyn_into::<web_sys::Element>().ok());
-        let is_in = |it: web_sys::Element| !it.is_connected() || it.closest(KEEPS_MENU).is_ok_and(|it| it.is_some());
+        let is_in =
+            |it: web_sys::Element| !it.is_connected() || it.closest(KEEPS_MENU).is_ok_and(|it| it.is_some());
         if !target.is_some_and(is_in) {
             bench.close_menu();
         }
     });
-    let class = classes!("bench", state.is_plain.then_some("is-plain"), state.carried.is_some().then_some("is-dragging"));
+    let class = classes!(
+        "bench",
+        state.is_plain.then_some("is-plain"),
+        state.carried.is_some().then_some("is-dragging")
+    );
     html! {
         <div id={overlay::BENCH} {class} {onclick}>
             <div class="bench-frame">

@@ -28,7 +28,8 @@ impl Painter<'_> {
 
     fn need(&self, need: &Need) -> Html {
         let is_next = self.next_need().is_some_and(|next| next.title == need.title);
-        let shown: Vec<&Finding> = need.findings.iter().filter(|it| is_next || it.mark != Mark::Off).collect();
+        let shown: Vec<&Finding> =
+            need.findings.iter().filter(|it| is_next || it.mark != Mark::Off).collect();
         let state = match need.mark {
             Mark::Ok => ": done",
             Mark::Off => ": to do",

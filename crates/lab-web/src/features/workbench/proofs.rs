@@ -75,7 +75,9 @@ fn watch(bench: &Bench, failure: &Failure) {
             ui.selected = Some(failure.part.key().into());
             ui.open("datacenter");
         }),
-        Err(reason) => bench.say(ReportKind::Refused, format!("{} {}", reason.fact, reason.remedy), Vec::new()),
+        Err(reason) => {
+            bench.say(ReportKind::Refused, format!("{} {}", reason.fact, reason.remedy), Vec::new())
+        }
     }
 }
 

@@ -52,16 +52,20 @@ impl Painter<'_> {
     }
 
     fn group(&self, group: &Group) -> Html {
-        let hosts = html! { <div class="rack-hosts">{ for group.hosts.iter().map(|host| self.host(host)) }</div> };
+        let hosts =
+            html! { <div class="rack-hosts">{ for group.hosts.iter().map(|host| self.host(host)) }</div> };
         let wizards = |names: &[&str], about| wizard_buttons(&self.bench.ui, names, about);
         let (part, head) = match &group.cluster {
             Some(it) => {
-                let about = if let Part::Cluster(id) = it.cluster.part { Some(ObjectRef::Cluster(id)) } else { None };
+                let about =
+                    if let Part::Cluster(id) = it.cluster.part { Some(ObjectRef::Cluster(id)) } else { None };
                 let tiles = html! { <>{ self.heading(&it.cluster, "cluster-name") }{ self.tile(&it.witness, "witness") }</> };
                 (it.cluster.part, html! { <>{ tiles }{ wizards(&["validate", "quorum"], about) }</> })
             }
             None if group.hosts.is_empty() => return Html::default(),
-            None if self.view.picture.groups.len() > 1 => return html! { <div class="rack-group is-outside">{ hosts }</div> },
+            None if self.view.picture.groups.len() > 1 => {
+                return html! { <div class="rack-group is-outside">{ hosts }</div> };
+            }
             None => (Part::Cluster(ClusterId::FIRST), wizards(&["validate", "cluster"], None)),
         };
         let class = classes!("rack-group", group.cluster.is_some().then_some("is-cluster"), self.light(part));

@@ -19,8 +19,10 @@ impl Painter<'_> {
         };
         let is_started = report.is_some_and(|it| it.kind == ReportKind::Started);
         let lines = report.map(|it| it.lines.join("; ")).filter(|it| !it.is_empty());
-        let watch = Button::text("Watch in Datacenter", self.bench.ui.callback(|ui, ()| ui.open("datacenter")));
-        let show = Button::text("Show me", self.bench.callback(|bench, ()| demonstration::show_next_step(bench)));
+        let watch =
+            Button::text("Watch in Datacenter", self.bench.ui.callback(|ui, ()| ui.open("datacenter")));
+        let show =
+            Button::text("Show me", self.bench.callback(|bench, ()| demonstration::show_next_step(bench)));
         html! {
             <section class="bench-status" aria-label="Result">
                 <div>

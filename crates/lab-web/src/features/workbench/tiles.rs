@@ -61,7 +61,12 @@ impl Painter<'_> {
         let findings: Vec<&Finding> = self.view.findings_of(part).collect();
         let spoken: String = findings.iter().map(|it| format!(" {}", it.text)).collect();
         let worst = findings.iter().map(|it| it.mark).max();
-        let title = format!("{}{}{}.{spoken}", tile.full_name(), if tile.note.is_empty() { "" } else { ": " }, tile.note);
+        let title = format!(
+            "{}{}{}.{spoken}",
+            tile.full_name(),
+            if tile.note.is_empty() { "" } else { ": " },
+            tile.note
+        );
         html! {
             <button key={part.key()} type="button" id={id_of(part)} class={classes!("tile", class, tile.mark.class())} {title}
                 data-name={tile.full_name()} data-drag={can_be_dragged(part).then(|| part.key())} data-drop={drop}
@@ -82,7 +87,8 @@ impl Painter<'_> {
     /// It stays a button when it is done, so that it keeps the focus.
     pub(super) fn chip(&self, chip: &Chip) -> Html {
         let label = chip.gesture.as_ref().map(|gesture| gesture.label.clone());
-        let is_shown = self.state.demonstrated.as_ref().is_some_and(|(it, _)| Some(&it.label) == label.as_ref());
+        let is_shown =
+            self.state.demonstrated.as_ref().is_some_and(|(it, _)| Some(&it.label) == label.as_ref());
         let spoken = match (&label, chip.mark) {
             (Some(label), _) => format!(": {label}"),
             (None, Mark::Ok) => ", done".to_owned(),
