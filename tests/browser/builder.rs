@@ -1,9 +1,10 @@
 //! The wizards, from hosts that are ready for a cluster to a VM that moves.
 
 use lab_lessons::Lesson;
-use lab_tests::browser::{Key, Tab, in_browser};
+use lab_tests::browser::{Key, Pointer, Tab, in_browser};
 
 use super::helpers::{assert_accessible_everywhere, escape, fill, look_at, type_line, wait_for_parts};
+use super::workbench::Builder;
 
 /// Opens a lab of two hosts that have everything but a cluster.
 pub(super) fn ready_hosts(tab: &Tab, era: &str) {
@@ -137,6 +138,16 @@ fn select(tab: &Tab, name: &str) {
     tab.wait_until("it is selected", |tab| tab.has("heading", name));
 }
 
+/// Takes a thin LUN named VDI-C into the cluster of the free lab.
+pub(super) fn add_boot_lun(builder: &Builder<'_>) {
+    builder.press(".bench-shelf summary");
+    builder.add("Thin LUN");
+    builder.set("Volume2", 2, "2047GB");
+    builder.set("Volume2", 1, "VDI-C");
+    builder.connect("VDI-C");
+    builder.drop("VDI-C", "CLUSTER1", "Add VDI-C to CLUSTER1");
+}
+
 #[test]
 fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
     in_browser(|tab| {
@@ -145,22 +156,11 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         tab.wait_until("the bar is there", |tab| tab.has("button", "Add or change…"));
         tab.script("document.querySelector('.segments label:nth-child(5) input').click()", &[]);
         tab.find("button", "Run").click();
-        select(tab, "ARRAY1");
-        press(tab, "New LUN…");
-        fill(tab, "Name", "VDI-C");
-        fill(tab, "Size", "2047GB");
-        tab.find("checkbox", "Thin: blocks are taken from the pool as they are written").click();
-        tab.find("checkbox", "ALUA: it says which paths it prefers").click();
-        through(tab, "Make LUN");
-        tab.wait_until("the LUN is selected", |tab| tab.has("heading", "VDI-C"));
-        press(tab, "Connect hosts to storage…");
-        through(tab, "Connect");
-        for host in ["HV1", "HV2"] {
-            select(tab, host);
-            press(tab, &format!("Look for new disks on {host}"));
-        }
+        tab.find("tab", "Build").click();
+        let builder = Builder::new(tab, Some(Pointer::Mouse));
+        add_boot_lun(&builder);
+        tab.find("tab", "Datacenter").click();
         select(tab, "VDI-C");
-        press(tab, "Add it to the cluster");
         press(tab, "Rename a clustered disk…");
         fill(tab, "New name", "VDI C");
         through(tab, "Rename");
@@ -172,9 +172,9 @@ fn s3_53_a_pass_through_vm_is_set_up_by_mouse() {
         tab.find("checkbox", "Make a virtual hard disk").click();
         through(tab, "Make it");
         tab.wait_until("the machine is selected", |tab| tab.has("heading", "VDI1"));
-        press(tab, "Attach a disk (pass-through)…");
-        choose(tab, "Disk of its host", "Disk 3: VDI-C, 2 TB, in the cluster, RAW");
-        through(tab, "Attach");
+        tab.find("tab", "Build").click();
+        builder.drop("VDI-C", "VDI1", "Pass VDI-C through to VDI1");
+        tab.find("tab", "Datacenter").click();
         press(tab, "Refresh the configuration of VDI1");
         press(tab, "Insert the installation DVD into VDI1");
         press(tab, "Start VDI1");

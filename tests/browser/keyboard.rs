@@ -5,8 +5,9 @@ use std::cell::Cell;
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::builder::{open_wizard, ready_hosts, through};
+use super::builder::{add_boot_lun, open_wizard, ready_hosts, through};
 use super::helpers::type_line;
+use super::workbench::Builder;
 
 /// Whether the focused element is in the window and visibly focused.
 const FOCUS: &str = "
@@ -141,25 +142,11 @@ fn s3_53_a_pass_through_vm_is_set_up_by_keys_alone() {
         (0..3).for_each(|_| keys.type_text("]"));
         keys.press(Key::Space);
         tab.wait_until("time passes", |tab| tab.has("button", "Pause"));
-        keys.select("ARRAY1");
-        keys.open("new lun");
-        keys.fill("Name", "VDI-C");
-        keys.fill("Size", "2047GB");
-        keys.tick("Thin: blocks are taken from the pool as they are written");
-        keys.tick("ALUA: it says which paths it prefers");
-        keys.enter_to_the_end();
-        tab.wait_until("the LUN is selected", |tab| tab.has("heading", "VDI-C"));
-        keys.open("connect hosts");
-        keys.enter_to_the_end();
-        let look_for_disks = || {
-            for host in ["HV1", "HV2"] {
-                keys.select(host);
-                keys.give("look for new");
-            }
-        };
-        look_for_disks();
+        keys.give("show: build");
+        let builder = Builder::new(tab, None);
+        add_boot_lun(&builder);
+        keys.give("show: datacenter");
         keys.select("VDI-C");
-        keys.give("add it to the");
         keys.open("rename a clus");
         keys.fill("New name", "VDI C");
         keys.enter_to_the_end();
@@ -172,10 +159,9 @@ fn s3_53_a_pass_through_vm_is_set_up_by_keys_alone() {
         keys.tick("Make a virtual hard disk");
         keys.enter_to_the_end();
         tab.wait_until("the machine is selected", |tab| tab.has("heading", "VDI1"));
-        keys.open("attach a disk");
-        keys.go_to("Disk of its host");
-        keys.type_text("Disk 3");
-        keys.enter_to_the_end();
+        keys.give("show: build");
+        builder.choose("VDI-C", "Pass VDI-C through to VDI1");
+        keys.give("show: datacenter");
         keys.give("refresh the conf");
         keys.give("insert the inst");
         keys.give("start vdi1");
@@ -188,7 +174,10 @@ fn s3_53_a_pass_through_vm_is_set_up_by_keys_alone() {
         tab.wait_until("it is off", |tab| {
             tab.has("heading", "VDI1") && tab.find("region", "Selected thing").text().contains("Off")
         });
-        look_for_disks();
+        for host in ["HV1", "HV2"] {
+            keys.select(host);
+            keys.give("look for new");
+        }
         keys.select("VDI-C");
         keys.give("refresh its vol");
         keys.open("choose networks");

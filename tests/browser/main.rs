@@ -45,4 +45,5 @@ mod spaces;
 mod stage;
 mod storage_and_crash;
 mod story;
+mod workbench;
 mod workshop;

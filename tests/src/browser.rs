@@ -17,6 +17,7 @@ use std::thread;
 
 pub use fantoccini::key::Key;
 pub use find::PageElement;
+pub use places::{Motion, Pointer};
 pub use setup::{Setup, is_firefox};
 pub use site::Site;
 pub use tab::Tab;

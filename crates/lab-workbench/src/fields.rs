@@ -35,7 +35,7 @@ impl Field {
     }
 
     fn size<C: Into<Command>>(label: &'static str, value: Bytes, to: impl Fn(Bytes) -> C + 'static) -> Self {
-        let change = move |text: &str| Ok(to(size(text).ok_or_else(|| invalid(text, SIZE))?).into());
+        let change = move |text: &str| Ok(to(size(text)?).into());
         Self { label, value: lab_text::bytes_exact(value.0), change: Rc::new(change) }
     }
 
@@ -44,7 +44,7 @@ impl Field {
         value: BitsPerSec,
         to: impl Fn(BitsPerSec) -> HardwareEdit + 'static,
     ) -> Self {
-        let change = move |text: &str| Ok(to(rate(text).ok_or_else(|| invalid(text, RATE))?).into());
+        let change = move |text: &str| Ok(to(rate(text)?).into());
         Self { label, value: lab_text::rate_exact(value.0), change: Rc::new(change) }
     }
 
@@ -111,16 +111,16 @@ pub fn of(world: &World, part: Part) -> Vec<Field> {
     }
 }
 
-pub const SIZE: &str = "a size such as 500GB";
-pub const RATE: &str = "a rate such as 1Gbps";
-
 /// Reads a size such as `500GB`, or `2,000 GB` as the page prints it.
-pub fn size(text: &str) -> Option<Bytes> {
-    parse_bytes(&text.replace(',', "")).filter(|_| !has_decimal_comma(text) && !lacks_unit(text))
+pub fn size(text: &str) -> Result<Bytes, Problem> {
+    let size = parse_bytes(&text.replace(',', "")).filter(|_| !has_decimal_comma(text) && !lacks_unit(text));
+    size.ok_or_else(|| invalid(text, "a size such as 500GB"))
 }
 
-pub fn rate(text: &str) -> Option<BitsPerSec> {
-    parse_bits_per_sec(text).filter(|_| !lacks_unit(text))
+pub fn rate(text: &str) -> Result<BitsPerSec, Problem> {
+    parse_bits_per_sec(text)
+        .filter(|_| !lacks_unit(text))
+        .ok_or_else(|| invalid(text, "a rate such as 1Gbps"))
 }
 
 /// Nobody means 400 bytes, or 1,000 bits per second.

@@ -62,6 +62,7 @@ impl std::fmt::Debug for Gesture {
     }
 }
 
+/// Why a gesture or a wizard cannot go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
     pub fact: String,
@@ -69,7 +70,7 @@ pub struct Problem {
 }
 
 impl Problem {
-    pub(crate) fn new(fact: impl Into<String>, remedy: impl Into<String>) -> Self {
+    pub fn new(fact: impl Into<String>, remedy: impl Into<String>) -> Self {
         Self { fact: fact.into(), remedy: remedy.into() }
     }
 
@@ -78,13 +79,19 @@ impl Problem {
     }
 }
 
-impl From<Refusal> for Problem {
-    fn from(refusal: Refusal) -> Self {
-        Self::new(refusal.to_string(), remedy_by_hand(&refusal).unwrap_or_else(|| refusal.remedy().into()))
+impl From<&Refusal> for Problem {
+    fn from(refusal: &Refusal) -> Self {
+        Self::new(refusal.to_string(), refusal.remedy())
     }
 }
 
-/// Replaces the remedies that name a cmdlet, where a gesture does the same.
+impl Problem {
+    /// The remedy names a gesture, where one does what the refusal's cmdlet does.
+    pub(crate) fn by_hand(refusal: Refusal) -> Self {
+        remedy_by_hand(&refusal).map_or_else(|| (&refusal).into(), |it| Self::new(refusal.to_string(), it))
+    }
+}
+
 fn remedy_by_hand(refusal: &Refusal) -> Option<String> {
     Some(match refusal {
         Refusal::NoCluster => "Press “Create a cluster…” first.".to_owned(),

@@ -42,7 +42,7 @@ impl Rehearsal {
 
     pub(crate) fn give(&mut self, command: impl Into<Command>) -> Result<(), Problem> {
         let (command, now) = (command.into(), self.engine.now());
-        self.engine.submit(command.clone())?;
+        self.engine.submit(command.clone()).map_err(Problem::by_hand)?;
         self.engine.advance_to(now, u64::MAX);
         self.commands.push((now, command));
         Ok(())

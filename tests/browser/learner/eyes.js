@@ -5,7 +5,8 @@
 
 /** Where a name is looked for, in the order of preference. An open dialog or menu covers the rest. */
 const PLACES = {
-  "in the picture": ".stage [role=option], .plug button",
+  "in the menu": ".bench-menu button",
+  "in the picture": ".stage [role=option], .plug button, #bench [data-name]",
   "in the details": ".part-side :is(button, summary, input)",
   "among the tabs": "[role=tab]",
   "in the panels": ":is(.part-centre, .part-dock, .part-tree) :is(button, summary, input, a, [role=treeitem], tr[id])",
@@ -39,7 +40,7 @@ function names(element) {
   const found =
     element instanceof SVGElement
       ? [element.querySelector("text")?.textContent, element.querySelector("title")?.textContent?.split(", ")[0]]
-      : [element.querySelector(".grow, .tree-label, th, legend")?.textContent, written(label ?? element), element.ariaLabel];
+      : [element.getAttribute("data-name") ?? element.getAttribute("data-gesture"), element.querySelector(".grow, .tree-label, th, legend")?.textContent, written(label ?? element), element.ariaLabel];
   return found.map(tidy).filter(Boolean);
 }
 
@@ -95,8 +96,10 @@ async function settle() {
 
 /** The element at which the mouse is aimed, until a click has reached it. @type {Element | undefined} */
 let target;
-/** The click only closes a notice that is in the way. */
+/** The click only closes a notice that is in the way, or opens a menu again. */
 let isDetour = false;
+/** The part of the Build tab whose menu was open last. A hint names it once, and then several of its buttons. */
+let selectedPart = "";
 // A running lab can move something else under the pointer. That must not get the click.
 for (const type of ["pointerdown", "mousedown", "pointerup", "mouseup", "click"]) {
   const guard = (/** @type {Event} */ event) => {
@@ -126,9 +129,14 @@ function aim(element) {
   }
   const notice = visible(".toast [aria-label='Close this notice']").at(-1);
   if (!notice || element.closest(".toast")) return { why: "Something covers it." };
-  const detour = aim(notice);
+  return detour(notice);
+}
+
+/** @type {(element: Element) => Aim} */
+function detour(element) {
+  const point = aim(element);
   isDetour = true;
-  return detour;
+  return point;
 }
 
 /** @type {(name: string) => string} */
@@ -188,6 +196,7 @@ const eyes = {
       next_hint: ["Hint", "Another hint", "Show the solution"].find(inPane) ?? "",
       solution: all("#lesson .lesson-solution")[0]?.textContent ?? "",
       is_covered: Boolean(cover()),
+      has_part_menu: visible(".bench-menu").length > 0,
       wizard_button: tidy(visible("#wizard-go")[0]?.textContent),
       wizard_page: tidy(visible(".wizard [aria-current=step]")[0]?.textContent),
     };
@@ -202,7 +211,7 @@ const eyes = {
 
   /** Everything that says why the learner is stuck. */
   complaints: () =>
-    visible(".lesson-goals li, #lab [role=alert], .wizard .form-note:has(svg), .toast, #front [role=alert], #front [role=status]")
+    visible(".lesson-goals li, #lab [role=alert], .wizard .form-note:has(svg), .bench-status [role=status], .toast, #front [role=alert], #front [role=status]")
       .concat(all(".line-error").slice(-1))
       .map((it) => tidy(it.innerText))
       .filter(Boolean)
@@ -213,10 +222,17 @@ const eyes = {
 
   /** @type {(name: string, first: string) => Aim} */
   aimAtName(name, first) {
+    const open = visible("#bench .tile[aria-expanded=true]")[0];
+    selectedPart = open?.id ?? selectedPart;
     const groups = [visible(first), ...places().map(([, elements]) => elements)];
     const found = groups.map((elements) => named(elements, name)).find(Boolean);
-    return found ? aim(found) : { why: whyMissing(name) };
+    if (found) return aim(found);
+    const part = visible("#bench .tile").find((it) => it.id === selectedPart);
+    return part && !open && !cover() ? detour(part) : { why: whyMissing(name) };
   },
+
+  /** What the pointer says, unless it promises a gesture. The stage has no such words. */
+  refusalOfDrop: () => visible("#bench-ghost:not(.is-accepted)").map((it) => tidy(it.innerText))[0] ?? null,
 
   /**
    * The next click that brings a field closer to its value, and whether the value is then typed. Null when it has it.

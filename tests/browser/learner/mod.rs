@@ -3,7 +3,7 @@
 mod route;
 
 use lab_lessons::Lesson;
-use lab_tests::browser::{Key, Tab};
+use lab_tests::browser::{Key, Motion, Pointer, Tab};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -39,6 +39,8 @@ struct Pane {
     solution: String,
     /// A dialog or a menu is open.
     is_covered: bool,
+    /// The menu of a part in the Build tab is open.
+    has_part_menu: bool,
     /// The main button of the open wizard; empty if none is open.
     wizard_button: String,
     wizard_page: String,
@@ -162,6 +164,7 @@ impl<'a> Learner<'a> {
         match act {
             Act::Click(name) => self.search(true, || self.click_name(name, ":not(*)")),
             Act::OpenTab(name) => self.search(true, || self.click_name(name, "[role=tab]")),
+            Act::Drag(part, place) => self.search(true, || self.drag(part, place)),
             Act::Set(field, value) => {
                 let aim = || self.see::<Option<Aim>>("aimAtField", &[json!(field), json!(value)]);
                 self.search(false, || self.find_field(aim))?;
@@ -201,6 +204,21 @@ impl<'a> Learner<'a> {
         Ok(())
     }
 
+    fn drag(&self, part: &str, place: &str) -> Outcome {
+        let point = |name: &str| {
+            let aim: Aim = self.see("aimAtName", &[json!(name), json!("#bench [data-name]")]);
+            self.see::<bool>("hasHit", &[]);
+            aim.why.map_or(Ok([aim.x, aim.y]), Err)
+        };
+        point(place)?;
+        self.tab.pick_up(Pointer::Mouse, point(part)?);
+        let end = point(place)?;
+        self.tab.point(Pointer::Mouse, Motion::Move, end);
+        let refusal: Option<String> = self.see("refusalOfDrop", &[]);
+        self.tab.point(Pointer::Mouse, Motion::Up, end);
+        refusal.map_or(Ok(()), Err)
+    }
+
     fn find_field(&self, aim: impl Fn() -> Option<Aim>) -> Outcome {
         let why = aim().filter(|aim| !aim.is_there).and_then(|aim| aim.why);
         self.see::<bool>("hasHit", &[]);
@@ -214,6 +232,9 @@ impl<'a> Learner<'a> {
                 Ok(true) if aim.is_typed => {
                     tab.script("document.activeElement.select()", &[]);
                     tab.paste(value);
+                    if self.pane().has_part_menu {
+                        tab.press(&[Key::Enter]);
+                    }
                     Some(Ok(()))
                 }
                 Ok(_) => None,

@@ -7,6 +7,7 @@ pub(super) enum Act {
     Click(String),
     /// A tab can have the name of something in the picture.
     OpenTab(String),
+    Drag(String, String),
     Set(String, String),
     Type(String),
     Wait,
@@ -28,6 +29,10 @@ pub(super) fn read(spans: &[(String, String)]) -> Vec<Act> {
         }
         acts.extend(words.contains(&"wait").then_some(Act::Wait));
         match (style.as_str(), acts.last().cloned(), &words[..]) {
+            ("Bold", Some(Act::Click(part)), [.., "onto"]) => {
+                acts.pop();
+                acts.push(Act::Drag(part, text.clone()));
+            }
             ("Bold", ..) => acts.push(Act::Click(text.clone())),
             ("Code", Some(Act::Click(field)), ["to"]) => {
                 acts.pop();
@@ -48,6 +53,7 @@ impl fmt::Display for Act {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Act::Click(name) | Act::OpenTab(name) => write!(f, "click **{name}**"),
+            Act::Drag(part, place) => write!(f, "drag **{part}** onto **{place}**"),
             Act::Set(field, value) => write!(f, "set **{field}** to `{value}`"),
             Act::Type(line) => write!(f, "type `{line}`"),
             Act::Wait => write!(f, "wait"),
@@ -56,11 +62,23 @@ impl fmt::Display for Act {
 }
 
 #[test]
-fn a_hint_is_read_as_clicks_fields_lines_and_waits() {
-    let hint = "Open the **Quorum** tab. Set **Name** to `A`, not `B`. Wait, then type `x` and `y`. Choose **Go** and wait.";
+fn a_hint_is_read_as_clicks_drags_fields_lines_and_waits() {
+    let hint = "Open the **Quorum** tab. Set **Name** to `A`, not `B`. Wait, then type `x` and `y`. Choose **Go** and wait. \
+        Drag **LUN** from the shelf onto **HV1**.";
     let spans = lab_lessons::markup::spans(hint).into_iter();
     let acts = read(&spans.map(|(style, text)| (format!("{style:?}"), text.to_owned())).collect::<Vec<_>>());
     assert_eq!(acts[0], Act::OpenTab("Quorum".into()));
     let rest: Vec<String> = acts[1..].iter().map(Act::to_string).collect();
-    assert_eq!(rest, ["set **Name** to `A`", "wait", "type `x`", "type `y`", "click **Go**", "wait"]);
+    assert_eq!(
+        rest,
+        [
+            "set **Name** to `A`",
+            "wait",
+            "type `x`",
+            "type `y`",
+            "click **Go**",
+            "wait",
+            "drag **LUN** onto **HV1**"
+        ]
+    );
 }

@@ -9,6 +9,20 @@ use super::tab::Tab;
 /// A swipe has this many steps, so that a browser recognises it as scrolling.
 const STEPS: u32 = 8;
 
+/// What points at the page. Chromium only.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pointer {
+    Mouse,
+    Finger,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Motion {
+    Down,
+    Move,
+    Up,
+}
+
 impl Tab {
     /// Switches to the frame with this number, until the next page is opened.
     pub fn enter_frame(&self, number: u16) {
@@ -74,10 +88,31 @@ impl Tab {
 
     /// Clicks at a point of the window. Two of these never count as a double-click, as WebDriver's own would.
     pub fn click_at(&self, x: f64, y: f64) {
-        for kind in ["mousePressed", "mouseReleased"] {
-            let event = json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": 1 });
-            self.session().devtools("Input.dispatchMouseEvent", &event);
-        }
+        self.point(Pointer::Mouse, Motion::Down, [x, y]);
+        self.point(Pointer::Mouse, Motion::Up, [x, y]);
+    }
+
+    /// One part of a click or a drag, so that a test can look at the page in between.
+    pub fn point(&self, pointer: Pointer, motion: Motion, [x, y]: [f64; 2]) {
+        let (mouse, touch, fingers) = match motion {
+            Motion::Down => ("mousePressed", "touchStart", json!([{ "x": x, "y": y }])),
+            Motion::Move => ("mouseMoved", "touchMove", json!([{ "x": x, "y": y }])),
+            Motion::Up => ("mouseReleased", "touchEnd", json!([])),
+        };
+        let (method, event) = match pointer {
+            Pointer::Mouse => (
+                "Input.dispatchMouseEvent",
+                json!({ "type": mouse, "x": x, "y": y, "button": "left", "clickCount": 1 }),
+            ),
+            Pointer::Finger => ("Input.dispatchTouchEvent", json!({ "type": touch, "touchPoints": fingers })),
+        };
+        self.session().devtools(method, &event);
+    }
+
+    /// Presses at a point, and moves far enough for a drag to begin.
+    pub fn pick_up(&self, pointer: Pointer, [x, y]: [f64; 2]) {
+        self.point(pointer, Motion::Down, [x, y]);
+        self.point(pointer, Motion::Move, [x + 20.0, y]);
     }
 
     /// Puts text into whatever has the focus, all at once. Firefox's driver can only type it.

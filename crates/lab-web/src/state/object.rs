@@ -1,6 +1,6 @@
 //! The selected object, and the object that an element shows.
 
-use lab_units::{ClusterId, Name};
+use lab_units::ClusterId;
 pub(crate) use lab_view::object::ObjectRef;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -57,11 +57,4 @@ fn object_around(mut element: Option<Element>) -> Option<(ObjectRef, Element)> {
         element = here.parent_element();
     }
     None
-}
-
-/// An unused numbered name, such as `HV3`.
-pub(crate) fn free_name<'a>(stem: &str, taken: impl Iterator<Item = &'a Name>) -> String {
-    let taken: Vec<&Name> = taken.collect();
-    let mut numbered = (1..).map(|number| format!("{stem}{number}"));
-    numbered.find(|name| taken.iter().all(|other| !other.is(name))).unwrap_or_default()
 }

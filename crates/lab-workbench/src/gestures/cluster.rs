@@ -114,7 +114,7 @@ pub(crate) fn set_witness(world: &World, cluster: ClusterId, lun: Option<LunId>)
 /// A cluster knows one share, so it first gives up the one that it uses.
 fn use_share(lab: &mut Rehearsal, cluster: ClusterId, share: Option<LunId>) -> Result<(), Problem> {
     let world = lab.world().about(Some(cluster)).into_owned();
-    world.cluster().ok_or(Refusal::NoCluster)?;
+    world.cluster().ok_or(Refusal::NoCluster).map_err(Problem::by_hand)?;
     let outside = || {
         let machines = world.hosts.with_guests().values().map(|it| &it.name);
         let taken = machines.chain(world.vms.values().map(|it| &it.name));
@@ -163,7 +163,8 @@ pub(crate) fn add_volume(world: &World, cluster: ClusterId) -> Gesture {
         move |lab| {
             let order = spaces::Order::AddVolume(VolumeSpec::new(name.clone(), Bytes::gib(500)));
             lab.give_to(cluster, Command::Spaces(Box::new(order)))?;
-            let lun = lab.world().lun_of_virtual_disk(&name).ok_or(Refusal::Gone)?;
+            let lun =
+                lab.world().lun_of_virtual_disk(&name).ok_or(Refusal::Gone).map_err(Problem::by_hand)?;
             lab.made = Some(Part::Lun(lun));
             wait_for_coordinator(lab, lun)?;
             Ok(format!(

@@ -152,7 +152,8 @@ pub(crate) fn log_out(world: &World, lun: LunId, host: HostId) -> Gesture {
 pub(crate) fn share_target(world: &World, lun: LunId) -> Gesture {
     let name = world.luns[lun].name.clone();
     Gesture::click(Part::Lun(lun), format!("Let several initiators log in to {name}"), move |lab| {
-        let target = way::target_of(lab.world(), lun).ok_or(lab_world::Refusal::Gone)?;
+        let target =
+            way::target_of(lab.world(), lun).ok_or(lab_world::Refusal::Gone).map_err(Problem::by_hand)?;
         let (luns, machines) = (lab.world().targets[target].luns.clone(), lab.world().hosts.with_guests());
         let user = machines.iter().find(|(_, it)| it.sessions.contains_key(&target)).map(|(id, _)| id);
         user.map_or(Ok(()), |host| lab.give(Command::DisconnectTarget { host, target }))?;
@@ -207,7 +208,7 @@ pub(crate) fn remove_zones(world: &World, host: HostId, array: ArrayId) -> Gestu
                 if others == zone.members {
                     continue;
                 }
-                // A zone cannot be changed, so one that has other members is made anew.
+                // A zone cannot be changed, so one that has other members is created again.
                 lab.give(Command::SetZone {
                     fabric,
                     name: zone.name.clone(),

@@ -140,7 +140,7 @@ pub(crate) fn migrate(world: &World, vm: VmId, to: HostId) -> Gesture {
             lab.give(Command::MoveStorage { vm, to: Some(to), path: path.clone() })?;
             return Ok(format!("{name} is not clustered, so it moves to {target} together with its files."));
         };
-        let node = world.node_of(to).ok_or(Refusal::NotANode(target.clone()))?;
+        let node = world.node_of(to).ok_or(Refusal::NotANode(target.clone())).map_err(Problem::by_hand)?;
         let is_live = world.vm_instance(vm).is_some() && rules(world.level_of(to)).live_migration;
         let kind = if is_live { MoveKind::Live } else { MoveKind::Quick };
         lab.give(Command::Cluster(Order::Move { group, to: Some(node), kind }))?;
@@ -225,7 +225,12 @@ pub(crate) fn detach(world: &World, lun: LunId, vm: VmId) -> Gesture {
     let (disk, name) = (world.luns[lun].name.clone(), world.vms[vm].name.clone());
     Gesture::click(Part::Lun(lun), format!("Detach {disk} from {name}"), move |lab| {
         let world = lab.world();
-        let attached = world.vms[vm].pass_through.iter().find(|it| it.lun == lun).ok_or(Refusal::Gone)?;
+        let attached = world.vms[vm]
+            .pass_through
+            .iter()
+            .find(|it| it.lun == lun)
+            .ok_or(Refusal::Gone)
+            .map_err(Problem::by_hand)?;
         lab.give(Command::RemovePassThrough { vm, disk: world.number_of(world.vm_place(vm), attached) })?;
         Ok(format!("{name} no longer has {disk}."))
     })

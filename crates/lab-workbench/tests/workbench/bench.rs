@@ -32,7 +32,11 @@ impl Bench {
 
     /// Two hosts with their roles and switches, on Public and Heartbeat.
     pub(crate) fn with_hosts() -> Self {
-        let mut bench = Self::empty();
+        Self::with_hosts_of(WindowsVersion::Ws2022)
+    }
+
+    pub(crate) fn with_hosts_of(version: WindowsVersion) -> Self {
+        let mut bench = Self::new(Preset::Empty, version);
         ["Host", "Host", "Network", "Network"].into_iter().for_each(|stock| bench.add(stock));
         for host in ["HV1", "HV2"] {
             bench.drag("Public", host);

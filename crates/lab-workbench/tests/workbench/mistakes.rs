@@ -1,5 +1,7 @@
 //! The classic mistakes can be made, show in the picture and in the list, and can be repaired.
 
+use lab_units::WindowsVersion;
+
 use crate::bench::Bench;
 
 /// `pinned` is the part that carries the finding.
@@ -39,9 +41,11 @@ fn a_single_network() {
     check(Bench::with_disks(), remove, "Public", "single point of failure");
 }
 
+/// From 2016 on, a cluster uses both adapters.
 #[test]
 fn two_adapters_on_one_network() {
-    check(Bench::with_disks(), |bench| bench.drag("Public", "HV1"), "Public 1 of HV1", "subnet");
+    let bench = Bench::with_hosts_of(WindowsVersion::Ws2012R2);
+    check(bench, |bench| bench.drag("Public", "HV1"), "Public 1 of HV1", "subnet");
 }
 
 #[test]

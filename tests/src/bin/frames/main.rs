@@ -20,6 +20,7 @@ fn main() {
     in_browser_with(Setup::complete(), measure_healthy_lab);
     in_browser_with(Setup::complete(), measure_guests);
     in_browser_with(Setup::complete(), measure_figure);
+    in_browser_with(Setup::complete(), measure_workbench);
     for (name, preset) in WORLDS {
         in_browser_with(Setup::complete(), |tab| measure(tab, name, preset));
     }
@@ -74,6 +75,14 @@ fn measure_figure(tab: &Tab) {
     measure("the longest task of the slowest setting", "ms", "slowest()");
 }
 
+fn measure_workbench(tab: &Tab) {
+    let world = open(tab, "the Build tab with 8 hosts");
+    world.line("Use-LabPreset datacenter -Nodes 8 -Luns 4 -VMs 32 -Era 2022", "built");
+    tab.find("tab", "Build").click();
+    tab.css("#bench .vm");
+    world.drag("#bench .vm", "#bench .host-card");
+}
+
 fn measure_guests(tab: &Tab) {
     let world = open(tab, "8 hosts, 64 guests");
     world.line("Use-LabPreset guest-cluster -Era 2012R2 -Nodes 64 -Hosts 8", "built");
@@ -93,7 +102,7 @@ fn measure(tab: &Tab, name: &'static str, preset: &str) {
     world.frames("running at 1000x", "bench.speed(1000)", "null", true);
     world.click("choose a host", "[id^=diagram-host-]", "");
     world.click("choose a VM", "[id^=diagram-vm-], [id^=link-vm-]", "");
-    world.drag();
+    world.drag("[id^=diagram-vm-], [id^=link-vm-], [id^=tree-vm-]", "[id^=diagram-host-]");
     world.moves();
     world.tree();
     world.events();
@@ -179,18 +188,19 @@ impl World<'_> {
     }
 
     /// Drags a VM over every host in turn, and drops it where it came from.
-    fn drag(&self) {
+    fn drag(&self, vm: &str, hosts: &str) {
         let act = r"(i) => {
-            const vm = document.querySelector('[id^=diagram-vm-], [id^=link-vm-], [id^=tree-vm-]');
-            const hosts = [...document.querySelectorAll('[id^=diagram-host-]')];
+            const vm = document.querySelector(dragged.vm);
+            const hosts = [...document.querySelectorAll(dragged.hosts)];
             const at = (e) => { const r = e.getBoundingClientRect(); return { clientX: r.left + 30, clientY: r.top + 12 }; };
-            const send = (type, target, more) => target.dispatchEvent(new PointerEvent(type, { bubbles: true, cancelable: true, button: 0, buttons: 1, pointerId: 1, ...more }));
+            const send = (type, target, more) => target.dispatchEvent(new PointerEvent(type, { bubbles: true, cancelable: true, button: 0, buttons: 1, pointerId: 1, isPrimary: true, ...more }));
             if (i === 0) return send('pointerdown', vm, at(vm));
             const host = hosts[i % hosts.length];
             send('pointermove', host, at(host));
             if (i === 39) document.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
         }";
-        self.frames("dragging a VM", "0", act, false);
+        let before = format!("const dragged = {}", json!({ "vm": vm, "hosts": hosts }));
+        self.frames("dragging a VM", &before, act, false);
     }
 
     /// Times the live migrations of a drained node while the simulation runs.

@@ -7,7 +7,8 @@ use std::path::Path;
 use lab_tests::browser::{Key, Setup, Tab, in_browser_with};
 
 /// The name, the console line, the panel, and the words that appear once the picture is ready.
-const PICTURES: [(&str, &str, &str, [&str; 2]); 6] = [
+const PICTURES: [(&str, &str, &str, [&str; 2]); 7] = [
+    ("build", "Use-LabPreset two-node-csv -Era 2022", "Build", ["Masking allows", "Then prove it"]),
     (
         "migration",
         "Move-ClusterVirtualMachineRole SQL1 -Node HV2 -MigrationType Live -Wait 0; Wait-Lab 16s",
@@ -76,7 +77,10 @@ fn show(tab: &Tab, line: &str, panel: &str, words: [&str; 2]) {
     // Closes the dock.
     tab.css(".console-entry textarea").click();
     tab.press(&[Key::Escape]);
-    tab.css("#tree-host-0").click();
-    tab.css(".tree-row[aria-selected=true]");
+    // The Build tab hides the tree.
+    if panel != "Build" {
+        tab.css("#tree-host-0").click();
+        tab.css(".tree-row[aria-selected=true]");
+    }
     tab.wait_for_frames(60);
 }

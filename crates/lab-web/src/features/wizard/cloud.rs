@@ -2,12 +2,12 @@
 
 use lab_cloud::{Call, Denial, Offering, Pool, Protocol, Scope, Server, Setting, Verb, Version};
 use lab_units::{HostId, Name, NetworkId};
+use lab_workbench::free_name;
 use lab_world::cloud::CloudCommand;
 use lab_world::{Command, Refusal, World};
 
 use super::entries::{host_choices, network_choices, none_to_choose};
 use super::{Choice, Entries, Field, Next, Step, Todo, Wizard};
-use crate::state::object::free_name;
 
 pub(super) static SET_UP: Wizard =
     Wizard { name: "cloud", verb: "Set up", steps: set_up_steps, next: set_up, reports: false };

@@ -3,6 +3,7 @@
 use lab_cluster::{ClusterService, Group, GroupState};
 use lab_text::{counted, listed};
 use lab_units::{HostId, Name, NetworkId};
+use lab_workbench::free_name;
 use lab_world::state::{Outcome, ValidationReport};
 use lab_world::{Command, World};
 
@@ -10,7 +11,6 @@ use super::disks::{is_free_disk, lun_choices, lun_of};
 use super::entries::{hosts_field, none_to_choose, numeric_choice};
 use super::quorum::QUORUM;
 use super::{Entries, Field, Next, Problem, Step, Todo, Wizard, address, report, role, upkeep, witness};
-use crate::state::object::free_name;
 
 /// The wizards that change an existing cluster.
 pub(super) static CLUSTER_SCOPED: [&Wizard; 10] = [

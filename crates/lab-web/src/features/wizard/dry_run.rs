@@ -8,7 +8,7 @@ use lab_view::explain;
 use lab_world::refusal::{Quantity, Refusal};
 use lab_world::{Command, World};
 
-use super::{Entries, Todo, Wizard};
+use super::{Entries, Problem, Todo, Wizard};
 
 /// No wizard gives more commands than this: the largest guest cluster on the largest cluster of hosts.
 pub(super) const MAX_COMMANDS: usize = 2_048;
@@ -16,31 +16,6 @@ pub(super) const MAX_COMMANDS: usize = 2_048;
 pub(super) const LONGEST_WAIT: SimDuration = SimDuration::from_secs(600);
 /// Calendar entries handled while a rehearsal waits, at most.
 const MAX_STEPS: u64 = 200_000;
-
-/// A problem that blocks a wizard.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Problem {
-    pub(crate) fact: String,
-    pub(crate) remedy: String,
-}
-
-impl Problem {
-    /// A problem with its remedy.
-    pub(crate) fn new(fact: impl Into<String>, remedy: impl Into<String>) -> Problem {
-        Problem { fact: fact.into(), remedy: remedy.into() }
-    }
-
-    /// The problem and the remedy as one text.
-    pub(crate) fn sentence(&self) -> String {
-        format!("{} {}", self.fact, self.remedy).trim_end().to_owned()
-    }
-}
-
-impl From<&Refusal> for Problem {
-    fn from(refusal: &Refusal) -> Problem {
-        Problem::new(refusal.to_string(), refusal.remedy())
-    }
-}
 
 /// How a rehearsal went.
 #[derive(Clone, Debug, PartialEq, Default)]

@@ -1,7 +1,7 @@
 //! A wizard's entries, and their parsing.
 
-use lab_units::text::{parse_bits_per_sec, parse_bytes};
 use lab_units::{BitsPerSec, Bytes, HostId, Name};
+use lab_workbench::fields;
 use lab_world::World;
 
 use super::{Choice, Field, FieldKind, Problem, Step, Todo, Wizard};
@@ -111,23 +111,12 @@ impl Entries {
             .ok_or_else(|| Todo::Wrong("hosts", (&lab_world::Refusal::NoHosts).into()))
     }
 
-    /// Parses a size such as `500GB`, or `2,000 GB` as the page prints it.
     pub(crate) fn size(&self, name: &'static str) -> Result<Bytes, Todo> {
-        parse_bytes(&self.text(name).replace(',', ""))
-            .filter(|_| !has_decimal_comma(self.text(name)) && !self.lacks_unit(name))
-            .ok_or_else(|| self.invalid(name, "a size such as 500GB"))
+        fields::size(self.text(name)).map_err(|problem| Todo::Wrong(name, problem))
     }
 
-    /// Parses a rate such as `1Gbps`.
     pub(crate) fn rate(&self, name: &'static str) -> Result<BitsPerSec, Todo> {
-        parse_bits_per_sec(self.text(name))
-            .filter(|_| !self.lacks_unit(name))
-            .ok_or_else(|| self.invalid(name, "a rate such as 1Gbps"))
-    }
-
-    /// Nobody means 400 bytes, or 1,000 bits per second.
-    fn lacks_unit(&self, name: &'static str) -> bool {
-        self.text(name).trim().replace(',', "").parse::<u16>().is_ok_and(|it| it > 0)
+        fields::rate(self.text(name)).map_err(|problem| Todo::Wrong(name, problem))
     }
 
     /// Parses a whole number.
@@ -137,20 +126,8 @@ impl Entries {
 
     /// The words are those of the console for a parameter that cannot be converted.
     pub(crate) fn invalid(&self, name: &'static str, wanted: &str) -> Todo {
-        let words = match self.text(name).trim() {
-            "" => format!("Enter {wanted}."),
-            text => format!("'{text}' is not {wanted}."),
-        };
-        Todo::Wrong(name, Problem::new(words, ""))
+        Todo::Wrong(name, fields::invalid(self.text(name), wanted))
     }
-}
-
-/// True if a comma cannot be one between thousands.
-fn has_decimal_comma(text: &str) -> bool {
-    let is_three_digits = |group: &str| group.bytes().take_while(u8::is_ascii_digit).count() == 3;
-    text.trim().split_once(',').is_some_and(|(first, rest)| {
-        !matches!(first.parse(), Ok(1..=999_u16)) || !rest.split(',').all(is_three_digits)
-    })
 }
 
 /// For a list without options.

@@ -3,12 +3,12 @@
 use std::borrow::Cow;
 
 use lab_units::WindowsVersion;
+use lab_workbench::free_name;
 use lab_world::preset::{self, Clustering, GuestStorage, Tier, WitnessKind};
 use lab_world::service::ServiceKind;
 use lab_world::{Command, Refusal, World};
 
 use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
-use crate::state::object::free_name;
 
 /// A failover cluster whose nodes are VMs.
 pub(super) static CLUSTER: Wizard = Wizard {

@@ -42,8 +42,8 @@ use lab_world::{Command, Refusal, World};
 use crate::state::wizards;
 use crate::widget::button::Reason;
 
-pub(crate) use dry_run::Problem;
 pub(crate) use entries::{Entries, apply_defaults};
+pub(crate) use lab_workbench::Problem;
 pub(crate) use view::WizardView;
 
 pub(crate) struct Wizard {
@@ -245,8 +245,8 @@ impl Field {
         Field { name, label, kind, default: default.into(), help: "", is_open: false, votes: Vec::new() }
     }
 
-    fn text(name: &'static str, label: &'static str, default: impl Into<String>) -> Field {
-        Field::new(name, label, FieldKind::Text, default)
+    fn text(name: &'static str, label: &'static str, default: impl ToString) -> Field {
+        Field::new(name, label, FieldKind::Text, default.to_string())
     }
 
     fn check(name: &'static str, label: &'static str, default: bool) -> Field {

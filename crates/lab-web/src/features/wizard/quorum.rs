@@ -3,12 +3,12 @@
 use lab_cluster::{Order, Witness, rules};
 use lab_units::{LunId, Name};
 use lab_view::record::node_name;
+use lab_workbench::free_name;
 use lab_world::{Command, Refusal, World};
 
 use super::disks::lun_choices;
 use super::votes::Outlook;
 use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
-use crate::state::object::free_name;
 
 pub(super) const WORDS: &str = "A cluster runs while it has more than half of the votes. A witness adds a vote that no host \
                                 takes with it. From 2012 R2 on, always add one; before, with an even number of nodes.";

@@ -1,6 +1,7 @@
 //! The wizards of Storage Spaces Direct.
 
 use lab_units::{Bytes, HostId};
+use lab_workbench::free_name;
 use lab_world::spaces::{
     Config, Contents, DriveSpec, Media, Node, Order, Rules, Spaces, TierSpec, VolumeSpec,
 };
@@ -8,7 +9,6 @@ use lab_world::{Command, Refusal, World};
 
 use super::design::{self, Designs, KINDS};
 use super::{Entries, Field, Problem, Step, Todo, Wizard};
-use crate::state::object::free_name;
 
 /// The capacity drives, and the cache in front of them (facts: s2d D2, D5).
 const MEDIA: [(&str, Media, Option<Media>); 4] = [

@@ -2,6 +2,7 @@
 
 use lab_cluster::{Order, host_rules};
 use lab_units::{HostId, VmId};
+use lab_workbench::free_name;
 use lab_world::command::{VmAction, VmSpec};
 use lab_world::state::{Host, InstanceState, Vm};
 use lab_world::upkeep::Upkeep;
@@ -9,7 +10,6 @@ use lab_world::{Command, World};
 
 use super::entries::{host_choices, hosts_field, none_to_choose};
 use super::{Choice, Entries, Field, Next, Step, Todo, Wizard};
-use crate::state::object::free_name;
 
 /// Where hosts put new virtual machines.
 pub(super) static FOLDERS: Wizard = Wizard {

@@ -93,11 +93,7 @@ fn tried_gestures(bench: &Bench, part: Part) -> Vec<(Gesture, Option<Problem>)> 
         let world = lab.session.world();
         let problem =
             |gesture: &Gesture| if is_large(world) { None } else { gesture.rehearse(&lab.session).err() };
-        table::menu(world, lab.version(), part)
-            .into_iter()
-            .map(|it| (problem(&it), it))
-            .map(|(a, b)| (b, a))
-            .collect()
+        table::menu(world, lab.version(), part).iter().map(|it| (it.clone(), problem(it))).collect()
     });
     all.sort_by_key(|(_, problem)| problem.is_some());
     all
@@ -118,16 +114,19 @@ struct FieldRowProps {
     field: Field,
 }
 
-/// The change is made on Enter, or when the focus leaves. A refused text stays, so that it can be corrected.
+/// The change is made when the focus leaves, or on Enter, which also closes the menu. A refused text stays, so that it can
+/// be corrected.
 #[component]
 fn FieldRow(FieldRowProps { bench, part, field }: &FieldRowProps) -> Html {
     let (problem, input) = (use_state(|| None::<String>), use_node_ref());
+    // Enter submits right after the change, before the problem is rendered.
+    let is_refused = use_mut_ref(|| false);
     // The field is not controlled, because the menu is drawn again while time runs.
     use_effect_with((input.clone(), field.value.clone()), |(input, value)| {
         input.cast::<HtmlInputElement>().iter().for_each(|input| input.set_value(value));
     });
     let onchange = {
-        let (part, label, problem) = (*part, field.label, problem.setter());
+        let (part, label, problem, is_refused) = (*part, field.label, problem.setter(), is_refused.clone());
         bench.callback(move |bench, event: Event| {
             let text = crate::widget::form::value(&event);
             let field = bench
@@ -136,20 +135,27 @@ fn FieldRow(FieldRowProps { bench, part, field }: &FieldRowProps) -> Html {
                 .into_iter()
                 .find(|it| it.label == label);
             let changed = field.filter(|it| it.value != text.trim());
-            problem.set(
-                changed
-                    .and_then(|it| bench.try_to_perform(&it.set(part, &text)).err())
-                    .map(|it| it.sentence()),
-            );
+            let refusal = changed.and_then(|it| bench.try_to_perform(&it.set(part, &text)).err());
+            is_refused.replace(refusal.is_some());
+            problem.set(refusal.map(|it| it.sentence()));
+        })
+    };
+    let onsubmit = {
+        let part = *part;
+        bench.callback(move |bench, event: SubmitEvent| {
+            event.prevent_default();
+            if !*is_refused.borrow() {
+                bench.leave_menu(part);
+            }
         })
     };
     html! {
-        <div class="menu-field">
+        <form class="menu-field" {onsubmit}>
             <label>
                 <span>{ field.label }</span>
                 <input ref={input} class="field" {onchange} spellcheck="false" autocomplete="off" aria-invalid={problem.is_some().then_some("true")} />
             </label>
             if let Some(problem) = &*problem { <p class="small" role="alert">{ dot(Mark::Bad) }{ problem }</p> }
-        </div>
+        </form>
     }
 }

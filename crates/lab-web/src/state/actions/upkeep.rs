@@ -77,8 +77,8 @@ fn of_vm(world: &World, id: VmId) -> Vec<Action> {
     let vm = &world.vms[id];
     let change = |label: &str, change| upkeep(label, Upkeep::Vm(id, change));
     let taken = || vm.files.checkpoints.iter().map(|(name, _)| name);
-    let name = crate::state::object::free_name("Checkpoint", taken());
-    let mut actions = vec![change("Take a checkpoint", VmChange::Checkpoint(name.into()))];
+    let name = lab_workbench::free_name("Checkpoint", taken());
+    let mut actions = vec![change("Take a checkpoint", VmChange::Checkpoint(name))];
     actions.extend(
         taken().map(|name| change(&format!("Delete and merge {name}"), VmChange::Merge(name.clone()))),
     );
