@@ -68,12 +68,12 @@ pub fn of(world: &World, part: Part) -> Vec<Field> {
             Field::text("Name", &world.hosts[id].name, move |to| HardwareEdit::RenameHost(id, to)),
             Field::size("Memory", world.hosts[id].memory, move |to| on_host(id, HostEdit::Memory(to))),
         ],
-        Part::Port(id) => {
+        Part::Port(id) if world.networks[world.nics[id].network].fabric.is_none() => {
             let (nic, host) = (&world.nics[id], world.nics[id].host);
             let name = Field::text("Name", &nic.name, move |to| on_host(host, HostEdit::RenameNic(id, to)));
             let address =
                 Field::text("Address", &nic.address, move |to| on_host(host, HostEdit::Address(id, to)));
-            if world.networks[nic.network].fabric.is_some() { vec![name] } else { vec![name, address] }
+            vec![name, address]
         }
         Part::Switch(host, place) => {
             let name = world.hosts[host].switches[place].name.clone();

@@ -1,13 +1,16 @@
 //! A gesture runs on a copy of the lab first. The real lab then repeats its commands at the same times.
 
+use lab_cluster::{ClusterEvent, VmFailure};
 use lab_kernel::{Engine, SimDuration, SimTime};
 use lab_session::Session;
-use lab_units::ClusterId;
-use lab_world::{Command, World};
+use lab_units::{ClusterId, GroupId};
+use lab_world::{Command, Event, World};
 
 use crate::{Part, Problem};
 
 const LONGEST_WAIT: SimDuration = SimDuration::from_secs(600);
+/// The checks before a move are over by then.
+const MOVE_CHECKS: SimDuration = SimDuration::from_secs(1);
 
 pub(crate) struct Rehearsal {
     engine: Engine<World>,
@@ -69,6 +72,20 @@ impl Rehearsal {
     pub(crate) fn try_to_wait(&mut self, is_done: &dyn Fn(&World) -> bool) -> bool {
         let before = self.engine.clone();
         self.wait("", is_done).inspect_err(|_| self.engine = before).is_ok()
+    }
+
+    /// Gives the order to move a role. Returns why the cluster will refuse it, if it will.
+    pub(crate) fn give_move(&mut self, role: GroupId, order: Command) -> Result<Option<VmFailure>, Problem> {
+        let known = self.engine.log().len();
+        self.give(order)?;
+        let mut ahead = self.engine.clone();
+        ahead.advance_to(ahead.now() + MOVE_CHECKS, u64::MAX);
+        Ok(ahead.log().iter_from(known).find_map(|record| match record.event {
+            Event::Cluster { note: ClusterEvent::MoveFailed { group, failure, .. }, .. } if group == role => {
+                Some(failure)
+            }
+            _ => None,
+        }))
     }
 
     pub(crate) fn into_plan(self, sentence: String) -> Plan {

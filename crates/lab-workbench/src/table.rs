@@ -23,6 +23,9 @@ pub fn drop(world: &World, version: WindowsVersion, what: Part, onto: Part) -> O
         (Host(host) | FreePort(host), Network(id)) | (Network(id), Host(host)) => {
             hardware::cable(world, host, id)
         }
+        (Switch(host, place), Network(id)) if can_move_switch(world, host, place, id) => {
+            windows::move_switch(world, host, place, id)
+        }
         (Array(array), Network(id)) | (Network(id), Array(array)) => hardware::add_portal(world, array, id),
         (Array(array), Host(host)) | (Host(host), Array(array)) if needs_zone(world, host, array) => {
             storage::zone(world, host, array)
@@ -130,7 +133,10 @@ pub fn menu(world: &World, version: WindowsVersion, part: Part) -> Vec<Gesture> 
             }
             gestures.extend([hardware::set_plugged(world, id, !nic.enabled), removal::cable(world, id)]);
         }
-        Part::Switch(host, place) => gestures.push(removal::switch(world, host, place)),
+        Part::Switch(host, place) => {
+            gestures.extend(onto(networks().map(Part::Network).collect()));
+            gestures.push(removal::switch(world, host, place));
+        }
         Part::LocalDisk(host) => gestures.push(vms::add_local(world, host)),
         Part::Network(id) => {
             let uncabled = world.hosts.ids().filter(|host| !is_cabled(world, *host, id));
@@ -299,6 +305,11 @@ pub(crate) fn cluster_for(world: &World, part: Part) -> ClusterId {
 
 pub(crate) fn is_cabled(world: &World, host: HostId, network: NetworkId) -> bool {
     world.nics.ids_of(host).any(|nic| world.nics[nic].network == network)
+}
+
+fn can_move_switch(world: &World, host: HostId, place: usize, to: NetworkId) -> bool {
+    let uplink = world.behind_switch(host, &world.hosts[host].switches[place].name);
+    world.networks[to].fabric.is_none() && uplink.is_none_or(|nic| world.nics[nic].network != to)
 }
 
 fn needs_zone(world: &World, host: HostId, array: ArrayId) -> bool {

@@ -1,6 +1,6 @@
 //! The gates that a LUN passes on its way to one host.
 
-use lab_units::{ArrayId, HostId, LunId, NetworkId, TargetId};
+use lab_units::{ArrayId, HostId, LunId, NetworkId, NicId, TargetId};
 use lab_world::World;
 use lab_world::command::ArrayKind;
 
@@ -112,7 +112,13 @@ impl Gate {
             Self::Zone => storage::zone(world, host, world.luns[lun].array),
             Self::Login => storage::log_in(world, lun, &[host]),
             Self::BusyTarget => storage::share_target(world, lun),
-            Self::Path => return None,
+            Self::Path => {
+                let array = &world.arrays[world.luns[lun].array];
+                let is_pulled = |id: &NicId| {
+                    !world.nics[*id].enabled && array.portals().any(|it| it == world.nics[*id].network)
+                };
+                hardware::set_plugged(world, world.nics.ids_of(host).find(is_pulled)?, true)
+            }
             Self::Rescan => storage::rescan(world, host),
         })
     }

@@ -192,10 +192,12 @@ fn no_lesson_hides_a_layer_that_it_speaks_of() {
 fn panels_named(text: &str) -> Vec<&'static str> {
     let text = text.replace('\n', " ");
     let lower = text.to_lowercase();
+    // What is dragged or selected is a part of the lab, such as the LUN Quorum.
+    let without_parts = lower.replace("drag **", "").replace("select **", "");
     let is_named = |panel: &str| {
         [format!("{panel} panel"), format!("{panel} tab"), format!("**{panel}**")]
             .iter()
-            .any(|words| lower.contains(words))
+            .any(|words| without_parts.contains(words))
     };
     let phrases = [
         ("details", "details"),

@@ -2,6 +2,7 @@
 
 use lab_cluster::{GroupState, MoveKind, Order, host_rules, rules};
 use lab_units::{HostId, LunId, Name, VmId};
+use lab_view::migration::{cure, failure_sentence};
 use lab_world::command::{Feature, VmAction, VmSpec};
 use lab_world::state::InstanceState;
 use lab_world::upkeep::Upkeep;
@@ -143,7 +144,11 @@ pub(crate) fn migrate(world: &World, vm: VmId, to: HostId) -> Gesture {
         let node = world.node_of(to).ok_or(Refusal::NotANode(target.clone())).map_err(Problem::by_hand)?;
         let is_live = world.vm_instance(vm).is_some() && rules(world.level_of(to)).live_migration;
         let kind = if is_live { MoveKind::Live } else { MoveKind::Quick };
-        lab.give(Command::Cluster(Order::Move { group, to: Some(node), kind }))?;
+        let order = Command::Cluster(Order::Move { group, to: Some(node), kind });
+        if let Some(failure) = lab.give_move(group, order)? {
+            let fact = format!("{name} cannot move to {target}: {}", failure_sentence(failure));
+            return Err(Problem::new(fact, cure(failure)));
+        }
         Ok(if is_live {
             format!("{name} keeps running while its memory is copied to {target}.")
         } else {
@@ -158,6 +163,10 @@ pub(crate) fn move_files(world: &World, vm: VmId, to: Option<LunId>) -> Gesture 
     let place = to.map_or_else(|| "the local disk".into(), |lun| world.luns[lun].name.clone());
     let path = (Part::Vm(vm), to.map_or(Part::LocalDisk(host), Part::Lun));
     Gesture::drag(path, format!("Move the files of {name} to {place}"), move |lab| {
+        if !host_rules(lab.world().hosts[host].era).smb_and_storage_migration {
+            let fact = "Before Windows Server 2012, the files of a VM cannot be moved.";
+            return Err(Problem::new(fact, format!("Remove {name}, and create it again on {place}.")));
+        }
         let path = to.map_or_else(|| Ok(r"C:\VMs".into()), |lun| folder(lab.world(), lun))?;
         lab.give(Command::MoveStorage { vm, to: None, path })?;
         // A long copy goes on in the simulation.
@@ -167,11 +176,6 @@ pub(crate) fn move_files(world: &World, vm: VmId, to: Option<LunId>) -> Gesture 
         }
         Ok(format!("The files of {name} are in {}.", lab.world().vms[vm].path))
     })
-}
-
-/// Whether the files of a VM can be moved at all in this version.
-pub(crate) fn can_move_files(world: &World, vm: VmId) -> bool {
-    host_rules(world.hosts[world.vm_place(vm)].era).smb_and_storage_migration
 }
 
 pub(crate) fn set_dvd(world: &World, vm: VmId, attached: bool) -> Gesture {

@@ -1,6 +1,6 @@
 //! Roles, restarts and virtual switches.
 
-use lab_units::{HostId, Name, NicId};
+use lab_units::{HostId, Name, NetworkId, NicId};
 use lab_world::command::{Feature, SwitchKind, SwitchSpec};
 use lab_world::converged::{ExternalSwitch, NetworkEdit};
 use lab_world::state::Power;
@@ -62,7 +62,8 @@ pub(crate) fn add_external_switch(world: &World, host: HostId, nic: Option<NicId
             return Err(Problem::new(fact, "Use another adapter."));
         }
         let network = world.networks[world.nics[nic].network].name.clone();
-        let switch = new_switch(lab, host, SwitchKind::External(nic))?;
+        let switch = defaults::switch_name(world, host, SwitchKind::External(nic));
+        new_switch(lab, host, &switch, SwitchKind::External(nic))?;
         Ok(format!("VMs on {name} reach {network} through {switch}. Every node needs a switch of that name."))
     })
 }
@@ -75,22 +76,39 @@ pub(crate) fn add_inner_switch(world: &World, host: HostId, kind: SwitchKind) ->
         _ => ("a private", "only each other"),
     };
     Gesture::click(Part::Host(host), format!("Add {what} switch to {name}"), move |lab| {
-        let switch = new_switch(lab, host, kind)?;
+        let switch = defaults::switch_name(lab.world(), host, kind);
+        new_switch(lab, host, &switch, kind)?;
         Ok(format!("Through {switch}, the VMs on {name} reach {reach}."))
     })
 }
 
-fn new_switch(lab: &mut Rehearsal, host: HostId, kind: SwitchKind) -> Result<Name, Problem> {
-    let name = defaults::switch_name(lab.world(), host, kind);
+fn new_switch(lab: &mut Rehearsal, host: HostId, name: &Name, kind: SwitchKind) -> Result<(), Problem> {
     lab.made = Some(Part::Switch(host, lab.world().hosts[host].switches.len()));
     match kind {
         // As with New-VMSwitch, a virtual adapter takes over the address of a team.
         SwitchKind::External(nic) if !lab.world().is_physical(nic) => {
-            lab.give(NetworkEdit::AddSwitch(ExternalSwitch::new(host, &name, &[nic], false, true)))?
+            lab.give(NetworkEdit::AddSwitch(ExternalSwitch::new(host, name, &[nic], false, true)))
         }
-        _ => lab.give(Command::AddSwitch(SwitchSpec { host, name: name.clone(), kind }))?,
+        _ => lab.give(Command::AddSwitch(SwitchSpec { host, name: name.clone(), kind })),
     }
-    Ok(name)
+}
+
+/// Creates the switch again on a free adapter of that network, which is added if there is none.
+pub(crate) fn move_switch(world: &World, host: HostId, place: usize, to: NetworkId) -> Gesture {
+    let (who, name) = (world.host_name(host), world.hosts[host].switches[place].name.clone());
+    let network = world.networks[to].name.clone();
+    let path = (Part::Switch(host, place), Part::Network(to));
+    Gesture::drag(path, format!("Move {name} on {who} to {network}"), move |lab| {
+        lab.give(on_host(host, HostEdit::RemoveSwitch(name.clone())))?;
+        let world = lab.world();
+        let is_free = |id: &NicId| world.nics[*id].network == to && world.switch_with(*id).is_none();
+        let (free, new) = (world.nics.ids_of(host).find(is_free), world.nics.next_id());
+        if free.is_none() {
+            super::hardware::cable(world, host, to).perform(lab)?;
+        }
+        new_switch(lab, host, &name, SwitchKind::External(free.unwrap_or(new)))?;
+        Ok(format!("VMs on {who} now reach {network} through {name}."))
+    })
 }
 
 pub(crate) fn rename_switch(world: &World, host: HostId, place: usize, to: Name) -> Gesture {

@@ -4,7 +4,8 @@ use lab_cluster::rules;
 use lab_units::{HostId, LunId, VmId};
 use lab_view::mark::{Mark, witness_mark};
 use lab_view::vm::{VmState, vm_state};
-use lab_world::state::VmHome;
+use lab_world::command::SwitchKind;
+use lab_world::state::{Switch, VmHome};
 
 use super::storage::volume_for_vms;
 use super::{Finding, Site};
@@ -54,7 +55,8 @@ pub(super) fn witness(site: &Site<'_>) -> Vec<Finding> {
             && table::is_free(world, *lun)
             && world.admit_shared_disk(*lun).is_ok()
     };
-    let disks: Vec<_> = way::luns(world).filter(fits).collect();
+    // Storage Spaces Direct takes no disk as its witness.
+    let disks: Vec<_> = way::luns(world).filter(fits).filter(|_| !site.uses_pool()).collect();
     let disk = match world.typical_witness(database.era, 2, &disks) {
         Some(lab_cluster::Witness::Disk(lun)) => Some(lun),
         _ => None,
@@ -99,22 +101,20 @@ fn flaw(site: &Site<'_>, id: VmId) -> Option<Finding> {
     let (text, fix) = if vm.dvd {
         (format!("{name} has a DVD in a drive that only one host has."), Some(vms::set_dvd(world, id, false)))
     } else if matches!(vm.home, VmHome::Local(_)) || vm.group.is_none() && !is_shared(site, id) {
-        let volume = volume_for_vms(site).filter(|_| vms::can_move_files(world, id));
         let text = format!("The files of {name} are on a disk that only {} can use.", world.host_name(host));
-        (text, volume.map(|lun| vms::move_files(world, id, Some(lun))))
+        (text, volume_for_vms(site).map(|lun| vms::move_files(world, id, Some(lun))))
     } else if vm.group.is_none() {
         let is_too_late = world.vm_instance(id).is_some()
             && !lab_cluster::host_rules(world.hosts[host].era).clusters_running_vms;
         let fix = if is_too_late { vms::shut_down(world, id) } else { vms::make_role(world, id) };
         (format!("{name} is not highly available, so nothing restarts it if its host fails."), Some(fix))
-    } else if world.switches_of(id).next().is_none() {
-        let machine = &world.hosts[host];
-        let place =
-            machine.switches.iter().position(|it| Some(&it.name) == defaults::switch_for_vms(machine));
-        (
-            format!("{name} is not connected to a virtual switch."),
-            place.map(|place| vms::connect(world, id, place)),
-        )
+    } else if world.switches_of(id).all(|switch| world.behind_switch(host, switch).is_none()) {
+        let is_external = |it: &Switch| matches!(it.kind, SwitchKind::External(_));
+        let place = world.hosts[host].switches.iter().position(is_external);
+        let text = format!("{name} is not connected to a virtual switch that has a cable.");
+        (text, place.map(|place| vms::connect(world, id, place)))
+    } else if world.is_cut_off(id) {
+        (format!("The users of {name} cannot reach it."), None)
     } else {
         return None;
     };

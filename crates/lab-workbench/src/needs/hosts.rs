@@ -4,7 +4,7 @@ use lab_units::{HostId, Name, NetworkId, NicId};
 use lab_view::hosts::{Purpose, purpose};
 use lab_view::mark::Mark;
 use lab_world::command::{Feature, SwitchKind};
-use lab_world::state::{Host, Power};
+use lab_world::state::{Host, Power, Switch};
 use lab_world::validate::{Subject, Topic};
 
 use super::{Finding, Site};
@@ -102,7 +102,7 @@ fn fix_address(site: &Site<'_>, nic: NicId) -> Option<Gesture> {
             .map(|it| removal::cable(world, it));
     }
     let subnet = &world.networks[adapter.network].subnet;
-    let newest = world.networks.iter().filter(|(_, it)| it.subnet == *subnet).last()?.0;
+    let newest = world.networks.iter().rfind(|(_, it)| it.subnet == *subnet)?.0;
     let field =
         fields::of(world, Part::Network(newest)).into_iter().find(|it| it.value == subnet.as_str())?;
     Some(field.set(Part::Network(newest), defaults::free_subnet(world).as_str()))
@@ -128,8 +128,33 @@ pub(super) fn switches(site: &Site<'_>) -> Vec<Finding> {
             parts: vec![Part::Host(*host)],
             fix: None,
         }));
+        findings.extend(site.hosts.iter().flat_map(|host| miswired_switches(site, *host)));
     }
     findings
+}
+
+/// Validation compares only the names of switches. A VM also needs each to lead to the same network on every host.
+fn miswired_switches(site: &Site<'_>, host: HostId) -> Vec<Finding> {
+    let (world, first) = (site.world, site.hosts[0]);
+    let finding = |(place, switch): (usize, &Switch)| {
+        let (name, who) = (&switch.name, world.host_name(host));
+        let nic = world.behind_switch(host, name)?;
+        let (network, wanted) =
+            (world.nics[nic].network, world.nics[world.behind_switch(first, name)?].network);
+        let (text, fix) = if world.lan_of(network) != world.lan_of(wanted) {
+            let [here, there] = [network, wanted].map(|it| &world.networks[it].name);
+            let text =
+                format!("{name} leads to {here} on {who}, but to {there} on {}.", world.host_name(first));
+            (text, Some(windows::move_switch(world, host, place, wanted)))
+        } else if !world.has_link(nic) {
+            let fix = (!world.nics[nic].enabled).then(|| hardware::set_plugged(world, nic, true));
+            (format!("The cable of {name} on {who} has no link."), fix)
+        } else {
+            return None;
+        };
+        Some(Finding::warning(text, vec![Part::Switch(host, place)], fix))
+    };
+    world.hosts[host].switches.iter().enumerate().filter_map(finding).collect()
 }
 
 /// Gives a host the switches of the first host that has any. A switch under another name is renamed.

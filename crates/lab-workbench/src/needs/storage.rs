@@ -22,7 +22,7 @@ impl Site<'_> {
     }
 
     /// Its VMs are to live on the drives of its hosts.
-    fn uses_pool(&self) -> bool {
+    pub(super) fn uses_pool(&self) -> bool {
         self.world.drives().next().is_some()
             && self.luns().all(|lun| !defaults::has_room_for_vms(self.world, lun))
     }

@@ -21,7 +21,7 @@ pub struct HostCard {
     pub roles: Vec<Chip>,
     pub vms: Vec<Tile>,
     pub switches: Vec<Tile>,
-    /// Its own disk comes first.
+    pub local_disk: Tile,
     pub disks: Vec<Tile>,
     /// What is not shown, such as `12 more VMs`.
     pub rest: Vec<String>,
@@ -39,7 +39,7 @@ pub struct Port {
 impl HostCard {
     pub(super) fn tiles(&self) -> impl Iterator<Item = &Tile> {
         let inside = self.vms.iter().chain(&self.switches).chain(&self.disks);
-        [&self.tile, &self.free_port]
+        [&self.tile, &self.local_disk, &self.free_port]
             .into_iter()
             .chain(inside)
             .chain(self.ports.iter().map(|port| &port.tile))
@@ -90,10 +90,8 @@ fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkI
             .enumerate()
             .map(|(place, it)| switch(world, Part::Switch(id, place), it).placed("on", &host.name))
             .collect(),
-        disks: [Tile::new(Part::LocalDisk(id), "Local disk", "C:", Mark::Ok).placed("of", &host.name)]
-            .into_iter()
-            .chain(shared)
-            .collect(),
+        local_disk: Tile::new(Part::LocalDisk(id), "Local disk", "C:", Mark::Ok).placed("of", &host.name),
+        disks: shared.collect(),
         rest: rest.into_iter().flatten().collect(),
         ports,
         free_port: Tile::new(Part::FreePort(id), "Free port", "", Mark::Off).placed("of", &host.name),
@@ -174,10 +172,11 @@ fn port(world: &World, id: NicId, networks: &[NetworkId]) -> Option<Port> {
     let bus = networks.iter().position(|network| *network == nic.network)?;
     let lacks_smb =
         world.networks[nic.network].fabric.is_none() && nic.has_address() && !(nic.client && nic.sharing);
-    let (mark, state) = match world.has_link(id) {
-        false => (Mark::Bad, ", no link"),
-        true if lacks_smb => (Mark::Warn, ", SMB disabled"),
-        true => (Mark::Ok, ""),
+    let (mark, state) = match (world.has_link(id), lacks_smb) {
+        (false, false) => (Mark::Bad, ", no link"),
+        (false, true) => (Mark::Bad, ", no link, SMB disabled"),
+        (true, true) => (Mark::Warn, ", SMB disabled"),
+        (true, false) => (Mark::Ok, ""),
     };
     let address = if nic.has_address() { nic.address.as_str() } else { "no address" };
     let tile = Tile::new(Part::Port(id), &nic.name, format!("{address}{state}"), mark);

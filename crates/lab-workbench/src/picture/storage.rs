@@ -92,12 +92,14 @@ fn lun_tile(world: &World, id: LunId) -> Tile {
 /// A host's mark at a stage, a word to go after its name, and what a click does.
 type HostState = (Mark, &'static str, Option<Gesture>);
 
-/// `for_all` does the step for several hosts at once.
+/// Does a step for several hosts at once.
+type ForAll<'a> = &'a dyn Fn(&[HostId]) -> Gesture;
+
 fn by_host(
     world: &World,
     title: &'static str,
     state: impl Fn(HostId) -> HostState,
-    for_all: Option<&dyn Fn(&[HostId]) -> Gesture>,
+    for_all: Option<ForAll<'_>>,
 ) -> Stage {
     let states: Vec<_> = world.hosts.ids().map(|host| (host, state(host))).collect();
     let missing: Vec<HostId> =

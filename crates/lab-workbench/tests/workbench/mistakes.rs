@@ -36,6 +36,17 @@ fn unequal_switch_names() {
 }
 
 #[test]
+fn equal_switch_names_on_different_networks() {
+    let rewire = |bench: &mut Bench| bench.drag("Users on HV2", "Heartbeat");
+    check(
+        Bench::with_disks(),
+        rewire,
+        "Users on HV2",
+        "Users leads to Heartbeat on HV2, but to Public on HV1.",
+    );
+}
+
+#[test]
 fn a_single_network() {
     let remove = |bench: &mut Bench| bench.choose("Heartbeat", "Remove Heartbeat");
     check(Bench::with_disks(), remove, "Public", "single point of failure");
@@ -70,7 +81,9 @@ fn a_dvd_left_in() {
     let insert = |bench: &mut Bench| {
         bench.drag("DVD", "VM1");
         let refused = bench.try_to(&bench.drop("VM1", "HV2")).expect_err("HV2 lacks the DVD");
-        assert_eq!(refused.remedy, "Eject the DVD first.");
+        let reason =
+            "VM1 cannot move to HV2: a DVD or ISO of one host is attached (0xC03A0014). Remove it first.";
+        assert_eq!(refused.sentence(), reason);
     };
     check(Bench::finished(), insert, "VM1", "has a DVD");
 }

@@ -1,7 +1,8 @@
-//! Seeded random sequences of gestures. `WORKBENCH_RUNS` sets how many.
+//! Seeded random sequences of gestures. `WORKBENCH_RUNS` sets how many, and `WORKBENCH_SEED` the first.
+#![expect(clippy::print_stdout, reason = "`--nocapture` shows where Show me stops")]
 
 use lab_kernel::Rng;
-use lab_shell::Shell;
+use lab_shell::{Item, Shell};
 use lab_units::WindowsVersion;
 use lab_view::mark::Mark;
 use lab_view::proof::Proof;
@@ -11,7 +12,7 @@ use lab_world::state::Outcome;
 
 use crate::bench::Bench;
 
-const RUNS: u64 = 200;
+const RUNS: u64 = 100;
 const TEXTS: [&str; 9] =
     ["HV1", "LAN", "O'Neil $x", "2GB", "64GB", "600GB", "10Gbps", "10.0.1.0/24", "10.9.0.0/30"];
 
@@ -100,18 +101,21 @@ fn assert_list_is_true(bench: &Bench) {
 
 fn assert_script_repeats(bench: &Bench) {
     let (script, mut again) = (lab_shell::scenario::write(&bench.session), Bench::empty().session);
-    Shell::new().run(&script, &mut again);
+    let outcome = Shell::new().run(&script, &mut again);
+    let errors = outcome.items.iter().filter(|it| matches!(it, Item::Error(_))).flat_map(Item::lines);
+    assert_eq!(errors.collect::<Vec<_>>(), [""; 0]);
     assert_eq!(again.digest(), bench.session.digest(), "{script}");
 }
 
 /// Returns whether Show me has reached a working cluster.
 fn check(seed: u64) -> bool {
+    println!("seed {seed}");
     let mut bench = play(seed);
     bench.pass(300);
     let result = bench.finish();
     assert_script_repeats(&bench);
     if let Err(problem) = &result {
-        println!("seed {seed} stops: {}", problem.sentence());
+        println!("stops: {}", problem.sentence());
         assert!(!problem.fact.is_empty() && !problem.remedy.is_empty());
         return false;
     }
@@ -119,14 +123,16 @@ fn check(seed: u64) -> bool {
     let findings = world.findings(&world.hosts.ids().collect::<Vec<_>>());
     assert!(findings.iter().all(|it| it.outcome != Outcome::Failed), "{findings:?}");
     let verdict = bench.prove(Proof::HostLoss);
-    assert!(verdict.has_passed, "{}", verdict.sentence);
+    assert!(verdict.has_passed, "{}\n{}", verdict.sentence, lab_shell::scenario::write(&bench.session));
     true
 }
 
 #[test]
 fn random_gestures_keep_the_picture_the_list_and_the_script_true() {
-    let runs = std::env::var("WORKBENCH_RUNS").map_or(RUNS, |it| it.parse().expect("it is a number"));
-    let results: Vec<_> = (0..runs).map(|seed| (seed, std::panic::catch_unwind(|| check(seed)))).collect();
+    let number = |name| std::env::var(name).ok().map(|it| it.parse::<u64>().expect("it is a number"));
+    let (first, runs) = (number("WORKBENCH_SEED").unwrap_or(0), number("WORKBENCH_RUNS").unwrap_or(RUNS));
+    let results: Vec<_> =
+        (first..first + runs).map(|seed| (seed, std::panic::catch_unwind(|| check(seed)))).collect();
     let failed: Vec<u64> = results.iter().filter(|(_, it)| it.is_err()).map(|(seed, _)| *seed).collect();
     let finished = results.iter().filter(|(_, it)| matches!(it, Ok(true))).count();
     println!("Show me finished {finished} of {runs} labs");

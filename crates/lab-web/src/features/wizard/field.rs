@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::dry_run::Problem;
+use super::Problem;
 use super::votes::Outlook;
 use super::{Choice, Field, FieldKind};
 use crate::platform::dom;

@@ -6,7 +6,8 @@ use std::rc::Rc;
 use lab_world::state::Finding;
 use yew::prelude::*;
 
-use super::dry_run::{DryRun, Problem, run_dry};
+use super::Problem;
+use super::dry_run::{DryRun, run_dry};
 use super::field::{field_html, first_id};
 use super::report::report_html;
 use super::run::{Progress, created, run_wizard};

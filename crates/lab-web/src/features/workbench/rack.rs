@@ -90,7 +90,9 @@ impl Painter<'_> {
                     { self.heading(&host.tile, "host-name") }
                     <div class="steps detail">{ for host.roles.iter().map(|role| self.chip(role)) }</div>
                     { tiles(&host.vms, "vm") }
-                    { tiles(&host.switches, "detail switch") }
+                    <div class="host-fittings detail">
+                        { for host.switches.iter().chain([&host.local_disk]).map(|it| self.tile(it, "fitting")) }
+                    </div>
                     { tiles(&host.disks, "detail disk") }
                     if !host.rest.is_empty() { <p class="quiet small">{ host.rest.join(", ") }</p> }
                     <div class="slots ports">

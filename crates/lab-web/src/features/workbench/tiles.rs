@@ -116,8 +116,8 @@ impl Painter<'_> {
 
 /// The others leave touch to scrolling.
 fn can_be_dragged(part: Part) -> bool {
-    use Part::{Array, Disk, FreePort, Host, Lun, Network, Vm};
-    matches!(part, Host(_) | FreePort(_) | Disk(..) | Network(_) | Array(_) | Lun(_) | Vm(_))
+    use Part::{Array, Disk, FreePort, Host, Lun, Network, Switch, Vm};
+    matches!(part, Host(_) | FreePort(_) | Switch(..) | Disk(..) | Network(_) | Array(_) | Lun(_) | Vm(_))
 }
 
 fn icon_of(part: Part) -> Option<Icon> {
