@@ -71,7 +71,7 @@ fn s1_26_the_first_documents_cluster_is_validated_and_created_by_mouse() {
         through(tab, "Create cluster");
         type_line(
             tab,
-            "(Get-Cluster).EnableSharedVolumes = 'Enabled'; Add-ClusterSharedVolume 'Cluster Disk 2'; 'shared' + 1",
+            "(Get-Cluster).EnableSharedVolumes = 'Enabled/NoticeRead'; Add-ClusterSharedVolume 'Cluster Disk 2'; 'shared' + 1",
         );
         tab.wait_for_text("shared1");
         for (title, verb) in [("Set default folders…", "Set folders"), ("New virtual machine…", "Make it")]

@@ -13,6 +13,6 @@ pub mod time;
 pub use calendar::{Calendar, Ticket};
 pub use digest::{Digest, Digestible};
 pub use engine::{Advance, Cx, Engine, EventId, Model, Record};
-pub use log::Log;
+pub use log::{Bookmark, Log};
 pub use rng::{Numbered, Rng};
 pub use time::{SimDuration, SimTime};

@@ -8,9 +8,31 @@ const SEGMENT: usize = 256;
 #[derive(Debug)]
 pub struct Log<T> {
     /// The entries of each segment, after the index of its first. The last one grows until it is full or shared.
-    segments: Vec<(usize, Arc<Vec<T>>)>,
+    segments: Vec<(usize, Arc<Segment<T>>)>,
     len: usize,
     sealed: usize,
+}
+
+#[derive(Debug)]
+struct Segment<T> {
+    entries: Vec<T>,
+    /// Identifies it to a bookmark. One that held the segment itself would keep it from growing.
+    identity: Arc<()>,
+}
+
+/// How far somebody has read a log. The default is its start.
+#[derive(Clone, Debug, Default)]
+pub struct Bookmark {
+    read: usize,
+    /// The identity of the segment with the last entry that was read.
+    segment: Option<Arc<()>>,
+}
+
+impl Bookmark {
+    /// The number of entries before it.
+    pub fn read(&self) -> usize {
+        self.read
+    }
 }
 
 impl<T> Default for Log<T> {
@@ -28,8 +50,11 @@ impl<T> Clone for Log<T> {
 impl<T> Log<T> {
     pub fn push(&mut self, entry: T) {
         match self.segments.last_mut().and_then(|(_, last)| Arc::get_mut(last)) {
-            Some(last) if last.len() < SEGMENT => last.push(entry),
-            Some(_) | None => self.segments.push((self.len, Arc::new(vec![entry]))),
+            Some(last) if last.entries.len() < SEGMENT => last.entries.push(entry),
+            Some(_) | None => {
+                let segment = Segment { entries: vec![entry], identity: Arc::new(()) };
+                self.segments.push((self.len, Arc::new(segment)));
+            }
         }
         self.len += 1;
     }
@@ -53,17 +78,35 @@ impl<T> Log<T> {
 
     /// The entry at `index`, counted from the start.
     pub fn get(&self, index: usize) -> Option<&T> {
+        let (first, segment) = self.segment_at(index)?;
+        segment.entries.get(index - first)
+    }
+
+    fn segment_at(&self, index: usize) -> Option<&(usize, Arc<Segment<T>>)> {
         let after = self.segments.partition_point(|(first, _)| *first <= index);
-        let (first, entries) = &self.segments[after.checked_sub(1)?];
-        entries.get(index - first)
+        self.segments.get(after.checked_sub(1)?)
+    }
+
+    /// The place after the first `read` entries, or else the end.
+    pub fn bookmark(&self, read: usize) -> Bookmark {
+        let read = read.min(self.len);
+        let last = read.checked_sub(1).and_then(|last| self.segment_at(last));
+        Bookmark { read, segment: last.map(|(_, segment)| segment.identity.clone()) }
+    }
+
+    /// Whether this log begins with the very entries before the bookmark. Equal ones that were logged again do not count.
+    pub fn continues(&self, bookmark: &Bookmark) -> bool {
+        let own = self.bookmark(bookmark.read);
+        let address = |it: &Bookmark| it.segment.as_ref().map(Arc::as_ptr);
+        own.read == bookmark.read && address(&own) == address(bookmark)
     }
 
     /// Entries from `index` on, oldest first.
     pub fn iter_from(&self, index: usize) -> impl DoubleEndedIterator<Item = &T> {
-        let before = self.segments.partition_point(|(first, entries)| first + entries.len() <= index);
+        let before = self.segments.partition_point(|(first, it)| first + it.entries.len() <= index);
         self.segments[before..]
             .iter()
-            .flat_map(move |(first, entries)| &entries[index.saturating_sub(*first)..])
+            .flat_map(move |(first, it)| &it.entries[index.saturating_sub(*first)..])
     }
 
     /// All entries, oldest first.
@@ -90,6 +133,20 @@ mod tests {
         for from in [0, 255, 256, 990, 1_001, 2_000] {
             assert!(log.iter_from(from).rev().copied().eq((from as i32..=1_000).rev()), "{from}");
         }
+    }
+
+    #[test]
+    fn a_bookmark_holds_only_in_logs_that_have_what_was_read() {
+        let mut log = Log::default();
+        (0..3).for_each(|n| log.push(n));
+        let (early, mut other) = (log.bookmark(3), log.clone());
+        log.push(3);
+        let late = log.bookmark(usize::MAX);
+        assert!(log.continues(&early) && other.continues(&early) && !other.continues(&late));
+        other.push(30);
+        log.push(4);
+        assert!(log.continues(&late) && !other.continues(&late) && other.continues(&Bookmark::default()));
+        assert_eq!((late.read(), log.segments.len()), (4, 2));
     }
 
     #[test]

@@ -5,7 +5,7 @@ mod roles;
 use std::iter::successors;
 
 use lab_cluster::{ClusterEvent, Decision, StopReason, VmFailure, Wait};
-use lab_kernel::{Log, Record, SimDuration, SimTime};
+use lab_kernel::{Bookmark, Log, Record, SimDuration, SimTime};
 use lab_units::map::{Map, Set};
 use lab_units::{ClusterId, CsvId, GroupId, HostId, VmId};
 use lab_world::event::VmStop;
@@ -25,8 +25,7 @@ use crate::record::{cluster_of_reporter, host_of_or_former};
 /// Reads the log incrementally, so each event is handled once.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {
-    read: usize,
-    last: Option<Record<Event>>,
+    bookmark: Bookmark,
     /// If set, only this VM gets an account.
     only: Option<VmId>,
     vms: Map<VmId, Account>,
@@ -78,11 +77,10 @@ impl Ledger {
 
     /// As [`Self::catch_up`], but reads at most `limit` events. Returns true if none is left.
     pub fn catch_up_by(&mut self, world: &World, log: &Log<Record<Event>>, limit: usize) -> bool {
-        let known = self.read.checked_sub(1).and_then(|last| log.get(last));
-        if known != self.last.as_ref() || !self.stalls.is_part_of(world) {
+        if !log.continues(&self.bookmark) || !self.stalls.is_part_of(world) {
             *self = Self { only: self.only, ..Self::default() };
         }
-        for record in log.iter_from(self.read).take(limit) {
+        for record in log.iter_from(self.bookmark.read()).take(limit) {
             let at = Moment { time: record.time, event: record.id };
             self.note_orders(world, record.id);
             self.stalls.catch_up(world, record.id.0 as usize, &mut self.vms);
@@ -92,10 +90,9 @@ impl Ledger {
                 self.on_unrequested_turn_off(vm, reason, at);
             }
         }
-        self.read = self.read.saturating_add(limit).min(log.len());
-        self.stalls.catch_up(world, self.read, &mut self.vms);
-        self.last = self.read.checked_sub(1).and_then(|last| log.get(last)).cloned();
-        self.read == log.len()
+        self.bookmark = log.bookmark(self.bookmark.read().saturating_add(limit));
+        self.stalls.catch_up(world, self.bookmark.read(), &mut self.vms);
+        self.bookmark.read() == log.len()
     }
 
     /// The ledgers as they stand at `now`.

@@ -47,10 +47,12 @@ impl Refusal {
     }
 }
 
-/// Unwraps the result of a check that already passed when the command was admitted. The panic names only
-/// the code, because the sentences of all refusals would add 30 kB to the first load of the page.
+/// Unwraps the result of a check that already passed when the command was admitted. The panic names the
+/// caller's line and not the refusal, because even the codes of all refusals would add 3 kB to the first load of the page.
+#[track_caller]
 pub(crate) fn admitted<T>(checked: Result<T, Refusal>) -> T {
-    checked.unwrap_or_else(|refusal| panic!("it was admitted: {}", refusal.code()))
+    let Ok(value) = checked else { panic!("it was admitted") };
+    value
 }
 
 refusals! {

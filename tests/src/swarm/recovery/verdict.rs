@@ -40,14 +40,18 @@ fn pool_at_rest(world: &World) -> Verdict {
     };
     let is_whole = world.drives().all(|drive| !drive.is_pooled() || is_member(drive.host));
     let Some(spaces) = world.spaces().filter(|_| is_whole) else { return Ok(()) };
+    // Nothing comes online on a paused node (facts: membership §6).
+    let can_start = world.database().is_some_and(|it| it.nodes.values().any(|node| !node.paused));
     spaces.volumes.iter().filter(|it| !it.is_stopped && !spaces.has_lost_data(it)).try_for_each(|volume| {
         let state = spaces.volume_state(volume);
         let shared = world.csvs.values().find(|csv| Some(csv.lun) == world.lun_of_virtual_disk(&volume.name));
         let has_failed =
             shared.and_then(|csv| world.group(csv.group)).is_some_and(|it| it.state == GroupState::Failed);
-        demand(state != VolumeState::Ok || !has_failed, "every healthy volume comes online", || {
-            volume.name.to_string()
-        })?;
+        demand(
+            state != VolumeState::Ok || !has_failed || !can_start,
+            "every healthy volume comes online",
+            || volume.name.to_string(),
+        )?;
         let answers = world.lun_of_virtual_disk(&volume.name).is_none_or(|lun| world.luns[lun].up);
         demand(state == VolumeState::Ok && answers, "every volume becomes healthy", || {
             format!("{} is {state:?}", volume.name)

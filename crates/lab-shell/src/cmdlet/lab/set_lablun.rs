@@ -21,8 +21,8 @@ pub(super) const CMDLET: Cmdlet = Cmdlet {
     input: Input::Each,
     changes: true,
     examples: &[Example {
-        script: "Use-LabPreset two-node-csv -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nSet-LabLun Data -Size 4GB -NewName Logs\n(Get-LabLun Logs).Size / 1GB",
-        output: "4",
+        script: "Use-LabPreset two-node-csv -Seed 1\nNew-LabLun ARRAY1 -Name Data -Size 10GB | Out-Null\nSet-LabLun Data -Size 4GB -NewName Logs\n(Get-LabLun Logs).Size",
+        output: "4294967296",
     }],
     run: Run::Now(run),
 };
