@@ -95,7 +95,7 @@ impl Gate {
                 format!("{host} has no cable to {}, where {array} is.", world.networks[network].name)
             }
             Self::Zone => format!("No zone connects {host} to {array}."),
-            Self::Login => format!("The initiator of {host} has not logged in to the target of {lun}."),
+            Self::Login => format!("The initiator of {host}, its iSCSI client, has not logged in to {lun}."),
             Self::BusyTarget => {
                 format!("The target of {lun} accepts only one initiator, so {host} is turned away.")
             }

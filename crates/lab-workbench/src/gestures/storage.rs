@@ -27,7 +27,14 @@ pub(crate) fn add_lun(world: &World, stock: Stock, array: Option<ArrayId>) -> Ge
         if lab.world().arrays[array].kind == ArrayKind::Iscsi {
             new_target(lab, vec![lun])?;
         }
-        Ok(format!("{name} is masked, so no host can see it yet. Drag it onto each host that needs it."))
+        let what = if defaults::has_room_for_vms(lab.world(), lun) {
+            "a disk for VMs"
+        } else {
+            "a small disk for the witness"
+        };
+        Ok(format!(
+            "The array offers {name} as {what}. It is masked, so drag it onto each host that may see it."
+        ))
     })
 }
 

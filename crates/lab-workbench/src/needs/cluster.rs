@@ -74,19 +74,14 @@ pub(super) fn vms(site: &Site<'_>) -> Vec<Finding> {
     let is_running =
         |id: &VmId| matches!(vm_state(world, *id), VmState::Running | VmState::Moving | VmState::Blackout);
     if !own.iter().filter(|it| is_protected(it)).any(is_running) {
-        findings.push(match own.iter().find(|it| is_protected(it)) {
-            Some(vm) => Finding::missing(
-                format!("{} is not running.", world.vms[*vm].name),
-                Some(vms::start(world, *vm)),
-            ),
-            None => {
-                let volume = volume_for_vms(site).filter(|_| world.cluster().is_some());
-                Finding::missing(
-                    "Drop a VM on the shared volume.",
-                    volume.map(|lun| vms::add_on(world, lun, None)),
-                )
-            }
-        });
+        if let Some(vm) = own.iter().find(|it| is_protected(it)) {
+            let text = format!("{} is not running.", world.vms[*vm].name);
+            findings.push(Finding::missing(text, Some(vms::start(world, *vm))));
+        } else if own.is_empty() {
+            let volume = volume_for_vms(site).filter(|_| world.cluster().is_some());
+            let fix = volume.map(|lun| vms::add_on(world, lun, None));
+            findings.push(Finding::missing("Drop a VM on the shared volume.", fix));
+        }
     }
     findings
 }

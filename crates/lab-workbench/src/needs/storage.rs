@@ -46,9 +46,10 @@ pub(super) fn shared_disks(site: &Site<'_>) -> Vec<Finding> {
     {
         let has_array = defaults::arrays(world).any(|id| world.arrays[id].kind != ArrayKind::Smb);
         findings.push(match has_array {
-            true => {
-                Finding::missing("The VMs need a large LUN.", Some(storage::add_lun(world, Stock::Lun, None)))
-            }
+            true => Finding::missing(
+                "There is no LUN with room for VMs.",
+                Some(storage::add_lun(world, Stock::Lun, None)),
+            ),
             false => Finding::missing(
                 "A host can take over a VM only from storage that both can reach.",
                 Some(hardware::add_array(world, ArrayKind::Iscsi, None)),

@@ -23,6 +23,8 @@ pub struct HostCard {
     pub switches: Vec<Tile>,
     pub local_disk: Tile,
     pub disks: Vec<Tile>,
+    /// Places that are kept for the LUNs that it does not see, so that a login does not move the picture.
+    pub free_places: usize,
     /// What is not shown, such as `12 more VMs`.
     pub rest: Vec<String>,
     pub ports: Vec<Port>,
@@ -69,6 +71,11 @@ fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkI
         more(disks.len(), "more disk"),
         (drives > 0).then(|| lab_text::counted(drives, "local drive")),
     ];
+    let free_places = way::luns(world)
+        .filter(|lun| !world.is_share(*lun))
+        .take(MOST_TILES)
+        .count()
+        .saturating_sub(disks.len());
     let shared = disks
         .into_iter()
         .take(MOST_TILES)
@@ -92,6 +99,7 @@ fn card(world: &World, id: HostId, vms: &[(VmId, VmState)], networks: &[NetworkI
             .collect(),
         local_disk: Tile::new(Part::LocalDisk(id), "Local disk", "C:", Mark::Ok).placed("of", &host.name),
         disks: shared.collect(),
+        free_places,
         rest: rest.into_iter().flatten().collect(),
         ports,
         free_port: Tile::new(Part::FreePort(id), "Free port", "", Mark::Off).placed("of", &host.name),

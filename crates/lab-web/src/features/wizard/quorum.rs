@@ -10,8 +10,8 @@ use super::disks::lun_choices;
 use super::votes::Outlook;
 use super::{Choice, Entries, Field, Next, Problem, Step, Todo, Wizard};
 
-pub(super) const WORDS: &str = "A cluster runs while it has more than half of the votes. A witness adds a vote that no host \
-                                takes with it. From 2012 R2 on, always add one; before, with an even number of nodes.";
+pub(super) const WORDS: &str = "A cluster runs while it has more than half of the votes. A witness adds one vote outside the \
+                                hosts. From 2012 R2 on, always add one; before, with an even number of nodes.";
 
 /// Chooses the witness.
 pub(super) static QUORUM: Wizard = Wizard {

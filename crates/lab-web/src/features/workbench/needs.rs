@@ -3,6 +3,7 @@
 use lab_workbench::needs::{Finding, Need};
 use yew::prelude::*;
 
+use super::demonstration::FINISHED;
 use super::overlay;
 use super::tiles::Painter;
 use crate::widget::status::{Mark, dot};
@@ -17,10 +18,11 @@ impl Painter<'_> {
     }
 
     pub(super) fn needs(&self) -> Html {
+        let is_ready = self.view.offers_help && self.next_need().is_none();
         html! {
             <section aria-labelledby="bench-needs">
                 <h2 id="bench-needs">{ "Ready for a cluster?" }</h2>
-                <p class="quiet small">{ "Validation runs as you build." }</p>
+                <p class="quiet small">{ if is_ready { FINISHED } else { "Validation runs as you build." } }</p>
                 <ol class="needs">{ for self.view.needs.iter().map(|need| self.need(need)) }</ol>
             </section>
         }
@@ -30,6 +32,8 @@ impl Painter<'_> {
         let is_next = self.next_need().is_some_and(|next| next.title == need.title);
         let shown: Vec<&Finding> =
             need.findings.iter().filter(|it| is_next || it.mark != Mark::Off).collect();
+        let fix =
+            need.findings.iter().find_map(|it| it.fix.as_ref()).filter(|_| is_next && self.view.offers_help);
         let state = match need.mark {
             Mark::Ok => ": done",
             Mark::Off => ": to do",
@@ -41,6 +45,7 @@ impl Painter<'_> {
                 <p>{ dot(need.mark) }{ need.title }<span class="unseen">{ state }</span></p>
                 { for shown.iter().take(MOST_FINDINGS).map(|finding| self.finding(finding)) }
                 if shown.len() > MOST_FINDINGS { <p class="finding">{ format!("and {} more", shown.len() - MOST_FINDINGS) }</p> }
+                if let Some(fix) = fix { <p class="finding next"><b>{ "Next: " }</b>{ &fix.label }</p> }
             </li>
         }
     }

@@ -4,7 +4,7 @@
 use std::cmp::Ordering;
 
 use lab_units::ClusterId;
-use lab_workbench::picture::{Bus, Group, HostCard, Purpose, Tile};
+use lab_workbench::picture::{Bus, Group, HostCard, Purpose};
 use lab_workbench::{Part, Stock};
 use yew::prelude::*;
 
@@ -79,7 +79,6 @@ impl Painter<'_> {
 
     fn host(&self, host: &HostCard) -> Html {
         let part = host.tile.part;
-        let tiles = |tiles: &[Tile], class| html! { <div class="host-tiles">{ for tiles.iter().map(|it| self.tile(it, class)) }</div> };
         let port = |port: &lab_workbench::picture::Port| {
             html! { <span class={classes!("slot", self.cable_class(port.bus, port.tile.mark))}>{ self.tile(&port.tile, "port") }</span> }
         };
@@ -89,11 +88,14 @@ impl Painter<'_> {
                     role="group" aria-label={host.tile.name.clone()}>
                     { self.heading(&host.tile, "host-name") }
                     <div class="steps detail">{ for host.roles.iter().map(|role| self.chip(role)) }</div>
-                    { tiles(&host.vms, "vm") }
+                    <div class="host-tiles">{ for host.vms.iter().map(|it| self.tile(it, "vm")) }</div>
                     <div class="host-fittings detail">
                         { for host.switches.iter().chain([&host.local_disk]).map(|it| self.tile(it, "fitting")) }
                     </div>
-                    { tiles(&host.disks, "detail disk") }
+                    <div class="host-tiles detail">
+                        { for host.disks.iter().map(|it| self.tile(it, "disk")) }
+                        { for (0..host.free_places).map(|_| html! { <span class="disk-place" /> }) }
+                    </div>
                     if !host.rest.is_empty() { <p class="quiet small">{ host.rest.join(", ") }</p> }
                     <div class="slots ports">
                         { for host.ports.iter().map(port) }
