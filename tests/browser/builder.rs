@@ -3,7 +3,7 @@
 use lab_lessons::Lesson;
 use lab_tests::browser::{Key, Pointer, Tab, in_browser};
 
-use super::helpers::{assert_accessible_everywhere, escape, fill, look_at, type_line, wait_for_parts};
+use super::helpers::{assert_accessible_everywhere, escape, fill, look_at, open_empty_datacenter, type_line};
 use super::workbench::Builder;
 
 /// Opens a lab of two hosts that have everything but a cluster.
@@ -19,9 +19,7 @@ pub(super) fn ready_hosts(tab: &Tab, era: &str) {
         Invoke-Command HV1, HV2 { New-IscsiTargetPortal ARRAY1; Get-IscsiTarget | Connect-IscsiTarget -IsPersistent $true }; \
         Invoke-Command HV1 { 1, 2 | % { Set-Disk $_ -IsOffline $false; Initialize-Disk $_; \
         New-Partition $_ -UseMaximumSize | Format-Volume } }";
-    tab.goto("#build");
-    tab.find("tab", "Datacenter").click();
-    wait_for_parts(tab);
+    open_empty_datacenter(tab);
     type_line(tab, &format!("$era = '{era}'; {script}; 'ready' + 1"));
     tab.wait_for_text("ready1");
 }

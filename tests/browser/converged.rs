@@ -2,14 +2,13 @@
 
 use lab_tests::browser::in_browser;
 
-use crate::helpers::{fill, type_line, wait_for_parts};
+use crate::helpers::{fill, open_empty_datacenter, type_line};
 
 #[test]
 fn a_converged_network_is_built_by_mouse_and_outlives_a_switch() {
     in_browser(|tab| {
         let press = |label: &str| tab.css(".part-side").find("button", label).click();
-        tab.goto("#build");
-        wait_for_parts(tab);
+        open_empty_datacenter(tab);
         type_line(tab, "Use-LabPreset s2d -Nodes 2 -Bare");
         tab.css("#tree-cluster").click();
         press("Build a converged network…");

@@ -12,6 +12,13 @@ pub(crate) fn broken(tab: &Tab) {
     wait_for_parts(tab);
 }
 
+/// An empty rack, with the tree and the details that the Build tab hides.
+pub(crate) fn open_empty_datacenter(tab: &Tab) {
+    tab.goto("#build");
+    tab.find("tab", "Datacenter").click();
+    wait_for_parts(tab);
+}
+
 /// Parts that load after the start shift the layout, so an earlier click may miss.
 pub(crate) fn wait_for_parts(tab: &Tab) {
     tab.css(".bar");

@@ -3,7 +3,7 @@
 use lab_lessons::{Lesson, Opening};
 use lab_tests::browser::{Setup, Tab, in_browser, in_browser_with};
 
-use crate::helpers::{assert_accessible_everywhere, fill, type_line, wait_for_parts};
+use crate::helpers::{assert_accessible_everywhere, fill, open_empty_datacenter, type_line, wait_for_parts};
 
 fn assert_no_san(tab: &Tab) {
     let text = tab.text();
@@ -48,8 +48,7 @@ fn a_drive_fails_by_mouse_and_its_repair_is_watched_after_a_reload() {
 #[test]
 fn the_wizards_show_what_a_design_costs_and_survives() {
     in_browser(|tab| {
-        tab.goto("#build");
-        wait_for_parts(tab);
+        open_empty_datacenter(tab);
         type_line(tab, "Use-LabPreset s2d -Nodes 3 -Bare");
         tab.css("#tree-cluster").click();
         tab.css(".part-side").find("button", "Enable Storage Spaces Direct…").click();

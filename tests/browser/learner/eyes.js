@@ -258,7 +258,9 @@ const eyes = {
     /** @type {(HTMLElement | undefined)[]} */
     const wanted = boxes[0] === field ? boxes.filter(() => /^(on|yes|true)$/i.test(value)) : labels.map((it) => named(boxes, it));
     if (wanted.includes(undefined)) return refuse(boxes);
-    return boxes.filter((box) => box.checked !== wanted.includes(box)).slice(0, 1).map(aim)[0] ?? null;
+    // A radio button is cleared by choosing another.
+    const candidates = boxes.filter((box) => box.type !== "radio" || wanted.includes(box));
+    return candidates.filter((box) => box.checked !== wanted.includes(box)).slice(0, 1).map(aim)[0] ?? null;
   },
 
   hasHit() {

@@ -171,6 +171,8 @@ fn unmark(held: &mut Held) {
 /// Returns whether anything has moved.
 fn scroll_at_edges((x, y): Point) -> bool {
     let towards = |at: f64, low: f64, high: f64| match at {
+        // A drag from the shelf begins out there.
+        _ if at < low => 0.0,
         _ if at < low + EDGE_PX => -SCROLL_PX,
         _ if at > high - EDGE_PX => SCROLL_PX,
         _ => 0.0,
