@@ -3,7 +3,7 @@
 use std::fmt;
 
 use encoding_rs::{Encoding, UTF_8, WINDOWS_1252};
-pub use lab_encoding::encoding_of;
+pub use lab_encoding::{encoding_of, encoding_of_start};
 use lab_script::transcript::without_colours;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

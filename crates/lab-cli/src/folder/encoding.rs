@@ -41,13 +41,11 @@ impl Charset {
 impl Format {
     /// From the start of a file, which may end inside a character.
     pub(super) fn detect(start: &[u8]) -> Self {
-        let start = match str::from_utf8(start) {
-            Err(error) if error.error_len().is_none() && start.len() > super::MAX_READ_BYTES => {
-                &start[..error.valid_up_to()]
-            }
-            _ => start,
-        };
-        Self::of(start, file_text::encoding_of(start))
+        let is_whole = start.len() <= super::MAX_READ_BYTES;
+        Self::of(
+            start,
+            if is_whole { file_text::encoding_of(start) } else { file_text::encoding_of_start(start) },
+        )
     }
 
     pub(super) fn of(bytes: &[u8], encoding: &'static Encoding) -> Self {

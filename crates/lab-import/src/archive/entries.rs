@@ -1,11 +1,9 @@
 //! Splits a ZIP file into its entries as the bytes arrive (PKWARE's APPNOTE, 4.3).
 //!
-//! `zip` and `rawzip` begin with the directory at the end of the file, or pull from a blocking reader. The page can
-//! only push pieces in order.
+//! `zip`, `rawzip` and `rc-zip` need the directory at the end of the file to find the end of an entry that does not state
+//! its size. A file that is cut off has no directory, and a pipe or a ZIP inside a ZIP gives it too late.
 
 use memchr::memmem;
-
-use crate::decode;
 
 pub(super) const ENTRY: &[u8] = b"PK\x03\x04";
 pub(super) const END: &[u8] = b"PK\x05\x06";
@@ -91,7 +89,7 @@ impl Place {
             size => Self::Sized { left: size.into(), crc },
         };
         *bytes = rest;
-        Some(Header { path: decode::utf8_or_oem(name).replace('\\', "/"), method, is_encrypted })
+        Some(Header { path: String::from_utf8_lossy(name).replace('\\', "/"), method, is_encrypted })
     }
 }
 

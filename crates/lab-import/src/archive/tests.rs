@@ -58,9 +58,9 @@ fn members_become_files_in_every_style_of_entry() {
     for style in 0..16 {
         let inner = zip(&[entry(style, b"N1_cluster.log", LOG), entry(style, b"roles.csv", ROLES)]);
         let findings = read(&zip(&[
-            entry(style, b"T\x81r\\", b""),
+            entry(style, "Tür\\".as_bytes(), b""),
             entry(style, b"trace.etl", b"PK\x07\x08 and other bytes before PK\x03\x04"),
-            entry(style, b"T\x81r\\nodes.csv", NODES),
+            entry(style, "Tür\\nodes.csv".as_bytes(), NODES),
             entry(style, b"day.ZIP", &inner),
         ]));
         let expected =
