@@ -1,16 +1,17 @@
 //! Removes what terminals and mails add to a line.
 
-use lab_text::escapes::unescape;
+use std::borrow::Cow;
+
+use anstream::adapter::strip_str;
 
 /// PowerShell 7 colours titles, and web pages and mails insert no-break spaces.
-pub(crate) fn without_colours(line: &str) -> std::borrow::Cow<'_, str> {
-    if !line.contains('\u{1b}') && !line.contains('\u{a0}') {
-        return line.into();
+pub(crate) fn without_colours(text: &str) -> Cow<'_, str> {
+    if !text.contains('\u{1b}') && !text.contains('\u{a0}') {
+        return text.into();
     }
-    unescape(line, "\u{1b}[", 'm', |code| (!code.contains('\n')).then_some('\0'))
-        .replace('\0', "")
-        .replace('\u{a0}', " ")
-        .into()
+    // Line by line, because an escape without an end would take the rest of the text with it.
+    let lines = Vec::from_iter(text.split('\n').map(|line| strip_str(line).to_string()));
+    lines.join("\n").replace('\u{a0}', " ").into()
 }
 
 /// Removes the marks with which a mail or a script quotes a line.
@@ -21,4 +22,13 @@ pub(crate) fn without_margin<'a>(line: &'a str, marks: &[char]) -> &'a str {
     // A comment may be drawn as a box.
     let text = text.strip_suffix(" #").unwrap_or(text);
     text.strip_prefix(' ').unwrap_or(text)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn an_escape_takes_no_text_and_no_other_line_with_it() {
+        let pasted = "\x1b[32;1mName\x1b[0m\tTür\n\x1b[Kitem\n\x1b]0;title\nlast\n";
+        assert_eq!(super::without_colours(pasted), "Name\tTür\nitem\n\nlast\n");
+    }
 }

@@ -50,18 +50,10 @@ impl Item {
     }
 }
 
-/// Text without colour codes, such as those of `Write-Host`. Any other escape stays.
+/// Text without the escapes of a terminal, such as the colours of `Write-Host`.
 pub fn without_colours(text: &str) -> String {
-    const START: &str = "\u{1b}[";
-    let mut parts = text.split(START);
-    let mut plain = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        match part.trim_start_matches(|it: char| it.is_ascii_digit() || ";:".contains(it)).strip_prefix('m') {
-            Some(rest) => plain.push_str(rest),
-            None => plain.extend([START, part]),
-        }
-    }
-    plain
+    // The library removes control characters too, which text without escapes must keep.
+    if text.contains('\u{1b}') { anstream::adapter::strip_str(text).to_string() } else { text.to_owned() }
 }
 
 /// As in PowerShell, only the first line has the prefix.

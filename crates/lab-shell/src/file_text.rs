@@ -49,18 +49,27 @@ pub fn read(bytes: &[u8]) -> Result<FileText, NotText> {
 /// If the bytes are not text in that encoding.
 pub fn read_as(bytes: &[u8], encoding: &'static Encoding) -> Result<FileText, NotText> {
     let (text, encoding, _) = encoding.decode(bytes);
-    let text = without_colours(&text);
-    let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
-    let is_foreign = |letter: char| letter.is_ascii_control() && !"\t\n\r\u{c}\u{1a}".contains(letter);
+    let text = if text.contains('\n') { text } else { text.replace('\r', "\n").into() };
+    let refusal = |place: usize| NotText { line: line_at(&text.as_bytes()[..place]) };
+    // Any other escape may be a part of the script, and removing it would take the next characters too.
+    if let Some((place, _)) = text.match_indices('\u{1b}').find(|(at, _)| !is_colour_code(&text[at + 1..])) {
+        return Err(refusal(place));
+    }
+    let is_foreign = |letter: char| letter.is_ascii_control() && !"\t\n\r\u{c}\u{1a}\u{1b}".contains(letter);
     let is_odd = |letter: char| is_foreign(letter) || letter == char::REPLACEMENT_CHARACTER;
     // A file that was cut inside a character ends with a replacement.
     let are_strays = text.matches(is_odd).count() <= text.len() / BYTES_PER_STRAY
-        && !text.contains(['\0', '\u{1b}'])
+        && !text.contains('\0')
         && !text.ends_with(char::REPLACEMENT_CHARACTER);
     match text.find(is_odd).filter(|_| !are_strays) {
-        Some(place) => Err(NotText { line: line_at(&text.as_bytes()[..place]) }),
-        None => Ok(FileText { text, encoding }),
+        Some(place) => Err(refusal(place)),
+        None => Ok(FileText { text: without_colours(&text), encoding }),
     }
+}
+
+fn is_colour_code(after_escape: &str) -> bool {
+    let is_parameter = |it: char| it.is_ascii_digit() || ";:".contains(it);
+    after_escape.strip_prefix('[').is_some_and(|code| code.trim_start_matches(is_parameter).starts_with('m'))
 }
 
 /// Whether a script in UTF-8 keeps its syntax only with a byte order mark. Without one, Windows PowerShell reads the

@@ -80,7 +80,7 @@ pub(crate) enum CargoLine {
 
 impl From<&str> for CargoLine {
     fn from(line: &str) -> Self {
-        let plain = without_colours(line);
+        let plain = anstream::adapter::strip_str(line).to_string();
         let (word, rest) = plain.trim().split_once(' ').unwrap_or((plain.trim(), ""));
         match word {
             "Compiling" => CargoLine::Compiling,
@@ -98,12 +98,6 @@ fn describe_bar(bar: &str) -> String {
     let counts = bar.split_once("] ").map_or(bar, |(_, counts)| counts);
     let (done, names) = counts.split_once(": ").unwrap_or((counts, ""));
     format!("{} crates; now {names}", done.replace('/', " of "))
-}
-
-fn without_colours(line: &str) -> String {
-    let mut parts = line.split('\x1b');
-    let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |text, part| text + part.split_once(['m', 'K']).map_or("", |(_, rest)| rest))
 }
 
 #[cfg(test)]
