@@ -3,6 +3,8 @@
 use std::ffi::{OsStr, OsString};
 use std::path::{Component, Path, PathBuf};
 
+use wildmatch::WildMatch;
+
 use crate::input::{Input, visible_entries};
 use crate::output::Error;
 
@@ -57,32 +59,15 @@ fn find(pattern: &Path) -> Vec<PathBuf> {
 }
 
 fn matches_in(folder: &Path, pattern: &OsStr) -> Vec<PathBuf> {
-    let mut paths = visible_entries(folder).unwrap_or_default();
-    paths.retain(|path| path.file_name().is_some_and(|name| is_match(&letters(pattern), &letters(name))));
+    let (mut paths, pattern) =
+        (visible_entries(folder).unwrap_or_default(), matcher(&pattern.to_string_lossy()));
+    paths.retain(|path| path.file_name().is_some_and(|name| pattern.matches(&name.to_string_lossy())));
     paths
 }
 
 /// Windows ignores case in the names of files.
-fn letters(name: &OsStr) -> Vec<char> {
-    let fold =
-        |letter: char| if cfg!(windows) { letter.to_lowercase().next().unwrap_or(letter) } else { letter };
-    name.to_string_lossy().chars().map(fold).collect()
-}
-
-/// After a mismatch only the last `*` needs to take one more letter, so the time is at most quadratic.
-fn is_match(mut pattern: &[char], mut name: &[char]) -> bool {
-    let mut retry: Option<(&[char], &[char])> = None;
-    loop {
-        (pattern, name) = match (pattern, name, retry) {
-            ([], [], _) => return true,
-            (['*', rest @ ..], _, _) => *retry.insert((rest, name)),
-            ([wanted, rest @ ..], [letter, tail @ ..], _) if *wanted == '?' || wanted == letter => {
-                (rest, tail)
-            }
-            (_, _, Some((rest, [_, tail @ ..]))) => *retry.insert((rest, tail)),
-            _ => return false,
-        };
-    }
+fn matcher(pattern: &str) -> WildMatch {
+    if cfg!(windows) { WildMatch::new_case_insensitive(pattern) } else { WildMatch::new(pattern) }
 }
 
 #[cfg(test)]
@@ -106,8 +91,7 @@ mod tests {
             ("*.TXT", "a.txt", cfg!(windows)),
             (&many_stars, &"a".repeat(200), false),
         ] {
-            let is_found = is_match(&letters(pattern.as_ref()), &letters(name.as_ref()));
-            assert_eq!(is_found, expected, "{pattern} and {name}");
+            assert_eq!(matcher(pattern).matches(name), expected, "{pattern} and {name}");
         }
     }
 
