@@ -91,22 +91,6 @@ fn accepted(item: &str) -> Option<String> {
     (!is_refused).then(|| name.trim().to_ascii_lowercase())
 }
 
-/// Undoes percent encoding; `None` when it is broken or does not make UTF-8.
-pub(crate) fn percent_decoded(path: &str) -> Option<String> {
-    let mut bytes = Vec::with_capacity(path.len());
-    let mut rest = path.bytes();
-    while let Some(byte) = rest.next() {
-        if byte != b'%' {
-            bytes.push(byte);
-            continue;
-        }
-        let (high, low) = (rest.next()?, rest.next()?);
-        let digit = |ascii: u8| char::from(ascii).to_digit(16);
-        bytes.push(u8::try_from(digit(high)? * 16 + digit(low)?).ok()?);
-    }
-    String::from_utf8(bytes).ok()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -150,13 +134,5 @@ mod tests {
     #[test]
     fn a_head_without_an_end_is_cut_off() {
         check(&"a".repeat(HEAD_BYTES_MAX + 1), Request::Malformed);
-    }
-
-    #[test]
-    fn percent_encoding_is_undone_or_refused() {
-        assert_eq!(percent_decoded("/a%20b/%C3%BC").as_deref(), Some("/a b/ü"));
-        assert_eq!(percent_decoded("/%"), None);
-        assert_eq!(percent_decoded("/%zz"), None);
-        assert_eq!(percent_decoded("/%ff"), None);
     }
 }

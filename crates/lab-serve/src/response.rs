@@ -3,9 +3,11 @@
 use std::hash::{DefaultHasher, Hasher};
 use std::io::{self, Write};
 
+use percent_encoding::percent_decode_str;
+
 use crate::Options;
 use crate::files::{Files, is_plain};
-use crate::request::{FileRequest, Request, percent_decoded};
+use crate::request::{FileRequest, Request};
 
 const OK: &str = "200 OK";
 const NOT_FOUND: &str = "404 Not Found";
@@ -97,7 +99,7 @@ fn file(request: &FileRequest, options: &Options) -> Option<Response> {
     if with_slash == options.base {
         return Some(redirect(&(with_slash + &request.query)));
     }
-    let mut name = percent_decoded(request.path.strip_prefix(&options.base)?)?;
+    let mut name = percent_decode_str(request.path.strip_prefix(&options.base)?).decode_utf8().ok()?;
     if request.path.ends_with('/') {
         name += "index.html";
     }
@@ -185,7 +187,7 @@ mod tests {
 
     #[test]
     fn a_file_comes_with_its_type() {
-        let found = get("/a/b/tools/package.json");
+        let found = get("/a/b/tools/package%2Ejson");
         assert_eq!(found.status, "200 OK");
         assert_eq!(header(&found, "Content-Type"), Some("application/json"));
         assert_eq!(media_type("x_bg.wasm"), "application/wasm");
@@ -204,6 +206,8 @@ mod tests {
             "/a/b//tools",
             "/a/b/Cargo.toml/",
             "/a/b/NUL",
+            "/a/b/%zz",
+            "/a/b/%ff",
             "/a/b/nothing.js",
         ] {
             assert_eq!(get(path).status, "404 Not Found", "{path}");
