@@ -3,7 +3,6 @@
 //! An [`Inbox`] opens a file, [`find`] reads the hand-ins in its text, and a [`Class`] replays each into a [`Row`]. The
 //! [`ClassTable`] counts the rows by the trainer's [`Rules`], without playing anything again.
 
-mod accents;
 mod class;
 mod find;
 mod inbox;

@@ -4,6 +4,7 @@ use std::iter::Sum;
 use std::rc::Rc;
 
 use lab_lessons::{Lesson, Saved, SolutionCost, Standing, StepResult};
+use unicode_normalization::UnicodeNormalization;
 
 use super::Column;
 
@@ -111,7 +112,7 @@ impl Row {
 
     /// Equal for names that differ only in case, spacing and the encoding of accents, as when they are typed again.
     pub(super) fn learner_key(&self) -> String {
-        super::accents::decomposed(&crate::one_line(&self.learner).to_lowercase())
+        crate::one_line(&self.learner).to_lowercase().nfd().collect()
     }
 }
 

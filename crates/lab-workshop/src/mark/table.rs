@@ -4,10 +4,12 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use lab_lessons::{SolutionCost, StepResult};
+use unicode_normalization::UnicodeNormalization;
+use unicode_normalization::char::canonical_combining_class;
 
 use super::class::OTHER_RELEASE;
 use super::lessons::Kind;
-use super::{Class, Column, Lessons, Row, Tally, accents, twins};
+use super::{Class, Column, Lessons, Row, Tally, twins};
 
 /// The trainer's choices.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -299,7 +301,9 @@ impl<'a> Cell<'a> {
 /// Sorts `P2` before `P10`, and `Ärger` among the A's.
 fn natural_order(name: &str) -> Vec<(char, u64)> {
     let mut key: Vec<(char, u64)> = Vec::new();
-    for letter in accents::removed(&name.to_lowercase()).chars() {
+    // Unicode gives these letters no base letter.
+    let name = name.to_lowercase().replace('ł', "l").replace('ø', "o").replace('ß', "s");
+    for letter in name.nfd().filter(|it| canonical_combining_class(*it) == 0) {
         match (letter.to_digit(10).map(u64::from), key.last_mut()) {
             (Some(digit), Some(('0', number))) => *number = number.saturating_mul(10).saturating_add(digit),
             (Some(digit), _) => key.push(('0', digit)),
