@@ -14,6 +14,7 @@ mod json;
 pub mod log;
 mod reader;
 pub mod story;
+mod xml;
 
 pub use reader::{FileReport, Findings, Reader, Source};
 

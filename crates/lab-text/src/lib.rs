@@ -5,7 +5,6 @@
 
 pub mod calendar;
 pub mod csv;
-pub mod escapes;
 pub mod html;
 pub mod markdown;
 mod number;

@@ -2,12 +2,14 @@
 //!
 //! A record holds values and refers to a template, which its chunk stores once. The reader builds no tree: it writes
 //! text straight to the event field that its element maps to.
+//!
+//! The crate `evtx` would add some fifty crates to the page, and does not count the events that a damaged file has lost.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::{EventRecord, Time};
-use lab_text::escapes::unescape_xml;
+use crate::xml;
 
 const FILE_HEAD: usize = 4096;
 const CHUNK: usize = 65_536;
@@ -141,7 +143,7 @@ impl RecordParser {
                 0x06 => self.attribute = cursor.name()?,
                 0x07 | 0x0b => self.put_text(&cursor.text()?),
                 0x08 => self.put_text(&utf16(cursor.take(2)?)),
-                0x09 | 0x0a => self.put_text(&unescape_xml(&format!("&{};", cursor.name()?))),
+                0x09 | 0x0a => self.put_text(&xml::entity(&cursor.name()?)),
                 0x0c => return self.read_template(cursor, depth),
                 0x0d | 0x0e => {
                     if let Some(value) = values.get(cursor.number(3)? & 0xffff) {

@@ -1,15 +1,13 @@
 //! Events in JSON and XML.
-//!
-//! The XML is searched rather than parsed, because it can lack a root, sit inside prose, or be cut off.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lab_text::powershell::unescape_clixml;
 use serde_json::Value;
 use serde_json::value::RawValue;
 
 use super::record::{EventField, EventRecord, ParsedEvents};
-use super::{after, between};
-use lab_text::escapes::unescape_xml;
+use crate::xml::{Tag, tags};
 
 pub(super) fn json(text: &str) -> ParsedEvents {
     let mut records = Vec::new();
@@ -83,43 +81,61 @@ fn value_text(value: &Value) -> String {
 
 pub(super) fn clixml(text: &str) -> ParsedEvents {
     let mut records = Vec::new();
+    // A prompt or `#< CLIXML` may precede it.
+    let Some(start) = text.find("<Obj").filter(|_| text.contains("N=\"TimeCreated\"")) else {
+        return ("clixml", records);
+    };
     let (mut record, mut depth) = (EventRecord::default(), 0);
-    for (line, tag) in split_numbered(if text.contains("N=\"TimeCreated\"") { text } else { "" }, "<") {
-        if tag.starts_with("Obj ") {
+    let (mut line, mut counted) = (1, 0);
+    for tag in tags(&text[start..]) {
+        if tag.name() == "Obj" && !tag.is_end() {
             depth += 1;
-        } else if tag.starts_with("/Obj>") {
+        } else if tag.name() == "Obj" {
             depth -= 1;
             if depth == 0 || record.is_event() && !record.message.is_empty() && !record.computer.is_empty() {
                 records.push(std::mem::take(&mut record));
             }
-        } else if let Some(part) = attribute(tag, " N=").and_then(EventField::titled) {
-            let value = unescape_xml(after(tag, ">").unwrap_or_default());
-            record.set(Some(part), &value.replace("_x000D_", "").replace("_x000A_", "\n"));
-            record.line = line;
+        } else if let Some(part) = EventField::titled(&tag.attribute("N")) {
+            record.set(Some(part), &unescape_clixml(&tag.text).replace('\r', ""));
+            line += memchr::memchr_iter(b'\n', &text.as_bytes()[counted..start + tag.at]).count() as u32;
+            (record.line, counted) = (line, start + tag.at);
         }
     }
     records.retain(EventRecord::is_event);
     ("clixml", records)
 }
 
+/// Each event is parsed alone, because events can lack a root or sit inside prose.
 pub(super) fn xml(text: &str) -> Vec<EventRecord> {
-    let events = split_numbered(text, "<System>").map(|(line, event)| {
-        let given = |tag, name| {
-            after(event, tag).and_then(|rest| attribute(rest, name)).unwrap_or_default().to_owned()
-        };
-        let inner = |tag| after(event, tag).map(content).unwrap_or_default();
-        EventRecord {
-            line,
-            time: given("<TimeCreated", "SystemTime="),
-            id: inner("<EventID"),
-            level: inner("<Level"),
-            provider: given("<Provider", "Name="),
-            computer: inner("<Computer"),
-            message: inner("<Message"),
-            data: event.split("<Data").skip(1).map(content).collect(),
-        }
-    });
+    let events = split_numbered(text, "<System>").map(|(line, event)| xml_event(line, event));
     events.filter(EventRecord::is_event).collect()
+}
+
+fn xml_event(line: u32, xml: &str) -> EventRecord {
+    let mut record = EventRecord::at_line(line);
+    for tag in tags(xml).filter(|tag| !tag.is_end()) {
+        if tag.name() == "Data" {
+            record.data.push(tag.text.trim().to_owned());
+        } else if let Some((field, value)) = xml_field(&tag)
+            // RenderingInfo repeats some fields in words.
+            && record.part(field).is_empty()
+        {
+            value.trim().clone_into(record.part(field));
+        }
+    }
+    record
+}
+
+fn xml_field(tag: &Tag<'_>) -> Option<(EventField, String)> {
+    Some(match tag.name() {
+        "TimeCreated" => (EventField::Time, tag.attribute("SystemTime")),
+        "Provider" => (EventField::Provider, tag.attribute("Name")),
+        "EventID" => (EventField::Id, tag.text.clone()),
+        "Level" => (EventField::Level, tag.text.clone()),
+        "Computer" => (EventField::Computer, tag.text.clone()),
+        "Message" => (EventField::Message, tag.text.clone()),
+        _ => return None,
+    })
 }
 
 /// Splits the text at each `mark`, and gives each piece the number of its first line.
@@ -130,12 +146,4 @@ fn split_numbered<'a>(text: &'a str, mark: &'a str) -> impl Iterator<Item = (u32
         Some((first, piece))
     });
     numbered.skip(1)
-}
-
-fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
-    after(tag, name)?.split(['\'', '"']).nth(1)
-}
-
-fn content(element: &str) -> String {
-    unescape_xml(between(element, ">", "<").unwrap_or_default().trim())
 }

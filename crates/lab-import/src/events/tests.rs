@@ -41,6 +41,15 @@ fn every_form_gives_the_same_fact() {
 }
 
 #[test]
+fn events_in_xml_are_read_among_prose_and_keep_their_lines() {
+    for form in [XML, FORMS[11]] {
+        let found =
+            facts(&format!("It's < 5 s & then:\n\n{}\nAny idea <b>why?", form.replace("N2", "R&amp;D")));
+        assert_eq!((found[0].about.as_deref(), found[0].source.line), (Some("R&D"), 3), "{form}");
+    }
+}
+
+#[test]
 fn a_zone_may_be_written_without_its_colon() {
     let read = |text| super::Time::parse(text, true).unwrap();
     assert_eq!(read("2025-03-04T14:05:06+0130"), read("2025-03-04T12:35:06Z"));

@@ -1,12 +1,12 @@
 //! Opens a file of hand-ins: a text, a document, a mail, or a ZIP or mailbox of those. Each turn reads one file, so a page stays responsive.
 
-use std::collections::BTreeSet;
 use std::io::{Cursor, Read};
 
 use lab_lessons::printable;
 use lab_shell::file_text;
 use zip::{CompressionMethod, ZipArchive};
 
+use super::document::{self, Document};
 use super::mail::{self, Mail, is_mail};
 use super::{Found, find};
 
@@ -18,10 +18,6 @@ const MOST_FILES: usize = 10_000;
 const MOST_LEVELS: usize = 3;
 /// With mails and mailboxes.
 const MOST_CONTAINERS: usize = 20;
-
-/// How the paths begin at which the ZIPs of Word, Excel and OpenDocument keep their text and their hyperlinks.
-const DOCUMENT_PARTS: [&str; 5] =
-    ["word/document.xml", "word/_rels/document.xml", "xl/sharedStrings.xml", "xl/worksheets/", "content.xml"];
 
 type Zip = ZipArchive<Cursor<Vec<u8>>>;
 
@@ -108,16 +104,17 @@ impl Inbox {
     }
 
     fn read_document(&mut self, zip: &mut Zip, parts: Vec<usize>) -> Result<String, String> {
-        let mut xml = String::new();
+        let mut document = Document::default();
         for at in parts {
             if self.unpacked > MOST_UNPACKED {
                 return Err("it unpacks to more than 100 MB; divide it".into());
             }
-            xml += &String::from_utf8_lossy(&unpack(zip, at, &mut self.unpacked)?);
+            let xml = unpack(zip, at, &mut self.unpacked)?;
+            document
+                .add_part(&String::from_utf8_lossy(&xml))
+                .map_err(|_| "the document is damaged; open it, and copy its text")?;
         }
-        let words = words_of(&xml);
-        let hidden = labelled_links(&xml, &words);
-        Ok(words + &hidden)
+        Ok(document.text())
     }
 
     /// The name and the content of the next file.
@@ -192,7 +189,7 @@ impl Submission {
 /// Their indices; none if the ZIP is no document.
 fn document_parts(zip: &Zip) -> Vec<usize> {
     let paths =
-        DOCUMENT_PARTS.iter().flat_map(|part| zip.file_names().filter(move |it| it.starts_with(part)));
+        document::PARTS.iter().flat_map(|part| zip.file_names().filter(move |it| it.starts_with(part)));
     paths.filter_map(|path| zip.index_for_name(path)).collect()
 }
 
@@ -229,38 +226,4 @@ fn unpack(zip: &mut Zip, at: usize, unpacked: &mut usize) -> Result<Vec<u8>, Str
         return Err("it is not packed with Deflate; unpack the ZIP file first".into());
     };
     if crc32fast::hash(&bytes) == file.crc32() { Ok(bytes) } else { Err(DAMAGED.into()) }
-}
-
-/// A line for each paragraph or cell of a document. Word may cut a link into pieces, which this joins again.
-fn words_of(xml: &str) -> String {
-    let mut words = String::new();
-    for (tag, text) in tags_and_texts(xml) {
-        words += match tag {
-            "/w:p" | "w:br/" | "/si" | "/c" | "/text:p" => "\n",
-            "w:tab/" | "text:tab/" => "\t",
-            _ => "",
-        };
-        words.extend(text.chars().filter(|letter| !letter.is_control() || "\t\n".contains(*letter)));
-    }
-    words
-}
-
-/// A line for each lesson link that is only the target of a hyperlink. Word and Excel keep what follows its `#` in an
-/// attribute of its own.
-fn labelled_links(xml: &str, words: &str) -> String {
-    const HEAD: &str = "x1.";
-    let shown: BTreeSet<&str> = words.split(HEAD).collect();
-    let mut lines = String::new();
-    for value in tags_and_texts(xml).flat_map(|(tag, _)| tag.split('"')) {
-        if let Some((site, link)) = value.split_once(HEAD)
-            && !shown.range(link..).next().is_some_and(|it| it.starts_with(link))
-        {
-            lines.extend([if site.is_empty() { "\n#" } else { "\n" }, value]);
-        }
-    }
-    lines
-}
-
-fn tags_and_texts(xml: &str) -> impl Iterator<Item = (&str, &str)> {
-    xml.split('<').filter_map(|piece| piece.split_once('>'))
 }

@@ -4,6 +4,7 @@
 //! [`ClassTable`] counts the rows by the trainer's [`Rules`], without playing anything again.
 
 mod class;
+mod document;
 mod find;
 mod inbox;
 mod lessons;

@@ -2,59 +2,69 @@
 
 use std::collections::BTreeMap;
 
-use super::tags::{Tag, tags};
+use lab_text::powershell::unescape_clixml;
+
 use super::tree::{DEPTH_MAX, Tree};
 use super::{ENDS_EARLY, ParsedFile, type_hint};
-use lab_text::escapes::unescape;
+use crate::xml::{Tag, tags};
 
 #[derive(Default)]
 struct References<'a> {
-    types: BTreeMap<&'a str, String>,
+    types: BTreeMap<String, String>,
     /// Stores only plain values, so that chains of references cannot multiply the data.
-    objects: BTreeMap<&'a str, Tree<'a>>,
+    objects: BTreeMap<String, Tree<'a>>,
     values: usize,
 }
 
+/// Each list is read alone, because `#< CLIXML` or a prompt may stand before it.
 pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
     let mut known = References::default();
+    for list in text.split("<Objs").skip(1) {
+        if let Err((at, why)) = read_list(list, super::offset(text, list), &mut known, parsed) {
+            parsed.leave_out(at, why);
+        }
+    }
+}
+
+/// `start` is the offset of the list in its file. An error has the offset at which reading stopped.
+fn read_list<'a>(
+    list: &'a str,
+    start: usize,
+    known: &mut References<'a>,
+    parsed: &mut ParsedFile,
+) -> Result<(), (usize, &'static str)> {
     let mut open: Vec<(Tag<'_>, Tree<'_>)> = Vec::new();
-    for tag in tags(text).filter(|tag| !tag.name.ends_with("Objs")) {
+    for tag in tags(list).take_while(|tag| tag.name() != "Objs") {
+        let at = start + tag.at;
         if open.len() > DEPTH_MAX * 8 || known.values > super::CELLS_MAX {
-            let why = "the objects are too deep or too many; export with -Depth 2 and fewer properties";
-            return parsed.leave_out(tag.at, why);
+            return Err((
+                at,
+                "the objects are too deep or too many; export with -Depth 2 and fewer properties",
+            ));
         }
-        let ends = tag.is_closed() || tag.name.starts_with('/');
-        if !tag.name.starts_with('/') {
-            let name = unescape_clixml(tag.attribute("N").unwrap_or_default());
-            let tree = Tree {
-                name: name.into(),
-                text: unescape_clixml(tag.text().trim()).into(),
-                at: tag.at,
-                ..Tree::default()
-            };
-            open.push((tag, tree));
-        }
-        let Some((tag, tree)) = open.pop_if(|_| ends) else { continue };
-        let tree = known.resolve(&tag, tree);
-        match open.last_mut() {
-            Some((outer, parent)) => attach(tag.name, tree, outer.name, parent),
-            None => tree.flatten("clixml", "", parsed),
+        if !tag.is_end() {
+            let [name, text] = [&tag.attribute("N"), tag.text.trim()].map(|it| unescape_clixml(it).into());
+            open.push((tag, Tree { name, text, at, ..Tree::default() }));
+        } else if let Some((tag, tree)) = open.pop() {
+            let tree = known.resolve(&tag, tree);
+            match open.last_mut() {
+                Some((outer, parent)) => attach(tag.name(), tree, outer.name(), parent),
+                None => tree.flatten("clixml", "", parsed),
+            }
         }
     }
-    if let Some((tag, _)) = open.last() {
-        parsed.leave_out(tag.at, ENDS_EARLY);
-    }
+    open.last().map_or(Ok(()), |(_, tree)| Err((tree.at, ENDS_EARLY)))
 }
 
 impl<'a> References<'a> {
     fn resolve(&mut self, tag: &Tag<'a>, mut tree: Tree<'a>) -> Tree<'a> {
-        let id = tag.attribute("RefId").unwrap_or_default();
-        match tag.name {
+        let id = tag.attribute("RefId");
+        match tag.name() {
             "TN" => {
                 tree.type_hint = tree.members.first().map(|name| type_hint(&name.text)).unwrap_or_default();
                 self.types.insert(id, tree.type_hint.clone());
             }
-            "TNRef" => tree.type_hint = self.types.get(id).cloned().unwrap_or_default(),
+            "TNRef" => tree.type_hint = self.types.get(&id).cloned().unwrap_or_default(),
             "Obj" => {
                 self.objects.insert(
                     id,
@@ -65,7 +75,7 @@ impl<'a> References<'a> {
                 tree = Tree {
                     name: tree.name,
                     at: tree.at,
-                    ..self.objects.get(id).cloned().unwrap_or_default()
+                    ..self.objects.get(&id).cloned().unwrap_or_default()
                 };
                 self.values += tree.properties.len();
             }
@@ -96,11 +106,4 @@ fn attach<'a>(tag: &str, tree: Tree<'a>, outer: &str, parent: &mut Tree<'a>) {
         _ if parent.text.is_empty() => parent.text = tree.text,
         _ => {}
     }
-}
-
-/// `_x000A_` is a line break.
-fn unescape_clixml(text: &str) -> String {
-    unescape(text, "_x", '_', |hex| {
-        char::from_u32(u32::from_str_radix(hex, 16).ok().filter(|_| hex.len() == 4)?)
-    })
 }

@@ -15,9 +15,9 @@ struct Table {
 pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
     let (mut table, mut is_in_cell) = (Table::default(), false);
     for tag in tags(text) {
-        match tag.name.to_ascii_lowercase().as_str() {
+        match tag.name.as_str() {
             "h1" | "h2" | "h3" | "h4" | "caption" => {
-                let heading = tag.text();
+                let heading = tag.text;
                 table.heading = key(&heading);
                 if tag.name == "h1" && table.heading.contains("cluster") {
                     parsed
@@ -26,7 +26,7 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
                 }
             }
             "td" | "th" => {
-                table.row.push((tag.text(), tag.at));
+                table.row.push((tag.text, tag.at));
                 is_in_cell = true;
             }
             "/td" | "/th" => is_in_cell = false,
@@ -38,7 +38,7 @@ pub(super) fn read(text: &str, parsed: &mut ParsedFile) {
             }
             _ => {
                 if let Some((cell, _)) = table.row.last_mut().filter(|_| is_in_cell) {
-                    cell.push_str(&tag.text());
+                    cell.push_str(&tag.text);
                 }
             }
         }

@@ -1,49 +1,50 @@
-//! Tags and the text after each. Reports are seldom well-formed, so an XML parser would refuse them.
+//! The tags of HTML as a browser reads them, each with the text after it.
 
-pub(super) struct Tag<'a> {
-    /// Includes the `/` of an end tag.
-    pub(super) name: &'a str,
-    inside: &'a str,
-    after: &'a str,
+use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
+
+pub(super) struct Tag {
+    /// In lower case, with the `/` of an end tag.
+    pub(super) name: String,
+    pub(super) text: String,
+    /// Its offset in the page.
     pub(super) at: usize,
+    start: Option<StartTag<usize>>,
 }
 
-pub(super) fn tags(text: &str) -> impl Iterator<Item = Tag<'_>> {
-    text.split('<').skip(1).filter_map(|piece| {
-        let (inside, after) = piece.split_once('>')?;
-        let name = inside.split_whitespace().next()?.trim_end_matches('/');
-        (!name.starts_with(['?', '!'])).then(|| Tag {
-            name,
-            inside,
-            after,
-            at: super::offset(text, piece) - 1,
-        })
+pub(super) fn tags(html: &str) -> impl Iterator<Item = Tag> {
+    let mut emitter = DefaultEmitter::new_with_span();
+    // A script or a style sheet holds no tags.
+    emitter.naively_switch_states(true);
+    let mut tokens = Tokenizer::new_with_emitter(html, emitter).flatten().peekable();
+    std::iter::from_fn(move || {
+        let mut tag = tokens.find_map(Tag::of)?;
+        while let Some(token) = tokens.next_if(|it| !matches!(it, Token::StartTag(_) | Token::EndTag(_))) {
+            if let Token::String(piece) = token {
+                tag.text += &String::from_utf8_lossy(&piece).replace('\u{a0}', " ");
+            }
+        }
+        Some(tag)
     })
 }
 
-impl<'a> Tag<'a> {
-    pub(super) fn is_closed(&self) -> bool {
-        self.inside.ends_with('/')
+impl Tag {
+    fn of(token: Token<usize>) -> Option<Self> {
+        let (name, at, start) = match token {
+            Token::StartTag(tag) => (String::from_utf8_lossy(&tag.name).into(), tag.span.start, Some(tag)),
+            Token::EndTag(tag) => (format!("/{}", String::from_utf8_lossy(&tag.name)), tag.span.start, None),
+            _ => return None,
+        };
+        Some(Self { name, text: String::new(), at, start })
     }
 
     /// Whether it begins or ends one of these space-separated elements.
     pub(super) fn is_one_of(&self, names: &str) -> bool {
-        names.split(' ').any(|name| name.eq_ignore_ascii_case(self.name.trim_start_matches('/')))
+        names.split(' ').any(|name| name == self.name.trim_start_matches('/'))
     }
 
-    /// Internet Explorer saves values without quotes.
-    pub(super) fn attribute(&self, name: &str) -> Option<&'a str> {
-        let is_name =
-            |before: &str| before.strip_suffix(name).is_some_and(|rest| rest.ends_with(char::is_whitespace));
-        let (at, _) = self.inside.match_indices('=').find(|(at, _)| is_name(&self.inside[..*at]))?;
-        let value = &self.inside[at + 1..];
-        match value.strip_prefix(['"', '\'']) {
-            Some(quoted) => quoted.split(['"', '\'']).next(),
-            None => value.split_whitespace().next(),
-        }
-    }
-
-    pub(super) fn text(&self) -> String {
-        htmlize::unescape(self.after).replace('\u{a0}', " ")
+    /// Empty if the tag lacks it.
+    pub(super) fn attribute(&self, name: &str) -> String {
+        let value = self.start.as_ref().and_then(|tag| tag.attributes.get(name.as_bytes()));
+        value.map(|it| String::from_utf8_lossy(it).into()).unwrap_or_default()
     }
 }

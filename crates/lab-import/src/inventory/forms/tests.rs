@@ -356,3 +356,22 @@ fn an_mht_file_is_read_in_its_own_character_set() {
         <table><tr><th>Name<th>OwnerNode<tr><td>=D1=EA=EB=E0=E4<td>N1</tr></table>\n";
     assert_eq!(answer(&[file])["inventory"]["groups"][0]["name"], "Склад");
 }
+
+#[test]
+fn comments_scripts_and_attributes_of_html_are_not_cells() {
+    let table = "<script>row = '<tr><td>a<td>b'</script><table><tr><th>Name<th>OwnerNode\
+        <!-- <tr><td>old<td>N2 --><tr><td title='a > b'>w<!-- x -->eb<td>N1</tr></table>";
+    let groups = &answer(&[table])["inventory"]["groups"];
+    assert_eq!((groups.as_array().unwrap().len(), &groups[0]["name"]), (1, &json!("web")));
+}
+
+#[test]
+fn each_list_in_a_stream_of_clixml_is_read() {
+    let list = |name| {
+        format!(
+            "#< CLIXML\n<Objs V='1'><Obj><MS><S N='Name'>{name}</S><S N='OwnerNode'>N1</S></MS></Obj></Objs>\n"
+        )
+    };
+    let groups = &answer(&[&(list("R&amp;D") + &list("_xD83D__xDC3A_"))])["inventory"]["groups"];
+    assert_eq!([&groups[0]["name"], &groups[1]["name"]], ["R&D", "🐺"]);
+}

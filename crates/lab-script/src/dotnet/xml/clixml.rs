@@ -113,17 +113,6 @@ fn escaped(text: &str) -> String {
     lab_text::html::escape(&coded)
 }
 
-fn unescaped(mut text: &str) -> String {
-    let mut units = Vec::new();
-    while let Some((before, after)) = text.split_once("_x") {
-        units.extend(before.encode_utf16());
-        let code = after.get(..5).and_then(|it| u16::from_str_radix(it.strip_suffix('_')?, 16).ok());
-        units.push(code.unwrap_or(b'_'.into()));
-        text = if code.is_some() { &after[5..] } else { &text[before.len() + 1..] };
-    }
-    String::from_utf16_lossy(&units) + text
-}
-
 fn damaged(why: &str) -> ErrorRecord {
     ErrorRecord::refusal(Category::InvalidOperation, "NotClixml", format!("The file is not CLIXML. {why}"))
         .hint("Give a file that Export-Clixml has written.")
@@ -154,7 +143,7 @@ impl Reader<'_> {
 
     fn text(&mut self, at: usize, child: &str) -> Outcome<String> {
         let Some(at) = self.child(at, child) else { return Ok(String::new()) };
-        Ok(unescaped(&self.tree.text(at, self.meter)?))
+        Ok(lab_text::powershell::unescape_clixml(&self.tree.text(at, self.meter)?))
     }
 
     fn values(&mut self, at: usize) -> Outcome<Vec<Value>> {

@@ -1,12 +1,16 @@
 //! The nodes of a document, in the order in which they are written.
 
-use xmlparser::{ElementEnd, Token, Tokenizer};
+use quick_xml::errors::IllFormedError;
+use quick_xml::escape::unescape;
+use quick_xml::events::Event;
+use quick_xml::{Error, Reader};
 
 use crate::dotnet::Outcome;
 use crate::meter::Meter;
 
 /// How deep elements may nest, which makes recursion over them safe.
 const MAX_DEPTH: usize = 48;
+const BARE_AMPERSAND: &str = "An & in XML must be written &amp;.";
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Kind {
@@ -37,39 +41,53 @@ impl Tree {
         tree
     }
 
-    pub(super) fn parse(text: &str) -> Result<Tree, String> {
-        let (mut tree, mut open) = (Tree::empty(), vec![0]);
-        for token in Tokenizer::from(text) {
-            match token.map_err(|error| format!("The XML has a mistake in line {}.", error.pos().row))? {
-                Token::ElementStart { .. } if open.len() > MAX_DEPTH => {
+    pub(super) fn parse(xml: &str) -> Result<Tree, String> {
+        let (mut tree, mut open, mut text) = (Tree::empty(), vec![0], String::new());
+        let mut reader = Reader::from_str(xml);
+        reader.config_mut().expand_empty_elements = true;
+        loop {
+            let at = reader.buffer_position() as usize;
+            let mistake = || {
+                let line = 1 + xml.bytes().take(at).filter(|byte| *byte == b'\n').count();
+                format!("The XML has a mistake in line {line}.")
+            };
+            let event = reader.read_event().map_err(|error| explain(&error).unwrap_or_else(mistake))?;
+            let is_outside_root = open.len() == 1;
+            // The reader gives a text in pieces, which end at its entities.
+            if !matches!(event, Event::Text(_) | Event::GeneralRef(_)) {
+                match std::mem::take(&mut text) {
+                    blank if blank.trim().is_empty() => (),
+                    _ if is_outside_root => return Err(mistake()),
+                    text => tree.add(Kind::Text, "#text", unescaped(&text)?, &open),
+                }
+            }
+            match event {
+                Event::Start(_) if open.len() > MAX_DEPTH => {
                     return Err("The XML nests deeper than this console follows.".into());
                 }
-                Token::ElementStart { span, .. } => {
-                    tree.add(Kind::Element, &span.as_str()[1..], String::new(), &open);
+                Event::Start(_) if is_outside_root && tree.nodes.len() > 1 => return Err(mistake()),
+                Event::Start(tag) => {
+                    tree.add(Kind::Element, tag.name().into_inner(), String::new(), &open);
                     open.push(tree.nodes.len() - 1);
-                }
-                Token::Attribute { prefix, local, value, .. } => {
-                    tree.add(Kind::Attribute, &full_name(&prefix, &local), unescaped(&value)?, &open);
-                }
-                Token::ElementEnd { end: ElementEnd::Empty, .. } => drop(open.pop()),
-                Token::ElementEnd { end: ElementEnd::Close(prefix, local), .. } => {
-                    let name = full_name(&prefix, &local);
-                    if open.pop().is_none_or(|at| tree.nodes[at].name != name) {
-                        return Err(format!("The end tag '{name}' does not match the start tag before it."));
+                    for attribute in tag.attributes() {
+                        let attribute = attribute.map_err(|_| mistake())?;
+                        tree.add(
+                            Kind::Attribute,
+                            attribute.key.into_inner(),
+                            unescaped(&attribute.value)?,
+                            &open,
+                        );
                     }
                 }
-                Token::Text { text, .. } if !text.trim().is_empty() => {
-                    tree.add(Kind::Text, "#text", unescaped(&text)?, &open);
-                }
-                Token::Cdata { text, .. } => {
-                    tree.add(Kind::Text, "#cdata-section", text.as_str().into(), &open)
-                }
+                Event::End(_) => drop(open.pop()),
+                Event::Text(piece) => text += &piece,
+                Event::GeneralRef(name) => text.extend(["&", &name, ";"]),
+                Event::CData(_) if is_outside_root => return Err(mistake()),
+                Event::CData(data) => tree.add(Kind::Text, "#cdata-section", data.into_inner().into(), &open),
+                Event::Eof if is_outside_root && tree.nodes.len() > 1 => return Ok(tree),
+                Event::Eof => return Err("The root element is missing or is not closed.".into()),
                 _ => (),
             }
-        }
-        match open[..] {
-            [_] if tree.nodes.len() > 1 => Ok(tree),
-            _ => Err("The root element is missing or is not closed.".into()),
         }
     }
 
@@ -95,28 +113,44 @@ impl Tree {
     }
 }
 
-fn full_name(prefix: &str, local: &str) -> String {
-    if prefix.is_empty() { local.into() } else { [prefix, local].join(":") }
+/// The mistakes that people make most often have a sentence of their own.
+fn explain(error: &Error) -> Option<String> {
+    match error {
+        Error::IllFormed(
+            IllFormedError::MismatchedEndTag { found: name, .. } | IllFormedError::UnmatchedEndTag(name),
+        ) => Some(format!("The end tag '{name}' does not match the start tag before it.")),
+        Error::IllFormed(IllFormedError::UnclosedReference) => Some(BARE_AMPERSAND.into()),
+        _ => None,
+    }
 }
 
 fn unescaped(text: &str) -> Result<String, String> {
-    let mut parts = text.split('&');
-    let mut plain = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let entity = part.split_once(';').and_then(|(name, rest)| Some((character(name)?, rest)));
-        let (c, rest) = entity.ok_or("An & in XML must be written &amp;.")?;
-        plain.push(c);
-        plain.push_str(rest);
-    }
-    Ok(plain)
+    unescape(text).map(String::from).map_err(|_| BARE_AMPERSAND.into())
 }
 
-fn character(entity: &str) -> Option<char> {
-    let named =
-        ["lt", "gt", "amp", "quot", "apos"].iter().zip("<>&\"'".chars()).find(|(name, _)| **name == entity);
-    named.map(|(_, c)| c).or_else(|| {
-        let number = entity.strip_prefix('#')?;
-        let (digits, radix) = number.strip_prefix('x').map_or((number, 10), |digits| (digits, 16));
-        char::from_u32(u32::from_str_radix(digits, radix).ok()?)
-    })
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_with_entities_is_one_node() {
+        let tree = Tree::parse("<a b='&lt;'>\n<c>1 &amp; &#x32;</c><d/></a>").unwrap();
+        let nodes = Vec::from_iter(tree.nodes[1..].iter().map(|it| (&*it.name, &*it.value, it.parent)));
+        assert_eq!(nodes, [("a", "", 0), ("b", "<", 1), ("c", "", 1), ("#text", "1 & 2", 3), ("d", "", 1)]);
+    }
+
+    #[test]
+    fn malformed_xml_is_refused_with_its_reason() {
+        for (xml, why) in [
+            ("<a/>\n<b/>", "The XML has a mistake in line 2."),
+            ("text", "The XML has a mistake in line 1."),
+            ("<a>\n\n<b c=1/></a>", "The XML has a mistake in line 3."),
+            ("<a>R&D</a>", BARE_AMPERSAND),
+            ("<a b='&nbsp;'/>", BARE_AMPERSAND),
+            ("<a>", "The root element is missing or is not closed."),
+            (&"<a>".repeat(49), "The XML nests deeper than this console follows."),
+        ] {
+            assert_eq!(Tree::parse(xml).err().as_deref(), Some(why), "{xml}");
+        }
+    }
 }

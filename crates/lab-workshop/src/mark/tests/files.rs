@@ -66,7 +66,7 @@ fn a_link_is_found_behind_link_scanners_wherever_a_mail_wraps_it() {
 fn a_zip_gives_its_hand_ins_and_names_each_file_that_has_none() {
     let line = course_line("P1", &[attempt(&lesson(1), PERFECT)], 1);
     let (head, tail) = line.split_at(line.len() - 50);
-    let word = format!("<w:p><w:t>{head}</w:t></w:r><w:r><w:t>{tail}</w:t></w:p>");
+    let word = format!("<w:p><w:r><w:t>{head}</w:t></w:r><w:r><w:t>{tail}</w:t></w:r></w:p>");
     let files: [(&str, &[u8]); 7] = [
         ("P1_7_assignsubmission_file/a.txt", line.as_bytes()),
         ("__MACOSX/._a.txt", b"\0\x05"),
@@ -106,9 +106,9 @@ fn a_document_gives_the_links_of_all_sheets_and_behind_labels_each_once() {
     let [shown, other] = [1, 2].map(|number| attempt(&lesson(number), PERFECT).link().unwrap());
     let first = format!("<c><a href=\"{SITE}{}\">{SITE}{shown}</a></c>", &shown[..40]);
     for (path, xml) in [
-        ("word/document.xml", format!("<w:hyperlink w:anchor=\"{}\">Lab", &other[1..])),
+        ("word/document.xml", format!("<w:hyperlink w:anchor=\"{}\">Lab</w:hyperlink>", &other[1..])),
         ("word/_rels/document.xml.rels", format!("<Relationship Target=\"{SITE}{other}\"/>")),
-        ("content.xml", format!("<text:a xlink:href=\"{SITE}{other}\">Lab")),
+        ("content.xml", format!("<text:a xlink:href=\"{SITE}{other}\">Lab</text:a>")),
         ("xl/worksheets/sheet2.xml", format!("<c>{SITE}{other}</c>")),
     ] {
         let bytes = zip(&[("xl/worksheets/sheet1.xml", first.as_bytes()), (path, xml.as_bytes())]);
@@ -116,6 +116,16 @@ fn a_document_gives_the_links_of_all_sheets_and_behind_labels_each_once() {
         let prints: Vec<_> = found.iter().map(Found::fingerprint).collect();
         assert_eq!(prints, [1, 2].map(|number| Some(lesson(number).fingerprint())), "{path}");
     }
+}
+
+#[test]
+fn a_document_gives_its_entities_as_letters_and_is_named_if_damaged() {
+    let document = |xml: &str| zip(&[("word/document.xml", xml.as_bytes())]);
+    let line = line_of("Ann");
+    let xml =
+        format!("<w:p><w:t>R&amp;D</w:t></w:p><w:p><w:t>{}</w:t></w:p>", line.replace('\t', "<w:tab />"));
+    assert_eq!(Inbox::new("in", document(&xml)).next().unwrap().unwrap().text, format!("R&D\n{line}\n"));
+    assert!(opened(document("<w:p><w:t"))[0].contains("the document is damaged"));
 }
 
 /// One part or a whole mail, in base64.

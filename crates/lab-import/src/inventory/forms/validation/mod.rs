@@ -62,16 +62,13 @@ impl Nodes {
     }
 
     /// The tables that are headed by the name of a node.
-    fn tables<'s, 'a>(
-        &self,
-        sections: &'s [Section<'a>],
-    ) -> impl Iterator<Item = (&'s Text<'a>, &'s Table<'a>)> {
+    fn tables<'s>(&self, sections: &'s [Section]) -> impl Iterator<Item = (&'s Text, &'s Table)> {
         let tables = sections.iter().flat_map(Section::tables);
         tables.filter_map(|(above, table)| Some((above.filter(|node| self.contains(&node.words))?, table)))
     }
 }
 
-fn read_nodes(head: &Section<'_>, parsed: &mut ParsedFile) -> Nodes {
+fn read_nodes(head: &Section, parsed: &mut ParsedFile) -> Nodes {
     let mut nodes = BTreeSet::new();
     for row in head.rows() {
         let [label, name, verdict @ ..] = row else { continue };
@@ -91,7 +88,7 @@ fn read_nodes(head: &Section<'_>, parsed: &mut ParsedFile) -> Nodes {
 }
 
 /// The operating system's table has a version such as 10.0.17763 and, a few rows on, the build alone.
-fn build<'t, 'a>(table: &'t Table<'a>) -> Option<&'t Text<'a>> {
+fn build(table: &Table) -> Option<&Text> {
     let mut values = items(table).map(|(_, value)| value);
     let build = values.find_map(|value| {
         ["10.0.", "6.3.", "6.2.", "6.1.", "6.0."].iter().find_map(|start| value.words.strip_prefix(start))
@@ -100,14 +97,14 @@ fn build<'t, 'a>(table: &'t Table<'a>) -> Option<&'t Text<'a>> {
 }
 
 /// The table of memory is six sizes, and the physical memory comes first.
-fn memory<'t, 'a>(table: &'t Table<'a>) -> Option<&'t Text<'a>> {
-    let is_size = |text: &Text<'_>| UNITS.iter().any(|(unit, _)| text.words.to_lowercase().ends_with(unit));
+fn memory(table: &Table) -> Option<&Text> {
+    let is_size = |text: &Text| UNITS.iter().any(|(unit, _)| text.words.to_lowercase().ends_with(unit));
     let has_shape = table.len() == 6 && items(table).all(|(_, value)| is_size(value));
     let named = items(table).find(|(item, _)| item.words == "Total Physical Memory");
     named.or(items(table).next().filter(|_| has_shape)).map(|(_, value)| value)
 }
 
-fn cell(title: &str, text: &Text<'_>) -> Cell {
+fn cell(title: &str, text: &Text) -> Cell {
     Cell::titled(title).with(&text.words, text.at)
 }
 

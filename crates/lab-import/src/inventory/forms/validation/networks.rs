@@ -9,10 +9,10 @@ use crate::events::short_name;
 use crate::inventory::forms::ParsedFile;
 use crate::inventory::record::{Cell, key};
 
-pub(super) fn read(sections: &[Section<'_>], nodes: &Nodes, parsed: &mut ParsedFile) {
+pub(super) fn read(sections: &[Section], nodes: &Nodes, parsed: &mut ParsedFile) {
     let mut subnets = BTreeSet::new();
     // Unlike the settings, the line with the name has no class.
-    let is_name = |block: &Block<'_>| matches!(block, Block::Paragraph(line) if line.style.is_empty());
+    let is_name = |block: &Block| matches!(block, Block::Paragraph(line) if line.style.is_empty());
     for blocks in sections.iter().flat_map(|section| section.blocks.chunk_by(|_, next| !is_name(next))) {
         read_network(blocks, nodes, &mut subnets, parsed);
     }
@@ -31,7 +31,7 @@ pub(super) fn read(sections: &[Section<'_>], nodes: &Nodes, parsed: &mut ParsedF
 }
 
 fn read_network(
-    blocks: &[Block<'_>],
+    blocks: &[Block],
     nodes: &Nodes,
     subnets: &mut BTreeSet<String>,
     parsed: &mut ParsedFile,
@@ -64,7 +64,7 @@ fn read_network(
     Some(())
 }
 
-fn role(block: &Block<'_>, parsed: &mut ParsedFile) -> Option<Cell> {
+fn role(block: &Block, parsed: &mut ParsedFile) -> Option<Cell> {
     let Block::Paragraph(line) = block else { return None };
     let role = match key(line.words.strip_prefix("Network Role:")?).as_str() {
         "enabled" | "clusterandclient" => "ClusterAndClient",
@@ -81,7 +81,7 @@ fn role(block: &Block<'_>, parsed: &mut ParsedFile) -> Option<Cell> {
 }
 
 /// The first value is `NODE - ADAPTER`.
-fn interface(table: &Table<'_>, nodes: &Nodes) -> Option<Vec<Cell>> {
+fn interface(table: &Table, nodes: &Nodes) -> Option<Vec<Cell>> {
     let mut values = items(table).map(|(_, value)| value);
     let first = values.next()?;
     let (node, name) = first.words.split_once(" - ").filter(|(node, _)| nodes.contains(node))?;
@@ -98,8 +98,8 @@ fn adapter(node: &str, name: &str, at: usize) -> [Cell; 2] {
 }
 
 /// Prefers IPv4, and skips the addresses that Windows gives itself.
-fn address<'t, 'a>(values: impl Iterator<Item = &'t Text<'a>>) -> Option<&'t Text<'a>> {
-    let is_assigned = |value: &&Text<'_>| match value.words.parse() {
+fn address<'a>(values: impl Iterator<Item = &'a Text>) -> Option<&'a Text> {
+    let is_assigned = |value: &&Text| match value.words.parse() {
         Ok(IpAddr::V4(address)) => !address.is_loopback() && !address.is_link_local(),
         Ok(IpAddr::V6(address)) => !address.is_loopback() && !address.is_unicast_link_local(),
         Err(_) => false,

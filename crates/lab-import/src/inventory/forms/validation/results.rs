@@ -35,8 +35,8 @@ pub(super) struct Results {
     pub(super) cells: Vec<Cell>,
 }
 
-pub(super) fn read(sections: &[Section<'_>]) -> Results {
-    let has_results = |section: &&Section<'_>| section.rows().any(|row| result(row).is_some());
+pub(super) fn read(sections: &[Section]) -> Results {
+    let has_results = |section: &&Section| section.rows().any(|row| result(row).is_some());
     let categories: BTreeSet<&str> =
         sections.iter().filter(has_results).map(|section| &*section.title).collect();
     let results = sections.iter().flat_map(Section::rows).filter_map(result);
@@ -44,8 +44,7 @@ pub(super) fn read(sections: &[Section<'_>]) -> Results {
     let (mut counts, mut sentences, mut cells) = (Vec::new(), Vec::new(), Vec::new());
     let when = started(&sections[0]).map(|time| format!(" run on {time}")).unwrap_or_default();
     for outcome in &OUTCOMES {
-        let names: Vec<&Text<'_>> =
-            tests.iter().filter(|test| test.1 == outcome).map(|test| test.0).collect();
+        let names: Vec<&Text> = tests.iter().filter(|test| test.1 == outcome).map(|test| test.0).collect();
         counts.extend((!names.is_empty()).then(|| format!("{} {}", names.len(), outcome.verb)));
         let Some(((class, field), first)) = outcome.trouble.zip(names.first()) else { continue };
         let quoted: Vec<String> =
@@ -67,7 +66,7 @@ pub(super) fn read(sections: &[Section<'_>]) -> Results {
 }
 
 /// A row of a summary is a name, a picture and a word.
-fn result<'t, 'a>(row: &'t [Text<'a>]) -> Option<(&'t Text<'a>, &'static Outcome)> {
+fn result(row: &[Text]) -> Option<(&Text, &'static Outcome)> {
     let [name, picture, word] = row else { return None };
     let is_it = |outcome: &&Outcome| {
         picture.style.starts_with(outcome.stem)
@@ -77,14 +76,14 @@ fn result<'t, 'a>(row: &'t [Text<'a>]) -> Option<(&'t Text<'a>, &'static Outcome
 }
 
 /// As the report writes it, since it does not say whether the day or the month comes first.
-fn started<'s>(head: &'s Section<'_>) -> Option<&'s str> {
+fn started(head: &Section) -> Option<&str> {
     let mut values = head.rows().filter_map(|row| Some(row.get(1)?.words.as_str()));
     values.find(|value| value.starts_with(char::is_numeric) && value.contains(':'))
 }
 
-fn reasons(test: &Section<'_>, class: &str) -> String {
+fn reasons(test: &Section, class: &str) -> String {
     let mut seen = BTreeSet::new();
-    let messages: Vec<&Text<'_>> = test
+    let messages: Vec<&Text> = test
         .paragraphs()
         .filter(|line| line.style == class && !line.words.is_empty() && seen.insert(&line.words))
         .collect();
