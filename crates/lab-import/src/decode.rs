@@ -1,6 +1,5 @@
 //! Decodes the pieces of a file into lines.
 
-use encoding_rs::{Encoding, UTF_8};
 use lab_encoding::{encoding_of, encoding_of_start};
 
 /// The encoding is chosen from this many bytes.
@@ -12,7 +11,7 @@ pub(crate) struct Decoder {
     sample: Vec<u8>,
     /// `None` while the file has shown nothing but ASCII.
     decoder: Option<encoding_rs::Decoder>,
-    has_byte_order_mark: bool,
+    encoding: &'static str,
     text: String,
 }
 
@@ -34,13 +33,9 @@ impl Decoder {
         self.sample.len() + self.text.len()
     }
 
-    /// The name of the file's encoding, in lower case.
+    /// The name of the file's encoding, in lower case. Empty if nothing was decoded.
     pub(crate) fn encoding(&self) -> String {
-        match self.decoder.as_ref().map(encoding_rs::Decoder::encoding) {
-            None => "ascii".to_owned(),
-            Some(encoding) if encoding == UTF_8 && self.has_byte_order_mark => "utf-8-bom".to_owned(),
-            Some(encoding) => encoding.name().to_lowercase(),
-        }
+        self.encoding.to_lowercase()
     }
 
     fn decode(&mut self, bytes: &[u8], is_last: bool) {
@@ -60,9 +55,11 @@ impl Decoder {
                 let encoding =
                     bytes.get(..SAMPLE_BYTES).map_or_else(|| encoding_of(&bytes), encoding_of_start);
                 self.decoder = Some(encoding.new_decoder());
-                self.has_byte_order_mark = Encoding::for_bom(&bytes).is_some();
+                self.encoding =
+                    if bytes.starts_with(b"\xef\xbb\xbf") { "utf-8-bom" } else { encoding.name() };
                 return self.decode(&bytes, is_last);
             };
+            self.encoding = "ascii";
             self.text.push_str(ascii);
             self.sample.drain(..ascii.len());
         }
@@ -71,7 +68,7 @@ impl Decoder {
 
 #[cfg(test)]
 mod tests {
-    use encoding_rs::{SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252};
+    use encoding_rs::{SHIFT_JIS, UTF_8, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252};
 
     use super::*;
 
@@ -119,6 +116,7 @@ mod tests {
             assert_eq!((lines.join("|").as_str(), found.as_str()), ("Name,OwnerNode,State|Büro|last", name));
         }
         assert_eq!(decoded(TITLES.as_bytes()).1, "ascii");
+        assert_eq!(decoded(b"").1, "");
     }
 
     #[test]
