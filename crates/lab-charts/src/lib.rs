@@ -5,7 +5,6 @@
 //! paints them.
 
 pub mod chart;
-mod deprecated;
 pub mod metrics;
 pub mod series;
 mod strip;
@@ -14,8 +13,6 @@ mod svg;
 mod table;
 mod ticks;
 
-#[allow(deprecated)]
-pub use crate::deprecated::{Ink, text};
 pub use chart::{ALL, Kind, Spec};
 pub use style::Style;
 pub use svg::{Size, Svg, standalone};

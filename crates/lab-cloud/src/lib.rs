@@ -7,7 +7,6 @@ mod admit;
 mod agent;
 mod call;
 mod denial;
-mod deprecated;
 mod hosts;
 mod io;
 mod jobs;
@@ -15,8 +14,6 @@ mod server;
 mod setting;
 mod sync;
 
-#[allow(deprecated)]
-pub use crate::deprecated::{Note, Out};
 pub use agent::{Action, Agent, Seen};
 pub use call::{Call, Offering, Pool, Protocol, Scope, Verb, Version};
 pub use denial::Denial;

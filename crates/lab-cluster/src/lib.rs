@@ -37,7 +37,6 @@ mod cold_start;
 mod csv_spread;
 pub mod database;
 pub mod deadline;
-mod deprecated;
 mod digest;
 mod disk_reach;
 mod disks;
@@ -75,8 +74,6 @@ mod tasks;
 mod votes;
 mod witness;
 
-#[allow(deprecated)]
-pub use crate::deprecated::{Note, Out, Term, term};
 pub use affinity::{Affinity, AffinityRule, RuleChange, RuleType};
 pub use arbitration::{RESERVATION, key_of, node_of};
 pub use batch::Batch;

@@ -5,8 +5,6 @@
 use lab_kernel::SimDuration;
 use lab_units::{NodeId, WindowsVersion};
 
-#[allow(deprecated)]
-pub use crate::deprecated::AS_MANY_AS_OTHERS;
 use crate::io::MoveKind;
 use crate::property::Hardware;
 use crate::settings::{Definition, OwnerKind, table};

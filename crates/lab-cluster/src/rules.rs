@@ -254,9 +254,6 @@ pub const fn rules(era: WindowsVersion) -> &'static Rules {
 pub mod timing {
     use lab_kernel::SimDuration;
 
-    #[allow(deprecated)]
-    pub use crate::deprecated::PULSE;
-
     /// Time between two regroup reports: ClusSvcRegroupTickInMilliseconds (facts: membership §1).
     pub const REGROUP_TICK: SimDuration = SimDuration::from_millis(300);
     /// How long a regroup after a loss waits so that the other side has noticed too. Assumed from the one log in

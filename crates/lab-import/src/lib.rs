@@ -4,7 +4,6 @@
 mod archive;
 mod clocks;
 mod decode;
-mod deprecated;
 mod escapes;
 pub mod events;
 mod file;

@@ -3,7 +3,6 @@
 //! Start and journal define a session; the same two give the same run in every process, natively and in Wasm.
 
 pub mod branch;
-mod deprecated;
 pub mod explore;
 pub mod journal;
 pub mod link;

@@ -8,7 +8,6 @@ use crate::{Drive, Media, SLAB, Spaces, TierSpec, Usage, Volume, distinct};
 const RESERVE_DRIVES_MAX: usize = 4;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Capacity {
     pub cache: Bytes,
     /// Of the capacity drives that are not retired.

@@ -74,7 +74,6 @@ pub enum DriveState {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Drive {
     pub id: DriveId,
     pub host: HostId,

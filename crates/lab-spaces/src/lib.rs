@@ -60,7 +60,6 @@ pub struct Node {
 
 /// All local drives of a lab, and the one pool that a cluster makes of them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Spaces {
     pub now: SimTime,
     pub rules: Rules,

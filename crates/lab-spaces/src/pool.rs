@@ -21,7 +21,6 @@ pub struct Config {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Pool {
     pub name: Name,
     /// The functional level at which it was made or last updated (facts: upgrade §5).

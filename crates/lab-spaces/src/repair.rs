@@ -22,7 +22,6 @@ pub enum JobKind {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Job {
     pub kind: JobKind,
     /// It has no copy to read, or no drive to write to.

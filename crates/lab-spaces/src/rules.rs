@@ -3,7 +3,6 @@
 use lab_units::{Bytes, WindowsVersion};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Rules {
     /// `None` until a cluster has enabled it.
     pub version: Option<WindowsVersion>,

@@ -6,7 +6,6 @@ use crate::sharing::Partners;
 use crate::{Bug, Drive, DriveId, JobKind, Layout, Media, PoolState, Resiliency, SLAB, Spaces};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Volume {
     pub name: Name,
     /// Writes land in the first.
@@ -25,7 +24,6 @@ pub struct Volume {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Tier {
     /// The template that it was made from.
     pub template: Option<Name>,
@@ -48,7 +46,6 @@ pub struct Tier {
 
 /// The slabs of one tier on one drive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub struct Run {
     pub slabs: u64,
     /// The bytes of them that have missed a write.

@@ -4,7 +4,6 @@
 
 pub mod arena;
 pub mod bytes;
-mod deprecated;
 pub mod event_log;
 pub mod id;
 pub mod map;
@@ -19,8 +18,6 @@ pub mod votes;
 
 pub use arena::Arena;
 pub use bytes::{BitsPerSec, Bytes, Pages};
-#[allow(deprecated)]
-pub use deprecated::era::{self, Era};
 pub use id::{
     ArrayId, ClusterId, CsvId, GroupId, HostId, LunId, MigrationId, NetworkId, NicId, NodeId, NodeSet,
     ServiceId, SwitchId, TargetId, VmId,

@@ -65,14 +65,6 @@ impl ReservationType {
         matches!(self, Self::WriteExclusiveRegistrantsOnly | Self::ExclusiveAccessRegistrantsOnly)
     }
 
-    /// True if unregistered initiators may still read.
-    pub const fn strangers_may_read(self) -> bool {
-        matches!(
-            self,
-            Self::WriteExclusive | Self::WriteExclusiveRegistrantsOnly | Self::WriteExclusiveAllRegistrants
-        )
-    }
-
     /// The name the console uses.
     pub const fn name(self) -> &'static str {
         match self {

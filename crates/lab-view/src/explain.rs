@@ -24,8 +24,6 @@ use lab_world::event::Level;
 use lab_world::fault::Moment;
 use lab_world::{Event, World};
 
-#[allow(deprecated)]
-pub use crate::deprecated::rule;
 use crate::describe::Description;
 use crate::record::described;
 

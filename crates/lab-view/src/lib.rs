@@ -10,7 +10,6 @@ pub mod command;
 pub mod compare;
 pub mod contacts;
 pub mod converged;
-mod deprecated;
 mod describe;
 pub mod explain;
 pub mod hosts;

@@ -8,15 +8,6 @@ use crate::mark::Mark;
 use crate::record::node_name;
 use crate::text::listed;
 
-/// An outcome in a word or two.
-pub const fn fate_word(outcome: Outcome) -> &'static str {
-    match outcome {
-        Outcome::Alive => "alive",
-        Outcome::Dead => "dead",
-        Outcome::Depends => "depends",
-    }
-}
-
 /// Whether the cluster survives three kinds of node loss, as far as that is known: the loss, its mark and the answer.
 pub fn verdicts(matrix: &Matrix) -> Vec<(&'static str, Mark, &'static str)> {
     let losses = ["Any one node fails", "Any two fail, one after another", "Any two fail at once"];

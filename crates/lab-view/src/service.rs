@@ -9,8 +9,6 @@ use lab_world::service::{Outage, OutageCause, Service, ServiceEvent};
 use lab_world::state::Power;
 use lab_world::{Event, World};
 
-#[allow(deprecated)]
-pub use crate::deprecated::summary;
 use crate::text::{listed, span};
 
 /// How a service is kept available.

@@ -4,7 +4,6 @@
 pub mod client;
 pub mod cloud;
 pub mod command;
-mod deprecated;
 pub mod due;
 pub mod event;
 pub mod fault;
@@ -46,8 +45,6 @@ mod version_checks;
 pub use cluster::{MigrationList, MigrationNetworks, admin};
 pub use command::Command;
 pub use compute::{StallChange, Vms, traffic};
-#[allow(deprecated)]
-pub use deprecated::admit_address;
 pub use event::Event;
 pub use focus::Focus;
 pub use group_names::Labels;

@@ -11,9 +11,6 @@ pub const HOST_SHUTDOWN: SimDuration = SimDuration::from_secs(10);
 pub(crate) const SAVE_POLL: SimDuration = SimDuration::from_secs(1);
 /// The service manager starts an unexpectedly ended cluster service again after this. Assumed.
 pub const SERVICE_RESTART: SimDuration = SimDuration::from_secs(60);
-#[deprecated = "use `Rules::hang_limit`"]
-#[doc(hidden)]
-pub const HANG_LIMIT: SimDuration = SimDuration::from_secs(60);
 /// The delay with which a slow cluster service processes an input. Assumed.
 pub const SLOW_REACTION: SimDuration = SimDuration::from_secs(2);
 /// A SCSI command or a look into a witness share. Assumed.
@@ -39,8 +36,6 @@ pub const ONE_STREAM: BitsPerSec = BitsPerSec::mega(338 * 8);
 pub const ADD_EVICT_DELAY: SimDuration = SimDuration::from_secs(60);
 /// A system is installed from its medium. Assumed.
 pub const GUEST_INSTALL: SimDuration = SimDuration::from_secs(15 * 60);
-#[deprecated(note = "each VM has its own: see `lab_cluster::settings::table::CRITICAL_ERROR_TIMEOUT`")]
-pub const CRITICAL_LIMIT: SimDuration = SimDuration::from_secs(30 * 60);
 /// How long writes are mirrored before a VM switches to the copied files. Assumed.
 pub const MIRROR: SimDuration = SimDuration::from_secs(2);
 /// Storage that does not answer for this long is given up. Assumed: the disk time-out Windows sets.

@@ -13,7 +13,6 @@ const SERVICES: [&str; 6] =
 
 /// A VM with its role, or either alone. Windows' own groups are not workloads.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Workload<'a> {
     pub role: Option<&'a Row>,
     pub vm: Option<&'a Row>,

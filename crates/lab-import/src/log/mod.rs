@@ -41,7 +41,6 @@ impl Level {
 
 /// What is known of a line without unpacking its text.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Mark {
     pub at: Time,
     /// Index into [`Log::lanes`].
@@ -51,7 +50,6 @@ pub struct Mark {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Line {
     pub mark: Mark,
     /// Index into [`crate::Findings::files`].
@@ -70,7 +68,6 @@ impl Line {
 
 /// Errors or warnings that were not understood, and that differ only in names and numbers.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Group {
     pub id: u16,
     pub level: Level,

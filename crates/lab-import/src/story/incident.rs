@@ -20,7 +20,6 @@ const CLUSTER_ADDRESS: &str = "Cluster IP Address";
 
 /// The worst that an incident did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Harm {
     Planned,
     Warning,
@@ -104,7 +103,6 @@ impl Harm {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Incident {
     /// Its first cause, in a sentence.
     pub title: String,

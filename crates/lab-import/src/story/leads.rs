@@ -27,7 +27,6 @@ const SAME_BYTES: usize = 200;
 
 /// A line that may state the cause. Nothing proves that it does.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Lead {
     pub sentence: String,
     pub source: Source,

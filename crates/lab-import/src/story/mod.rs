@@ -29,8 +29,6 @@ mod tests;
 mod timeline;
 mod unseen;
 
-#[allow(deprecated)]
-pub use crate::deprecated::{Fate, Sure, Trouble};
 pub use absence::{Absence, Exit};
 pub use incident::{Harm, Incident, incidents};
 pub use leads::Lead;

@@ -8,7 +8,6 @@ use super::{Entry, Origin, Plan};
 
 /// A value that is assumed for one or more objects, for one reason.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Assumption {
     /// Such as Memory.
     pub label: &'static str,

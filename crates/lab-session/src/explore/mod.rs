@@ -13,8 +13,6 @@ mod trial;
 #[cfg(test)]
 mod tests;
 
-#[allow(deprecated)]
-pub use crate::deprecated::Fate;
 pub use explorer::{EXHAUSTIVE, Explorer};
 pub use layer::Layer;
 pub use matrix::{Cell, Lost, Matrix, Outcome, Run, Step, Tried};

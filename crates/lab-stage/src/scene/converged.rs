@@ -19,7 +19,6 @@ trait Held: Send + Sync + RefUnwindSafe {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Converged {
     pub lans: Vec<Lan>,
     pub bundles: Vec<Bundle>,
@@ -33,7 +32,6 @@ pub struct Converged {
 
 /// A physical switch with teams or VLANs on it, or several that are linked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Lan {
     /// Neighbours among the scene's networks, in their order.
     pub switches: Vec<ObjectRef>,
@@ -42,7 +40,6 @@ pub struct Lan {
 
 /// A subnet of the hosts, or all VLANs of the VMs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Subnet {
     /// Its object is a switch, unless the subnet is a network of its own.
     pub label: Label,
@@ -54,7 +51,6 @@ pub struct Subnet {
 
 /// A team.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Bundle {
     /// The note is empty while all is well, and else `1 lost`.
     pub label: Label,
@@ -71,7 +67,6 @@ pub struct Bundle {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Member {
     /// Its object is its cable. The note is its state: `standby`, `failed, unplugged`.
     pub label: Label,
@@ -85,7 +80,6 @@ pub struct Member {
 
 /// Traffic that gets nowhere although its cable is whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Block {
     /// Its object is the cable. The name is `no VLAN 30`, the note `Port drops VLAN 30: SQL1`.
     pub label: Label,
@@ -98,14 +92,12 @@ pub struct Block {
 
 /// The cables by which traffic comes onto the switches and leaves them. An empty side stands for clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Crossing {
     pub from: Vec<End>,
     pub to: Vec<End>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct End {
     pub stop: Stop,
     pub switch: ObjectRef,
@@ -117,7 +109,6 @@ pub struct End {
 
 /// Test traffic, or the copies of a storage job.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stream {
     /// Its object is a network that it crosses. The note is its caption.
     pub label: Label,

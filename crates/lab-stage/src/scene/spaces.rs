@@ -5,7 +5,6 @@ use lab_view::object::ObjectRef;
 use super::{Label, Vote};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Storage {
     /// One for each physical host that has drives.
     pub bays: Vec<Bay>,
@@ -19,7 +18,6 @@ pub struct Storage {
 
 /// The drives of one host.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Bay {
     /// Its object is the host. The note is `4 × SSD`, or the news: `41 GB out of date`, `WP0003 failed`.
     pub label: Label,
@@ -30,7 +28,6 @@ pub struct Bay {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Drive {
     /// Its object is its host, and its name its serial number.
     pub label: Label,
@@ -69,7 +66,6 @@ pub enum Badge {
 
 /// A volume or the pool.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Card {
     /// The note is its state. A narrow card drops clauses from the end.
     pub label: Label,
@@ -81,7 +77,6 @@ pub struct Card {
 
 /// The copies that cross one network.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Repair {
     /// Its object is the network. The name is `Repair`, the note `Repair traffic to N2, 6.7 Gbps`.
     pub label: Label,

@@ -10,8 +10,6 @@ use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, Refusal, World};
 
 use super::Downtime;
-#[allow(deprecated)]
-pub use crate::deprecated::Blow;
 
 /// How long a copy runs. It covers the four minutes for which a cluster waits for a lost host.
 pub const WATCHED: SimDuration = SimDuration::from_secs(600);

@@ -36,7 +36,6 @@ pub struct Cause {
 
 /// How much of an effect is due to a cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Part {
     Direct,
     /// It came earlier, and only decided where the roles ran when a later cause came.

@@ -35,8 +35,6 @@ pub use moment::{Armed, Moment};
 use lab_spaces::{DriveFault, DriveId};
 use lab_units::{ArrayId, ClusterId, HostId, NetworkId, NicId, VmId};
 
-#[allow(deprecated)]
-pub use crate::deprecated::{Struck, StruckKind};
 use crate::refusal::{HostRefusal, Refusal};
 use crate::world::{Cx, World};
 

@@ -18,7 +18,6 @@ pub struct Wiring<'a> {
 
 /// An adapter under a team or a virtual switch.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Member<'a> {
     /// Its description, if no file gives its name.
     pub name: &'a str,
@@ -27,7 +26,6 @@ pub struct Member<'a> {
 
 /// What can have an address: a virtual adapter of the host, an LBFO team without a switch, or a plain adapter.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct HostInterface<'a> {
     pub name: &'a str,
     /// [`Kind::VirtualAdapter`], [`Kind::Team`] or [`Kind::Adapter`].

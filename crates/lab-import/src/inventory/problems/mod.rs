@@ -99,7 +99,6 @@ const SUBJECTS: &[(&str, Kind, &[&str])] = &[
 
 /// Something that was wrong when the files were written.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Problem {
     /// What is wrong, and what follows from it.
     pub sentence: String,

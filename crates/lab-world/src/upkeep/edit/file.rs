@@ -40,7 +40,6 @@ pub struct DiskFormat {
 
 /// A virtual disk with what is known of its file.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct DiskFile {
     pub vhd: Vhd,
     pub format: DiskFormat,
