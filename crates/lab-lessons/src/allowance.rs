@@ -1,25 +1,89 @@
-//! What the work of earlier editions of the rules is allowed, so that it keeps its points.
+//! What the work of an earlier release is allowed, so that it keeps its points.
 //!
-//! Work from before edition 9 is played in a [lenient lab](lab_world::State::is_lenient).
-//!
-//! A lesson from the first edition may set a limit that a correct solution no longer meets. From 2019 on, a cluster now
-//! takes longer to notice a lost node, and more causes count as lost time. A VM that users cannot reach no longer
-//! counts as having survived, and deleting a VM no longer erases its downtime.
+//! Points come from a replay, so stored work cannot be converted. A link names the [`Edition`] of the rules under which
+//! it was made, and the rest of the crate asks that edition the questions below.
 
 use lab_kernel::{Engine, SimDuration};
 use lab_session::{Session, Start};
 use lab_view::availability::Cause;
 use lab_world::World;
 use lab_world::preset::Preset;
+use serde::{Deserialize, Serialize};
 
 use crate::clause::Clause;
 use crate::{Lesson, course};
+
+/// The rules by which a release judged lessons. A release adds one if saved work could meet its checks later, or not at
+/// all.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "u8", into = "u8")]
+pub(crate) enum Edition {
+    /// Release 4ae3de58. Its links hold no number.
+    #[default]
+    First = 0,
+    /// Release dc8ac331.
+    Second = 8,
+    Current = 9,
+}
+
+impl From<u8> for Edition {
+    fn from(number: u8) -> Self {
+        match number {
+            0 => Self::First,
+            1..=8 => Self::Second,
+            9.. => Self::Current,
+        }
+    }
+}
+
+impl From<Edition> for u8 {
+    fn from(edition: Edition) -> Self {
+        edition as Self
+    }
+}
+
+impl Edition {
+    /// The lab in which the start of a lesson runs. Earlier work gets a [lenient](lab_world::State::is_lenient) one. So
+    /// does a trainer's copy of an earlier text of the course, which names no edition.
+    pub(crate) fn empty_lab(self, lesson: &Lesson, seed: u64) -> Session {
+        let world = World::with_leniency(seed, self != Self::Current || course::is_replaced(lesson));
+        Session::of(Start { preset: Preset::Empty, seed }, Engine::new(world))
+    }
+
+    /// Whether a replay may meet its checks later than the saved run did.
+    pub(crate) fn may_pass_later(self) -> bool {
+        self != Self::Current
+    }
+
+    /// Whether a moment before the start of a step can meet its goals.
+    pub(crate) fn judges_earlier_moments(self) -> bool {
+        self != Self::Current
+    }
+
+    /// Whether a goal is also judged by what is bound to come: the rest of a stop, a stall or a drain, or the recovery
+    /// that needs no work.
+    pub(crate) fn looks_ahead(self) -> bool {
+        self != Self::First
+    }
+
+    /// Whether a check that fails is tried again with eased limits on time.
+    ///
+    /// A correct solution of the first edition may break its limit today. From 2019 on, a cluster takes longer to notice
+    /// a lost node. More causes count as lost time, a VM survives only if users reach it, and a deleted VM keeps its
+    /// downtime.
+    pub(crate) fn eases_limits(self) -> bool {
+        self == Self::First
+    }
+}
 
 /// The default of `SameSubnetThreshold` was 10 heartbeats, and is 20.
 pub(crate) const LONGER_DETECTION: SimDuration = SimDuration::from_secs(10);
 
 /// Twenty heartbeats cannot be missed in less time.
 const SHORTEST_DETECTION: SimDuration = SimDuration::from_secs(19);
+
+/// In lower case.
+const AVAILABILITY: &str = "get-labavailability";
 
 /// `Get-LabAvailability` with the lost time of the first edition.
 const EARLIER_CMDLET: &str = "function Get-EarlierAvailability { \
@@ -41,22 +105,19 @@ const COUNTED: [Cause; 8] = [
     Cause::Ordered,
 ];
 
-/// The lab in which the start of a lesson runs under this edition of the rules. A trainer's copy of an earlier text of the
-/// course names no edition, but was written for one before 9 too.
-pub(crate) fn empty_lab(lesson: &Lesson, seed: u64, rules: u8) -> Session {
-    let world = World::with_leniency(seed, rules < 9 || course::is_replaced(lesson));
-    Session::of(Start { preset: Preset::Empty, seed }, Engine::new(world))
-}
-
-/// Whether the allowance can change the outcome of a clause.
+/// Whether eased limits can change the outcome of a clause.
 pub(crate) fn applies_to(clause: &Clause) -> bool {
     matches!(clause, Clause::LostAtMost(..) | Clause::Lose(_) | Clause::Survives(..))
-        || matches!(clause, Clause::Console(script) if script.contains("Get-LabAvailability"))
+        || matches!(clause, Clause::Console(script) if script.to_ascii_lowercase().contains(AVAILABILITY))
 }
 
 /// The console lines of a check, reading lost time as it was counted.
 pub(crate) fn rewrite_script(script: &str) -> String {
-    format!("{EARLIER_CMDLET}; {}", script.replace("Get-LabAvailability", "Get-EarlierAvailability"))
+    let mut script = script.to_owned();
+    while let Some(at) = script.to_ascii_lowercase().find(AVAILABILITY) {
+        script.replace_range(at..at + AVAILABILITY.len(), "Get-EarlierAvailability");
+    }
+    format!("{EARLIER_CMDLET}; {script}")
 }
 
 /// How much of a VM's lost time was counted.

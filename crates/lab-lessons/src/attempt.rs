@@ -6,26 +6,13 @@ use lab_kernel::SimDuration;
 use lab_session::Session;
 use lab_shell::Outcome;
 
+use crate::allowance::Edition;
 use crate::card::{AtWork, Card, Goal, Phase};
 use crate::check::Checker;
 use crate::console::{Console, first_error};
 use crate::journal::begins_restart;
 use crate::lesson::{Hints, Lesson, LessonError, Question, Step, Text};
 use crate::selftest::CHECK_INTERVALS;
-
-/// The edition of the simulator's rules. A release raises it if saved work could meet its checks later, or not at all.
-///
-/// Work of edition 0 gets an [allowance](crate::allowance). Before 2, a limit on downtime ignored what was still to come.
-/// Before 3, a hung cluster service was ended sooner. Before 4, a VM that waited for its disk counted as served, and a drained node
-/// of Storage Spaces Direct had to be drained again. Before 5, a limit on downtime ignored the rest of a drain. Before 6, a goal
-/// that waiting alone meets earned its points in a step that was not passed. Before 7, a limit on downtime did not follow
-/// a service that had just stopped, nor a role that was about to. Before 8, a VM that had started on the leader in the
-/// instant of its loss failed over without the wait for an isolated node. Before 9, a host kept no memory for itself,
-/// the time that a VM stalled was not counted as lost, and a moment of an earlier step could meet a goal.
-pub(crate) const RULES: u8 = 9;
-
-/// Work from before this edition may meet its checks later than it did.
-pub(crate) const SAME_TIMES_SINCE: u8 = 9;
 
 /// The label of the first hint.
 pub(crate) const FIRST_RUNG: &str = "Hint";
@@ -38,8 +25,8 @@ pub struct Attempt {
     /// One for each step that was begun.
     pub(crate) progress: Vec<Progress>,
     pub(crate) is_over: bool,
-    /// The edition of the rules under which the lesson was handed out; see [`RULES`].
-    pub(crate) rules: u8,
+    /// The edition of the rules under which the lesson was handed out.
+    pub(crate) edition: Edition,
     pub(crate) console: Rc<Console>,
     /// The lab at the start of this step.
     pub(crate) step_start: Session,
@@ -72,35 +59,39 @@ impl Attempt {
     /// # Errors
     /// When the start fails, or there is no such variant.
     pub fn begin(lesson: Rc<Lesson>, variant: u32) -> Result<(Self, Session), LessonError> {
-        Self::begin_under(lesson, variant, RULES)
+        Self::begin_under(lesson, variant, Edition::Current)
     }
 
     /// Like [`Self::begin`], under this edition of the rules.
     pub(crate) fn begin_under(
         lesson: Rc<Lesson>,
         variant: u32,
-        rules: u8,
+        edition: Edition,
     ) -> Result<(Self, Session), LessonError> {
-        let (attempt, _) = Self::build(lesson, variant, rules)?;
+        let (attempt, _) = Self::build(lesson, variant, edition)?;
         let session = attempt.step_start.clone();
         Ok((attempt, session))
     }
 
     /// Like [`Self::begin`], but the lab still has the commands of the start in its journal.
-    pub(crate) fn build(lesson: Rc<Lesson>, variant: u32, rules: u8) -> Result<(Self, Session), LessonError> {
+    pub(crate) fn build(
+        lesson: Rc<Lesson>,
+        variant: u32,
+        edition: Edition,
+    ) -> Result<(Self, Session), LessonError> {
         if !(1..=lesson.variants).contains(&variant) {
             let message = format!("There is no variant {variant}. The last is {}.", lesson.variants);
             return Err(LessonError::new(1, "variants", message));
         }
         let start = lesson.steps[0].start.as_ref().expect("a lesson without a start is not read");
-        let (console, built) = Console::start(&lesson, start, variant, rules, None)?;
+        let (console, built) = Console::start(&lesson, start, variant, edition, None)?;
         Ok((
             Self {
                 lesson,
                 variant,
                 progress: vec![Progress::default()],
                 is_over: false,
-                rules,
+                edition,
                 console: Rc::new(console),
                 step_start: built.frozen(),
             },
@@ -120,14 +111,8 @@ impl Attempt {
         self.progress.last_mut().expect("a step was begun")
     }
 
-    pub(crate) fn is_of_earlier_rules(&self) -> bool {
-        self.rules == 0
-    }
-
     pub(crate) fn checker<'a>(&'a self, session: &'a Session, last_error: &'a str) -> Checker<'a> {
-        let mut checker = Checker::new(&self.console, &self.step_start, session, last_error);
-        checker.rules = self.rules;
-        checker
+        Checker::new(&self.console, self.edition, &self.step_start, session, last_error)
     }
 
     /// Whether the lab has been changed in the current step.
@@ -347,7 +332,7 @@ impl Attempt {
             }
             Some(Some(start)) => {
                 let (console, built) =
-                    Console::start(&self.lesson, start, self.variant, self.rules, Some(&self.console))?;
+                    Console::start(&self.lesson, start, self.variant, self.edition, Some(&self.console))?;
                 (self.console, self.step_start) = (Rc::new(console), built.frozen());
             }
             Some(None) => self.step_start = passed,
@@ -414,7 +399,7 @@ impl Attempt {
     /// For each check, whether the start of the step meets it, at once or after a wait.
     fn met_without_work(&self) -> Result<Vec<bool>, LessonError> {
         let mut is_met: Vec<bool> = self.goals(&self.step_start)?.iter().map(|goal| goal.is_met).collect();
-        if self.rules >= 6 {
+        if self.edition.looks_ahead() {
             let mut waited = self.step_start.clone();
             waited.advance_by(SimDuration::from_secs(CHECK_INTERVALS.iter().sum()));
             is_met.iter_mut().zip(self.goals(&waited)?).for_each(|(is_met, goal)| *is_met |= goal.is_met);
@@ -451,7 +436,7 @@ impl Attempt {
                 Phase::Doing => Err(String::new()),
                 _ => Ok(()),
             };
-            if verdict.is_err() && self.is_of_earlier_rules() && checker.passes_with_allowance(&check.test)? {
+            if verdict.is_err() && checker.passes_with_allowance(&check.test)? {
                 verdict = Ok(());
             }
             goals.push(Goal {

@@ -53,7 +53,7 @@ impl Attempt {
 
     /// A moment of an earlier step could meet the goals, such as the one before the failure that is to be repaired.
     pub(crate) fn is_judged(&self, session: &Session) -> bool {
-        self.rules < 9 || !self.has_gone_back(session) || !self.has_solutions()
+        self.edition.judges_earlier_moments() || !self.has_gone_back(session) || !self.has_solutions()
     }
 
     /// What to say to a learner who has gone back.
@@ -121,9 +121,7 @@ impl Attempt {
     }
 
     fn checker_from<'a>(&'a self, start: &'a Session, lab: &'a Session) -> Checker<'a> {
-        let mut checker = Checker::new(&self.console, start, lab, "");
-        checker.rules = self.rules;
-        checker
+        Checker::new(&self.console, self.edition, start, lab, "")
     }
 }
 

@@ -17,8 +17,7 @@ use lab_view::{proof, story};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 
-use crate::allowance;
-use crate::attempt::RULES;
+use crate::allowance::{self, Edition};
 use crate::clause::{self, Clause, Occurrence, Target};
 use crate::condition::ADVICE;
 use crate::console::{Console, error_at_line, first_error};
@@ -37,16 +36,16 @@ pub(crate) struct Checker<'a> {
     commands: &'a [Entry<Command>],
     step_start: &'a Session,
     last_error: &'a str,
-    /// Limits on time are read as the first edition of the rules meant them; see [`allowance`].
+    /// This is the second try of [`Edition::eases_limits`].
     has_allowance: bool,
-    /// The edition of the rules by which it judges; see [`RULES`].
-    pub(crate) rules: u8,
+    edition: Edition,
 }
 
 impl<'a> Checker<'a> {
     /// `step_start` is the lab at the start of the step.
     pub(crate) fn new(
         console: &'a Console,
+        edition: Edition,
         step_start: &'a Session,
         session: &'a Session,
         last_error: &'a str,
@@ -64,7 +63,7 @@ impl<'a> Checker<'a> {
             step_start,
             last_error,
             has_allowance: false,
-            rules: RULES,
+            edition,
         }
     }
 
@@ -185,7 +184,8 @@ impl<'a> Checker<'a> {
 
     /// Whether a check that sets a limit on time is met once the changes of the rules are allowed for.
     pub(crate) fn passes_with_allowance(&self, test: &Text) -> Result<bool, LessonError> {
-        let applies = clause::read(test).iter().any(|(_, clause)| allowance::applies_to(clause));
+        let applies = self.edition.eases_limits()
+            && clause::read(test).iter().any(|(_, clause)| allowance::applies_to(clause));
         Ok(applies && Self { has_allowance: true, ..*self }.test(test)?.is_ok())
     }
 
@@ -200,6 +200,7 @@ impl<'a> Checker<'a> {
         Ok(match clause {
             Clause::Online(name, host) => check_online(world, name, host.as_deref()),
             Clause::Offline(name) => running_hosts(world, name).and_then(|places| met_if(places.is_empty())),
+            Clause::Reached(name) if !self.edition.looks_ahead() => check_reached(copy, name),
             Clause::Reached(name) => check_reached(copy, name).and_then(|()| {
                 let later =
                     self.after_stall(copy, Some(name)).map_or(Ok(()), |later| check_reached(&later, name));
@@ -214,6 +215,7 @@ impl<'a> Checker<'a> {
             }
             Clause::LostAtMost(name, most) => match self.worst_loss(copy, name.as_deref()) {
                 Some((lost, who)) if lost > *most => Err(format!("{who} was down for {}.", span(lost))),
+                Some(_) if !self.edition.looks_ahead() => Ok(()),
                 Some(_) => self
                     .check_back_in_time(copy, name.as_deref(), *most)
                     .and_then(|()| self.check_rest_of_drain(copy, name.as_deref(), *most)),
@@ -302,8 +304,7 @@ impl<'a> Checker<'a> {
             "$Node = Get-ClusterNode {node}; $Node.State -eq 'Paused'; $Node.DrainStatus -eq 'Completed'"
         );
         let cluster = host_named(copy.world(), host).ok().and_then(|it| copy.world().cluster_of(it));
-        if self.rules >= 4
-            && cluster.is_some()
+        if cluster.is_some()
             && cluster == copy.world().spaces_cluster()
             && self.test_script(&Text::at(line, &is_drained), true, copy)?.is_ok()
         {

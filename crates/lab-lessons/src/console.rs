@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lab_session::Session;
 use lab_shell::{ErrorRecord, Gap, IsOver, Item, Outcome, Shell};
 
-use crate::allowance;
+use crate::allowance::Edition;
 use crate::journal::RecordedLines;
 use crate::lesson::{Lesson, LessonError, Text};
 
@@ -39,10 +39,10 @@ impl Console {
         lesson: &Lesson,
         script: &Text,
         variant: u32,
-        rules: u8,
+        edition: Edition,
         earlier: Option<&Self>,
     ) -> Result<(Self, Session), LessonError> {
-        let mut session = allowance::empty_lab(lesson, variant.into(), rules);
+        let mut session = edition.empty_lab(lesson, variant.into());
         let windows = lesson.windows_name();
         let mut shell = Shell::new();
         shell.set_width(200);

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use lab_session::link::{LinkError, Part};
 
+use crate::allowance::Edition;
 use crate::exam::Exam;
 use crate::saved::{Extra, SavedStep};
 use crate::{Lesson, Saved, SolutionCost, course, outline};
@@ -18,7 +19,7 @@ const MOST_ATTEMPTS: usize = 1_000;
 const LONGEST_NAME: usize = 200;
 
 /// An attempt with the fields that it does not serialise itself. The order is the format.
-type Bundled = (Saved, u8, Vec<Extra>);
+type Bundled = (Saved, Edition, Vec<Extra>);
 
 /// The points that an attempt says it has, without playing it.
 struct Claim<'a> {
@@ -134,8 +135,8 @@ impl Saved {
             if !small.needs_run() {
                 small.run.clear();
             }
-            let (rules, extras) = (small.rules, std::mem::take(&mut small.extras));
-            (small, rules, extras)
+            let (edition, extras) = (small.edition, std::mem::take(&mut small.extras));
+            (small, edition, extras)
         };
         let latest = &attempts[attempts.len().saturating_sub(MOST_ATTEMPTS)..];
         let bytes = postcard::to_allocvec(&latest.iter().map(bundled).collect::<Vec<_>>());
@@ -174,9 +175,9 @@ impl Saved {
         let all = all.filter(|all| (1..=MOST_ATTEMPTS).contains(&all.len()));
         let learner: String = self.learner.chars().take(LONGEST_NAME).collect();
         let time = self.handed_in_at().map(Extra::HandedIn);
-        let attempt = |(saved, rules, mut extras): Bundled| {
+        let attempt = |(saved, edition, mut extras): Bundled| {
             extras.extend(time.clone());
-            Self { learner: learner.clone(), rules, extras, ..saved }
+            Self { learner: learner.clone(), edition, extras, ..saved }
         };
         Ok(all.ok_or(LinkError::Damaged(Part::Tables))?.into_iter().map(attempt).collect())
     }
@@ -233,7 +234,7 @@ impl Saved {
             steps: self.steps.clone(),
             is_over: self.is_over,
             run: self.run.clone(),
-            rules: self.rules,
+            edition: self.edition,
             extras: self.extras.iter().filter(is_work).cloned().collect(),
             ..Self::default()
         }

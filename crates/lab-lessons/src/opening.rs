@@ -10,6 +10,7 @@ use lab_world::Command;
 use lab_world::preset::Preset;
 use serde::{Deserialize, Serialize};
 
+use crate::allowance::Edition;
 use crate::saved::Extra;
 use crate::{Attempt, Lesson, LessonError, Phase, Question, Saved};
 
@@ -68,7 +69,7 @@ impl Opening {
         if lesson.is_exam {
             return Ok(None);
         }
-        let (mut attempt, built) = Attempt::build(lesson.clone(), variant, crate::attempt::RULES)?;
+        let (mut attempt, built) = Attempt::build(lesson.clone(), variant, Edition::Current)?;
         let lab = attempt.step_start.clone();
         let first = attempt.look(&lab, "")?;
         let question = first.question.map(|Question { asks, choices, right }| PreparedQuestion {

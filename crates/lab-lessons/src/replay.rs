@@ -39,7 +39,7 @@ impl Saved {
     /// A sentence that says what is wrong with the link or the lesson.
     pub fn play(&self, lesson: Rc<Lesson>) -> Result<(Attempt, Session, Option<usize>), String> {
         let (mut attempt, mut session) =
-            Attempt::begin_under(lesson, self.variant, self.rules).map_err(to_message)?;
+            Attempt::begin_under(lesson, self.variant, self.edition).map_err(to_message)?;
         let mut last = None;
         for (number, step) in (1..=attempt.lesson.steps.len()).zip(&self.steps) {
             attempt.progress_mut().rungs = step.rungs.into();
@@ -95,7 +95,7 @@ fn replay_until_passed(
     saved: &Recipe,
     last: Option<&Passed>,
 ) -> Result<Option<Session>, String> {
-    let may_be_late = attempt.rules < crate::attempt::SAME_TIMES_SINCE;
+    let may_be_late = attempt.edition.may_pass_later();
     let slow = may_be_late.then_some(Pace::Slow);
     for pace in [Pace::Saved].into_iter().chain(slow) {
         let mut session = replay(&attempt.step_start, saved, last, pace)?;

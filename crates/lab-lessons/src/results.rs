@@ -2,6 +2,7 @@
 
 use std::cell::LazyCell;
 
+use crate::allowance::Edition;
 use crate::attempt::Progress;
 use crate::check::Checker;
 use crate::console::Console;
@@ -74,13 +75,12 @@ impl Lesson {
         let mut worded = self.clone();
         for steps in worded.steps.chunk_by_mut(|_, next| next.start.is_none()) {
             let start = steps[0].start.clone().unwrap_or_default();
-            let lab =
-                LazyCell::new(|| Console::start(self, &start, variant, crate::attempt::RULES, None).ok());
+            let lab = LazyCell::new(|| Console::start(self, &start, variant, Edition::Current, None).ok());
             let mut value = |expression: Text| {
                 let live = Text::at(0, &["{{", &expression.text, "}}"].concat());
                 match variable_name(&expression).and_then(|_| lab.as_ref()) {
                     Some((console, session)) => {
-                        Ok(Checker::new(console, session, session, "").fill(&live)?.text)
+                        Ok(Checker::new(console, Edition::Current, session, session, "").fill(&live)?.text)
                     }
                     None => Ok(live.text),
                 }

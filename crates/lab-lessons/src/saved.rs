@@ -7,7 +7,7 @@ use lab_session::Session;
 use lab_session::link::{LinkError, Part, lesson as link};
 use serde::{Deserialize, Serialize};
 
-use crate::attempt::RULES;
+use crate::allowance::Edition;
 use crate::{Attempt, Lesson};
 
 /// The contents of a lesson link. The field order is the format and never changes; `www/boot.js` reads the first field.
@@ -27,10 +27,10 @@ pub struct Saved {
     pub(crate) is_over: bool,
     /// The current run; empty before the lesson is begun.
     pub(crate) run: Vec<u8>,
-    /// See [`RULES`]. It follows the other fields; the first links have none, which reads as 0.
+    /// In the link it follows the other fields.
     #[serde(skip)]
-    pub(crate) rules: u8,
-    /// In the link they follow `rules`, one after the other up to its end.
+    pub(crate) edition: Edition,
+    /// In the link they follow `edition`, one after the other up to its end.
     #[serde(skip)]
     pub(crate) extras: Vec<Extra>,
 }
@@ -70,7 +70,7 @@ impl Saved {
             source: lesson.source.clone(),
             fingerprint: lesson.fingerprint(),
             variant,
-            rules: RULES,
+            edition: Edition::Current,
             ..Self::default()
         }
     }
@@ -97,7 +97,7 @@ impl Saved {
             extras,
             is_over: attempt.is_over,
             run: link::whole(session)?,
-            rules: attempt.rules,
+            edition: attempt.edition,
             ..Self::fresh(&attempt.lesson, attempt.variant)
         })
     }
@@ -125,14 +125,14 @@ impl Saved {
     /// # Errors
     /// When the attempt exceeds the limits of a link.
     pub fn link(&self) -> Result<String, LinkError> {
-        let head = postcard::to_allocvec(&(self, self.rules));
+        let head = postcard::to_allocvec(&(self, self.edition));
         let bytes = self.extras.iter().fold(head, |bytes, extra| postcard::to_extend(extra, bytes?));
         link::wrap(&bytes.expect("numbers and texts can be written into memory"))
     }
 
-    /// True if the link says that it was made under the rules of an earlier release.
-    pub fn is_of_earlier_rules(&self) -> bool {
-        self.rules == 0
+    /// True if the link says that it is from a release whose limits on time are eased.
+    pub fn has_eased_limits(&self) -> bool {
+        self.edition.eases_limits()
     }
 
     /// Reads the link in a text; runs nothing. In `LESSON&work=ATTEMPT`, the first link gives the second its lesson.
@@ -148,8 +148,8 @@ impl Saved {
 
     fn decode(bytes: &[u8]) -> postcard::Result<Self> {
         let (mut saved, rest) = postcard::take_from_bytes::<Self>(bytes)?;
-        let (rules, mut rest) = rest.split_first().unwrap_or((&0, &[]));
-        saved.rules = *rules;
+        let (edition, mut rest) = rest.split_first().unwrap_or((&0, &[]));
+        saved.edition = Edition::from(*edition);
         saved.learner = printable(&saved.learner);
         while !rest.is_empty() {
             let extra;

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use lab_kernel::SimDuration;
 use lab_session::Session;
 
+use crate::allowance::Edition;
 use crate::check::Checker;
 use crate::clause::{self, Clause};
 use crate::console::{Console, first_error, require_clean};
@@ -104,7 +105,8 @@ pub fn is_passed_by_waiting(lesson: Rc<Lesson>) -> bool {
 /// Whether a check is met in this lab, at once or after half an hour of waiting. A check with a mistake is not.
 pub fn is_met_by_waiting(check: &str, lab: &Session) -> bool {
     let (console, check, start) = (Console::of_learner(), Text::at(1, check), lab.frozen());
-    let is_met = |lab: &Session| Checker::new(&console, &start, lab, "").test(&check) == Ok(Ok(()));
+    let is_met =
+        |lab: &Session| Checker::new(&console, Edition::Current, &start, lab, "").test(&check) == Ok(Ok(()));
     is_met(&start) || {
         let mut waited = start.clone();
         waited.advance_by(SimDuration::from_secs(CHECK_INTERVALS.iter().sum()));

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use lab_session::Session;
 use lab_shell::Shell;
 
+use crate::allowance::Edition;
 use crate::markup::{Block, Style, blocks, spans};
 use crate::{Attempt, Lesson, LessonError, Phase, Saved, selftest};
 
@@ -116,7 +117,7 @@ fn a_vm_that_has_just_been_stopped_does_not_meet_a_limit_on_downtime() {
         Shell::new().run(stop, &mut session);
         let why = attempt.look(&session, "").expect("the check runs").goals.remove(0).why;
         assert!(why.contains("will be down for more than"), "{stop}: {why}");
-        attempt.rules = 1;
+        attempt.edition = Edition::First;
         assert_eq!(points(&mut attempt, &session), 1, "work of an earlier edition stays passed");
     }
 }
@@ -129,9 +130,9 @@ fn a_role_that_is_left_offline_does_not_meet_a_limit_on_downtime() {
         ("two-node-csv", "at most 30 seconds lost", "Stop-ClusterGroup SQL1 -Wait 0"),
     ] {
         let lesson = one_step(&format!("used Stop-; {limit}"), stop).replace("two-node-csv", preset);
-        let earned = [6, 7].map(|rules| {
+        let earned = [Edition::First, Edition::Second].map(|edition| {
             let (mut attempt, session) = after_script(&lesson, stop);
-            attempt.rules = rules;
+            attempt.edition = edition;
             points(&mut attempt, &session)
         });
         assert_eq!(earned, [1, 0], "{stop}: work of an earlier edition stays passed");
@@ -146,8 +147,23 @@ fn deleting_a_vm_keeps_its_downtime_except_in_work_of_the_first_edition() {
     attempt.solve(&mut session).expect("it runs");
     let card = attempt.look(&session, "").expect("its checks run");
     assert!(card.goals[0].why.starts_with("SQL1 was down for"), "{:?}", card.goals);
-    attempt.rules = 0;
+    attempt.edition = Edition::First;
     assert_eq!(points(&mut attempt, &session), 1);
+}
+
+#[test]
+fn lost_time_is_eased_for_the_first_edition_however_the_cmdlet_is_capitalised() {
+    // A guest's boot counts as lost time today, and did not then.
+    let crash = "Invoke-LabFault GuestCrash -Target SQL1; Wait-Lab 10m";
+    for cmdlet in ["Get-LabAvailability", "get-labavailability", "GET-LABAVAILABILITY"] {
+        let check = format!("used GuestCrash\n({cmdlet} SQL1).LostSeconds -lt 20");
+        let earned = [Edition::First, Edition::Second].map(|edition| {
+            let (mut attempt, session) = after_script(&one_step(&check, crash), crash);
+            attempt.edition = edition;
+            points(&mut attempt, &session)
+        });
+        assert_eq!(earned, [1, 0], "{cmdlet}");
+    }
 }
 
 #[test]
@@ -530,9 +546,9 @@ fn a_goal_that_waiting_alone_meets_earns_nothing_by_itself() {
     let lesson = one_step("SQL1 offline", "Stop-ClusterGroup SQL1")
         .replace("csv", "csv; Stop-LabHost HV1 -TurnOff")
         .replace("```solution", "```check 1 point: Back\nusers reach WEB1\n```\n```solution");
-    let earned = [5, 6].map(|rules| {
+    let earned = [Edition::First, Edition::Second].map(|edition| {
         let (mut attempt, mut session) = begin(&lesson);
-        attempt.rules = rules;
+        attempt.edition = edition;
         session.advance_by(lab_kernel::SimDuration::from_secs(600));
         points(&mut attempt, &session)
     });
@@ -599,8 +615,8 @@ fn a_vm_whose_disk_will_not_answer_again_does_not_pass_for_served() {
     for clause in ["at most 5 seconds lost", "SQL1 lost at most 5 seconds", "users reach SQL1"] {
         let lesson =
             with_check(start, &format!("used N3\n{clause}"), "Stop-Computer N3 -Force; Wait-Lab 40s");
-        let is_passed = [3, 4, crate::attempt::RULES].map(|rules| {
-            let (mut attempt, mut lab) = Attempt::begin_under(lesson.clone(), 1, rules).expect("it starts");
+        let is_passed = [Edition::First, Edition::Second, Edition::Current].map(|edition| {
+            let (mut attempt, mut lab) = Attempt::begin_under(lesson.clone(), 1, edition).expect("it starts");
             attempt.solve(&mut lab).expect("it runs");
             attempt.look(&lab, "").expect("it has a card").phase == Phase::Passed
         });
@@ -678,15 +694,17 @@ fn a_vm_that_was_stopped_on_purpose_loses_no_time_while_the_learner_types() {
 #[test]
 fn a_drain_that_will_break_a_limit_does_not_pass_before_it_does() {
     let drain = "Suspend-ClusterNode HV1 -Drain";
-    for (priority, rules, is_passed) in [(2000, 5, true), (1000, 5, false), (1000, 4, true)] {
+    for (priority, edition, is_passed) in
+        [(2000, Edition::Second, true), (1000, Edition::Second, false), (1000, Edition::First, true)]
+    {
         let start =
             format!("Use-LabPreset two-node-csv -Era 2022; (Get-ClusterGroup SQL1).Priority = {priority}");
         let lesson = with_check(&start, "used Drain; at most 5 seconds lost", drain);
         let (mut attempt, mut lab) = Attempt::begin(lesson, 1).expect("it starts");
-        attempt.rules = rules;
+        attempt.edition = edition;
         attempt.solve(&mut lab).expect("it runs");
         let card = attempt.look(&lab, "").expect("it has a card");
-        assert_eq!(card.phase == Phase::Passed, is_passed, "{priority}, {rules}: {:?}", card.goals);
+        assert_eq!(card.phase == Phase::Passed, is_passed, "{priority}, {edition:?}: {:?}", card.goals);
     }
 }
 
@@ -728,11 +746,18 @@ fn a_harmless_drain_brings_no_warning() {
 
 #[test]
 fn only_earlier_work_and_earlier_texts_have_hosts_without_a_reserve() {
-    let reserve = |text: &str, rules| {
-        let (_, lab) = Attempt::begin_under(Rc::new(Lesson::read(text).unwrap()), 1, rules).unwrap();
+    let reserve = |text: &str, edition| {
+        let (_, lab) = Attempt::begin_under(Rc::new(Lesson::read(text).unwrap()), 1, edition).unwrap();
         lab.world().hosts.values().next().unwrap().memory_reserve().0 >> 30
     };
     let today = include_str!("../course/050-refuses-to-move.lesson.md");
-    let released = include_str!("../earlier/20/050-refuses-to-move.lesson.md");
-    assert_eq!([reserve(today, 9), reserve(today, 8), reserve(released, 9)], [2, 0, 0]);
+    let released = include_str!("../earlier/dc8ac331/050-refuses-to-move.lesson.md");
+    assert_eq!(
+        [
+            reserve(today, Edition::Current),
+            reserve(today, Edition::Second),
+            reserve(released, Edition::Current)
+        ],
+        [2, 0, 0]
+    );
 }

@@ -3,6 +3,7 @@ use std::rc::Rc;
 use lab_session::Session;
 use lab_shell::Shell;
 
+use crate::allowance::Edition;
 use crate::selftest::run_until_passed;
 use crate::{Attempt, Card, Lesson, Member, Phase, Saved};
 
@@ -102,7 +103,7 @@ fn going_back_into_an_earlier_step_earns_nothing_and_is_explained() {
         go_back(&mut learner.lab);
         let card = learner.look();
         assert_eq!((card.phase, card.points, card.reply.is_some()), (Phase::Doing, 1, true));
-        learner.attempt.rules = 8;
+        learner.attempt.edition = Edition::Second;
         assert_eq!(learner.look().points, 2, "work of an earlier edition keeps its points");
     }
 }

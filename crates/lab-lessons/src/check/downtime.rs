@@ -57,8 +57,8 @@ impl Checker<'_> {
             .iter()
             .rev()
             .take_while(|it| it.time >= self.since() && lab.now().since(it.time) <= most);
-        let has_stopped = self.rules >= 2
-            && recent.any(|it| matches!(it.event, Event::VmStopped { why, .. } if why != VmStop::MovedAway));
+        let has_stopped =
+            recent.any(|it| matches!(it.event, Event::VmStopped { why, .. } if why != VmStop::MovedAway));
         let later =
             after_stall.or_else(|| self.after_stop(lab, most)).or_else(|| has_stopped.then(|| lab.clone()));
         later.map_or(Ok(()), |later| self.check_limit_later(later, name, most))
@@ -76,7 +76,7 @@ impl Checker<'_> {
         let mut recent = self.commands.iter().filter(|it| lab.now().since(it.time) <= most);
         let is_stopping = recent.any(|it| takes_offline(it.command.inner()))
             || lab.world().services.values().any(|it| it.outage.is_some());
-        let mut later = (self.rules >= 7 && is_stopping).then(|| lab.clone())?;
+        let mut later = is_stopping.then(|| lab.clone())?;
         later.advance_by(ARRIVAL);
         Some(later)
     }
@@ -101,7 +101,7 @@ impl Checker<'_> {
         most: SimDuration,
     ) -> Verdict {
         const LONGEST_DRAIN: SimDuration = SimDuration::from_secs(600);
-        if self.rules < 5 || !is_draining(lab.world()) {
+        if !is_draining(lab.world()) {
             return Ok(());
         }
         let mut later = lab.clone();
@@ -116,7 +116,7 @@ impl Checker<'_> {
         let world = lab.world();
         // A service may depend on any VM.
         let named = name.and_then(|name| world.vms.ids().find(|vm| world.vms[*vm].name.is(name)));
-        if self.rules < 4 || !story::stalled_vms(world).any(|vm| named.is_none_or(|it| it == vm)) {
+        if !story::stalled_vms(world).any(|vm| named.is_none_or(|it| it == vm)) {
             return None;
         }
         let mut later = lab.clone();

@@ -191,7 +191,7 @@ impl Outcome {
             Fit::Unverified => Some(UNVERIFIED),
             Fit::OtherRelease => Some(OTHER_RELEASE),
             Fit::Same => saved
-                .is_of_earlier_rules()
+                .has_eased_limits()
                 .then_some("It says that it is from an earlier release, so limits on time were eased."),
         };
         let doubt = if fit.is_other_text() {

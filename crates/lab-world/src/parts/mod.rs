@@ -115,7 +115,7 @@ state! {
     fixed {
         /// The seed of the run; every stream is drawn from it under its own name.
         pub seed: u64,
-        /// The lab belongs to a lesson that was handed out before edition 9 of the lesson rules, whose work must keep its
+        /// The lab belongs to a lesson that was handed out with release dc8ac331 or before, whose work must keep its
         /// points. Its hosts have no default reserve, and a wait for a disk counts as a stall only if it times out.
         pub is_lenient: bool,
         /// How far apart the reservation keys of two clusters are. With 0 they collide.
