@@ -1,7 +1,7 @@
 //! The course that comes with the lab: the files of `course/`, in the order of their numbers.
 
 use crate::Lesson;
-use crate::lesson::fingerprint_of;
+use crate::format::lesson::fingerprint_of;
 
 /// The name and the text of each file.
 pub const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course.rs"));

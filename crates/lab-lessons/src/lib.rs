@@ -3,50 +3,32 @@
 //! `docs/lessons.md` describes the file format. A [`Lesson`] is a parsed file, an [`Attempt`] is one learner's
 //! progress through it, and a [`Card`] is that learner's current view.
 
-mod allowance;
-mod attempt;
-mod card;
-mod carry;
 pub mod chapters;
-mod check;
-mod clause;
-mod condition;
-mod console;
 pub mod course;
 pub mod exam;
-mod first_answer;
-mod hand_in;
-mod journal;
-mod lesson;
-pub mod markup;
-mod opening;
-mod outline;
-mod points;
+mod format;
+mod judge;
 mod preview;
-mod read;
-mod replay;
-mod results;
-mod review;
 mod saved;
 pub mod selftest;
 mod set;
 mod short_address;
-mod standing;
 #[cfg(test)]
 mod tests;
 mod walkthrough;
 
-pub use attempt::Attempt;
-pub use card::{AtWork, Card, Goal, Phase};
-pub use first_answer::FirstAnswer;
-pub use lesson::{Hints, LAYERS, Lesson, LessonError, PANELS, Question, SolutionCost};
-pub use opening::Opening;
-pub use outline::Carried;
+pub use format::lesson::{Hints, LAYERS, Lesson, LessonError, PANELS, Question, SolutionCost};
+pub use format::markup;
+pub use judge::attempt::Attempt;
+pub use judge::card::{AtWork, Card, Goal, Phase};
+pub use judge::results::StepResult;
 pub use preview::Preview;
-pub use results::StepResult;
-pub use review::Mistake;
+pub use preview::opening::Opening;
+pub use saved::first_answer::FirstAnswer;
+pub use saved::outline::Carried;
+pub use saved::review::Mistake;
+pub use saved::standing::Standing;
 pub use saved::{Saved, printable};
 pub use set::{LessonSet, Member};
 pub use short_address::ShortAddress;
-pub use standing::Standing;
 pub use walkthrough::{WalkedStep, Walkthrough};

@@ -3,13 +3,15 @@
 //! A preview judges nothing. The attempt begins at the lesson's own start, and repeats there what the learner has done:
 //! choices and commands that anyone could have made. So a stale or forged opening earns nothing.
 
+pub(crate) mod opening;
+
 use lab_kernel::{Advance, SimDuration, SimTime};
 use lab_session::Session;
 use lab_session::link::{Recipe, lesson as link};
 use lab_shell::Outcome;
 
-use crate::attempt::FIRST_RUNG;
-use crate::opening::PreparedTask;
+use crate::judge::attempt::FIRST_RUNG;
+use crate::preview::opening::PreparedTask;
 use crate::selftest::CHECK_INTERVALS;
 use crate::{Attempt, Card, Goal, LessonError, Opening, PANELS, Phase, Question};
 

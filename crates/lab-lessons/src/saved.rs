@@ -3,11 +3,18 @@
 //! The link holds no points. For each step that was passed it holds the run that passed it, and opening the link plays
 //! and checks those runs again.
 
+pub(crate) mod first_answer;
+pub(crate) mod hand_in;
+pub(crate) mod outline;
+pub(crate) mod replay;
+pub(crate) mod review;
+pub(crate) mod standing;
+
 use lab_session::Session;
 use lab_session::link::{LinkError, Part, lesson as link};
 use serde::{Deserialize, Serialize};
 
-use crate::allowance::Edition;
+use crate::judge::allowance::Edition;
 use crate::{Attempt, Lesson};
 
 /// The contents of a lesson link. The field order is the format and never changes; `www/boot.js` reads the first field.
@@ -52,7 +59,7 @@ pub(crate) enum Extra {
     Opening(Vec<u8>),
     /// What [`Saved::carried_to`] needs of the lesson, if its text was left out.
     Outline(Vec<u8>),
-    /// This step began in the [model lab](crate::carry).
+    /// This step began in the [model lab](crate::judge::carry).
     ModelLab { step: u16 },
 }
 

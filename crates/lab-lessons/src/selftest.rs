@@ -7,12 +7,13 @@ use std::rc::Rc;
 use lab_kernel::SimDuration;
 use lab_session::Session;
 
-use crate::allowance::Edition;
-use crate::check::Checker;
-use crate::clause::{self, Clause};
-use crate::console::{Console, first_error, require_clean};
-use crate::lesson::{Step, Text, WrongWay};
-use crate::{Attempt, Card, Lesson, LessonError, Phase, Question, Saved, condition, course};
+use crate::format::clause::{self, Clause};
+use crate::format::condition;
+use crate::format::lesson::{Step, Text, WrongWay};
+use crate::judge::allowance::Edition;
+use crate::judge::check::Checker;
+use crate::judge::console::{Console, first_error, require_clean};
+use crate::{Attempt, Card, Lesson, LessonError, Phase, Question, Saved, course};
 
 /// The seconds between checks of a running lab. They add up to half an hour.
 pub const CHECK_INTERVALS: [u64; 10] = [0, 1, 4, 10, 15, 30, 60, 180, 300, 1_200];
@@ -206,9 +207,9 @@ fn test_unsolved(attempt: &mut Attempt, step: &Step) -> Result<(), LessonError> 
     (0..=step.hints.len()).for_each(|_| attempt.hint());
     for (button, (_, script)) in step.buttons.iter().enumerate() {
         let (_, outcome) = attempt.press(button, &mut attempt.step_start.clone())?;
-        outcome
-            .error
-            .map_or(Ok(()), |mistake| Err(crate::console::error_at_line(script.line, "button", &mistake)))?;
+        outcome.error.map_or(Ok(()), |mistake| {
+            Err(crate::judge::console::error_at_line(script.line, "button", &mistake))
+        })?;
     }
     match run_until_passed(attempt, &mut attempt.step_start.clone(), "")? {
         (Card { phase: Phase::Passed, .. }, _) => {

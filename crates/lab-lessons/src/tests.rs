@@ -5,8 +5,8 @@ use std::rc::Rc;
 use lab_session::Session;
 use lab_shell::Shell;
 
-use crate::allowance::Edition;
-use crate::markup::{Block, Style, blocks, spans};
+use crate::format::markup::{Block, Style, blocks, spans};
+use crate::judge::allowance::Edition;
 use crate::{Attempt, Lesson, LessonError, Phase, Saved, selftest};
 
 const EXAMPLE: &str = include_str!("../../../docs/scripts/sql1.lesson.md");
@@ -213,7 +213,8 @@ fn a_comment_in_a_check_is_no_clause() {
 
 #[test]
 fn the_last_statement_of_a_button_may_have_several_lines() {
-    let script = |text: &str| crate::attempt::without_last_wait(crate::lesson::Text::at(1, text)).text;
+    let script =
+        |text: &str| crate::judge::attempt::without_last_wait(crate::format::lesson::Text::at(1, text)).text;
     assert_eq!(script("a\nb |\nc"), "a\n$LabWaitPreference = 'None'; b |\nc");
     assert_eq!(script("if (a) { b }\nelse { c }"), "$LabWaitPreference = 'None'; if (a) { b }\nelse { c }");
     assert_eq!(script("a | % {\nb\nc\n} | d"), "a | % {\nb\nc\n} | d");
@@ -388,7 +389,7 @@ fn markup_knows_lists_bold_and_code_and_leaves_html_as_text() {
 
 #[test]
 fn any_name_in_a_check_may_be_quoted() {
-    let read = |text: &str| crate::clause::read(&crate::lesson::Text::at(1, text));
+    let read = |text: &str| crate::format::clause::read(&crate::format::lesson::Text::at(1, text));
     let check = "'SQL 1' survives the loss of network 'Switch A'; 'A' is online on 'N1'; 'A' can move to 'N2'
         lose 'N1'; lose host-of 'A'; users reach 'A'; 'N1' can be drained; 'A' lost at most 5 seconds";
     for quote in ["", "\""] {

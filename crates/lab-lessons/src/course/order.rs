@@ -28,7 +28,7 @@ fn at_step(name: &str, variant: u32, step: usize) -> (Attempt, Session) {
 
 fn type_and_wait(attempt: &mut Attempt, lab: &mut Session, script: &str) -> Card {
     let outcome = Shell::new().run(script, lab);
-    assert!(crate::console::first_error(&outcome).is_none(), "{script}: {:?}", outcome.lines());
+    assert!(crate::judge::console::first_error(&outcome).is_none(), "{script}: {:?}", outcome.lines());
     run_until_passed(attempt, lab, "").unwrap().0
 }
 

@@ -7,8 +7,8 @@ use lab_session::Session;
 use lab_shell::Shell;
 
 use super::{FILES, SKILLS, lessons};
-use crate::attempt::without_last_wait;
-use crate::lesson::{Step, Text, WrongWay};
+use crate::format::lesson::{Step, Text, WrongWay};
+use crate::judge::attempt::without_last_wait;
 use crate::selftest::CHECK_INTERVALS;
 use crate::{Attempt, Lesson, Phase, Question, SolutionCost, chapters};
 

@@ -5,8 +5,8 @@ use lab_kernel::Rng;
 use super::Exam;
 use crate::chapters::{self, BROKEN_CLUSTERS};
 use crate::course::SKILLS;
-use crate::lesson::{Step, Text};
-use crate::review::{draw, shuffled};
+use crate::format::lesson::{Step, Text};
+use crate::saved::review::{draw, shuffled};
 use crate::{Lesson, Question};
 
 const QUESTIONS_PER_CHAPTER: usize = 5;

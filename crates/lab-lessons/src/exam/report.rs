@@ -2,8 +2,8 @@
 
 use std::cell::LazyCell;
 
-use crate::lesson::Step;
-use crate::results::plain_words;
+use crate::format::lesson::Step;
+use crate::judge::results::plain_words;
 use crate::{Attempt, Question, StepResult};
 
 /// What the steps on one skill have earned.

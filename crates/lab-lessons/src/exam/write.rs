@@ -2,7 +2,7 @@
 
 use super::draw::{Drawn, Task};
 use crate::Question;
-use crate::lesson::Check;
+use crate::format::lesson::Check;
 
 pub(super) fn exam(title: &str, questions: &[Drawn<'_, Question>], tasks: &[Drawn<'_, Task<'_>>]) -> String {
     let minutes = questions.len() as u32 + tasks.iter().map(|task| task.lesson.minutes).sum::<u32>();

@@ -4,9 +4,9 @@ use lab_kernel::SimDuration;
 use lab_session::Session;
 
 use super::clauses_of;
-use crate::check::losing_time;
-use crate::clause::Clause;
-use crate::lesson::Step;
+use crate::format::clause::Clause;
+use crate::format::lesson::Step;
+use crate::judge::check::losing_time;
 use crate::{Attempt, LessonError};
 
 /// Long enough for the moves of a drain, and for the failover from an isolated node.

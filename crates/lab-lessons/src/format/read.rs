@@ -2,10 +2,10 @@
 
 use lab_units::WindowsVersion;
 
-use crate::lesson::{
+use crate::format::lesson::{
     Check, Hints, LAYERS, Lesson, LessonError, PANELS, Question, SolutionCost, Step, Text, Topic, WrongWay,
 };
-use crate::{clause, points};
+use crate::format::{clause, points};
 
 const FIELDS: &str = "wolfpack, title, minutes, kind, windows, variants, panels, hide, hints, solution-cost, undo, chapter, skill, next";
 const BLOCKS: &str = "start, show, predict, question, again, button, check, hint, solution, wrong, reminder, right, answer, at-work, topic, summary, powershell, text";

@@ -2,12 +2,13 @@
 
 use std::cell::LazyCell;
 
-use crate::allowance::Edition;
-use crate::attempt::Progress;
-use crate::check::Checker;
-use crate::console::Console;
-use crate::lesson::{SolutionCost, Step, Text};
-use crate::{Attempt, Lesson, markup};
+use crate::format::lesson::{SolutionCost, Step, Text};
+use crate::format::markup;
+use crate::judge::allowance::Edition;
+use crate::judge::attempt::Progress;
+use crate::judge::check::Checker;
+use crate::judge::console::Console;
+use crate::{Attempt, Lesson};
 
 /// A learner's work in one step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

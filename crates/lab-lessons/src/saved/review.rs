@@ -4,8 +4,8 @@
 
 use lab_kernel::Rng;
 
-use crate::lesson::Step;
-use crate::results::plain_words;
+use crate::format::lesson::Step;
+use crate::judge::results::plain_words;
 use crate::{Attempt, Lesson, Member, Question, Saved};
 
 /// An idea that the learner got wrong.

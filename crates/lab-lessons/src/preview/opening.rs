@@ -10,7 +10,7 @@ use lab_world::Command;
 use lab_world::preset::Preset;
 use serde::{Deserialize, Serialize};
 
-use crate::allowance::Edition;
+use crate::judge::allowance::Edition;
 use crate::saved::Extra;
 use crate::{Attempt, Lesson, LessonError, Phase, Question, Saved};
 
@@ -189,6 +189,6 @@ fn prepare_task(attempt: &mut Attempt, lab: &Session) -> Result<Option<PreparedT
         text: card.text,
         buttons: card.buttons.into_iter().zip((0..).map(run_of)).collect(),
         goals: card.goals.into_iter().map(|goal| (goal.title, goal.points, goal.is_met, goal.why)).collect(),
-        has_hint: card.next_rung == Some(crate::attempt::FIRST_RUNG),
+        has_hint: card.next_rung == Some(crate::judge::attempt::FIRST_RUNG),
     }))
 }

@@ -17,12 +17,12 @@ use lab_view::{proof, story};
 use lab_world::fault::{Fault, FaultTarget};
 use lab_world::{Command, World};
 
-use crate::allowance::{self, Edition};
-use crate::clause::{self, Clause, Occurrence, Target};
-use crate::condition::ADVICE;
-use crate::console::{Console, error_at_line, first_error};
-use crate::journal::{RecordedLine, ban_in_words, haste_in_words, trial_in_words};
-use crate::lesson::{LessonError, Text};
+use crate::format::clause::{self, Clause, Occurrence, Target};
+use crate::format::condition::ADVICE;
+use crate::format::lesson::{LessonError, Text};
+use crate::judge::allowance::{self, Edition};
+use crate::judge::console::{Console, error_at_line, first_error};
+use crate::judge::journal::{RecordedLine, ban_in_words, haste_in_words, trial_in_words};
 
 /// Success, or the reason for failure. The reason is empty if the check's title is enough.
 pub(crate) type Verdict = Result<(), String>;

@@ -8,7 +8,7 @@ use lab_view::text::{listed, span};
 use lab_world::command::VmAction;
 use lab_world::{Command, World};
 
-use crate::clause::Occurrence;
+use crate::format::clause::Occurrence;
 
 /// A start that follows a stop within this time belongs to it.
 const RESTART_PAUSE: SimDuration = SimDuration::from_secs(1);

@@ -10,7 +10,7 @@ use lab_world::World;
 use lab_world::preset::Preset;
 use serde::{Deserialize, Serialize};
 
-use crate::clause::Clause;
+use crate::format::clause::Clause;
 use crate::{Lesson, course};
 
 /// The rules by which a release judged lessons. A release adds one if saved work could meet its checks later, or not at

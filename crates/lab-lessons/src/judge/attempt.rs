@@ -6,12 +6,12 @@ use lab_kernel::SimDuration;
 use lab_session::Session;
 use lab_shell::Outcome;
 
-use crate::allowance::Edition;
-use crate::card::{AtWork, Card, Goal, Phase};
-use crate::check::Checker;
-use crate::console::{Console, first_error};
-use crate::journal::begins_restart;
-use crate::lesson::{Hints, Lesson, LessonError, Question, Step, Text};
+use crate::format::lesson::{Hints, Lesson, LessonError, Question, Step, Text};
+use crate::judge::allowance::Edition;
+use crate::judge::card::{AtWork, Card, Goal, Phase};
+use crate::judge::check::Checker;
+use crate::judge::console::{Console, first_error};
+use crate::judge::journal::begins_restart;
 use crate::selftest::CHECK_INTERVALS;
 
 /// The label of the first hint.
@@ -47,7 +47,7 @@ pub(crate) struct Progress {
     guards: Option<Vec<bool>>,
     /// The number of hint rungs that the learner asked for.
     pub(crate) rungs: usize,
-    /// See [`crate::carry`].
+    /// See [`crate::judge::carry`].
     pub(crate) is_in_model_lab: bool,
     /// The lab at the moment when all checks were met.
     pub(crate) passed: Option<Session>,
@@ -506,7 +506,7 @@ impl Attempt {
 
 /// The last statement returns at once, so that the learner can watch its effect.
 pub(crate) fn without_last_wait(mut script: Text) -> Text {
-    let outline = crate::condition::outline(&script.text);
+    let outline = crate::format::condition::outline(&script.text);
     let goes_on = |at: &usize| {
         let rest = outline[*at..].trim_start();
         let word = rest.split(|letter: char| !letter.is_ascii_alphabetic()).next().unwrap_or_default();

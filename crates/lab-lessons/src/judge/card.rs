@@ -1,7 +1,8 @@
 //! The learner's current view of a lesson, with all live values filled in.
 
-use crate::lesson::Question;
-use crate::{Attempt, clause};
+use crate::Attempt;
+use crate::format::clause;
+use crate::format::lesson::Question;
 
 /// The stage that a step has reached.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,7 +46,7 @@ pub struct Card {
     pub phase: Phase,
     /// The title of the step; may be empty.
     pub title: String,
-    /// The text for this phase, in [`markup`](crate::markup).
+    /// The text for this phase, in [`markup`](crate::format::markup).
     pub text: String,
     /// The text that led to the prediction, while the task stands in its place.
     pub situation: String,

@@ -4,7 +4,7 @@ use lab_kernel::SimDuration;
 use lab_shell::Shell;
 use lab_view::proof::Proof;
 
-use crate::lesson::{LessonError, Text};
+use crate::format::lesson::{LessonError, Text};
 
 const FORMS: &str = "NAME online, NAME online on HOST, NAME offline, users reach NAME, NAME can move to HOST, HOST can be drained, NAME survives the loss of PART, every VM can move, every VM survives the loss of any host, every VM survives the loss of any cable, at most N seconds lost, NAME lost at most N seconds, quorum kept, quorum lost, quorum of CLUSTER kept, quorum of CLUSTER lost, used TEXT, not used TEXT, used TEXT then used TEXT, back to the first TEXT, back to the last TEXT, at most N commands, after N seconds, refused TEXT, lose PART, wait TIME";
 
@@ -227,7 +227,9 @@ pub(crate) fn require_readable(field: &str, test: &Text) -> Result<(), LessonErr
             };
             return Err(LessonError::new(line, field, message));
         }
-        Shell::new().start(&script).map_err(|error| crate::console::error_at_line(line, field, &error))?;
+        Shell::new()
+            .start(&script)
+            .map_err(|error| crate::judge::console::error_at_line(line, field, &error))?;
     }
     Ok(())
 }

@@ -8,7 +8,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::lesson::{Step, fingerprint_of};
+use crate::format::lesson::{Step, fingerprint_of};
 use crate::saved::Extra;
 use crate::{Lesson, Saved};
 
@@ -181,7 +181,7 @@ fn outline(lesson: &Lesson) -> Vec<StepOutline> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::{Text, WrongWay};
+    use crate::format::lesson::{Text, WrongWay};
     use crate::saved::SavedStep;
 
     const TEXT: &str = "---\ntitle: T\n---\n```start\nUse-LabPreset empty\n```\n## S\n```question\nWhy?\n- [x] A\n- [ ] B\n  No.\n```\n";

@@ -7,8 +7,8 @@ use lab_kernel::SimDuration;
 use lab_session::Session;
 
 use crate::Attempt;
-use crate::check::Checker;
-use crate::lesson::Step;
+use crate::format::lesson::Step;
+use crate::judge::check::Checker;
 use crate::selftest::CHECK_INTERVALS;
 
 /// The solution is tried at once and after a while, because a learner needs time, in which a stray action may take effect.
@@ -106,7 +106,8 @@ impl Attempt {
     /// The lab at the moment when the solution has passed this step, if it does from this start.
     fn solved(&self, step: &Step, start: &Session, pause: SimDuration) -> Option<Session> {
         let script = self.checker_from(start, start).fill(step.solving_script()?).ok()?;
-        let script = if step.solution.is_some() { script } else { crate::attempt::without_last_wait(script) };
+        let script =
+            if step.solution.is_some() { script } else { crate::judge::attempt::without_last_wait(script) };
         let mut lab = start.clone();
         lab.advance_by(pause);
         self.console.run("solution", &script, &mut lab).ok()?;

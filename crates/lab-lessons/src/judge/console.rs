@@ -6,9 +6,9 @@ use std::rc::Rc;
 use lab_session::Session;
 use lab_shell::{ErrorRecord, Gap, IsOver, Item, Outcome, Shell};
 
-use crate::allowance::Edition;
-use crate::journal::RecordedLines;
-use crate::lesson::{Lesson, LessonError, Text};
+use crate::format::lesson::{Lesson, LessonError, Text};
+use crate::judge::allowance::Edition;
+use crate::judge::journal::RecordedLines;
 
 /// A script is aborted after this many slices of work. A lesson may come from anyone's link, and must not hang the
 /// page.

@@ -14,7 +14,7 @@ use lab_world::timing::DISK_TIMEOUT;
 use lab_world::{Command, Event, World};
 
 use super::{Checker, Verdict};
-use crate::allowance;
+use crate::judge::allowance;
 
 impl Checker<'_> {
     /// The longest downtime in this step, with the name of its VM or service. A VM that was switched off or deleted

@@ -3,7 +3,7 @@ use std::rc::Rc;
 use lab_session::Session;
 use lab_shell::Shell;
 
-use crate::allowance::Edition;
+use crate::judge::allowance::Edition;
 use crate::selftest::run_until_passed;
 use crate::{Attempt, Card, Lesson, Member, Phase, Saved};
 

@@ -7,10 +7,11 @@ use std::collections::BTreeMap;
 
 use lab_session::link::{LinkError, Part};
 
-use crate::allowance::Edition;
 use crate::exam::Exam;
+use crate::judge::allowance::Edition;
+use crate::saved::outline;
 use crate::saved::{Extra, SavedStep};
-use crate::{Lesson, Saved, SolutionCost, course, outline};
+use crate::{Lesson, Saved, SolutionCost, course};
 
 /// Far more than a course has. Without a limit, a short link could ask for hours of marking.
 const MOST_ATTEMPTS: usize = 1_000;
