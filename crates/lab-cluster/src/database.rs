@@ -5,24 +5,30 @@
 //! the old one, a partition needs the majority of both. Without that, a cut in the middle of zeroing votes could
 //! leave two partitions that both believe in their majority.
 
+pub(crate) mod batch;
+pub(crate) mod groups;
+pub(crate) mod index;
+pub(crate) mod replication;
+pub(crate) mod resync;
+
 use lab_kernel::SimTime;
 use lab_units::map::Map;
 use lab_units::{
     Bytes, CsvId, GroupId, LunId, Name, NetworkId, NodeId, NodeSet, VmId, Votes, WindowsVersion,
 };
 
-use crate::affinity::{Affinity, RuleChange};
-use crate::built_in::{BuiltIn, BuiltInAction, BuiltInGroup};
+use crate::database::groups::Groups;
 use crate::deadline::Deadline;
-use crate::fault_domains::{DomainChange, Domains};
-use crate::group_sets::{SetChange, Sets};
-use crate::groups::Groups;
 use crate::network::{InterfaceState, NetworkState};
 use crate::policy::{DrainPlan, Policy, Setting};
 use crate::property::{Properties, Property};
 use crate::quorum::WitnessHealth;
+use crate::roles::affinity::{Affinity, RuleChange};
+use crate::roles::built_in::{BuiltIn, BuiltInAction, BuiltInGroup};
+use crate::roles::fault_domains::{DomainChange, Domains};
+use crate::roles::group_sets::{SetChange, Sets};
+use crate::roles::start::Wait;
 use crate::rules::rules;
-use crate::start::Wait;
 use crate::tasks::Task;
 
 /// The id of "Cluster Group" in a database made by [`Database::new`].

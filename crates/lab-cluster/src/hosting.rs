@@ -18,11 +18,11 @@ use std::sync::Arc;
 use lab_units::map::{Map, Set};
 use lab_units::{GroupId, LunId, NodeId, VmId};
 
+use crate::database::index::{RANKS, start_rank};
 use crate::database::{Change, Group, GroupKind, GroupState};
 use crate::hosting::colocated::ColocatedVm;
 use crate::hosting::migration::Incoming;
 use crate::hosting::service::ServiceOrder;
-use crate::index::{RANKS, start_rank};
 use crate::io::{ClusterEvent, DiskCommand, MoveKind, Output, VmFailure, VmOrder, VmReport};
 use crate::message::{Message, Request};
 use crate::running::{Derived, Running, log_event};

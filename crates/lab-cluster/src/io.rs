@@ -53,7 +53,7 @@ pub enum Input {
     /// The memory available for clustered VMs on this host, after subtracting its other VMs.
     Memory(Bytes),
     /// What its VMs use beyond the startup memory of the clustered ones.
-    MemoryUse(Box<crate::balance::MemoryUse>),
+    MemoryUse(Box<crate::roles::balance::MemoryUse>),
     /// The clustered disks that this host cannot reach, whenever that has changed.
     UnreachableDisks(Vec<LunId>),
     /// The service manager of this machine reports.

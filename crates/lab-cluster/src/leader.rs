@@ -3,19 +3,19 @@
 use lab_units::map::Map;
 use lab_units::{Bytes, GroupId, LunId, NodeId, NodeSet, OrderBy, VmId};
 
-use crate::balance::Balancer;
+use crate::database::index::start_rank;
 use crate::database::{Change, Group, GroupKind, GroupState, Wanted};
-use crate::failback::Failbacks;
-use crate::index::start_rank;
 use crate::io::{ClusterEvent, Output};
 use crate::leave::Departures;
-use crate::load::Load;
 use crate::message::{Message, Request};
-use crate::moves::Moves;
 use crate::orders::Order;
-use crate::placement::Placement;
+use crate::roles::balance::Balancer;
+use crate::roles::failback::Failbacks;
+use crate::roles::load::Load;
+use crate::roles::moves::Moves;
+use crate::roles::placement::Placement;
+use crate::roles::start::Wait;
 use crate::running::{Derived, Running, log_event};
-use crate::start::Wait;
 use crate::votes::VoteChanges;
 
 /// State that only the leader has. It ends with the view.
@@ -216,7 +216,7 @@ impl Running {
         let joined = std::mem::take(&mut self.joined);
         if !joined.is_empty() {
             self.plan_failback_to_joined(joined);
-            self.request_balancing(crate::balance::ON_JOIN);
+            self.request_balancing(crate::roles::balance::ON_JOIN);
         }
         if let Some(leader) = &mut self.leader {
             leader.is_cold = false;

@@ -9,10 +9,10 @@ use lab_units::{GroupId, NodeId, NodeSet};
 use crate::database::{Change, Database, Drain, Group, GroupKind, GroupState, Wanted};
 use crate::io::{ClusterEvent, MoveKind, Output, StopReason};
 use crate::message::{Message, Request};
-use crate::placement::{Occasion, may_own};
 use crate::policy::DrainPlan;
 use crate::property::Property;
 use crate::quorum::{Verdict, tally};
+use crate::roles::placement::{Occasion, may_own};
 use crate::running::{Running, log_event};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

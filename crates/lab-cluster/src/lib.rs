@@ -23,69 +23,42 @@
 //!
 //! `Running` is the state of the service process. It has these parts, and only the module of a part can write to it:
 //! `membership` (regroups and views), `witness`, `hosting` (the groups on this node), `disks`, `moves`, `votes`,
-//! `leave` and `leader`. See also [`quorum`] (vote arithmetic), [`arbitration`], `replication`, `orders`,
-//! `tasks`, `resync` and [`rules`](mod@rules) (differences between versions). For where and when a role runs, see `placement`,
-//! `start`, `preempt`, `balance`, `failback`, `group_sets` and `fault_domains`.
+//! `leave` and `leader`. See also [`quorum`] (vote arithmetic), [`database`], `storage`, `orders`, `tasks`,
+//! [`rules`](mod@rules) (differences between versions) and [`roles`] (where and when a role runs).
 
-mod affinity;
-pub mod arbitration;
-pub mod balance;
-mod batch;
-mod built_in;
-mod clique;
-mod cold_start;
-mod csv_spread;
 pub mod database;
 pub mod deadline;
 mod digest;
-mod disk_reach;
-mod disks;
 mod event;
-mod failback;
-mod failover;
-mod fault_domains;
-mod group_sets;
-mod groups;
 mod hosting;
-mod index;
 mod io;
 mod leader;
 mod leave;
-mod load;
 mod membership;
 pub mod message;
-mod moves;
 pub mod network;
 mod orders;
-mod placement;
 pub mod policy;
-mod preempt;
 pub mod property;
 pub mod quorum;
-mod replication;
 mod reports;
-mod resync;
+pub mod roles;
 pub mod rules;
 mod running;
 pub mod service;
 pub mod settings;
-mod start;
+mod storage;
 mod tasks;
 mod votes;
 mod witness;
 
-pub use affinity::{Affinity, AffinityRule, RuleChange, RuleType};
-pub use arbitration::{RESERVATION, key_of, node_of};
-pub use batch::Batch;
-pub use built_in::{BuiltIn, BuiltInAction, BuiltInGroup};
+pub use database::batch::Batch;
+pub use database::groups::Groups;
 pub use database::{
     CORE_GROUP, Change, Database, Drain, Group, GroupKind, GroupState, NodeEntry, Tag, Tenant, VoteConfig,
     Wanted, Witness,
 };
 pub use deadline::Deadline;
-pub use fault_domains::{Domain, DomainChange, DomainKind, Domains};
-pub use group_sets::{GroupSet, SetChange, Sets, Startup};
-pub use groups::Groups;
 pub use hosting::service::{ServiceOrder, ServiceReport};
 pub use io::{
     ClusterEvent, DiskCommand, DiskReply, Input, MoveKind, Output, Phase, ShareCommand, ShareReply,
@@ -94,13 +67,18 @@ pub use io::{
 pub use message::{Install, Message, Report, Request};
 pub use network::{Adapter, Adapters, InterfaceState, NetworkState};
 pub use orders::{Order, OrderSubject};
-pub use placement::{Criterion, Occasion, Placement, Verdict};
 pub use policy::{DrainPlan, Failback, Policy, Setting};
 pub use property::{Hardware, Heartbeat, Properties, Property};
 pub use quorum::{Reason, WitnessHealth, deciding_rule};
+pub use roles::affinity::{Affinity, AffinityRule, RuleChange, RuleType};
+pub use roles::built_in::{BuiltIn, BuiltInAction, BuiltInGroup};
+pub use roles::fault_domains::{Domain, DomainChange, DomainKind, Domains};
+pub use roles::group_sets::{GroupSet, SetChange, Sets, Startup};
+pub use roles::placement::{Criterion, Occasion, Placement, Verdict};
+pub use roles::start::{Decision, Wait};
 pub use rules::host::{HostRules, host_rules, may_be_mixed};
 pub use rules::tools::tool_rules;
 pub use rules::{Rules, rules};
 pub use service::ClusterService;
-pub use start::{Decision, Wait};
+pub use storage::arbitration::{RESERVATION, key_of, node_of};
 pub use tasks::Task;

@@ -1,5 +1,6 @@
 //! Membership: the view that this node is in, and the regroups that replace it.
 
+pub(crate) mod clique;
 mod install;
 mod regroup;
 

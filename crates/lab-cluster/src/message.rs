@@ -2,7 +2,7 @@ use std::sync::Arc;
 
 use lab_units::{Bytes, GroupId, LunId, NodeId, NodeSet, VmId};
 
-use crate::batch::Batch;
+use crate::database::batch::Batch;
 use crate::database::{Database, GroupState, Tag};
 use crate::io::{MoveKind, VmFailure};
 use crate::network::Heard;
@@ -71,7 +71,7 @@ pub enum Request {
     /// The sender has this much memory for VMs of the cluster.
     Memory(Bytes),
     /// What its VMs use beyond the startup memory of the clustered ones.
-    MemoryUse(Box<crate::balance::MemoryUse>),
+    MemoryUse(Box<crate::roles::balance::MemoryUse>),
     /// The clustered disks that the sender cannot reach.
     UnreachableDisks(Vec<LunId>),
     /// The protected network of a VM is disconnected on the sender, and connected on these nodes.

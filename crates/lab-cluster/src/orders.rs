@@ -2,16 +2,16 @@
 
 use lab_units::{GroupId, Name, NodeId, NodeSet, VmId, WindowsVersion};
 
-use crate::affinity::RuleChange;
-use crate::built_in::{BuiltIn, BuiltInAction};
 use crate::database::{CORE_GROUP, Change, Drain, Group, GroupKind, GroupState, Wanted, Witness};
-use crate::fault_domains::DomainChange;
-use crate::group_sets::SetChange;
 use crate::io::{ClusterEvent, MoveKind, Output};
 use crate::message::Message;
-use crate::placement::possible_among;
 use crate::policy::{DrainPlan, Failback, Setting};
 use crate::property::Property;
+use crate::roles::affinity::RuleChange;
+use crate::roles::built_in::{BuiltIn, BuiltInAction};
+use crate::roles::fault_domains::DomainChange;
+use crate::roles::group_sets::SetChange;
+use crate::roles::placement::possible_among;
 use crate::running::{Running, log_event};
 
 /// An administrator's order to a running cluster.

@@ -7,11 +7,9 @@ use lab_kernel::SimDuration;
 use lab_units::map::Map;
 use lab_units::{Bytes, GroupId, LunId, NodeId, NodeSet, VmId, WindowsVersion};
 
+use crate::database::replication::Replica;
 use crate::database::{Database, Tag};
 use crate::deadline::DeadlineTimers;
-use crate::disks::Disks;
-use crate::failover::FailureHistory;
-use crate::group_sets::StartTimers;
 use crate::hosting::Hosting;
 use crate::io::{ClusterEvent, Input, Output, StartMode, StopReason, Timer, VmFailure};
 use crate::leader::Leader;
@@ -19,8 +17,10 @@ use crate::membership::Membership;
 use crate::message::{Message, Report, Request};
 use crate::network::Networks;
 use crate::orders::Order;
-use crate::replication::Replica;
+use crate::roles::failover::FailureHistory;
+use crate::roles::group_sets::StartTimers;
 use crate::rules::{Rules, rules};
+use crate::storage::disks::Disks;
 use crate::witness::WitnessClient;
 
 /// The state of a running service. Only `db` outlives the process.
@@ -41,7 +41,7 @@ pub(crate) struct Running {
     /// This host's memory for clustered VMs, if known.
     pub(crate) memory: Option<Bytes>,
     /// What its VMs use beyond that, if known.
-    pub(crate) memory_use: Option<crate::balance::MemoryUse>,
+    pub(crate) memory_use: Option<crate::roles::balance::MemoryUse>,
     pub(crate) unreachable_disks: Vec<LunId>,
     /// The VMs that a backup has locked, on any node.
     pub(crate) locked_vms: Vec<VmId>,

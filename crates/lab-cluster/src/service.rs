@@ -15,8 +15,8 @@ use crate::io::{ClusterEvent, Input, Output, Phase, StartMode, StopReason, Timer
 use crate::membership::View;
 use crate::message::Message;
 use crate::network::{Adapters, Heard, Hearing};
-use crate::placement::{Occasion, Placement};
 use crate::quorum::WitnessHealth;
+use crate::roles::placement::{Occasion, Placement};
 use crate::running::Running;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -13,7 +13,6 @@ use std::sync::Arc;
 use lab_units::scsi::ScsiStatus;
 use lab_units::{LunId, NodeId, NodeSet};
 
-use crate::arbitration::{ArbitrationStep, Reservation, UNIT_ATTENTION, key_of};
 use crate::database::{CORE_GROUP, Change, Database, Tag, Wanted, Witness};
 use crate::io::{ClusterEvent, DiskCommand, DiskReply, Output, ShareCommand, ShareReply, StopReason, Timer};
 use crate::message::Message;
@@ -21,6 +20,7 @@ use crate::policy::{Policy, Setting};
 use crate::quorum::{Verdict, WitnessHealth, tally};
 use crate::rules::timing;
 use crate::running::{Running, log_event, set_timer};
+use crate::storage::arbitration::{ArbitrationStep, Reservation, UNIT_ATTENTION, key_of};
 
 /// This node's use of the witness, and its knowledge of the other nodes' attempts.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -58,14 +58,14 @@ const SUITES: [Suite; 8] = [
     Suite {
         area: "arbitration",
         package: "lab-cluster",
-        files: &["arbitration.rs"],
+        files: &["storage/arbitration.rs"],
         program: "--lib",
         tests: &["arbitration::"],
     },
     Suite {
         area: "arbitration",
         package: "lab-cluster",
-        files: &["witness.rs", "disks.rs"],
+        files: &["witness.rs", "storage/disks.rs"],
         program: "--test=all",
         tests: &["arbitration::", "witness::", "disks::", "votes::", "on_disk::a_late_report"],
     },

@@ -14,12 +14,12 @@
 
 use lab_units::{GroupId, LunId, NodeId, VmId};
 
-use crate::arbitration::key_of;
 use crate::database::{Change, Group, GroupKind, GroupState, Tenant, Wanted};
 use crate::hosting::LocalState;
 use crate::io::{DiskCommand, Output, VmFailure, VmOrder, VmReport};
 use crate::message::Request;
 use crate::running::Running;
+use crate::storage::arbitration::key_of;
 
 /// The local state of a VM that shares a group with its disks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

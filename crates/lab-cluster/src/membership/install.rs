@@ -5,11 +5,11 @@ use std::sync::Arc;
 use lab_units::{NodeId, NodeSet};
 
 use crate::database::{Database, GroupState, NodeEntry, Tag};
-use crate::failover::FailureHistory;
 use crate::io::{ClusterEvent, Output, StopReason, Timer};
 use crate::membership::{Stage, View, forced_epoch, is_forced_epoch};
 use crate::message::{Install, Message};
 use crate::quorum::{Tally, Verdict, tally};
+use crate::roles::failover::FailureHistory;
 use crate::rules::timing;
 use crate::running::{Running, broadcast, log_event, set_timer};
 

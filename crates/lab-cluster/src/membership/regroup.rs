@@ -19,9 +19,9 @@ use std::sync::Arc;
 
 use lab_units::{NodeId, NodeSet};
 
-use crate::clique::{Ranking, best_clique};
 use crate::database::Tag;
 use crate::io::{ClusterEvent, Output, StopReason, Timer};
+use crate::membership::clique::{Ranking, best_clique};
 use crate::membership::{Regroup, Stage, generation};
 use crate::message::{Install, Message, Report};
 use crate::reports::Reports;

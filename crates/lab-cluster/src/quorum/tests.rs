@@ -5,7 +5,7 @@ use lab_units::{LunId, Name, WindowsVersion};
 
 use super::*;
 use crate::database::{Change, Witness};
-use crate::fault_domains::{DomainChange, DomainKind};
+use crate::roles::fault_domains::{DomainChange, DomainKind};
 
 struct Cluster {
     db: Database,

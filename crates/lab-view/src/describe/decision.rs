@@ -1,6 +1,6 @@
 //! The leader's decisions about a role. The caller adds the field `group`.
 
-use lab_cluster::balance::Step;
+use lab_cluster::roles::balance::Step;
 use lab_cluster::{Decision, Wait};
 use lab_world::World;
 

@@ -1,7 +1,7 @@
 //! Reports a host's own state to its cluster service: the adapters, as NetFT would, the disks that it cannot reach, and
 //! the memory available for clustered VMs, as the hypervisor would.
 
-use lab_cluster::balance::MemoryUse;
+use lab_cluster::roles::balance::MemoryUse;
 use lab_cluster::{Adapter, Adapters, CORE_GROUP, Input};
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::{Bytes, HostId, LunId, NetworkId, NicId, VmId};

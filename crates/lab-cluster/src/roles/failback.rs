@@ -6,10 +6,10 @@ use lab_units::{GroupId, NodeId, NodeSet};
 use crate::database::{Change, Group, GroupKind, GroupState};
 use crate::io::{ClusterEvent, Output};
 use crate::leave::EvacuationCause;
-use crate::placement::may_own;
 use crate::policy::{Failback, Setting};
+use crate::roles::placement::may_own;
+use crate::roles::start::Decision;
 use crate::running::{Running, log_event};
-use crate::start::Decision;
 use crate::tasks::Task;
 
 impl Group {
@@ -61,7 +61,7 @@ impl Running {
                 group.fails_back() && group.window().is_some_and(|(start, _)| start == hour)
             });
         }
-        self.request_balancing(crate::balance::ALWAYS);
+        self.request_balancing(crate::roles::balance::ALWAYS);
     }
 
     fn plan_failback(&mut self, nodes: NodeSet, is_due: &dyn Fn(&Group) -> bool) {

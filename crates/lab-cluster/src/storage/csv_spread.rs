@@ -2,11 +2,11 @@
 
 use lab_units::{GroupId, NodeId, NodeSet};
 
-use crate::affinity::RuleType;
 use crate::database::{GroupKind, GroupState};
 use crate::io::{MoveKind, Output};
-use crate::placement::may_own;
 use crate::property::Property;
+use crate::roles::affinity::RuleType;
+use crate::roles::placement::may_own;
 use crate::running::Running;
 
 impl Running {

@@ -7,8 +7,8 @@ use lab_units::{GroupId, Name};
 use crate::database::{Change, GroupState};
 use crate::io::{ClusterEvent, Output, Timer};
 use crate::property::Property;
+use crate::roles::start::{Decision, Wait};
 use crate::running::{Running, log_event, set_timer};
-use crate::start::{Decision, Wait};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct GroupSet {

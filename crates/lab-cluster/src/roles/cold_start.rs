@@ -9,11 +9,11 @@ use lab_units::{GroupId, NodeId, NodeSet};
 use crate::database::{CORE_GROUP, Change, Group, GroupState, Wanted};
 use crate::deadline::Deadline;
 use crate::io::{ClusterEvent, Output};
-use crate::placement::{Occasion, may_own};
 use crate::policy::Setting;
 use crate::property::Property;
+use crate::roles::placement::{Occasion, may_own};
+use crate::roles::start::{Decision, Wait};
 use crate::running::{Running, log_event};
-use crate::start::{Decision, Wait};
 
 impl Running {
     /// Leader of the first view: starts a deadline for each home node that has not joined yet.

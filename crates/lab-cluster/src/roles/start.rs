@@ -6,7 +6,7 @@ use lab_units::{Bytes, GroupId, NodeId, OrderBy};
 
 use crate::database::{Change, Group, GroupState, Wanted};
 use crate::io::{ClusterEvent, MoveKind, Output, VmFailure};
-use crate::placement::{Criterion, Occasion, Placement, may_own};
+use crate::roles::placement::{Criterion, Occasion, Placement, may_own};
 use crate::running::{Running, log_event};
 
 /// Why the cluster holds back a role that should be online.
@@ -40,7 +40,7 @@ pub enum Decision {
     /// It goes back to this node (1154).
     FailsBack(NodeId),
     /// It moves to balance the load.
-    Balanced(crate::balance::Step),
+    Balanced(crate::roles::balance::Step),
     /// It moves to this node because its network is lost (1255).
     NetworkCritical(NodeId),
     /// Its network is back, so its queued move is cancelled.

@@ -7,8 +7,8 @@ use lab_units::{Bytes, GroupId, NodeId};
 use crate::database::{Change, Group, GroupState};
 use crate::io::{ClusterEvent, Output};
 use crate::property::Property;
+use crate::roles::start::{Decision, Wait};
 use crate::running::{Running, log_event};
-use crate::start::{Decision, Wait};
 
 impl Running {
     /// The group may preempt roles below this priority.

@@ -7,7 +7,7 @@ use crate::database::{CORE_GROUP, Change, Database, GroupKind, GroupState, Wante
 use crate::deadline::Deadline;
 use crate::io::{ClusterEvent, MoveKind, Output, VmFailure};
 use crate::message::Message;
-use crate::placement::{Occasion, may_own};
+use crate::roles::placement::{Occasion, may_own};
 use crate::running::{Running, log_event};
 use crate::tasks::Task;
 

@@ -13,12 +13,12 @@ use lab_units::map::{Map, Set};
 use lab_units::scsi::ScsiStatus;
 use lab_units::{GroupId, LunId, NodeId, NodeSet};
 
-use crate::arbitration::{ArbitrationStep, RESERVATION, Reservation, UNIT_ATTENTION, key_of};
 use crate::database::{GroupKind, GroupState};
 use crate::hosting::LocalState;
 use crate::io::{ClusterEvent, DiskCommand, DiskReply, Output, Timer, VmFailure};
 use crate::rules::timing;
 use crate::running::{Running, log_event, set_timer};
+use crate::storage::arbitration::{ArbitrationStep, RESERVATION, Reservation, UNIT_ATTENTION, key_of};
 
 /// This node's reservations and keys on data disks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -9,10 +9,10 @@ use lab_units::{Bytes, GroupId, NodeId, NodeSet, VmId};
 use crate::database::Group;
 use crate::io::{ClusterEvent, MoveKind, Output};
 use crate::message::Request;
-use crate::placement::Occasion;
 use crate::property::Property;
+use crate::roles::placement::Occasion;
+use crate::roles::start::Decision;
 use crate::running::{Running, log_event};
-use crate::start::Decision;
 
 /// One move of the balancer's plan. Loads are in percent, before the move.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -196,8 +196,9 @@ impl Running {
         // A VM whose demand keeps changing would be moved back and forth.
         let left = self.leader.as_ref().and_then(|leader| leader.balancer.relieved.get(&id).copied());
         let excluded = excluded.or(left.unwrap_or_default());
-        let nodes =
-            crate::placement::possible_among(group, self.candidates()).minus(excluded).without(group.owner);
+        let nodes = crate::roles::placement::possible_among(group, self.candidates())
+            .minus(excluded)
+            .without(group.owner);
         nodes
             .iter()
             .filter(|node| {

@@ -9,8 +9,8 @@ use lab_units::{GroupId, Name, NodeId, NodeSet};
 use crate::database::Database;
 use crate::io::{MoveKind, Output};
 use crate::leave::EvacuationCause;
-use crate::placement::{Occasion, possible_among};
 use crate::property::Property;
+use crate::roles::placement::{Occasion, possible_among};
 use crate::running::Running;
 use crate::tasks::Task;
 

@@ -3,7 +3,7 @@
 use lab_units::{GroupId, Name, NodeId, NodeSet};
 
 use crate::database::CORE_GROUP;
-use crate::placement::Criterion;
+use crate::roles::placement::Criterion;
 
 /// The kinds of fault domain, the largest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use lab_units::{NodeId, NodeSet};
 
+use crate::database::index::Pending;
 use crate::database::{Change, Database, Group, GroupKind};
-use crate::index::Pending;
 
 /// Changes in order.
 ///

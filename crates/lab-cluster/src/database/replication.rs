@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use lab_units::{GroupId, NodeId, NodeSet};
 
-use crate::batch::Batch;
+use crate::database::batch::Batch;
+use crate::database::index::{Owned, Pending};
 use crate::database::{Change, Database, Drain, GroupState, Tag};
-use crate::index::{Owned, Pending};
 use crate::io::{ClusterEvent, Output, VmOrder};
 use crate::message::Message;
 use crate::running::{Derived, Running, log_event};

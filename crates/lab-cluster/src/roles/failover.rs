@@ -18,10 +18,10 @@ use lab_units::{GroupId, NodeId, NodeSet, VmId};
 use crate::database::{Change, Group, GroupState, Wanted};
 use crate::io::{ClusterEvent, MoveKind, Output, Timer, VmFailure};
 use crate::message::Message;
-use crate::placement::Occasion;
 use crate::policy::Setting;
+use crate::roles::placement::Occasion;
+use crate::roles::start::{Decision, Wait};
 use crate::running::{Running, log_event, set_timer};
-use crate::start::{Decision, Wait};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct FailureHistory(Map<GroupId, Failures>);

@@ -1,0 +1,15 @@
+//! Where and when a role runs: placement, start, failover, moves and the rules that limit them.
+
+pub(crate) mod affinity;
+pub mod balance;
+pub(crate) mod built_in;
+pub(crate) mod cold_start;
+pub(crate) mod failback;
+pub(crate) mod failover;
+pub(crate) mod fault_domains;
+pub(crate) mod group_sets;
+pub(crate) mod load;
+pub(crate) mod moves;
+pub(crate) mod placement;
+pub(crate) mod preempt;
+pub(crate) mod start;
