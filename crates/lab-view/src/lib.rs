@@ -1,28 +1,20 @@
 //! Plain projections of a lab, which callers compare and draw. They change nothing and know no HTML.
 
 pub mod availability;
-pub mod cable;
-pub mod choice;
-pub mod client;
 pub mod cloud;
 pub mod cluster;
 pub mod command;
 pub mod compare;
+mod compute;
 pub mod contacts;
-pub mod converged;
 mod describe;
 pub mod explain;
-pub mod hosts;
-pub mod link;
 pub mod mark;
 pub mod matrix;
-pub mod migration;
-pub mod moves;
+mod network;
 pub mod object;
-pub mod placement;
 pub mod proof;
 pub mod record;
-pub mod roles;
 pub mod rules;
 pub mod san;
 pub mod service;
@@ -31,5 +23,7 @@ pub mod storage;
 pub mod story;
 pub mod text;
 pub mod versions;
-pub mod vm;
 pub mod weak_point;
+
+pub use compute::{choice, hosts, migration, moves, placement, roles, vm};
+pub use network::{cable, client, converged, link};
