@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::features::course;
 use crate::features::workshop::{author, make_set, mark};
 use crate::platform::dom;
-use crate::state::lesson_set;
+use crate::state::course::lesson_set;
 use crate::state::route::Subpage;
 
 thread_local! { static SHOWN: RefCell<Option<AppHandle<Frame>>> = const { RefCell::new(None) }; }

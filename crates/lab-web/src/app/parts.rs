@@ -15,11 +15,11 @@ use crate::features::workshop::mark::opened_link;
 use crate::features::{import, lesson};
 use crate::platform::dom;
 use crate::state::console::ConsoleShell;
+use crate::state::course::short_address::Resolving;
 use crate::state::lab::Lab;
 use crate::state::opening::{self, EnterLab, EnterRun};
 use crate::state::page::Page;
 use crate::state::route::{Route, Subpage};
-use crate::state::short_address::Resolving;
 use crate::widget::button::Reason;
 
 /// A part could not be fetched. The next request retries.
@@ -109,7 +109,7 @@ entries! {
     editor: open_files -> OpenFiles = editor::open_files_at_prompt;
     editor: editor_panel -> DrawPiece = panels::draw_editor;
     lessons: lessons -> OpenLesson = with_late(open_lesson);
-    address: short_address -> fn(String) -> Resolving = crate::state::short_address::resolve;
+    address: short_address -> fn(String) -> Resolving = crate::state::course::short_address::resolve;
     lessons: take_over -> TakeOver = with_late(lesson::take_over);
     lessons: openings -> fn() -> Vec<(&'static str, String)> = with_late(lesson::course_openings);
     pages: pages -> ShowPage = with_late(crate::app::pages::show);

@@ -13,14 +13,14 @@ use lab_world::preset::{GuestStorage, Preset, WitnessKind};
 use lab_world::{Command, Event, Refusal, World};
 use yew::prelude::*;
 
-use super::branches::ComparedBranch;
 use super::console::Console;
 use super::object::ObjectRef;
-use super::quorum_matrix::Exploration;
 use super::route::Route;
 use super::seek::{self, Step};
 use super::store::{Store, use_store, use_watch};
 use super::ui::PauseOn;
+use super::what_if::branches::ComparedBranch;
+use super::what_if::quorum_matrix::Exploration;
 use crate::platform::job::{Slice, Slices};
 use crate::platform::pump;
 use crate::widget::button::Reason;
@@ -53,9 +53,9 @@ pub struct Lab {
     pub subject: Option<VmId>,
     /// The quorum matrix, if it was requested.
     pub exploration: Exploration,
-    pub lesson: Option<Rc<dyn crate::state::lesson::LessonHandle>>,
+    pub lesson: Option<Rc<dyn crate::state::course::lesson::LessonHandle>>,
     /// The downtime that each failure causes each service.
-    pub(crate) failure_table: Option<crate::state::failure_table::FailureTable>,
+    pub(crate) failure_table: Option<crate::state::what_if::failure_table::FailureTable>,
     /// The branch that was last chosen to compare with; see [`Lab::compared_branch`].
     pub(crate) compared_branch: Option<Rc<ComparedBranch>>,
     /// When the simulation pauses automatically.

@@ -1,30 +1,23 @@
 //! What the features share: the open lab, the selection, the layout, and how they are saved.
 
 pub(crate) mod actions;
-pub(crate) mod attempts;
 pub(crate) mod autosave;
-pub(crate) mod branches;
 pub(crate) mod cluster_address;
 pub mod console;
 pub(crate) mod controls;
+pub(crate) mod course;
 pub(crate) mod downloads;
 pub(crate) mod embed;
-mod failure_table;
 pub(crate) mod hardware;
 pub mod lab;
-pub(crate) mod lesson;
-pub(crate) mod lesson_set;
 pub mod link;
 pub(crate) mod object;
 pub(crate) mod opening;
 pub mod pace;
 pub mod page;
 pub mod panels;
-pub(crate) mod quorum_matrix;
-pub(crate) mod review;
 pub mod route;
 pub mod seek;
-pub(crate) mod short_address;
 pub mod shortcuts;
 pub(crate) mod spaces;
 pub(crate) mod spotlight;
@@ -32,4 +25,5 @@ pub mod store;
 pub mod ui;
 pub(crate) mod version;
 pub(crate) mod view_model;
+pub(crate) mod what_if;
 pub(crate) mod wizards;

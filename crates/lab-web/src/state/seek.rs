@@ -314,7 +314,7 @@ mod tests {
     use yew::Html;
 
     use super::*;
-    use crate::state::lesson::{LessonHandle, Score};
+    use crate::state::course::lesson::{LessonHandle, Score};
     use crate::state::route::Route;
     use crate::widget::button::Reason;
 

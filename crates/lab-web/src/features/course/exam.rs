@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use super::stop::{Stop, begun};
 use crate::platform::pump::wall_ms;
-use crate::state::attempts::{StoredAttempt, attempts_at};
+use crate::state::course::attempts::{StoredAttempt, attempts_at};
 use crate::state::route::{self, Route, Subpage};
 use crate::widget::button::Button;
 use crate::widget::copy::CopyField;

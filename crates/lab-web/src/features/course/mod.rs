@@ -15,9 +15,9 @@ use self::hand_in::HandIn;
 use self::stop::{Progress, Stop};
 use crate::platform::pump::wall_ms;
 use crate::platform::storage;
-use crate::state::attempts::{self, StoredAttempt};
 use crate::state::autosave;
-use crate::state::review::Review;
+use crate::state::course::attempts::{self, StoredAttempt};
+use crate::state::course::review::Review;
 use crate::state::route::Route;
 use crate::widget::question::points;
 

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use lab_lessons::{Lesson, Standing};
 
 use crate::platform::storage;
-use crate::state::attempts::{self, StoredAttempt, attempts_at};
 use crate::state::autosave::FINISHED_LESSONS;
+use crate::state::course::attempts::{self, StoredAttempt, attempts_at};
 
 /// A lesson on the path.
 pub(super) struct Stop {

@@ -7,8 +7,9 @@ use lab_workshop::HandIn;
 use yew::prelude::*;
 
 use super::lesson_state::LessonState;
+use crate::state::course::{attempts, lesson_set};
 use crate::state::lab::Lab;
-use crate::state::{attempts, downloads, lesson_set, page, route};
+use crate::state::{downloads, page, route};
 use crate::widget::hand_in::{HandInForm, seconds_since_1970};
 
 #[derive(PartialEq, Properties)]

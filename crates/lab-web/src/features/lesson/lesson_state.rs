@@ -16,10 +16,10 @@ use super::preview::PreviewState;
 use super::source::CardSource;
 use super::{exam, score, to_reason};
 use crate::platform::pump::wall_ms;
+use crate::state::course::lesson::{LessonHandle, Score};
+use crate::state::course::review;
 use crate::state::lab::Lab;
-use crate::state::lesson::{LessonHandle, Score};
 use crate::state::page::Page;
-use crate::state::review;
 use crate::state::route::Route;
 use crate::widget::button::Reason;
 
@@ -74,7 +74,7 @@ impl LessonState {
     pub(super) fn new(attempt: Attempt, saved: &Saved, lab: &Lab) -> Self {
         Self {
             opened: Saved::of(&attempt, &lab.session).ok(),
-            number: crate::state::lesson_set::place_of(&attempt.lesson)
+            number: crate::state::course::lesson_set::place_of(&attempt.lesson)
                 .map(|place| place.number)
                 .or_else(|| super::progress::number_of(&attempt.lesson)),
             owner: Owner::named(&saved.learner),
@@ -291,7 +291,7 @@ impl CardSource for LessonState {
     }
 
     fn list_of_set(&self) -> Option<String> {
-        crate::state::lesson_set::place_of(&self.lesson()).map(|place| place.list())
+        crate::state::course::lesson_set::place_of(&self.lesson()).map(|place| place.list())
     }
 
     fn about_lab(&self) -> Option<String> {

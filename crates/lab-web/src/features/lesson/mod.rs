@@ -94,7 +94,7 @@ fn lesson_of(saved: &Saved) -> Result<Lesson, Reason> {
     if crate::platform::switches::is_set("hints", "off") {
         lesson.hints = lab_lessons::Hints::Never;
     }
-    lesson.solution_cost = crate::state::lesson_set::solution_cost(&lesson);
+    lesson.solution_cost = crate::state::course::lesson_set::solution_cost(&lesson);
     lesson.panels = crate::state::embed::panels().unwrap_or(lesson.panels);
     Ok(lesson)
 }

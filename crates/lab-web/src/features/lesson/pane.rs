@@ -13,8 +13,8 @@ use super::prose::Prose;
 use super::score;
 use super::source::CardSource;
 use crate::platform::dom;
+use crate::state::course::lesson_set;
 use crate::state::lab::{Lab, use_lab};
-use crate::state::lesson_set;
 use crate::state::page::{Page, current_page};
 use crate::state::store::use_store;
 use crate::state::ui::{Dialog, UiState};
@@ -361,7 +361,7 @@ impl Draw<'_> {
                     }
                     { Button::text(if has_others { "Try another variant" } else { "Do it again" }, onagain).html() }
                 </div>
-                <crate::state::review::Review after={AttrValue::from(attempt.lesson.title.clone())} />
+                <crate::state::course::review::Review after={AttrValue::from(attempt.lesson.title.clone())} />
             </>
         }
     }

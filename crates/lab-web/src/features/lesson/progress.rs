@@ -3,8 +3,8 @@
 use lab_lessons::{Lesson, course};
 
 use crate::platform::storage;
-use crate::state::attempts;
 use crate::state::autosave::FINISHED_LESSONS;
+use crate::state::course::attempts;
 
 /// The name of a lesson in the course. A saved attempt may hold an earlier text of it.
 pub(super) fn name_of(lesson: &Lesson) -> Option<&'static str> {

@@ -5,8 +5,8 @@ use yew::{Html, html};
 
 use super::{lesson_of, open, to_reason};
 use crate::platform::{storage, switches};
-use crate::state::attempts;
 use crate::state::autosave::{SavedLesson, has_refused_attempts, saved_lessons, tab};
+use crate::state::course::attempts;
 use crate::state::lab::Lab;
 use crate::state::page::Page;
 use crate::state::route::{self, Route};

@@ -9,8 +9,8 @@ use yew::Html;
 
 use super::lesson_state::{Request, is_calm};
 use super::pane::Draw;
+use crate::state::course::lesson::LessonHandle;
 use crate::state::lab::Lab;
-use crate::state::lesson::LessonHandle;
 use crate::state::page::Page;
 use crate::widget::button::Reason;
 

@@ -15,7 +15,7 @@ use self::input::{Change, Input};
 use self::job::Status;
 use self::results::Results;
 use super::made_set;
-use crate::state::lesson_set;
+use crate::state::course::lesson_set;
 use crate::widget::button::Button;
 use crate::widget::form::{outcome, value};
 use crate::widget::icon::Icon;

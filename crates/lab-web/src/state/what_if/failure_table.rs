@@ -6,8 +6,8 @@ use lab_shell::mirror;
 use lab_view::service::contrast::{Contrast, Trial};
 use lab_world::Command;
 
-use super::lab::Lab;
 use crate::platform::job::Slice;
+use crate::state::lab::Lab;
 use crate::widget::button::Reason;
 
 /// Calendar entries handled between checks of the wall clock.
@@ -75,7 +75,9 @@ impl Lab {
 
         self.console.mirror(&mirror::show(at));
         let name = self.unused_branch_name(trial.blow.title());
-        self.session.branch_off(&name).map_err(|error| crate::state::branches::branch_refusal(&error))?;
+        self.session
+            .branch_off(&name)
+            .map_err(|error| crate::state::what_if::branches::branch_refusal(&error))?;
         self.console.mirror(&mirror::branch_off(&name));
         trial.commands.iter().try_for_each(|command| self.submit(command.clone()))?;
         self.is_running = true;

@@ -8,8 +8,8 @@ use lab_session::{Entry, Start};
 use lab_units::ClusterId;
 use lab_world::Command;
 
-use super::lab::{Lab, reason};
 use crate::platform::job::Slice;
+use crate::state::lab::{Lab, reason};
 use crate::widget::button::Reason;
 
 /// Calendar entries handled between checks of the wall clock.

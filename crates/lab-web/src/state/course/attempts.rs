@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 
 use lab_lessons::{Lesson, Saved, Standing, course};
 
-use super::autosave::{saved_lessons, sift_removed};
 use super::lesson_set;
-use super::route::Route;
+use crate::state::autosave::{saved_lessons, sift_removed};
+use crate::state::route::Route;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct StoredAttempt {

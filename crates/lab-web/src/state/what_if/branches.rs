@@ -14,8 +14,8 @@ use lab_world::service::Service;
 use lab_world::state::{Migration, MigrationState};
 use lab_world::{Command, World};
 
-use super::lab::{Lab, reason};
-use super::seek::Seek;
+use crate::state::lab::{Lab, reason};
+use crate::state::seek::Seek;
 use crate::widget::button::Reason;
 
 /// The branch that the current one is compared with, played to its end.

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use lab_session::Session;
 use lab_stage::scene::Layer;
 
-use super::lab::Lab;
-use super::route::Route;
+use crate::state::lab::Lab;
+use crate::state::route::Route;
 use crate::widget::button::Reason;
 
 /// Why a preview cannot do something yet.

@@ -7,8 +7,8 @@ use std::rc::Rc;
 
 use lab_lessons::{Lesson, LessonSet, SolutionCost};
 
-use super::route::{self, Route};
 use crate::platform::{browser, dom, storage, switches};
+use crate::state::route::{self, Route};
 
 /// In the site's storage, the link that was opened last. In a tab's, that tab's link.
 const ENTERED: &str = "set";
