@@ -1,34 +1,45 @@
 //! Failures a user can inject: one file each, one line in [`ALL`].
 
 mod active;
-mod array_down;
-mod backup;
-mod deadlock;
-mod directory_down;
-mod dirty_log_full;
-mod dns_denied;
-mod drive_failed;
-mod drive_lost;
-mod drive_slow;
-mod guest_crash;
-mod guest_hung;
 mod moment;
-mod name_deleted;
-mod network_down;
-mod network_flapping;
-mod nic_deaf;
-mod nic_mute;
-mod node_hung;
-mod node_slow;
-mod path_lost;
-mod pool_full;
-mod power_lost;
-mod rack_power_lost;
-mod service_crash;
-mod service_killed;
-mod vm_paused;
-mod vm_stuck;
-mod witness_lost;
+
+mod cluster {
+    pub(super) mod directory_down;
+    pub(super) mod dns_denied;
+    pub(super) mod name_deleted;
+    pub(super) mod witness_lost;
+}
+mod host {
+    pub(super) mod node_hung;
+    pub(super) mod node_slow;
+    pub(super) mod power_lost;
+    pub(super) mod rack_power_lost;
+    pub(super) mod service_killed;
+}
+mod network {
+    pub(super) mod network_down;
+    pub(super) mod network_flapping;
+    pub(super) mod nic_deaf;
+    pub(super) mod nic_mute;
+}
+mod storage {
+    pub(super) mod array_down;
+    pub(super) mod dirty_log_full;
+    pub(super) mod drive_failed;
+    pub(super) mod drive_lost;
+    pub(super) mod drive_slow;
+    pub(super) mod path_lost;
+    pub(super) mod pool_full;
+}
+mod vm {
+    pub(super) mod backup;
+    pub(super) mod deadlock;
+    pub(super) mod guest_crash;
+    pub(super) mod guest_hung;
+    pub(super) mod service_crash;
+    pub(super) mod vm_paused;
+    pub(super) mod vm_stuck;
+}
 
 pub use moment::{Armed, Moment};
 
@@ -96,57 +107,57 @@ pub struct Kind {
 
 // Not a static, which would be compiled into the unit tests with all that it calls.
 pub const ALL: &[Kind] = &[
-    array_down::KIND,
-    guest_crash::KIND,
-    power_lost::KIND,
-    network_down::KIND,
-    network_flapping::KIND,
-    nic_deaf::KIND,
-    nic_mute::KIND,
-    node_hung::KIND,
-    node_slow::KIND,
-    path_lost::KIND,
-    pool_full::KIND,
-    service_killed::KIND,
-    witness_lost::KIND,
-    service_crash::KIND,
-    guest_hung::KIND,
-    vm_stuck::KIND,
-    deadlock::KIND,
-    backup::KIND,
-    name_deleted::KIND,
-    dns_denied::KIND,
-    directory_down::KIND,
-    vm_paused::KIND,
-    drive_lost::KIND,
-    drive_failed::KIND,
-    drive_slow::KIND,
-    rack_power_lost::KIND,
-    dirty_log_full::KIND,
+    storage::array_down::KIND,
+    vm::guest_crash::KIND,
+    host::power_lost::KIND,
+    network::network_down::KIND,
+    network::network_flapping::KIND,
+    network::nic_deaf::KIND,
+    network::nic_mute::KIND,
+    host::node_hung::KIND,
+    host::node_slow::KIND,
+    storage::path_lost::KIND,
+    storage::pool_full::KIND,
+    host::service_killed::KIND,
+    cluster::witness_lost::KIND,
+    vm::service_crash::KIND,
+    vm::guest_hung::KIND,
+    vm::vm_stuck::KIND,
+    vm::deadlock::KIND,
+    vm::backup::KIND,
+    cluster::name_deleted::KIND,
+    cluster::dns_denied::KIND,
+    cluster::directory_down::KIND,
+    vm::vm_paused::KIND,
+    storage::drive_lost::KIND,
+    storage::drive_failed::KIND,
+    storage::drive_slow::KIND,
+    host::rack_power_lost::KIND,
+    storage::dirty_log_full::KIND,
 ];
 
 /// A cluster service that hangs.
-pub const NODE_HUNG: &str = node_hung::KIND.name;
+pub const NODE_HUNG: &str = host::node_hung::KIND.name;
 /// A full dirty region log. It ends with a scan of the volume.
-pub const DIRTY_LOG_FULL: &str = dirty_log_full::KIND.name;
+pub const DIRTY_LOG_FULL: &str = storage::dirty_log_full::KIND.name;
 /// A cluster service that reacts late.
-pub const NODE_SLOW: &str = node_slow::KIND.name;
+pub const NODE_SLOW: &str = host::node_slow::KIND.name;
 /// No domain controller answers the nodes (facts: directory §1).
-pub const DIRECTORY_DOWN: &str = directory_down::KIND.name;
+pub const DIRECTORY_DOWN: &str = cluster::directory_down::KIND.name;
 /// The cluster may not write to its DNS zone (facts: directory §1).
-pub const DNS_DENIED: &str = dns_denied::KIND.name;
+pub const DNS_DENIED: &str = cluster::dns_denied::KIND.name;
 /// The cluster's computer object is deleted (facts: directory §1).
-pub const NAME_DELETED: &str = name_deleted::KIND.name;
+pub const NAME_DELETED: &str = cluster::name_deleted::KIND.name;
 /// A backup holds a VM and does not end (facts: space §1).
-pub const BACKUP: &str = backup::KIND.name;
+pub const BACKUP: &str = vm::backup::KIND.name;
 /// A call into the resource of a VM never returns (facts: roles §2).
-pub const DEADLOCK: &str = deadlock::KIND.name;
+pub const DEADLOCK: &str = vm::deadlock::KIND.name;
 /// The worker process of a VM hangs (facts: roles §2).
-pub const VM_STUCK: &str = vm_stuck::KIND.name;
+pub const VM_STUCK: &str = vm::vm_stuck::KIND.name;
 /// The operating system in a VM stops answering (facts: roles §8).
-pub const GUEST_HUNG: &str = guest_hung::KIND.name;
+pub const GUEST_HUNG: &str = vm::guest_hung::KIND.name;
 /// A VM stands still for some seconds (facts: guest-clusters §5).
-pub const VM_PAUSED: &str = vm_paused::KIND.name;
+pub const VM_PAUSED: &str = vm::vm_paused::KIND.name;
 
 /// Faults in which no component is lost, so redundancy does not help. The search for weak points skips them.
 pub const TROUBLE: [&str; 8] =

@@ -1,8 +1,8 @@
 //! The cluster service of a node stops reacting; its kernel driver goes on sending beats.
 
-use super::{FaultTargetKind, Kind};
+use crate::fault::{FaultTargetKind, Kind};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "NodeHung",
     title: "Let the cluster service hang",
     happened: "The cluster service of {it} began to hang.",

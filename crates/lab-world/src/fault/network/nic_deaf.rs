@@ -1,8 +1,8 @@
 //! A NIC receives nothing any more and goes on sending: the others hear a node that does not hear them.
 
-use super::{FaultTargetKind, Kind, links_changed, nothing_to_ask};
+use crate::fault::{FaultTargetKind, Kind, links_changed, nothing_to_ask};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "NicReceiveLost",
     title: "Stop the adapter from receiving",
     happened: "The adapter {it} stopped receiving.",

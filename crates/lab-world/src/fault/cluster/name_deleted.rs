@@ -1,18 +1,18 @@
 //! The cluster's computer object is deleted (facts: directory §1).
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, in_domain, nothing_to_do};
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "NameDeleted",
     title: "Delete its computer object",
     happened: "The computer object of {it} was deleted.",
     about: "Roles run on, but the name, live migrations and a file share witness fail. Restore the object, then repair the name.",
     strikes: FaultTargetKind::Cluster,
     momentary: false,
-    admit: super::in_domain,
+    admit: in_domain,
     inject,
-    clear: super::nothing_to_do,
+    clear: nothing_to_do,
 };
 
 fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {

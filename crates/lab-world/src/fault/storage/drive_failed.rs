@@ -2,9 +2,9 @@
 
 use lab_spaces::DriveFault;
 
-use super::{FaultTargetKind, Kind, nothing_to_ask, set_drive_fault};
+use crate::fault::{FaultTargetKind, Kind, nothing_to_ask, set_drive_fault};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "DriveFailed",
     title: "Fail the drive",
     happened: "The drive {it} failed.",

@@ -3,15 +3,15 @@
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::VmId;
 
-use super::{Fault, FaultTarget, FaultTargetKind, Kind};
 use crate::due::Due;
+use crate::fault::{Fault, FaultTarget, FaultTargetKind, Kind};
 use crate::upkeep::UpkeepDue;
 use crate::world::{Cx, World};
 
 /// Assumed: longer than a threshold of 5 or 10 heartbeats, and shorter than one of 20.
 const PAUSE: SimDuration = SimDuration::from_secs(15);
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "VmPaused",
     title: "Pause it for 15 seconds",
     happened: "{it} was paused for 15 seconds.",

@@ -1,11 +1,11 @@
 //! The log in which a volume tracks its changed regions is full (facts: s2d T3).
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind};
 use crate::refusal::Refusal;
 use crate::spaces::hooks;
 use crate::world::World;
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "DirtyRegionLogFull",
     title: "Fill a volume’s dirty region log",
     happened: "The dirty region log of a volume of {it} filled up.",

@@ -2,11 +2,11 @@
 
 use lab_cluster::StopReason;
 
-use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "ClusterServiceKilled",
     title: "Kill the cluster service",
     happened: "The cluster service of {it} was killed.",

@@ -1,19 +1,19 @@
 //! The cluster may not write to its DNS zone (facts: directory §1).
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask, nothing_to_do};
 use crate::upkeep::NameAction;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "DnsDenied",
     title: "Block the registration of its name",
     happened: "DNS began to refuse the names of {it}.",
     about: "The cluster name fails, and roles with a name of their own do not start. VMs are not affected.",
     strikes: FaultTargetKind::Cluster,
     momentary: false,
-    admit: super::nothing_to_ask,
+    admit: nothing_to_ask,
     inject,
-    clear: super::nothing_to_do,
+    clear: nothing_to_do,
 };
 
 fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {

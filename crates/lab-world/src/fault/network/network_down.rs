@@ -1,10 +1,10 @@
 //! A network's switch fails, which disconnects every host on it.
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "NetworkDown",
     title: "Switch the network off",
     happened: "The network {it} went down.",

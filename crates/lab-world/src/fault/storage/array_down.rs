@@ -1,9 +1,9 @@
 //! A whole array goes down: every LUN on it stops answering.
 
-use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "ArrayDown",
     title: "Switch the array off",
     happened: "The array {it} went down.",

@@ -1,8 +1,8 @@
 //! A NIC sends nothing any more and goes on receiving: the others do not hear a node that hears them.
 
-use super::{FaultTargetKind, Kind, links_changed, nothing_to_ask};
+use crate::fault::{FaultTargetKind, Kind, links_changed, nothing_to_ask};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "NicSendLost",
     title: "Stop the adapter from sending",
     happened: "The adapter {it} stopped sending.",

@@ -1,8 +1,8 @@
 //! The cluster service of a node reacts late to everything; its kernel driver sends its beats in time.
 
-use super::{FaultTargetKind, Kind};
+use crate::fault::{FaultTargetKind, Kind};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "NodeSlow",
     title: "Make the cluster service slow",
     happened: "The cluster service of {it} became slow.",

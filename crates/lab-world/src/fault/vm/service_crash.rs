@@ -3,13 +3,13 @@
 use lab_cluster::{ServiceReport, VmFailure};
 use lab_units::{HostId, ServiceId, VmId};
 
-use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
 use crate::refusal::{GuestRefusal, Refusal};
 use crate::service::ProcessState;
 use crate::upkeep::Check;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "ServiceCrash",
     title: "Crash its service",
     happened: "The service on {it} crashed.",

@@ -1,18 +1,18 @@
 //! The worker process of a VM hangs (facts: roles §2).
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask, nothing_to_do};
 use crate::state::InstanceState;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "VmStuck",
     title: "Hang its worker process",
     happened: "The worker process of {it} began to hang.",
     about: "The VM cannot be moved, and its next start or stop never finishes. The cluster terminates it after PendingTimeout.",
     strikes: FaultTargetKind::Vm,
     momentary: false,
-    admit: super::nothing_to_ask,
-    inject: super::nothing_to_do,
+    admit: nothing_to_ask,
+    inject: nothing_to_do,
     clear,
 };
 

@@ -1,11 +1,11 @@
 //! A guest operating system crashes: its VM stops, its host goes on.
 
-use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
 use crate::event::VmStop;
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "GuestCrash",
     title: "Crash the guest",
     happened: "The guest of {it} crashed.",

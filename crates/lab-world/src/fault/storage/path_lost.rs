@@ -1,9 +1,9 @@
 //! A host loses its paths to all storage; everything else goes on.
 
-use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "StoragePathLost",
     title: "Pull the storage cable",
     happened: "The storage cable of {it} was pulled.",

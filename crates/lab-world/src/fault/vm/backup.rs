@@ -1,16 +1,16 @@
 //! A backup holds a VM and does not end (facts: space §1).
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "BackupRunning",
     title: "Hold it with a backup",
     happened: "A backup that does not end holds {it}.",
     about: "The VM runs but cannot be moved. The checkpoint of the backup grows until the backup ends.",
     strikes: FaultTargetKind::Vm,
     momentary: false,
-    admit: super::nothing_to_ask,
+    admit: nothing_to_ask,
     inject,
     clear,
 };

@@ -3,11 +3,11 @@
 use lab_cluster::Witness;
 use lab_units::ClusterId;
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "WitnessLost",
     title: "Lose the witness",
     happened: "The witness of {it} was lost.",

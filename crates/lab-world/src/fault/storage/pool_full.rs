@@ -1,9 +1,9 @@
 //! Other users fill an array's pool, so its thin LUNs cannot grow.
 
-use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "PoolFull",
     title: "Fill the pool",
     happened: "The pool of {it} became full.",

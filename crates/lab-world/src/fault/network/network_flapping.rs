@@ -3,8 +3,8 @@
 use lab_kernel::{SimDuration, SimTime};
 use lab_units::NetworkId;
 
-use super::{FaultTarget, FaultTargetKind, Kind};
 use crate::due::Due;
+use crate::fault::{FaultTarget, FaultTargetKind, Kind};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
@@ -12,7 +12,7 @@ use crate::world::{Cx, World};
 /// shorter than a service restart.
 const HALF: SimDuration = SimDuration::from_secs(15);
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "NetworkFlapping",
     title: "Make the network unstable",
     happened: "The network {it} became unstable.",

@@ -1,11 +1,11 @@
 //! All nodes in the rack of a host lose their power at once (facts: s2d V4).
 
-use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
 use crate::refusal::Refusal;
 use crate::state::Power;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "RackPowerLost",
     title: "Cut the power of its rack",
     happened: "The power of the rack of {it} was cut.",

@@ -1,10 +1,10 @@
 //! A host loses its power: everything in its memory is gone, and the others get no notice.
 
-use super::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
 use crate::refusal::Refusal;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "HostPowerLost",
     title: "Cut the power",
     happened: "The power of {it} was cut.",

@@ -1,19 +1,19 @@
 //! A call into the resource of a VM never returns (facts: roles §2).
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do, running_role};
 use crate::upkeep::Check;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "ResourceDeadlock",
     title: "Deadlock its resource",
     happened: "The cluster resource of {it} deadlocked.",
     about: "The next health check never returns. After DeadlockTimeout the cluster ends the hosting process, and the role fails.",
     strikes: FaultTargetKind::Vm,
     momentary: false,
-    admit: super::running_role,
+    admit: running_role,
     inject,
-    clear: super::nothing_to_do,
+    clear: nothing_to_do,
 };
 
 fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {

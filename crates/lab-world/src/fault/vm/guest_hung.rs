@@ -1,10 +1,10 @@
 //! The operating system in a VM stops answering (facts: roles §8).
 
-use super::{FaultTarget, FaultTargetKind, Kind};
+use crate::fault::{FaultTarget, FaultTargetKind, Kind};
 use crate::upkeep::Check;
 use crate::world::{Cx, World};
 
-pub(super) const KIND: Kind = Kind {
+pub(crate) const KIND: Kind = Kind {
     name: "GuestHung",
     title: "Hang the guest",
     happened: "The guest of {it} stopped answering.",
