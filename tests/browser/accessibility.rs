@@ -6,7 +6,7 @@ use std::fs;
 use lab_tests::browser::{Site, Tab, in_browser, in_troubled_browser};
 
 use super::helpers::show_panel;
-use super::storage_and_crash::TRAP;
+use crate::saving::storage_and_crash::TRAP;
 
 /// A small laptop.
 const USUAL: (u32, u32) = (1280, 800);

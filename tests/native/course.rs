@@ -111,7 +111,7 @@ fn is_finished_by_buttons(mut play: Play) -> bool {
 fn the_offered_buttons_in_any_order_finish_no_lesson_after_the_third() {
     let is_easy =
         |lesson: &Rc<Lesson>| (1..=lesson.variants).any(|it| is_finished_by_buttons(Play::begin(lesson, it)));
-    let control = Lesson::read(include_str!("../browser/pane.lesson.md")).expect("it is a lesson");
+    let control = Lesson::read(include_str!("../browser/teaching/pane.lesson.md")).expect("it is a lesson");
     assert!(is_easy(&Rc::new(control)), "the test finds the right button among others");
     let easy: Vec<&str> =
         lessons().skip(INTRODUCTORY).filter(|(_, it)| is_easy(it)).map(|(name, _)| name).collect();

@@ -1,6 +1,6 @@
 //! The files that a first visit fetches until lesson 1 takes an answer, or until a figure plays.
 //!
-//! `cargo xtask size` weighs them, and `tests/browser/opening.rs` proves that no other is needed. Fonts and the icon
+//! `cargo xtask size` weighs them, and `tests/browser/teaching/opening.rs` proves that no other is needed. Fonts and the icon
 //! are not among them: nothing waits for those.
 
 /// The name of lesson 1.

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::type_line;
+use crate::helpers::type_line;
 
 const ONE_NODE_OF_THREE: &str = "N1 lost: alive";
 const TWO_NODES_AND_WITNESS: &str = "N1, N2 and the witness lost: dead";

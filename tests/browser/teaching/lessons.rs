@@ -90,9 +90,9 @@ fn a_step_is_taken_by_keys_answers_a_wrong_prediction_and_fits_a_phone_and_doubl
 }
 
 const WITNESS: &str =
-    include_str!("../../crates/lab-lessons/earlier/4ae3de58/240-witness-goes-too.lesson.md");
+    include_str!("../../../crates/lab-lessons/earlier/4ae3de58/240-witness-goes-too.lesson.md");
 const NO_QUORUM: &str =
-    include_str!("../../crates/lab-lessons/earlier/4ae3de58/220-everything-is-down.lesson.md");
+    include_str!("../../../crates/lab-lessons/earlier/4ae3de58/220-everything-is-down.lesson.md");
 
 /// Opens a lesson by its link, and makes the first choice.
 fn begin(tab: &Tab, text: &str, choice: &str) {

@@ -2,7 +2,7 @@
 
 use lab_tests::browser::{Tab, in_browser, in_troubled_browser};
 
-use super::helpers::{broken, cut_power, link_of, stored, type_line, wait_for_no_power};
+use crate::helpers::{broken, cut_power, link_of, stored, type_line, wait_for_no_power};
 
 /// Runs before the page's own scripts.
 const STATES: [(&str, &str); 13] = [
@@ -182,7 +182,7 @@ fn where_there_is_no_room_the_oldest_run_gives_way_and_the_page_says_so() {
 }
 
 /// Makes the program trap on its next action.
-pub(super) const TRAP: &str = r"
+pub(crate) const TRAP: &str = r"
     const { js } = document.getElementById('boot').dataset;
     const { default: init } = await import(new URL(js, document.baseURI));
     const memory = (await init()).memory.buffer;

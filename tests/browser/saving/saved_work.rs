@@ -3,7 +3,7 @@
 use lab_lessons::{Lesson, Saved, course};
 use lab_tests::browser::{Key, Tab, in_browser};
 
-use super::helpers::{
+use crate::helpers::{
     EXERCISE, assert_accessible_everywhere, cut_power, fill, finish_lesson, link_of, look_at, press, stored,
     type_line, wait_for_no_power, wait_for_parts,
 };

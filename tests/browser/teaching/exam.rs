@@ -76,7 +76,7 @@ fn a_wrong_answer_comes_back_after_a_later_lesson_and_on_the_course_page_until_i
         tab.find("region", "Review").find("link", "The earlier one");
         tab.find("region", "Review").find("button", "Yes").click();
         tab.wait_for_text("This one is off your list.");
-        assert_eq!(stored(tab, "review"), include_str!("../links/review-v1.txt"));
+        assert_eq!(stored(tab, "review"), include_str!("../../links/review-v1.txt"));
         tab.assert_accessible();
         tab.reload();
         tab.find("region", "Your progress");

@@ -9,8 +9,8 @@ use lab_workshop::{Output, Pack};
 use serde_json::{Value, json};
 use zip::ZipArchive;
 
+use super::sets::{QUIZ, set_of, without_visit};
 use crate::helpers::{EXERCISE, finish_lesson, html, press};
-use crate::sets::{QUIZ, set_of, without_visit};
 
 /// A SCORM package in a learning platform.
 struct Platform<'a> {

@@ -1,0 +1,10 @@
+//! Lessons, exams and the tools of a trainer.
+
+mod course;
+mod exam;
+mod lessons;
+mod marking;
+mod opening;
+mod scorm;
+mod sets;
+mod workshop;
