@@ -40,7 +40,7 @@ pub fn shortened(text: &str, most_px: u32, font_px: u32) -> String {
 }
 
 /// Height of capitals and figures in pixels, rounded up.
-pub fn cap_height(font_px: u32) -> u32 {
+pub(crate) fn cap_height(font_px: u32) -> u32 {
     (CAP_HEIGHT * font_px).div_ceil(1000)
 }
 

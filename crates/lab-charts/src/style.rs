@@ -77,7 +77,7 @@ styles! {
 
 impl Style {
     /// The sentinel colour plotters carries for this style.
-    pub fn color(self) -> RGBColor {
+    pub(crate) fn color(self) -> RGBColor {
         RGBColor(0x57, 0x4f, self as u8)
     }
 

@@ -64,7 +64,7 @@ pub(crate) fn titled(elements: &str, size: Size, heading: &str) -> (String, Size
 }
 
 /// The same drawing as a file of its own: light theme, its own style sheet, marked as simulated.
-pub fn standalone(svg: &str) -> String {
+pub(crate) fn standalone(svg: &str) -> String {
     let note = "<text class=\"ch-note\" x=\"4\" y=\"12\">simulated</text>\n</svg>\n";
     let body = svg.trim_end().strip_suffix("</svg>").unwrap_or(svg);
     body.replacen("</title>", &format!("</title>\n<style>{STANDALONE}</style>"), 1) + note

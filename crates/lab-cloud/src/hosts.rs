@@ -74,7 +74,7 @@ impl Server {
     }
 
     /// The silence after which a host is investigated.
-    pub fn ping_timeout(&self) -> SimDuration {
+    pub(crate) fn ping_timeout(&self) -> SimDuration {
         SimDuration::from_millis(
             u64::from(self.setting(Setting::PingInterval))
                 * u64::from(self.setting(Setting::PingTimeout))

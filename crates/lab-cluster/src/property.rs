@@ -60,7 +60,7 @@ pub enum Property {
 }
 
 /// A quarantine of this many seconds never ends by itself (facts: membership §5).
-pub const FOR_EVER: u32 = 0x0fff_ffff;
+pub(crate) const FOR_EVER: u32 = 0x0fff_ffff;
 
 /// The host properties that determine a new cluster's defaults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -177,7 +177,7 @@ impl Properties {
     }
 
     /// How long a file share witness that failed is left alone (facts: quorum §4).
-    pub fn witness_restart(&self) -> SimDuration {
+    pub(crate) fn witness_restart(&self) -> SimDuration {
         self.minutes(Property::WitnessRestartInterval)
     }
 

@@ -64,7 +64,7 @@ pub enum Verdict {
 }
 
 /// True if `votes` is more than half of `total` (facts: quorum §1).
-pub const fn is_majority(votes: u32, total: u32) -> bool {
+pub(crate) const fn is_majority(votes: u32, total: u32) -> bool {
     votes >= Votes(total).majority().0
 }
 
@@ -151,7 +151,7 @@ impl Database {
     }
 
     /// Like [`Self::wanted_votes`], as if the `evicted` nodes were already gone.
-    pub fn wanted_votes_without(
+    pub(crate) fn wanted_votes_without(
         &self,
         evicted: NodeSet,
         present: NodeSet,

@@ -260,9 +260,9 @@ pub mod timing {
     /// the sources: routes down 07:54:34.1, verdict 07:54:38.4 (facts: membership §1).
     pub const REGROUP_QUIET: SimDuration = SimDuration::from_millis(4_200);
     /// How many regroups in a row may leave a joining node out before it has to pause (assumed).
-    pub const JOIN_ATTEMPTS: u32 = 10;
+    pub(crate) const JOIN_ATTEMPTS: u32 = 10;
     /// How long it pauses (assumed).
-    pub const JOIN_PAUSE: SimDuration = SimDuration::from_secs(60);
+    pub(crate) const JOIN_PAUSE: SimDuration = SimDuration::from_secs(60);
     /// The longest opening stage: ClusSvcRegroupOpeningTimeout (facts: membership §1).
     pub const REGROUP_OPEN: SimDuration = SimDuration::from_secs(5);
     /// The longest later stage: ClusSvcRegroupStageTimeout (facts: membership §1).
@@ -275,15 +275,15 @@ pub mod timing {
     pub const CHALLENGE: SimDuration = SimDuration::from_secs(7);
     /// Time between two attempts at a disk that did not answer, or at forming a cluster; assumed. How soon a failed disk
     /// witness is tried again has no source; a share waits for WitnessRestartInterval (facts: quorum §4).
-    pub const DISK_RETRY: SimDuration = SimDuration::from_secs(15);
+    pub(crate) const DISK_RETRY: SimDuration = SimDuration::from_secs(15);
     /// Time between two resyncs; assumed.
     pub const RESYNC: SimDuration = SimDuration::from_secs(10);
     /// How long a node collects changes of its routes before it tells the leader; assumed.
-    pub const NETWORK_REPORT: SimDuration = SimDuration::from_secs(1);
+    pub(crate) const NETWORK_REPORT: SimDuration = SimDuration::from_secs(1);
     /// How long the leader waits for the other reports before it rates the networks; assumed.
-    pub const NETWORK_SETTLE: SimDuration = SimDuration::from_secs(2);
+    pub(crate) const NETWORK_SETTLE: SimDuration = SimDuration::from_secs(2);
     /// Time between two attempts to join; assumed.
-    pub const JOIN_RETRY: SimDuration = SimDuration::from_secs(1);
+    pub(crate) const JOIN_RETRY: SimDuration = SimDuration::from_secs(1);
 }
 
 #[cfg(test)]

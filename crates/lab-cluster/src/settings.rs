@@ -134,7 +134,7 @@ impl Numbers {
 
     /// The default in this version, on these hosts.
     #[must_use]
-    pub fn default_on(&self, era: WindowsVersion, hosts: Hardware) -> u32 {
+    pub(crate) fn default_on(&self, era: WindowsVersion, hosts: Hardware) -> u32 {
         (self.default)(era, hosts)
     }
 }
@@ -142,7 +142,7 @@ impl Numbers {
 impl Definition {
     /// The default in this version, on small hosts with Hyper-V.
     #[must_use]
-    pub fn default_in(&self, era: WindowsVersion) -> SettingValue<'static> {
+    pub(crate) fn default_in(&self, era: WindowsVersion) -> SettingValue<'static> {
         match self.values {
             Values::Text => SettingValue::Text(""),
             Values::Flag(default) => SettingValue::Flag(default),

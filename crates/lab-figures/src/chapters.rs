@@ -58,7 +58,7 @@ impl Track {
     }
 
     /// The simulated time at a place, counted from the beginning of the actions.
-    pub fn time_at(&self, place: u32) -> SimDuration {
+    pub(crate) fn time_at(&self, place: u32) -> SimDuration {
         let index = self.index_at(place);
         let (chapter, (first, last)) = (&self.chapters[index], self.places(index));
         // Even the last place of a chapter comes before the events that begin the next.

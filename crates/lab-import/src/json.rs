@@ -12,7 +12,7 @@ const ECHOES: [&str; 4] = ["connected", "all-routes-down", "vote-missing", "stop
 
 impl Kind {
     /// The kinds of every cluster, each with the name of its rows.
-    pub const NAMED: [(Kind, &str); 10] = [
+    pub(crate) const NAMED: [(Kind, &str); 10] = [
         (Kind::Cluster, "cluster"),
         (Kind::Quorum, "quorum"),
         (Kind::Node, "nodes"),

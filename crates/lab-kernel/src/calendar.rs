@@ -74,7 +74,7 @@ impl<T> Calendar<T> {
     }
 
     /// When the first entry that `fits` is due, or `latest` if that is earlier.
-    pub fn first_time(&self, latest: SimTime, fits: impl Fn(&T) -> bool) -> SimTime {
+    pub(crate) fn first_time(&self, latest: SimTime, fits: impl Fn(&T) -> bool) -> SimTime {
         for (time, instant) in &self.instants {
             if *time >= latest || instant.payloads().any(&fits) {
                 return latest.min(*time);

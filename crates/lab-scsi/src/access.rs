@@ -43,7 +43,7 @@ const TABLE: [(ReservationType, Rights, Rights); 6] = [
 ];
 
 /// True if a reservation of this type lets this role do this.
-pub fn permits(kind: ReservationType, role: Role, access: Access) -> bool {
+pub(crate) fn permits(kind: ReservationType, role: Role, access: Access) -> bool {
     let row = TABLE.iter().find(|row| row.0 == kind).expect("the table has a row for each of the six types");
     let rights = match role {
         Role::Holder => RW,

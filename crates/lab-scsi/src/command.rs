@@ -20,7 +20,7 @@ pub struct ScopeAndType {
 
 impl ScopeAndType {
     /// The type, if type and scope are both defined.
-    pub fn defined(self) -> Option<ReservationType> {
+    pub(crate) fn defined(self) -> Option<ReservationType> {
         ReservationType::from_code(self.kind).filter(|_| self.scope == 0)
     }
 }

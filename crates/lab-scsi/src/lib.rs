@@ -26,7 +26,7 @@ mod preempt;
 mod reserve;
 mod unit;
 
-pub use access::{Access, Role, permits};
+pub use access::{Access, Role};
 pub use command::{Command, Data, FullStatus, Nexus, PrOut, Reply, ScopeAndType, Shown};
 pub use unit::{Abilities, LogicalUnit, Reservation};
 

@@ -308,7 +308,6 @@ fn power_loss_with_aptpl_keeps_keys_and_reservation_and_starts_the_generation_at
         "B Register service_key=0xb1 aptpl=1",
         "A Reserve key=0xa1 type=ExclusiveAccess",
     ]);
-    assert!(bench.unit.persists());
     bench.unit.power_cycle();
     expect_reply(&mut bench, "B Read", "CHECK CONDITION 6 29/00");
     expect_reply(&mut bench, "B Read", CONFLICT);
@@ -319,7 +318,6 @@ fn power_loss_with_aptpl_keeps_keys_and_reservation_and_starts_the_generation_at
 #[test]
 fn last_register_decides_for_all_whether_power_loss_is_survived() {
     let mut bench = after(&["A Register service_key=0xa1 aptpl=1", "B Register service_key=0xb1"]);
-    assert!(!bench.unit.persists());
     bench.unit.power_cycle();
     check(&mut bench, "", "", "");
 }

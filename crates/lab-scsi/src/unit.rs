@@ -118,11 +118,6 @@ impl LogicalUnit {
         self.generation
     }
 
-    /// True if registrations and reservation will outlive a loss of power.
-    pub fn persists(&self) -> bool {
-        self.persist
-    }
-
     pub fn reservation(&self) -> Option<Reservation> {
         self.reservation
     }

@@ -164,19 +164,6 @@ impl<M: Model<Command: PartialEq>> Timeline<M> {
         Ok(time)
     }
 
-    /// A copy of a branch at its horizon, for comparison. Neither this call nor changes to the copy affect the run.
-    ///
-    /// # Errors
-    /// When no branch has this name.
-    pub fn end_of_branch(&self, name: &str) -> Result<Engine<M>, BranchError> {
-        if self.aside.name == name {
-            return Ok(self.replayed(&self.journal, self.horizon));
-        }
-        let other = self.aside.others.iter().find(|branch| branch.name == name);
-        let other = other.ok_or_else(|| BranchError::Unknown(name.to_owned()))?;
-        Ok(self.replayed(&other.journal, other.horizon))
-    }
-
     /// The end of a run with this journal, replayed from the last checkpoint that it shares.
     pub(crate) fn replayed(&self, journal: &[Entry<M::Command>], horizon: SimTime) -> Engine<M> {
         let shared = common_prefix(&self.journal, journal);

@@ -386,14 +386,6 @@ impl Session {
         Ok(goal)
     }
 
-    /// A copy of a branch at its horizon, for comparison. Neither this call nor changes to the copy affect the session.
-    ///
-    /// # Errors
-    /// When no branch has this name.
-    pub fn end_of_branch(&self, name: &str) -> Result<Engine<World>, BranchError> {
-        self.timeline.end_of_branch(name)
-    }
-
     /// Renames a branch.
     ///
     /// # Errors

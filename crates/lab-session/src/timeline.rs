@@ -123,7 +123,7 @@ impl<M: Model<Command: PartialEq>> Timeline<M> {
     }
 
     /// Bounds the number of checkpoints kept, for models that take much memory.
-    pub fn limit_checkpoints(&mut self, limit: usize) {
+    pub(crate) fn limit_checkpoints(&mut self, limit: usize) {
         self.checkpoints.set_limit(limit);
     }
 
@@ -182,7 +182,7 @@ impl<M: Model<Command: PartialEq>> Timeline<M> {
 
     /// Runs the next instant at which something is due, and returns true. If there is none up to `deadline`, advances
     /// to the deadline.
-    pub fn advance_instant(&mut self, deadline: SimTime) -> bool {
+    pub(crate) fn advance_instant(&mut self, deadline: SimTime) -> bool {
         let next = self.next_event_time().filter(|next| *next <= deadline);
         self.advance_to(next.unwrap_or(deadline), u64::MAX);
         next.is_some()

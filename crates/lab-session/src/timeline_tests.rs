@@ -202,17 +202,12 @@ fn a_branch_name_is_unique_and_can_be_changed() {
 fn every_branch_can_be_looked_at(run: &Timeline<Dice>) {
     let before = (run.digest(), run.revision());
     for branch in run.branches() {
-        let end = run.end_of_branch(&branch.name).expect("it was just listed");
         let mut there = run.clone();
         there.switch_branch(&branch.name).expect("it was just listed");
+        let end = run.replayed(&there.journal, branch.horizon);
         assert_eq!((end.now(), end.digest()), (branch.horizon, there.digest_at_horizon()));
     }
     assert_eq!((run.digest(), run.revision()), before);
-}
-
-#[test]
-fn a_branch_that_does_not_exist_has_no_end() {
-    assert!(fresh().end_of_branch("elsewhere").is_err());
 }
 
 #[test]

@@ -38,7 +38,7 @@ pub struct Scene {
     pub is_odd_beat: bool,
 }
 
-pub const MAX_USERS: usize = 8;
+pub(crate) const MAX_USERS: usize = 8;
 pub const MAX_PINGS: usize = 30;
 /// The most VMs of a host, or disks of an array, that a scene names.
 pub const MAX_NAMED: usize = 24;

@@ -12,7 +12,8 @@ use lab_world::state::Power;
 use lab_world::upkeep::Stage;
 use lab_world::{Command, Refusal, World};
 pub use partitions::{Partition, Standing, Vote, partitions};
-pub use witness::{is_lost_witness_replaced, witness_holder, witness_to_start};
+pub(crate) use witness::is_lost_witness_replaced;
+pub use witness::{witness_holder, witness_to_start};
 
 use crate::hosts::{NodeStatus, node_state};
 

@@ -29,7 +29,7 @@ use crate::record::described;
 
 pub use crate::describe::decision::wait_words;
 pub(crate) use about::newest_in;
-pub use about::{cluster_of, concerns_cluster, is_about, newest_about};
+pub use about::{cluster_of, concerns_cluster, is_about};
 pub use objects::objects_of;
 pub(crate) use subject::{group_in, vm_in};
 
@@ -140,7 +140,7 @@ pub fn is_hidden(log: &Log<Record<Event>>, record: &Record<Event>) -> bool {
 }
 
 /// Whether an event is a warning or an error, and more than the missed heartbeats of a node that has left in order.
-pub fn is_bad_news(log: &Log<Record<Event>>, record: &Record<Event>) -> bool {
+pub(crate) fn is_bad_news(log: &Log<Record<Event>>, record: &Record<Event>) -> bool {
     let Event::RouteDown { peer, .. } = record.event else {
         return record.event.filing().level > Level::Information;
     };

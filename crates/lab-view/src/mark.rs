@@ -82,7 +82,7 @@ pub fn object_mark(session: &Session, object: ObjectRef) -> Option<(Mark, &'stat
 }
 
 /// A VM's state as mark and word.
-pub fn vm_mark(state: VmState) -> (Mark, &'static str) {
+pub(crate) fn vm_mark(state: VmState) -> (Mark, &'static str) {
     match state {
         VmState::Off => (Mark::Off, "off"),
         VmState::Saved => (Mark::Off, "saved"),
@@ -118,7 +118,7 @@ pub fn machine_mark(world: &lab_world::World, host: &lab_world::state::Host) -> 
 }
 
 /// A host's state as mark and word: power first, then its cluster service.
-pub fn host_mark(power: Power, node: Option<NodeState>) -> (Mark, &'static str) {
+pub(crate) fn host_mark(power: Power, node: Option<NodeState>) -> (Mark, &'static str) {
     match (power, node.map(|node| node.status)) {
         (Power::Off, Some(_)) => (Mark::Bad, "no power"),
         (Power::Off, None) => (Mark::Off, "off"),
@@ -248,7 +248,7 @@ pub fn lun_mark_of(world: &World, id: LunId) -> (Mark, &'static str) {
 }
 
 /// A LUN's state as mark and word.
-pub fn lun_mark(state: LunState) -> (Mark, &'static str) {
+pub(crate) fn lun_mark(state: LunState) -> (Mark, &'static str) {
     match state {
         LunState::Online => (Mark::Ok, "online"),
         LunState::Redirected => (Mark::Warn, "redirected access"),

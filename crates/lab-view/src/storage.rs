@@ -116,7 +116,7 @@ pub fn lun_purpose(world: &World, id: LunId) -> LunPurpose {
 }
 
 /// Whether a LUN answers, and whether its file system is damaged.
-pub fn lun_health(world: &World, id: LunId) -> (bool, bool) {
+pub(crate) fn lun_health(world: &World, id: LunId) -> (bool, bool) {
     let lun = &world.luns[id];
     (lun.up && world.arrays[lun.array].up, lun.volume().is_some_and(|volume| volume.damaged))
 }

@@ -32,13 +32,13 @@ pub(crate) use cause::{AT_ONCE, Suspect};
 pub use cause::{Cause, Part};
 pub use impact::{Impact, Phase, State, impact_of, impacts};
 pub use live_migration::missed_faults;
-pub use named::{Line, NamedAnswer, Timeline, why_named, why_named_in, why_numbered};
+pub use named::{Line, NamedAnswer, Timeline, why_named_in, why_numbered};
 pub(crate) use repair::cleared_sentence;
 pub use repair::{Repair, clearing_label, last_repaired_failure, repair, repair_label};
 pub use segment::{End, Segment, Timing};
 pub use summary::Summary;
+pub(crate) use why::subject;
 pub use why::{Explanation, why};
-pub(crate) use why::{outage_of, subject};
 
 /// The impact on users since some moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +60,7 @@ impl Story {
     }
 
     /// True if some users are not served now, although nobody asked for that.
-    pub fn is_lasting(&self) -> bool {
+    pub(crate) fn is_lasting(&self) -> bool {
         self.impacts.iter().any(|impact| impact.state.is_some_and(State::is_lost))
     }
 

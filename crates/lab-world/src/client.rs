@@ -10,16 +10,16 @@ use lab_units::{BitsPerSec, Bytes};
 pub const PING_EVERY: SimDuration = SimDuration::from_secs(1);
 /// The delay before the first retransmission; each later one waits twice as long. This is the minimum in
 /// Windows, assumed here because round trips are short.
-pub const TCP_FIRST_RETRY: SimDuration = SimDuration::from_millis(300);
+pub(crate) const TCP_FIRST_RETRY: SimDuration = SimDuration::from_millis(300);
 /// Retransmissions of a segment before the connection is given up: TcpMaxDataRetransmissions. With the first after
 /// 300 ms the last leaves after 9.3 s and the connection ends after 18.9 s, the "about 20 s" of facts: migration §1.
-pub const TCP_RETRIES: u32 = 5;
+pub(crate) const TCP_RETRIES: u32 = 5;
 /// A monitor asks this often. Assumed.
-pub const HEARTBEAT_EVERY: SimDuration = SimDuration::from_secs(5);
+pub(crate) const HEARTBEAT_EVERY: SimDuration = SimDuration::from_secs(5);
 /// The monitor raises an alarm after this many consecutive misses. Assumed.
-pub const HEARTBEAT_MISSES: u64 = 3;
+pub(crate) const HEARTBEAT_MISSES: u64 = 3;
 /// The rate of an undisturbed file copy. Assumed.
-pub const COPY_RATE: BitsPerSec = BitsPerSec::mega(800);
+pub(crate) const COPY_RATE: BitsPerSec = BitsPerSec::mega(800);
 
 /// A span in which the machine does not answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

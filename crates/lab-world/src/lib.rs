@@ -48,7 +48,6 @@ pub use compute::{StallChange, Vms, traffic};
 pub use event::Event;
 pub use focus::Focus;
 pub use group_names::Labels;
-pub use host::access::DEFAULT_DOMAIN;
 pub use host::transport;
 pub use lab_memory::{guest, precopy};
 pub use lab_scsi as scsi;

@@ -77,7 +77,7 @@ impl Affinity {
     }
 
     /// The other groups that share a class name with this one.
-    pub fn classmates(&self, group: GroupId) -> Vec<GroupId> {
+    pub(crate) fn classmates(&self, group: GroupId) -> Vec<GroupId> {
         let mut found = Vec::new();
         for own in self.classes(group) {
             let same = self.classes.iter().filter(|(id, name)| *id != group && own.is(name.as_str()));

@@ -73,7 +73,7 @@ impl Domains {
 
     /// The nodes in a domain and in the domains inside it.
     #[must_use]
-    pub fn nodes_in(&self, domain: &Domain) -> NodeSet {
+    pub(crate) fn nodes_in(&self, domain: &Domain) -> NodeSet {
         let inside = self.all.iter().filter(|inner| self.parent(inner) == Some(domain));
         inside.fold(domain.nodes, |nodes, inner| nodes.or(self.nodes_in(inner)))
     }
@@ -88,7 +88,7 @@ impl Domains {
 
     /// These nodes and all that share their largest fault domain. A node in none is a domain of its own (assumed).
     #[must_use]
-    pub fn widen(&self, nodes: NodeSet) -> NodeSet {
+    pub(crate) fn widen(&self, nodes: NodeSet) -> NodeSet {
         nodes
             .iter()
             .filter_map(|node| self.around(node).last())

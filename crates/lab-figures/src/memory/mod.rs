@@ -81,7 +81,7 @@ const ABOUT: About = About {
 };
 
 #[derive(Default)]
-pub struct MemoryCopy {
+pub(crate) struct MemoryCopy {
     survey: Rc<RefCell<Survey>>,
 }
 

@@ -39,7 +39,7 @@ impl Inventory {
     }
 
     /// The cluster's name, if the files give several. Their rows are then mixed.
-    pub fn several_clusters(&self) -> Option<&Field> {
+    pub(crate) fn several_clusters(&self) -> Option<&Field> {
         self.of(Kind::Cluster).next()?.field("name").filter(|name| !name.others.is_empty())
     }
 

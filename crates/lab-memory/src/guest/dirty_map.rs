@@ -1,7 +1,6 @@
 //! One bit per page of guest memory, in copy-on-write chunks: a clone copies pointers, not bits.
 
 use std::cell::Cell;
-use std::fmt;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -38,14 +37,6 @@ pub struct Scan {
     pub next: u64,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MapError {
-    /// The number of words does not fit the number of pages.
-    WrongLength { expected: u64, given: u64 },
-    /// A bit stands for a page that does not exist.
-    BeyondEnd { page: u64, pages: u64 },
-}
-
 impl DirtyMap {
     pub fn empty(pages: Pages) -> Self {
         let none = Arc::new([0; CHUNK_WORDS]);
@@ -65,26 +56,6 @@ impl DirtyMap {
             *last = Arc::new(words);
         }
         Self { pages: pages.0, marked: pages.0, chunks }
-    }
-
-    /// A map from its words, lowest page in the lowest bit.
-    pub fn from_words(pages: Pages, words: &[u64]) -> Result<Self, MapError> {
-        let (expected, given) = (pages.0.div_ceil(WORD_PAGES), words.len() as u64);
-        if expected != given {
-            return Err(MapError::WrongLength { expected, given });
-        }
-        let mut map = Self::empty(pages);
-        for (n, word) in words.iter().enumerate().filter(|(_, word)| **word != 0) {
-            let first = n as u64 * WORD_PAGES;
-            let beyond = word & !mask(first, 0..pages.0);
-            if beyond != 0 {
-                let page = first + u64::from(beyond.trailing_zeros());
-                return Err(MapError::BeyondEnd { page, pages: pages.0 });
-            }
-            *map.word_mut(n) = *word;
-            map.marked += u64::from(word.count_ones());
-        }
-        Ok(map)
     }
 
     pub const fn pages(&self) -> Pages {
@@ -135,7 +106,7 @@ impl DirtyMap {
     }
 
     /// Unmarks all pages. Chunks shared with a clone are replaced, not copied.
-    pub fn clear_all(&mut self) {
+    pub(crate) fn clear_all(&mut self) {
         if self.marked == 0 {
             return;
         }
@@ -166,7 +137,7 @@ impl DirtyMap {
     }
 
     /// Marked pages in a range; what lies beyond the map counts as unmarked.
-    pub fn count_in(&self, range: Range<u64>) -> u64 {
+    pub(crate) fn count_in(&self, range: Range<u64>) -> u64 {
         self.scan_where(self, range, u64::MAX, |mine, _| mine).found
     }
 
@@ -174,7 +145,7 @@ impl DirtyMap {
     ///
     /// # Panics
     /// If the maps differ in length.
-    pub fn count_common(&self, other: &Self, range: Range<u64>) -> u64 {
+    pub(crate) fn count_common(&self, other: &Self, range: Range<u64>) -> u64 {
         assert_eq!(self.pages, other.pages, "maps of the same guest");
         self.scan_where(other, range, u64::MAX, |mine, theirs| mine & theirs).found
     }
@@ -193,7 +164,7 @@ impl DirtyMap {
     ///
     /// # Panics
     /// If the maps differ in length.
-    pub fn scan_except(&self, except: &Self, range: Range<u64>, limit: u64) -> Scan {
+    pub(crate) fn scan_except(&self, except: &Self, range: Range<u64>, limit: u64) -> Scan {
         assert_eq!(self.pages, except.pages, "maps of the same guest");
         self.scan_where(except, range, limit, |mine, theirs| mine & !theirs)
     }
@@ -385,19 +356,6 @@ impl Digestible for DirtyMap {
     }
 }
 
-impl fmt::Display for MapError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::WrongLength { expected, given } => {
-                write!(f, "the map has {given} words, its pages need {expected}")
-            }
-            Self::BeyondEnd { page, pages } => write!(f, "page {page} is marked, there are {pages}"),
-        }
-    }
-}
-
-impl std::error::Error for MapError {}
-
 fn chunks_for(pages: u64) -> usize {
     usize::try_from(pages.div_ceil(CHUNK_PAGES))
         .expect("a map that does not fit in memory is refused by Memory")
@@ -480,16 +438,6 @@ mod tests {
         map.set(299_999);
         assert_eq!(kept.iter().collect::<Vec<_>>(), [5, 150_000]);
         assert_eq!(map.iter().collect::<Vec<_>>(), [299_999]);
-    }
-
-    #[test]
-    fn words_of_the_wrong_length_are_refused() {
-        let refused = DirtyMap::from_words(Pages(65), &[1]);
-        assert_eq!(refused, Err(MapError::WrongLength { expected: 2, given: 1 }));
-        let refused = DirtyMap::from_words(Pages(65), &[1, 2]);
-        assert_eq!(refused, Err(MapError::BeyondEnd { page: 65, pages: 65 }));
-        let map = DirtyMap::from_words(Pages(65), &[1 << 63, 1]).expect("both bits have a page");
-        assert_eq!(map, map_of(65, &[63, 64]));
     }
 
     #[test]

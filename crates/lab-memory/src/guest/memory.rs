@@ -66,13 +66,13 @@ impl Memory {
     }
 
     /// Non-zero pages in a range.
-    pub fn resident_in(&self, range: Range<u64>) -> u64 {
+    pub(crate) fn resident_in(&self, range: Range<u64>) -> u64 {
         let common = |r: &Range<u64>| r.end.min(range.end).saturating_sub(r.start.max(range.start));
         self.resident.iter().map(common).sum()
     }
 
     /// Whether a page is non-zero, and the first page after it that may differ.
-    pub fn segment_at(&self, page: u64) -> (bool, u64) {
+    pub(crate) fn segment_at(&self, page: u64) -> (bool, u64) {
         match self.resident.iter().find(|range| page < range.end) {
             Some(range) if range.start <= page => (true, range.end),
             Some(range) => (false, range.start),

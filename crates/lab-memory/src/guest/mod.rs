@@ -13,10 +13,10 @@ mod fill;
 mod memory;
 mod profile;
 mod workload;
-mod writer;
+pub(crate) mod writer;
 
-pub use dirty_map::{DirtyMap, MapError, Scan};
+pub use dirty_map::{DirtyMap, Scan};
 pub use memory::{LayoutError, Memory};
 pub use profile::Profile;
 pub use workload::{Pattern, Phase, Workload, Writes};
-pub use writer::{PageSink, Writer};
+pub use writer::Writer;

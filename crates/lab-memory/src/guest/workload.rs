@@ -110,7 +110,7 @@ impl Workload {
     }
 
     /// Pages written whenever the guest runs.
-    pub const fn housekeeping(&self) -> &Range<u64> {
+    pub(crate) const fn housekeeping(&self) -> &Range<u64> {
         &self.housekeeping
     }
 

@@ -15,7 +15,7 @@ const DENSE_WRITES_PER_PAGE: u64 = 2;
 const FULL_SPEED: u32 = 1_000;
 
 /// Takes page writes: the dirty map, or a test that follows every page.
-pub trait PageSink {
+pub(crate) trait PageSink {
     /// A write to one page.
     fn write(&mut self, page: u64);
 
@@ -125,7 +125,7 @@ impl Writer {
     }
 
     /// Makes the writes up to `now` and returns their number.
-    pub fn write_until(&mut self, now: SimTime, sink: &mut impl PageSink) -> u64 {
+    pub(crate) fn write_until(&mut self, now: SimTime, sink: &mut impl PageSink) -> u64 {
         let target = self.last_tick(now);
         if target <= self.at {
             return 0;

@@ -69,12 +69,12 @@ impl Next {
 
 impl Pass {
     /// The size of the pages that are left.
-    pub const fn left_bytes(&self) -> Bytes {
+    pub(crate) const fn left_bytes(&self) -> Bytes {
         self.left.bytes()
     }
 
     /// The time to send the remaining pages at the measured rate; the maximum if that rate is zero.
-    pub fn estimated_downtime(&self) -> SimDuration {
+    pub(crate) fn estimated_downtime(&self) -> SimDuration {
         if self.left == Pages(0) {
             return SimDuration::ZERO;
         }
@@ -98,7 +98,7 @@ pub fn threshold(bandwidth: BitsPerSec, limit: SimDuration) -> Bytes {
 }
 
 /// What to do after a live pass.
-pub fn after_pass(pass: &Pass, policy: &Policy) -> Next {
+pub(crate) fn after_pass(pass: &Pass, policy: &Policy) -> Next {
     match policy.stop {
         StopRule::HyperV { max_passes, downtime_limit } => match pass.compare_with_limit(downtime_limit) {
             (true, reason) => Next::StopAndCopy(reason),

@@ -34,7 +34,7 @@ mod rounds;
 mod tests;
 mod textbook;
 
-pub use decide::{Next, Pass, after_pass, threshold};
+pub use decide::{Next, Pass, threshold};
 pub use fact::Fact;
 pub use machine::{Phase, Precopy};
 pub use microscope::{Cell, Live};

@@ -76,7 +76,7 @@ impl Costs {
     pub const FRAMED: Self =
         Self { setup: SimDuration::ZERO, handover: SimDuration::ZERO, page_bytes: 4_104, zero_page_bytes: 9 };
     /// The textbook's model: no overhead, and zeros cost as much as data (facts: migration §5).
-    pub const TEXTBOOK: Self = Self {
+    pub(crate) const TEXTBOOK: Self = Self {
         setup: SimDuration::ZERO,
         handover: SimDuration::ZERO,
         page_bytes: 4_096,

@@ -7,7 +7,8 @@ use lab_units::{BitsPerSec, Bytes, Pages};
 
 use super::method::CopyMethod;
 use super::*;
-use crate::guest::{DirtyMap, Memory, PageSink, Pattern, Workload, Writer, Writes};
+use crate::guest::writer::PageSink;
+use crate::guest::{DirtyMap, Memory, Pattern, Workload, Writer, Writes};
 
 const MIB_PAGES: u64 = 256;
 

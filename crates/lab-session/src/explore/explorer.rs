@@ -20,7 +20,7 @@ use super::trial::{Trial, count_votes, each, standing, staying, without_loss};
 use crate::session::Session;
 
 /// Up to this many voters, every combination and every order is tried.
-pub const EXHAUSTIVE: u32 = 8;
+const EXHAUSTIVE: u32 = 8;
 
 /// The state after some consecutive losses.
 struct State {

@@ -13,8 +13,8 @@ mod trial;
 #[cfg(test)]
 mod tests;
 
-pub use explorer::{EXHAUSTIVE, Explorer};
+pub use explorer::Explorer;
 pub use layer::Layer;
 pub use matrix::{Cell, Lost, Matrix, Outcome, Run, Step, Tried};
 pub use rehearsal::{COPY, Rehearsal, possible_failures};
-pub use trial::{SETTLE_AFTER_DETECTION, commands, settle_time, standing};
+pub use trial::{commands, standing};

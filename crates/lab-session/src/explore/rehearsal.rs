@@ -54,7 +54,7 @@ impl Rehearsal {
     }
 
     /// Gives up the copy, so that the caller can continue it.
-    pub fn into_engine(self) -> Engine<World> {
+    pub(crate) fn into_engine(self) -> Engine<World> {
         self.engine
     }
 }

@@ -8,7 +8,7 @@ use lab_world::fault::{Fault, FaultTarget, NODE_HUNG, NODE_SLOW};
 use lab_world::preset::{Preset, WitnessKind};
 use lab_world::{Command, World};
 
-use super::trial::Trial;
+use super::trial::{Trial, settle_time};
 use super::*;
 use crate::session::{Session, Start};
 

@@ -13,7 +13,7 @@ use super::rehearsal::Rehearsal;
 
 /// The time from detecting a loss until the votes have settled: regroup 4.2 s, its stages 5 s each, arbitration up to
 /// 20 s. A service that lost quorum restarts after a minute, so this is shorter and still sees it down.
-pub const SETTLE_AFTER_DETECTION: SimDuration = SimDuration::from_secs(40);
+const SETTLE_AFTER_DETECTION: SimDuration = SimDuration::from_secs(40);
 
 /// How much longer a trial waits for a cluster that has not settled. A hang ends within minutes, but a flapping network
 /// never does.
@@ -23,7 +23,7 @@ const LONGEST_OVERTIME: SimDuration = SimDuration::from_secs(1_800);
 const LOOK_EVERY: SimDuration = SimDuration::from_secs(1);
 
 /// The time between two losses: enough to detect one and to settle.
-pub fn settle_time(world: &World) -> SimDuration {
+pub(crate) fn settle_time(world: &World) -> SimDuration {
     world.detection_time() + SETTLE_AFTER_DETECTION
 }
 

@@ -269,7 +269,7 @@ fn hardware() -> Vec<Command> {
 fn failures() -> Vec<Command> {
     let sides = (vec![HostId(1)], vec![HostId(2), HostId(3)]);
     let mut all = vec![Command::CutNetwork { network: NETWORK, between: Some(sides) }];
-    let struck = [
+    let targets = [
         FaultTarget::Witness(ClusterId::FIRST),
         FaultTarget::Array(ArrayId(1)),
         FaultTarget::Host(HostId(2)),
@@ -277,7 +277,7 @@ fn failures() -> Vec<Command> {
         FaultTarget::Network(NetworkId(1)),
         FaultTarget::Nic(NicId(6)),
     ];
-    let faults = fault::ALL.iter().zip(struck.into_iter().cycle());
+    let faults = fault::ALL.iter().zip(targets.into_iter().cycle());
     for (kind, struck) in faults {
         all.push(Command::Inject(Fault { name: kind.name, struck }));
         all.push(Command::Clear(Fault { name: kind.name, struck }));

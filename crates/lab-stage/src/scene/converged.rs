@@ -155,7 +155,7 @@ impl Debug for Late {
 }
 
 impl Converged {
-    pub fn lan_with(&self, switch: ObjectRef) -> Option<&Lan> {
+    pub(crate) fn lan_with(&self, switch: ObjectRef) -> Option<&Lan> {
         self.lans.iter().find(|lan| lan.switches.contains(&switch))
     }
 

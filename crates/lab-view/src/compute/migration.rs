@@ -369,7 +369,7 @@ pub const fn reason_words(reason: &Reason) -> &'static str {
 }
 
 /// Why the copying ended, with the numbers that decided.
-pub fn reason_sentence(reason: &Reason) -> String {
+pub(crate) fn reason_sentence(reason: &Reason) -> String {
     match reason {
         Reason::WithinLimit { left, downtime, limit, .. } => {
             format!(
@@ -486,7 +486,7 @@ fn rule(migration: &Migration, stage: Stage) -> &'static str {
 }
 
 /// The remedy for a failure, unless its sentence already gives one.
-pub const fn cure(failure: VmFailure) -> &'static str {
+pub(crate) const fn cure(failure: VmFailure) -> &'static str {
     match failure {
         VmFailure::NoMemory => "Shut down a VM on that host, or choose another host.",
         VmFailure::TooManyProcessors => {

@@ -12,11 +12,7 @@ use super::kind::Kind;
 use crate::record::{cluster_of_reporter, entry, host_of_or_former, struck};
 
 /// The newest event about an object's state. For a host, only events of its power, service and membership count.
-pub fn newest_about<'a>(world: &World, log: &'a Log<Record<Event>>, name: &str) -> Option<&'a Record<Event>> {
-    newest_in(world, log, None, name)
-}
-
-/// As [`newest_about`], without the events of clusters other than `within`.
+/// Events of clusters other than `within` are left out.
 pub(crate) fn newest_in<'a>(
     world: &World,
     log: &'a Log<Record<Event>>,

@@ -35,7 +35,7 @@ pub fn pool_mark(world: &World, spaces: &Spaces) -> (Mark, &'static str) {
 }
 
 /// As [`lun_mark_of`], but a virtual disk also tells of its copies.
-pub fn disk_mark(world: &World, lun: LunId) -> (Mark, &'static str) {
+pub(crate) fn disk_mark(world: &World, lun: LunId) -> (Mark, &'static str) {
     match world.spaces().zip(world.virtual_disk(lun)) {
         Some((spaces, volume)) => volume_mark(world, spaces, volume),
         None => lun_mark_of(world, lun),

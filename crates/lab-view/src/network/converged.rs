@@ -72,7 +72,7 @@ pub(crate) fn hooks_for(world: &World) -> Option<&'static Hooks> {
 impl Summary {
     /// Adds what is wrong with teams, VLANs and shared ports. That takes the lead if it is the bigger news.
     #[must_use]
-    pub fn with_networks(self, session: &Session) -> Self {
+    pub(crate) fn with_networks(self, session: &Session) -> Self {
         match hooks_for(session.world()) {
             Some(hooks) => (hooks.row)(session, self),
             None => self,

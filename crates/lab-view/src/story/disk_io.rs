@@ -28,7 +28,7 @@ struct Change {
 
 impl Summary {
     /// The I/O that is redirected now, or else that which was paused or redirected after `since`.
-    pub fn of_disk_io(session: &Session, since: SimTime) -> Option<Self> {
+    pub(crate) fn of_disk_io(session: &Session, since: SimTime) -> Option<Self> {
         let world = session.world();
         let (csv, host) = redirected_now(world).or_else(|| changed_since(session, since))?;
         let volume = &world.csvs.get(csv)?.folder;

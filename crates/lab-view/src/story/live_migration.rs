@@ -17,7 +17,7 @@ use crate::record::struck;
 
 impl Summary {
     /// The oldest live migration that still copies memory; `None` if there is none.
-    pub fn of_live_migration(session: &Session) -> Option<Self> {
+    pub(crate) fn of_live_migration(session: &Session) -> Option<Self> {
         let world = session.world();
         let mut copying = world.migrations.iter().filter(|(_, it)| it.ended.is_none() && it.paused.is_none());
         let (id, migration) = copying.next()?;

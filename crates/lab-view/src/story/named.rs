@@ -48,13 +48,8 @@ fn tell_event(world: &World, event: &Event, answer: &mut Explanation) {
     }
 }
 
-/// Explains what happened to a thing. `None` if the log has nothing about it.
-pub fn why_named(session: &Session, name: &str) -> Option<NamedAnswer> {
-    why_named_in(session, ClusterId::FIRST, name)
-}
-
-/// Explains what happened to a thing. Several clusters can have a group of the same name, such as Cluster Group; the
-/// answer is then about the group in `cluster`.
+/// Explains what happened to a thing. `None` if the log has nothing about it. Several clusters can have a group of the
+/// same name, such as Cluster Group; the answer is then about the group in `cluster`.
 pub fn why_named_in(session: &Session, cluster: ClusterId, name: &str) -> Option<NamedAnswer> {
     let (world, thing) = (session.world(), Thing::named(session.world(), cluster, name));
     let all = impacts(world, session.log(), &mut Ledger::default(), session.origin(), session.now());

@@ -55,7 +55,7 @@ impl Summary {
 
     /// Adds sentences to the detail.
     #[must_use]
-    pub fn followed_by(mut self, sentences: impl IntoIterator<Item = String>) -> Self {
+    pub(crate) fn followed_by(mut self, sentences: impl IntoIterator<Item = String>) -> Self {
         let all: Vec<String> =
             [self.detail].into_iter().chain(sentences).filter(|it| !it.is_empty()).collect();
         self.detail = all.join(" ");

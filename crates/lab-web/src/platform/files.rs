@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Blob, BlobPropertyBag, HtmlAnchorElement, Url};
 
 /// Offers a text as a file. Returns false if the browser did not allow it.
-pub fn save_file(name: &str, media_type: &str, text: &str) -> bool {
+pub(crate) fn save_file(name: &str, media_type: &str, text: &str) -> bool {
     // Without a byte order mark, Excel reads CSV in the Windows code page and garbles non-ASCII text
     // (stackoverflow.com/q/155097).
     let mark = if media_type == "text/csv" { "\u{feff}" } else { "" };
@@ -15,7 +15,7 @@ pub fn save_file(name: &str, media_type: &str, text: &str) -> bool {
 }
 
 /// The same for content of any kind.
-pub fn save_blob(name: &str, blob: &Blob) -> bool {
+pub(crate) fn save_blob(name: &str, blob: &Blob) -> bool {
     let url = Url::create_object_url_with_blob(blob);
     let anchor =
         gloo::utils::document().create_element("a").ok().and_then(|e| e.dyn_into::<HtmlAnchorElement>().ok());
@@ -36,7 +36,7 @@ pub struct Download {
     pub text: Option<String>,
 }
 
-pub fn download_text(name: &str, media_type: &str, text: &str) -> Download {
+pub(crate) fn download_text(name: &str, media_type: &str, text: &str) -> Download {
     Download {
         name: name.to_owned(),
         is_saved: save_file(name, media_type, text),

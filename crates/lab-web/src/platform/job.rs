@@ -45,7 +45,7 @@ impl Slice {
     }
 
     /// Whether it is over.
-    pub fn is_over(&self) -> bool {
+    pub(crate) fn is_over(&self) -> bool {
         wall_ms() - self.began >= SLICE_MS
     }
 }

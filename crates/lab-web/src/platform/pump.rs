@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
 /// Wall milliseconds of simulation in one frame; the rest of the frame belongs to the drawing.
-pub const BUDGET_MS: f64 = 4.0;
+pub(crate) const BUDGET_MS: f64 = 4.0;
 
 /// The rest after each frame where the user asks for reduced motion. It leaves about twelve frames a second.
 const REST_MS: u32 = 70;
@@ -20,23 +20,23 @@ const LONGEST_FRAME_MS: f64 = 200.0;
 const FIRST_FRAME_MS: f64 = 1_000.0 / 60.0;
 
 /// The speeds one can choose, in thousandths of real time.
-pub const SPEEDS: [u32; 5] = [100, 1_000, 10_000, 100_000, 1_000_000];
+pub(crate) const SPEEDS: [u32; 5] = [100, 1_000, 10_000, 100_000, 1_000_000];
 
 /// A speed as text: `0.1×`, `100×`.
-pub fn speed_text(permille: u32) -> String {
+pub(crate) fn speed_text(permille: u32) -> String {
     let (whole, rest) = (permille / 1_000, permille % 1_000);
     if rest == 0 { format!("{whole}×") } else { format!("{whole}.{}×", rest / 100) }
 }
 
 /// The next faster or slower speed of the list.
-pub fn next_speed(now: u32, faster: bool) -> u32 {
+pub(crate) fn next_speed(now: u32, faster: bool) -> u32 {
     let position = SPEEDS.iter().position(|s| *s >= now).unwrap_or(SPEEDS.len() - 1);
     let next = if faster { (position + 1).min(SPEEDS.len() - 1) } else { position.saturating_sub(1) };
     SPEEDS[next]
 }
 
 /// Simulated nanoseconds that `wall_ms` milliseconds are worth at a speed.
-pub fn simulated_ns(wall_ms: f64, permille: u32) -> u64 {
+pub(crate) fn simulated_ns(wall_ms: f64, permille: u32) -> u64 {
     let wall_us = (wall_ms.clamp(0.0, LONGEST_FRAME_MS) * 1_000.0) as u64;
     wall_us * u64::from(permille)
 }
@@ -57,7 +57,7 @@ pub(crate) fn budget_ms() -> f64 {
 
 /// A counter that ticks `per_second` times a second while the simulation runs. It throttles costly
 /// projections.
-pub fn throttle(is_running: bool, per_second: f64) -> u64 {
+pub(crate) fn throttle(is_running: bool, per_second: f64) -> u64 {
     if is_running { (wall_ms() / 1_000.0 * per_second) as u64 } else { 0 }
 }
 
@@ -112,7 +112,7 @@ impl Pump {
     }
 
     /// Stops at once.
-    pub fn stop(&self) {
+    pub(crate) fn stop(&self) {
         self.state.rest.take();
         if let (Some(id), Some(window)) = (self.state.frame.take(), web_sys::window()) {
             // A frame that cannot be cancelled has already run.

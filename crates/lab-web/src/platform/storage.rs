@@ -40,12 +40,12 @@ pub fn save(name: &str, value: &str) -> Result<(), NotSaved> {
 
 /// The value that this tab stores under `name`. It outlives a reload and a restored session; a duplicated tab gets a
 /// copy (MDN, sessionStorage).
-pub fn load_in_tab(name: &str) -> Option<String> {
+pub(crate) fn load_in_tab(name: &str) -> Option<String> {
     read(&tab()?, name)
 }
 
 /// Saves `value` under `name` for this tab.
-pub fn save_in_tab(name: &str, value: &str) -> Result<(), NotSaved> {
+pub(crate) fn save_in_tab(name: &str, value: &str) -> Result<(), NotSaved> {
     write(tab(), name, value)
 }
 
@@ -88,7 +88,7 @@ pub(crate) fn remove_in_tab(name: &str) {
 }
 
 /// Deletes all work. No page that is open now can save again, so each must reload.
-pub fn clear() {
+pub(crate) fn clear() {
     [site(), tab()].iter().flatten().for_each(remove_all);
     // There is room again, and without storage no other tab has anything to write back.
     // A whole number, because printing a float would add 20 kB of code to the first load.

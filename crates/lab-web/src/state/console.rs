@@ -184,7 +184,7 @@ impl Console {
     }
 
     /// Prints the line that does what was just clicked.
-    pub fn mirror(&mut self, line: &str) {
+    pub(crate) fn mirror(&mut self, line: &str) {
         self.log(LineKind::Mirror, line);
     }
 
@@ -275,7 +275,7 @@ impl Console {
     }
 
     /// The errors since the last command.
-    pub fn last_error(&self) -> String {
+    pub(crate) fn last_error(&self) -> String {
         let since = self
             .lines
             .iter()

@@ -79,7 +79,7 @@ thread_local! {
 }
 
 /// The lab's serial number and change count. With equal stamps, only the time can differ.
-pub type Stamp = (u64, u64);
+pub(crate) type Stamp = (u64, u64);
 
 /// The lab's serial number and the number of commands played.
 pub type CommandMark = (u64, usize);
@@ -146,7 +146,7 @@ impl Lab {
     }
 
     /// The version of Windows Server whose rules apply. In an empty rack it is the one proposed for the first host.
-    pub fn version(&self) -> WindowsVersion {
+    pub(crate) fn version(&self) -> WindowsVersion {
         let world = self.session.world();
         let host = world.node_hosts().next().or(world.hosts.ids().next());
         host.map_or(chosen_version(), |host| world.level_of(host))
@@ -201,12 +201,12 @@ impl Lab {
     }
 
     /// Changes with everything but the mere passing of time.
-    pub fn stamp(&self) -> Stamp {
+    pub(crate) fn stamp(&self) -> Stamp {
         (self.serial, self.session.changes())
     }
 
     /// Changes with every command and every undo.
-    pub fn command_mark(&self) -> CommandMark {
+    pub(crate) fn command_mark(&self) -> CommandMark {
         (self.serial, self.session.played())
     }
 
@@ -245,7 +245,7 @@ impl Lab {
     }
 
     /// The objects whose commands go on only when the simulation runs, newest first. Empty while it runs.
-    pub fn waiting(&self) -> Vec<ObjectRef> {
+    pub(crate) fn waiting(&self) -> Vec<ObjectRef> {
         if self.is_running {
             return Vec::new();
         }
@@ -266,7 +266,7 @@ impl Lab {
     }
 
     /// Why a command would be refused now.
-    pub fn refusal(&self, command: &Command) -> Option<Reason> {
+    pub(crate) fn refusal(&self, command: &Command) -> Option<Reason> {
         self.session.admit(command).err().map(|refusal| reason(&refusal))
     }
 
@@ -328,14 +328,14 @@ impl Lab {
     }
 
     /// Advances to the next instant at which anything happens.
-    pub fn step(&mut self) {
+    pub(crate) fn step(&mut self) {
         let limit = self.session.now() + LONGEST_STEP;
         let next = self.session.next_event_time().filter(|next| *next <= limit).unwrap_or(limit);
         self.session.advance_to(next, u64::MAX);
     }
 
     /// What is simulated, in a few words.
-    pub fn scenario(&self) -> String {
+    pub(crate) fn scenario(&self) -> String {
         if let Some(lesson) = &self.lesson {
             return lesson.title();
         }
@@ -387,13 +387,13 @@ const fn witness_words(witness: WitnessKind) -> &'static str {
 }
 
 /// A refusal as the page shows it, in the console's words.
-pub fn reason(refusal: &Refusal) -> Reason {
+pub(crate) fn reason(refusal: &Refusal) -> Reason {
     Reason { fact: refusal.to_string().into(), remedy: refusal.remedy().into() }
 }
 
 /// The result of `project` for the lab in context; see [`use_store`].
 #[hook]
-pub fn use_lab<D, T>(deps: D, project: fn(&Lab, &D) -> T) -> T
+pub(crate) fn use_lab<D, T>(deps: D, project: fn(&Lab, &D) -> T) -> T
 where
     D: PartialEq + Clone + 'static,
     T: PartialEq + Clone + 'static,
@@ -403,7 +403,7 @@ where
 
 /// Like [`use_lab`], for projections that do not depend on the time. Recomputes only after a change.
 #[hook]
-pub fn use_lab_cached<D, T>(deps: D, project: fn(&Lab, &D) -> T) -> T
+pub(crate) fn use_lab_cached<D, T>(deps: D, project: fn(&Lab, &D) -> T) -> T
 where
     D: PartialEq + Clone + 'static,
     T: PartialEq + Clone + 'static,
@@ -448,7 +448,7 @@ pub(crate) fn use_lab_unhurried<T: PartialEq + Clone + 'static>(project: fn(&Lab
 
 /// Calls `advance` in slices while there is work to do.
 #[hook]
-pub fn use_slices(lab: &Store<Lab>, is_working: bool, advance: fn(&mut Lab, &Slice) -> bool) {
+pub(crate) fn use_slices(lab: &Store<Lab>, is_working: bool, advance: fn(&mut Lab, &Slice) -> bool) {
     // The slices end by themselves, so they must begin again even if the effect of the idle render is dropped.
     let idle_renders = use_mut_ref(|| 0_u32);
     *idle_renders.borrow_mut() += u32::from(!is_working);

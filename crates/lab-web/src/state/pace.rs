@@ -48,7 +48,7 @@ pub(crate) fn is_migrating(lab: &Lab) -> bool {
 }
 
 /// The time as the clock shows it. While the lab runs, the digits that change too fast to be read are left out.
-pub fn clock_text(lab: &Lab) -> String {
+pub(crate) fn clock_text(lab: &Lab) -> String {
     let mut text = lab_view::text::clock(lab.session.now());
     let unreadable = match lab.speed_permille {
         _ if !lab.is_running => "",

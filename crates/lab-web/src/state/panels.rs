@@ -69,7 +69,7 @@ pub(crate) fn with_subject(world: &World) -> Vec<&'static str> {
     TABS.iter().map(|tab| tab.name).filter(has_subject).collect()
 }
 
-pub fn tabs(place: Place, panel_places: &[PanelPlace]) -> Vec<Tab> {
+pub(crate) fn tabs(place: Place, panel_places: &[PanelPlace]) -> Vec<Tab> {
     panel_places
         .iter()
         .filter(|(_, current)| *current == Some(place))

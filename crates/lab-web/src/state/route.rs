@@ -68,7 +68,7 @@ pub enum ImportPage {
 
 impl Route {
     /// Reads a fragment, with or without `#`.
-    pub fn parse(fragment: &str) -> Route {
+    pub(crate) fn parse(fragment: &str) -> Route {
         let fragment = fragment.trim_start_matches('#');
         match fragment {
             "watch" => Route::Watch,
@@ -108,7 +108,7 @@ impl Route {
     }
 
     /// The fragment that asks for it, without `#`.
-    pub fn fragment(&self) -> String {
+    pub(crate) fn fragment(&self) -> String {
         match self {
             Route::Front => String::new(),
             Route::Watch => "watch".into(),
@@ -147,7 +147,7 @@ fn is_link(fragment: &str) -> bool {
 }
 
 /// Parses the current URL fragment.
-pub fn current() -> Route {
+pub(crate) fn current() -> Route {
     Route::parse(&fragment())
 }
 
@@ -158,12 +158,12 @@ pub(crate) fn fragment() -> String {
 }
 
 /// Goes back to the front page.
-pub fn go_to_front() {
+pub(crate) fn go_to_front() {
     navigate(&Route::Front);
 }
 
 /// Goes to another address of the page.
-pub fn navigate(route: &Route) {
+pub(crate) fn navigate(route: &Route) {
     if let Some(window) = web_sys::window() {
         // If the fragment cannot be set, the lab is still there.
         let _ = window.location().set_hash(&route.fragment());
@@ -171,13 +171,13 @@ pub fn navigate(route: &Route) {
 }
 
 /// The address of the lab for others: without switches, and empty if it is a file on this computer.
-pub fn site() -> String {
+pub(crate) fn site() -> String {
     let here = of_fragment("");
     here.split(['?', '#']).next().filter(|site| site.starts_with("http")).unwrap_or_default().to_owned()
 }
 
 /// Removes the fragment from the current history entry, so that Back does not return to it.
-pub fn clear_fragment() {
+pub(crate) fn clear_fragment() {
     replace_fragment("");
 }
 
@@ -192,7 +192,7 @@ pub(crate) fn replace_fragment(fragment: &str) {
 }
 
 /// The full address of `fragment` on this page.
-pub fn of_fragment(fragment: &str) -> String {
+pub(crate) fn of_fragment(fragment: &str) -> String {
     let here = web_sys::window().and_then(|w| w.location().href().ok()).unwrap_or_default();
     let base = here.split('#').next().unwrap_or_default();
     format!("{base}#{}", fragment.trim_start_matches('#'))

@@ -232,7 +232,7 @@ impl Lab {
     }
 
     /// To the next instant that leaves a line in the event list, at most an hour ahead.
-    pub fn to_next_event(&self) -> Seek {
+    pub(crate) fn to_next_event(&self) -> Seek {
         let (session, before) = (self.session.clone(), self.session.log().len());
         let goal = session.now() + LONGEST_SILENCE;
         let stop_when: StopCondition = Box::new(move |session| session.log().len() > before);
@@ -253,7 +253,7 @@ impl Lab {
     }
 
     /// Makes the commands that were played since the journal index `first` one step for Undo and Redo.
-    pub fn as_one_step(&mut self, first: usize) {
+    pub(crate) fn as_one_step(&mut self, first: usize) {
         let played = &self.session.journal()[..self.session.played()];
         self.joined.extend(played.iter().skip(first + 1).cloned());
     }
@@ -278,7 +278,7 @@ impl Lab {
     }
 
     /// Redoes the last undone step and logs a note; `None` if there is none.
-    pub fn redo(&self) -> Option<Seek> {
+    pub(crate) fn redo(&self) -> Option<Seek> {
         let mut session = self.session.clone();
         let (entry, mut goal) = session.begin_redo()?;
         let mut more = 0;

@@ -38,7 +38,7 @@ pub const ALL: &[(&str, Shortcut, &str)] = &[
 
 /// A key press, without the browser.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
-pub struct Press {
+pub(crate) struct Press {
     /// `KeyboardEvent.key`.
     pub key: String,
     /// Control, or Command on a Mac.
@@ -54,7 +54,7 @@ pub struct Press {
 
 impl Press {
     /// The shortcut for this press. `letters` is false if single-key shortcuts are off.
-    pub fn action(&self, letters: bool) -> Option<Shortcut> {
+    pub(crate) fn action(&self, letters: bool) -> Option<Shortcut> {
         let key = self.key.to_ascii_lowercase();
         // German and many other keyboards write brackets with AltGr, a Mac with Option.
         let is_written_with_alt = self.alt && matches!(key.as_str(), "[" | "]");
@@ -74,7 +74,7 @@ impl Press {
 }
 
 /// The key as the list shows it.
-pub fn key_label(key: &str) -> String {
+pub(crate) fn key_label(key: &str) -> String {
     if key == " " {
         "Space".into()
     } else {

@@ -80,7 +80,7 @@ impl<S: 'static> Store<S> {
     }
 
     /// A callback that changes the state.
-    pub fn callback<T>(&self, change: impl Fn(&mut S, T) + 'static) -> Callback<T> {
+    pub(crate) fn callback<T>(&self, change: impl Fn(&mut S, T) + 'static) -> Callback<T> {
         let store = self.clone();
         Callback::from(move |input| store.write(|state| change(state, input)))
     }

@@ -107,7 +107,7 @@ pub enum Dialog {
 
 impl Dialog {
     /// The event it explains, by serial number.
-    pub fn explained_event(&self) -> Option<u64> {
+    pub(crate) fn explained_event(&self) -> Option<u64> {
         if let Self::Why(serial) = self { Some(*serial) } else { None }
     }
 }
@@ -147,7 +147,7 @@ impl PauseOn {
 }
 
 /// Widths of the tree and of the details, height of the dock, in CSS pixels, as `app/frame/style.css` has them.
-pub const SIZES: [(Part, u32); 3] = [(Part::Tree, 240), (Part::Side, 280), (Part::Dock, 216)];
+pub(crate) const SIZES: [(Part, u32); 3] = [(Part::Tree, 240), (Part::Side, 280), (Part::Dock, 216)];
 /// No part is made smaller or larger than this.
 pub(crate) const SIZE_LIMITS: (u32, u32) = (120, 720);
 
@@ -263,7 +263,7 @@ impl UiState {
     }
 
     /// Shows only these panels; of those in one place, the first is open.
-    pub fn show_only(&mut self, panels: &[&'static str]) {
+    pub(crate) fn show_only(&mut self, panels: &[&'static str]) {
         self.show_all();
         let folded =
             std::mem::replace(&mut self.folded, [Part::Tree, Part::Side, Part::Dock].into_iter().collect());
@@ -272,7 +272,7 @@ impl UiState {
     }
 
     /// Opens these panels, the first on top. The console opens the dock only once it is used.
-    pub fn open_all(&mut self, panels: &[&'static str]) {
+    pub(crate) fn open_all(&mut self, panels: &[&'static str]) {
         let was_dock_open = self.is_dock_open;
         for name in panels.iter().rev() {
             match *name {
@@ -286,29 +286,29 @@ impl UiState {
     }
 
     /// Returns to the user's own layout.
-    pub fn show_all(&mut self) {
+    pub(crate) fn show_all(&mut self) {
         if let Some(simple) = self.simple.take() {
             self.folded = simple.folded;
         }
     }
 
     /// Whether the picture has its menus and tips. A lesson or an embedded lab without the details has neither.
-    pub fn has_picture_tools(&self) -> bool {
+    pub(crate) fn has_picture_tools(&self) -> bool {
         self.simple.as_ref().is_none_or(|simple| simple.panels.contains(&"details"))
     }
 
     /// A reduced layout has the time slider only with the Timeline panel, or on a projector.
-    pub fn has_time_slider(&self) -> bool {
+    pub(crate) fn has_time_slider(&self) -> bool {
         self.is_presenting || self.simple.as_ref().is_none_or(|simple| simple.panels.contains(&"timeline"))
     }
 
     /// The layers that the picture leaves out: the lesson's choice in a lesson, else the user's.
-    pub fn hidden_layers(&self) -> Vec<Layer> {
+    pub(crate) fn hidden_layers(&self) -> Vec<Layer> {
         self.lesson_hidden_layers.as_ref().unwrap_or(&self.own_hidden_layers).clone()
     }
 
     /// Switches a layer on or off. In a lesson, the change ends with the lesson.
-    pub fn toggle_layer(&mut self, layer: Layer) {
+    pub(crate) fn toggle_layer(&mut self, layer: Layer) {
         let hidden = self.lesson_hidden_layers.as_mut().unwrap_or(&mut self.own_hidden_layers);
         *hidden = Layer::ALL.into_iter().filter(|it| hidden.contains(it) != (*it == layer)).collect();
     }
@@ -332,7 +332,7 @@ impl UiState {
     }
 
     /// Reports a failure to save, once. The notice stays until it is closed.
-    pub fn report_not_saved(&mut self, why: &str) {
+    pub(crate) fn report_not_saved(&mut self, why: &str) {
         if !std::mem::replace(&mut self.has_reported_not_saved, true) {
             let remedy = "The lab still works. Export, under More, saves a run as a file. In a lesson, press Hand in before you go on.";
             self.toast(Mark::Bad, why.to_owned(), remedy);
@@ -340,7 +340,7 @@ impl UiState {
     }
 
     /// On a phone, selecting an object also switches to its details, unless it is wiring: the picture has its button.
-    pub fn select(&mut self, key: AttrValue) {
+    pub(crate) fn select(&mut self, key: AttrValue) {
         let is_wiring = matches!(
             ObjectRef::parse(&key),
             Some(
@@ -383,27 +383,27 @@ impl UiState {
     }
 
     /// Folds a part away or brings it back.
-    pub fn fold(&mut self, part: Part) {
+    pub(crate) fn fold(&mut self, part: Part) {
         if !self.folded.remove(&part) {
             self.folded.insert(part);
         }
     }
 
     /// A part's index in [`SIZES`], and its size.
-    pub fn size(&self, part: Part) -> Option<(usize, u32)> {
+    pub(crate) fn size(&self, part: Part) -> Option<(usize, u32)> {
         let at = SIZES.iter().position(|(other, _)| *other == part)?;
         Some((at, self.sizes[at].unwrap_or(SIZES[at].1)))
     }
 
     /// Makes a part larger or smaller.
-    pub fn resize(&mut self, part: Part, px: u32) {
+    pub(crate) fn resize(&mut self, part: Part, px: u32) {
         if let Some((at, _)) = self.size(part) {
             self.sizes[at] = Some(px.clamp(SIZE_LIMITS.0, SIZE_LIMITS.1));
         }
     }
 
     /// Gives a part its automatic size back.
-    pub fn reset_size(&mut self, part: Part) {
+    pub(crate) fn reset_size(&mut self, part: Part) {
         if let Some((at, _)) = self.size(part) {
             self.sizes[at] = None;
         }
@@ -429,7 +429,7 @@ impl UiState {
     }
 
     /// Opens a wizard, or the Build tab if that has replaced it.
-    pub fn open_wizard(&mut self, request: WizardRequest) {
+    pub(crate) fn open_wizard(&mut self, request: WizardRequest) {
         if request.is_replaced() {
             self.build_hint = Some(request.name);
             self.open("build");
@@ -439,12 +439,12 @@ impl UiState {
     }
 
     /// Brings a part into view: a phone switches to it, and the dock opens.
-    pub fn reveal(&mut self, part: Part) {
+    pub(crate) fn reveal(&mut self, part: Part) {
         self.phone = part;
         self.is_dock_open |= part == Part::Dock;
     }
 
-    pub fn close_dock(&mut self) {
+    pub(crate) fn close_dock(&mut self) {
         self.is_dock_open = false;
         if self.phone == Part::Dock {
             self.phone = Part::Centre;
@@ -452,7 +452,7 @@ impl UiState {
     }
 
     /// Whether the console is in the closed dock, where only its prompt shows.
-    pub fn is_console_closed(&self) -> bool {
+    pub(crate) fn is_console_closed(&self) -> bool {
         !self.is_dock_open && self.panel_places.contains(&("console", Some(Place::Dock)))
     }
 
@@ -462,7 +462,7 @@ impl UiState {
     }
 
     /// The tabs of a place and the name of the open one. `subjects` are the panels that have something to show.
-    pub fn tabs(&self, place: Place, subjects: &[&str]) -> (Vec<Tab>, &'static str) {
+    pub(crate) fn tabs(&self, place: Place, subjects: &[&str]) -> (Vec<Tab>, &'static str) {
         let wanted = match place {
             Place::Centre => &self.centre,
             Place::Dock => &self.dock,
@@ -483,25 +483,25 @@ impl UiState {
     }
 
     /// Restores the default layout.
-    pub fn reset_layout(&mut self) {
+    pub(crate) fn reset_layout(&mut self) {
         let new = UiState::default();
         (self.panel_places, self.sizes, self.folded) = (new.panel_places, new.sizes, new.folded);
     }
 
     /// Opens or folds a folder of the tree.
-    pub fn toggle_folder(&mut self, key: &str) {
+    pub(crate) fn toggle_folder(&mut self, key: &str) {
         if !self.closed_folders.remove(key) {
             self.closed_folders.insert(key.to_owned());
         }
     }
 
     /// Shows a notice.
-    pub fn toast(&mut self, mark: Mark, text: impl Into<AttrValue>, remedy: impl Into<AttrValue>) {
+    pub(crate) fn toast(&mut self, mark: Mark, text: impl Into<AttrValue>, remedy: impl Into<AttrValue>) {
         self.toast_about(mark, text, remedy, None);
     }
 
     /// Shows a notice about an event, with a button that explains it.
-    pub fn toast_about(
+    pub(crate) fn toast_about(
         &mut self,
         mark: Mark,
         text: impl Into<AttrValue>,
@@ -540,12 +540,12 @@ impl UiState {
     }
 
     /// Shows why something was refused.
-    pub fn refuse(&mut self, reason: &Reason) {
+    pub(crate) fn refuse(&mut self, reason: &Reason) {
         self.toast(Mark::Warn, reason.fact.clone(), reason.remedy.clone());
     }
 
     /// Reports a violated invariant and the event before it.
-    pub fn report_violation(&mut self, name: &'static str, by: &str, event: Option<u64>) {
+    pub(crate) fn report_violation(&mut self, name: &'static str, by: &str, event: Option<u64>) {
         let text = format!("{name} is broken: {by}.");
         let remedy = "This is a bug in the simulator, not in your cluster. Time has stopped.";
         self.toast_about(Mark::Bad, text, remedy, event);
@@ -644,11 +644,11 @@ fn panel_places(stored: &str, first: &[PanelPlace]) -> Vec<PanelPlace> {
 }
 
 /// Shown when saving fails.
-pub const NOT_SAVED: &str = "This browser cannot keep your work: its storage is full or turned off.";
+pub(crate) const NOT_SAVED: &str = "This browser cannot keep your work: its storage is full or turned off.";
 
 impl Store<UiState> {
     /// For changes that outlast a reload.
-    pub fn write_and_save(&self, change: impl FnOnce(&mut UiState)) {
+    pub(crate) fn write_and_save(&self, change: impl FnOnce(&mut UiState)) {
         self.write(|ui| {
             change(ui);
             ui.save();

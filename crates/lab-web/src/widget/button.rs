@@ -56,7 +56,7 @@ impl Button {
     }
 
     /// A quiet button that shows only its icon.
-    pub fn icon(label: impl Into<AttrValue>, icon: Icon, onpress: Callback<()>) -> Button {
+    pub(crate) fn icon(label: impl Into<AttrValue>, icon: Icon, onpress: Callback<()>) -> Button {
         Button { icon: Some(icon), icon_only: true, weight: Weight::Plain, ..Button::text(label, onpress) }
     }
 

@@ -4,7 +4,7 @@ pub use lab_view::mark::Mark;
 use yew::prelude::*;
 
 /// The mark alone. Screen readers skip it, so it needs a label beside it.
-pub fn dot(mark: Mark) -> Html {
+pub(crate) fn dot(mark: Mark) -> Html {
     html! {
         <svg class={classes!("dot", mark.class())} viewBox="0 0 12 12" aria-hidden="true">
             <path fill-rule="evenodd" d={mark.shape()} />

@@ -235,12 +235,12 @@ impl World {
 
     /// True if this NIC can send.
     pub(crate) fn sends(&self, nic: NicId) -> bool {
-        !self.has_fault(nic_mute::KIND.name, FaultTarget::Nic(nic))
+        !self.has_fault(network::nic_mute::KIND.name, FaultTarget::Nic(nic))
     }
 
     /// True if this NIC can receive.
     pub(crate) fn receives(&self, nic: NicId) -> bool {
-        !self.has_fault(nic_deaf::KIND.name, FaultTarget::Nic(nic))
+        !self.has_fault(network::nic_deaf::KIND.name, FaultTarget::Nic(nic))
     }
 }
 
@@ -249,7 +249,7 @@ fn running_role(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
         FaultTarget::Vm(vm) if world.vms[vm].group.is_none() => {
             Err(Refusal::VmNotRole(world.vms[vm].name.clone()))
         }
-        _ => guest_crash::admit(world, struck),
+        _ => vm::guest_crash::admit(world, struck),
     }
 }
 

@@ -10,7 +10,7 @@ use crate::upkeep::{TrustChange, UpkeepEvent, log};
 use crate::world::{Cx, World};
 
 /// The lab's domain, unless it has been given another name.
-pub const DEFAULT_DOMAIN: &str = "lab.wolfpack";
+pub(crate) const DEFAULT_DOMAIN: &str = "lab.wolfpack";
 
 impl World {
     /// The DNS name of the lab's only Active Directory domain.

@@ -75,7 +75,7 @@ impl World {
     }
 
     /// The same among the adapters that a cluster would use.
-    pub fn cluster_nic(&self, host: HostId, network: NetworkId) -> Option<NicId> {
+    pub(crate) fn cluster_nic(&self, host: HostId, network: NetworkId) -> Option<NicId> {
         let is_used = |nic: &NicId| !self.is_ignored_by_cluster(*nic);
         Some(self.nic_on(host, network)?)
             .filter(is_used)

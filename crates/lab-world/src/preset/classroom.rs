@@ -41,7 +41,7 @@ impl Classroom {
         let edit = |edit| Command::Upkeep(Upkeep::Edit(edit));
         let mut commands: Vec<Command> =
             networks(&[("Public", self.subnet.as_str())], BitsPerSec::giga(10)).collect();
-        if !self.domain.is(crate::DEFAULT_DOMAIN) {
+        if !self.domain.is(crate::host::access::DEFAULT_DOMAIN) {
             commands.push(edit(Edit::Domain(self.domain.clone())));
         }
         for (host, server) in (0..).map(HostId).zip(&self.servers) {

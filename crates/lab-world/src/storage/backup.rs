@@ -47,7 +47,7 @@ impl World {
     }
 
     /// True while a backup holds a snapshot of the volume.
-    pub fn has_snapshot(&self, csv: CsvId) -> bool {
+    pub(crate) fn has_snapshot(&self, csv: CsvId) -> bool {
         self.backups
             .values()
             .any(|backup| backup.state == BackupState::Running && backup.volumes.contains(&csv))

@@ -97,7 +97,7 @@ impl World {
 
     /// True if a VM stored on `home` could continue on `host`. A CSV that is paused while it changes its coordinator
     /// counts, because it answers again shortly.
-    pub fn may_open(&self, host: HostId, home: VmHome) -> bool {
+    pub(crate) fn may_open(&self, host: HostId, home: VmHome) -> bool {
         let pauses = |csv: CsvId| {
             self.csvs.get(csv).is_some_and(|volume| {
                 volume.coordinator.is_none()

@@ -65,7 +65,7 @@ pub enum NameAction {
 impl Host {
     /// True if Kerberos refuses the host because of its clock.
     #[must_use]
-    pub fn is_skewed(&self) -> bool {
+    pub(crate) fn is_skewed(&self) -> bool {
         self.domain && self.trust.clock.unsigned_abs() > TOLERANCE
     }
 }

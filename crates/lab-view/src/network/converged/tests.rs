@@ -17,7 +17,7 @@ use lab_world::upkeep::edit::{Edit, HostEdit, Stored, VmEdit};
 use crate::availability::Ledger;
 use crate::cable::CableFault;
 use crate::cluster::trouble;
-use crate::explain::{newest_about, sentence};
+use crate::explain::{newest_in, sentence};
 use crate::mark::Mark;
 use crate::record::{entry, struck};
 use crate::story::{Story, Summary, why};
@@ -100,7 +100,7 @@ fn told(lab: &Session) -> String {
 }
 
 fn cause_about(lab: &Session, name: &str) -> String {
-    newest_about(lab.world(), lab.log(), name).and_then(|it| why(lab, it.id)).expect("it has events").cause
+    newest_in(lab.world(), lab.log(), None, name).and_then(|it| why(lab, it.id)).expect("it has events").cause
 }
 
 /// What these failures take down for good.
@@ -198,7 +198,7 @@ fn t6_the_teams_carry_on_without_a_switch_or_a_member() {
         The cause of the event: the adapter NIC2 of N2 was unplugged.
         NIC2 of N2 has no link, but its team carries on. The team Public Virtual Network of N2 runs on NIC1, at 10 Gbps. No redundancy is left: if NIC1 or Switch1 fails, the team is down.
     "#]].assert_eq(&told(&lab));
-    let last = newest_about(lab.world(), lab.log(), "NIC2").map(|it| entry(lab.world(), &it.event));
+    let last = newest_in(lab.world(), lab.log(), None, "NIC2").map(|it| entry(lab.world(), &it.event));
     assert_eq!(last.map(|it| (it.who, it.name)), Some(("N2".into(), "TeamMemberLost")));
 }
 

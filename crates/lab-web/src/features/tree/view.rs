@@ -134,6 +134,6 @@ fn on_key(props: &Tree, row: &TreeRow, index: usize, event: &KeyboardEvent) {
 }
 
 /// The id of a row's element.
-pub fn row_id(key: &str) -> String {
+pub(crate) fn row_id(key: &str) -> String {
     format!("tree-{key}")
 }

@@ -67,7 +67,7 @@ impl Lab {
     }
 
     /// See [`LessonHandle::settled_commands`].
-    pub(super) fn settled_commands(&self) -> usize {
+    pub(crate) fn settled_commands(&self) -> usize {
         self.lesson.as_ref().map_or(0, |lesson| lesson.settled_commands())
     }
 

@@ -19,7 +19,7 @@ use crate::state::seek::Seek;
 use crate::widget::button::Reason;
 
 /// The branch that the current one is compared with, played to its end.
-pub struct ComparedBranch {
+pub(crate) struct ComparedBranch {
     pub branch: String,
     /// The lab there.
     pub end: Engine<World>,
@@ -29,7 +29,7 @@ pub struct ComparedBranch {
 
 /// A migration in the compared branch.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Comparison {
+pub(crate) struct Comparison {
     /// Name of the current branch.
     pub here: String,
     /// Name of the other branch.
@@ -53,7 +53,7 @@ impl Lab {
     }
 
     /// The compared branch, unless it is the current one or has changed.
-    pub fn compared_branch(&self) -> Option<&Rc<ComparedBranch>> {
+    pub(crate) fn compared_branch(&self) -> Option<&Rc<ComparedBranch>> {
         self.compared_branch.as_ref().filter(|it| self.extent_of(&it.branch) == Some(it.extent))
     }
 
@@ -75,12 +75,12 @@ impl Lab {
     }
 
     /// Ends the comparison.
-    pub fn stop_comparing(&mut self) {
+    pub(crate) fn stop_comparing(&mut self) {
         self.compared_branch = None;
     }
 
     /// The matching migration in the compared branch: the one with the same id, or else the VM's last one.
-    pub fn beside(&self, view: &MigrationView) -> Option<Comparison> {
+    pub(crate) fn beside(&self, view: &MigrationView) -> Option<Comparison> {
         let other_branch = self.compared_branch()?;
         let (world, now) = (other_branch.end.model(), other_branch.end.now());
         let same = world.migrations.get(view.id).filter(|other| other.vm == view.vm).map(|_| view.id);
@@ -124,7 +124,7 @@ impl Lab {
     ///
     /// # Errors
     /// Why a change or the name is refused; the lab is then as it was.
-    pub fn retry_migration(
+    pub(crate) fn retry_migration(
         &mut self,
         id: MigrationId,
         name: &str,
@@ -173,7 +173,7 @@ impl Lab {
 
     /// Switches branches. During a comparison, the old branch becomes the compared one. Returns `None` for
     /// the current branch.
-    pub fn show_branch(&self, name: &str) -> Option<Seek> {
+    pub(crate) fn show_branch(&self, name: &str) -> Option<Seek> {
         let (previous, name) = (self.branch(), name.to_owned());
         let was_compared = self.compared_branch().is_some();
         let mut session = self.session.clone();
@@ -192,7 +192,7 @@ impl Lab {
     ///
     /// # Errors
     /// The name is taken.
-    pub fn rename_branch(&mut self, old: &str, new: &str) -> Result<(), Reason> {
+    pub(crate) fn rename_branch(&mut self, old: &str, new: &str) -> Result<(), Reason> {
         self.session.rename_branch(old, new).map_err(|error| branch_refusal(&error))?;
         self.console.mirror(&mirror::rename_branch(old, new));
         if let Some(other_branch) = self.compared_branch.take() {

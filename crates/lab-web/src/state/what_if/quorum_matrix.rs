@@ -53,12 +53,12 @@ pub struct MatrixNow {
 
 impl MatrixNow {
     /// The cluster's matrix comes first.
-    pub fn layers(&self) -> impl Iterator<Item = (Layer, Rc<Matrix>)> {
+    pub(crate) fn layers(&self) -> impl Iterator<Item = (Layer, Rc<Matrix>)> {
         self.matrix.iter().map(|it| (Layer::Cluster, it.clone())).chain(self.storage.iter().cloned())
     }
 
     /// Whether to compute automatically: there is no matrix, or it is stale and the simulation is paused.
-    pub fn is_due(&self, is_running: bool) -> bool {
+    pub(crate) fn is_due(&self, is_running: bool) -> bool {
         let is_old = self.is_stale && self.played.is_none() && !is_running;
         self.permille.is_none() && (self.matrix.is_none() || is_old)
     }
@@ -90,7 +90,7 @@ impl Lab {
     ///
     /// # Errors
     /// No node of the cluster answers.
-    pub fn begin_matrix(&mut self, cluster: ClusterId) -> Result<(), Reason> {
+    pub(crate) fn begin_matrix(&mut self, cluster: ClusterId) -> Result<(), Reason> {
         let explorer = Explorer::of(&self.session, cluster).map_err(|refusal| reason(&refusal))?;
         let matrix = Some(Rc::new(explorer.matrix().clone()));
         let storage = explorer.storage().map(|(layer, it)| (layer, Rc::new(it.clone()))).collect();
@@ -105,7 +105,7 @@ impl Lab {
     }
 
     /// Computes for one slice. Returns true while there is more to do.
-    pub fn advance_matrix(&mut self, slice: &Slice) -> bool {
+    pub(crate) fn advance_matrix(&mut self, slice: &Slice) -> bool {
         let Some(explorer) = &mut self.exploration.explorer else { return false };
         let mut is_finished = false;
         while !is_finished && !slice.is_over() {
@@ -127,7 +127,7 @@ impl Lab {
     }
 
     /// Stops computing and leaves the matrix incomplete.
-    pub fn stop_matrix(&mut self) {
+    pub(crate) fn stop_matrix(&mut self) {
         self.exploration.explorer = None;
     }
 
@@ -136,7 +136,7 @@ impl Lab {
     ///
     /// # Errors
     /// When the cluster is no longer as it was.
-    pub fn play(&mut self, run: &Run) -> Result<(), Reason> {
+    pub(crate) fn play(&mut self, run: &Run) -> Result<(), Reason> {
         self.undo_played_run();
         let matrix = self.exploration.matrix.clone();
         let Some(matrix) = matrix.filter(|matrix| self.is_current(matrix)) else {
@@ -158,7 +158,7 @@ impl Lab {
     }
 
     /// Undoes the whole run that was played last, unless another command has followed it.
-    pub fn undo_played_run(&mut self) {
+    pub(crate) fn undo_played_run(&mut self) {
         let commands = self.played().map_or(0, |played| played.commands.len());
         for _ in 0..commands {
             if let Some(entry) = self.session.undo() {

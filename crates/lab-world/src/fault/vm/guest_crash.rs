@@ -17,7 +17,7 @@ pub(crate) const KIND: Kind = Kind {
     clear: nothing_to_do,
 };
 
-pub(super) fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
+pub(crate) fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
     let FaultTarget::Vm(vm) = struck else { return Err(Refusal::Gone) };
     let name = world.vms.get(vm).ok_or(Refusal::Gone)?.name.clone();
     if world.running_on(vm).is_empty() { Err(Refusal::VmNotRunning(name)) } else { Ok(()) }

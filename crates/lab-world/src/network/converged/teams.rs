@@ -50,7 +50,7 @@ impl Algorithm {
     }
 
     /// Facts: networks T4.
-    pub fn default_of_embedded(era: WindowsVersion) -> Self {
+    pub(crate) fn default_of_embedded(era: WindowsVersion) -> Self {
         if host_rules(era).teams_by_port { Self::HyperVPort } else { Self::Dynamic }
     }
 }

@@ -34,7 +34,7 @@ impl World {
     }
 
     /// The hosts that a target lists, or to which all its LUNs were granted if it lists none.
-    pub fn initiators_of(&self, id: TargetId) -> Vec<HostId> {
+    pub(crate) fn initiators_of(&self, id: TargetId) -> Vec<HostId> {
         let (luns, listed) = (&self.targets[id].luns, &self.devices.initiators);
         let by_grants = !luns.is_empty() && listed.iter().all(|(target, _)| *target != id);
         let sees_all = |host| luns.iter().all(|lun| self.luns[*lun].granted.contains(&host));

@@ -4,7 +4,8 @@ use lab_kernel::SimDuration;
 use lab_units::{BitsPerSec, Pages};
 
 use super::{LINK, ms};
-use crate::precopy::{Next, Pass, Policy, Reason, StopRule, after_pass};
+use crate::precopy::decide::after_pass;
+use crate::precopy::{Next, Pass, Policy, Reason, StopRule};
 
 /// A pass that sent 1,000 pages, the whole memory.
 fn pass(number: u32, left: u64) -> Pass {
