@@ -32,3 +32,4 @@ mod servers;
 mod stage;
 mod story;
 mod teaching;
+mod workbench;
