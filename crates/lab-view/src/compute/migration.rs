@@ -486,7 +486,7 @@ fn rule(migration: &Migration, stage: Stage) -> &'static str {
 }
 
 /// The remedy for a failure, unless its sentence already gives one.
-pub(crate) const fn cure(failure: VmFailure) -> &'static str {
+pub const fn cure(failure: VmFailure) -> &'static str {
     match failure {
         VmFailure::NoMemory => "Shut down a VM on that host, or choose another host.",
         VmFailure::TooManyProcessors => {
