@@ -1,0 +1,15 @@
+//! The cluster service of a node stops reacting; its kernel driver goes on sending beats.
+
+use crate::fault::{FaultTargetKind, Kind};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "NodeHung",
+    title: "Let the cluster service hang",
+    happened: "The cluster service of {it} began to hang.",
+    about: "Heartbeats come from the kernel, so the other nodes notice nothing. After ClusSvcHangTimeout the service is ended; before 2016, Windows crashes.",
+    strikes: FaultTargetKind::Host,
+    momentary: false,
+    admit: |world, struck| world.admit_service_fault(struck),
+    inject: |world, struck, cx| world.watch_hang(struck, cx),
+    clear: |world, struck, cx| world.process_all_queued_inputs(struck, cx),
+};

@@ -1,0 +1,15 @@
+//! The cluster service of a node reacts late to everything; its kernel driver sends its beats in time.
+
+use crate::fault::{FaultTargetKind, Kind};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "NodeSlow",
+    title: "Make the cluster service slow",
+    happened: "The cluster service of {it} became slow.",
+    about: "It handles every message 2 s late. Its heartbeats are on time, but every agreement of the cluster waits for it.",
+    strikes: FaultTargetKind::Host,
+    momentary: false,
+    admit: |world, struck| world.admit_service_fault(struck),
+    inject: |world, struck, _| world.mark_late(struck),
+    clear: |world, struck, cx| world.process_all_queued_inputs(struck, cx),
+};

@@ -1,0 +1,28 @@
+//! A host loses its power: everything in its memory is gone, and the others get no notice.
+
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
+use crate::refusal::Refusal;
+use crate::world::{Cx, World};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "HostPowerLost",
+    title: "Cut the power",
+    happened: "The power of {it} was cut.",
+    about: "The other nodes notice it when the heartbeats stop. Then they restart its VMs.",
+    strikes: FaultTargetKind::Host,
+    momentary: true,
+    admit,
+    inject,
+    clear: nothing_to_do,
+};
+
+fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Host(host) = struck else { return Err(Refusal::Gone) };
+    world.admit_cut_power(&[host])
+}
+
+fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    if let FaultTarget::Host(host) = struck {
+        world.cut_power(&[host], cx);
+    }
+}

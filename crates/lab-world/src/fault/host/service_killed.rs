@@ -1,0 +1,30 @@
+//! The cluster service process of a host dies; Windows and its service manager go on.
+
+use lab_cluster::StopReason;
+
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_do};
+use crate::refusal::Refusal;
+use crate::world::{Cx, World};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "ClusterServiceKilled",
+    title: "Kill the cluster service",
+    happened: "The cluster service of {it} was killed.",
+    about: "Windows restarts the service. Its VMs stop and restart on other nodes; from 2016 on they stay with it for a while.",
+    strikes: FaultTargetKind::Host,
+    momentary: true,
+    admit,
+    inject,
+    clear: nothing_to_do,
+};
+
+fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Host(host) = struck else { return Err(Refusal::Gone) };
+    world.admit_service(host).map(|_| ())
+}
+
+fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    if let FaultTarget::Host(host) = struck {
+        world.on_service_ended(host, StopReason::Killed, cx);
+    }
+}

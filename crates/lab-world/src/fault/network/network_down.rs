@@ -1,0 +1,35 @@
+//! A network's switch fails, which disconnects every host on it.
+
+use crate::fault::{FaultTarget, FaultTargetKind, Kind};
+use crate::refusal::Refusal;
+use crate::world::{Cx, World};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "NetworkDown",
+    title: "Switch the network off",
+    happened: "The network {it} went down.",
+    about: "A live migration waits for its network and is cancelled after the TCP time-out. The VM keeps running.",
+    strikes: FaultTargetKind::Network,
+    momentary: false,
+    admit,
+    inject: |world, struck, cx| {
+        if let FaultTarget::Network(network) = struck {
+            world.cut_network(network, None, cx);
+        }
+    },
+    clear,
+};
+
+fn admit(world: &World, struck: FaultTarget) -> Result<(), Refusal> {
+    let FaultTarget::Network(network) = struck else { return Err(Refusal::Gone) };
+    world.admit_cut_network(network, None)
+}
+
+/// It may have been repaired already.
+fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    if let FaultTarget::Network(network) = struck
+        && world.admit_mend_network(network).is_ok()
+    {
+        world.mend_network(network, cx);
+    }
+}

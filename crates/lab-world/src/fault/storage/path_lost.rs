@@ -1,0 +1,27 @@
+//! A host loses its paths to all storage; everything else goes on.
+
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
+use crate::world::{Cx, World};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "StoragePathLost",
+    title: "Pull the storage cable",
+    happened: "The storage cable of {it} was pulled.",
+    about: "A node without a path to a shared volume goes through the coordinator node. A coordinator node hands the volume over.",
+    strikes: FaultTargetKind::Host,
+    momentary: false,
+    admit: nothing_to_ask,
+    inject: |world, struck, cx| set(world, struck, true, cx),
+    clear: |world, struck, cx| set(world, struck, false, cx),
+};
+
+fn set(world: &mut World, struck: FaultTarget, lost: bool, cx: &mut Cx<'_>) {
+    if let FaultTarget::Host(host) = struck {
+        if lost {
+            world.fault_part().storage_cut.insert(host);
+        } else {
+            world.fault_part().storage_cut.remove(&host);
+        }
+        world.on_storage_changed(cx);
+    }
+}

@@ -1,0 +1,23 @@
+//! Other users fill an array's pool, so its thin LUNs cannot grow.
+
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
+use crate::world::{Cx, World};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "PoolFull",
+    title: "Fill the pool",
+    happened: "The pool of {it} became full.",
+    about: "Thin LUNs cannot be written to when the pool is full, although each of them still shows free space.", // S3-16
+    strikes: FaultTargetKind::Array,
+    momentary: false,
+    admit: nothing_to_ask,
+    inject: |world, struck, cx| set(world, struck, true, cx),
+    clear: |world, struck, cx| set(world, struck, false, cx),
+};
+
+fn set(world: &mut World, struck: FaultTarget, full: bool, cx: &mut Cx<'_>) {
+    if let FaultTarget::Array(array) = struck {
+        world.set_pool_full(array, full);
+        world.on_storage_changed(cx);
+    }
+}

@@ -1,0 +1,29 @@
+//! A backup holds a VM and does not end (facts: space §1).
+
+use crate::fault::{FaultTarget, FaultTargetKind, Kind, nothing_to_ask};
+use crate::world::{Cx, World};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "BackupRunning",
+    title: "Hold it with a backup",
+    happened: "A backup that does not end holds {it}.",
+    about: "The VM runs but cannot be moved. The checkpoint of the backup grows until the backup ends.",
+    strikes: FaultTargetKind::Vm,
+    momentary: false,
+    admit: nothing_to_ask,
+    inject,
+    clear,
+};
+
+fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = struck else { return };
+    world.take_checkpoint(vm, "Backup".into(), cx);
+    world.report_locks_to_all(cx);
+}
+
+fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = struck else { return };
+    world.merge_checkpoint(vm, &"Backup".into());
+    world.watch_growth(vm, cx);
+    world.report_locks_to_all(cx);
+}

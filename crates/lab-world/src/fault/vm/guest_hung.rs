@@ -1,0 +1,28 @@
+//! The operating system in a VM stops answering (facts: roles §8).
+
+use crate::fault::{FaultTarget, FaultTargetKind, Kind};
+use crate::upkeep::Check;
+use crate::world::{Cx, World};
+
+pub(crate) const KIND: Kind = Kind {
+    name: "GuestHung",
+    title: "Hang the guest",
+    happened: "The guest of {it} stopped answering.",
+    about: "The VM still counts as running. The cluster restarts it at its next thorough check, unless heartbeat monitoring or the integration service Heartbeat is off.",
+    strikes: FaultTargetKind::Vm,
+    momentary: false,
+    admit: super::guest_crash::admit,
+    inject,
+    clear,
+};
+
+fn inject(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = struck else { return };
+    world.follow_vm(vm, cx);
+    world.plan_check(vm, Check::IsAlive, cx);
+}
+
+fn clear(world: &mut World, struck: FaultTarget, cx: &mut Cx<'_>) {
+    let FaultTarget::Vm(vm) = struck else { return };
+    world.follow_vm(vm, cx);
+}
